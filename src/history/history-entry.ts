@@ -153,6 +153,8 @@ export interface HistoryQuery {
   readonly to?: Instant
   /** Selects only entries that are older than the one at this position, for the next page. */
   readonly before?: HistoryPosition
+  /** Whether entries have all their alerts instead of the first ones. A page with thousands of alerts then ends before `limit`. */
+  readonly hasAllAlerts?: boolean
   /** The maximum number of entries. */
   readonly limit: number
 }

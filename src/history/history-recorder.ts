@@ -86,6 +86,8 @@ export class HistoryRecorder implements AsyncDisposable {
   #repeated = new Set<Draft>()
   /** The last entries about each group, by group key and then by the subject of the entry. */
   readonly #lastOfGroups = new Map<string, Map<string, LastDraft>>()
+  /** The alerts whose expiry is recorded. An alert can leave several groups, and the store. */
+  readonly #expired = new WeakSet<Alert>()
   readonly #recorded = new Map<HistoryKind, number>()
   /** The length of all payloads that wait to be written, in characters. */
   #pendingPayloads = 0
@@ -102,7 +104,10 @@ export class HistoryRecorder implements AsyncDisposable {
     const { bus } = options
     this.#unsubscribe = [
       bus.on('alert changed', ({ alert, previous }) => this.#alertChanged(alert, previous)),
-      bus.on('alert removed', ({ alert }) => this.#alertRemoved(alert)),
+      bus.on('alert removed', ({ alert }) => this.#recordExpiry(alert)),
+      bus.on('resolved alerts removed', ({ alerts }) => {
+        for (const alert of alerts) this.#recordExpiry(alert)
+      }),
       bus.on('group opened', ({ groupKey, receiver }) => this.#record('group opened', { groupKey, receiver })),
       bus.on('group closed', ({ groupKey }) => {
         this.#lastOfGroups.delete(groupKey)
@@ -189,6 +194,7 @@ export class HistoryRecorder implements AsyncDisposable {
     const { clock } = this.#options
     const now = clock.now()
     const isResolved = isResolvedAt(alert, now)
+    if (previous !== undefined && isResolvedAt(previous, now)) this.#recordExpiry(previous)
     if (previous !== undefined && isResolvedAt(previous, now) === isResolved) return
     const { labels, annotations, startsAt, endsAt } = alert
     this.#record(isResolved ? 'alert resolved' : 'alert firing', {
@@ -200,9 +206,11 @@ export class HistoryRecorder implements AsyncDisposable {
     })
   }
 
-  /** Records an alert that has ended although no client has resolved it. */
-  #alertRemoved({ labels, startsAt, endsAt, updatedAt }: Alert): void {
-    if (endsAt.at <= updatedAt.at) return
+  /** Records an alert that has ended although no client has resolved it. No event marks that moment, so the entry is added later. */
+  #recordExpiry(alert: Alert): void {
+    const { labels, startsAt, endsAt, updatedAt } = alert
+    if (endsAt.at <= updatedAt.at || this.#expired.has(alert)) return
+    this.#expired.add(alert)
     this.#record('alert expired', {
       at: endsAt.at,
       alerts: [{ fingerprint: labels.fingerprint }],

@@ -19,6 +19,9 @@ import {
 /** The maximum number of alerts that a result contains for each entry. */
 const maxAlertsPerEntry = 20
 
+/** With `hasAllAlerts`, a page ends once it has this many alerts, so that the thread that receives it is not blocked for long. */
+const maxAlertsPerPage = 2000
+
 /** If the matchers select alerts with at most this many entries, the search reads those entries in a single step. */
 const maxSelected = 5000
 
@@ -280,7 +283,7 @@ function quoted(text: string): string {
 /** Reads the entries step by step until the page is full or the time limit is reached. */
 function scan(
   database: Database.Database,
-  { from, to, before: start, limit }: HistoryQuery,
+  { from, to, before: start, limit, hasAllAlerts = false }: HistoryQuery,
   {
     source,
     conditions,
@@ -297,16 +300,24 @@ function scan(
   let before = start ?? { at: to ?? Number.MAX_SAFE_INTEGER, id: Number.MAX_SAFE_INTEGER }
   for (;;) {
     const end = endOfStep.get(...positions.values, before.at, before.id)
-    const page = readPage(database, [inStep({ before, end }), ...conditions], limit - entries.length)
+    const page = readPage(database, [inStep({ before, end }), ...conditions], {
+      limit: limit - entries.length,
+      hasAllAlerts,
+    })
     entries.push(...page.entries)
     if (page.next !== undefined) return { entries, next: page.next }
     if (end === undefined || end.at < oldest) return { entries }
-    if (entries.length === limit || clock.now() >= deadline) return { entries, next: end }
+    const isFull = entries.length === limit || (hasAllAlerts && countFitting(entries) < entries.length)
+    if (isFull || clock.now() >= deadline) return { entries, next: end }
     before = end
   }
 }
 
-function readPage(database: Database.Database, conditions: readonly Condition[], limit: number): HistoryPage {
+function readPage(
+  database: Database.Database,
+  conditions: readonly Condition[],
+  { limit, hasAllAlerts }: Required<Pick<HistoryQuery, 'limit' | 'hasAllAlerts'>>,
+): HistoryPage {
   const { sql, values } = all(conditions)
   const rows = database
     .prepare<unknown[], EntryRow>(
@@ -317,14 +328,27 @@ function readPage(database: Database.Database, conditions: readonly Condition[],
       WHERE ${sql} ORDER BY e.at DESC, e.id DESC LIMIT ?`,
     )
     .all(...values, limit + 1)
-  const last = rows.length > limit ? rows[limit - 1] : undefined
+  const count = hasAllAlerts ? Math.min(limit, countFitting(rows)) : limit
+  const last = rows.length > count ? rows[count - 1] : undefined
   const alertsOf = database.prepare<[number, number], AlertRow>(
     'SELECT a.fingerprint, a.labels FROM entry_alerts l JOIN alerts a ON a.id = l.alert WHERE l.entry = ? LIMIT ?',
   )
   return {
-    entries: rows.slice(0, limit).map((row) => storedEntry(row, alertsOf.all(row.id, maxAlertsPerEntry))),
+    entries: rows
+      .slice(0, count)
+      .map((row) => storedEntry(row, alertsOf.all(row.id, hasAllAlerts ? row.alertCount : maxAlertsPerEntry))),
     ...(last && { next: { at: last.at, id: last.id } }),
   }
+}
+
+/** Returns how many of the first entries fill a page with their alerts. */
+function countFitting(entries: readonly { readonly alertCount: number }[]): number {
+  let alerts = 0
+  for (const [index, { alertCount }] of entries.entries()) {
+    alerts += alertCount
+    if (alerts >= maxAlertsPerPage) return index + 1
+  }
+  return entries.length
 }
 
 interface AlertRow {

@@ -57,6 +57,36 @@ describe('the history', () => {
       )
   })
 
+  test('says that an alert had expired before it fired again', async () => {
+    await timeline(usual)
+      .at('0s', post(alert('A', { endsAt: '+10s' })))
+      .at('20s', post(alert('A', lasting)))
+      .until('25s')
+      .records(
+        '0s config loaded',
+        '0s alert firing: A',
+        '0s group opened',
+        '10s alert expired: A',
+        '20s alert firing: A',
+      )
+  })
+
+  test('exports all alerts of a notification', async () => {
+    await using testbed = await openVirtualTestbed({ config: usual, hasHistory: true })
+    const many = Array.from({ length: 2000 }, (_, index) => alert(`A${index}`, lasting))
+    await playTimeline({ steps: [at(0, post(...many)), at(60, post(alert('B', lasting)))], until: 340 }, testbed)
+    const { body } = await testbed.call({
+      method: 'GET',
+      path: '/api/tocsin/v1/history?format=jsonl&kind=notification+sent',
+    })
+    expect(
+      body
+        .trim()
+        .split('\n')
+        .map((line) => (JSON.parse(line) as WireHistoryEntry).alerts.length),
+    ).toEqual([2001, 2000])
+  })
+
   test('says which silence has suppressed an alert, and until when', async () => {
     await timeline(usual)
       .at('0s', silence('upgrade', 'alertname="A"'), post(alert('A', lasting), alert('B', lasting)))

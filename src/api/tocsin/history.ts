@@ -40,6 +40,7 @@ export async function parseHistoryQuery(query: Query, deps: ParserDeps): Promise
         from: readTime(query, 'from'),
         to: readTime(query, 'to'),
         before: readCursor(query.last('cursor')),
+        hasAllAlerts: query.last('alerts') === 'all' || undefined,
         limit: readLimit(query.last('limit')),
       }),
     }
@@ -66,7 +67,12 @@ export async function* historyLines(
 ): AsyncGenerator<string> {
   let before = query.before
   do {
-    const page: HistoryPage = await history.search({ ...query, limit: maxLimit, ...(before && { before }) })
+    const page: HistoryPage = await history.search({
+      ...query,
+      hasAllAlerts: true,
+      limit: maxLimit,
+      ...(before && { before }),
+    })
     if (page.refusal !== undefined) throw new Error(page.refusal)
     if (page.entries.length > 0) yield page.entries.map((entry) => `${JSON.stringify(wireEntry(entry))}\n`).join('')
     before = page.next

@@ -231,8 +231,9 @@ export const tocsinOperations: Operations<typeof tocsinRoutes> = {
         {
           name: 'format',
           kind: 'text',
-          description: '`jsonl` for all entries without a limit, one JSON object in each line.',
+          description: '`jsonl` for all entries with all their alerts, one JSON object in each line.',
         },
+        { name: 'alerts', kind: 'text', description: '`all` for all alerts of each entry, instead of the first 20.' },
       ],
       responses: {
         200: { description: 'The entries, newest first', json: ref('History') },

@@ -1,8 +1,9 @@
 // Renames damaged files, so that a person can examine them. A damaged database is also marked until its rows are in a new database.
 
-import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import type { Instant } from '../../model/time/instant.ts'
+import { renameDurably } from './rename-durably.ts'
 
 /** The suffixes that SQLite appends to the name of a database for its companion files. The empty suffix stands for the database itself. */
 export const companionSuffixes = ['', '-wal', '-shm', '-journal'] as const
@@ -76,7 +77,7 @@ function renameDatabase(path: string, to: string): void {
 
 function renameFiles(path: string, to: string): void {
   for (const suffix of companionSuffixes.toReversed()) {
-    if (existsSync(path + suffix)) renameSync(path + suffix, to + suffix)
+    if (existsSync(path + suffix)) renameDurably(path + suffix, to + suffix)
   }
 }
 

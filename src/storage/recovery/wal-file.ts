@@ -76,10 +76,6 @@ function describeDamage(hasHeader: boolean, firstDamaged: number): string | unde
   return firstDamaged < 0 ? undefined : `frame ${firstDamaged + 1} of its write-ahead log is invalid`
 }
 
-interface CheckedFrame extends WalFrame {
-  readonly isCommit: boolean
-}
-
 interface WalHeader {
   readonly pageSize: number
   readonly isLittleEndian: boolean

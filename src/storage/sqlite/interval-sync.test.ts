@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { second } from '../../model/time/instant.ts'
-import { IntervalSync, syncFile } from './interval-sync.ts'
+import { IntervalSync, syncLog } from './interval-sync.ts'
 
 function setUp() {
   const clock = new ManualClock()
@@ -37,5 +37,5 @@ test('does nothing after it was closed', async () => {
 })
 
 test('a missing file is no error', async () => {
-  await expect(syncFile('/missing/alerts.db-wal')).resolves.toBeUndefined()
+  await expect(syncLog('/missing/alerts.db')).resolves.toBeUndefined()
 })

@@ -1,7 +1,7 @@
 // Writes a write-ahead log to the disk (fsync) once a second while there are commits. Commits do not wait for the fsync, which runs outside
 // of the event loop. A power loss therefore loses the commits of about the last second.
 
-import { open } from 'node:fs/promises'
+import { open, realpath } from 'node:fs/promises'
 import type { Clock, Timer } from '../../event-loop/clock.ts'
 import { type Duration, second } from '../../model/time/instant.ts'
 
@@ -13,7 +13,7 @@ export class IntervalSync {
   #timer: Timer | undefined
   #syncing: Promise<void> = Promise.resolve()
 
-  /** @param sync writes the log to the disk and never rejects, like `syncFile` */
+  /** @param sync writes the log to the disk and never rejects, like `syncLog` */
   constructor({ clock, sync }: { readonly clock: Clock; readonly sync: () => Promise<void> }) {
     this.#clock = clock
     this.#sync = sync
@@ -34,14 +34,14 @@ export class IntervalSync {
 }
 
 /**
- * Writes a file to the disk (fsync). Ignores errors: the log may no longer exist after a checkpoint, and the next commit reports a failing
- * disk.
+ * Writes the write-ahead log of a database to the disk (fsync). If the database is a symbolic link, its log is beside the target. Ignores
+ * errors: the log may no longer exist after a checkpoint, and the next commit reports a failing disk.
  */
-export async function syncFile(path: string): Promise<void> {
+export async function syncLog(database: string): Promise<void> {
   try {
     // Any descriptor of the file can be used for fsync. On POSIX systems, closing a descriptor releases all locks of the process on that
     // file. This is harmless here, because SQLite locks the database file and not the log.
-    await using file = await open(path)
+    await using file = await open(`${await realpath(database)}-wal`)
     await file.datasync()
   } catch {}
 }

@@ -1,10 +1,11 @@
 // Opens one database file: checks it, migrates it, and locks it for this process. A damaged file is quarantined, and a new file replaces
 // it.
 
-import { existsSync, renameSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import Database from 'better-sqlite3'
 import type { FileRecovery } from '../recovery/file-recovery.ts'
+import { renameDurably } from '../recovery/rename-durably.ts'
 import { StorageError, storageErrorOf } from '../storage-error.ts'
 import type { DataFile } from './data-files.ts'
 import { checkDatabase, migrate } from './schema.ts'
@@ -105,7 +106,7 @@ function renameOldFile({ path, file, recovery, lockTimeout }: OpenOptions): void
       if (storageErrorOf(thrown, oldPath).code !== 'corrupt') throw thrown
     }
     for (const suffix of renamedSuffixes) {
-      if (existsSync(oldPath + suffix) && !existsSync(path + suffix)) renameSync(oldPath + suffix, path + suffix)
+      if (existsSync(oldPath + suffix) && !existsSync(path + suffix)) renameDurably(oldPath + suffix, path + suffix)
     }
   } finally {
     database?.close()

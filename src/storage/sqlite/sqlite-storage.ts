@@ -14,7 +14,7 @@ import { openDirectory } from './data-directory.ts'
 import { dataFiles } from './data-files.ts'
 import { type Change, GroupCommitQueue } from './group-commit-queue.ts'
 import { IdleCheckpointer } from './idle-checkpointer.ts'
-import { IntervalSync, syncFile } from './interval-sync.ts'
+import { IntervalSync, syncLog } from './interval-sync.ts'
 import { readAhead } from './read-ahead.ts'
 import { type CorruptRow, SqliteFile } from './sqlite-file.ts'
 
@@ -133,7 +133,7 @@ class Database implements AsyncDisposable {
       isIdle: () => this.#queue.isEmpty,
       checkpoint: () => this.#file.checkpoint(),
     })
-    this.#intervalSync = isSynced ? undefined : new IntervalSync({ clock, sync: () => syncFile(`${path}-wal`) })
+    this.#intervalSync = isSynced ? undefined : new IntervalSync({ clock, sync: () => syncLog(path) })
   }
 
   get problem(): string | undefined {

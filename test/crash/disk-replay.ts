@@ -16,6 +16,8 @@ const sectorSize = 512
 
 export class DiskReplay {
   readonly #files: Map<string, ReplayedFile>
+  /** The earlier names of the files that were renamed since the directory was last synced. */
+  readonly #earlierNames = new Map<ReplayedFile, string>()
 
   /** @param initial the files before the first operation, all of them safe on the disk */
   constructor(initial: DiskState = new Map()) {
@@ -32,8 +34,7 @@ export class DiskReplay {
         this.#open(event.file).change(event)
         return
       case 'sync':
-        // Syncing the directory makes the names of its files durable.
-        if (event.file === '') for (const file of this.#files.values()) file.isLinked = true
+        if (event.file === '') this.#syncDirectory()
         else this.#open(event.file).sync()
         return
       case 'unlink':
@@ -43,6 +44,7 @@ export class DiskReplay {
         const file = this.#open(event.file)
         this.#files.delete(event.file)
         this.#files.set(event.to, file)
+        if (!this.#earlierNames.has(file)) this.#earlierNames.set(file, event.file)
         return
       }
     }
@@ -55,11 +57,24 @@ export class DiskReplay {
 
   /**
    * After a power loss: of the writes since a file's last sync, each one may be there, missing, or cut between two sectors; a new file whose
-   * directory was not synced may be missing.
+   * directory was not synced may be missing, and a renamed one may have its earlier name.
    */
   afterPowerLoss(random: Random): DiskState {
     const linked = [...this.#files].filter(([, file]) => file.isLinked || random(2) === 1)
-    return new Map(linked.map(([name, file]) => [name, file.contentAfterPowerLoss(random)]))
+    const names = new Set(linked.map(([name]) => name))
+    return new Map(
+      linked.map(([name, file]) => {
+        const earlier = this.#earlierNames.get(file)
+        const isRenameLost = earlier !== undefined && !names.has(earlier) && random(2) === 1
+        return [isRenameLost ? earlier : name, file.contentAfterPowerLoss(random)]
+      }),
+    )
+  }
+
+  /** Makes the names of all files durable. */
+  #syncDirectory(): void {
+    for (const file of this.#files.values()) file.isLinked = true
+    this.#earlierNames.clear()
   }
 
   #open(name: string): ReplayedFile {

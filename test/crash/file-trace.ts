@@ -93,8 +93,7 @@ function eventOf(call: string, directory: string): WithoutTime<TraceEvent> | und
   // Pipes and sockets have names such as `pipe:[1234]`.
   const openFile = descriptor === undefined ? '' : bytesOf(descriptor).toString()
   const open = openFile.startsWith('/') ? within(openFile) : undefined
-  const paths = strings.map((bytes) => within(bytes.toString()))
-  const [first, second] = paths
+  const [first, second] = name.includes('write') ? [] : strings.map((bytes) => within(bytes.toString()))
 
   if (descriptor !== undefined && (name === 'write' || name === 'writev')) {
     const id = /access-control-allow-origin: http:\/\/ack-(\d+)/i.exec(Buffer.concat(strings).toString('latin1'))?.[1]
@@ -134,6 +133,12 @@ function eventOf(call: string, directory: string): WithoutTime<TraceEvent> | und
   throw new Error(`a call that the simulator does not know changes ${open}: ${name}`)
 }
 
-function bytesOf(hex: string): Buffer {
-  return Buffer.from(hex.replaceAll('\\x', ''), 'hex')
+/** Decodes a string that strace has printed as `\x68\x69`. A trace has some 100 MB of these, for which `replaceAll` is too slow. */
+function bytesOf(escaped: string): Buffer {
+  const digits = Buffer.allocUnsafe(escaped.length / 2)
+  for (let at = 0; at < digits.length; at += 2) {
+    digits[at] = escaped.charCodeAt(2 * at + 2)
+    digits[at + 1] = escaped.charCodeAt(2 * at + 3)
+  }
+  return Buffer.from(digits.toString('latin1'), 'hex')
 }

@@ -8,6 +8,7 @@ import { parseOptions } from '../../src/app/options.ts'
 import type { HistoryStore } from '../../src/history/history-entry.ts'
 import { openSqliteStorage } from '../../src/storage/sqlite/sqlite-storage.ts'
 import { openClusterOfOne } from '../support/cluster/cluster-of-one.ts'
+import type { ListedGroup } from '../support/crash/notification-checker.ts'
 import { ManualClock } from '../support/manual-clock.ts'
 import { memoryDirectory, scratchDirectory } from '../support/scratch-directory.ts'
 import { localHistory } from '../support/storage/history.ts'
@@ -20,8 +21,10 @@ export interface RecoveredState {
   readonly alerts: ReadonlyMap<string, number>
   /** The state of each silence, by comment. */
   readonly silences: ReadonlyMap<string, string>
-  /** Each group with its next flush. */
-  readonly groups: readonly string[]
+  /** The next flush of each group, by name. */
+  readonly timers: ReadonlyMap<string, string>
+  /** The time of each group's entry in the notification log, by name. It is 0 for a group without an entry. */
+  readonly notified: ReadonlyMap<string, number>
   /** The comments of all silences whose creation is in the history. */
   readonly silencesInHistory: ReadonlySet<string>
   /** Everything above INFO that it has logged. */
@@ -35,7 +38,7 @@ export async function recover(state: DiskState, at: number): Promise<RecoveredSt
   await using scratch = await scratchDirectory(memoryDirectory)
   const data = join(scratch.path, 'data')
   writeState(state, data)
-  const configFile = await scratch.write('alertmanager.yml', loadConfiguration)
+  const configFile = await scratch.write('alertmanager.yml', loadConfiguration('http://webhook.example'))
   const flags = [`--config.file=${configFile}`, `--storage.path=${data}`, '--cluster.listen-address=', ...loadFlags]
   const parsed = parseOptions(flags)
   if (!parsed.ok) throw new Error(parsed.message)
@@ -69,7 +72,9 @@ export async function recover(state: DiskState, at: number): Promise<RecoveredSt
   }
 }
 
-async function readState(server: App['server']): Promise<Pick<RecoveredState, 'alerts' | 'silences' | 'groups'>> {
+async function readState(
+  server: App['server'],
+): Promise<Pick<RecoveredState, 'alerts' | 'silences' | 'timers' | 'notified'>> {
   const get = async (url: string): Promise<unknown> => {
     const { statusCode, body } = await server.inject({ method: 'GET', url })
     if (statusCode !== 200) throw new Error(`GET ${url}: ${statusCode} ${body}`)
@@ -78,12 +83,18 @@ async function readState(server: App['server']): Promise<Pick<RecoveredState, 'a
   const alerts = (await get('/api/v2/alerts')) as readonly { labels: { instance: string }; endsAt: string }[]
   const silences = (await get('/api/v2/silences')) as readonly { comment: string; status: { state: string } }[]
   const { groups } = (await get('/api/tocsin/v1/groups')) as {
-    groups: readonly { groupKey: string; nextFlush: string }[]
+    groups: readonly (ListedGroup & { nextFlush: string })[]
   }
   return {
     alerts: new Map(alerts.map(({ labels, endsAt }) => [labels.instance, Date.parse(endsAt)])),
     silences: new Map(silences.map(({ comment, status }) => [comment, status.state])),
-    groups: groups.map(({ groupKey, nextFlush }) => `${groupKey} ${nextFlush}`).toSorted(),
+    timers: new Map(groups.map(({ labels, nextFlush }) => [labels.alertname ?? '', nextFlush])),
+    notified: new Map(
+      groups.map(({ labels, integrations: [webhook] }) => [
+        labels.alertname ?? '',
+        webhook?.last ? Date.parse(webhook.last.at) : 0,
+      ]),
+    ),
   }
 }
 

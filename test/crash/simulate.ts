@@ -13,17 +13,20 @@ const states = Number(values.states ?? 400)
 let seed = Number(values.seed ?? Date.now() % 100_000)
 
 /** How many states each trace is used for. A trace of a load has a few thousand instants, one of a start a few hundred. */
-const statesPerTrace = { load: 200, start: 40 }
+const statesPerTrace = { load: 250, start: 60 }
 
 let done = 0
 let failed = 0
+const statesByKind = new Map<string, number>()
 
 function count(name: string, { states: kinds, failures }: CrashReport): void {
   const simulated = [...kinds.values()].reduce((sum, each) => sum + each, 0)
+  if (simulated === 0) return
+  for (const [kind, each] of kinds) statesByKind.set(kind, (statesByKind.get(kind) ?? 0) + each)
   done += simulated
   failed += failures.length
   process.stdout.write(
-    `seed ${seed}, ${name}: ${simulated} states of ${kinds.size} kinds, ${failures.length} failures\n`,
+    `${done} of ${states}: seed ${seed}, ${name}: ${simulated} states of ${kinds.size} kinds, ${failures.length} failures\n`,
   )
   for (const failure of failures.slice(0, 10)) process.stdout.write(`  ${failure}\n`)
 }
@@ -47,6 +50,8 @@ for (; done < states; seed++) {
     const wanted = Math.min(statesPerTrace.load, Math.ceil((states - done) / 2))
     count(`${crash} under load`, await simulateCrashes(load, { count: wanted, random, crash }))
   }
-  for (const kind of ['migration', 'import', 'recovery'] as const) await crashStarts(kind, load)
+  for (const kind of ['migration', 'import', 'recovery'] as const) if (done < states) await crashStarts(kind, load)
 }
+for (const [kind, each] of [...statesByKind].toSorted()) process.stdout.write(`${String(each).padStart(6)} ${kind}\n`)
+process.stdout.write(`${done} states of ${statesByKind.size} kinds, ${failed} failures\n`)
 process.exitCode = failed === 0 ? 0 : 1

@@ -7,7 +7,7 @@ import { type RecoveredState, recover, recoveredBySqlite } from './recovered-ser
 import { alertNames, type Trace, type TracedRun } from './traced-load.ts'
 
 export interface CrashReport {
-  /** Simulated crashes by what came before and after them, as in `kill: write hot.db-wal | sync hot.db-wal`. */
+  /** Simulated crashes by what came before and after them, as in `kill: write alerts.db-wal | sync alerts.db-wal`. */
   readonly states: ReadonlyMap<string, number>
   readonly failures: readonly string[]
 }
@@ -29,6 +29,9 @@ interface AcknowledgedAlert {
 /** In milliseconds, with a reserve for a slow machine. */
 const endPersistedWithin = 1500
 
+/** Two repeat intervals, in milliseconds. */
+const logEntryLifetime = 2000
+
 /** The history is written a second after an event, or after the batch before. In milliseconds, with a reserve for a slow machine. */
 const historyPersistedWithin = 3000
 
@@ -36,7 +39,7 @@ const historyPersistedWithin = 3000
 export function simulateCrashes(run: TracedRun, options: CrashOptions): Promise<CrashReport> {
   const check = options.crash === 'kill' ? checkKill : checkPowerLoss
   return simulate(run, options, (state, { at, index }) =>
-    check(state, { at, acknowledged: acknowledgedBy(run, index) }),
+    check(state, { at, acknowledged: acknowledgedBy(run, index), notifications: run.notifications }),
   )
 }
 
@@ -80,18 +83,17 @@ export async function simulate(
 interface Situation {
   readonly at: number
   readonly acknowledged: Acknowledged
+  readonly notifications: TracedRun['notifications']
 }
 
 /** Everything that was acknowledged is there, and nothing that SQLite does not have. */
 async function checkKill(state: DiskState, situation: Situation): Promise<readonly string[]> {
   const { at, acknowledged } = situation
   const found = await recover(state, at)
-  const reference = await recover(await recoveredBySqlite(state), at)
   return [
     ...unexpected(found),
-    ...differences('alerts', found.alerts, reference.alerts),
-    ...differences('silences', found.silences, reference.silences),
-    ...(found.groups.join() === reference.groups.join() ? [] : ['other groups than in the database']),
+    ...(await differencesFromSqlite(found, { state, at })),
+    ...missingLogEntries(situation, found),
     ...missingAlerts(situation, found.alerts),
     ...missingInHistory(situation, found),
     ...[...acknowledged.silences].flatMap(([comment, expected]) => {
@@ -106,11 +108,9 @@ async function checkKill(state: DiskState, situation: Situation): Promise<readon
 async function checkPowerLoss(state: DiskState, situation: Situation): Promise<readonly string[]> {
   const { at, acknowledged } = situation
   const found = await recover(state, at)
-  const reference = await recover(await recoveredBySqlite(state), at)
   return [
     ...unexpected(found),
-    ...differences('alerts', found.alerts, reference.alerts),
-    ...differences('silences', found.silences, reference.silences),
+    ...(await differencesFromSqlite(found, { state, at })),
     ...[...acknowledged.silences].flatMap(([comment, expected]) =>
       expected === 'active' && found.silences.get(comment) !== 'active' ? [`${comment} is lost`] : [],
     ),
@@ -127,15 +127,29 @@ function unexpected({ complaints, leftovers }: RecoveredState): readonly string[
   return [...complaints.map((line) => `logs ${line.trim()}`), ...leftovers.map((name) => `leaves ${name}`)]
 }
 
-function differences(
-  what: string,
-  found: ReadonlyMap<string, unknown>,
-  reference: ReadonlyMap<string, unknown>,
-): readonly string[] {
-  const names = new Set([...found.keys(), ...reference.keys()])
-  return [...names]
-    .filter((name) => found.get(name) !== reference.get(name))
-    .map((name) => `${what}: ${name} is ${found.get(name)}, and ${reference.get(name)} in the database`)
+/** Compares what a server has recovered with what it has if SQLite alone recovers the same files. */
+async function differencesFromSqlite(
+  found: RecoveredState,
+  { state, at }: { readonly state: DiskState; readonly at: number },
+): Promise<readonly string[]> {
+  const reference = await recover(await recoveredBySqlite(state), at)
+  return (['alerts', 'silences', 'timers', 'notified'] as const).flatMap((what) =>
+    [...new Set([...found[what].keys(), ...reference[what].keys()])]
+      .filter((name) => found[what].get(name) !== reference[what].get(name))
+      .map((name) => `${what}: ${name} is ${found[what].get(name)}, and ${reference[what].get(name)} in the database`),
+  )
+}
+
+/** A notification is in the notification log before the next one of its group is sent, and stays there until its entry expires. */
+function missingLogEntries({ at, notifications }: Situation, { notified }: RecoveredState): readonly string[] {
+  return [...notified].flatMap(([name, loggedAt]) => {
+    const sentAt = notifications
+      .get(name)
+      ?.filter((arrival) => arrival < Math.floor(at))
+      .at(-2)
+    const isMissing = sentAt !== undefined && at < sentAt + logEntryLifetime && loggedAt < sentAt
+    return isMissing ? [`the notification of ${name} at ${sentAt} is not in the notification log`] : []
+  })
 }
 
 /** A changed end is persisted within a second; everything else about an alert before the acknowledgement. */
@@ -207,7 +221,7 @@ function describe(event: TraceEvent | undefined): string {
   if (event.kind === 'acknowledge') return event.kind
   // The header of a frame in SQLite's log, or of the log itself, is written by a call of its own.
   const part = event.kind === 'write' && event.data.length < 512 ? ' header' : ''
-  return `${event.kind}${part} ${event.file || 'directory'}`
+  return `${event.kind}${part} ${event.file.replace(/(?<=\.corrupt)-[\dT-]+Z/, '') || 'directory'}`
 }
 
 /** The directory after the last operation of a trace. */

@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { dataDirectory, serverCommand, startRouter } from '../support/processes/alert-router.ts'
 import type { Random } from '../support/random.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
+import { openWebhookSink } from '../support/servers/webhook-sink.ts'
 import type { DiskState } from './disk-replay.ts'
 import { acknowledgingFlag, parseTrace, straceCommand, type TraceEvent } from './file-trace.ts'
 
@@ -32,16 +33,26 @@ export interface Trace {
 
 export interface TracedRun extends Trace {
   readonly requests: readonly LoadRequest[]
+  /** When the webhook has received notifications, by the name of their group. */
+  readonly notifications: ReadonlyMap<string, readonly number[]>
 }
 
 /** Retention and collection are short, so the trace has deletions and compaction in it. */
 export const loadFlags = ['--data.retention=2s', '--data.maintenance-interval=500ms', '--alerts.gc-interval=300ms']
 
-/** Groups flush and are logged; the receiver has no integration that could fail. */
-export const loadConfiguration = `
-route: { receiver: team, group_by: [alertname], group_wait: 100ms, group_interval: 300ms, repeat_interval: 1s }
-receivers: [{ name: team }]
+/** Returns a configuration in which all groups flush often, and a tenth of them notify a webhook every second. */
+export function loadConfiguration(webhookUrl: string): string {
+  return `
+route:
+  receiver: none
+  group_by: [alertname]
+  group_wait: 100ms
+  group_interval: 300ms
+  repeat_interval: 1s
+  routes: [{ receiver: team, matchers: ['alertname =~ ".*0"'] }]
+receivers: [{ name: none }, { name: team, webhook_configs: [{ url: '${webhookUrl}' }] }]
 `
+}
 
 /** The first requests change this many alerts each, so often that the log of alerts is compacted. */
 const bursts = { requests: 9, alerts: 900 }
@@ -64,9 +75,17 @@ export async function traceLoad({
   readonly random: Random
 }): Promise<TracedRun> {
   await using scratch = await scratchDirectory()
+  const notifications = new Map<string, readonly number[]>()
+  await using sink = await openWebhookSink({
+    record: false,
+    onArrival({ at, payload }) {
+      const { alertname = '' } = payload.groupLabels
+      notifications.set(alertname, [...(notifications.get(alertname) ?? []), at])
+    },
+  })
   const traceFile = join(scratch.path, 'trace')
   const options = {
-    configFile: await scratch.write('alertmanager.yml', loadConfiguration),
+    configFile: await scratch.write('alertmanager.yml', loadConfiguration(sink.url)),
     directory: scratch.path,
     flags: [...loadFlags, acknowledgingFlag],
     program: [...straceCommand(traceFile), ...serverCommand],
@@ -101,6 +120,7 @@ export async function traceLoad({
     initial: new Map(),
     events: parseTrace(readFileSync(traceFile, 'latin1'), dataDirectory('tocsin', scratch.path)),
     requests: sent,
+    notifications,
   }
 }
 

@@ -9,6 +9,7 @@ import { dataFiles } from '../../src/storage/sqlite/data-files.ts'
 import { filesIn } from '../support/corruption/storage-sample.ts'
 import { dataDirectory, serverCommand, startRouter } from '../support/processes/alert-router.ts'
 import { memoryDirectory, scratchDirectory } from '../support/scratch-directory.ts'
+import { openWebhookSink } from '../support/servers/webhook-sink.ts'
 import { entryMessage, silenceMessage } from '../support/storage/snapshot-encoder.ts'
 import { DiskReplay, type DiskState, writeState } from './disk-replay.ts'
 import { parseTrace, straceCommand } from './file-trace.ts'
@@ -51,8 +52,9 @@ async function traceFrom(initial: DiskState): Promise<Trace> {
   const traceFile = join(scratch.path, 'trace')
   const directory = dataDirectory('tocsin', scratch.path)
   writeState(initial, directory)
+  await using sink = await openWebhookSink({ record: false })
   await using router = await startRouter('tocsin', {
-    configFile: await scratch.write('alertmanager.yml', loadConfiguration),
+    configFile: await scratch.write('alertmanager.yml', loadConfiguration(sink.url)),
     directory: scratch.path,
     flags: loadFlags,
     program: [...straceCommand(traceFile), ...serverCommand],

@@ -30,7 +30,7 @@ export function createRedactor(secrets: Iterable<string>): Redactor {
     .map(secretPattern)
   return (text) => {
     const lowerCase = text.toLowerCase()
-    const found = patterns.filter(({ landmarks }) => landmarks.some((part) => lowerCase.includes(part)))
+    const found = patterns.filter((pattern) => pattern.mayBeIn(lowerCase))
     return found.reduce((result, { expression }) => result.replace(expression, redacted), text)
   }
 }

@@ -2,15 +2,9 @@
 
 /** How to find one secret in a text. */
 interface SecretPattern {
-  /**
-   * A part of the secret that is the same in all encodings except Base64, and a part of each Base64 encoding. All are in lower case. A
-   * text without any of these parts does not contain the secret.
-   */
-  readonly landmarks: readonly string[]
-  /**
-   * Matches all occurrences. Read this only if the text contains a landmark: searching for landmarks is much faster, and the expression is
-   * created when it is first read.
-   */
+  /** Returns false for nearly all texts that do not contain the secret, much faster than `expression`. The text must be in lower case. */
+  mayBeIn(lowerCase: string): boolean
+  /** Matches all occurrences. It is created when it is first read. */
   readonly expression: RegExp
 }
 
@@ -23,21 +17,50 @@ const minBase64Length = 6
  */
 export function secretPattern(secret: string): SecretPattern {
   const encodings = secret.length < minBase64Length ? [] : [0, 1, 2].map((offset) => base64Part(secret, offset))
-  const landmarks = [secret.split(/[^A-Za-z0-9]+/), ...encodings.map(({ text }) => text.split(/[+/]/))]
+  const words = wordsOf(secret)
+  const base64Words = encodings.map(({ text }) => wordsOf(text))
   const createExpression = (): RegExp => {
     const alternatives = encodings.map(
       ({ text, hasStart }) => `${hasStart ? '' : '[\\w+/-]'}${text.replace(/[+/]/g, base64Sign)}[\\w+/-]?=*`,
     )
-    return new RegExp([secret.replace(/\\+|[^A-Za-z0-9]/gu, anyEncoding), ...alternatives].join('|'), 'giu')
+    return new RegExp([inAnyEncoding(secret), ...alternatives].join('|'), 'giu')
   }
   let expression: RegExp | undefined
+  let beginning: RegExp | undefined
   return {
-    landmarks: landmarks.map((words) => longest(words).toLowerCase()),
+    mayBeIn(lowerCase) {
+      const hasAll = (parts: readonly string[]): boolean => parts.every((part) => lowerCase.includes(part))
+      if (base64Words.some(hasAll)) return true
+      if (!hasAll(words)) return false
+      beginning ??= beginningOf(secret)
+      return beginning.test(lowerCase)
+    },
     get expression() {
       expression ??= createExpression()
       return expression
     },
   }
+}
+
+/** Returns the parts of a text that escaping does not change, in lower case, the longest first. */
+function wordsOf(text: string): readonly string[] {
+  return text
+    .split(/[^A-Za-z0-9]+/)
+    .map((word) => word.toLowerCase())
+    .sort((a, b) => b.length - a.length)
+}
+
+/**
+ * Returns an expression for a secret up to the end of its first word. The path of a URL is a secret, and is often as ordinary as `/alerts`.
+ * Finding the word first, and then looking back for the slash in all its encodings, is much faster than the other way round.
+ */
+function beginningOf(secret: string): RegExp {
+  const [, signs = '', word = ''] = /^([!-/:-@]*)([A-Za-z0-9]*)/.exec(secret) ?? []
+  return new RegExp(`${word}(?<=${inAnyEncoding(signs)}${word})`, 'i')
+}
+
+function inAnyEncoding(text: string): string {
+  return text.replace(/\\+|[^A-Za-z0-9]/gu, anyEncoding)
 }
 
 /**
@@ -91,8 +114,4 @@ function base64Part(secret: string, offset: number): { readonly text: string; re
 /** Returns a pattern for the Base64 character `+` or `/`. URLs and JSON may contain these characters in another form. */
 function base64Sign(sign: string): string {
   return sign === '+' ? '(?:[+-]|%2B)' : '(?:[/_]|\\\\/|%2F)'
-}
-
-function longest(texts: readonly string[]): string {
-  return texts.reduce((a, b) => (b.length > a.length ? b : a), '')
 }

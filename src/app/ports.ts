@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { GossipClusterOptions } from '../cluster/gossip/gossip-cluster.ts'
 import { HostResolver } from '../dns/host-resolver.ts'
-import type { Clock } from '../event-loop/clock.ts'
+import { type Clock, utilizationMeter } from '../event-loop/clock.ts'
 import { WorkerPool } from '../event-loop/worker-pool.ts'
 import type { HistoryFile, HistoryStore } from '../history/history-entry.ts'
 import { HistoryThread } from '../history/history-thread.ts'
@@ -58,7 +58,13 @@ export function systemPorts({ clock, logSink }: { clock: Clock; logSink: LogSink
     network: new HttpNetwork({ clock, lookup, authorities, version }),
     mail: new SmtpTransport({ clock, lookup, authorities }),
     openStorage: openSqliteStorage,
-    openHistory: (file) => new HistoryThread(new WorkerPool({ clock, file: workerFile }), file),
+    openHistory: (file) =>
+      new HistoryThread({
+        pool: new WorkerPool({ clock, file: workerFile }),
+        file,
+        clock,
+        utilization: utilizationMeter(),
+      }),
     openCluster: async (options) => (await import('../cluster/gossip/gossip-cluster.ts')).openGossipCluster(options),
     async openTraceExporter(config, onFailure) {
       if (usesSystemAuthorities(config.tlsConfig)) await authorities.install()

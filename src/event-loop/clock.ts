@@ -1,5 +1,6 @@
 // The only source of time and timers. All other code receives a `Clock` as a parameter.
 
+import { performance as nodePerformance } from 'node:perf_hooks'
 import type { Duration, Instant } from '../model/time/instant.ts'
 import { type Timer, TimerQueue } from './timer-queue.ts'
 
@@ -109,4 +110,15 @@ export function withTimeout(timeout: Duration, work: Promise<void>, clock: Clock
       resolve()
     })
   })
+}
+
+/** Returns a function that returns the share of the time since its last call, from 0 to 1, in which the event loop was not idle. */
+export function utilizationMeter(): () => number {
+  const { eventLoopUtilization } = nodePerformance
+  let last = eventLoopUtilization()
+  return () => {
+    const before = last
+    last = eventLoopUtilization()
+    return eventLoopUtilization(last, before).utilization
+  }
 }

@@ -180,6 +180,8 @@ export type TocsinEvent =
       /** The size of the written event. Undefined if the write failed. */
       readonly bytes: number | undefined
     }
+  /** Emitted when the history has dropped an entry, because too many are waiting to be written. */
+  | { readonly type: 'history entry dropped' }
   /** Emitted when the event recorder has dropped an event, because too many are waiting. `output` is undefined if they wait for all outputs. */
   | { readonly type: 'event dropped'; readonly eventType: string; readonly output?: string }
   | { readonly type: 'event output failed'; readonly output: string; readonly error: string }

@@ -5,17 +5,21 @@ import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import Database from 'better-sqlite3'
 import type { Clock } from '../event-loop/clock.ts'
 import type { Duration, Instant } from '../model/time/instant.ts'
+import { backlogTable, HistoryBacklog } from './history-backlog.ts'
 import type {
   HistoryAlert,
   HistoryBatch,
+  HistoryDetails,
   HistoryEntry,
   HistoryFile,
+  HistoryFileStatus,
   HistoryPage,
   HistoryQuery,
-  HistoryStatus,
   HistorySummary,
   HistorySummaryQuery,
+  SerializedBatch,
   StoredConfig,
+  TextPairs,
 } from './history-entry.ts'
 import { searchHistory } from './search-history.ts'
 import { summarizeHistory } from './summarize-history.ts'
@@ -81,7 +85,7 @@ const payloadBlocks = `
 `
 
 /** The statements that lead from each version of the tables to the next one. A new file goes through all of them. */
-const migrations: readonly string[] = [firstSchema, configTables, payloadTable, payloadBlocks]
+const migrations: readonly string[] = [firstSchema, configTables, payloadTable, payloadBlocks, backlogTable]
 
 /** How long the text of a block gets, in characters. Larger blocks are hardly smaller on disk, and take longer to read. */
 const payloadBlockLength = 65_536
@@ -95,6 +99,7 @@ export class HistoryDatabase implements Disposable {
   readonly #maxSize: number
   readonly #clock: Pick<Clock, 'now'>
   readonly #statements: ReturnType<typeof prepareStatements>
+  readonly #backlog: HistoryBacklog
 
   /**
    * Opens or creates the file.
@@ -106,6 +111,7 @@ export class HistoryDatabase implements Disposable {
     this.#maxSize = maxSize
     this.#clock = clock
     this.#database = new Database(path)
+    this.#backlog = new HistoryBacklog(this.#database)
     try {
       this.#database.pragma('locking_mode = EXCLUSIVE')
       this.#database.pragma('journal_mode = WAL')
@@ -120,38 +126,46 @@ export class HistoryDatabase implements Disposable {
     }
   }
 
-  get status(): HistoryStatus {
+  get status(): HistoryFileStatus {
     const pragma = (name: string): number => Number(this.#database.pragma(name, { simple: true }))
     return {
-      lastId: this.#statements.lastId.get() ?? 0,
+      lastId: Math.max(this.#statements.lastId.get() ?? 0, this.#backlog.lastId),
+      backlog: this.#backlog.size,
       size: (pragma('page_count') - pragma('freelist_count')) * pragma('page_size'),
     }
   }
 
   /** Writes a batch in one transaction, and deletes old entries. */
-  write({ entries, repetitions }: HistoryBatch): HistoryStatus {
-    const deleteBefore = this.#clock.now() - this.#retention
-    this.#database
-      .transaction(() => {
-        for (const entry of entries) this.#insert(entry)
-        this.#insertPayloads(entries)
-        for (const { id, until, times } of repetitions) this.#statements.repeat.run(until, times, id)
-        this.#delete(this.#statements.endedBefore.all(deleteBefore, deleteBefore, deletedAtOnce))
-        if (this.status.size > this.#maxSize) this.#delete(this.#statements.oldest.all(deletedAtOnce))
-      })
-      .immediate()
+  write(batch: HistoryBatch): HistoryFileStatus {
+    this.#indexBacklog()
+    this.#database.transaction(() => this.#insertBatch(batch)).immediate()
+    return this.status
+  }
+
+  /** Writes a batch to the backlog. It is indexed by `indexOldest`, or else before the next `write` or search. */
+  append(batch: SerializedBatch): HistoryFileStatus {
+    this.#backlog.append(batch)
+    return this.status
+  }
+
+  /** Moves the oldest batch of the backlog into the tables, and deletes old entries. */
+  indexOldest(): HistoryFileStatus {
+    this.#backlog.moveOldest((batch) => this.#insertBatch(batch))
     return this.status
   }
 
   search(query: HistoryQuery): HistoryPage {
+    this.#indexForReader()
     return searchHistory(this.#database, query, this.#clock)
   }
 
   summarize(query: HistorySummaryQuery): HistorySummary {
+    this.#indexForReader()
     return summarizeHistory(this.#database, query, this.#clock)
   }
 
   configAt(time: Instant): StoredConfig | undefined {
+    this.#indexForReader()
     return this.#statements.configAt.get(time)
   }
 
@@ -197,13 +211,41 @@ export class HistoryDatabase implements Disposable {
       .immediate()
   }
 
+  #indexBacklog(): void {
+    for (let { batches } = this.#backlog.size; batches > 0; batches--) this.indexOldest()
+  }
+
+  #indexForReader(): void {
+    try {
+      this.#indexBacklog()
+    } catch {
+      // The disk may be full. The earlier entries can still be read, and the next write reports the problem.
+    }
+  }
+
+  #insertBatch({ entries, repetitions }: HistoryBatch): void {
+    const statements = this.#statements
+    // A batch arrives a second time if its thread has ended between the commit and the reply.
+    const lastId = statements.lastId.get() ?? 0
+    const added = entries.filter(({ id }) => id > lastId)
+    for (const entry of added) this.#insert(entry)
+    this.#insertPayloads(added)
+    for (const { id, until, times } of repetitions) statements.repeat.run(until, times, id)
+    const deleteBefore = this.#clock.now() - this.#retention
+    this.#delete(statements.endedBefore.all(deleteBefore, deleteBefore, deletedAtOnce))
+    if (this.status.size > this.#maxSize) this.#delete(statements.oldest.all(deletedAtOnce))
+  }
+
   #insert(entry: HistoryEntry): void {
-    const { id, at, kind, groupKey, receiver, integration, alerts = [], details } = entry
+    const { id, at, kind, groupKey, receiver, integration, alerts = [], annotations } = entry
+    const details = annotations
+      ? { ...entry.details, annotations: Object.fromEntries(pairsOf(annotations)) }
+      : entry.details
     const { insertEntry, insertEntryAlert, insertEntryText } = this.#statements
     const group = groupKey === undefined ? null : this.#groupId(groupKey)
     const json = details === undefined ? null : JSON.stringify(details)
     insertEntry.run(id, at, at, kind, group, receiver ?? null, integration ?? null, alerts.length, json)
-    const text = searchableText(entry)
+    const text = searchableText(receiver, details)
     let isIndexed = text === ''
     for (const alert of alerts) {
       const known = this.#statements.findAlert.get(alert.fingerprint)
@@ -288,12 +330,12 @@ export class HistoryDatabase implements Disposable {
   }
 }
 
-function pairsOf({ names, values }: NonNullable<HistoryAlert['labels']>): readonly (readonly [string, string])[] {
+function pairsOf({ names, values }: TextPairs): readonly (readonly [string, string])[] {
   return names.map((name, i) => [name, values[i] ?? ''])
 }
 
 /** Returns the text by which the full-text search finds an entry. The labels of its alerts have an index of their own. */
-function searchableText({ receiver, details = {} }: HistoryEntry): string {
+function searchableText(receiver: string | undefined, details: HistoryDetails = {}): string {
   const { annotations = {}, error, comment, createdBy, matchers = [], silence, by = [] } = details
   const texts = [receiver, ...Object.values(annotations), error, comment, createdBy, ...matchers, silence, ...by]
   return texts.filter((text) => text !== undefined && text !== '').join('\n')

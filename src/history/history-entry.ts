@@ -8,6 +8,8 @@ import { type Duration, day, type Instant } from '../model/time/instant.ts'
 export const historyKinds = [
   /** An alert was received for the first time, or again after it had resolved. */
   'alert firing',
+  /** A firing alert was received with other annotations. */
+  'alert changed',
   'alert resolved',
   /** The alert ended because no client resent it. */
   'alert expired',
@@ -34,7 +36,7 @@ export const sentByOther = 'sent by another member'
 
 export type HistoryKind = (typeof historyKinds)[number]
 
-/** An alert that an entry is about. Only the entry `alert firing` has the labels. Later entries refer to them by the fingerprint. */
+/** An alert that an entry is about. Only entries about receiving it have the labels. Other entries refer to them by the fingerprint. */
 export interface HistoryAlert {
   readonly fingerprint: Fingerprint
   readonly labels?: TextPairs
@@ -87,9 +89,11 @@ export interface HistoryEntry {
   readonly integration?: string
   readonly alerts?: readonly HistoryAlert[]
   readonly details?: HistoryDetails
+  /** The annotations of the alert. They are stored as `details.annotations`, but are much faster to copy in this form. */
+  readonly annotations?: TextPairs
   /** The text of the loaded configuration, without its secrets. Undefined if an earlier entry has the same text. */
   readonly configText?: string
-  /** What was sent to an integration, without secrets. */
+  /** What was sent to an integration, without secrets. Empty or undefined if it is not recorded. */
   readonly payload?: string
 }
 
@@ -116,6 +120,22 @@ export interface HistoryBatch {
   readonly repetitions: readonly HistoryRepetition[]
 }
 
+/** A batch in the format of `serialize` from `node:v8`, which the backlog stores without reading it. */
+export interface SerializedBatch {
+  readonly bytes: Uint8Array
+  /** The number of its entries and repetitions. */
+  readonly entries: number
+  /** The id of its last entry; 0 when there is none. */
+  readonly lastId: number
+}
+
+/** How much is on disk, but not indexed yet. */
+export interface BacklogSize {
+  readonly batches: number
+  readonly entries: number
+  readonly bytes: number
+}
+
 /** The file of the history, and how much it may contain. */
 export interface HistoryFile {
   /** The path, or `:memory:`. */
@@ -132,6 +152,11 @@ export interface HistoryStatus {
   readonly lastId: number
   /** In bytes. */
   readonly size: number
+}
+
+/** The status, with the size of the file's backlog. */
+export interface HistoryFileStatus extends HistoryStatus {
+  readonly backlog: BacklogSize
 }
 
 /** Selects entries. All conditions have to be met. */
@@ -166,7 +191,7 @@ export interface HistoryPosition {
 }
 
 /** An entry as it is stored. */
-export interface StoredEntry extends Omit<HistoryEntry, 'alerts' | 'configText' | 'payload'> {
+export interface StoredEntry extends Omit<HistoryEntry, 'alerts' | 'annotations' | 'configText' | 'payload'> {
   /** The time of the last repetition. Equal to `at` if there was none. */
   readonly until: Instant
   readonly times: number

@@ -7,11 +7,12 @@ import type { HistoryDatabase } from './history-database.ts'
 import type {
   HistoryBatch,
   HistoryFile,
+  HistoryFileStatus,
   HistoryPage,
   HistoryQuery,
-  HistoryStatus,
   HistorySummary,
   HistorySummaryQuery,
+  SerializedBatch,
   StoredConfig,
 } from './history-entry.ts'
 
@@ -44,14 +45,22 @@ export function historyJobs(clock: Pick<Clock, 'now'>) {
   }
 
   return {
-    historyStatus: (file: HistoryFile): Promise<HistoryStatus> => use(file, ({ status }) => status),
+    historyStatus: (file: HistoryFile): Promise<HistoryFileStatus> => use(file, ({ status }) => status),
     writeHistory: ({
       file,
       batch,
     }: {
       readonly file: HistoryFile
       readonly batch: HistoryBatch
-    }): Promise<HistoryStatus> => use(file, (database) => database.write(batch)),
+    }): Promise<HistoryFileStatus> => use(file, (database) => database.write(batch)),
+    appendHistory: ({
+      file,
+      batch,
+    }: {
+      readonly file: HistoryFile
+      readonly batch: SerializedBatch
+    }): Promise<HistoryFileStatus> => use(file, (database) => database.append(batch)),
+    indexHistory: (file: HistoryFile): Promise<HistoryFileStatus> => use(file, (database) => database.indexOldest()),
     searchHistory: ({
       file,
       query,

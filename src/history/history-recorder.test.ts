@@ -11,15 +11,17 @@ function setUp({ lastId = 0 } = {}) {
   const clock = new ManualClock(0)
   const bus = new EventBus()
   const problems: TocsinEvent[] = []
-  for (const type of ['storage failed', 'storage recovered'] as const) bus.on(type, (event) => problems.push(event))
+  for (const type of ['storage failed', 'storage recovered', 'history entry dropped'] as const)
+    bus.on(type, (event) => problems.push(event))
   const batches: HistoryBatch[] = []
-  const disk = { isFull: false }
+  const disk = { isFull: false, onWrite: () => {} }
   const store: HistoryStore = {
     path: 'history.db',
     status: async () => ({ lastId, size: 0 }),
     write: async (batch) => {
       if (disk.isFull) throw new Error('no space left')
       batches.push(batch)
+      disk.onWrite()
       return { lastId, size: 7 }
     },
     search: async () => ({ entries: [] }),
@@ -78,6 +80,16 @@ test('what happens again extends its entry, before and after the entry is writte
   ])
 })
 
+test('a flush ends although new entries arrive during each write', async () => {
+  const { clock, recorder, open, writtenGroups, disk } = setUp()
+  disk.onWrite = () => open('later')
+  open('a')
+  await recorder.flush()
+  expect(writtenGroups()).toEqual(['a'])
+  await clock.advance(1000)
+  expect(writtenGroups()).toEqual(['a', 'later'])
+})
+
 test('an entry covers at most a day', async () => {
   const { clock, failAttempt, batches } = setUp()
   failAttempt(1)
@@ -107,10 +119,11 @@ test('a failed write is retried, and loses nothing', async () => {
 })
 
 test('entries are dropped and counted when too many wait', async () => {
-  const { recorder, open, writtenGroups, disk } = setUp()
+  const { recorder, open, writtenGroups, problems, disk } = setUp()
   disk.isFull = true
   for (let i = 0; i < 50_003; i++) open(`${i}`)
   expect(recorder.dropped).toBe(3)
+  expect(problems.filter(({ type }) => type === 'history entry dropped')).toHaveLength(3)
   expect(recorder.recorded.get('group opened')).toBe(50_003)
   disk.isFull = false
   await recorder[Symbol.asyncDispose]()

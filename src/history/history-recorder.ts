@@ -1,14 +1,14 @@
-// Writes the history. Listens to the event bus, collects entries in memory, and writes them about once a second. Alerts and notifications
-// never wait for the history. If entries cannot be written fast enough, some are dropped.
+// Listens to the event bus, and turns the events that are worth keeping into entries of the history.
 
-import type { Clock, Timer } from '../event-loop/clock.ts'
+import type { Clock } from '../event-loop/clock.ts'
 import type { EventOf, IntegrationRef } from '../events/event.ts'
 import type { EventBus } from '../events/event-bus.ts'
 import { type Alert, isResolvedAt } from '../model/alert.ts'
 import type { Fingerprint } from '../model/labels/fingerprint.ts'
+import type { LabelSet } from '../model/labels/label-set.ts'
 import type { Notification } from '../model/notification.ts'
 import type { Silence } from '../model/silence.ts'
-import { type Duration, type Instant, second } from '../model/time/instant.ts'
+import { type Duration, hour, type Instant } from '../model/time/instant.ts'
 import {
   type HistoryAlert,
   type HistoryEntry,
@@ -16,22 +16,15 @@ import {
   type HistoryStore,
   maxEntrySpan,
   sentByOther,
+  type TextPairs,
 } from './history-entry.ts'
+import { type BuildEntry, HistoryQueue, type QueuedEntry } from './history-queue.ts'
 
-/** How long an entry waits at most before it is written. */
-const writeDelay: Duration = second
-
-/** The time after which a failed write is retried. */
-const retryDelay: Duration = 10 * second
-
-/** How many entries are written at once. */
-const maxBatch = 5000
-
-/** How many entries can wait. Further entries are dropped. */
-const maxPending = 50_000
-
-/** How many characters the payloads that wait can have together. Further entries have no payload. */
-const maxPendingPayloads = 32 * 1024 * 1024
+/**
+ * For this long, further changes of an alert's annotations only extend the entry of the first one. An annotation that contains a measured value
+ * changes with each resend.
+ */
+const changeSpan: Duration = hour
 
 /** The maximum length of the error report about a configuration, in characters. A configuration may have hundreds of errors. */
 const maxConfigError = 4000
@@ -44,15 +37,6 @@ export interface HistoryRecorderOptions {
   readonly configText: () => string
   /** Whether to record what is sent to the integrations. */
   readonly hasPayloads: boolean
-}
-
-/** An entry that is extended if the same thing happens again. */
-interface Draft {
-  readonly entry: Omit<HistoryEntry, 'id'>
-  /** Undefined until the entry is written for the first time. */
-  id?: number
-  until: Instant
-  times: number
 }
 
 type EntryFields = Omit<HistoryEntry, 'id' | 'at' | 'kind'>
@@ -72,8 +56,8 @@ interface RepeatableEntry {
   readonly fields: () => EntryFields
 }
 
-interface LastDraft {
-  readonly draft: Draft
+interface LastEntry {
+  readonly entry: QueuedEntry
   readonly content: string
   position: number
 }
@@ -81,30 +65,26 @@ interface LastDraft {
 export class HistoryRecorder implements AsyncDisposable {
   readonly #options: HistoryRecorderOptions
   readonly #unsubscribe: readonly (() => void)[]
-  #pending: Draft[] = []
-  /** The entries that were extended since the last write, because the same thing happened again. */
-  #repeated = new Set<Draft>()
+  readonly #queue: HistoryQueue
+  /** The entry about the last change of each alert that has changed since it started firing. */
+  readonly #lastChanges = new Map<Fingerprint, QueuedEntry>()
   /** The last entries about each group, by group key and then by the subject of the entry. */
-  readonly #lastOfGroups = new Map<string, Map<string, LastDraft>>()
+  readonly #lastOfGroups = new Map<string, Map<string, LastEntry>>()
   /** The alerts whose expiry is recorded. An alert can leave several groups, and the store. */
   readonly #expired = new WeakSet<Alert>()
   readonly #recorded = new Map<HistoryKind, number>()
-  /** The length of all payloads that wait to be written, in characters. */
-  #pendingPayloads = 0
-  #dropped = 0
-  #size = 0
-  #lastId: number | undefined
-  #timer: Timer | undefined
-  #writing: Promise<void> | undefined
-  #hasFailed = false
   #lastConfigHash: number | undefined
 
   constructor(options: HistoryRecorderOptions) {
     this.#options = options
+    this.#queue = new HistoryQueue(options)
     const { bus } = options
     this.#unsubscribe = [
       bus.on('alert changed', ({ alert, previous }) => this.#alertChanged(alert, previous)),
-      bus.on('alert removed', ({ alert }) => this.#recordExpiry(alert)),
+      bus.on('alert removed', ({ alert }) => {
+        this.#lastChanges.delete(alert.labels.fingerprint)
+        this.#recordExpiry(alert)
+      }),
       bus.on('resolved alerts removed', ({ alerts }) => {
         for (const alert of alerts) this.#recordExpiry(alert)
       }),
@@ -115,22 +95,14 @@ export class HistoryRecorder implements AsyncDisposable {
       }),
       bus.on('notification stopped', (event) => this.#notificationStopped(event)),
       bus.on('notification attempted', (event) => this.#attempted(event)),
-      bus.on('notification sent', ({ integration, notification, reason, alerts, attempts, took, insteadOf, payload }) =>
-        this.#record('notification sent', {
-          groupKey: notification.groupKey,
-          ...fieldsOf(integration),
-          alerts: referencesTo(alerts),
-          details: { reason, attempts, took, ...(insteadOf !== undefined && { insteadOf }) },
-          ...this.#payloadFields(payload),
-        }),
-      ),
+      bus.on('notification sent', (event) => this.#sent(event)),
       bus.on('notification failed', ({ integration, groupKey, alerts, reason, lastError, attempts, payload }) =>
         this.#record('notification failed', {
           groupKey,
           alerts: referencesTo(alerts),
           ...fieldsOf(integration),
           details: { reason, error: lastError, attempts },
-          ...this.#payloadFields(payload),
+          payload: this.#payloadText(payload),
         }),
       ),
       bus.on('silence set', ({ silence, previous }) =>
@@ -151,59 +123,77 @@ export class HistoryRecorder implements AsyncDisposable {
 
   /** The number of entries that were dropped since the start. */
   get dropped(): number {
-    return this.#dropped
+    return this.#queue.dropped
   }
 
   /** The size of the data on disk after the last write, in bytes. */
   get size(): number {
-    return this.#size
+    return this.#queue.size
   }
 
   /** Writes all entries that are not on disk yet. Resolves even if the write fails. */
-  async flush(): Promise<void> {
-    await this.#writing
-    this.#hasFailed = false
-    while (!this.#hasFailed && this.#pending.length + this.#repeated.size > 0) await this.#write()
+  flush(): Promise<void> {
+    return this.#queue.flush()
   }
 
   /** Stops listening, and writes the remaining entries. */
   async [Symbol.asyncDispose](): Promise<void> {
     for (const unsubscribe of this.#unsubscribe) unsubscribe()
-    this.#timer?.cancel()
-    await this.flush()
-    this.#timer?.cancel()
+    await this.#queue[Symbol.asyncDispose]()
   }
 
-  /** Returns no payload if those that are waiting already need too much memory. */
-  #payloadFields(payload: (() => string) | undefined): Pick<HistoryEntry, 'payload'> {
-    if (payload === undefined || !this.#options.hasPayloads || this.#pendingPayloads > maxPendingPayloads) return {}
-    const text = payload()
-    this.#pendingPayloads += text.length
-    return { payload: text }
+  /** Returns the empty text if the payload is not recorded. */
+  #payloadText(payload: (() => string) | undefined): string {
+    return payload !== undefined && this.#options.hasPayloads && this.#queue.acceptsPayloads ? payload() : ''
+  }
+
+  #sent(event: EventOf<'notification sent'>): void {
+    const { notification, reason, attempts, took, insteadOf } = event
+    this.#record('notification sent', {
+      groupKey: notification.groupKey,
+      receiver: event.integration.receiver,
+      integration: integrationText(event.integration),
+      alerts: referencesTo(event.alerts),
+      details: insteadOf === undefined ? { reason, attempts, took } : { reason, attempts, took, insteadOf },
+      payload: this.#payloadText(event.payload),
+    })
   }
 
   #configLoaded(file: string, hash: number): void {
     const isNew = hash !== this.#lastConfigHash
     const configText = isNew ? { configText: this.#options.configText() } : {}
-    const draft = this.#record('config loaded', { details: { file, hash }, ...configText })
-    if (draft !== undefined) this.#lastConfigHash = hash
+    const entry = this.#record('config loaded', { details: { file, hash }, ...configText })
+    if (entry !== undefined) this.#lastConfigHash = hash
   }
 
-  /** Records an alert that has started firing, or that has resolved. Resent alerts and changed annotations are not recorded. */
+  /** Records an alert that has started firing, has resolved, or has other annotations. Alerts that are only resent are not recorded. */
   #alertChanged(alert: Alert, previous: Alert | undefined): void {
     const { clock } = this.#options
     const now = clock.now()
     const isResolved = isResolvedAt(alert, now)
     if (previous !== undefined && isResolvedAt(previous, now)) this.#recordExpiry(previous)
-    if (previous !== undefined && isResolvedAt(previous, now) === isResolved) return
-    const { labels, annotations, startsAt, endsAt } = alert
-    this.#record(isResolved ? 'alert resolved' : 'alert firing', {
-      alerts: [{ fingerprint: labels.fingerprint, labels: { names: labels.names, values: labels.values } }],
-      details: {
-        startsAt: startsAt.text,
-        ...(isResolved ? { endsAt: endsAt.text } : { annotations: annotations.toJSON() }),
-      },
-    })
+    if (previous === undefined || isResolvedAt(previous, now) !== isResolved) {
+      if (previous !== undefined) this.#lastChanges.delete(alert.labels.fingerprint)
+      this.#recordAlert(isResolved ? 'alert resolved' : 'alert firing', alert, now)
+    } else if (!isResolved && !previous.annotations.equals(alert.annotations)) {
+      this.#annotationsChanged(alert, now)
+    }
+  }
+
+  #annotationsChanged(alert: Alert, now: Instant): void {
+    const { fingerprint } = alert.labels
+    const last = this.#lastChanges.get(fingerprint)
+    if (last !== undefined && now - last.at < changeSpan) {
+      this.#queue.repeat(last, now)
+      return
+    }
+    const entry = this.#recordAlert('alert changed', alert, now)
+    if (entry !== undefined) this.#lastChanges.set(fingerprint, entry)
+  }
+
+  #recordAlert(kind: HistoryKind, alert: Alert, now: Instant): QueuedEntry | undefined {
+    this.#count(kind)
+    return this.#queue.add(now, entryAbout(alert, kind))
   }
 
   /** Records an alert that has ended although no client has resolved it. No event marks that moment, so the entry is added later. */
@@ -291,83 +281,44 @@ export class HistoryRecorder implements AsyncDisposable {
 
   /** Adds an entry about a group. If it is a repetition of an earlier entry, extends that entry instead. */
   #recordRepeatable({ kind, groupKey, subject, content, position, fields }: RepeatableEntry): void {
-    const ofGroup = this.#lastOfGroups.get(groupKey) ?? new Map<string, LastDraft>()
+    const ofGroup = this.#lastOfGroups.get(groupKey) ?? new Map<string, LastEntry>()
     this.#lastOfGroups.set(groupKey, ofGroup)
     const last = ofGroup.get(subject)
     const now = this.#options.clock.now()
     const isRepetition = last?.content === content && last.position === position - 1
-    if (isRepetition && now - last.draft.entry.at < maxEntrySpan) {
+    if (isRepetition && now - last.entry.at < maxEntrySpan) {
       last.position = position
-      last.draft.until = now
-      last.draft.times++
-      this.#repeated.add(last.draft)
-      this.#schedule(writeDelay)
+      this.#queue.repeat(last.entry, now)
       return
     }
-    const draft = this.#record(kind, { groupKey, ...fields() })
-    if (draft !== undefined) ofGroup.set(subject, { draft, content, position })
+    const entry = this.#record(kind, { groupKey, ...fields() })
+    if (entry !== undefined) ofGroup.set(subject, { entry, content, position })
   }
 
-  /** Adds an entry. If too many entries are waiting, drops the new one and returns undefined. */
-  #record(kind: HistoryKind, fields: EntryFields & { readonly at?: Instant }): Draft | undefined {
+  /** Adds an entry. Returns undefined if it was dropped. */
+  #record(kind: HistoryKind, fields: EntryFields & { readonly at?: Instant }): QueuedEntry | undefined {
+    this.#count(kind)
+    const build: BuildEntry = (id, at) => ({ id, at, kind, ...fields })
+    return this.#queue.add(fields.at ?? this.#options.clock.now(), build, fields.payload?.length)
+  }
+
+  #count(kind: HistoryKind): void {
     this.#recorded.set(kind, (this.#recorded.get(kind) ?? 0) + 1)
-    if (this.#pending.length >= maxPending) {
-      this.#dropped++
-      return undefined
-    }
-    const at = fields.at ?? this.#options.clock.now()
-    const draft: Draft = { entry: { ...fields, at, kind }, until: at, times: 1 }
-    this.#pending.push(draft)
-    this.#schedule(writeDelay)
-    return draft
   }
+}
 
-  #schedule(delay: Duration): void {
-    if (this.#writing !== undefined) return
-    const { clock } = this.#options
-    this.#timer ??= clock.at(clock.now() + delay, () => {
-      this.#timer = undefined
-      void this.#write()
-    })
+function entryAbout(alert: Alert, kind: HistoryKind): BuildEntry {
+  return (id, at) => {
+    const { labels, annotations, startsAt, endsAt } = alert
+    const alerts = [{ fingerprint: labels.fingerprint, labels: textPairsOf(labels) }]
+    return kind === 'alert resolved'
+      ? { id, at, kind, alerts, details: { startsAt: startsAt.text, endsAt: endsAt.text } }
+      : { id, at, kind, alerts, details: { startsAt: startsAt.text }, annotations: textPairsOf(annotations) }
   }
+}
 
-  #write(): Promise<void> {
-    this.#writing ??= this.#writeBatch().finally(() => {
-      this.#writing = undefined
-      if (this.#hasFailed) this.#schedule(retryDelay)
-      else if (this.#pending.length >= maxBatch) void this.#write()
-      else if (this.#pending.length + this.#repeated.size > 0) this.#schedule(writeDelay)
-    })
-    return this.#writing
-  }
-
-  async #writeBatch(): Promise<void> {
-    const { bus, store } = this.#options
-    const written = this.#pending.slice(0, maxBatch)
-    const repeated = this.#repeated
-    this.#repeated = new Set()
-    try {
-      this.#lastId ??= (await store.status()).lastId
-      for (const draft of written) draft.id ??= ++this.#lastId
-      const entries = written.map(({ entry, id }) => ({ ...entry, id: id as number }))
-      const repetitions = [...repeated].flatMap(({ id, until, times }) =>
-        id === undefined ? [] : [{ id, until, times }],
-      )
-      const { size } = await store.write({ entries, repetitions })
-      this.#size = size
-      this.#pending = this.#pending.slice(written.length)
-      this.#pendingPayloads = this.#pending.reduce((sum, { entry }) => sum + (entry.payload?.length ?? 0), 0)
-      // The entry of such a draft is not written yet, so its repetitions have to wait for the next write.
-      for (const draft of repeated) if (draft.id === undefined) this.#repeated.add(draft)
-      if (this.#hasFailed) bus.emit({ type: 'storage recovered', file: store.path })
-      this.#hasFailed = false
-    } catch (error) {
-      for (const draft of repeated) this.#repeated.add(draft)
-      this.#hasFailed = true
-      const message = error instanceof Error ? error.message : String(error)
-      bus.emit({ type: 'storage failed', file: store.path, tables: ['history'], error: message })
-    }
-  }
+function textPairsOf({ names, values }: LabelSet): TextPairs {
+  return { names, values }
 }
 
 /** Identifies alerts in an entry. Their labels are in earlier entries. */

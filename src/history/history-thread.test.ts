@@ -2,18 +2,76 @@
 
 import { readdirSync, writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { ManualClock } from '../../test/support/manual-clock.ts'
 import { scratchDirectory } from '../../test/support/scratch-directory.ts'
-import { SystemClock } from '../event-loop/clock.ts'
 import { WorkerPool } from '../event-loop/worker-pool.ts'
 import { workerFile } from '../package-files.ts'
+import { HistoryDatabase } from './history-database.ts'
+import type { HistoryBatch } from './history-entry.ts'
 import { HistoryThread } from './history-thread.ts'
 
 const firstEntry = { entries: [{ id: 1, at: 5, kind: 'config loaded' }], repetitions: [] } as const
 
-function open(path: string): HistoryThread {
-  const pool = new WorkerPool<never>({ clock: new SystemClock(), file: workerFile })
-  return new HistoryThread(pool, { path, retention: 1e13, maxSize: 1e9 })
+function open(
+  path: string,
+  { clock = new ManualClock(0), utilization = (): number => 1, maxSize = 1e9 } = {},
+): HistoryThread {
+  const pool = new WorkerPool<never>({ clock, file: workerFile })
+  return new HistoryThread({ pool, file: { path, retention: 1e13, maxSize }, clock, utilization })
 }
+
+/** Returns a batch that is large enough for the backlog. */
+function storm(firstId: number): HistoryBatch {
+  const ids = Array.from({ length: 200 }, (_, index) => firstId + index)
+  return { entries: ids.map((id) => ({ id, at: id, kind: 'group opened', groupKey: `${id}` })), repetitions: [] }
+}
+
+test('large batches are indexed when the server is no longer busy', async () => {
+  const clock = new ManualClock(0)
+  let utilization = 1
+  await using history = open(':memory:', { clock, utilization: () => utilization })
+  await history.write(storm(1))
+  await clock.advance(5000)
+  expect(await history.status()).toMatchObject({ lastId: 200, backlog: { entries: 200 } })
+  utilization = 0.1
+  await clock.advance(100)
+  expect(await history.status()).toMatchObject({ lastId: 200, backlog: { entries: 0 } })
+})
+
+test('a full backlog is indexed although the server is busy', async () => {
+  await using history = open(':memory:', { maxSize: 1000 })
+  await history.write(storm(1))
+  expect(await history.write(storm(201))).toMatchObject({ backlog: { batches: 1 } })
+})
+
+test('a search finds what an earlier process has left in the backlog, each entry once', async () => {
+  await using scratch = await scratchDirectory()
+  const path = `${scratch.path}/history.db`
+  {
+    await using history = open(path)
+    await history.write(storm(1))
+    await history.write(storm(1))
+    await history.write({ entries: [], repetitions: [{ id: 200, until: 300, times: 2 }] })
+  }
+  await using history = open(path)
+  const { entries } = await history.search({ limit: 500 })
+  expect(entries).toHaveLength(200)
+  expect(entries[0]).toMatchObject({ id: 200, groupKey: '200', times: 2 })
+})
+
+test('a batch that cannot be read is reported, and does not hold up the others', async () => {
+  await using scratch = await scratchDirectory()
+  const path = `${scratch.path}/history.db`
+  {
+    using database = new HistoryDatabase({ path, retention: 1e13, maxSize: 1e9, clock: new ManualClock(0) })
+    database.append({ bytes: Buffer.from('no batch'), entries: 1, lastId: 1 })
+  }
+  await using history = open(path)
+  await history.write(storm(2))
+  expect((await history.search({ limit: 500 })).entries).toHaveLength(200)
+  await expect(history.write(storm(202))).rejects.toThrow('could not be read')
+  expect(await history.write(storm(202))).toMatchObject({ lastId: 401 })
+})
 
 test('entries are found again after a restart', async () => {
   await using scratch = await scratchDirectory()

@@ -42,6 +42,24 @@ describe('the history', () => {
       )
   })
 
+  test('has one entry an hour for annotations that change again and again', async () => {
+    const withValue = (value: string) => post(alert('A', { ...lasting, annotations: { value } }))
+    await timeline(config({ route: { ...defaultTimings, group_wait: '2h' } }))
+      .at('0s', withValue('90'))
+      .at('1m', withValue('90'))
+      .at('2m', withValue('91'))
+      .at('3m', withValue('92'))
+      .at('62m', withValue('93'))
+      .until('63m')
+      .records(
+        '0s config loaded',
+        '0s alert firing: A',
+        '0s group opened',
+        '2m to 3m (2 times) alert changed: A',
+        '1h2m alert changed: A',
+      )
+  })
+
   test('says that an alert has ended because no client resent it', async () => {
     await timeline(usual)
       .at('0s', post(alert('A', { endsAt: '+2m' })))

@@ -22,6 +22,8 @@ const decisions: readonly HistoryKind[] = [
   'notification failed',
 ]
 
+const stateChanges: readonly HistoryKind[] = ['alert firing', 'alert resolved', 'alert expired']
+
 interface PastAlert {
   readonly labels: LabelSet
   readonly at: Instant
@@ -39,11 +41,12 @@ export async function explainPast(
     config: { file: routing.config.file, loadedAt: isoTime(routing.config.at) },
     routes: wireTrace(routing.routes),
   }
-  const lastChange = entries.find(({ kind }) => kind.startsWith('alert '))
-  if (lastChange === undefined) return { ...known, summary: 'The history has no such alert at that time.', groups: [] }
-  if (lastChange.kind !== 'alert firing')
+  if (entries.length === 0) return { ...known, summary: 'The history has no such alert at that time.', groups: [] }
+  // Undefined for an alert that has been firing for so long that only later entries were read.
+  const lastChange = entries.find(({ kind }) => stateChanges.includes(kind))
+  if (lastChange !== undefined && lastChange.kind !== 'alert firing')
     return { ...known, summary: `The alert was not firing. It had ended at ${isoTime(lastChange.at)}.`, groups: [] }
-  const since = entries.filter(({ until }) => until >= lastChange.at)
+  const since = entries.filter(({ until }) => until >= (lastChange?.at ?? 0))
   const made = since.filter(({ kind }) => decisions.includes(kind))
   if (routing === undefined) {
     const last = lastDecision(made, at)

@@ -10,6 +10,8 @@ export function historyText({ kind, receiver, integration, times, details = {} }
   switch (kind) {
     case 'alert firing':
       return 'The alert started firing.'
+    case 'alert changed':
+      return 'The annotations of the alert changed.'
     case 'alert resolved':
       return 'The alert resolved.'
     case 'alert expired':

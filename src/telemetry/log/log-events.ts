@@ -144,6 +144,7 @@ function describeSilence({ id, createdBy, comment, startsAt, endsAt, matchers }:
 function logStorage({ bus, logger, clock }: LogListenerOptions): readonly (() => void)[] {
   // The log lines are throttled, because a disk that is nearly full may fail and recover with every other write.
   const failures = new Map<string, Throttle>()
+  const drops = new Throttle(clock)
   const recoveries = new Throttle(clock)
   return [
     bus.on('storage failed', ({ file, tables, error }) => {
@@ -156,6 +157,14 @@ function logStorage({ bus, logger, clock }: LogListenerOptions): readonly (() =>
     }),
     bus.on('storage recovered', ({ file }) => {
       recoveries.pass((suppressed) => logger.info('Storage recovered', { file, ...countOf(suppressed) }))
+    }),
+    bus.on('history entry dropped', () => {
+      drops.pass((suppressed) =>
+        logger.warn(
+          'History entry dropped, because entries arrive faster than they can be written',
+          countOf(suppressed),
+        ),
+      )
     }),
     bus.on('storage opening', ({ directory, bytes }) =>
       logger.info('Reading the stored state', { directory, megabytes: Math.ceil(bytes / 1_000_000) }),

@@ -13,7 +13,7 @@ export type HistoryTopic = (typeof historyTopics)[number]
 
 const kindsOfTopic: Readonly<Record<HistoryTopic, readonly HistoryKind[]>> = {
   everything: [],
-  alerts: ['alert firing', 'alert resolved', 'alert expired'],
+  alerts: ['alert firing', 'alert changed', 'alert resolved', 'alert expired'],
   notifications: [
     'notification sent',
     'notification unnecessary',

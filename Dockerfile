@@ -10,7 +10,7 @@ WORKDIR /build
 COPY package.json package-lock.json .npmrc ./
 COPY scripts scripts
 RUN sh scripts/setup packages
-COPY tsconfig.json vite.config.ts vite.server.config.ts ./
+COPY tsconfig.json lingui.config.ts vite.config.ts vite.server.config.ts ./
 COPY src src
 RUN npm run build
 # Not needed at run time: a second Node.js, and SQLite's sources and binaries for other systems.

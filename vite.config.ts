@@ -4,13 +4,14 @@ import { fileURLToPath } from 'node:url'
 import locales from '@react-aria/optimize-locales-plugin'
 import react from '@vitejs/plugin-react'
 import { defineConfig, type Plugin } from 'vite'
+import { translationPlugins } from './scripts/translation-plugins.ts'
 
 export default defineConfig({
   root: 'src/ui',
   // Relative URLs work below any route prefix and behind any proxy.
   base: './',
-  // The page is in English: React Aria's translations would only make it larger.
-  plugins: [locales.vite({ locales: ['en-US'] }), react(), loadRe2jsOnDemand()],
+  // React Aria's translations into other languages would only make the page larger.
+  plugins: [locales.vite({ locales: ['en-US', 'zh-CN'] }), translationPlugins(), react(), loadRe2jsOnDemand()],
   build: {
     outDir: '../../dist/ui',
     emptyOutDir: true,

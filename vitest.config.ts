@@ -2,8 +2,10 @@
 // in a browser, and those that take long in real time. `npm test` leaves out the last two; `npm run test:all` has them all.
 
 import { defineConfig } from 'vitest/config'
+import { translationPlugins } from './scripts/translation-plugins.ts'
 
 export default defineConfig({
+  plugins: [translationPlugins()],
   test: {
     // The machines that this runs on have two cores.
     maxWorkers: 2,

@@ -133,7 +133,7 @@ describe('the style', () => {
   })
 
   test('files are named in kebab-case', () => {
-    expect(sourceFiles(sources).filter((file) => !/^[a-z0-9/-]+(?:\.gen)?\.tsx?$/.test(file))).toEqual([])
+    expect(sourceFiles(sources).filter((file) => !/^[a-z0-9/-]+(?:\.gen|\.d)?\.tsx?$/.test(file))).toEqual([])
   })
 
   test('no file is longer than 400 lines', () => {

@@ -7,6 +7,7 @@ import { RouterProvider } from '@tanstack/react-router'
 import { StrictMode } from 'react'
 import { I18nProvider } from 'react-aria-components'
 import { createRoot } from 'react-dom/client'
+import { language } from './i18n/language.ts'
 import { createPageRouter } from './router.tsx'
 import { createServices, ServicesProvider } from './services.tsx'
 import { applyTheme } from './theme/theme.ts'
@@ -14,13 +15,14 @@ import { applyTheme } from './theme/theme.ts'
 const services = createServices(new URL('.', location.href))
 const router = createPageRouter()
 applyTheme(services.settings.theme)
+document.documentElement.lang = language
 
 const root = document.querySelector('#root')
 if (root === null) throw new Error('the page has no #root')
 createRoot(root).render(
   <StrictMode>
-    {/* The page is always in English. Without this locale, React Aria would use the text direction of the browser's language. */}
-    <I18nProvider locale="en-US">
+    {/* Without this locale, React Aria would use the text direction of the browser's language. */}
+    <I18nProvider locale={language}>
       <QueryClientProvider client={services.queries}>
         <ServicesProvider services={services}>
           <RouterProvider router={router} />

@@ -29,8 +29,8 @@ test('the list begins with the most severe groups, and loads others when the use
   await page.getByText('The list has the first 50 of 200 groups.').waitFor({ state: 'attached' })
   // All numbers are about all alerts.
   await expect.poll(() => page.title()).toBe('(6000) Alerts · Tocsin')
-  await page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'Alerts 6000' }).waitFor()
-  await page.getByRole('region', { name: 'Overview' }).getByRole('button', { name: '3000 warning' }).waitFor()
+  await page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'Alerts 6,000' }).waitFor()
+  await page.getByRole('region', { name: 'Overview' }).getByRole('button', { name: '3,000 warning' }).waitFor()
   const first = page.locator('[data-index]').first()
   await first.getByText('30 critical').waitFor()
 
@@ -46,7 +46,13 @@ test('the list begins with the most severe groups, and loads others when the use
   await page.goto(`${fixture.router.url}/#/alerts?filter={instance="host-5999:9100"}`)
   await page.getByRole('button', { name: 'Something is wrong on host-5999' }).waitFor()
   await page.getByRole('link', { name: 'Silence this alert' }).click()
-  await page.getByText('Silences 1 of 6000 firing alerts').waitFor()
+  await page.getByText('Silences 1 of 6,000 firing alerts').waitFor()
   expect(await seriousFaults(page)).toEqual([])
   expect(opened.complaints).toEqual([])
+})
+
+test('the wall display shows the alerts of its view, even if they are not among the first of all alerts', async () => {
+  await using opened = await fixture.open('/wall?filter={severity="info"}')
+  await opened.page.getByText('1,500 info').waitFor()
+  expect(await opened.page.getByRole('listitem').first().innerText()).toMatch(/^30 × Alert/)
 })

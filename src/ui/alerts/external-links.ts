@@ -1,5 +1,6 @@
 // Finds the links of an alert to other programs: its runbook, its dashboard, and the source of the alert.
 
+import { t } from '@lingui/core/macro'
 import type { WireAlert } from '../../api/v2/schema.ts'
 import { safeHref } from '../components/text/safe-href.ts'
 import { labelOf } from '../filter/labels.ts'
@@ -18,10 +19,10 @@ export function externalLinks(
   grafanaUrl = grafanaOf(generatorURL),
 ): readonly ExternalLink[] {
   const links = [
-    { text: 'Runbook', url: labelOf(annotations, 'runbook_url') || labelOf(annotations, 'runbook') },
-    { text: 'Dashboard', url: labelOf(annotations, 'dashboard_url') || labelOf(annotations, 'dashboard') },
-    { text: 'Panel', url: grafanaUrl === undefined ? '' : panelUrl(annotations, grafanaUrl) },
-    { text: 'Source', url: generatorURL },
+    { text: t`Runbook`, url: labelOf(annotations, 'runbook_url') || labelOf(annotations, 'runbook') },
+    { text: t`Dashboard`, url: labelOf(annotations, 'dashboard_url') || labelOf(annotations, 'dashboard') },
+    { text: t`Panel`, url: grafanaUrl === undefined ? '' : panelUrl(annotations, grafanaUrl) },
+    { text: t`Source`, url: generatorURL },
   ]
   return links.flatMap(({ text, url }) => {
     const href = safeHref(url)

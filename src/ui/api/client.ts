@@ -1,5 +1,7 @@
 // The HTTP client for the server's API. Its URLs are relative to the URL of the page, so it works with any route prefix or proxy.
 
+import { t } from '@lingui/core/macro'
+
 /**
  * - `unreachable`: the server did not respond, or a gateway responded in its place with an error.
  * - `signed out`: the request requires a login.
@@ -75,11 +77,11 @@ export class ApiClient {
     // A proxy that requires a login responds with its login page, or redirects the request to that page.
     const isPage = response.headers.get('content-type')?.startsWith('text/html') ?? false
     if (response.status === 401 || (response.ok && (isPage || response.redirected))) {
-      throw new ApiError('signed out', response.status, 'The login has expired.')
+      throw new ApiError('signed out', response.status, t`The login has expired.`)
     }
     // A gateway responds with one of these statuses when the server behind it is down.
     if ([502, 503, 504].includes(response.status) && !isJson(response)) {
-      throw new ApiError('unreachable', response.status, `The server is not reachable (${response.status}).`)
+      throw new ApiError('unreachable', response.status, t`The server is not reachable (${response.status}).`)
     }
     if (!response.ok) throw new ApiError('refused', response.status, errorMessage(text, response.status))
     if (text.trim() === '') return undefined as T // the caller knows which paths have empty responses
@@ -105,7 +107,7 @@ export class ApiClient {
 
 /** Converts a network error to an ApiError. Returns the error of an aborted request unchanged. */
 function toApiError(error: unknown, signal: AbortSignal | null | undefined): unknown {
-  return signal?.aborted ? error : new ApiError('unreachable', 0, 'The server is not reachable.')
+  return signal?.aborted ? error : new ApiError('unreachable', 0, t`The server is not reachable.`)
 }
 
 function isJson(response: Response): boolean {
@@ -125,5 +127,5 @@ function errorMessage(text: string, status: number): string {
   } catch {
     // The text is not JSON.
   }
-  return text.trim().slice(0, 500) || `The server responded with status ${status}.`
+  return text.trim().slice(0, 500) || t`The server responded with status ${status}.`
 }

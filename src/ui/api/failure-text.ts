@@ -1,5 +1,6 @@
 // Explains to the user why a change failed, and what to do about it.
 
+import { t } from '@lingui/core/macro'
 import { ApiError } from './client.ts'
 
 /**
@@ -8,12 +9,12 @@ import { ApiError } from './client.ts'
  */
 export function failureText(error: unknown): string {
   if (!(error instanceof ApiError))
-    return `Internal error of this page: ${error instanceof Error ? error.message : String(error)}`
+    return t`Internal error of this page: ${error instanceof Error ? error.message : String(error)}`
   switch (error.kind) {
     case 'unreachable':
-      return 'The connection to the server failed. Check whether the change was saved before you try again.'
+      return t`The connection to the server failed. Check whether the change was saved before you try again.`
     case 'signed out':
-      return 'The login has expired. Sign in in another tab, then try again here.'
+      return t`The login has expired. Sign in in another tab, then try again here.`
     case 'refused':
       return refusalText(error)
     default:
@@ -22,10 +23,10 @@ export function failureText(error: unknown): string {
 }
 
 function refusalText({ status, message }: ApiError): string {
-  if (status === 403) return 'Permission denied by the server or the proxy in front of it.'
-  if (status === 404) return 'This silence no longer exists: its retention time has passed. Create a new one.'
-  if (status === 429) return 'The server is overloaded. Try again in a moment.'
+  if (status === 403) return t`Permission denied by the server or the proxy in front of it.`
+  if (status === 404) return t`This silence no longer exists: its retention time has passed. Create a new one.`
+  if (status === 429) return t`The server is overloaded. Try again in a moment.`
   if (status >= 500)
-    return `The server could not store the change: ${message.replace(/\.?$/, '.')} The Status page may have details.`
-  return `The server rejected the change: ${message}`
+    return t`The server could not store the change: ${message.replace(/\.?$/, '.')} The Status page may have details.`
+  return t`The server rejected the change: ${message}`
 }

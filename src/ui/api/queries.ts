@@ -47,10 +47,10 @@ export function useAllGroups() {
  * The groups of a window with other parameters than `firstAlerts`.
  * @param parameters undefined means `firstAlerts`
  */
-export function useGroupsWindow(parameters: string | undefined) {
-  const first = useGroups()
+export function useGroupsWindow(parameters: string | undefined, options: GroupsOptions = {}) {
+  const first = useGroups(options)
   const isOther = first.data?.window !== undefined && parameters !== undefined
-  const other = useGroupsQuery({ queryKey: [parameters], parameters: parameters ?? '', isEnabled: isOther })
+  const other = useGroupsQuery({ ...options, queryKey: [parameters], parameters: parameters ?? '', isEnabled: isOther })
   return isOther && other.data !== undefined ? other : first
 }
 

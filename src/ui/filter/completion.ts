@@ -1,5 +1,6 @@
 // Suggests how to complete a matcher while the user types it: first label names, then operators, then values. All functions are pure.
 
+import { t } from '@lingui/core/macro'
 import { Matcher, type MatchType } from '../../model/matchers/matcher.ts'
 import { quoteRegexp } from './matchers-for-labels.ts'
 import type { LabelCount, LabelVocabulary } from './vocabulary.ts'
@@ -24,10 +25,10 @@ const maxSearchedNames = 40
 const maxValuesOfAnyLabel = 12
 
 const operators: readonly { readonly type: MatchType; readonly meaning: string }[] = [
-  { type: '=', meaning: 'is' },
-  { type: '!=', meaning: 'is not' },
-  { type: '=~', meaning: 'matches' },
-  { type: '!~', meaning: 'does not match' },
+  { type: '=', meaning: t`is` },
+  { type: '!=', meaning: t`is not` },
+  { type: '=~', meaning: t`matches` },
+  { type: '!~', meaning: t`does not match` },
 ]
 
 interface PartialMatcher {

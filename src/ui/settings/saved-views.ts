@@ -1,6 +1,7 @@
 // The JSON of the views that the user has saved. The browser's storage contains it, and the user can export and import it. The server also
 // accepts it as the file of --web.views-file, so the names of the keys are those of that file.
 
+import { t } from '@lingui/core/macro'
 import type { WireView } from '../../api/tocsin/schema.ts'
 
 export function formatViews(views: readonly WireView[]): string {
@@ -13,10 +14,10 @@ export function formatViews(views: readonly WireView[]): string {
 /** @throws an Error with a message for the user, if the text is not a list of views */
 export function parseViews(text: string): readonly WireView[] {
   const file = parseJson(text)
-  if (!isObject(file) || !Array.isArray(file.views)) throw new Error('The file contains no list of views.')
+  if (!isObject(file) || !Array.isArray(file.views)) throw new Error(t`The file contains no list of views.`)
   return file.views.map((view: unknown, index) => {
     if (!isObject(view) || typeof view.name !== 'string' || view.name === '')
-      throw new Error(`View ${index + 1} in the file has no name.`)
+      throw new Error(t`View ${index + 1} in the file has no name.`)
     const { name, receiver, order, density } = view
     const [columns, hidden] = [stringsOf(view.columns), stringsOf(view.hidden_labels)]
     const states = stringsOf(view.states)
@@ -40,7 +41,7 @@ function parseJson(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch {
-    throw new Error('The file contains no JSON.')
+    throw new Error(t`The file contains no JSON.`)
   }
 }
 

@@ -2,6 +2,7 @@
 
 import type { WireView } from '../../api/tocsin/schema.ts'
 import { Observable } from '../observable.ts'
+import { attempt } from './attempt.ts'
 import { type NotificationSettings, parseNotificationSettings } from './notification-settings.ts'
 import { formatViews, parseViews } from './saved-views.ts'
 
@@ -28,7 +29,7 @@ export class Settings {
     this.creator = persisted(storage, 'tocsin-creator', (text) => text ?? '')
     this.notifications = persisted(storage, 'tocsin-notifications', parseNotificationSettings, JSON.stringify)
     this.hasLabelPanel = persisted(storage, 'tocsin-label-panel', (text) => text === 'true')
-    this.views = persisted(storage, 'tocsin-views', (text) => attempt(() => parseViews(text ?? '')) ?? [], formatViews)
+    this.views = persisted(storage, 'tocsin-views', (text) => (text === null ? [] : parseViews(text)), formatViews)
   }
 }
 
@@ -39,19 +40,7 @@ function persisted<T>(
   parse: (text: string | null) => T,
   format: (value: T) => string = String,
 ): Observable<T> {
-  const observable = new Observable(parse(attempt(() => storage.getItem(key)) ?? null))
+  const observable = new Observable(attempt(() => parse(storage.getItem(key))) ?? parse(null))
   observable.subscribe(() => attempt(() => storage.setItem(key, format(observable.value))))
   return observable
-}
-
-/**
- * Returns undefined when the browser denies access to its storage, or when the stored text is damaged. Without access, the settings last
- * until the user closes the page.
- */
-function attempt<T>(access: () => T): T | undefined {
-  try {
-    return access()
-  } catch {
-    return undefined
-  }
 }

@@ -1,10 +1,12 @@
 // A short list of alerts. Each line shows the severity, the name, the distinguishing labels and the age.
 
+import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import type { WireAlert } from '../../../api/v2/schema.ts'
 import { severityOf, severityText } from '../../alerts/severity.ts'
 import { alertSearch } from '../../filter/alert-links.ts'
 import { labelOf } from '../../filter/labels.ts'
+import { moreText } from '../../i18n/terms.ts'
 import { Age } from '../time/times.tsx'
 import classes from './alert-summary-list.module.css'
 
@@ -21,7 +23,7 @@ export function AlertSummaryList({ alerts }: { readonly alerts: readonly WireAle
       {alerts.slice(0, maxAlerts).map((alert) => (
         <AlertSummary key={alert.fingerprint} alert={alert} shared={shared} />
       ))}
-      {hidden > 0 && <li className={classes.rest}>and {hidden} more</li>}
+      {hidden > 0 && <li className={classes.rest}>{moreText(hidden)}</li>}
     </ul>
   )
 }
@@ -45,7 +47,7 @@ function AlertSummary({ alert, shared }: { readonly alert: WireAlert; readonly s
     <li className={classes.alert} data-severity={severityOf(labels)}>
       <span className={classes.labels}>
         <Link className={classes.name} to="/alerts" search={alertSearch(alert)}>
-          {labelOf(labels, 'alertname') || 'Unnamed alert'}
+          {labelOf(labels, 'alertname') || t`Unnamed alert`}
         </Link>
         {distinct.slice(0, maxLabels).map(([name, value]) => (
           <span key={name} className={classes.label}>

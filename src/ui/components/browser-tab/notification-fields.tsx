@@ -1,5 +1,6 @@
 // The settings of desktop notifications. The browser asks the user for permission only when they enable notifications here.
 
+import { t } from '@lingui/core/macro'
 import { useState } from 'react'
 import { type Severity, severities } from '../../alerts/severity.ts'
 import { useObservable } from '../../observable.ts'
@@ -10,10 +11,10 @@ import classes from './notification-fields.module.css'
 import { playSound } from './play-sound.ts'
 
 const severityTexts: Readonly<Record<Severity, string>> = {
-  critical: 'critical',
-  warning: 'critical and warning',
-  info: 'critical, warning and info',
-  other: 'all',
+  critical: t`critical`,
+  warning: t`critical and warning`,
+  info: t`critical, warning and info`,
+  other: t`all`,
 }
 
 const hours = Array.from({ length: 24 }, (_, hour) => ({ value: String(hour), text: `${hour}:00` }))
@@ -36,30 +37,31 @@ export function NotificationFields() {
           checked={current.isEnabled}
           onChange={(event) => void enable(event.currentTarget.checked)}
         />
-        Desktop notifications for new alerts of the current view while this page is open
+        {t`Desktop notifications for new alerts of the current view while this page is open`}
       </label>
       {current.isEnabled && (
         <>
           {permission !== 'granted' && (
-            <p className={classes.problem} role="status">
-              The browser blocks notifications from this site. Allow them in its settings. They also need HTTPS.
-            </p>
+            <p
+              className={classes.problem}
+              role="status"
+            >{t`The browser blocks notifications from this site. Allow them in its settings. They also need HTTPS.`}</p>
           )}
           <SelectField
-            label="Severity"
+            label={t`Severity`}
             value={current.minSeverity}
             onChange={(minSeverity) => change({ minSeverity })}
             options={severities.map((value) => ({ value, text: severityTexts[value] }))}
           />
           <div>
             <SelectField
-              label="Quiet from"
+              label={t`Quiet from`}
               value={String(current.quietFrom)}
               onChange={(hour) => change({ quietFrom: Number(hour) })}
               options={hours}
             />
             <SelectField
-              label="to"
+              label={t`to`}
               value={String(current.quietTo)}
               onChange={(hour) => change({ quietTo: Number(hour) })}
               options={hours}
@@ -74,7 +76,7 @@ export function NotificationFields() {
                 if (event.currentTarget.checked) playSound()
               }}
             />
-            Also play a sound
+            {t`Also play a sound`}
           </label>
         </>
       )}

@@ -1,5 +1,6 @@
 // Shows one desktop notification for all alerts of the view that have just started to fire, if the user has enabled notifications.
 
+import { t } from '@lingui/core/macro'
 import { useEffect, useRef } from 'react'
 import type { WireAlert } from '../../../api/v2/schema.ts'
 import { type Duration, minute } from '../../../model/time/instant.ts'
@@ -36,8 +37,8 @@ export function useDesktopNotifications(alerts: ViewAlerts | undefined): void {
 
 function notifyDesktop(first: WireAlert, count: number): void {
   if (!('Notification' in window) || Notification.permission !== 'granted') return
-  const name = labelOf(first.labels, 'alertname') || 'An alert'
-  const title = count === 1 ? `${name} is firing` : `${name} and ${count - 1} more are firing`
+  const name = labelOf(first.labels, 'alertname') || t`An alert`
+  const title = count === 1 ? t`${name} is firing` : t`${name} and ${count - 1} more are firing`
   try {
     const notification = new Notification(title, { body: summaryOf(first.annotations), tag: 'tocsin' })
     notification.onclick = () => {

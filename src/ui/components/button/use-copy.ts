@@ -1,5 +1,6 @@
 // Copies a text to the clipboard and shows a toast.
 
+import { t } from '@lingui/core/macro'
 import { useServices } from '../../services.tsx'
 
 /** Returns a function that copies a text. */
@@ -7,8 +8,8 @@ export function useCopy(): (text: string) => void {
   const { toasts } = useServices()
   return (text) =>
     void writeToClipboard(text).then(
-      () => toasts.done('Copied'),
-      () => toasts.failed('The browser denied access to the clipboard.'),
+      () => toasts.done(t`Copied`),
+      () => toasts.failed(t`The browser denied access to the clipboard.`),
     )
 }
 

@@ -1,6 +1,7 @@
 // A radio group in which all choices are visible at once.
 
 import { Label, Radio, RadioGroup } from 'react-aria-components'
+import { formatNumber } from '../../i18n/formats.ts'
 import classes from './choice-group.module.css'
 
 interface ChoiceGroupProps<Value extends string> {
@@ -31,7 +32,7 @@ export function ChoiceGroup<Value extends string>(props: ChoiceGroupProps<Value>
         {choices.map(({ value: each, text, count }) => (
           <Radio key={each} value={each} className={classes.choice ?? ''}>
             {text}
-            {count !== undefined && <span className={classes.count}> {count}</span>}
+            {count !== undefined && <span className={classes.count}> {formatNumber(count)}</span>}
           </Radio>
         ))}
       </div>

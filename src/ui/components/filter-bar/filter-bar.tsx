@@ -1,6 +1,7 @@
 // A list of matchers. It shows each matcher as a chip, and has a combobox to enter the next matcher. The Alerts and History
 // pages use it as their filter, the silence form for the matchers of the silence, and the Routes page for the labels of an alert.
 
+import { t } from '@lingui/core/macro'
 import { type ReactNode, type Ref, useImperativeHandle, useRef } from 'react'
 import { addChip, type Chip } from '../../filter/chip.ts'
 import type { LabelVocabulary } from '../../filter/vocabulary.ts'
@@ -32,7 +33,7 @@ export function FilterBar(props: FilterBarProps) {
     onChange,
     vocabulary,
     label,
-    placeholder = 'Add a matcher…',
+    placeholder = t`Add a matcher…`,
     addsOnBlur = false,
     ref,
     children,

@@ -1,5 +1,6 @@
 // One matcher of the filter bar. A click turns the chip into an input. When the matcher has a syntax error, the chip underlines it.
 
+import { t } from '@lingui/core/macro'
 import { type KeyboardEvent, useState } from 'react'
 import { type Chip, parseChips } from '../../filter/chip.ts'
 import { whenCompilable } from '../../regexps/re2js-on-demand.ts'
@@ -29,7 +30,12 @@ export function FilterChip({ chip, onReplace }: FilterChipProps) {
       <button type="button" className={classes.text} onClick={() => setEditing(true)}>
         {chip.matcher === undefined ? <MarkedError chip={chip} /> : chip.text}
       </button>
-      <button type="button" className={classes.remove} aria-label={`Remove ${chip.text}`} onClick={() => onReplace([])}>
+      <button
+        type="button"
+        className={classes.remove}
+        aria-label={t`Remove ${chip.text}`}
+        onClick={() => onReplace([])}
+      >
         ×
       </button>
       {chip.matcher === undefined && (
@@ -64,7 +70,7 @@ function ChipInput({ text, onDone }: ChipInputProps) {
       autoFocus
       className={classes.input}
       style={{ width: `${Math.min(edited.length + 3, 60)}ch` }}
-      aria-label={`Edit ${text}`}
+      aria-label={t`Edit ${text}`}
       spellCheck={false}
       value={edited}
       onChange={(event) => setEdited(event.currentTarget.value)}

@@ -5,6 +5,7 @@ import { ComboBox, ComboBoxStateContext, Input, ListBox, ListBoxItem } from 'rea
 import { type Chip, parseChips } from '../../filter/chip.ts'
 import { type Suggestion, suggest } from '../../filter/completion.ts'
 import type { LabelVocabulary } from '../../filter/vocabulary.ts'
+import { formatNumber } from '../../i18n/formats.ts'
 import { whenCompilable } from '../../regexps/re2js-on-demand.ts'
 import { Popover } from '../popover/popover.tsx'
 import classes from './matcher-input.module.css'
@@ -88,7 +89,7 @@ export function MatcherInput(props: MatcherInputProps) {
           {({ id, label, count }) => (
             <ListBoxItem id={id} textValue={label} className={classes.option ?? ''}>
               <span className={classes.text}>{label}</span>
-              {count !== undefined && <span className={classes.count}>{count}</span>}
+              {count !== undefined && <span className={classes.count}>{formatNumber(count)}</span>}
             </ListBoxItem>
           )}
         </ListBox>

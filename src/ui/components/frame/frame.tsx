@@ -1,5 +1,6 @@
 // The frame around every page except the wall display: the header, the connection banner, and the overlays.
 
+import { t } from '@lingui/core/macro'
 import { Outlet, useLocation } from '@tanstack/react-router'
 import { lazy, Suspense, useEffect, useState } from 'react'
 import { useServices } from '../../services.tsx'
@@ -23,7 +24,7 @@ export function Frame() {
   }, [shortcuts])
   const [isHelpOpen, setHelpOpen] = useState(false)
   const openHelp = (): void => setHelpOpen(true)
-  useShortcuts([{ key: '?', label: 'Help and settings', run: openHelp }])
+  useShortcuts([{ key: '?', label: t`Help and settings`, run: openHelp }])
 
   const isWall = useLocation({ select: ({ pathname }) => pathname === '/wall' })
   if (isWall) {
@@ -37,9 +38,7 @@ export function Frame() {
   return (
     <>
       {/* This is a button because the router would interpret a link to `#main` as the URL of a page. */}
-      <button type="button" className={classes.skip} onClick={focusMain}>
-        Skip to content
-      </button>
+      <button type="button" className={classes.skip} onClick={focusMain}>{t`Skip to content`}</button>
       <Header onHelp={openHelp} />
       <ConnectionBanner />
       <main id="main" tabIndex={-1} className={classes.main}>

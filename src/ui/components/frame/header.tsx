@@ -1,7 +1,9 @@
 // The header: links to the pages with their counts, the state of the connection, and the settings.
 
+import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import { useGroups } from '../../api/queries.ts'
+import { formatNumber } from '../../i18n/formats.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import { Button } from '../button/button.tsx'
@@ -17,28 +19,22 @@ export function Header({ onHelp }: { readonly onHelp: () => void }) {
           <Logo />
           tocsin
         </Link>
-        <nav className={classes.nav} aria-label="Pages">
+        <nav className={classes.nav} aria-label={t`Pages`}>
           <Link to="/alerts" activeOptions={exactPath}>
-            Alerts <AlertCount />
+            {t`Alerts`} <AlertCount />
           </Link>
           <Link to="/silences" activeOptions={pathWithChildren}>
-            Silences <SilenceCount />
+            {t`Silences`} <SilenceCount />
           </Link>
-          <Link to="/history" activeOptions={exactPath}>
-            History
-          </Link>
-          <Link to="/routes" activeOptions={exactPath}>
-            Routes
-          </Link>
-          <Link to="/status" activeOptions={exactPath}>
-            Status
-          </Link>
+          <Link to="/history" activeOptions={exactPath}>{t`History`}</Link>
+          <Link to="/routes" activeOptions={exactPath}>{t`Routes`}</Link>
+          <Link to="/status" activeOptions={exactPath}>{t`Status`}</Link>
         </nav>
         <div className={classes.settings}>
           <LiveIndicator />
           <TimeZoneSelect />
           <ThemeSelect />
-          <Button variant="icon" aria-label="Help and settings" onClick={onHelp}>
+          <Button variant="icon" aria-label={t`Help and settings`} onClick={onHelp}>
             ?
           </Button>
         </div>
@@ -63,25 +59,25 @@ function Logo() {
 function AlertCount() {
   const { data } = useGroups()
   return data === undefined ? null : (
-    <span className={classes.count}>{data.window?.matching ?? data.alerts.length}</span>
+    <span className={classes.count}>{formatNumber(data.window?.matching ?? data.alerts.length)}</span>
   )
 }
 
 function SilenceCount() {
   const { data } = useGroups()
-  return data === undefined ? null : <span className={classes.count}>{data.activeSilences}</span>
+  return data === undefined ? null : <span className={classes.count}>{formatNumber(data.activeSilences)}</span>
 }
 
 function TimeZoneSelect() {
   const { timeZone } = useServices().settings
   return (
     <SelectField
-      label="Time zone"
+      label={t`Time zone`}
       isLabelHidden
       value={useObservable(timeZone)}
       onChange={(zone) => timeZone.set(zone)}
       options={[
-        { value: 'local', text: 'local' },
+        { value: 'local', text: t`local` },
         { value: 'UTC', text: 'UTC' },
       ]}
     />
@@ -92,14 +88,14 @@ function ThemeSelect() {
   const { theme } = useServices().settings
   return (
     <SelectField
-      label="Theme"
+      label={t`Theme`}
       isLabelHidden
       value={useObservable(theme)}
       onChange={(chosen) => theme.set(chosen)}
       options={[
-        { value: 'auto', text: '◐ auto' },
-        { value: 'light', text: '☀ light' },
-        { value: 'dark', text: '☾ dark' },
+        { value: 'auto', text: t`◐ auto` },
+        { value: 'light', text: t`☀ light` },
+        { value: 'dark', text: t`☾ dark` },
       ]}
     />
   )

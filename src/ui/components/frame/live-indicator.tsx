@@ -1,5 +1,6 @@
 // Shows with a word and a mark whether the data on the page is up to date.
 
+import { t } from '@lingui/core/macro'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import classes from './live-indicator.module.css'
@@ -10,15 +11,17 @@ export function LiveIndicator() {
   return (
     <span className={classes.indicator} data-state={state} title={descriptions[state]}>
       <span aria-hidden="true" className={classes.mark} />
-      {state}
+      {names[state]}
     </span>
   )
 }
 
+const names = { offline: t`offline`, paused: t`paused`, connecting: t`connecting`, live: t`live`, polling: t`polling` }
+
 const descriptions = {
-  offline: 'The server is not reachable',
-  paused: 'Updates are paused while you edit',
-  connecting: 'Connecting to the server',
-  live: 'Updates arrive immediately',
-  polling: 'Updates arrive every 15 seconds',
+  offline: t`The server is not reachable`,
+  paused: t`Updates are paused while you edit`,
+  connecting: t`Connecting to the server`,
+  live: t`Updates arrive immediately`,
+  polling: t`Updates arrive every 15 seconds`,
 } as const

@@ -1,5 +1,6 @@
 // Shown instead of a page that has thrown an error. Reloads the page automatically, because no one operates a wall display.
 
+import { t } from '@lingui/core/macro'
 import type { ErrorComponentProps } from '@tanstack/react-router'
 import { useEffect } from 'react'
 import { type Duration, second } from '../../../model/time/instant.ts'
@@ -23,7 +24,7 @@ export function PageError({ error }: ErrorComponentProps) {
   )
   return (
     <p role="alert" className={classes.error}>
-      <strong>This page has failed.</strong> It shows no alerts until it has loaded again:{' '}
+      <strong>{t`This page has failed.`}</strong> {t`It shows no alerts until it has loaded again:`}{' '}
       {error instanceof Error ? error.message : String(error)}
     </p>
   )

@@ -1,5 +1,6 @@
 // A label of an alert. A click filters the alerts by this label. A click with a modifier key excludes alerts with this label.
 
+import { t } from '@lingui/core/macro'
 import type { MouseEvent } from 'react'
 import type { WireColor } from '../../../api/tocsin/schema.ts'
 import classes from './label-button.module.css'
@@ -25,12 +26,12 @@ export function LabelButton({ name, value, onPick, variant, color }: LabelButton
     <button
       type="button"
       className={`${classes.label} ${classes[variant]}`}
-      title={`Click to filter by ${name}="${value}", Shift-click to exclude it`}
+      title={t`Click to filter by ${name}="${value}", Shift-click to exclude it`}
       onClick={pick}
     >
       {variant === 'title' && name === 'alertname' ? null : <span className={classes.name}>{name} </span>}
       <span className={classes.value} data-color={color}>
-        {value === '' ? 'none' : value}
+        {value === '' ? t`none` : value}
       </span>
     </button>
   )

@@ -1,8 +1,10 @@
 // A dialog in which the user searches a long list and chooses one result.
 
+import { t } from '@lingui/core/macro'
 import { type KeyboardEvent, useDeferredValue, useMemo, useRef, useState } from 'react'
 import { Autocomplete, Input, Menu, MenuItem, SearchField } from 'react-aria-components'
 import { flushSync } from 'react-dom'
+import { moreText } from '../../i18n/terms.ts'
 import { Dialog } from '../dialog/dialog.tsx'
 import classes from './search-dialog.module.css'
 
@@ -58,7 +60,7 @@ export function SearchDialog({ label, placeholder, search, emptyText, onClose }:
           <Input className={classes.input ?? ''} placeholder={placeholder} onKeyDownCapture={onKeyDown} />
         </SearchField>
         <Menu
-          aria-label="Results"
+          aria-label={t`Results`}
           className={classes.results ?? ''}
           items={results.slice(0, maxResults)}
           renderEmptyState={() => <span className="quiet">{emptyText}</span>}
@@ -72,7 +74,7 @@ export function SearchDialog({ label, placeholder, search, emptyText, onClose }:
           )}
         </Menu>
       </Autocomplete>
-      {results.length > maxResults && <p className={classes.rest}>and {results.length - maxResults} more</p>}
+      {results.length > maxResults && <p className={classes.rest}>{moreText(results.length - maxResults)}</p>}
     </Dialog>
   )
 }

@@ -1,5 +1,6 @@
 // A dialog in which the user finds a command or a place on the page by its name: pages, views, receivers, silences, and alerts by label.
 
+import { t } from '@lingui/core/macro'
 import { useNavigate } from '@tanstack/react-router'
 import { useCallback, useMemo } from 'react'
 import { useAllGroups, useSharedViews, useSilences } from '../../api/queries.ts'
@@ -16,12 +17,12 @@ export function CommandPalette({ onClose }: { readonly onClose: () => void }) {
   const search = useCallback(
     (text: string): readonly SearchResult[] => {
       const commands = [
-        { label: 'Go to alerts', run: () => void navigate({ to: '/alerts' }) },
-        { label: 'Go to silences', run: () => void navigate({ to: '/silences' }) },
-        { label: 'New silence', run: () => void navigate({ to: '/silences/new' }) },
-        { label: 'Go to history', run: () => void navigate({ to: '/history' }) },
-        { label: 'Go to routes', run: () => void navigate({ to: '/routes' }) },
-        { label: 'Go to status', run: () => void navigate({ to: '/status' }) },
+        { label: t`Go to alerts`, run: () => void navigate({ to: '/alerts' }) },
+        { label: t`Go to silences`, run: () => void navigate({ to: '/silences' }) },
+        { label: t`New silence`, run: () => void navigate({ to: '/silences/new' }) },
+        { label: t`Go to history`, run: () => void navigate({ to: '/history' }) },
+        { label: t`Go to routes`, run: () => void navigate({ to: '/routes' }) },
+        { label: t`Go to status`, run: () => void navigate({ to: '/status' }) },
         ...shortcuts,
       ]
       const byLabel = new Map(commands.map((command) => [command.label, command]))
@@ -44,10 +45,10 @@ export function CommandPalette({ onClose }: { readonly onClose: () => void }) {
   )
   return (
     <SearchDialog
-      label="Command palette"
-      placeholder="Search commands, views, alerts…"
+      label={t`Command palette`}
+      placeholder={t`Search commands, views, alerts…`}
       search={search}
-      emptyText="Nothing found"
+      emptyText={t`Nothing found`}
       onClose={onClose}
     />
   )

@@ -1,5 +1,6 @@
 // Finds what the command palette offers besides commands: views, receivers, silences, and alerts with a label value. The functions are pure.
 
+import { t } from '@lingui/core/macro'
 import type { WireGroup, WireView } from '../../../api/tocsin/schema.ts'
 import type { WireSilence } from '../../../api/v2/schema.ts'
 import { suggest } from '../../filter/completion.ts'
@@ -28,9 +29,9 @@ const minLength = 2
 /** @param text what the user has typed, in lower case */
 export function findTargets(text: string, sources: PaletteSources): readonly PaletteTarget[] {
   const matches = (candidate: string): boolean => candidate.toLowerCase().includes(text)
-  const views = sources.views.map(({ name }) => ({ text: `View: ${name}`, path: '/alerts', search: { view: [name] } }))
+  const views = sources.views.map(({ name }) => ({ text: t`View: ${name}`, path: '/alerts', search: { view: [name] } }))
   const receivers = [...new Set(sources.groups.map(({ receiver }) => receiver))].sort().map((name) => ({
-    text: `Receiver: ${name}`,
+    text: t`Receiver: ${name}`,
     path: '/alerts',
     search: { receiver: [quoteRegexp(name)] },
   }))
@@ -39,13 +40,17 @@ export function findTargets(text: string, sources: PaletteSources): readonly Pal
   const silences = sources.silences
     .filter(({ status }) => status.state !== 'expired')
     .map(({ id, comment, createdBy }) => ({
-      text: `Silence: ${comment} (${createdBy})`,
+      text: t`Silence: ${comment} (${createdBy})`,
       path: `/silences/${id}`,
       search: {},
     }))
     .filter((target) => matches(target.text))
   const alerts = suggest(text, sources.vocabulary)
     .filter(({ kind }) => kind === 'value')
-    .map(({ text: matcher }) => ({ text: `Alerts: ${matcher}`, path: '/alerts', search: { filter: [`{${matcher}}`] } }))
+    .map(({ text: matcher }) => ({
+      text: t`Alerts: ${matcher}`,
+      path: '/alerts',
+      search: { filter: [`{${matcher}}`] },
+    }))
   return [...named, ...silences, ...alerts]
 }

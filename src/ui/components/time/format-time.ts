@@ -1,37 +1,49 @@
 // Formats times and durations for the page. The functions are pure, so the caller passes the current time.
 
+import { t } from '@lingui/core/macro'
 import { type Duration, day, hour, type Instant, minute, second } from '../../../model/time/instant.ts'
+import { language } from '../../i18n/language.ts'
 import type { TimeZone } from '../../settings/settings.ts'
 
-const units: readonly (readonly [Duration, string])[] = [
-  [365 * day, 'y'],
-  [day, 'd'],
-  [hour, 'h'],
-  [minute, 'm'],
-  [second, 's'],
+interface Unit {
+  readonly length: Duration
+  /** The name of the unit for `Intl`. */
+  readonly name: string
+  readonly abbreviate: (count: number) => string
+}
+
+const smallestUnit: Unit = { length: second, name: 'second', abbreviate: (count) => t`${count} s` }
+const units: readonly Unit[] = [
+  { length: 365 * day, name: 'year', abbreviate: (count) => t`${count} y` },
+  { length: day, name: 'day', abbreviate: (count) => t`${count} d` },
+  { length: hour, name: 'hour', abbreviate: (count) => t`${count} h` },
+  { length: minute, name: 'minute', abbreviate: (count) => t`${count} m` },
+  smallestUnit,
 ]
+
+function inLargestUnit(duration: Duration): { readonly unit: Unit; readonly count: number } {
+  const unit = units.find(({ length }) => duration >= length) ?? smallestUnit
+  return { unit, count: Math.floor(Math.max(0, duration) / unit.length) }
+}
 
 /** Formats a duration in its largest unit, such as `47 s`, `14 m`, `3 h` or `12 d`. */
 export function formatAge(duration: Duration): string {
-  const [unit, name] = units.find(([unit]) => duration >= unit) ?? [second, 's']
-  return `${Math.floor(Math.max(0, duration) / unit)} ${name}`
+  const { unit, count } = inLargestUnit(duration)
+  return unit.abbreviate(count)
 }
-
-const unitWords = { y: 'year', d: 'day', h: 'hour', m: 'minute', s: 'second' } as const
 
 /** Formats a duration in its largest unit, such as `1 minute` or `3 hours`. */
 export function formatAgeInWords(duration: Duration): string {
-  const [count, unit] = formatAge(duration).split(' ') as [string, keyof typeof unitWords]
-  return `${count} ${unitWords[unit]}${count === '1' ? '' : 's'}`
+  const { unit, count } = inLargestUnit(duration)
+  return count.toLocaleString(language, { style: 'unit', unit: unit.name, unitDisplay: 'long' })
 }
 
 /** Formats a duration in at most two units, such as `1 h 30 m`, `4 h` or `2 d 3 h`. */
 export function formatDuration(duration: Duration): string {
-  const index = units.findIndex(([unit]) => duration >= unit)
-  const [unit] = units[index] ?? [second]
-  const next = units[index + 1]
-  const rest = index < 0 || next === undefined ? 0 : Math.floor((duration % unit) / next[0])
-  return rest === 0 ? formatAge(duration) : `${formatAge(duration)} ${rest} ${next?.[1]}`
+  const { unit } = inLargestUnit(duration)
+  const next = units[units.indexOf(unit) + 1]
+  const rest = duration % unit.length
+  return next === undefined || rest < next.length ? formatAge(duration) : `${formatAge(duration)} ${formatAge(rest)}`
 }
 
 /** Formats a duration as `2:10`, or as `1:02:10` if it is at least an hour. Negative durations become `0:00`. */
@@ -44,14 +56,14 @@ export function formatCountdown(duration: Duration): string {
 
 /** Formats a time as `2026-11-21 14:03:21`. Appends `UTC` when `zone` is UTC. */
 export function formatExactTime(at: Instant, zone: TimeZone): string {
-  if (!isValid(at)) return 'unknown'
+  if (!isValid(at)) return t`unknown`
   const { date, time, seconds } = partsOf(at, zone)
   return `${date} ${time}:${seconds}${suffixOf(zone)}`
 }
 
 /** Formats a time of today as `14:03`, and other times as `2026-11-20 14:03`. Appends `UTC` when `zone` is UTC. */
 export function formatShortTime(at: Instant, now: Instant, zone: TimeZone): string {
-  if (!isValid(at)) return 'unknown'
+  if (!isValid(at)) return t`unknown`
   const { date, time } = partsOf(at, zone)
   const isToday = date === partsOf(now, zone).date
   return `${isToday ? '' : `${date} `}${time}${suffixOf(zone)}`
@@ -75,10 +87,10 @@ export function formatDay(date: string, now: Instant, zone: TimeZone): string {
 
 function dayName(date: string, now: Instant, zone: TimeZone): string {
   const today = formatDate(now, zone)
-  if (date === today) return 'Today'
+  if (date === today) return t`Today`
   // Dates without a time zone are calculated in UTC, in which each day has 24 hours.
-  if (Date.parse(date) === Date.parse(today) - day) return 'Yesterday'
-  return new Date(date).toLocaleDateString('en', { weekday: 'long', timeZone: 'UTC' })
+  if (Date.parse(date) === Date.parse(today) - day) return t`Yesterday`
+  return new Date(date).toLocaleDateString(language, { weekday: 'long', timeZone: 'UTC' })
 }
 
 function suffixOf(zone: TimeZone): string {

@@ -1,5 +1,6 @@
 // Shows the toasts at the lower edge. React Aria announces each toast to screen readers, and F6 moves the focus to the toasts.
 
+import { t } from '@lingui/core/macro'
 import {
   UNSTABLE_Toast as Toast,
   UNSTABLE_ToastContent as ToastContent,
@@ -12,7 +13,7 @@ import classes from './toast-region.module.css'
 export function ToastRegion() {
   const { queue } = useServices().toasts
   return (
-    <UNSTABLE_ToastRegion queue={queue} aria-label="Messages" className={classes.region ?? ''}>
+    <UNSTABLE_ToastRegion queue={queue} aria-label={t`Messages`} className={classes.region ?? ''}>
       {({ toast }) => {
         const { text, isFailure, action } = toast.content
         return (
@@ -29,7 +30,7 @@ export function ToastRegion() {
                 {action.label}
               </Button>
             )}
-            <Button variant="icon" aria-label="Dismiss" onClick={() => queue.close(toast.key)}>
+            <Button variant="icon" aria-label={t`Dismiss`} onClick={() => queue.close(toast.key)}>
               ×
             </Button>
           </Toast>

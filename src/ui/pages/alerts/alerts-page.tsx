@@ -1,5 +1,6 @@
 // The Alerts page. It shows which alerts fire, how severe they are, when they started, and which receivers were notified.
 
+import { t } from '@lingui/core/macro'
 import { useNavigate } from '@tanstack/react-router'
 import { lazy, Suspense, useMemo, useRef } from 'react'
 import { Matcher } from '../../../model/matchers/matcher.ts'
@@ -71,20 +72,24 @@ export function AlertsPage() {
     void navigate({ to: '/silences/new', search: silenceSearch(matchersForLabelSets(labelSets)) })
   }
   useShortcuts([
-    { key: '/', label: 'Filter alerts', run: () => filter.current?.focus() },
+    { key: '/', label: t`Filter alerts`, run: () => filter.current?.focus() },
     {
       key: 'Escape',
-      label: 'Close details and clear the selection',
+      label: t`Close details and clear the selection`,
       run: () => {
         selection.clear()
         if (view.open.length > 0) setOpen([])
       },
     },
-    { key: '.', label: 'Show new alerts', run: update },
-    { key: 'm', label: 'Show as a matrix', run: () => void navigate({ to: '/matrix', search: writeAlertsView(view) }) },
+    { key: '.', label: t`Show new alerts`, run: update },
+    {
+      key: 'm',
+      label: t`Show as a matrix`,
+      run: () => void navigate({ to: '/matrix', search: writeAlertsView(view) }),
+    },
     {
       key: 'w',
-      label: 'Show on a wall display',
+      label: t`Show on a wall display`,
       run: () =>
         void navigate({ to: '/wall', search: view.open.length === 0 || writeAlertsView({ ...view, open: [] }) }),
     },
@@ -96,7 +101,7 @@ export function AlertsPage() {
   }
   return (
     <>
-      <PageTitle isHidden>{currentView?.name ?? 'Alerts'}</PageTitle>
+      <PageTitle isHidden>{currentView?.name ?? t`Alerts`}</PageTitle>
       <div className={classes.toolbar}>
         <Suspense>
           <AlertsToolbar control={control} model={model} filterRef={filter} />
@@ -129,21 +134,22 @@ export function AlertsPage() {
         )}
         {ofView?.window !== undefined && ofView.groups.length < ofView.window.groups && (
           <p className={classes.end}>
-            The list has the first {ofView.groups.length} of {ofView.window.groups} groups.{' '}
-            {size < maxWindow ? <Button onClick={showMore}>Show more</Button> : 'A filter shows others.'}
+            {t`The list has the first ${ofView.groups.length} of ${ofView.window.groups} groups.`}{' '}
+            {size < maxWindow ? <Button onClick={showMore}>{t`Show more`}</Button> : t`A filter shows others.`}
           </p>
         )}
       </div>
       <SelectionBar
-        label="Selected alerts"
+        label={t`Selected alerts`}
         count={selection.selected.size}
         total={model.alerts.length}
         onSelectAll={() => selection.add(model.alerts.map(({ fingerprint }) => fingerprint))}
         onClear={selection.clear}
       >
-        <Button variant="primary" onClick={() => silence(selection.selected)}>
-          Silence {selection.selected.size}
-        </Button>
+        <Button
+          variant="primary"
+          onClick={() => silence(selection.selected)}
+        >{t`Silence ${selection.selected.size}`}</Button>
       </SelectionBar>
     </>
   )

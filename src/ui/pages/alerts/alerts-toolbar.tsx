@@ -1,5 +1,6 @@
 // The toolbar of the Alerts page. The user chooses here which alerts the page lists, and how it groups and sorts them.
 
+import { plural, t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import type { Ref } from 'react'
 import { buttonClass } from '../../components/button/button.tsx'
@@ -8,6 +9,8 @@ import { FilterBar, type FilterBarHandle } from '../../components/filter-bar/fil
 import { silenceSearch } from '../../filter/alert-links.ts'
 import { addChip, chipOf, matchersOf } from '../../filter/chip.ts'
 import { quoteRegexp } from '../../filter/matchers-for-labels.ts'
+import { formatNumber } from '../../i18n/formats.ts'
+import { alertStateNames } from '../../i18n/terms.ts'
 import { useMediaQuery } from '../../use-media-query.ts'
 import classes from './alerts-toolbar.module.css'
 import { type AlertSortOrder, alertSortOrders, alertStates } from './alerts-view.ts'
@@ -28,10 +31,10 @@ interface AlertsToolbarProps {
 }
 
 const orderText: Readonly<Record<AlertSortOrder, string>> = {
-  severity: 'severity',
-  newest: 'newest',
-  oldest: 'oldest',
-  name: 'name',
+  severity: t`severity`,
+  newest: t`newest`,
+  oldest: t`oldest`,
+  name: t`name`,
 }
 
 export function AlertsToolbar({ control, model, filterRef }: AlertsToolbarProps) {
@@ -40,17 +43,17 @@ export function AlertsToolbar({ control, model, filterRef }: AlertsToolbarProps)
   const isNarrow = useMediaQuery('(max-width: 720px)')
   const isValid = matchers.length > 0 && matchers.length === view.chips.length
   return (
-    <search className={classes.toolbar} aria-label="Alerts">
+    <search className={classes.toolbar} aria-label={t`Alerts`}>
       <FilterBar
         ref={filterRef}
-        label="Filter alerts"
+        label={t`Filter alerts`}
         chips={view.chips}
         vocabulary={model.vocabulary}
         onChange={(chips) => change({ chips, open: [] })}
       >
         {isValid && model.total > 0 && (
           <Link className={buttonClass('text')} to="/silences/new" search={silenceSearch(matchers)}>
-            Silence {model.total === 1 ? 'this alert' : `these ${model.total}`}
+            {plural(model.total, { one: 'Silence this alert', other: 'Silence these #' })}
           </Link>
         )}
         <ViewsMenu view={view} />
@@ -62,20 +65,20 @@ export function AlertsToolbar({ control, model, filterRef }: AlertsToolbarProps)
           onChange={(groupBy) => change({ groupBy, open: [] })}
         />
         <SelectField
-          label="Receiver"
+          label={t`Receiver`}
           value={view.receiver}
           onChange={(receiver) => change({ receiver, open: [] })}
           options={receiverOptions(model, view.receiver)}
         />
         <SelectField
-          label="Sort by"
+          label={t`Sort by`}
           value={view.order}
           onChange={(order) => change({ order })}
           options={alertSortOrders.map((order) => ({ value: order, text: orderText[order] }))}
         />
         {!isNarrow && <DisplayMenu view={view} vocabulary={model.vocabulary} onChange={change} />}
         <fieldset className={classes.states}>
-          <legend className="visually-hidden">States</legend>
+          <legend className="visually-hidden">{t`States`}</legend>
           {alertStates.map((state) => (
             <label key={state} className={classes.state}>
               <input
@@ -84,7 +87,7 @@ export function AlertsToolbar({ control, model, filterRef }: AlertsToolbarProps)
                 onChange={() => change({ states: view.states.symmetricDifference(new Set([state])), open: [] })}
               />
               <StateIcon state={state} />
-              {state} <span className="figures quiet">{model.counts[state]}</span>
+              {alertStateNames[state]} <span className="figures quiet">{formatNumber(model.counts[state])}</span>
             </label>
           ))}
         </fieldset>
@@ -109,5 +112,5 @@ function receiverOptions({ all }: AlertsViewModel, current: string) {
   const names = [...new Set(all.map(({ group }) => group.receiver))].sort()
   const options = names.map((name) => ({ value: quoteRegexp(name), text: name }))
   const isKnown = current === '' || options.some(({ value }) => value === current)
-  return [{ value: '', text: 'all' }, ...(isKnown ? [] : [{ value: current, text: current }]), ...options]
+  return [{ value: '', text: t`all` }, ...(isKnown ? [] : [{ value: current, text: current }]), ...options]
 }

@@ -1,5 +1,6 @@
 // A menu to choose what each line of the list shows: labels in columns, and which labels it leaves out.
 
+import { t } from '@lingui/core/macro'
 import { MenuButton, MenuItem, MenuSection } from '../../components/menu/menu.tsx'
 import type { LabelVocabulary } from '../../filter/vocabulary.ts'
 import type { AlertsView } from './alerts-view.ts'
@@ -18,26 +19,26 @@ export function DisplayMenu({ view, vocabulary, onChange }: DisplayMenuProps) {
   // Every line begins with the name of its alert.
   const offered = vocabulary.names().flatMap(({ text }) => (text === 'alertname' ? [] : [text]))
   const sections = [
-    { heading: 'Columns', selected: columns, change: (names: readonly string[]) => onChange({ columns: names }) },
-    { heading: 'Hidden labels', selected: hidden, change: (names: readonly string[]) => onChange({ hidden: names }) },
+    { heading: t`Columns`, selected: columns, change: (names: readonly string[]) => onChange({ columns: names }) },
+    { heading: t`Hidden labels`, selected: hidden, change: (names: readonly string[]) => onChange({ hidden: names }) },
   ]
   return (
     <MenuButton
-      label="Display"
+      label={t`Display`}
       variant="icon"
       button={
         <>
-          Display <span aria-hidden="true">▾</span>
+          {t`Display`} <span aria-hidden="true">▾</span>
         </>
       }
     >
       <MenuSection
-        aria-label="Density"
+        aria-label={t`Density`}
         selectionMode="multiple"
         selectedKeys={isCompact ? ['compact'] : []}
         onSelectionChange={() => onChange({ isCompact: !isCompact })}
       >
-        <MenuItem id="compact">Compact lines</MenuItem>
+        <MenuItem id="compact">{t`Compact lines`}</MenuItem>
       </MenuSection>
       {sections.map(({ heading, selected, change }) => (
         <MenuSection

@@ -1,10 +1,13 @@
 // Explains why the list on the Alerts page is empty, and offers to show other alerts.
 
+import { t } from '@lingui/core/macro'
+import { Trans } from '@lingui/react/macro'
 import type { WireGroups } from '../../../api/tocsin/schema.ts'
 import { Button } from '../../components/button/button.tsx'
 import { CopyButton } from '../../components/button/copy-button.tsx'
 import { Age, ShortTime } from '../../components/time/times.tsx'
 import { matchersOf } from '../../filter/chip.ts'
+import { alertCountText, alertStateNames } from '../../i18n/terms.ts'
 import { useServices } from '../../services.tsx'
 import { alertStates } from './alerts-view.ts'
 import classes from './empty-state.module.css'
@@ -29,12 +32,15 @@ export function EmptyState({ data, control, model }: EmptyStateProps) {
 function NoAlerts({ lastResolved }: { readonly lastResolved: string | undefined }) {
   return (
     <section className={classes.empty}>
-      <h2>All quiet</h2>
+      <h2>{t`All quiet`}</h2>
       {lastResolved === undefined ? (
         <FirstAlert />
       ) : (
         <p>
-          No alerts are firing. The last one resolved <Age at={lastResolved} /> ago, at <ShortTime at={lastResolved} />.
+          <Trans>
+            No alerts are firing. The last one resolved <Age at={lastResolved} /> ago, at{' '}
+            <ShortTime at={lastResolved} />.
+          </Trans>
         </p>
       )}
     </section>
@@ -47,9 +53,9 @@ function FirstAlert() {
   const command = `curl -H 'Content-Type: application/json' ${client.urlOf('api/v2/alerts')} -d '[{"labels":{"alertname":"Hello","severity":"info"}}]'`
   return (
     <>
-      <p>No alert has been received yet. Add this server to the Prometheus configuration, or send a test alert:</p>
+      <p>{t`No alert has been received yet. Add this server to the Prometheus configuration, or send a test alert:`}</p>
       <pre className={classes.command}>{command}</pre>
-      <CopyButton text={() => command}>Copy</CopyButton>
+      <CopyButton text={() => command}>{t`Copy`}</CopyButton>
     </>
   )
 }
@@ -63,20 +69,20 @@ function NoMatch({ control: { view, change }, model }: Omit<EmptyStateProps, 'da
   })
   return (
     <section className={classes.empty}>
-      <h2>No matching alerts</h2>
+      <h2>{t`No matching alerts`}</h2>
       {view.receiver !== '' && (
         <p>
-          <Button onClick={() => change({ receiver: '' })}>Show all receivers</Button>
+          <Button onClick={() => change({ receiver: '' })}>{t`Show all receivers`}</Button>
         </p>
       )}
       {offers.map(({ removed, chips, count }) => (
         <p key={removed.text}>
           <Button onClick={() => change({ chips })}>
-            Show without <span className="mono">{removed.text}</span>
+            <Trans>
+              Show without <span className="mono">{removed.text}</span>
+            </Trans>
           </Button>{' '}
-          <span className="quiet">
-            {count} {count === 1 ? 'alert' : 'alerts'}
-          </span>
+          <span className="quiet">{alertCountText(count)}</span>
         </p>
       ))}
     </section>
@@ -88,11 +94,11 @@ function NoneInState({ control: { view, change }, model }: Omit<EmptyStateProps,
   const others = alertStates.filter((state) => !view.states.has(state) && model.counts[state] > 0)
   return (
     <section className={classes.empty}>
-      <h2>{view.states.has('active') ? 'No active alerts' : 'No alerts in these states'}</h2>
+      <h2>{view.states.has('active') ? t`No active alerts` : t`No alerts in these states`}</h2>
       {others.map((state) => (
         <p key={state}>
           <Button onClick={() => change({ states: view.states.union(new Set([state])) })}>
-            Show {model.counts[state]} {state}
+            {t`Show ${{ count: model.counts[state] }} ${{ state: alertStateNames[state] }}`}
           </Button>
         </p>
       ))}

@@ -1,5 +1,6 @@
 // A menu to choose how the page groups the alerts: like the routes, not at all, or by labels.
 
+import { t } from '@lingui/core/macro'
 import { MenuButton, MenuItem, MenuSection } from '../../components/menu/menu.tsx'
 import type { LabelVocabulary } from '../../filter/vocabulary.ts'
 
@@ -13,28 +14,28 @@ interface GroupByMenuProps {
 const maxLabels = 40
 
 export function GroupByMenu({ groupBy, vocabulary, onChange }: GroupByMenuProps) {
-  const current = groupBy === undefined ? 'route' : groupBy.length === 0 ? 'none' : groupBy.join(', ')
+  const current = groupBy === undefined ? t`route` : groupBy.length === 0 ? t`none` : groupBy.join(', ')
   return (
     <MenuButton
-      label={`Group by: ${current}`}
+      label={t`Group by: ${current}`}
       variant="icon"
       button={
         <>
-          <span className="quiet">Group by</span> {current} <span aria-hidden="true">▾</span>
+          <span className="quiet">{t`Group by`}</span> {current} <span aria-hidden="true">▾</span>
         </>
       }
     >
       <MenuSection
-        aria-label="Grouping"
+        aria-label={t`Grouping`}
         selectionMode="single"
         selectedKeys={groupBy === undefined ? ['route'] : groupBy.length === 0 ? ['none'] : []}
         onSelectionChange={(keys) => onChange([...keys].includes('none') ? [] : undefined)}
       >
-        <MenuItem id="route">Route (as notified)</MenuItem>
-        <MenuItem id="none">None</MenuItem>
+        <MenuItem id="route">{t`Route (as notified)`}</MenuItem>
+        <MenuItem id="none">{t`None`}</MenuItem>
       </MenuSection>
       <MenuSection
-        aria-label="Labels"
+        aria-label={t`Labels`}
         selectionMode="multiple"
         selectedKeys={groupBy ?? []}
         onSelectionChange={(keys) => onChange(keys === 'all' || keys.size === 0 ? undefined : [...keys].map(String))}

@@ -1,6 +1,8 @@
 // A button that updates the list of alerts. The list does not update by itself while the user is reading it.
 
+import { t } from '@lingui/core/macro'
 import { type Severity, severities } from '../../alerts/severity.ts'
+import { severityNames } from '../../i18n/terms.ts'
 import classes from './new-alerts-pill.module.css'
 import type { AlertEntry } from './view-model/entries.ts'
 import type { StableOrder } from './view-model/stable-order.ts'
@@ -11,7 +13,7 @@ interface NewAlertsPillProps {
 }
 
 export function NewAlertsPill({ order: { added, removed }, onUpdate }: NewAlertsPillProps) {
-  const parts = [addedText(added), removed > 0 && `${removed} removed`].filter((part) => part !== false)
+  const parts = [addedText(added), removed > 0 && t`${removed} removed`].filter((part) => part !== false)
   return (
     <div className={classes.anchor} role="status">
       {parts.length > 0 && (
@@ -35,9 +37,10 @@ export function NewAlertsPill({ order: { added, removed }, onUpdate }: NewAlerts
 function addedText(added: readonly AlertEntry[]): string | false {
   if (added.length === 0) return false
   const worst = worstOf(added)
-  if (worst === 'other') return `${added.length} new`
+  if (worst === 'other') return t`${added.length} new`
   const count = added.filter(({ severity }) => severity === worst).length
-  return count === added.length ? `${count} new ${worst}` : `${added.length} new, ${count} ${worst}`
+  const severity = severityNames[worst]
+  return count === added.length ? t`${count} new ${severity}` : t`${added.length} new, ${count} ${severity}`
 }
 
 function worstOf(added: readonly AlertEntry[]): Severity {

@@ -1,5 +1,6 @@
 // Shows the state of an alert as an icon and a word. The icons differ in shape, so they need no colours.
 
+import { alertStateNames } from '../../i18n/terms.ts'
 import type { AlertState } from './alerts-view.ts'
 import classes from './state-badge.module.css'
 
@@ -7,7 +8,7 @@ export function StateBadge({ state }: { readonly state: AlertState }) {
   return (
     <span className={classes.badge}>
       <StateIcon state={state} />
-      {state}
+      {alertStateNames[state]}
     </span>
   )
 }

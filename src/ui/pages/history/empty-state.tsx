@@ -1,5 +1,6 @@
 // Shown when the search finds nothing. It says which condition to remove in order to find something.
 
+import { t } from '@lingui/core/macro'
 import { Button } from '../../components/button/button.tsx'
 import classes from './history-page.module.css'
 import { type HistoryView, readHistoryView, relaxationsOf } from './model/history-view.ts'
@@ -16,15 +17,15 @@ export function EmptyState({ view, onChange }: EmptyStateProps) {
   const useful = relaxations.filter((_, index) => hasResults[index] === true)
   return (
     <section className={classes.message}>
-      <h2>Nothing found</h2>
+      <h2>{t`Nothing found`}</h2>
       {useful.map(({ text, change }) => (
         <p key={text}>
-          <Button onClick={() => onChange(change)}>Search {text}</Button>
+          <Button onClick={() => onChange(change)}>{text}</Button>
         </p>
       ))}
       {relaxations.length > 1 && hasResults.every((has) => has === false) && (
         <p>
-          <Button onClick={() => onChange(readHistoryView({}))}>Remove all conditions</Button>
+          <Button onClick={() => onChange(readHistoryView({}))}>{t`Remove all conditions`}</Button>
         </p>
       )}
     </section>

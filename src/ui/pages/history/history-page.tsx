@@ -1,5 +1,7 @@
 // The History page. It shows which alerts fired, which receivers were notified, and why others were not.
 
+import { t } from '@lingui/core/macro'
+import { Trans } from '@lingui/react/macro'
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useMemo, useRef, useState } from 'react'
 import { Matcher } from '../../../model/matchers/matcher.ts'
@@ -39,15 +41,15 @@ export function HistoryPage() {
   }
   const pickLabel: PickLabel = (name, value, isExcluded) =>
     change({ chips: addChip(view.chips, chipOf(new Matcher(isExcluded ? '!=' : '=', name, value))) })
-  useShortcuts([{ key: '/', label: 'Search the history', run: () => searchField.current?.focus() }])
+  useShortcuts([{ key: '/', label: t`Search the history`, run: () => searchField.current?.focus() }])
 
   return (
     <>
-      <PageTitle isHidden>History</PageTitle>
+      <PageTitle isHidden>{t`History`}</PageTitle>
       <HistoryToolbar view={view} entries={entries ?? []} onChange={change} searchRef={searchField} />
       <HistoryOverview chips={view.chips} receiver={view.receiver} />
       {entries === undefined &&
-        (error === null ? <p className="quiet">Loading the history…</p> : <Failure error={error} />)}
+        (error === null ? <p className="quiet">{t`Loading the history…`}</p> : <Failure error={error} />)}
       {entries?.length === 0 && !hasOlder && <EmptyState view={view} onChange={change} />}
       {entries !== undefined && (
         <div className={classes.results} data-previous={history.isPrevious}>
@@ -67,16 +69,18 @@ function Failure({ error }: { readonly error: Error }) {
   if (error instanceof ApiError && error.status === 404) {
     return (
       <section className={classes.message}>
-        <h2>The history is off</h2>
+        <h2>{t`The history is off`}</h2>
         <p>
-          To record what happens, start the server with <code className="mono">--history.retention=30d</code>.
+          <Trans>
+            To record what happens, start the server with <code className="mono">--history.retention=30d</code>.
+          </Trans>
         </p>
       </section>
     )
   }
   return (
     <section className={classes.message} role="alert">
-      <h2>The history could not be searched</h2>
+      <h2>{t`The history could not be searched`}</h2>
       <p>{error.message}</p>
     </section>
   )

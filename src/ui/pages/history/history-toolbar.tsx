@@ -1,5 +1,7 @@
 // The toolbar of the History page. The user chooses here what the page lists.
 
+import { t } from '@lingui/core/macro'
+import { Trans } from '@lingui/react/macro'
 import { type Ref, useMemo } from 'react'
 import type { WireHistoryEntry } from '../../../api/tocsin/schema.ts'
 import { day } from '../../../model/time/instant.ts'
@@ -25,6 +27,7 @@ import {
   readHistoryView,
   type TimeRange,
   timeRanges,
+  topicNames,
 } from './model/history-view.ts'
 
 interface HistoryToolbarProps {
@@ -36,14 +39,14 @@ interface HistoryToolbarProps {
 }
 
 const rangeText: Readonly<Record<TimeRange, string>> = {
-  all: 'any',
-  hour: 'last hour',
-  day: 'last day',
-  week: 'last week',
-  exact: 'exact',
+  all: t`any`,
+  hour: t`last hour`,
+  day: t`last day`,
+  week: t`last week`,
+  exact: t`exact`,
 }
 
-const topics = historyTopics.map((topic) => ({ value: topic, text: topic }))
+const topics = historyTopics.map((topic) => ({ value: topic, text: topicNames[topic] }))
 
 export function HistoryToolbar({ view, entries, onChange, searchRef }: HistoryToolbarProps) {
   const { clock } = useServices()
@@ -70,27 +73,27 @@ export function HistoryToolbar({ view, entries, onChange, searchRef }: HistoryTo
     else onChange({ range, from: new Date(clock.now() - day).toISOString(), to: new Date(clock.now()).toISOString() })
   }
   return (
-    <search className={classes.toolbar} aria-label="History">
+    <search className={classes.toolbar} aria-label={t`History`}>
       <FilterBar
-        label="Filter by labels"
+        label={t`Filter by labels`}
         chips={view.chips}
         vocabulary={vocabulary}
         onChange={(chips) => onChange({ chips })}
       />
       <div className={classes.options}>
         {isNarrow ? (
-          <SelectField label="Show" {...topicChoice} options={topics} />
+          <SelectField label={t`Show`} {...topicChoice} options={topics} />
         ) : (
-          <ChoiceGroup label="Show" isLabelHidden {...topicChoice} choices={topics} />
+          <ChoiceGroup label={t`Show`} isLabelHidden {...topicChoice} choices={topics} />
         )}
         <SelectField
-          label="Receiver"
+          label={t`Receiver`}
           value={view.receiver}
           onChange={(receiver) => onChange({ receiver })}
           options={receiverOptions(receivers?.map(({ name }) => name) ?? [], view.receiver)}
         />
         <SelectField
-          label="Time"
+          label={t`Time`}
           value={view.range}
           onChange={chooseRange}
           options={timeRanges.map((range) => ({ value: range, text: rangeText[range] }))}
@@ -100,8 +103,8 @@ export function HistoryToolbar({ view, entries, onChange, searchRef }: HistoryTo
           ref={searchRef}
           type="search"
           className={classes.search}
-          aria-label="Search the history"
-          placeholder="Search errors, comments, labels…"
+          aria-label={t`Search the history`}
+          placeholder={t`Search errors, comments, labels…`}
           value={search}
           onChange={(event) => setSearch(event.currentTarget.value)}
         />
@@ -118,16 +121,22 @@ function readSearch(params: SearchParams): string {
 /** Returns an option for each receiver. The receiver in the URL has an option even when the configuration no longer contains it. */
 function receiverOptions(names: readonly string[], chosen: string) {
   const options = [...new Set([...names, ...(chosen === '' ? [] : [chosen])])].sort()
-  return [{ value: '', text: 'all' }, ...options.map((name) => ({ value: name, text: name }))]
+  return [{ value: '', text: t`all` }, ...options.map((name) => ({ value: name, text: name }))]
 }
 
 function ExactRange({ view: { from, to }, onChange }: Pick<HistoryToolbarProps, 'view' | 'onChange'>) {
   const zone = useObservable(useServices().settings.timeZone)
   return (
     <span className={classes.range}>
-      <DateTimeField key={`from ${zone}`} label="From" at={from} zone={zone} onChange={(from) => onChange({ from })} />
+      <DateTimeField
+        key={`from ${zone}`}
+        label={t`From`}
+        at={from}
+        zone={zone}
+        onChange={(from) => onChange({ from })}
+      />
       –
-      <DateTimeField key={`to ${zone}`} label="To" at={to} zone={zone} onChange={(to) => onChange({ to })} />
+      <DateTimeField key={`to ${zone}`} label={t`To`} at={to} zone={zone} onChange={(to) => onChange({ to })} />
     </span>
   )
 }
@@ -141,20 +150,20 @@ function Subject({ view: { fingerprint, groupKey }, entries, onChange }: Omit<Hi
     const alert = entries.flatMap(({ alerts }) => alerts).find((alert) => alert.fingerprint === fingerprint)
     return (
       <span>
-        Only the alert <strong>{labelOf(alert?.labels ?? {}, 'alertname') || fingerprint}</strong>
-        <Button variant="text" onClick={() => onChange({ fingerprint: '' })}>
-          Show all alerts
-        </Button>
+        <Trans>
+          Only the alert <strong>{labelOf(alert?.labels ?? {}, 'alertname') || fingerprint}</strong>
+        </Trans>
+        <Button variant="text" onClick={() => onChange({ fingerprint: '' })}>{t`Show all alerts`}</Button>
       </span>
     )
   }
   if (groupKey === '') return null
   return (
     <span>
-      Only the group <span className="mono">{groupKey}</span>
-      <Button variant="text" onClick={() => onChange({ groupKey: '' })}>
-        Show all groups
-      </Button>
+      <Trans>
+        Only the group <span className="mono">{groupKey}</span>
+      </Trans>
+      <Button variant="text" onClick={() => onChange({ groupKey: '' })}>{t`Show all groups`}</Button>
     </span>
   )
 }

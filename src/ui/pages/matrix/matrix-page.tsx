@@ -1,5 +1,6 @@
 // The alerts as a table: a row for each value of one label, and a column for each value of another. A click on a cell shows its alerts.
 
+import { t } from '@lingui/core/macro'
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useMemo } from 'react'
 import { useAllGroups } from '../../api/queries.ts'
@@ -33,28 +34,28 @@ export function MatrixPage() {
   }
   return (
     <>
-      <PageTitle isHidden>Matrix</PageTitle>
+      <PageTitle isHidden>{t`Matrix`}</PageTitle>
       <FilterBar
-        label="Filter alerts"
+        label={t`Filter alerts`}
         chips={view.chips}
         vocabulary={model.vocabulary}
         onChange={(chips) => change({ view: { ...view, chips } })}
       />
       <div className={classes.labels}>
         <SelectField
-          label="Rows"
+          label={t`Rows`}
           value={rows}
           onChange={(rows) => change({ rows })}
           options={namesOf(model.vocabulary, rows)}
         />
         <SelectField
-          label="Columns"
+          label={t`Columns`}
           value={columns}
           onChange={(columns) => change({ columns })}
           options={namesOf(model.vocabulary, columns)}
         />
       </div>
-      {model.isLoaded && model.alerts.length === 0 && <p>No matching alerts</p>}
+      {model.isLoaded && model.alerts.length === 0 && <p>{t`No matching alerts`}</p>}
       {model.alerts.length > 0 && <MatrixTable matrix={matrix} labels={{ rows, columns }} view={view} />}
     </>
   )

@@ -1,9 +1,11 @@
 // The table of the Matrix page. It renders only the visible rows, so it stays fast with hundreds of rows.
 
+import { t } from '@lingui/core/macro'
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { useRef } from 'react'
 import { Matcher } from '../../../model/matchers/matcher.ts'
 import { addChip, chipOf } from '../../filter/chip.ts'
+import { severityNames } from '../../i18n/terms.ts'
 import { formatUrlSearch } from '../../url-search.ts'
 import { type AlertsView, writeAlertsView } from '../alerts/alerts-view.ts'
 import type { Matrix, MatrixLine } from './matrix.ts'
@@ -36,7 +38,7 @@ export function MatrixTable({ matrix: { rows, columns, cell }, labels, view }: M
   }
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: without a focus, the keyboard could not scroll the table
-    <section ref={container} className={classes.container} aria-label="Matrix" tabIndex={0}>
+    <section ref={container} className={classes.container} aria-label={t`Matrix`} tabIndex={0}>
       <table className={classes.table} aria-rowcount={rows.length + 1}>
         <thead>
           <tr aria-rowindex={1}>
@@ -64,7 +66,10 @@ export function MatrixTable({ matrix: { rows, columns, cell }, labels, view }: M
                   const href = hrefOf({ [labels.rows]: row.value, [labels.columns]: column.value })
                   return (
                     <td key={column.value} data-severity={found.worst}>
-                      <a href={href} title={`${row.value}, ${column.value}: ${found.count} ${found.worst}`}>
+                      <a
+                        href={href}
+                        title={`${row.value}, ${column.value}: ${found.count} ${severityNames[found.worst]}`}
+                      >
                         {found.count}
                       </a>
                     </td>
@@ -83,7 +88,7 @@ export function MatrixTable({ matrix: { rows, columns, cell }, labels, view }: M
 function LineLink({ line: { value, count }, href }: { readonly line: MatrixLine; readonly href: string }) {
   return (
     <a href={href} title={`${value}: ${count}`}>
-      {value === '' ? 'none' : value}
+      {value === '' ? t`none` : value}
     </a>
   )
 }

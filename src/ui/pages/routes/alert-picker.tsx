@@ -1,5 +1,6 @@
 // A dialog to select a firing alert. The Routes page then tests the routes with the labels of this alert.
 
+import { t } from '@lingui/core/macro'
 import { useCallback, useMemo } from 'react'
 import type { WireAlert } from '../../../api/v2/schema.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
@@ -28,10 +29,10 @@ export function AlertPicker({ onPick, onClose }: AlertPickerProps) {
   )
   return (
     <SearchDialog
-      label="Select an alert"
-      placeholder="Search labels…"
+      label={t`Select an alert`}
+      placeholder={t`Search labels…`}
       search={search}
-      emptyText={alerts.length === 0 ? 'No alerts are firing' : 'No matching alert'}
+      emptyText={alerts.length === 0 ? t`No alerts are firing` : t`No matching alert`}
       onClose={onClose}
     />
   )

@@ -1,5 +1,6 @@
 // Chooses the time at which the Routes page evaluates the time intervals. The default is now.
 
+import { t } from '@lingui/core/macro'
 import { Button } from '../../components/button/button.tsx'
 import { DateTimeField } from '../../components/time/date-time-field.tsx'
 import { useObservable } from '../../observable.ts'
@@ -17,18 +18,17 @@ export function EvaluationTime({ at, onChange }: EvaluationTimeProps) {
   const zone = useObservable(settings.timeZone)
   if (at === undefined) {
     return (
-      <Button variant="text" onClick={() => onChange(new Date(clock.now()).toISOString())}>
-        Evaluate at another time
-      </Button>
+      <Button
+        variant="text"
+        onClick={() => onChange(new Date(clock.now()).toISOString())}
+      >{t`Evaluate at another time`}</Button>
     )
   }
   return (
     <span className={classes.time}>
-      <DateTimeField key={zone} label="Evaluation time" at={at} zone={zone} onChange={onChange} />
-      <span className="quiet">{zone}</span>
-      <Button variant="text" onClick={() => onChange(undefined)}>
-        Now
-      </Button>
+      <DateTimeField key={zone} label={t`Evaluation time`} at={at} zone={zone} onChange={onChange} />
+      <span className="quiet">{zone === 'UTC' ? zone : t`local`}</span>
+      <Button variant="text" onClick={() => onChange(undefined)}>{t`Now`}</Button>
     </span>
   )
 }

@@ -1,10 +1,12 @@
 // Routes an alert with the same code as the server, and describes routes with the terms of the configuration. All functions are pure.
 
+import { t } from '@lingui/core/macro'
 import type { LabelSet } from '../../../model/labels/label-set.ts'
-import type { Duration, Instant } from '../../../model/time/instant.ts'
+import type { Instant } from '../../../model/time/instant.ts'
 import { endOfMuting, mutedByTimes, type TimeIntervals } from '../../../pipeline/time-intervals.ts'
 import { groupLabelsFor, matchRoutes, type Route } from '../../../routing/route.ts'
 import { formatDuration } from '../../components/time/format-time.ts'
+import { formatList } from '../../i18n/formats.ts'
 import type { RoutingTable } from './routing-table.ts'
 
 export interface MatchedRoutes {
@@ -37,16 +39,19 @@ interface Evaluation {
 
 /** Describes a route, as in `Grouped by cluster (eu-1). Group wait 30 s, group interval 5 m, repeat interval 4 h.` */
 export function routeText(route: Route, labels: LabelSet): string {
-  const timings = timingTexts(route).join(', ')
-  return `${capitalized(groupingText(route, labels))}. ${capitalized(timings)}.`
+  const wait = formatDuration(route.groupWait)
+  const interval = formatDuration(route.groupInterval)
+  const repeat = formatDuration(route.repeatInterval)
+  const timings = t`Group wait ${wait}, group interval ${interval}, repeat interval ${repeat}.`
+  return `${groupingText(route, labels)} ${timings}`
 }
 
 function groupingText(route: Route, labels: LabelSet): string {
-  if (route.groupByAll) return 'each alert in its own group'
-  if (route.groupBy.length === 0) return 'all alerts of the route in one group'
+  if (route.groupByAll) return t`Each alert in its own group.`
+  if (route.groupBy.length === 0) return t`All alerts of the route in one group.`
   const present = groupLabelsFor(route, labels)
-  const names = route.groupBy.map((name) => `${name} (${present.has(name) ? present.get(name) : 'absent'})`)
-  return `grouped by ${listText(names)}`
+  const names = route.groupBy.map((name) => `${name} (${present.has(name) ? present.get(name) : t`absent`})`)
+  return t`Grouped by ${formatList(names)}.`
 }
 
 /** Explains why and until when the route is muted. Returns undefined when it is not muted. */
@@ -56,40 +61,34 @@ export function mutingText(route: Route, { intervals, at, formatTime }: Evaluati
   const isInactive =
     route.activeTimeIntervals.length > 0 && names.every((name) => route.activeTimeIntervals.includes(name))
   const end = endOfMuting(route, intervals, at)
-  const until = end === undefined ? 'for more than a week' : `until ${formatTime(end)}`
+  const until = end === undefined ? t`for more than a week` : t`until ${formatTime(end)}`
   return isInactive
-    ? `Notifies only during ${listText(names, 'or')}: muted ${until}`
-    : `Muted by ${listText(names)} ${until}`
+    ? t`Notifies only during ${formatList(names, 'disjunction')}: muted ${until}`
+    : t`Muted by ${formatList(names)} ${until}`
 }
 
 /** Describes the options in which a route differs from its parent. For the root, describes all options. */
 export function ownOptions(route: Route, parent: Route | undefined): readonly string[] {
   const inherited = parent === undefined ? [] : [groupByText(parent), ...timingTexts(parent)]
   const options = [groupByText(route), ...timingTexts(route)].filter((text) => !inherited.includes(text))
-  if (route.muteTimeIntervals.length > 0) options.push(`muted during ${listText(route.muteTimeIntervals)}`)
+  if (route.muteTimeIntervals.length > 0) options.push(t`muted during ${formatList(route.muteTimeIntervals)}`)
   if (route.activeTimeIntervals.length > 0)
-    options.push(`active only during ${listText(route.activeTimeIntervals, 'or')}`)
+    options.push(t`active only during ${formatList(route.activeTimeIntervals, 'disjunction')}`)
   if (route.notifyResolvedWhenMuted && parent?.notifyResolvedWhenMuted !== true)
-    options.push('notifies of resolved alerts even when muted')
-  if (route.continue) options.push('continue')
+    options.push(t`notifies of resolved alerts even when muted`)
+  if (route.continue) options.push(t`continue`)
   return options
 }
 
 function groupByText({ groupByAll, groupBy }: Route): string {
-  if (groupByAll) return 'group by all labels'
-  return groupBy.length === 0 ? 'one group' : `group by ${groupBy.join(', ')}`
+  if (groupByAll) return t`group by all labels`
+  return groupBy.length === 0 ? t`one group` : t`group by ${groupBy.join(', ')}`
 }
 
 function timingTexts({ groupWait, groupInterval, repeatInterval }: Route): readonly string[] {
-  const text = (name: string, duration: Duration): string => `${name} ${formatDuration(duration)}`
-  return [text('group wait', groupWait), text('group interval', groupInterval), text('repeat interval', repeatInterval)]
-}
-
-export function listText(items: readonly string[], conjunction = 'and'): string {
-  const last = items.at(-1) ?? ''
-  return items.length < 2 ? last : `${items.slice(0, -1).join(', ')} ${conjunction} ${last}`
-}
-
-function capitalized(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1)
+  return [
+    t`group wait ${formatDuration(groupWait)}`,
+    t`group interval ${formatDuration(groupInterval)}`,
+    t`repeat interval ${formatDuration(repeatInterval)}`,
+  ]
 }

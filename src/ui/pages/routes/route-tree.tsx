@@ -1,9 +1,11 @@
 // The route tree as an indented list. The routes that match the entered labels are highlighted.
 
+import { plural, t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import type { Route } from '../../../routing/route.ts'
 import { MatcherChip } from '../../components/labels/matcher-chip.tsx'
 import { quoteRegexp } from '../../filter/matchers-for-labels.ts'
+import { alertCountText } from '../../i18n/terms.ts'
 import { type MatchedRoutes, ownOptions } from './route-text.ts'
 import classes from './route-tree.module.css'
 
@@ -23,7 +25,7 @@ interface RouteTreeProps {
 
 export function RouteTree({ root, matched, counts }: RouteTreeProps) {
   return (
-    <ul className={classes.tree} aria-label="Routes" data-filtered={matched !== undefined}>
+    <ul className={classes.tree} aria-label={t`Routes`} data-filtered={matched !== undefined}>
       <RouteNode route={root} parent={undefined} matched={matched} counts={counts} />
     </ul>
   )
@@ -44,11 +46,11 @@ function RouteNode({ route, parent, matched, counts }: RouteNodeProps) {
           {route.matchers.map((matcher) => (
             <MatcherChip key={matcher.toString()} matcher={matcher} />
           ))}
-          {route.matchers.length === 0 && <span className="quiet">all alerts</span>}
+          {route.matchers.length === 0 && <span className="quiet">{t`all alerts`}</span>}
         </span>
         <span>
           → <strong>{route.receiver}</strong>
-          {isTarget && <span className={classes.target}> notified</span>}
+          {isTarget && <span className={classes.target}> {t`notified`}</span>}
         </span>
         <span className={classes.options}>{ownOptions(route, parent).join(' · ')}</span>
         <span className={classes.count}>
@@ -67,14 +69,14 @@ function RouteNode({ route, parent, matched, counts }: RouteNodeProps) {
 }
 
 function AlertsLink({ receiver, count }: { readonly receiver: string; readonly count: RouteCount | undefined }) {
-  if (count === undefined) return <span className="quiet">no alerts</span>
+  if (count === undefined) return <span className="quiet">{t`no alerts`}</span>
   const { alerts, groups } = count
   return (
     <Link
       to="/alerts"
       search={{ receiver: [quoteRegexp(receiver)], silenced: ['true'], inhibited: ['true'], muted: ['true'] }}
     >
-      {alerts} {alerts === 1 ? 'alert' : 'alerts'} in {groups} {groups === 1 ? 'group' : 'groups'}
+      {t`${alertCountText(alerts)} in ${plural(groups, { one: '# group', other: '# groups' })}`}
     </Link>
   )
 }

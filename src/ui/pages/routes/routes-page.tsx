@@ -1,5 +1,6 @@
 // The Routes page. It shows the route tree, and which receivers an alert with the entered labels would notify.
 
+import { t } from '@lingui/core/macro'
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useMemo, useRef, useState } from 'react'
 import type { WireGroups } from '../../../api/tocsin/schema.ts'
@@ -53,11 +54,11 @@ export function RoutesPage() {
   const filterBar = useRef<FilterBarHandle>(null)
   const change = (part: Partial<RoutesView>): void =>
     void navigate({ to: '/routes', search: writeRoutesView({ ...view, ...part }), replace: true, resetScroll: false })
-  useShortcuts([{ key: '/', label: 'Enter labels', run: () => filterBar.current?.focus() }])
+  useShortcuts([{ key: '/', label: t`Enter labels`, run: () => filterBar.current?.focus() }])
 
   return (
     <>
-      <PageTitle isHidden>Routes</PageTitle>
+      <PageTitle isHidden>{t`Routes`}</PageTitle>
       <div className={classes.toolbar}>
         <div className={classes.labels}>
           <FilterBar
@@ -65,15 +66,15 @@ export function RoutesPage() {
             chips={view.chips}
             onChange={(chips) => change({ chips: withoutDuplicates(chips.map(toLabelChip)) })}
             vocabulary={vocabulary}
-            label="Labels"
-            placeholder={hasLabels ? 'Add a label…' : 'Enter labels to test the routes…'}
+            label={t`Labels`}
+            placeholder={hasLabels ? t`Add a label…` : t`Enter labels to test the routes…`}
           />
         </div>
-        <Button onClick={() => setPicking(true)}>Select an alert…</Button>
+        <Button onClick={() => setPicking(true)}>{t`Select an alert…`}</Button>
         <EvaluationTime at={view.at} onChange={(at) => change({ at })} />
       </div>
       {table === undefined && (
-        <p className="quiet">{error === null ? 'Loading routes…' : 'The routes could not be loaded yet.'}</p>
+        <p className="quiet">{error === null ? t`Loading routes…` : t`The routes could not be loaded yet.`}</p>
       )}
       {table !== undefined && matched !== undefined && (
         <RoutingResult

@@ -1,5 +1,7 @@
 // Shows which receivers an alert with the entered labels would notify, when, and what would suppress it now.
 
+import { t } from '@lingui/core/macro'
+import { Trans } from '@lingui/react/macro'
 import { useMemo } from 'react'
 import type { LabelSet } from '../../../model/labels/label-set.ts'
 import type { Instant } from '../../../model/time/instant.ts'
@@ -39,11 +41,11 @@ export function RoutingResult({ table, matched, labels, at, isNow }: RoutingResu
     <div className={classes.result} role="status">
       {results.map(({ route, text, muting }) => (
         <p key={route.id}>
-          Notifies{' '}
+          {t`Notifies`}{' '}
           <button
             type="button"
             className={classes.receiver}
-            title="Show the route"
+            title={t`Show the route`}
             onClick={() => document.getElementById(rowId(route))?.scrollIntoView({ block: 'center' })}
           >
             {route.receiver}
@@ -64,7 +66,9 @@ function Suppression({ labels, routeId }: { readonly labels: LabelSet; readonly 
   if (group === undefined || group.suppressions.length === 0) return null
   return (
     <span className={`${classes.options} ${classes.muting}`}>
-      At the moment, <TextWithTimes text={group.summary} />
+      <Trans>
+        At the moment, <TextWithTimes text={group.summary} />
+      </Trans>
     </span>
   )
 }

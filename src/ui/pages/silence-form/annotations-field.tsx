@@ -1,5 +1,6 @@
 // Edits the annotations of a silence, such as the URL of a ticket.
 
+import { t } from '@lingui/core/macro'
 import { Button } from '../../components/button/button.tsx'
 import { FieldError } from '../../components/field/field-error.tsx'
 import { FieldGroup } from '../../components/field/field-group.tsx'
@@ -18,18 +19,18 @@ export function AnnotationsField({ annotations, onChange, error }: AnnotationsFi
     onChange(annotations.map((annotation) => (annotation.row === row ? { ...annotation, ...change } : annotation)))
   const nextRow = Math.max(-1, ...annotations.map(({ row }) => row)) + 1
   return (
-    <FieldGroup label="Annotations">
+    <FieldGroup label={t`Annotations`}>
       {annotations.map(({ row, name, text }, index) => (
         <div key={row} className={classes.annotation}>
           <TextField
-            label={`Annotation ${index + 1}: name`}
+            label={t`Annotation ${index + 1}: name`}
             isLabelHidden
             placeholder="ticket"
             value={name}
             onChange={(name) => update(row, { name })}
           />
           <TextField
-            label={`Annotation ${index + 1}: value`}
+            label={t`Annotation ${index + 1}: value`}
             isLabelHidden
             placeholder="https://…"
             value={text}
@@ -37,14 +38,16 @@ export function AnnotationsField({ annotations, onChange, error }: AnnotationsFi
           />
           <Button
             variant="icon"
-            aria-label={`Remove annotation ${index + 1}`}
+            aria-label={t`Remove annotation ${index + 1}`}
             onClick={() => onChange(annotations.filter((annotation) => annotation.row !== row))}
           >
             ×
           </Button>
         </div>
       ))}
-      <Button onClick={() => onChange([...annotations, { row: nextRow, name: '', text: '' }])}>Add annotation</Button>
+      <Button
+        onClick={() => onChange([...annotations, { row: nextRow, name: '', text: '' }])}
+      >{t`Add annotation`}</Button>
       <FieldError text={error} />
     </FieldGroup>
   )

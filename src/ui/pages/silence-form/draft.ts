@@ -1,6 +1,7 @@
 // A draft is the content of the silence form. These functions create drafts from URLs and silences, validate drafts, and convert them to
 // request bodies. All functions are pure.
 
+import { t } from '@lingui/core/macro'
 import type { WirePostableSilence, WireSilence } from '../../../api/v2/schema.ts'
 import type { Matcher } from '../../../model/matchers/matcher.ts'
 import { hour, type Instant, minute } from '../../../model/time/instant.ts'
@@ -80,35 +81,35 @@ export function validateDraft(draft: SilenceDraft, { now, zone }: TimeContext): 
   const end = endTimeOf(draft.duration, { start, now, zone })
   const errors = {
     chips: matchersError(draft.chips, matchers),
-    start: chosenStart === undefined ? 'Enter a date and a time.' : undefined,
+    start: chosenStart === undefined ? t`Enter a date and a time.` : undefined,
     duration: endError(end, { start, now }),
-    creator: draft.creator.trim() === '' ? 'Enter your name.' : undefined,
-    comment: draft.comment.trim() === '' ? 'Enter a comment.' : undefined,
+    creator: draft.creator.trim() === '' ? t`Enter your name.` : undefined,
+    comment: draft.comment.trim() === '' ? t`Enter a comment.` : undefined,
     annotations: annotationsError(draft.annotations),
   }
   return { matchers, start, end, errors: withoutUndefined(errors) }
 }
 
 function endError(end: Instant | undefined, { start, now }: { readonly start: Instant; readonly now: Instant }) {
-  if (end === undefined) return 'Enter a date and a time.'
-  if (end <= now) return 'The end is in the past.'
-  return end <= start ? 'The end must be after the start.' : undefined
+  if (end === undefined) return t`Enter a date and a time.`
+  if (end <= now) return t`The end is in the past.`
+  return end <= start ? t`The end must be after the start.` : undefined
 }
 
 function matchersError(chips: readonly Chip[], matchers: readonly Matcher[]): string | undefined {
-  if (chips.length > matchers.length) return 'Correct or remove the invalid matcher.'
-  if (matchers.length === 0) return 'Enter at least one matcher.'
+  if (chips.length > matchers.length) return t`Correct or remove the invalid matcher.`
+  if (matchers.length === 0) return t`Enter at least one matcher.`
   // The server rejects a silence when each of its matchers is of type `=` or `=~` and matches an empty value.
   const matchesAbsent = matchers.every((matcher) => !matcher.type.startsWith('!') && matcher.matches(''))
-  return matchesAbsent ? 'Each matcher also matches alerts without its label. Add one with a value.' : undefined
+  return matchesAbsent ? t`Each matcher also matches alerts without its label. Add one with a value.` : undefined
 }
 
 function annotationsError(annotations: readonly Annotation[]): string | undefined {
   const used = annotations.filter(({ name, text }) => name.trim() !== '' || text.trim() !== '')
-  if (used.some(({ name }) => name.trim() === '')) return 'Enter a name for each annotation.'
+  if (used.some(({ name }) => name.trim() === '')) return t`Enter a name for each annotation.`
   const names = used.map(({ name }) => name.trim())
   const duplicate = names.find((name, index) => names.indexOf(name) < index)
-  return duplicate === undefined ? undefined : `Duplicate annotation “${duplicate}”.`
+  return duplicate === undefined ? undefined : t`Duplicate annotation “${duplicate}”.`
 }
 
 function withoutUndefined(errors: Readonly<Record<keyof SilenceDraft, string | undefined>>): DraftErrors {

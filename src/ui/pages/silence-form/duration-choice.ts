@@ -1,5 +1,6 @@
 // The choices for the end of a silence: after a duration, on a later day at 9:00, or at an exact time. All functions are pure.
 
+import { t } from '@lingui/core/macro'
 import { type Duration, hour, type Instant, minute } from '../../../model/time/instant.ts'
 import { formatDuration, formatShortTime } from '../../components/time/format-time.ts'
 import { nextMondayAt9, parseLocalDateTime, tomorrowAt9 } from '../../components/time/local-date-time.ts'
@@ -18,11 +19,11 @@ export interface DurationPreset {
 }
 
 export const presets: readonly DurationPreset[] = [
-  { text: '30 m', choice: { kind: 'for', duration: 30 * minute } },
-  { text: '1 h', choice: { kind: 'for', duration: hour } },
-  { text: '4 h', choice: { kind: 'for', duration: 4 * hour } },
-  { text: 'until tomorrow 9:00', choice: { kind: 'tomorrow' } },
-  { text: 'until Monday 9:00', choice: { kind: 'monday' } },
+  { text: formatDuration(30 * minute), choice: { kind: 'for', duration: 30 * minute } },
+  { text: formatDuration(hour), choice: { kind: 'for', duration: hour } },
+  { text: formatDuration(4 * hour), choice: { kind: 'for', duration: 4 * hour } },
+  { text: t`until tomorrow 9:00`, choice: { kind: 'tomorrow' } },
+  { text: t`until Monday 9:00`, choice: { kind: 'monday' } },
 ]
 
 /** Returns a string that identifies a choice. It is the same for all exact times, because they are one choice in the form. */
@@ -55,11 +56,11 @@ export function endTimeOf(choice: DurationChoice, { start, now, zone }: ChoiceCo
 
 /** Describes a choice, as in `for 4 h`, `until tomorrow 9:00` or `until 18:30`. */
 export function durationText(choice: DurationChoice, context: ChoiceContext): string {
-  if (choice.kind === 'for') return `for ${formatDuration(choice.duration)}`
+  if (choice.kind === 'for') return t`for ${formatDuration(choice.duration)}`
   if (context.start <= context.now) {
-    if (choice.kind === 'tomorrow') return 'until tomorrow 9:00'
-    if (choice.kind === 'monday') return 'until Monday 9:00'
+    if (choice.kind === 'tomorrow') return t`until tomorrow 9:00`
+    if (choice.kind === 'monday') return t`until Monday 9:00`
   }
   const end = endTimeOf(choice, context)
-  return end === undefined ? 'until …' : `until ${formatShortTime(end, context.now, context.zone)}`
+  return end === undefined ? t`until …` : t`until ${formatShortTime(end, context.now, context.zone)}`
 }

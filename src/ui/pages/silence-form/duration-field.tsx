@@ -1,5 +1,6 @@
 // The fields for the end and the start of a silence.
 
+import { t } from '@lingui/core/macro'
 import { hour } from '../../../model/time/instant.ts'
 import { type Choice, ChoiceGroup } from '../../components/field/choice-group.tsx'
 import { FieldError } from '../../components/field/field-error.tsx'
@@ -32,14 +33,14 @@ export function DurationField({ start, duration, onChange, error }: DurationFiel
   }
   const choices: readonly Choice<string>[] = [
     ...offered.map(({ text, choice }) => ({ value: choiceId(choice), text })),
-    { value: 'until', text: 'custom end' },
+    { value: 'until', text: t`custom end` },
   ]
   return (
     <div>
-      <ChoiceGroup label="Duration" value={choiceId(duration)} onChange={choose} choices={choices} />
+      <ChoiceGroup label={t`Duration`} value={choiceId(duration)} onChange={choose} choices={choices} />
       {duration.kind === 'until' && (
         <DateTimeField
-          label="End"
+          label={t`End`}
           value={duration.text}
           onChange={(text) => onChange({ kind: 'until', text })}
           error={error}
@@ -47,9 +48,7 @@ export function DurationField({ start, duration, onChange, error }: DurationFiel
       )}
       {duration.kind !== 'until' && <FieldError text={error} />}
       {end !== undefined && end > now && (
-        <p className={classes.end}>
-          Ends {formatShortTime(end, now, zone)}, in {formatDuration(end - now)}
-        </p>
+        <p className={classes.end}>{t`Ends ${formatShortTime(end, now, zone)}, in ${formatDuration(end - now)}`}</p>
       )}
     </div>
   )
@@ -73,15 +72,15 @@ export function StartField({ start, onChange, error }: StartFieldProps) {
   return (
     <div>
       <ChoiceGroup
-        label="Start"
+        label={t`Start`}
         value={start === undefined ? 'now' : 'later'}
         onChange={(when) => onChange(when === 'now' ? undefined : formatLocalDateTime(clock.now() + hour, zone))}
         choices={[
-          { value: 'now', text: 'now' },
-          { value: 'later', text: 'later' },
+          { value: 'now', text: t`now` },
+          { value: 'later', text: t`later` },
         ]}
       />
-      {start !== undefined && <DateTimeField label="Start time" value={start} onChange={onChange} error={error} />}
+      {start !== undefined && <DateTimeField label={t`Start time`} value={start} onChange={onChange} error={error} />}
     </div>
   )
 }
@@ -99,7 +98,7 @@ function DateTimeField({ label, value, onChange, error }: DateTimeFieldProps) {
   return (
     <div className={classes.dateTime}>
       <TextField
-        label={`${label} (${zone === 'UTC' ? 'UTC' : 'local time'})`}
+        label={`${label} (${zone === 'UTC' ? 'UTC' : t`local time`})`}
         type="datetime-local"
         value={value}
         onChange={onChange}

@@ -1,5 +1,7 @@
 // Warns the user when someone else has changed, expired or deleted the silence that the user is editing. Offers ways to continue.
 
+import { t } from '@lingui/core/macro'
+import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import type { WireSilence } from '../../../api/v2/schema.ts'
@@ -18,11 +20,13 @@ interface EditConflictProps {
 }
 
 export function EditConflict({ latest, isDeleted, onLoad, onEditInstead }: EditConflictProps) {
-  if (isDeleted) return <Conflict>This silence was deleted. Saving creates a new silence.</Conflict>
+  if (isDeleted) return <Conflict>{t`This silence was deleted. Saving creates a new silence.`}</Conflict>
   if (latest.status.state === 'expired') return <ExpiredConflict latest={latest} onEditInstead={onEditInstead} />
   return (
-    <Conflict action={<Button onClick={() => onLoad(latest)}>Load the latest version</Button>}>
-      This silence was changed by someone else at <ShortTime at={latest.updatedAt} />. Saving overwrites that change.
+    <Conflict action={<Button onClick={() => onLoad(latest)}>{t`Load the latest version`}</Button>}>
+      <Trans>
+        This silence was changed by someone else at <ShortTime at={latest.updatedAt} />. Saving overwrites that change.
+      </Trans>
     </Conflict>
   )
 }
@@ -32,17 +36,21 @@ function ExpiredConflict({ latest, onEditInstead }: Pick<EditConflictProps, 'lat
   if (replacement === undefined) {
     return (
       <Conflict>
-        This silence expired at <ShortTime at={latest.endsAt} />. Saving creates a new silence.
+        <Trans>
+          This silence expired at <ShortTime at={latest.endsAt} />. Saving creates a new silence.
+        </Trans>
       </Conflict>
     )
   }
   return (
-    <Conflict action={<Button onClick={() => onEditInstead(replacement)}>Edit the replacement</Button>}>
-      This silence was replaced by{' '}
-      <Link to="/silences/$silenceId" params={{ silenceId: replacement.id }} target="_blank">
-        another silence
-      </Link>{' '}
-      at <ShortTime at={latest.endsAt} />. Saving creates an additional silence.
+    <Conflict action={<Button onClick={() => onEditInstead(replacement)}>{t`Edit the replacement`}</Button>}>
+      <Trans>
+        This silence was replaced by{' '}
+        <Link to="/silences/$silenceId" params={{ silenceId: replacement.id }} target="_blank">
+          another silence
+        </Link>{' '}
+        at <ShortTime at={latest.endsAt} />. Saving creates an additional silence.
+      </Trans>
     </Conflict>
   )
 }

@@ -1,5 +1,6 @@
 // The page that edits a silence, or recreates an expired one. It keeps the user's input even when someone else changes the silence.
 
+import { t } from '@lingui/core/macro'
 import { Link, useParams } from '@tanstack/react-router'
 import { useState } from 'react'
 import type { WireSilence } from '../../../api/v2/schema.ts'
@@ -19,10 +20,10 @@ export function EditSilencePage() {
   if (isNotFound(error)) return <SilenceNotFound />
   return (
     <>
-      <PageTitle>Edit silence</PageTitle>
+      <PageTitle>{t`Edit silence`}</PageTitle>
       {error !== null && (
         <p>
-          The silence could not be loaded. {error.message} <Link to="/silences">All silences</Link>
+          {t`The silence could not be loaded.`} {error.message} <Link to="/silences">{t`All silences`}</Link>
         </p>
       )}
     </>
@@ -49,18 +50,18 @@ function EditSilence({ initial }: { readonly initial: WireSilence }) {
     if (isNotFound(currentError)) {
       return isDeleted
         ? { replaced: undefined }
-        : { stop: 'The silence was just deleted. Submit again to create a new one.' }
+        : { stop: t`The silence was just deleted. Submit again to create a new one.` }
     }
     if (currentError !== null) throw currentError
     if (current.updatedAt !== latest.updatedAt) {
-      return { stop: 'The silence was just changed by someone else. Check the message above, then submit again.' }
+      return { stop: t`The silence was just changed by someone else. Check the message above, then submit again.` }
     }
     return { replaced: current.status.state === 'expired' ? undefined : current }
   }
 
   return (
     <>
-      <PageTitle>{isRecreated ? 'Recreate silence' : 'Edit silence'}</PageTitle>
+      <PageTitle>{isRecreated ? t`Recreate silence` : t`Edit silence`}</PageTitle>
       <SilenceForm draftState={draftState} replaced={replaced} beforeSave={beforeSave}>
         {!isRecreated && (latest.updatedAt !== known.updatedAt || isDeleted) && (
           <EditConflict

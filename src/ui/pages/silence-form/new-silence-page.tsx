@@ -1,5 +1,6 @@
 // The page that creates a silence. The URL can fill in the form, as in `#/silences/new?filter={alertname="DiskFull"}&comment=…`.
 
+import { t } from '@lingui/core/macro'
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useEffect, useRef, useState } from 'react'
 import { PageTitle } from '../../components/frame/page-title.tsx'
@@ -25,7 +26,7 @@ export function NewSilencePage() {
   }, [chips, navigate, params])
   return (
     <>
-      <PageTitle>New silence</PageTitle>
+      <PageTitle>{t`New silence`}</PageTitle>
       <SilenceForm draftState={draftState} replaced={undefined} />
     </>
   )

@@ -1,5 +1,7 @@
 // Shows which alerts the silence would suppress now, and a warning when the user probably does not intend this.
 
+import { t } from '@lingui/core/macro'
+import { Trans } from '@lingui/react/macro'
 import { useQueryClient } from '@tanstack/react-query'
 import { useAllGroups } from '../../api/queries.ts'
 import { AlertSummaryList } from '../../components/alert-summary-list/alert-summary-list.tsx'
@@ -19,27 +21,27 @@ export function PreviewPanel({ text, warning, preview }: PreviewPanelProps) {
   const queries = useQueryClient()
   const { data, isFetching } = useAllGroups()
   return (
-    <section className={classes.panel} aria-label="Preview">
+    <section className={classes.panel} aria-label={t`Preview`}>
       <div role="status">
-        <p className={classes.text}>{text ?? 'Enter a matcher to see which alerts it silences.'}</p>
+        <p className={classes.text}>{text ?? t`Enter a matcher to see which alerts it silences.`}</p>
         {warning !== undefined && <p className={classes.warning}>{warning}</p>}
       </div>
       {data !== undefined && (
         <p className={classes.time}>
-          As of <ShortTime at={data.now} />
+          <Trans>
+            As of <ShortTime at={data.now} />
+          </Trans>
           <Button
             variant="text"
             disabled={isFetching}
             onClick={() => void queries.invalidateQueries({ queryKey: ['groups'] })}
-          >
-            Refresh
-          </Button>
+          >{t`Refresh`}</Button>
         </p>
       )}
       {preview.matching.length > 0 && (
         <section
           className={classes.alerts}
-          aria-label="Alerts that it silences"
+          aria-label={t`Alerts that it silences`}
           // A list that scrolls must be reachable with the keyboard.
           tabIndex={preview.matching.length > 6 ? 0 : undefined}
         >

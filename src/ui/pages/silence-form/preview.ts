@@ -1,10 +1,13 @@
 // Computes which alerts a silence would suppress now, and describes this to the user before they save the silence. All functions are
 // pure.
 
+import { plural, t } from '@lingui/core/macro'
 import type { WireAlert } from '../../../api/v2/schema.ts'
 import type { Matcher } from '../../../model/matchers/matcher.ts'
 import { severityOf, severityRank } from '../../alerts/severity.ts'
 import { matchesAll } from '../../filter/labels.ts'
+import { formatList } from '../../i18n/formats.ts'
+import { alertCountText } from '../../i18n/terms.ts'
 
 export interface Preview {
   /** The alerts that all matchers match, the most severe first. */
@@ -32,15 +35,13 @@ export function createPreview(matchers: readonly Matcher[], alerts: readonly Wir
 
 /** Describes the effect of the silence, as in `Silences 12 of 42 firing alerts, 3 of them critical.` */
 export function previewText({ matching, total, critical, alreadySilenced }: Preview): string {
-  if (total === 0) return 'No alerts are firing. The silence will apply to future alerts.'
-  if (matching.length === 0) return `Matches none of the ${countText(total, 'firing alert')}.`
-  const scope =
-    matching.length === total
-      ? `all ${countText(total, 'firing alert')}`
-      : `${matching.length} of ${countText(total, 'firing alert')}`
-  const severity = critical === 0 ? '' : `, ${shareText(critical, matching.length)} critical`
-  const overlap = alreadySilenced === 0 ? '' : ` Already silenced: ${alreadySilenced}.`
-  return `Silences ${scope}${severity}.${overlap}`
+  if (total === 0) return t`No alerts are firing. The silence will apply to future alerts.`
+  const count = matching.length
+  const firing = plural(total, { one: '# firing alert', other: '# firing alerts' })
+  if (count === 0) return t`Matches none of the ${firing}.`
+  const scope = count === total ? t`all ${firing}` : t`${count} of ${firing}`
+  const effect = critical === 0 ? t`Silences ${scope}.` : t`Silences ${scope}, ${criticalText(critical, count)}.`
+  return alreadySilenced === 0 ? effect : t`${effect} Already silenced: ${alreadySilenced}.`
 }
 
 /** The page warns about a silence that matches at least `minBroadCount` alerts and more than `minBroadShare` of all firing alerts. */
@@ -52,16 +53,16 @@ export function previewWarning(preview: Preview, matchers: readonly Matcher[]): 
   const { matching, total, countByMatcher } = preview
   if (matchers.length === 0) return undefined
   if (matchers.every(matchesAnyValue))
-    return 'Matches every alert, including future ones. No notifications would be sent.'
+    return t`Matches every alert, including future ones. No notifications would be sent.`
   if (total === 0) return undefined
   if (matching.length === 0) {
     const unmatched = matchers.filter((_matcher, index) => countByMatcher[index] === 0)
-    if (unmatched.length === 0) return 'Each matcher matches some alerts, but no alert matches all of them.'
-    return `No firing alert matches ${unmatched.join(' or ')}. Check the spelling.`
+    if (unmatched.length === 0) return t`Each matcher matches some alerts, but no alert matches all of them.`
+    return t`No firing alert matches ${formatList(unmatched.map(String), 'disjunction')}. Check the spelling.`
   }
-  if (total > 1 && matching.length === total) return 'These are all firing alerts. Add a matcher to silence fewer.'
+  if (total > 1 && matching.length === total) return t`These are all firing alerts. Add a matcher to silence fewer.`
   if (matching.length >= minBroadCount && matching.length > total * minBroadShare)
-    return `These are ${Math.round((matching.length / total) * 100)} % of all firing alerts. Add a matcher to silence fewer.`
+    return t`These are ${Math.round((matching.length / total) * 100)} % of all firing alerts. Add a matcher to silence fewer.`
   return undefined
 }
 
@@ -86,17 +87,13 @@ export function submitText(
   { matching }: Preview,
   { isUpdate, when }: { readonly isUpdate: boolean; readonly when: string },
 ): SubmitText {
-  const scope = `${matching.length === 0 ? 'future alerts' : countText(matching.length, 'alert')} ${when}`
+  const alerts = matching.length === 0 ? t`future alerts` : alertCountText(matching.length)
   return isUpdate
-    ? { button: `Update silence: ${scope}`, done: `Silence updated: ${scope}` }
-    : { button: `Silence ${scope}`, done: `Silenced ${scope}` }
+    ? { button: t`Update silence: ${alerts} ${when}`, done: t`Silence updated: ${alerts} ${when}` }
+    : { button: t`Silence ${alerts} ${when}`, done: t`Silenced ${alerts} ${when}` }
 }
 
-function countText(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`
-}
-
-function shareText(count: number, total: number): string {
-  if (count < total) return `${count} of them`
-  return total === 1 ? 'which is' : 'all of them'
+function criticalText(count: number, total: number): string {
+  if (count < total) return t`${count} of them critical`
+  return total === 1 ? t`which is critical` : t`all of them critical`
 }

@@ -1,5 +1,6 @@
 // The form of a silence, with a preview of the alerts that the silence would suppress. The submit button also describes the effect.
 
+import { t } from '@lingui/core/macro'
 import { useRouter } from '@tanstack/react-router'
 import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import type { WireSilence } from '../../../api/v2/schema.ts'
@@ -46,8 +47,8 @@ export function SilenceForm({ draftState, replaced, beforeSave, children }: Sile
   const hasMatchers = validated.matchers.length > 0
 
   const now = clock.now()
-  const from = draft.start === undefined ? '' : `from ${formatShortTime(validated.start, now, zone)} `
-  const when = from + durationText(draft.duration, { start: validated.start, now, zone })
+  const duration = durationText(draft.duration, { start: validated.start, now, zone })
+  const when = draft.start === undefined ? duration : t`from ${formatShortTime(validated.start, now, zone)} ${duration}`
   const isUpdate = replaced !== undefined
 
   const submit = async (): Promise<void> => {
@@ -67,7 +68,7 @@ export function SilenceForm({ draftState, replaced, beforeSave, children }: Sile
     try {
       await submit()
     } catch (error) {
-      setFailure(`${failureText(error)} Your input is kept.`)
+      setFailure(t`${failureText(error)} Your input is kept.`)
     } finally {
       setSaving(false)
     }
@@ -104,14 +105,14 @@ export function SilenceForm({ draftState, replaced, beforeSave, children }: Sile
           <StartField start={draft.start} onChange={(start) => change({ start })} error={errors.start} />
         )}
         <TextField
-          label="Creator"
+          label={t`Creator`}
           value={draft.creator}
           onChange={(creator) => change({ creator })}
           error={errors.creator}
           autoComplete="username"
         />
         <TextField
-          label="Comment"
+          label={t`Comment`}
           value={draft.comment}
           onChange={(comment) => change({ comment })}
           error={errors.comment}
@@ -144,7 +145,7 @@ function CancelButton() {
     if (router.history.canGoBack()) router.history.back()
     else void router.navigate({ to: '/silences' })
   }
-  return <Button onClick={cancel}>Cancel</Button>
+  return <Button onClick={cancel}>{t`Cancel`}</Button>
 }
 
 function focusFirstInvalid(form: HTMLFormElement | null): void {

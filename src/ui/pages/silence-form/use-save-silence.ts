@@ -1,5 +1,6 @@
 // Saves a silence, returns to the previous page, and offers to undo the change.
 
+import { t } from '@lingui/core/macro'
 import { useNavigate, useRouter } from '@tanstack/react-router'
 import type { WirePostableSilence, WireSilence } from '../../../api/v2/schema.ts'
 import { failureText } from '../../api/failure-text.ts'
@@ -32,12 +33,12 @@ export function useSaveSilence(): (options: SaveOptions) => Promise<void> {
           const [result] = await changeSilences({ ids: [id], decide: () => ({ kind: 'expire' }) })
           if (result?.kind === 'failed') throw result.error
         }
-        toasts.done(replaced === undefined ? 'Silence expired' : 'Undone')
+        toasts.done(replaced === undefined ? t`Silence expired` : t`Undone`)
       } catch (error) {
-        toasts.failed(`Undo failed. ${failureText(error)}`)
+        toasts.failed(t`Undo failed. ${failureText(error)}`)
       }
     }
-    toasts.done(doneText, { label: 'Undo', run: () => void undo() })
+    toasts.done(doneText, { label: t`Undo`, run: () => void undo() })
     goBack(id)
   }
 }

@@ -1,7 +1,10 @@
 // The text that the Silences page shows when its list is empty.
 
+import { t } from '@lingui/core/macro'
+import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
 import { Button } from '../../components/button/button.tsx'
+import { silenceStateNames } from '../../i18n/terms.ts'
 import classes from './empty-state.module.css'
 import type { SilencesView } from './model/silences-view.ts'
 
@@ -11,24 +14,27 @@ interface EmptyStateProps {
 }
 
 export function EmptyState({ view, onChange }: EmptyStateProps) {
-  const { state, search, creator } = view
+  const { search, creator } = view
+  const state = silenceStateNames[view.state]
   if (search !== '' || creator !== '') {
     return (
       <div className={classes.empty}>
         <p>
-          No {state} silence {search !== '' && `matches “${search}”`}
-          {search !== '' && creator !== '' && ' and '}
-          {creator !== '' && `was created by ${creator}`}.
+          {creator === '' && t`No ${state} silence matches “${search}”.`}
+          {search === '' && t`No ${state} silence was created by ${creator}.`}
+          {search !== '' && creator !== '' && t`No ${state} silence matches “${search}” and was created by ${creator}.`}
         </p>
-        <Button onClick={() => onChange({ search: '', creator: '' })}>Clear the search</Button>
+        <Button onClick={() => onChange({ search: '', creator: '' })}>{t`Clear the search`}</Button>
       </div>
     )
   }
   return (
     <div className={classes.empty}>
       <p>
-        No {state} silences. Create one from <Link to="/alerts">an alert</Link> or{' '}
-        <Link to="/silences/new">from scratch</Link>.
+        <Trans>
+          No {state} silences. Create one from <Link to="/alerts">an alert</Link> or{' '}
+          <Link to="/silences/new">from scratch</Link>.
+        </Trans>
       </p>
     </div>
   )

@@ -1,10 +1,12 @@
 // Lists the alerts of which receivers were not notified because of a silence, even after the silence has expired.
 
+import { t } from '@lingui/core/macro'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { WireHistory } from '../../../api/tocsin/schema.ts'
 import { ShortTime } from '../../components/time/times.tsx'
 import { labelOf } from '../../filter/labels.ts'
+import { moreText } from '../../i18n/terms.ts'
 import { useServices } from '../../services.tsx'
 import { mutedAlerts } from './model/muted-alerts.ts'
 import classes from './muted-alerts.module.css'
@@ -26,8 +28,8 @@ export function MutedAlerts({ silenceId }: { readonly silenceId: string }) {
   const alerts = mutedAlerts(data?.entries ?? [])
   if (alerts.length === 0) return null
   return (
-    <section aria-label="What it muted">
-      <h2 className={classes.heading}>What it muted</h2>
+    <section aria-label={t`What it muted`}>
+      <h2 className={classes.heading}>{t`What it muted`}</h2>
       <ul className={classes.list}>
         {alerts.slice(0, maxAlerts).map(({ fingerprint, labels, receivers, from, to }) => (
           <li key={fingerprint}>
@@ -51,7 +53,7 @@ export function MutedAlerts({ silenceId }: { readonly silenceId: string }) {
             </span>
           </li>
         ))}
-        {alerts.length > maxAlerts && <li className="quiet">and {alerts.length - maxAlerts} more</li>}
+        {alerts.length > maxAlerts && <li className="quiet">{moreText(alerts.length - maxAlerts)}</li>}
       </ul>
     </section>
   )

@@ -1,5 +1,6 @@
 // The page of a single silence. Its URL is for links in chats and notifications.
 
+import { t } from '@lingui/core/macro'
 import { Link, useParams } from '@tanstack/react-router'
 import { useMemo } from 'react'
 import { useAllGroups } from '../../api/queries.ts'
@@ -18,10 +19,12 @@ export function SilencePage() {
   const { silenceId = '' } = useParams({ strict: false })
   const items = useSilenceItems()
   const item = items?.find(({ silence }) => silence.id === silenceId)
-  if (items === undefined) return <PageTitle>Silence</PageTitle>
+  if (items === undefined) return <PageTitle>{t`Silence`}</PageTitle>
   if (item === undefined) return <SilenceNotFound />
   return <SilenceView item={item} />
 }
+
+const titles = { active: t`Active silence`, pending: t`Pending silence`, expired: t`Expired silence` }
 
 function SilenceView({ item }: { readonly item: SilenceItem }) {
   const { id } = item.silence
@@ -30,12 +33,10 @@ function SilenceView({ item }: { readonly item: SilenceItem }) {
   const actions = useSilenceActions()
   return (
     <>
-      <PageTitle>{`${state[0]?.toUpperCase()}${state.slice(1)} silence`}</PageTitle>
+      <PageTitle>{titles[state]}</PageTitle>
       <div className={classes.summary}>
         <TimeLeft item={item} />
-        <Link to="/silences" search={state === 'active' ? {} : { state: [state] }}>
-          All silences
-        </Link>
+        <Link to="/silences" search={state === 'active' ? {} : { state: [state] }}>{t`All silences`}</Link>
       </div>
       <SilenceDetails item={item} state={state} count={alertCounts.get(id) ?? 0} actions={actions} />
       {state === 'active' && <SilencedAlerts id={id} />}
@@ -49,8 +50,8 @@ function SilencedAlerts({ id }: { readonly id: string }) {
   const alerts = useMemo(() => (data?.alerts ?? []).filter(({ status }) => status.silencedBy.includes(id)), [data, id])
   if (alerts.length === 0) return null
   return (
-    <section aria-label="Silenced alerts">
-      <h2 className={classes.heading}>Silenced alerts</h2>
+    <section aria-label={t`Silenced alerts`}>
+      <h2 className={classes.heading}>{t`Silenced alerts`}</h2>
       <AlertSummaryList alerts={alerts} />
     </section>
   )

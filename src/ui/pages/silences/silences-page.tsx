@@ -1,5 +1,6 @@
 // The Silences page. It lists the silences, and lets the user search, sort, extend and expire them.
 
+import { t } from '@lingui/core/macro'
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useDeferredValue, useMemo, useRef, useState } from 'react'
 import { useSilences } from '../../api/queries.ts'
@@ -49,13 +50,13 @@ export function SilencesPage() {
     })
   }
   useShortcuts([
-    { key: '/', label: 'Search silences', run: () => searchField.current?.focus() },
-    { key: 's', label: 'New silence', run: () => void navigate({ to: '/silences/new' }) },
+    { key: '/', label: t`Search silences`, run: () => searchField.current?.focus() },
+    { key: 's', label: t`New silence`, run: () => void navigate({ to: '/silences/new' }) },
   ])
 
   return (
     <>
-      <PageTitle isHidden>Silences</PageTitle>
+      <PageTitle isHidden>{t`Silences`}</PageTitle>
       <SilencesToolbar
         view={view}
         counts={found.counts}
@@ -64,7 +65,7 @@ export function SilencesPage() {
         searchRef={searchField}
       />
       {items === undefined && (
-        <p className="quiet">{error === null ? 'Loading silences…' : 'The silences could not be loaded yet.'}</p>
+        <p className="quiet">{error === null ? t`Loading silences…` : t`The silences could not be loaded yet.`}</p>
       )}
       {items !== undefined && found.items.length === 0 && <EmptyState view={view} onChange={change} />}
       <SilenceList
@@ -76,7 +77,7 @@ export function SilencesPage() {
         onSelect={select}
       />
       <SelectionBar
-        label="Selected silences"
+        label={t`Selected silences`}
         count={selected.length}
         total={found.items.length}
         onSelectAll={() => setSelectedIds(new Set(found.items.map(({ silence }) => silence.id)))}
@@ -85,11 +86,14 @@ export function SilencesPage() {
         {state !== 'expired' && (
           <>
             {extensions.map((extension) => (
-              <Button key={extension} onClick={() => void actions.extend(selected, extension).then(clearSelection)}>
-                Extend {extensionText[extension]}
-              </Button>
+              <Button
+                key={extension}
+                onClick={() => void actions.extend(selected, extension).then(clearSelection)}
+              >{t`Extend ${extensionText[extension]}`}</Button>
             ))}
-            <Button onClick={() => void actions.expire(selected).then(clearSelection)}>Expire {selected.length}</Button>
+            <Button
+              onClick={() => void actions.expire(selected).then(clearSelection)}
+            >{t`Expire ${selected.length}`}</Button>
           </>
         )}
       </SelectionBar>

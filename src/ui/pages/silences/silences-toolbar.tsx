@@ -1,11 +1,13 @@
 // The toolbar of the Silences page. The user chooses here which silences the page lists, and in which order.
 
+import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import type { Ref } from 'react'
 import { buttonClass } from '../../components/button/button.tsx'
 import { ChoiceGroup } from '../../components/field/choice-group.tsx'
 import { SelectField } from '../../components/field/select-field.tsx'
 import { useSearchField } from '../../components/field/use-search-field.ts'
+import { silenceStateNames } from '../../i18n/terms.ts'
 import type { SearchParams } from '../../url-search.ts'
 import type { CreatorCount } from './model/silence-item.ts'
 import {
@@ -27,10 +29,10 @@ interface SilencesToolbarProps {
 }
 
 const orderText: Readonly<Record<SilenceOrder, string>> = {
-  ending: 'ending soonest',
-  newest: 'last updated',
-  mutes: 'most alerts',
-  creator: 'creator',
+  ending: t`ending soonest`,
+  newest: t`last updated`,
+  mutes: t`most alerts`,
+  creator: t`creator`,
 }
 
 export function SilencesToolbar({ view, counts, creators, onChange, searchRef }: SilencesToolbarProps) {
@@ -40,38 +42,36 @@ export function SilencesToolbar({ view, counts, creators, onChange, searchRef }:
     onChange: (text) => onChange({ search: text }),
   })
   return (
-    <search className={classes.toolbar} aria-label="Silences">
+    <search className={classes.toolbar} aria-label={t`Silences`}>
       <ChoiceGroup
-        label="State"
+        label={t`State`}
         isLabelHidden
         value={view.state}
         onChange={(state) => onChange({ state })}
-        choices={silenceStates.map((state) => ({ value: state, text: state, count: counts[state] }))}
+        choices={silenceStates.map((state) => ({ value: state, text: silenceStateNames[state], count: counts[state] }))}
       />
       <input
         ref={searchRef}
         type="search"
         className={classes.search}
-        aria-label="Search silences"
-        placeholder="Search matchers, creators, comments…"
+        aria-label={t`Search silences`}
+        placeholder={t`Search matchers, creators, comments…`}
         value={search}
         onChange={(event) => setSearch(event.currentTarget.value)}
       />
       <SelectField
-        label="Creator"
+        label={t`Creator`}
         value={view.creator}
         onChange={(creator) => onChange({ creator })}
-        options={[{ value: '', text: 'all' }, ...creatorOptions(creators, view.creator)]}
+        options={[{ value: '', text: t`all` }, ...creatorOptions(creators, view.creator)]}
       />
       <SelectField
-        label="Sort by"
+        label={t`Sort by`}
         value={view.order}
         onChange={(order) => onChange({ order })}
         options={silenceOrders.map((order) => ({ value: order, text: orderText[order] }))}
       />
-      <Link to="/silences/new" className={buttonClass('primary')}>
-        New silence
-      </Link>
+      <Link to="/silences/new" className={buttonClass('primary')}>{t`New silence`}</Link>
     </search>
   )
 }

@@ -1,5 +1,6 @@
 // Shows the configuration in effect. The server adds default values to it and removes the secrets.
 
+import { t } from '@lingui/core/macro'
 import { useMemo } from 'react'
 import { useStatus } from '../../api/queries.ts'
 import { CopyButton } from '../../components/button/copy-button.tsx'
@@ -14,11 +15,11 @@ export function ConfigSection() {
   return (
     <section aria-labelledby="config">
       <div className={classes.header}>
-        <h2 id="config">Configuration</h2>
-        <CopyButton text={() => text}>Copy</CopyButton>
+        <h2 id="config">{t`Configuration`}</h2>
+        <CopyButton text={() => text}>{t`Copy`}</CopyButton>
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: text that scrolls must be reachable with the keyboard */}
-      <section className={classes.config} tabIndex={0} aria-label="Configuration file">
+      <section className={classes.config} tabIndex={0} aria-label={t`Configuration file`}>
         <pre>
           {lines.map((tokens, line) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: a line is identified by its number

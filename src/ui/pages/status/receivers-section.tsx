@@ -1,5 +1,7 @@
 // Shows when each integration last succeeded and last failed.
 
+import { t } from '@lingui/core/macro'
+import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
 import { integrationName } from '../../alerts/integration-name.ts'
 import { useReceiverRecords } from '../../api/queries.ts'
@@ -13,18 +15,18 @@ export function ReceiversSection() {
   const { data, error } = useReceiverRecords()
   return (
     <section aria-labelledby="receivers">
-      <h2 id="receivers">Receivers</h2>
+      <h2 id="receivers">{t`Receivers`}</h2>
       {data === undefined && (
-        <p className="quiet">{error === null ? 'Loading receivers…' : 'The receivers could not be loaded yet.'}</p>
+        <p className="quiet">{error === null ? t`Loading receivers…` : t`The receivers could not be loaded yet.`}</p>
       )}
       {data !== undefined && (
         <table className={classes.table}>
           <thead>
             <tr>
-              <th scope="col">Receiver</th>
-              <th scope="col">Integration</th>
-              <th scope="col">Last success</th>
-              <th scope="col">Last failure</th>
+              <th scope="col">{t`Receiver`}</th>
+              <th scope="col">{t`Integration`}</th>
+              <th scope="col">{t`Last success`}</th>
+              <th scope="col">{t`Last failure`}</th>
               <td />
             </tr>
           </thead>
@@ -35,7 +37,7 @@ export function ReceiversSection() {
           </tbody>
         </table>
       )}
-      <p className="quiet">Since the start of the server.</p>
+      <p className="quiet">{t`Since the start of the server.`}</p>
     </section>
   )
 }
@@ -49,31 +51,27 @@ function Row({ row: { receiver, integration, state } }: { readonly row: Receiver
         </Link>
       </th>
       {integration === undefined ? (
-        <td colSpan={3} className="quiet">
-          no integrations
-        </td>
+        <td colSpan={3} className="quiet">{t`no integrations`}</td>
       ) : (
         <>
           <td>
             {integrationName(integration)}
-            {state === 'failing' && <strong className={classes.failing}> failing</strong>}
+            {state === 'failing' && <strong className={classes.failing}> {t`failing`}</strong>}
           </td>
-          <td data-label="Last success">
+          <td data-label={t`Last success`}>
             {integration.lastSent === undefined ? (
-              <span className="quiet">none</span>
+              <span className="quiet">{t`none`}</span>
             ) : (
               <Ago at={integration.lastSent.at} />
             )}
           </td>
-          <td data-label="Last failure">
+          <td data-label={t`Last failure`}>
             <LastFailure failure={integration.lastFailed} isFailing={state === 'failing'} />
           </td>
         </>
       )}
       <td>
-        <Link to="/history" search={{ receiver: [receiver] }} aria-label={`History of ${receiver}`}>
-          History
-        </Link>
+        <Link to="/history" search={{ receiver: [receiver] }} aria-label={t`History of ${receiver}`}>{t`History`}</Link>
       </td>
     </tr>
   )
@@ -85,12 +83,12 @@ interface LastFailureProps {
 }
 
 function LastFailure({ failure, isFailing }: LastFailureProps) {
-  if (failure === undefined) return <span className="quiet">none</span>
+  if (failure === undefined) return <span className="quiet">{t`none`}</span>
   return (
     <>
       <Ago at={failure.at} />
       {/* The API omits `reason` while the server is still retrying. */}
-      {failure.reason === undefined && isFailing && <span className="quiet"> · retrying</span>}
+      {failure.reason === undefined && isFailing && <span className="quiet"> · {t`retrying`}</span>}
       <div className={classes.error}>
         <TextWithLinks text={failure.error} />
       </div>
@@ -100,8 +98,8 @@ function LastFailure({ failure, isFailing }: LastFailureProps) {
 
 function Ago({ at }: { readonly at: string }) {
   return (
-    <>
+    <Trans>
       <Age at={at} /> ago
-    </>
+    </Trans>
   )
 }

@@ -1,11 +1,15 @@
 // Shows the version, uptime, cluster, storage and configuration file of the server.
 
+import { plural, t } from '@lingui/core/macro'
+import { Trans } from '@lingui/react/macro'
 import type { WireOperation } from '../../../api/tocsin/schema.ts'
 import { useOperation, useStatus } from '../../api/queries.ts'
 import { Fact, FactList } from '../../components/fact-list/fact-list.tsx'
 import { Age, ExactTime } from '../../components/time/times.tsx'
 import { clockOffsetText } from './clock-offset-text.ts'
 import classes from './server-section.module.css'
+
+const clusterStates = { ready: t`ready`, settling: t`settling`, disabled: t`disabled` }
 
 export function ServerSection() {
   const { data: status } = useStatus()
@@ -16,30 +20,36 @@ export function ServerSection() {
   const { members = [], engine } = operation?.cluster ?? {}
   return (
     <section aria-labelledby="server">
-      <h2 id="server">Server</h2>
+      <h2 id="server">{t`Server`}</h2>
       <FactList>
-        <Fact name="Version">
+        <Fact name={t`Version`}>
           Tocsin {versionInfo.tocsin}{' '}
           <span className="quiet">
-            · compatible with Alertmanager {versionInfo.version} · {versionInfo.goVersion}
+            · {t`compatible with Alertmanager ${versionInfo.version}`} · {versionInfo.goVersion}
           </span>
         </Fact>
-        <Fact name="Uptime">
+        <Fact name={t`Uptime`}>
           <Age at={uptime} />{' '}
           <span className="quiet">
-            · since <ExactTime at={uptime} />
+            ·{' '}
+            <Trans>
+              since <ExactTime at={uptime} />
+            </Trans>
           </span>
         </Fact>
-        <Fact name="Cluster">
-          {cluster.status}
+        <Fact name={t`Cluster`}>
+          {clusterStates[cluster.status]}
           {cluster.name !== undefined && (
             <span className="quiet">
               {' '}
-              · {cluster.name}, {cluster.peers.length} {cluster.peers.length === 1 ? 'member' : 'members'}
+              · {cluster.name}, {plural(cluster.peers.length, { one: '# member', other: '# members' })}
             </span>
           )}
           {engine !== undefined && (
-            <span className="quiet"> · engine {engine.problem === undefined ? 'connected' : 'not usable'}</span>
+            <span className="quiet">
+              {' '}
+              · {engine.problem === undefined ? t`engine connected` : t`engine not usable`}
+            </span>
           )}
           {members.length > 1 && (
             <ul className={classes.list}>
@@ -50,16 +60,18 @@ export function ServerSection() {
           )}
         </Fact>
         {operation !== undefined && (
-          <Fact name="Storage">
+          <Fact name={t`Storage`}>
             <code className="mono">{operation.storage.directory}</code>{' '}
-            <span className="quiet">· {operation.storage.problem === undefined ? 'writable' : 'not writable'}</span>
+            <span className="quiet">· {operation.storage.problem === undefined ? t`writable` : t`not writable`}</span>
             {operation.storage.quarantinedFiles.length > 0 && (
-              <ul className={classes.list} aria-label="Quarantined files">
+              <ul className={classes.list} aria-label={t`Quarantined files`}>
                 {operation.storage.quarantinedFiles.map(({ path, at, bytes }) => (
                   <li key={path}>
                     <code className="mono">{path}</code>{' '}
                     <span className="quiet">
-                      · damaged file, quarantined <Age at={at} /> ago, {Math.ceil(bytes / 1_000_000)} MB
+                      <Trans>
+                        · damaged file, quarantined <Age at={at} /> ago, {Math.ceil(bytes / 1_000_000)} MB
+                      </Trans>
                     </span>
                   </li>
                 ))}
@@ -68,10 +80,12 @@ export function ServerSection() {
           </Fact>
         )}
         {loaded !== undefined && (
-          <Fact name="Configuration">
+          <Fact name={t`Configuration`}>
             <code className="mono">{loaded.file}</code>{' '}
             <span className="quiet">
-              · loaded <ExactTime at={loaded.at} />
+              <Trans>
+                · loaded <ExactTime at={loaded.at} />
+              </Trans>
             </span>
             {loaded.warnings.length > 0 && (
               <ul className={classes.list}>
@@ -95,9 +109,11 @@ function Member({ member }: { readonly member: ClusterMember }) {
     <li>
       {name}{' '}
       <span className="quiet">
-        {address} · {isSelf ? 'this server' : version === undefined ? 'Alertmanager' : `Tocsin ${version}`} · since{' '}
-        <ExactTime at={since} />
-        {Math.abs(clockOffset) >= 2 && ` · its clock is ${clockOffsetText(clockOffset)}`}
+        {address} · {isSelf ? t`this server` : version === undefined ? 'Alertmanager' : `Tocsin ${version}`} ·{' '}
+        <Trans>
+          since <ExactTime at={since} />
+        </Trans>
+        {Math.abs(clockOffset) >= 2 && ` · ${t`its clock is ${clockOffsetText(clockOffset)}`}`}
       </span>
     </li>
   )

@@ -1,5 +1,6 @@
 // The Status page for operators. It shows problems first, then the receivers, the server and the configuration.
 
+import { t } from '@lingui/core/macro'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import { ConfigSection } from './config-section.tsx'
 import { Problems } from './problems.tsx'
@@ -10,7 +11,7 @@ import classes from './status-page.module.css'
 export function StatusPage() {
   return (
     <div className={classes.page}>
-      <PageTitle isHidden>Status</PageTitle>
+      <PageTitle isHidden>{t`Status`}</PageTitle>
       <Problems />
       <ReceiversSection />
       <ServerSection />

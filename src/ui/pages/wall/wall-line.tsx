@@ -1,9 +1,11 @@
 // One group of alerts on the wall display: its labels, what is wrong, and for how long.
 
+import { t } from '@lingui/core/macro'
 import { type Duration, minute } from '../../../model/time/instant.ts'
 import { formatAgeInWords } from '../../components/time/format-time.ts'
 import { useNow } from '../../components/time/times.tsx'
 import { summaryOf } from '../../filter/labels.ts'
+import { formatNumber } from '../../i18n/formats.ts'
 import { type DisplayGroup, titleLabels } from '../alerts/view-model/grouping.ts'
 import { lineLabels } from '../alerts/view-model/line-labels.ts'
 import classes from './wall-line.module.css'
@@ -16,16 +18,17 @@ export function WallLine({ group }: { readonly group: DisplayGroup }) {
   const now = useNow()
   const [first] = entries
   if (first === undefined) return null
+  const count = entries.length + (group.routed?.window?.more ?? 0)
   const names = entries.length === 1 ? lineLabels(first.alert.labels, group).map(({ value }) => value) : []
   const newest = Math.max(...entries.map(({ startsAt }) => startsAt))
   return (
     <li className={classes.line} data-severity={worst}>
       <span className={classes.title}>
-        {entries.length > 1 && <span className="figures">{entries.length} × </span>}
+        {count > 1 && <span className="figures">{formatNumber(count)} × </span>}
         {titleText(title)} <span className={classes.names}>{names.join(' ')}</span>
       </span>
       <span className={classes.summary}>{summaryOf(first.alert.annotations)}</span>
-      {now - newest < newFor ? <strong className={classes.new}>new</strong> : <span />}
+      {now - newest < newFor ? <strong className={classes.new}>{t`new`}</strong> : <span />}
       <span className={classes.age}>{formatAgeInWords(now - newest)}</span>
     </li>
   )
@@ -33,5 +36,5 @@ export function WallLine({ group }: { readonly group: DisplayGroup }) {
 
 function titleText(title: DisplayGroup['title']): string {
   const values = titleLabels(title).flatMap(([, value]) => (value === '' ? [] : [value]))
-  return values.join(' ') || 'All alerts'
+  return values.join(' ') || t`All alerts`
 }

@@ -1,16 +1,20 @@
 // The wall display: the alerts of a view in large type, for a screen that no one operates. It warns when its alerts may be out of date.
 
-import { type CSSProperties, useMemo } from 'react'
+import { t } from '@lingui/core/macro'
+import type { CSSProperties } from 'react'
 import { type Duration, second } from '../../../model/time/instant.ts'
-import { severities, severityOf } from '../../alerts/severity.ts'
-import { useGroups } from '../../api/queries.ts'
+import { severities } from '../../alerts/severity.ts'
+import { firstAlerts, useGroupsWindow } from '../../api/queries.ts'
 import { useViewAlerts } from '../../components/browser-tab/use-view-alerts.ts'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import { formatTimeOfDay } from '../../components/time/format-time.ts'
 import { useNow } from '../../components/time/times.tsx'
+import { formatNumber } from '../../i18n/formats.ts'
+import { severityNames } from '../../i18n/terms.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import { type AlertsViewModel, useAlertsViewModel } from '../alerts/view-model/use-alerts-view-model.ts'
+import { windowParameters, windowStep } from '../alerts/view-model/window-parameters.ts'
 import { useUrlView } from '../alerts/views/use-views.ts'
 import { useReloadAfterUpgrade } from './use-reload-after-upgrade.ts'
 import { useWakeLock } from './use-wake-lock.ts'
@@ -27,7 +31,11 @@ const refetchInterval: Duration = 15 * second
 
 export function WallPage() {
   const { view, isLoading } = useUrlView()
-  const { data } = useGroups({ refetchInterval })
+  const parameters = windowParameters(view, { size: windowStep, expanded: new Set() })
+  const response = useGroupsWindow(parameters, { refetchInterval }).data
+  // The window of another view may lack the alerts of this one, and must not be shown as 'All quiet'.
+  const isOfView = response?.window === undefined || response.parameters === (parameters ?? firstAlerts)
+  const data = isOfView ? response : undefined
   const model = useAlertsViewModel(isLoading ? undefined : data, view)
   useViewAlerts(model)
   useReloadAfterUpgrade()
@@ -35,15 +43,14 @@ export function WallPage() {
   const { items, lines, number, count } = wallPage(model.groups, now)
   return (
     <div className={classes.wall}>
-      <PageTitle isHidden>Wall</PageTitle>
+      <PageTitle isHidden>{t`Wall`}</PageTitle>
       <WallWarning dataFrom={data?.now} />
       <header className={classes.header}>
-        <Counts alerts={model.alerts} />
-        {count > 1 && (
-          <span className="quiet">
-            page {number} of {count}
-          </span>
+        <Counts counts={model.severities} />
+        {data?.window !== undefined && data.groups.length < data.window.groups && (
+          <span className="quiet">{t`first ${data.groups.length} of ${data.window.groups} groups`}</span>
         )}
+        {count > 1 && <span className="quiet">{t`page ${number} of ${count}`}</span>}
         <TimeOfDay />
       </header>
       <div className={classes.lines}>
@@ -52,8 +59,8 @@ export function WallPage() {
             <WallLine key={group.id} group={group} />
           ))}
         </ul>
-        {!model.isLoaded && <p className="quiet">Loading alerts</p>}
-        {model.isLoaded && items.length === 0 && <p className={classes.quiet}>All quiet</p>}
+        {!model.isLoaded && <p className="quiet">{t`Loading alerts`}</p>}
+        {model.isLoaded && items.length === 0 && <p className={classes.quiet}>{t`All quiet`}</p>}
       </div>
       <WakeLockNote />
     </div>
@@ -61,16 +68,15 @@ export function WallPage() {
 }
 
 /** The number of alerts by severity. */
-function Counts({ alerts }: Pick<AlertsViewModel, 'alerts'>) {
-  const counts = useMemo(() => Map.groupBy(alerts, ({ labels }) => severityOf(labels)), [alerts])
+function Counts({ counts }: { readonly counts: AlertsViewModel['severities'] }) {
   return (
     <span className={classes.counts}>
       {severities.map((severity) => {
-        const count = counts.get(severity)?.length ?? 0
+        const count = counts[severity]
         return (
           count > 0 && (
             <span key={severity} data-severity={severity}>
-              <strong className="figures">{count}</strong> {severity}
+              <strong className="figures">{formatNumber(count)}</strong> {severityNames[severity]}
             </span>
           )
         )
@@ -92,8 +98,8 @@ function TimeOfDay() {
 
 function WakeLockNote() {
   return useWakeLock() ? null : (
-    <footer className={classes.note}>
-      This screen may turn off: browsers keep it on only if the page is served over HTTPS.
-    </footer>
+    <footer
+      className={classes.note}
+    >{t`This screen may turn off: browsers keep it on only if the page is served over HTTPS.`}</footer>
   )
 }

@@ -1,5 +1,7 @@
 // A large warning that the wall display does not show the current alerts.
 
+import { t } from '@lingui/core/macro'
+import { Trans } from '@lingui/react/macro'
 import { type Duration, minute } from '../../../model/time/instant.ts'
 import { ShortTime, useNow } from '../../components/time/times.tsx'
 import { useObservable } from '../../observable.ts'
@@ -20,13 +22,13 @@ export function WallWarning({ dataFrom }: WallWarningProps) {
     <div role="alert">
       {(problem !== undefined || isOld) && (
         <p className={classes.warning}>
-          <strong>{problem?.kind === 'signed out' ? 'Login expired' : 'No connection to the server'}</strong>{' '}
+          <strong>{problem?.kind === 'signed out' ? t`Login expired` : t`No connection to the server`}</strong>{' '}
           {dataFrom === undefined ? (
-            'No alerts have been loaded.'
+            t`No alerts have been loaded.`
           ) : (
-            <>
+            <Trans>
               These alerts are from <ShortTime at={dataFrom} />.
-            </>
+            </Trans>
           )}
         </p>
       )}

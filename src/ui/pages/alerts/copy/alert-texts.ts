@@ -1,9 +1,11 @@
 // Converts the alerts in the list to texts for other programs: chats, tickets, spreadsheets and scripts. The functions are pure.
 
+import { t } from '@lingui/core/macro'
 import type { WireAlert } from '../../../../api/v2/schema.ts'
 import type { Instant } from '../../../../model/time/instant.ts'
 import { formatAge } from '../../../components/time/format-time.ts'
 import { labelOf, summaryOf } from '../../../filter/labels.ts'
+import { severityNames } from '../../../i18n/terms.ts'
 import { type DisplayGroup, titleLabels } from '../view-model/grouping.ts'
 import { lineLabels } from '../view-model/line-labels.ts'
 
@@ -31,9 +33,9 @@ function toList(groups: readonly DisplayGroup[], { now, escapeText, emphasis }: 
       const lines = group.entries.map(({ alert, severity, startsAt }) => {
         const names = lineLabels(alert.labels, group).map(({ value }) => value)
         const text = [names.join(' '), summaryOf(alert.annotations)].filter((part) => part !== '').join(': ')
-        return `- ${severity}: ${inOneLine(text || labelOf(alert.labels, 'alertname'))} (${formatAge(now - startsAt)})`
+        return `- ${severityNames[severity]}: ${inOneLine(text || labelOf(alert.labels, 'alertname'))} (${formatAge(now - startsAt)})`
       })
-      return [`${emphasis}${inOneLine(title.join(' ') || 'All alerts')}${emphasis}`, ...lines].join('\n')
+      return [`${emphasis}${inOneLine(title.join(' ') || t`All alerts`)}${emphasis}`, ...lines].join('\n')
     })
     .join('\n\n')
 }

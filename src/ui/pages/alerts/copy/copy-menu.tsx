@@ -1,5 +1,6 @@
 // A menu that copies the alerts in the list, or a command that lists them, to the clipboard.
 
+import { t } from '@lingui/core/macro'
 import { useCopy } from '../../../components/button/use-copy.ts'
 import { MenuButton, MenuItem, MenuSection } from '../../../components/menu/menu.tsx'
 import { useServices } from '../../../services.tsx'
@@ -19,23 +20,23 @@ export function CopyMenu({ view, model: { groups, alerts } }: CopyMenuProps) {
   const server = client.urlOf('.').href
   return (
     <MenuButton
-      label="Copy the alerts"
+      label={t`Copy the alerts`}
       variant="icon"
       button={
         <>
-          Copy <span aria-hidden="true">▾</span>
+          {t`Copy`} <span aria-hidden="true">▾</span>
         </>
       }
     >
-      <MenuSection aria-label="The alerts">
-        <MenuItem onAction={() => copy(toPlainText(groups, clock.now()))}>As text</MenuItem>
-        <MenuItem onAction={() => copy(toMarkdown(groups, clock.now()))}>As Markdown</MenuItem>
-        <MenuItem onAction={() => copy(toCsv(alerts))}>As CSV</MenuItem>
-        <MenuItem onAction={() => copy(JSON.stringify(alerts, undefined, 2))}>As JSON</MenuItem>
+      <MenuSection aria-label={t`The alerts`}>
+        <MenuItem onAction={() => copy(toPlainText(groups, clock.now()))}>{t`As text`}</MenuItem>
+        <MenuItem onAction={() => copy(toMarkdown(groups, clock.now()))}>{t`As Markdown`}</MenuItem>
+        <MenuItem onAction={() => copy(toCsv(alerts))}>{t`As CSV`}</MenuItem>
+        <MenuItem onAction={() => copy(JSON.stringify(alerts, undefined, 2))}>{t`As JSON`}</MenuItem>
       </MenuSection>
-      <MenuSection aria-label="A command">
-        <MenuItem onAction={() => copy(amtoolCommand(view, server))}>Command for amtool</MenuItem>
-        <MenuItem onAction={() => copy(curlCommand(view, server))}>Command for curl</MenuItem>
+      <MenuSection aria-label={t`A command`}>
+        <MenuItem onAction={() => copy(amtoolCommand(view, server))}>{t`Command for amtool`}</MenuItem>
+        <MenuItem onAction={() => copy(curlCommand(view, server))}>{t`Command for curl`}</MenuItem>
       </MenuSection>
     </MenuButton>
   )

@@ -1,5 +1,7 @@
 // Everything about one alert: what suppresses it, its labels, annotations and times, and its actions.
 
+import { t } from '@lingui/core/macro'
+import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
 import type { WireAlert } from '../../../../api/v2/schema.ts'
 import { externalLinks } from '../../../alerts/external-links.ts'
@@ -47,29 +49,35 @@ export function AlertDetails({ alert, mutedBy, group, styles, onPickLabel }: Ale
             <TextWithLinks text={value} />
           </Fact>
         ))}
-        <Fact name="Started">
-          <ExactTime at={alert.startsAt} /> (<Age at={alert.startsAt} /> ago)
+        <Fact name={t`Started`}>
+          <Trans>
+            <ExactTime at={alert.startsAt} /> (<Age at={alert.startsAt} /> ago)
+          </Trans>
         </Fact>
-        <Fact name="Last received">
+        <Fact name={t`Last received`}>
           <ExactTime at={alert.updatedAt} />
         </Fact>
-        <Fact name="Expires">
-          <ExactTime at={alert.endsAt} /> unless resent
+        <Fact name={t`Expires`}>
+          <Trans>
+            <ExactTime at={alert.endsAt} /> unless resent
+          </Trans>
         </Fact>
-        <Fact name="Receivers">{alert.receivers.map(({ name }) => name).join(', ')}</Fact>
+        <Fact name={t`Receivers`}>{alert.receivers.map(({ name }) => name).join(', ')}</Fact>
         {group.routed !== undefined && (
-          <Fact name="Group key">
+          <Fact name={t`Group key`}>
             <span className="mono">{group.routed.groupKey}</span>
           </Fact>
         )}
-        {generatorURL !== '' && safeHref(generatorURL) === undefined && <Fact name="Source">{generatorURL}</Fact>}
+        {generatorURL !== '' && safeHref(generatorURL) === undefined && <Fact name={t`Source`}>{generatorURL}</Fact>}
       </FactList>
       <div className={classes.actions}>
-        <Link className={buttonClass()} to="/silences/new" search={silenceSearch(matchersForLabels(labels))}>
-          Silence
-        </Link>
-        <CopyButton text={() => JSON.stringify(alert, undefined, 2)}>Copy as JSON</CopyButton>
-        <CopyButton text={() => permalinkOf(alert)}>Copy link</CopyButton>
+        <Link
+          className={buttonClass()}
+          to="/silences/new"
+          search={silenceSearch(matchersForLabels(labels))}
+        >{t`Silence`}</Link>
+        <CopyButton text={() => JSON.stringify(alert, undefined, 2)}>{t`Copy as JSON`}</CopyButton>
+        <CopyButton text={() => permalinkOf(alert)}>{t`Copy link`}</CopyButton>
         {externalLinks(alert, views?.grafanaUrl).map(({ text, href }) => (
           <SafeLink key={text} href={href}>
             {text}
@@ -103,7 +111,9 @@ function Suppression({ alert, mutedBy }: Pick<AlertDetailsProps, 'alert' | 'mute
       ))}
       {mutedBy.map((name) => (
         <li key={name}>
-          <StateBadge state="muted" /> by time interval <Link to="/routes">{name}</Link>
+          <Trans>
+            <StateBadge state="muted" /> by time interval <Link to="/routes">{name}</Link>
+          </Trans>
         </li>
       ))}
     </ul>
@@ -115,14 +125,18 @@ function SilencedBy({ id }: { readonly id: string }) {
   const silence = data?.find((silence) => silence.id === id)
   return (
     <li>
-      <StateBadge state="silenced" /> by{' '}
-      <Link to="/silences/$silenceId" params={{ silenceId: id }}>
-        {silence?.comment || id}
-      </Link>
+      <Trans>
+        <StateBadge state="silenced" /> by{' '}
+        <Link to="/silences/$silenceId" params={{ silenceId: id }}>
+          {silence?.comment || id}
+        </Link>
+      </Trans>
       {silence !== undefined && (
         <>
           {' '}
-          ({silence.createdBy}), until <ExactTime at={silence.endsAt} />
+          <Trans>
+            ({silence.createdBy}), until <ExactTime at={silence.endsAt} />
+          </Trans>
         </>
       )}
     </li>
@@ -132,16 +146,19 @@ function SilencedBy({ id }: { readonly id: string }) {
 function InhibitedBy({ fingerprint }: { readonly fingerprint: string }) {
   const { data } = useGroups()
   const source = data?.alerts.find((alert) => alert.fingerprint === fingerprint)
+  const cause =
+    source === undefined ? (
+      <span className="mono">{fingerprint}</span>
+    ) : (
+      <Link to="/alerts" search={alertSearch(source)}>
+        {labelOf(source.labels, 'alertname') || fingerprint}
+      </Link>
+    )
   return (
     <li>
-      <StateBadge state="inhibited" /> by{' '}
-      {source === undefined ? (
-        <span className="mono">{fingerprint}</span>
-      ) : (
-        <Link to="/alerts" search={alertSearch(source)}>
-          {labelOf(source.labels, 'alertname') || fingerprint}
-        </Link>
-      )}
+      <Trans>
+        <StateBadge state="inhibited" /> by {cause}
+      </Trans>
     </li>
   )
 }

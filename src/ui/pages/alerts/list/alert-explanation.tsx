@@ -1,5 +1,7 @@
 // Says why the receivers of an alert are or are not notified, and what has happened to the alert so far.
 
+import { t } from '@lingui/core/macro'
+import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
 import { useExplanation } from '../../../api/queries.ts'
 import { TextWithTimes } from '../../../components/time/text-with-times.tsx'
@@ -12,10 +14,10 @@ const maxEntries = 10
 
 export function AlertExplanation({ fingerprint }: { readonly fingerprint: string }) {
   const { data, error } = useExplanation(fingerprint)
-  if (error !== null) return <p>The notifications of this alert could not be loaded: {error.message}</p>
+  if (error !== null) return <p>{t`The notifications of this alert could not be loaded: ${error.message}`}</p>
   // The section has a minimum height even when it is empty, so the details below it move less when the response arrives.
   return (
-    <section className={classes.explanation} aria-label="Notifications">
+    <section className={classes.explanation} aria-label={t`Notifications`}>
       {data?.groups.map(({ groupKey, receiver, summary }) => (
         <p key={`${receiver} ${groupKey}`} className={classes.summary}>
           <TextWithTimes text={summary} />
@@ -23,7 +25,9 @@ export function AlertExplanation({ fingerprint }: { readonly fingerprint: string
       ))}
       {data?.flapping !== undefined && (
         <p className={classes.summary}>
-          <strong>Flapping:</strong> it began to fire {data.flapping} times within an hour.
+          <Trans>
+            <strong>Flapping:</strong> it began to fire {data.flapping} times within an hour.
+          </Trans>
         </p>
       )}
       {data !== undefined && <ExplanationTree explanation={data} />}
@@ -40,16 +44,14 @@ export function AlertExplanation({ fingerprint }: { readonly fingerprint: string
               )}{' '}
               <span>
                 <TextWithTimes text={text} />
-                {times > 1 && kind !== 'attempt failed' && ` (${times} times)`}
+                {times > 1 && kind !== 'attempt failed' && ` (${t`${times} times`})`}
               </span>
             </li>
           ))}
         </ol>
       )}
       {data !== undefined && data.history.length > 0 && (
-        <Link to="/history" search={{ fingerprint: [fingerprint] }}>
-          All history of this alert
-        </Link>
+        <Link to="/history" search={{ fingerprint: [fingerprint] }}>{t`All history of this alert`}</Link>
       )}
     </section>
   )

@@ -1,5 +1,6 @@
 // One line in the list of alerts. A click on the line shows the details of the alert below it.
 
+import { t } from '@lingui/core/macro'
 import { lazy, memo, Suspense, useEffect, useRef } from 'react'
 import type { Instant } from '../../../../model/time/instant.ts'
 import { labelColor } from '../../../alerts/label-styles.ts'
@@ -72,7 +73,7 @@ export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
           <input
             type="checkbox"
             checked={isSelected}
-            aria-label={`Select ${[name, ...shown.map(({ value }) => value)].join(' ')}`}
+            aria-label={t`Select ${[name, ...shown.map(({ value }) => value)].join(' ')}`}
             onChange={(event) => actions.toggleSelected(fingerprint, (event.nativeEvent as MouseEvent).shiftKey)}
           />
         </label>
@@ -145,11 +146,12 @@ function Badges({ line: { entry, isRemoved }, hasSeverity, addedAt }: BadgesProp
   return (
     <span className={classes.badges}>
       {addedAt !== undefined && <NewBadge addedAt={addedAt} />}
-      {isRemoved && <span className="quiet">removed</span>}
+      {isRemoved && <span className="quiet">{t`removed`}</span>}
       {entry.isRestored && (
-        <span className="quiet" title="Read from disk after a restart, and not received again yet">
-          restored
-        </span>
+        <span
+          className="quiet"
+          title={t`Read from disk after a restart, and not received again yet`}
+        >{t`restored`}</span>
       )}
       {hasSeverity && (
         <span className={classes.severity} data-severity={entry.severity}>
@@ -165,18 +167,14 @@ function Badges({ line: { entry, isRemoved }, hasSeverity, addedAt }: BadgesProp
 
 /** Marks an alert for a minute after it was added to the list. The CSS of the line highlights it meanwhile. */
 function NewBadge({ addedAt }: { readonly addedAt: Instant }) {
-  return useNow() - addedAt < newFor && <strong className={classes.new}>new</strong>
+  return useNow() - addedAt < newFor && <strong className={classes.new}>{t`new`}</strong>
 }
 
 function Links({ source, silence }: LinksProps) {
   return (
     <span className={classes.links}>
-      {source !== undefined && (
-        <a href={source} target="_blank" rel="noopener noreferrer">
-          Source
-        </a>
-      )}
-      <a href={silence}>Silence</a>
+      {source !== undefined && <a href={source} target="_blank" rel="noopener noreferrer">{t`Source`}</a>}
+      <a href={silence}>{t`Silence`}</a>
     </span>
   )
 }

@@ -1,5 +1,6 @@
 // The list of alerts. It renders only the visible rows, so it stays fast with thousands of alerts.
 
+import { t } from '@lingui/core/macro'
 import { useWindowVirtualizer } from '@tanstack/react-virtual'
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useShortcuts } from '../../../components/shortcuts/use-shortcuts.ts'
@@ -65,11 +66,11 @@ export function AlertList(props: AlertListProps) {
     if (fingerprint !== undefined) act(fingerprint)
   }
   useShortcuts([
-    { key: 'j', label: 'Next alert', run: () => cursor.move(1) },
-    { key: 'k', label: 'Previous alert', run: () => cursor.move(-1) },
-    { key: 'o', label: 'Show or hide details', run: () => withCurrent(actions.toggleOpen) },
-    { key: 'x', label: 'Select the alert', run: () => withCurrent((alert) => actions.toggleSelected(alert, false)) },
-    { key: 's', label: 'Silence the selection or the alert', run: () => onSilence(cursor.currentAlert()) },
+    { key: 'j', label: t`Next alert`, run: () => cursor.move(1) },
+    { key: 'k', label: t`Previous alert`, run: () => cursor.move(-1) },
+    { key: 'o', label: t`Show or hide details`, run: () => withCurrent(actions.toggleOpen) },
+    { key: 'x', label: t`Select the alert`, run: () => withCurrent((alert) => actions.toggleSelected(alert, false)) },
+    { key: 's', label: t`Silence the selection or the alert`, run: () => onSilence(cursor.currentAlert()) },
   ])
 
   const stableActions = useStableActions({ ...actions, onFocus: cursor.onFocus })
@@ -105,9 +106,10 @@ export function AlertList(props: AlertListProps) {
             )}
             {row.kind === 'more' && (
               <div className={classes.more} data-severity={row.group.group.worst}>
-                <button type="button" onClick={() => onExpandGroup(row.group.group.id)}>
-                  Show {row.hidden} more
-                </button>
+                <button
+                  type="button"
+                  onClick={() => onExpandGroup(row.group.group.id)}
+                >{t`Show ${row.hidden} more`}</button>
               </div>
             )}
           </div>

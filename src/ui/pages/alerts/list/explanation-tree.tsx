@@ -1,5 +1,6 @@
 // The way of an alert through the route tree: why it does or does not belong to each route.
 
+import { t } from '@lingui/core/macro'
 import type { WireExplanation, WireRouteTrace } from '../../../../api/tocsin/schema.ts'
 import classes from './explanation-tree.module.css'
 
@@ -8,21 +9,29 @@ export function ExplanationTree({ explanation }: { readonly explanation: WireExp
   if (routes === undefined) return null
   return (
     <details className={classes.tree}>
-      <summary>Way through the routes</summary>
+      <summary>{t`Way through the routes`}</summary>
       <ul>
         <RouteLine route={routes} />
       </ul>
-      {config !== undefined && <p className="quiet">Lines of {config.file}</p>}
+      {config !== undefined && <p className="quiet">{t`Lines of ${config.file}`}</p>}
     </details>
   )
+}
+
+const resultNames = {
+  assigned: t`assigned`,
+  'passed on': t`passed on`,
+  'no match': t`no match`,
+  'not reached': t`not reached`,
 }
 
 function RouteLine({ route }: { readonly route: WireRouteTrace }) {
   const { line, matchers, receiver, result, mismatch, routes } = route
   return (
     <li data-result={result}>
-      <span className="quiet">line {line}</span> <span className="mono">{matchers.join(', ') || 'all alerts'}</span> →{' '}
-      {receiver}: <strong>{result}</strong>
+      <span className="quiet">{t`line ${line}`}</span>{' '}
+      <span className="mono">{matchers.join(', ') || t`all alerts`}</span> → {receiver}:{' '}
+      <strong>{resultNames[result]}</strong>
       {mismatch !== undefined && <span className="mono"> {mismatch}</span>}
       {routes.length > 0 && (
         <ul>

@@ -1,11 +1,15 @@
 // The header of a group. It shows the labels, the number of alerts by severity, the receivers, and the last and next notification.
 
+import { t } from '@lingui/core/macro'
+import { Trans } from '@lingui/react/macro'
 import type { WireGroup, WireIntegrationResult } from '../../../../api/tocsin/schema.ts'
 import { integrationName } from '../../../alerts/integration-name.ts'
 import { LabelButtons } from '../../../alerts/label-buttons.tsx'
 import { severities } from '../../../alerts/severity.ts'
 import type { PickLabel } from '../../../components/labels/label-button.tsx'
 import { Age, Countdown } from '../../../components/time/times.tsx'
+import { formatNumber } from '../../../i18n/formats.ts'
+import { severityNames } from '../../../i18n/terms.ts'
 import { StateBadge } from '../state-badge.tsx'
 import { additionalLabels, type DisplayGroup, titleLabels } from '../view-model/grouping.ts'
 import type { LineLayout } from '../view-model/line-labels.ts'
@@ -23,7 +27,7 @@ export function GroupHeader({ group, layout, onPickLabel }: GroupHeaderProps) {
   return (
     <div className={classes.header} data-severity={worst}>
       <h2 className={classes.title}>
-        {labels.length === 0 && <strong>All alerts</strong>}
+        {labels.length === 0 && <strong>{t`All alerts`}</strong>}
         <LabelButtons labels={labels} styles={layout.styles} onPick={onPickLabel} variant="title" />
         <LabelButtons
           labels={additionalLabels(group, layout.hidden)}
@@ -37,14 +41,14 @@ export function GroupHeader({ group, layout, onPickLabel }: GroupHeaderProps) {
           (severity) =>
             counts[severity] > 0 && (
               <span key={severity} data-severity={severity} className={classes.severity}>
-                <span className="figures">{counts[severity]}</span> {severity}
+                <span className="figures">{formatNumber(counts[severity])}</span> {severityNames[severity]}
               </span>
             ),
         )}
       </span>
       <span>
         <span aria-hidden="true">→ </span>
-        <span className="visually-hidden">Receivers: </span>
+        <span className="visually-hidden">{t`Receivers:`} </span>
         {receivers.join(', ')}
         {routed !== undefined && <span className="quiet"> ({integrationsText(routed.integrations)})</span>}
       </span>
@@ -57,7 +61,7 @@ export function GroupHeader({ group, layout, onPickLabel }: GroupHeaderProps) {
 }
 
 function integrationsText(integrations: readonly WireIntegrationResult[]): string {
-  return integrations.length === 0 ? 'no integrations' : [...new Set(integrations.map(({ name }) => name))].join(', ')
+  return integrations.length === 0 ? t`no integrations` : [...new Set(integrations.map(({ name }) => name))].join(', ')
 }
 
 function NotificationStatus({ group }: { readonly group: WireGroup }) {
@@ -70,23 +74,28 @@ function NotificationStatus({ group }: { readonly group: WireGroup }) {
   return (
     <span className={classes.status}>
       {mutedBy.length > 0 && (
-        <span title={`By time interval ${mutedBy.join(', ')}`}>
+        <span title={t`By time interval ${mutedBy.join(', ')}`}>
           <StateBadge state="muted" />
         </span>
       )}
       {lastSent !== undefined && (
-        <span title={lastSent.isByOther ? `By ${memberText(lastSent.sender)} of the cluster` : undefined}>
-          notified <Age at={lastSent.at} /> ago
+        <span title={lastSent.isByOther ? senderText(lastSent.sender) : undefined}>
+          <Trans>
+            notified <Age at={lastSent.at} /> ago
+          </Trans>
         </span>
       )}
       {awaited !== undefined && (
-        <span className="quiet" title="This server notifies if the other member of the cluster does not">
-          {awaited} notifies first
-        </span>
+        <span
+          className="quiet"
+          title={t`This server notifies if the other member of the cluster does not`}
+        >{t`${awaited} notifies first`}</span>
       )}
       {integrations.length > 0 && (
-        <span className="quiet" title="Changes of this group are sent when its group interval ends">
-          next in <Countdown at={nextFlush} />
+        <span className="quiet" title={t`Changes of this group are sent when its group interval ends`}>
+          <Trans>
+            next in <Countdown at={nextFlush} />
+          </Trans>
         </span>
       )}
     </span>
@@ -94,19 +103,27 @@ function NotificationStatus({ group }: { readonly group: WireGroup }) {
 }
 
 /** @param name undefined if it is not known */
-function memberText(name: string | undefined): string {
-  return name === undefined ? 'another member' : `the member ${name}`
+function senderText(name: string | undefined): string {
+  return name === undefined ? t`By another member of the cluster` : t`By the member ${name} of the cluster`
 }
 
 /** The error of an integration whose last notification was not delivered. */
 function Failure({ integration }: { readonly integration: WireIntegrationResult }) {
   const { last } = integration
   if (last === undefined || last.result === 'sent') return null
+  const name = integrationName(integration)
+  const { at, error } = last
   return (
     <span className={classes.failure}>
-      {integrationName(integration)}{' '}
-      {last.result === 'retrying' ? 'is failing and being retried, last attempt' : 'failed'} <Age at={last.at} /> ago:{' '}
-      {last.error}
+      {last.result === 'retrying' ? (
+        <Trans>
+          {name} is failing and being retried, last attempt <Age at={at} /> ago: {error}
+        </Trans>
+      ) : (
+        <Trans>
+          {name} failed <Age at={at} /> ago: {error}
+        </Trans>
+      )}
     </span>
   )
 }

@@ -1,5 +1,6 @@
 // A menu with the links of an alert. Narrow screens show it in place of the links.
 
+import { t } from '@lingui/core/macro'
 import { MenuButton, MenuItem } from '../../../components/menu/menu.tsx'
 
 export interface LinksProps {
@@ -11,13 +12,9 @@ export interface LinksProps {
 
 export function LinkMenu({ source, silence }: LinksProps) {
   return (
-    <MenuButton label="Actions" button="⋯" variant="icon">
-      <MenuItem href={silence}>Silence</MenuItem>
-      {source !== undefined && (
-        <MenuItem href={source} target="_blank" rel="noopener noreferrer">
-          Source
-        </MenuItem>
-      )}
+    <MenuButton label={t`Actions`} button="⋯" variant="icon">
+      <MenuItem href={silence}>{t`Silence`}</MenuItem>
+      {source !== undefined && <MenuItem href={source} target="_blank" rel="noopener noreferrer">{t`Source`}</MenuItem>}
     </MenuButton>
   )
 }

@@ -1,5 +1,6 @@
 // A small chart of the last day: how many alerts began to fire in each hour, by severity. A click on an hour shows what happened then.
 
+import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import { hour } from '../../../../model/time/instant.ts'
 import { useHistorySummary } from '../../../api/queries.ts'
@@ -25,7 +26,7 @@ export function DayChart({ chips }: { readonly chips: readonly Chip[] }) {
       ...{ from: new Date(start).toISOString(), to: new Date(start + hour).toISOString() },
     })
   return (
-    <nav className={classes.chart} aria-label="New alerts of the last 24 hours">
+    <nav className={classes.chart} aria-label={t`New alerts of the last 24 hours`}>
       {bars.map((bar) => {
         if (bar.total === 0) return <span key={bar.start} className={classes.bar} />
         const text = `${formatTimeOfDay(bar.start, zone).slice(0, 5)}: ${barText(bar)}`

@@ -3,6 +3,8 @@
 import type { WireHistorySummary } from '../../../../api/tocsin/schema.ts'
 import { hour, type Instant } from '../../../../model/time/instant.ts'
 import { type Severity, severities, severityOf } from '../../../alerts/severity.ts'
+import { formatNumber } from '../../../i18n/formats.ts'
+import { alertCountText, severityNames } from '../../../i18n/terms.ts'
 
 export interface HourBar {
   /** When the hour begins. */
@@ -30,6 +32,6 @@ export function toHourBars({
 
 /** Describes a bar, such as `3 alerts: 1 critical, 2 warning`. */
 export function barText({ total, parts }: HourBar): string {
-  const counts = parts.map(({ severity, count }) => `${count} ${severity}`)
-  return `${total} ${total === 1 ? 'alert' : 'alerts'}: ${counts.join(', ')}`
+  const counts = parts.map(({ severity, count }) => `${formatNumber(count)} ${severityNames[severity]}`)
+  return `${alertCountText(total)}: ${counts.join(', ')}`
 }

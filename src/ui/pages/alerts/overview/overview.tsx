@@ -1,6 +1,7 @@
 // The overview above the list: how many alerts have each severity, and each value of the most informative labels. A click on one of them
 // filters the alerts.
 
+import { t } from '@lingui/core/macro'
 import { type MouseEvent, type ReactNode, useMemo } from 'react'
 import type { WireSeverityCounts } from '../../../../api/tocsin/schema.ts'
 import type { WireAlert } from '../../../../api/v2/schema.ts'
@@ -8,6 +9,8 @@ import { Matcher } from '../../../../model/matchers/matcher.ts'
 import { severities, severityOf } from '../../../alerts/severity.ts'
 import { Button } from '../../../components/button/button.tsx'
 import { LabelVocabulary } from '../../../filter/vocabulary.ts'
+import { formatNumber } from '../../../i18n/formats.ts'
+import { moreText, severityNames } from '../../../i18n/terms.ts'
 import { useObservable } from '../../../observable.ts'
 import { useServices } from '../../../services.tsx'
 import { rankLabels } from './label-ranking.ts'
@@ -39,13 +42,13 @@ export function Overview({
   const { hasLabelPanel } = useServices().settings
   const isOpen = useObservable(hasLabelPanel)
   return (
-    <section aria-label="Overview">
+    <section aria-label={t`Overview`}>
       <div className={classes.strip}>
         <Severities alerts={alerts} counts={counts} onPick={onPick} />
         {chart}
         <span className={classes.actions}>
           <Button variant="icon" aria-expanded={isOpen} onClick={() => hasLabelPanel.set(!isOpen)}>
-            Labels <span aria-hidden="true">{isOpen ? '▴' : '▾'}</span>
+            {t`Labels`} <span aria-hidden="true">{isOpen ? '▴' : '▾'}</span>
           </Button>
           {children}
         </span>
@@ -66,7 +69,7 @@ function Severities({ alerts, counts, onPick }: SeveritiesProps) {
         const matcher = severityMatcher(severity, found)
         return (
           <PickButton key={severity} matcher={matcher} onPick={onPick} severity={severity}>
-            <strong className="figures">{counts[severity]}</strong> {severity}
+            <strong className="figures">{formatNumber(counts[severity])}</strong> {severityNames[severity]}
           </PickButton>
         )
       })}
@@ -79,7 +82,7 @@ function LabelPanel({ alerts, onPick }: OverviewProps) {
     () => rankLabels(new LabelVocabulary(() => alerts.map(({ labels }) => labels)), alerts.length),
     [alerts],
   )
-  if (labels.length === 0) return <p className="quiet">No label divides these alerts.</p>
+  if (labels.length === 0) return <p className="quiet">{t`No label divides these alerts.`}</p>
   return (
     <dl className={classes.panel}>
       {labels.map(({ name, values, hidden }) => (
@@ -88,11 +91,12 @@ function LabelPanel({ alerts, onPick }: OverviewProps) {
           {values.map(({ text, count }) => (
             <dd key={text}>
               <PickButton matcher={new Matcher('=', name, text)} onPick={onPick}>
-                <span className={classes.value}>{text}</span> <span className="figures quiet">{count}</span>
+                <span className={classes.value}>{text}</span>{' '}
+                <span className="figures quiet">{formatNumber(count)}</span>
               </PickButton>
             </dd>
           ))}
-          {hidden > 0 && <dd className={classes.hidden}>and {hidden} more</dd>}
+          {hidden > 0 && <dd className={classes.hidden}>{moreText(hidden)}</dd>}
         </div>
       ))}
     </dl>
@@ -116,7 +120,7 @@ function PickButton({ matcher, severity, onPick, children }: PickButtonProps) {
       type="button"
       className={classes.pick}
       data-severity={severity}
-      title={`Click to filter by ${matcher}, Shift-click to exclude it`}
+      title={t`Click to filter by ${{ matcher: String(matcher) }}, Shift-click to exclude it`}
       onClick={pick}
     >
       {children}

@@ -1,5 +1,6 @@
 // A dialog in which the user saves the current view under a name, deletes saved views, and exports and imports them.
 
+import { t } from '@lingui/core/macro'
 import { type FormEvent, useState } from 'react'
 import { Button, buttonClass } from '../../../components/button/button.tsx'
 import { Dialog } from '../../../components/dialog/dialog.tsx'
@@ -26,7 +27,7 @@ export function ViewsDialog({ view, onClose }: ViewsDialogProps) {
     event.preventDefault()
     const saved = toNamedView(name.trim(), view)
     settings.views.set(isKnown ? views.map((each) => (each.name === saved.name ? saved : each)) : [...views, saved])
-    toasts.done(`Saved the view ${saved.name}`)
+    toasts.done(t`Saved the view ${saved.name}`)
     onClose()
   }
   const load = async (file: File | undefined): Promise<void> => {
@@ -40,33 +41,31 @@ export function ViewsDialog({ view, onClose }: ViewsDialogProps) {
     }
   }
   return (
-    <Dialog label="Views" onClose={onClose}>
+    <Dialog label={t`Views`} onClose={onClose}>
       <form className={classes.form} onSubmit={save}>
-        <TextField label="Save the filter, the grouping and the order as" value={name} onChange={setName} />
+        <TextField label={t`Save the filter, the grouping and the order as`} value={name} onChange={setName} />
         <Button type="submit" variant="primary" disabled={name.trim() === ''}>
-          {isKnown ? 'Replace' : 'Save'}
+          {isKnown ? t`Replace` : t`Save`}
         </Button>
       </form>
       {views.length > 0 && (
-        <ul className={classes.views} aria-label="Your views">
+        <ul className={classes.views} aria-label={t`Your views`}>
           {views.map((each) => (
             <li key={each.name}>
               {each.name}
               <Button
                 variant="text"
-                aria-label={`Delete ${each.name}`}
+                aria-label={t`Delete ${each.name}`}
                 onClick={() => settings.views.set(views.filter((other) => other !== each))}
-              >
-                Delete
-              </Button>
+              >{t`Delete`}</Button>
             </li>
           ))}
         </ul>
       )}
-      <p className="quiet">Your views are stored in this browser.</p>
+      <p className="quiet">{t`Your views are stored in this browser.`}</p>
       <div className={classes.foot}>
         <label className={`${buttonClass()} ${classes.import}`}>
-          Import
+          {t`Import`}
           <input
             type="file"
             accept="application/json,.json"
@@ -74,8 +73,10 @@ export function ViewsDialog({ view, onClose }: ViewsDialogProps) {
             onChange={(event) => void load(event.currentTarget.files?.[0])}
           />
         </label>
-        {views.length > 0 && <Button onClick={() => download('tocsin-views.json', formatViews(views))}>Export</Button>}
-        <Button onClick={onClose}>Close</Button>
+        {views.length > 0 && (
+          <Button onClick={() => download('tocsin-views.json', formatViews(views))}>{t`Export`}</Button>
+        )}
+        <Button onClick={onClose}>{t`Close`}</Button>
       </div>
     </Dialog>
   )

@@ -1,5 +1,6 @@
 // A menu with the views that have names. It also opens the dialog in which the user saves and deletes views.
 
+import { t } from '@lingui/core/macro'
 import { useNavigate } from '@tanstack/react-router'
 import { useState } from 'react'
 import type { WireView } from '../../../../api/tocsin/schema.ts'
@@ -23,23 +24,23 @@ export function ViewsMenu({ view }: { readonly view: AlertsView }) {
   return (
     <>
       <MenuButton
-        label={current === undefined ? 'Views' : `View: ${current.name}`}
+        label={current === undefined ? t`Views` : t`View: ${current.name}`}
         variant="icon"
         button={
           <>
-            {current?.name ?? 'Views'} <span aria-hidden="true">▾</span>
+            {current?.name ?? t`Views`} <span aria-hidden="true">▾</span>
           </>
         }
       >
-        <MenuSection aria-label="All alerts">
-          <MenuItem onAction={() => void navigate({ to: '/alerts', search: {} })}>All active alerts</MenuItem>
+        <MenuSection aria-label={t`All alerts`}>
+          <MenuItem onAction={() => void navigate({ to: '/alerts', search: {} })}>{t`All active alerts`}</MenuItem>
         </MenuSection>
         {shared.length > 0 && (
-          <ViewsSection label="Views for everyone" views={shared} current={current} onSelect={showShared} />
+          <ViewsSection label={t`Views for everyone`} views={shared} current={current} onSelect={showShared} />
         )}
-        {own.length > 0 && <ViewsSection label="Your views" views={own} current={current} onSelect={showOwn} />}
-        <MenuSection aria-label="Actions">
-          <MenuItem onAction={() => setDialogOpen(true)}>Save or delete views…</MenuItem>
+        {own.length > 0 && <ViewsSection label={t`Your views`} views={own} current={current} onSelect={showOwn} />}
+        <MenuSection aria-label={t`Actions`}>
+          <MenuItem onAction={() => setDialogOpen(true)}>{t`Save or delete views…`}</MenuItem>
         </MenuSection>
       </MenuButton>
       {isDialogOpen && <ViewsDialog view={view} onClose={() => setDialogOpen(false)} />}

@@ -1,5 +1,7 @@
 // One entry of the history: when it happened, what happened in one sentence, and to which alerts.
 
+import { t } from '@lingui/core/macro'
+import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
 import { memo } from 'react'
 import type { WireHistoryEntry } from '../../../../api/tocsin/schema.ts'
@@ -9,6 +11,7 @@ import { LabelButton, type PickLabel } from '../../../components/labels/label-bu
 import { formatExactTime, formatTimeOfDay } from '../../../components/time/format-time.ts'
 import { ShortTime } from '../../../components/time/times.tsx'
 import { labelOf } from '../../../filter/labels.ts'
+import { alertCountText, moreText } from '../../../i18n/terms.ts'
 import type { TimeZone } from '../../../settings/settings.ts'
 import { nameFirst, sharedLabels } from '../model/rows.ts'
 import classes from './history-entry.module.css'
@@ -92,7 +95,15 @@ function Repetitions({ entry: { kind, until, times = 1 } }: { readonly entry: Wi
   return (
     <span className="quiet">
       {' '}
-      {kind !== 'attempt failed' && `${times} times `}until <ShortTime at={until} />
+      {kind === 'attempt failed' ? (
+        <Trans>
+          until <ShortTime at={until} />
+        </Trans>
+      ) : (
+        <Trans>
+          {times} times until <ShortTime at={until} />
+        </Trans>
+      )}
     </span>
   )
 }
@@ -125,10 +136,16 @@ function Subject({ entry, isOpen, onToggle, onPickLabel }: HistoryEntryProps) {
             <Labels labels={nameFirst(labels)} onPickLabel={onPickLabel} />
           </div>
         ))}
-      {isOpen && alertCount > alerts.length && <div className="quiet">and {alertCount - alerts.length} more</div>}
+      {isOpen && alertCount > alerts.length && <div className="quiet">{moreText(alertCount - alerts.length)}</div>}
       {hasMore && (
         <button type="button" className={classes.toggle} aria-expanded={isOpen} onClick={() => onToggle(id)}>
-          {isOpen ? 'show less' : alertCount > 1 ? `${alertCount} alerts` : hasPayload ? 'details' : 'all labels'}
+          {isOpen
+            ? t`show less`
+            : alertCount > 1
+              ? alertCountText(alertCount)
+              : hasPayload
+                ? t`details`
+                : t`all labels`}
         </button>
       )}
     </>

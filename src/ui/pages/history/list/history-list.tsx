@@ -1,5 +1,6 @@
 // The list of entries, with a heading for each day. It renders only the visible rows, and loads older entries while the user scrolls.
 
+import { t } from '@lingui/core/macro'
 import { useWindowVirtualizer } from '@tanstack/react-virtual'
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { Button } from '../../../components/button/button.tsx'
@@ -70,8 +71,8 @@ export function HistoryList({ history, open, onToggle, onPickLabel }: HistoryLis
     )
   }
   useShortcuts([
-    { key: 'j', label: 'Next entry', run: () => move(1) },
-    { key: 'k', label: 'Previous entry', run: () => move(-1) },
+    { key: 'j', label: t`Next entry`, run: () => move(1) },
+    { key: 'k', label: t`Previous entry`, run: () => move(-1) },
   ])
   return (
     <>
@@ -79,7 +80,7 @@ export function HistoryList({ history, open, onToggle, onPickLabel }: HistoryLis
       <div
         ref={list}
         role="list"
-        aria-label="History"
+        aria-label={t`History`}
         className={classes.list}
         style={{ height: virtualizer.getTotalSize() }}
       >
@@ -111,10 +112,10 @@ export function HistoryList({ history, open, onToggle, onPickLabel }: HistoryLis
           )
         })}
       </div>
-      {hasOlder && error === null && <p className={classes.end}>Searching older entries…</p>}
+      {hasOlder && error === null && <p className={classes.end}>{t`Searching older entries…`}</p>}
       {error !== null && (
         <p className={classes.end} role="alert">
-          Older entries could not be loaded: {error.message} <Button onClick={loadOlder}>Try again</Button>
+          {t`Older entries could not be loaded: ${error.message}`} <Button onClick={loadOlder}>{t`Try again`}</Button>
         </p>
       )}
     </>

@@ -1,5 +1,6 @@
 // What was sent to an integration. It is loaded when the user opens the entry.
 
+import { t } from '@lingui/core/macro'
 import { useQuery } from '@tanstack/react-query'
 import type { WirePayload } from '../../../../api/tocsin/schema.ts'
 import { CopyButton } from '../../../components/button/copy-button.tsx'
@@ -14,14 +15,14 @@ export function SentPayload({ id }: { readonly id: number }) {
     // A payload never changes.
     staleTime: Number.POSITIVE_INFINITY,
   })
-  if (error !== null) return <p role="alert">What was sent could not be loaded: {error.message}</p>
+  if (error !== null) return <p role="alert">{t`What was sent could not be loaded: ${error.message}`}</p>
   if (data === undefined) return null
   const text = indented(data.payload)
   return (
-    <section className={classes.payload} aria-label="What was sent">
+    <section className={classes.payload} aria-label={t`What was sent`}>
       <header className={classes.header}>
-        <span>What was sent, without secrets</span>
-        <CopyButton text={() => text}>Copy</CopyButton>
+        <span>{t`What was sent, without secrets`}</span>
+        <CopyButton text={() => text}>{t`Copy`}</CopyButton>
       </header>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard can scroll an element only if it has the focus */}
       <pre className={classes.text} tabIndex={0}>

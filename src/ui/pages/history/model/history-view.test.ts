@@ -41,14 +41,14 @@ test('each condition can be removed', () => {
     '?filter={a="b",c="d"}&search=disk&fingerprint=1&group_key=2&receiver=db&show=alerts&from=2026-11-01T00:00:00Z'
   let view: HistoryView = readHistoryView(parseUrlSearch(url))
   expect(relaxationsOf(view).map(({ text }) => text)).toEqual([
-    'without a="b"',
-    'without c="d"',
-    'without “disk”',
-    'all alerts',
-    'all groups',
-    'all receivers',
-    'everything, not only alerts',
-    'the whole time',
+    'Search without a="b"',
+    'Search without c="d"',
+    'Search without “disk”',
+    'Search all alerts',
+    'Search all groups',
+    'Search all receivers',
+    'Search everything, not only alerts',
+    'Search the whole time',
   ])
   while (relaxationsOf(view).length > 0) view = { ...view, ...relaxationsOf(view)[0]?.change }
   expect(view).toEqual(readHistoryView({}))

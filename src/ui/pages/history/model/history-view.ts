@@ -1,5 +1,6 @@
 // Reads and writes the state of the History page in its URL, such as `#/history?filter={team="db"}&show=failures&range=day`.
 
+import { t } from '@lingui/core/macro'
 import type { WireHistoryEntry } from '../../../../api/tocsin/schema.ts'
 import { type Duration, day, hour, type Instant } from '../../../../model/time/instant.ts'
 import { type Chip, formatFilters, matchersOf, parseFilters } from '../../../filter/chip.ts'
@@ -10,6 +11,16 @@ type HistoryKind = WireHistoryEntry['kind']
 /** What the page shows. The user chooses one of these topics instead of single kinds of entries. */
 export const historyTopics = ['everything', 'alerts', 'notifications', 'failures', 'silences', 'configuration'] as const
 export type HistoryTopic = (typeof historyTopics)[number]
+
+/** The word for each topic. */
+export const topicNames: Readonly<Record<HistoryTopic, string>> = {
+  everything: t`everything`,
+  alerts: t`alerts`,
+  notifications: t`notifications`,
+  failures: t`failures`,
+  silences: t`silences`,
+  configuration: t`configuration`,
+}
 
 const kindsOfTopic: Readonly<Record<HistoryTopic, readonly HistoryKind[]>> = {
   everything: [],
@@ -102,7 +113,7 @@ function startOfRange(range: keyof typeof durationOfRange, now: Instant): string
 
 /** A change that removes one condition of a view, so that more is found. */
 export interface Relaxation {
-  /** Describes the search after the change, such as `all receivers`. */
+  /** Describes the search after the change, such as `Search all receivers`. */
   readonly text: string
   readonly change: Partial<HistoryView>
 }
@@ -112,15 +123,18 @@ export function relaxationsOf(view: HistoryView): readonly Relaxation[] {
   const { chips, search, topic, receiver, fingerprint, groupKey, range } = view
   const relaxations: readonly (Relaxation | false)[] = [
     ...chips.map((chip) => ({
-      text: `without ${chip.text}`,
+      text: t`Search without ${chip.text}`,
       change: { chips: chips.filter((each) => each !== chip) },
     })),
-    search !== '' && { text: `without “${search}”`, change: { search: '' } },
-    fingerprint !== '' && { text: 'all alerts', change: { fingerprint: '' } },
-    groupKey !== '' && { text: 'all groups', change: { groupKey: '' } },
-    receiver !== '' && { text: 'all receivers', change: { receiver: '' } },
-    topic !== 'everything' && { text: `everything, not only ${topic}`, change: { topic: 'everything' } },
-    range !== 'all' && { text: 'the whole time', change: anyTime },
+    search !== '' && { text: t`Search without “${search}”`, change: { search: '' } },
+    fingerprint !== '' && { text: t`Search all alerts`, change: { fingerprint: '' } },
+    groupKey !== '' && { text: t`Search all groups`, change: { groupKey: '' } },
+    receiver !== '' && { text: t`Search all receivers`, change: { receiver: '' } },
+    topic !== 'everything' && {
+      text: t`Search everything, not only ${topicNames[topic]}`,
+      change: { topic: 'everything' },
+    },
+    range !== 'all' && { text: t`Search the whole time`, change: anyTime },
   ]
   return relaxations.filter((each) => each !== false)
 }

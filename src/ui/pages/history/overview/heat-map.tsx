@@ -1,5 +1,6 @@
 // The number of notifications in each hour, with a row for each name of an alert. Many notifications make a cell darker.
 
+import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import type { WireHistorySummary } from '../../../../api/tocsin/schema.ts'
 import { Matcher } from '../../../../model/matchers/matcher.ts'
@@ -25,11 +26,11 @@ export function HeatMap({ summary }: { readonly summary: WireHistorySummary }) {
   if (shown.length === 0) return null
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard can scroll an element only if it has the focus
-    <section ref={scrollToEnd} className={classes.scroller} tabIndex={0} aria-label="Notifications by hour">
+    <section ref={scrollToEnd} className={classes.scroller} tabIndex={0} aria-label={t`Notifications by hour`}>
       <table className={classes.map}>
         <thead>
           <tr>
-            <th scope="col">Notifications by hour</th>
+            <th scope="col">{t`Notifications by hour`}</th>
             {times.map((time, index) => (
               <th key={time} scope="col" className="figures">
                 {/* There is only room for a label at every third hour. */}
@@ -45,7 +46,7 @@ export function HeatMap({ summary }: { readonly summary: WireHistorySummary }) {
             <tr key={alertname}>
               <th scope="row">
                 <Link to="/history" search={searchOf(alertname)}>
-                  {alertname || 'without a name'}
+                  {alertname || t`without a name`}
                 </Link>
               </th>
               {hours.map((number, index) => (
@@ -61,7 +62,7 @@ export function HeatMap({ summary }: { readonly summary: WireHistorySummary }) {
           ))}
         </tbody>
       </table>
-      {rows.length > maxRows && <p className="quiet">and alerts with {rows.length - maxRows} other names</p>}
+      {rows.length > maxRows && <p className="quiet">{t`and alerts with ${rows.length - maxRows} other names`}</p>}
     </section>
   )
 }

@@ -1,11 +1,14 @@
 // An overview of the last day: the notifications of each hour, how reliable each integration was, and which alerts are flapping.
 
+import { plural, t } from '@lingui/core/macro'
+import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
 import type { WireHistorySummary } from '../../../../api/tocsin/schema.ts'
 import { hour } from '../../../../model/time/instant.ts'
 import { useHistorySummary } from '../../../api/queries.ts'
 import { ShortTime } from '../../../components/time/times.tsx'
 import { type Chip, matchersOf } from '../../../filter/chip.ts'
+import { moreText } from '../../../i18n/terms.ts'
 import { useMediaQuery } from '../../../use-media-query.ts'
 import { HeatMap } from './heat-map.tsx'
 import classes from './history-overview.module.css'
@@ -26,11 +29,11 @@ export function HistoryOverview({ chips, receiver }: HistoryOverviewProps) {
     <details className={classes.overview} open={!isNarrow}>
       <summary>
         {isPartial(data) ? (
-          <>
+          <Trans>
             Since <ShortTime at={data.from} />
-          </>
+          </Trans>
         ) : (
-          'Last 24 hours'
+          t`Last 24 hours`
         )}
         : {countsText(data)}
       </summary>
@@ -54,11 +57,7 @@ function isPartial({ from, firstHour }: WireHistorySummary): boolean {
 function countsText({ integrations }: WireHistorySummary): string {
   const sent = integrations.reduce((sum, each) => sum + each.sent, 0)
   const failed = integrations.reduce((sum, each) => sum + each.failedAttempts, 0)
-  return `${count(sent, 'notification')}, ${count(failed, 'failed attempt')}`
-}
-
-function count(number: number, what: string): string {
-  return `${number} ${what}${number === 1 ? '' : 's'}`
+  return t`${plural(sent, { one: '# notification', other: '# notifications' })}, ${plural(failed, { one: '# failed attempt', other: '# failed attempts' })}`
 }
 
 /** How many flapping alerts are listed. */
@@ -69,17 +68,17 @@ function Flapping({ alerts }: { readonly alerts: WireHistorySummary['flapping'] 
   const worst = alerts.toSorted((a, b) => b.perHour - a.perHour)
   return (
     <p className={classes.flapping}>
-      <strong>Flapping:</strong>{' '}
+      <strong>{t`Flapping:`}</strong>{' '}
       {worst.slice(0, maxFlapping).map(({ fingerprint, alertname, perHour }, index) => (
         <span key={fingerprint}>
           {index > 0 && ', '}
           <Link to="/history" search={{ fingerprint: [fingerprint] }}>
             {alertname || fingerprint}
           </Link>{' '}
-          fired {perHour} times within an hour
+          {t`fired ${perHour} times within an hour`}
         </span>
       ))}
-      {worst.length > maxFlapping && `, and ${worst.length - maxFlapping} more`}
+      {worst.length > maxFlapping && `, ${moreText(worst.length - maxFlapping)}`}
     </p>
   )
 }

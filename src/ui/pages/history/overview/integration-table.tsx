@@ -1,7 +1,9 @@
 // How many notifications each integration has sent, how many attempts failed, and how long they took.
 
+import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import type { WireHistorySummary } from '../../../../api/tocsin/schema.ts'
+import { formatNumber } from '../../../i18n/formats.ts'
 import classes from './integration-table.module.css'
 
 export function IntegrationTable({ integrations }: Pick<WireHistorySummary, 'integrations'>) {
@@ -11,11 +13,11 @@ export function IntegrationTable({ integrations }: Pick<WireHistorySummary, 'int
     <table className={classes.table}>
       <thead>
         <tr>
-          <th scope="col">Receiver</th>
-          <th scope="col">Sent</th>
-          <th scope="col">Failed attempts</th>
-          <th scope="col">Median time</th>
-          <th scope="col">Longest</th>
+          <th scope="col">{t`Receiver`}</th>
+          <th scope="col">{t`Sent`}</th>
+          <th scope="col">{t`Failed attempts`}</th>
+          <th scope="col">{t`Median time`}</th>
+          <th scope="col">{t`Longest`}</th>
         </tr>
       </thead>
       <tbody>
@@ -27,9 +29,9 @@ export function IntegrationTable({ integrations }: Pick<WireHistorySummary, 'int
               </Link>{' '}
               <span className="quiet">{integration}</span>
             </th>
-            <td className="figures">{sent}</td>
+            <td className="figures">{formatNumber(sent)}</td>
             <td className="figures" data-failed={failedAttempts > 0}>
-              {failedAttempts}
+              {formatNumber(failedAttempts)}
             </td>
             <td className="figures">{timeText(medianTime)}</td>
             <td className="figures">{timeText(longestTime)}</td>

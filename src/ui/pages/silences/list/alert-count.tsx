@@ -1,8 +1,11 @@
 // Shows how many alerts an active silence suppresses, or how many alerts a pending silence matches.
 
+import { t } from '@lingui/core/macro'
+import { Plural, Trans } from '@lingui/react/macro'
 import { useMemo } from 'react'
 import { useAllGroups } from '../../../api/queries.ts'
 import { matchesAll } from '../../../filter/labels.ts'
+import { formatNumber } from '../../../i18n/formats.ts'
 import type { SilenceItem } from '../model/silence-item.ts'
 import type { SilenceState } from '../model/silences-view.ts'
 
@@ -28,10 +31,12 @@ function MatchingCount({ item }: { readonly item: SilenceItem }) {
 }
 
 function Count({ count }: { readonly count: number }) {
-  if (count === 0) return <span className="quiet">no alerts</span>
+  if (count === 0) return <span className="quiet">{t`no alerts`}</span>
   return (
     <span>
-      <strong className="figures">{count}</strong> {count === 1 ? 'alert' : 'alerts'}
+      <Trans>
+        <strong className="figures">{formatNumber(count)}</strong> <Plural value={count} one="alert" other="alerts" />
+      </Trans>
     </span>
   )
 }

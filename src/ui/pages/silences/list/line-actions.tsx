@@ -1,5 +1,6 @@
 // The actions for one silence in the list. Wide screens show them as buttons, and narrow screens as a menu.
 
+import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import { Button, buttonClass } from '../../../components/button/button.tsx'
 import { MenuButton, MenuItem } from '../../../components/menu/menu.tsx'
@@ -17,11 +18,18 @@ interface LineActionsProps {
 
 export function LineActions({ item, state, actions }: LineActionsProps) {
   const name = item.matchers.join(', ')
-  const editText = state === 'expired' ? 'Recreate' : 'Edit'
+  const editText = state === 'expired' ? t`Recreate` : t`Edit`
   return (
     <span className={classes.actions}>
       {state !== 'expired' && (
-        <MenuButton label={`Extend ${name}`} button={<>Extend {arrow}</>}>
+        <MenuButton
+          label={t`Extend ${name}`}
+          button={
+            <>
+              {t`Extend`} {arrow}
+            </>
+          }
+        >
           {extensions.map((extension) => (
             <MenuItem key={extension} onAction={() => void actions.extend([item], extension)}>
               {extensionText[extension]}
@@ -38,9 +46,11 @@ export function LineActions({ item, state, actions }: LineActionsProps) {
         {editText}
       </Link>
       {state !== 'expired' && (
-        <Button variant="text" aria-label={`Expire ${name}`} onClick={() => void actions.expire([item])}>
-          Expire
-        </Button>
+        <Button
+          variant="text"
+          aria-label={t`Expire ${name}`}
+          onClick={() => void actions.expire([item])}
+        >{t`Expire`}</Button>
       )}
     </span>
   )
@@ -51,15 +61,15 @@ const arrow = <span aria-hidden="true">▾</span>
 export function LineActionsMenu({ item, state, actions }: LineActionsProps) {
   return (
     <span className={classes.menu}>
-      <MenuButton label={`Actions for ${item.matchers.join(', ')}`} button="⋯" variant="icon">
+      <MenuButton label={t`Actions for ${item.matchers.join(', ')}`} button="⋯" variant="icon">
         {state !== 'expired' &&
           extensions.map((extension) => (
             <MenuItem key={extension} onAction={() => void actions.extend([item], extension)}>
-              {`Extend ${extensionText[extension]}`}
+              {t`Extend ${extensionText[extension]}`}
             </MenuItem>
           ))}
-        <MenuItem href={`#/silences/${item.silence.id}/edit`}>{state === 'expired' ? 'Recreate' : 'Edit'}</MenuItem>
-        {state !== 'expired' && <MenuItem onAction={() => void actions.expire([item])}>Expire</MenuItem>}
+        <MenuItem href={`#/silences/${item.silence.id}/edit`}>{state === 'expired' ? t`Recreate` : t`Edit`}</MenuItem>
+        {state !== 'expired' && <MenuItem onAction={() => void actions.expire([item])}>{t`Expire`}</MenuItem>}
       </MenuButton>
     </span>
   )

@@ -1,5 +1,6 @@
 // Shows all fields of a silence, and its actions. Both the list of silences and the page of a single silence use this component.
 
+import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import { formatMatchers } from '../../../../model/matchers/matcher.ts'
 import { Button, buttonClass } from '../../../components/button/button.tsx'
@@ -28,7 +29,7 @@ export function SilenceDetails({ item, state, count, actions }: SilenceDetailsPr
   return (
     <div className={classes.details}>
       <FactList>
-        <Fact name="Matchers">
+        <Fact name={t`Matchers`}>
           <span className={classes.chips}>
             {matchers.map((matcher, index) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: a silence may have the same matcher twice, and their order never changes
@@ -36,25 +37,26 @@ export function SilenceDetails({ item, state, count, actions }: SilenceDetailsPr
             ))}
           </span>
         </Fact>
-        <Fact name="Comment">
+        <Fact name={t`Comment`}>
           <SilenceComment text={silence.comment} />
         </Fact>
-        <Fact name="Creator">{silence.createdBy}</Fact>
-        <Fact name="Start">
+        <Fact name={t`Creator`}>{silence.createdBy}</Fact>
+        <Fact name={t`Start`}>
           <ExactTime at={silence.startsAt} />
         </Fact>
-        <Fact name="End">
+        <Fact name={t`End`}>
           <ExactTime at={silence.endsAt} />
         </Fact>
-        <Fact name="Updated">
+        <Fact name={t`Updated`}>
           <ExactTime at={silence.updatedAt} />
         </Fact>
         {state !== 'expired' && (
-          <Fact name={state === 'active' ? 'Silenced' : 'Matching'}>
+          <Fact name={state === 'active' ? t`Silenced` : t`Matching`}>
             <AlertCount item={item} state={state} count={count} />{' '}
-            <Link to="/alerts" search={{ filter: [formatMatchers(matchers)], silenced: ['true'] }}>
-              Show alerts
-            </Link>
+            <Link
+              to="/alerts"
+              search={{ filter: [formatMatchers(matchers)], silenced: ['true'] }}
+            >{t`Show alerts`}</Link>
           </Fact>
         )}
         {Object.entries(silence.annotations ?? {}).map(([name, text]) => (
@@ -72,20 +74,19 @@ export function SilenceDetails({ item, state, count, actions }: SilenceDetailsPr
         {state !== 'expired' && (
           <>
             {extensions.map((extension) => (
-              <Button key={extension} onClick={() => void actions.extend([item], extension)}>
-                Extend {extensionText[extension]}
-              </Button>
+              <Button
+                key={extension}
+                onClick={() => void actions.extend([item], extension)}
+              >{t`Extend ${extensionText[extension]}`}</Button>
             ))}
-            <Button onClick={() => void actions.expire([item])}>Expire now</Button>
+            <Button onClick={() => void actions.expire([item])}>{t`Expire now`}</Button>
           </>
         )}
         <Link className={buttonClass()} to="/silences/$silenceId/edit" params={{ silenceId: silence.id }}>
-          {state === 'expired' ? 'Recreate' : 'Edit'}
+          {state === 'expired' ? t`Recreate` : t`Edit`}
         </Link>
-        <Link className={buttonClass()} to="/history" search={{ search: [silence.id] }}>
-          History
-        </Link>
-        <CopyButton text={() => new URL(`#/silences/${silence.id}`, location.href).href}>Copy link</CopyButton>
+        <Link className={buttonClass()} to="/history" search={{ search: [silence.id] }}>{t`History`}</Link>
+        <CopyButton text={() => new URL(`#/silences/${silence.id}`, location.href).href}>{t`Copy link`}</CopyButton>
       </div>
     </div>
   )

@@ -1,7 +1,9 @@
 // One line in the list of silences. A click on the matchers shows the details of the silence below the line.
 
+import { t } from '@lingui/core/macro'
 import { memo } from 'react'
 import { MatcherChip } from '../../../components/labels/matcher-chip.tsx'
+import { moreText } from '../../../i18n/terms.ts'
 import { SilenceComment } from '../../../silences/silence-comment.tsx'
 import type { SilenceItem } from '../model/silence-item.ts'
 import type { SilenceState } from '../model/silences-view.ts'
@@ -37,7 +39,7 @@ export const SilenceLine = memo(function SilenceLine(props: SilenceLineProps) {
       <div className={classes.line} data-open={isOpen}>
         <input
           type="checkbox"
-          aria-label={`Select ${matchers.join(', ')}`}
+          aria-label={t`Select ${matchers.join(', ')}`}
           checked={isSelected}
           onChange={() => onSelect(silence.id)}
         />
@@ -52,7 +54,7 @@ export const SilenceLine = memo(function SilenceLine(props: SilenceLineProps) {
             // biome-ignore lint/suspicious/noArrayIndexKey: a silence may have the same matcher twice, and their order never changes
             <MatcherChip key={index} matcher={matcher} />
           ))}
-          {hidden > 0 && <span className="quiet">and {hidden} more</span>}
+          {hidden > 0 && <span className="quiet">{moreText(hidden)}</span>}
         </button>
         <span className={classes.comment} title={silence.comment}>
           <strong>{silence.createdBy}</strong> <SilenceComment text={silence.comment} />

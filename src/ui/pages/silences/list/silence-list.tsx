@@ -1,5 +1,6 @@
 // The list of silences. It renders only the visible lines, so it stays fast with many silences.
 
+import { t } from '@lingui/core/macro'
 import { useWindowVirtualizer } from '@tanstack/react-virtual'
 import { useLayoutEffect, useRef, useState } from 'react'
 import { useShortcuts } from '../../../components/shortcuts/use-shortcuts.ts'
@@ -61,12 +62,12 @@ export function SilenceList({ items, state, alertCounts, selected, actions, onSe
     if (item !== undefined) act(item)
   }
   useShortcuts([
-    { key: 'j', label: 'Next silence', run: () => goTo(currentIndex() + 1) },
-    { key: 'k', label: 'Previous silence', run: () => goTo(currentIndex() - 1) },
-    { key: 'x', label: 'Select the silence', run: () => withCurrent((item) => onSelect(item.silence.id)) },
+    { key: 'j', label: t`Next silence`, run: () => goTo(currentIndex() + 1) },
+    { key: 'k', label: t`Previous silence`, run: () => goTo(currentIndex() - 1) },
+    { key: 'x', label: t`Select the silence`, run: () => withCurrent((item) => onSelect(item.silence.id)) },
     {
       key: 'e',
-      label: 'Extend the silence by 1 h',
+      label: t`Extend the silence by 1 h`,
       run: () => withCurrent((item) => void actions.extend([item], '1h')),
     },
   ])
@@ -76,7 +77,7 @@ export function SilenceList({ items, state, alertCounts, selected, actions, onSe
     <div
       ref={list}
       role="list"
-      aria-label="Silences"
+      aria-label={t`Silences`}
       className={classes.list}
       style={{ height: virtualizer.getTotalSize() }}
     >

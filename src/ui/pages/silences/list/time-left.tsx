@@ -1,5 +1,6 @@
 // Shows the remaining time of a silence as a thin bar and in words.
 
+import { t } from '@lingui/core/macro'
 import { type Duration, minute, second } from '../../../../model/time/instant.ts'
 import { formatAge, formatDuration, formatExactTime } from '../../../components/time/format-time.ts'
 import { useNow } from '../../../components/time/times.tsx'
@@ -15,11 +16,11 @@ export function TimeLeft({ item }: { readonly item: SilenceItem }) {
   const state = stateAt(item, now)
   const share = state === 'active' ? (endsAt - now) / Math.max(1, endsAt - startsAt) : state === 'pending' ? 1 : 0
   return (
-    <span className={classes.time} title={`${formatExactTime(startsAt, zone)} to ${formatExactTime(endsAt, zone)}`}>
+    <span className={classes.time} title={t`${formatExactTime(startsAt, zone)} to ${formatExactTime(endsAt, zone)}`}>
       <span className="figures">
-        {state === 'active' && `${formatRemaining(endsAt - now)} left`}
-        {state === 'pending' && `starts in ${formatRemaining(startsAt - now)}`}
-        {state === 'expired' && `expired ${formatAge(now - endsAt)} ago`}
+        {state === 'active' && t`${formatRemaining(endsAt - now)} left`}
+        {state === 'pending' && t`starts in ${formatRemaining(startsAt - now)}`}
+        {state === 'expired' && t`expired ${formatAge(now - endsAt)} ago`}
       </span>
       <span className={classes.track} aria-hidden="true">
         <span className={classes.bar} data-state={state} style={{ width: `${Math.round(share * 100)}%` }} />

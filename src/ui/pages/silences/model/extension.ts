@@ -1,5 +1,6 @@
 // The durations by which the user can extend a silence with one click. The functions are pure.
 
+import { t } from '@lingui/core/macro'
 import { hour, type Instant } from '../../../../model/time/instant.ts'
 import { tomorrowAt9 } from '../../../components/time/local-date-time.ts'
 import type { TimeZone } from '../../../settings/settings.ts'
@@ -9,9 +10,9 @@ export type Extension = (typeof extensions)[number]
 
 /** The text of each extension. It must make sense after the word 'Extend'. */
 export const extensionText: Readonly<Record<Extension, string>> = {
-  '1h': 'by 1 h',
-  '4h': 'by 4 h',
-  tomorrow: 'until tomorrow 9:00',
+  '1h': t`by 1 h`,
+  '4h': t`by 4 h`,
+  tomorrow: t`until tomorrow 9:00`,
 }
 
 /** Returns the new end of a silence, or undefined when the silence already ends later. */

@@ -1,5 +1,6 @@
 // Extends and expires silences, reports the result to the user, and offers to undo the change.
 
+import { plural, t } from '@lingui/core/macro'
 import { useMemo } from 'react'
 import { failureText } from '../../../api/failure-text.ts'
 import { type ChangeResult, useChangeSilences, useSetSilences } from '../../../api/silence-mutations.ts'
@@ -14,7 +15,7 @@ export interface SilenceActions {
   expire(items: readonly SilenceItem[]): Promise<void>
 }
 
-const alreadyExpired = { kind: 'skip', reason: 'already expired' } as const
+const alreadyExpired = { kind: 'skip', reason: t`already expired` } as const
 
 /** Returns the same object in each rendering, so the memoized lines of the list do not render again. */
 export function useSilenceActions(): SilenceActions {
@@ -39,23 +40,23 @@ function createSilenceActions(
   const undo = async (results: readonly ChangeResult[]): Promise<void> => {
     try {
       await setSilences(results.flatMap((result) => (result.kind === 'changed' ? [result.undo] : [])))
-      toasts.done('Undone')
+      toasts.done(t`Undone`)
     } catch (error) {
-      toasts.failed(`Undo failed. ${failureText(error)}`)
+      toasts.failed(t`Undo failed. ${failureText(error)}`)
     }
   }
   const report = (results: readonly ChangeResult[], text: string): void => {
     const reasons = new Set(results.flatMap((result) => (result.kind === 'skipped' ? [result.reason] : [])))
     const skipped = results.filter(({ kind }) => kind === 'skipped').length
     if (results.some(({ kind }) => kind === 'changed')) {
-      const suffix = skipped === 0 ? '' : ` (${skipped} unchanged: ${[...reasons].join(', ')})`
-      toasts.done(text + suffix, { label: 'Undo', run: () => void undo(results) })
-    } else if (skipped > 0) toasts.done(`Nothing changed: ${[...reasons].join(', ')}`)
+      const message = skipped === 0 ? text : t`${text} (${skipped} unchanged: ${[...reasons].join(', ')})`
+      toasts.done(message, { label: t`Undo`, run: () => void undo(results) })
+    } else if (skipped > 0) toasts.done(t`Nothing changed: ${[...reasons].join(', ')}`)
     const failures = results.filter((result) => result.kind === 'failed')
     const [first] = failures
     if (first === undefined) return
-    const prefix = results.length === 1 ? '' : `${failures.length} of ${results.length} failed. `
-    toasts.failed(prefix + failureText(first.error))
+    const reason = failureText(first.error)
+    toasts.failed(results.length === 1 ? reason : t`${failures.length} of ${results.length} failed. ${reason}`)
   }
 
   return {
@@ -67,15 +68,15 @@ function createSilenceActions(
         decide: (latest) => {
           if (latest.status.state === 'expired') return alreadyExpired
           const end = extendedEnd(extension, { endsAt: Date.parse(latest.endsAt), now: clock.now(), zone })
-          if (end === undefined) return { kind: 'skip', reason: 'ends later' }
+          if (end === undefined) return { kind: 'skip', reason: t`ends later` }
           lastEnd = end
           return { kind: 'update', silence: { ...toPostableSilence(latest), endsAt: new Date(end).toISOString() } }
         },
       })
       const text =
         items.length === 1
-          ? `Extended until ${formatShortTime(lastEnd, clock.now(), zone)}`
-          : `Extended ${changedText(results)} ${extensionText[extension]}`
+          ? t`Extended until ${formatShortTime(lastEnd, clock.now(), zone)}`
+          : t`Extended ${changedText(results)} ${extensionText[extension]}`
       report(results, text)
     },
     expire: async (items) => {
@@ -83,12 +84,12 @@ function createSilenceActions(
         ids: items.map(({ silence }) => silence.id),
         decide: ({ status }) => (status.state === 'expired' ? alreadyExpired : { kind: 'expire' }),
       })
-      report(results, items.length === 1 ? 'Silence expired' : `Expired ${changedText(results)}`)
+      report(results, items.length === 1 ? t`Silence expired` : t`Expired ${changedText(results)}`)
     },
   }
 }
 
 function changedText(results: readonly ChangeResult[]): string {
   const count = results.filter(({ kind }) => kind === 'changed').length
-  return `${count} ${count === 1 ? 'silence' : 'silences'}`
+  return plural(count, { one: '# silence', other: '# silences' })
 }

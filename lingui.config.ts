@@ -1,0 +1,18 @@
+// Where Lingui finds the messages of the web page, and how it writes the catalogues. See docs/architecture/web-page.md.
+
+import { defineConfig } from '@lingui/conf'
+import { formatter } from '@lingui/format-po'
+import { createSwcExtractor } from '@lingui/native-tools'
+
+export default defineConfig({
+  sourceLocale: 'en',
+  locales: ['en', 'zh-CN'],
+  catalogs: [
+    { path: '<rootDir>/src/ui/i18n/catalogues/{locale}', include: ['<rootDir>/src/ui'], exclude: ['**/*.test.ts'] },
+  ],
+  // Sorted messages without references to the code change only when a text changes, so branches rarely conflict.
+  orderBy: 'message',
+  format: formatter({ origins: false, printPlaceholdersInComments: false, foldLength: 0 }),
+  extractors: [createSwcExtractor()],
+  runtimeConfigModule: { i18n: ['#i18n', 'i18n'], Trans: ['#i18n', 'Trans'] },
+})

@@ -1,0 +1,13 @@
+// Formats numbers and lists in the language of the page.
+
+import { language } from './language.ts'
+
+/** Formats a number that stands alone, such as `12,345`. `t` and `plural` format their numbers themselves. */
+export function formatNumber(value: number): string {
+  return value.toLocaleString(language)
+}
+
+/** Joins items as in `a, b, and c`, or as in `a, b, or c`. */
+export function formatList(items: readonly string[], type: 'conjunction' | 'disjunction' = 'conjunction'): string {
+  return new Intl.ListFormat(language, { type }).format(items)
+}

@@ -1,0 +1,34 @@
+// What Lingui's macros call at run time. Lingui looks for tags and escape sequences after it has inserted the values into a message. Values
+// come from alerts, so this module makes sure that `<0/>` or the unit `dev-disk-by\x2duuid` is shown as it is.
+
+import { type MessageDescriptor, setupI18n } from '@lingui/core'
+import { TransNoContext, type TransProps } from '@lingui/react/server'
+import { messages as english } from './catalogues/en.po'
+import { messages as chinese } from './catalogues/zh-CN.po'
+import { formatNumber } from './formats.ts'
+import { language } from './language.ts'
+
+type Values = Readonly<Record<string, unknown>>
+
+const lingui = setupI18n({ locale: language, messages: { en: english, 'zh-CN': chinese } })
+
+/** The target of the macros `t` and `plural`. */
+export const i18n = {
+  _: (message: MessageDescriptor): string => lingui._({ ...message, values: mapValues(message.values, literal) }),
+}
+
+/** The target of the macro `Trans`. Lingui leaves arrays to React, so texts are wrapped in arrays. Numbers stay, because they select plurals. */
+export function Trans({ values, ...props }: TransProps) {
+  const wrapped = mapValues(values, (value) => (typeof value === 'string' ? [value] : value))
+  return <TransNoContext {...props} values={wrapped} lingui={{ i18n: lingui }} />
+}
+
+function literal(value: unknown): unknown {
+  if (typeof value !== 'number') return String(value ?? '').replaceAll('\\', '\\x5c')
+  // Lingui computes with the number to select a plural, and concatenates it to show it.
+  return { [Symbol.toPrimitive]: (hint: string) => (hint === 'default' ? formatNumber(value) : value) }
+}
+
+function mapValues(values: Values | undefined, convert: (value: unknown) => unknown): Values {
+  return Object.fromEntries(Object.entries(values ?? {}).map(([name, value]) => [name, convert(value)]))
+}

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { randomNumbers } from '../../test/support/random.ts'
 import { budgets } from './budgets.ts'
 import { TimerQueue } from './timer-queue.ts'
 
@@ -55,4 +56,20 @@ test('a timer that throws does not keep the next ones from running', async () =>
   await next
   expect(await thrown).toEqual(new Error('a bug'))
   for (const listener of listeners) process.on('uncaughtException', listener)
+})
+
+test('timers run in the order of their times, whichever others are cancelled', async () => {
+  let now = 0
+  const queue = new TimerQueue(() => now)
+  const random = randomNumbers(1)
+  const ran: number[] = []
+  const all = Array.from({ length: 2000 }, (_, id) => {
+    const due = 1 + random(300)
+    return { id, due, timer: queue.set(due, () => ran.push(id)), isCancelled: random(3) === 0 }
+  })
+  for (const { timer, isCancelled } of [...all, ...all]) if (isCancelled) timer.cancel()
+  now = 1000
+  await new Promise<void>((resolve) => queue.set(now, resolve))
+  const remaining = all.filter(({ isCancelled }) => !isCancelled)
+  expect(ran).toEqual(remaining.toSorted((a, b) => a.due - b.due).map(({ id }) => id))
 })

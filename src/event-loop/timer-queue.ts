@@ -13,15 +13,17 @@ export interface Timer {
 /** The longest delay that setTimeout supports, in milliseconds (24.8 days). With a longer delay, Node.js would run the timer after 1 ms. */
 const maxTimeout = 2 ** 31 - 1
 
-/** Sets timers, and runs those that are due. */
+/**
+ * Sets timers, and runs those that are due. All of them share one timeout of Node.js. Each alert group always has a timer, and a timeout of its
+ * own would take several times the memory.
+ */
 export class TimerQueue {
   readonly #monotonic: () => Duration
-  readonly #due: QueuedTimer[] = []
-  /** How many timers at the start of `#due` have run. */
-  #done = 0
-  /** The time at which the first timer of this event loop turn started. Undefined before the first timer. */
-  #turnStart: Duration | undefined
-  #isScheduled = false
+  readonly #timers = new TimerHeap()
+  #lastOrder = 0
+  #timeout: NodeJS.Timeout | undefined
+  /** When `#runDue` is called next. Negative infinity stands for the next turn, and positive infinity for never. */
+  #wakeUpAt = Number.POSITIVE_INFINITY
 
   /** @param monotonic returns the time of the monotonic clock, in milliseconds */
   constructor(monotonic: () => Duration) {
@@ -30,116 +32,124 @@ export class TimerQueue {
 
   /** Runs `task` once at `due`, a time of the monotonic clock. If `due` is past, `task` runs in the next event loop turn. */
   set(due: Duration, task: () => void): Timer {
-    return new QueuedTimer({ queue: this, due, task })
-  }
-
-  /** Returns the time until `due`, in milliseconds. The result is negative when `due` is past. */
-  timeUntil(due: Duration): Duration {
-    return due - this.#monotonic()
-  }
-
-  /**
-   * Runs the timer now if no other timer is waiting and the budget of this turn is not exhausted. Otherwise, the timer runs in a later
-   * turn.
-   */
-  run(timer: QueuedTimer): void {
-    if (this.#due.length > 0 || !this.#hasTime()) {
-      this.runLater(timer)
-      return
-    }
-    // `#startTurn` has to run in the next turn even if no timer is waiting then, because it resets the budget.
-    this.#schedule()
-    timer.run()
-  }
-
-  /** Runs the timer in the next turn at the earliest. */
-  runLater(timer: QueuedTimer): void {
-    this.#due.push(timer)
-    this.#schedule()
-  }
-
-  #hasTime(): boolean {
     const now = this.#monotonic()
-    this.#turnStart ??= now
-    return now - this.#turnStart < budgets.timers
+    const timer = new QueuedTimer(this.#remove, {
+      // Math.max would let NaN into the heap, which would then lose its order.
+      due: due > now ? due : now,
+      order: ++this.#lastOrder,
+      task,
+    })
+    this.#timers.add(timer)
+    if (timer.due < this.#wakeUpAt) this.#sleepUntil(timer.due)
+    return timer
   }
 
-  #schedule(): void {
-    if (this.#isScheduled) return
-    this.#isScheduled = true
-    runInNextTurn(() => this.#startTurn())
+  readonly #remove = (timer: QueuedTimer): void => {
+    this.#timers.delete(timer)
+    // Without timers, the timeout must not keep the process alive.
+    if (this.#timers.first === undefined && Number.isFinite(this.#wakeUpAt)) this.#sleepUntil(Number.POSITIVE_INFINITY)
   }
 
-  #startTurn(): void {
-    this.#isScheduled = false
-    this.#turnStart = undefined
-    // Timers that are added during this loop run in the next turn.
-    const end = this.#due.length
+  #sleepUntil(time: Duration): void {
+    clearTimeout(this.#timeout)
+    const wait = time - this.#monotonic()
+    this.#wakeUpAt = wait > 0 ? time : Number.NEGATIVE_INFINITY
+    // setTimeout would delay a timer that is already due by at least a millisecond.
+    if (wait <= 0) runInNextTurn(this.#runDue)
+    else if (Number.isFinite(wait)) this.#timeout = setTimeout(this.#runDue, Math.min(wait, maxTimeout))
+  }
+
+  /** Runs due timers until the budget is exhausted. There may be none, for example because setTimeout can fire a millisecond early. */
+  readonly #runDue = (): void => {
+    this.#wakeUpAt = Number.NEGATIVE_INFINITY
+    const start = this.#monotonic()
+    // Timers that are set during this loop run in a later turn.
+    const lastOrder = this.#lastOrder
     try {
-      while (this.#done < end && this.#hasTime()) this.#due[this.#done++]?.run()
+      do {
+        const timer = this.#timers.first
+        if (timer === undefined || timer.due > start || timer.order > lastOrder) break
+        this.#timers.delete(timer)
+        timer.task()
+      } while (this.#monotonic() - start < budgets.timers)
     } finally {
-      this.#turnStart = undefined
-      this.#dropDone()
-      if (this.#due.length > 0) this.#schedule()
+      this.#sleepUntil(this.#timers.first?.due ?? Number.POSITIVE_INFINITY)
     }
-  }
-
-  /**
-   * Removes the timers that have run, but only when they are at least half of the queue. Each removal moves all remaining timers, so
-   * removing a few in each turn would take quadratic time.
-   */
-  #dropDone(): void {
-    if (this.#done < this.#due.length / 2) return
-    this.#due.splice(0, this.#done)
-    this.#done = 0
   }
 }
 
-interface QueuedTimerOptions {
-  readonly queue: TimerQueue
+class QueuedTimer implements Timer {
   /** A time of the monotonic clock. */
   readonly due: Duration
+  /** Decides between timers that are due at the same time. */
+  readonly order: number
   readonly task: () => void
-}
+  /** Its index in the heap, or -1 when it has run or was cancelled. */
+  index = -1
+  readonly #remove: (timer: QueuedTimer) => void
 
-/**
- * A timer that waits in setTimeout until it is due, and then in the queue until the budget allows it to run. Each alert group always has
- * one such timer.
- */
-class QueuedTimer implements Timer {
-  readonly #options: QueuedTimerOptions
-  #timeout: NodeJS.Timeout | undefined
-  #isCancelled = false
-
-  constructor(options: QueuedTimerOptions) {
-    this.#options = options
-    const wait = options.queue.timeUntil(options.due)
-    // The queue runs a timer that is already due. setTimeout would delay the timer by at least a millisecond.
-    if (wait > 0) this.#wait(wait)
-    else options.queue.runLater(this)
+  constructor(remove: (timer: QueuedTimer) => void, { due, order, task }: Pick<QueuedTimer, 'due' | 'order' | 'task'>) {
+    this.#remove = remove
+    this.due = due
+    this.order = order
+    this.task = task
   }
 
   cancel(): void {
-    this.#isCancelled = true
-    clearTimeout(this.#timeout)
+    if (this.index >= 0) this.#remove(this)
   }
 
-  run(): void {
-    if (!this.#isCancelled) this.#options.task()
+  precedes(other: QueuedTimer): boolean {
+    return this.due < other.due || (this.due === other.due && this.order < other.order)
+  }
+}
+
+/** A binary min-heap from which any timer can be deleted in logarithmic time. */
+class TimerHeap {
+  readonly #timers: QueuedTimer[] = []
+
+  get first(): QueuedTimer | undefined {
+    return this.#timers[0]
   }
 
-  #wait(wait: Duration): void {
-    this.#timeout = setTimeout(() => this.#check(), Math.min(wait, maxTimeout))
+  add(timer: QueuedTimer): void {
+    timer.index = this.#timers.push(timer) - 1
+    this.#siftUp(timer)
   }
 
-  /**
-   * Runs the timer if it is due, and waits again if not. The timer may not be due yet because setTimeout can fire a millisecond early, and
-   * because one timeout lasts `maxTimeout` at most.
-   */
-  #check(): void {
-    const { queue, due } = this.#options
-    const left = queue.timeUntil(due)
-    if (left > 0) this.#wait(left)
-    else queue.run(this)
+  delete(timer: QueuedTimer): void {
+    const last = this.#timers.at(-1) ?? timer
+    this.#swap(timer, last)
+    this.#timers.pop()
+    timer.index = -1
+    if (last === timer) return
+    this.#siftUp(last)
+    this.#siftDown(last)
+  }
+
+  #siftUp(timer: QueuedTimer): void {
+    while (timer.index > 0) {
+      const parent = this.#timers[(timer.index - 1) >> 1]
+      if (parent === undefined || parent.precedes(timer)) return
+      this.#swap(timer, parent)
+    }
+  }
+
+  #siftDown(timer: QueuedTimer): void {
+    for (;;) {
+      const left = this.#timers[2 * timer.index + 1]
+      const right = this.#timers[2 * timer.index + 2]
+      const child = left !== undefined && right?.precedes(left) ? right : left
+      if (child === undefined || timer.precedes(child)) return
+      this.#swap(timer, child)
+    }
+  }
+
+  #swap(one: QueuedTimer, other: QueuedTimer): void {
+    const { index } = one
+    one.index = other.index
+    other.index = index
+    this.#timers[one.index] = one
+    this.#timers[other.index] = other
   }
 }

@@ -43,6 +43,8 @@ export interface JobOptions {
    * free the memory. Default: false.
    */
   readonly isLarge?: boolean
+  /** Buffers of the input that are moved to the thread instead of copied. The caller must not use them afterwards. */
+  readonly transfer?: readonly ArrayBuffer[]
   /** Called when the job calls its `callBack` parameter. The job receives the result. */
   readonly onCall?: CallBack
 }
@@ -170,7 +172,7 @@ export class WorkerPool<J extends Jobs> implements AsyncDisposable {
         void this.#end(thread, new WorkerEndedError(`the job took longer than ${maxTime} ms`))
       })
     try {
-      this.#send(thread, { type: 'run', id: ++this.#lastId, job: task.job, input: task.input })
+      this.#send(thread, { type: 'run', id: ++this.#lastId, job: task.job, input: task.input }, task.options.transfer)
     } catch (error) {
       // The input contains a value that cannot be cloned.
       this.#free(thread)
@@ -208,8 +210,8 @@ export class WorkerPool<J extends Jobs> implements AsyncDisposable {
     }
   }
 
-  #send(thread: Thread, message: ToWorker): void {
-    if (this.#threads.has(thread)) thread.worker.postMessage(message)
+  #send(thread: Thread, message: ToWorker, transfer: readonly ArrayBuffer[] = []): void {
+    if (this.#threads.has(thread)) thread.worker.postMessage(message, transfer)
   }
 
   /** Gives the next waiting task to a thread that has finished its task. Terminates the thread when no task arrives within `idleTime`. */

@@ -12,7 +12,7 @@ export const backlogTable = `
 `
 
 /** The entries of a batch are so much alike that even the fastest compression saves most of the bytes. */
-const compression = { params: { [constants.BROTLI_PARAM_QUALITY]: 0 } }
+const compression = { params: { [constants.BROTLI_PARAM_QUALITY]: 0, [constants.BROTLI_PARAM_LGWIN]: 18 } }
 
 /** A queue of batches in the database of a HistoryDatabase. */
 export class HistoryBacklog {

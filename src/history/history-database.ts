@@ -117,6 +117,8 @@ export class HistoryDatabase implements Disposable {
       this.#database.pragma('journal_mode = WAL')
       // Each batch waits for the disk (fsync), so a power loss only loses the entries since the last batch.
       this.#database.pragma('synchronous = FULL')
+      // 4 MiB of cached pages instead of 16. The operating system caches the file too, and gives that memory up when it is needed.
+      this.#database.pragma('cache_size = -4096')
       this.#emptyLog()
       this.#createSchema(path)
       this.#statements = prepareStatements(this.#database)

@@ -122,7 +122,7 @@ export interface HistoryBatch {
 
 /** A batch in the format of `serialize` from `node:v8`, which the backlog stores without reading it. */
 export interface SerializedBatch {
-  readonly bytes: Uint8Array
+  readonly bytes: Uint8Array<ArrayBuffer>
   /** The number of its entries and repetitions. */
   readonly entries: number
   /** The id of its last entry; 0 when there is none. */

@@ -59,7 +59,9 @@ export function historyJobs(clock: Pick<Clock, 'now'>) {
     }: {
       readonly file: HistoryFile
       readonly batch: SerializedBatch
-    }): Promise<HistoryFileStatus> => use(file, (database) => database.append(batch)),
+    }): Promise<HistoryFileStatus> =>
+      // The batch is freed at once. This thread allocates so little else that dozens of megabytes would wait for its garbage collector.
+      use(file, (database) => database.append(batch)).finally(() => batch.bytes.buffer.transfer(0)),
     indexHistory: (file: HistoryFile): Promise<HistoryFileStatus> => use(file, (database) => database.indexOldest()),
     searchHistory: ({
       file,

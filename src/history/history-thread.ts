@@ -84,7 +84,8 @@ export class HistoryThread implements HistoryStore {
       return this.#remember(await this.#pool.run('writeHistory', { file, batch }))
     }
     const serialized = { bytes: serialize(batch), entries, lastId: batch.entries.at(-1)?.id ?? 0 }
-    const status = this.#remember(await this.#pool.run('appendHistory', { file, batch: serialized }))
+    const transfer = [serialized.bytes.buffer]
+    const status = this.#remember(await this.#pool.run('appendHistory', { file, batch: serialized }, { transfer }))
     this.#indexLater()
     return status
   }

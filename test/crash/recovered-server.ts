@@ -103,10 +103,10 @@ async function readHistory(history: HistoryStore | undefined): Promise<ReadonlyS
   return new Set(entries.map(({ details }) => details?.comment ?? ''))
 }
 
-/** The same directory after SQLite itself has recovered each database: the reference for what was committed. */
+/** The databases of silences and alerts after SQLite itself has recovered them: the reference for what was committed. */
 export async function recoveredBySqlite(state: DiskState): Promise<DiskState> {
   await using scratch = await scratchDirectory(memoryDirectory)
-  writeState(state, scratch.path)
+  writeState(new Map([...state].filter(([name]) => !name.startsWith('history.db'))), scratch.path)
   const result = new Map<string, Buffer>()
   for (const name of readdirSync(scratch.path).filter((each) => each.endsWith('.db'))) {
     const database = new Database(join(scratch.path, name))

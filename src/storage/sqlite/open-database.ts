@@ -72,6 +72,8 @@ function configure(database: Database.Database, { path, file, isSynced, recovery
   // support.
   database.pragma('locking_mode = EXCLUSIVE')
   database.pragma('journal_mode = WAL')
+  // Rows are read only at the start, so 1 MiB of cached pages is enough. The default is 16 MiB.
+  database.pragma('cache_size = -1024')
   database.pragma(`wal_autocheckpoint = ${maxWalSize / file.pageSize}`)
   database.pragma(`synchronous = ${isSynced ? 'FULL' : 'NORMAL'}`)
   const hasGap = recovery.checkWal(path, file)

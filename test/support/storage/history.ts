@@ -8,7 +8,8 @@ export { discardedHistory } from '../../../src/history/discarded-history.ts'
 
 /** The real history, in memory and in this thread. It can be used again after it was closed, like a file. */
 export function memoryHistory(clock: Clock): HistoryStore {
-  return localHistory({ path: ':memory:', retention: 1e12, maxSize: 1e12 }, clock)
+  const history = localHistory({ path: ':memory:', retention: 1e12, maxSize: 1e12 }, clock)
+  return { ...history, [Symbol.asyncDispose]: async () => {} }
 }
 
 /** The real history, in this thread. */
@@ -22,6 +23,6 @@ export function localHistory(file: HistoryFile, clock: Clock): HistoryStore {
     summarize: async (query) => database.summarize(query),
     configAt: async (time) => database.configAt(time),
     payloadOf: async (id) => database.payloadOf(id),
-    [Symbol.asyncDispose]: async () => {},
+    [Symbol.asyncDispose]: async () => database[Symbol.dispose](),
   }
 }

@@ -46,6 +46,8 @@ export interface AlertSources {
   readonly clock: Clock
   readonly scheduler: FairScheduler
   readonly bus: EventBus
+  /** How much memory the process may use, in bytes. Undefined if there is no limit. */
+  readonly memoryLimit?: number | undefined
   /** The configuration that is currently loaded. */
   config(): ApiConfig
   readonly alerts: Pick<AlertStore, 'put' | 'get' | 'all' | 'size' | 'version' | 'subscribe' | 'isRestored'>

@@ -265,6 +265,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     scheduler,
     bus,
     options: { ...options.web, matcherMode, pageDirectory: ports.pageDirectory },
+    memoryLimit: ports.memoryLimit,
     config: () => engine.config,
     alerts,
     silences,

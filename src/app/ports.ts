@@ -42,6 +42,8 @@ export interface Ports {
    * keeps tests in virtual time deterministic.
    */
   readonly composerThreads: number
+  /** How much memory the process may use, in bytes, as the limit of its container says. Undefined if there is no limit. */
+  readonly memoryLimit?: number | undefined
   /** Whether to expose the process_* and nodejs_* metrics. They describe the whole process, not a single server. */
   readonly processMetrics: boolean
   /** The directory with the built web page. Undefined if there is no page. */
@@ -74,6 +76,7 @@ export function systemPorts({ clock, logSink }: { clock: Clock; logSink: LogSink
     random: Math.random,
     logSink,
     composerThreads: 2,
+    memoryLimit: process.constrainedMemory() || undefined,
     processMetrics: true,
     pageDirectory: fileURLToPath(packageFile('dist/ui')),
   }

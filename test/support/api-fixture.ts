@@ -27,7 +27,7 @@ export interface ApiFixture {
   /** What the server was created with. */
   readonly deps: ApiDeps
   /** Creates another server with the same state and empty caches. */
-  readonly newServer: () => ApiServer
+  readonly newServer: (changes?: Partial<ApiDeps>) => ApiServer
   readonly clock: Clock
   readonly alerts: AlertStore
   readonly silences: SilenceStore
@@ -117,7 +117,8 @@ export function apiFixture(given: ApiFixtureOptions = {}): ApiFixture {
     views: () => ({ views: [] }),
     ...given.deps,
   }
-  const newServer = (): ApiServer => createServer(deps)
+  const newServer = (changes?: Partial<ApiDeps>): ApiServer =>
+    createServer(changes === undefined ? deps : { ...deps, ...changes })
   return { server: newServer(), deps, newServer, clock, alerts, silences, events }
 }
 

@@ -12,6 +12,8 @@ export interface RenderContext {
   readonly now: Instant
   /** The names of the time intervals that mute all alerts of the chunk, as a JSON array. */
   readonly mutedBy: string
+  /** False if there is not enough memory to keep the JSON for the next response. */
+  readonly cachesJson: boolean
   /** Serializes one alert. A chunk must always be rendered with the same order of receivers, because its cache does not check the order. */
   readonly render: (alert: CachedAlert) => RenderedAlert
 }
@@ -92,8 +94,10 @@ export class AlertChunk {
   #renderedFor(context: RenderContext): RenderedChunk {
     const rendered = this.#rendered
     if (rendered !== undefined && this.#isCurrent(rendered, context)) return rendered
-    this.#rendered = this.#render(context)
-    return this.#rendered
+    const current = this.#render(context)
+    this.#rendered = context.cachesJson ? current : undefined
+    if (!context.cachesJson) for (const alert of current.alerts) alert.evictJson()
+    return current
   }
 
   #isCurrent(rendered: RenderedChunk, { versions, mutedBy, now }: RenderContext): boolean {
@@ -106,12 +110,12 @@ export class AlertChunk {
 
   #render({ versions, now, mutedBy, render }: RenderContext): RenderedChunk {
     const { alerts } = this
-    const renderedAlerts: Alert[] = []
-    const ends: number[] = []
     const parts: RenderedAlert[] = []
     let expiresAt = Number.POSITIVE_INFINITY
     let end = 0
-    for (const cached of alerts) {
+    // Unlike `push`, `map` leaves no spare capacity, which would take most of the memory of a group with one alert.
+    const renderedAlerts = alerts.map(({ alert }) => alert)
+    const ends = alerts.map((cached) => {
       const { alert } = cached
       if (!hasEndedBefore(alert, now)) {
         const part = render(cached)
@@ -119,9 +123,8 @@ export class AlertChunk {
         end += part.length
       }
       if (alert.endsAt.at >= now && alert.endsAt.at < expiresAt) expiresAt = alert.endsAt.at
-      renderedAlerts.push(alert)
-      ends.push(end)
-    }
+      return end
+    })
     const bytes = Buffer.allocUnsafeSlow(end)
     let offset = 0
     for (const part of parts) {

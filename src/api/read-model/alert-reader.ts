@@ -18,6 +18,8 @@ export interface ReadModelCaches {
   readonly groups: ChunksByGroup
   readonly evaluator: AlertEvaluator
   readonly serializer: AlertSerializer
+  /** Whether there is enough memory to keep the JSON of all alerts. */
+  readonly cachesJson: () => boolean
 }
 
 export class AlertReader {
@@ -79,12 +81,13 @@ export class AlertReader {
    * @param mutedBy the time intervals that mute all alerts of the chunks
    */
   renderContext(order: 'by route' | 'by name', mutedBy: readonly string[] = []): RenderContext {
-    const { evaluator, serializer } = this.#caches
+    const { evaluator, serializer, cachesJson } = this.#caches
     const mutedByJson = stringsJson(mutedBy)
     return {
       versions: this.#versions,
       now: this.now,
       mutedBy: mutedByJson,
+      cachesJson: cachesJson(),
       render: (cached) => {
         const { json, sortedJson } = evaluator.receivers(cached, this.#versions)
         return cached.render(serializer, order === 'by route' ? json : sortedJson, this.#status(cached, mutedByJson))

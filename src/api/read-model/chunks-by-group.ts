@@ -19,8 +19,8 @@ export interface CachedGroup {
 
 export class ChunksByGroup {
   readonly #alerts: AlertCache
-  /** The groups of the last response, in the order of that response. The key is the `identity` of the group. */
-  #groups = new Map<object, CachedGroup>()
+  /** The groups of the last response, in the order of that response. */
+  #groups: readonly CachedGroup[] = []
 
   constructor(alerts: AlertCache) {
     this.#alerts = alerts
@@ -28,22 +28,30 @@ export class ChunksByGroup {
 
   /** Returns the groups sorted by labels, then by receiver. Behaves like Groups in Alertmanager's dispatch/dispatch.go. */
   async sort(groups: readonly GroupView[], budget: TimeBudget): Promise<readonly CachedGroup[]> {
-    const open = new Map(groups.map((group) => [group.identity, group]))
+    const open = new Map<object, GroupView>()
+    for (const group of groups) {
+      if (budget.countItem()) await budget.yield()
+      open.set(group.identity, group)
+    }
     const known: CachedGroup[] = []
-    for (const [identity, { group: previous, chunks }] of this.#groups) {
-      const group = open.get(identity)
+    for (const { group: previous, chunks } of this.#groups) {
+      if (budget.countItem()) await budget.yield()
+      const group = open.get(previous.identity)
       // A reload can change the receiver of a group, and with it the group's place in the order.
       if (group?.receiver !== previous.receiver) continue
       known.push({ group, chunks })
-      open.delete(identity)
+      open.delete(group.identity)
     }
-    const added = Array.from(open.values(), (group) => ({ group, chunks: new GroupChunks(this.#alerts) }))
-    const sorted = await mergeWithinBudget(known, await sortWithinBudget(added, compareGroups, budget), {
+    const added: CachedGroup[] = []
+    for (const group of open.values()) {
+      if (budget.countItem()) await budget.yield()
+      added.push({ group, chunks: new GroupChunks(this.#alerts) })
+    }
+    this.#groups = await mergeWithinBudget(known, await sortWithinBudget(added, compareGroups, budget), {
       compare: compareGroups,
       budget,
     })
-    this.#groups = new Map(sorted.map((cached) => [cached.group.identity, cached]))
-    return sorted
+    return this.#groups
   }
 }
 
@@ -119,7 +127,8 @@ function splitIntoChunks(alerts: readonly CachedAlert[], old: readonly AlertChun
     chunks.push(candidate !== undefined && hasAlerts(candidate, content) ? candidate : new AlertChunk(content))
     start = index + 1
   }
-  return chunks
+  // The copy has no spare capacity.
+  return chunks.slice()
 }
 
 /** True if a chunk ends at this alert, which is the case for about one alert in 64. */

@@ -1,4 +1,4 @@
-// Compares responses from warm caches with those of a server that has cached nothing.
+// Compares responses from warm caches with those of a server that has cached nothing, and has no memory for a cache of JSON.
 
 import { expect, test } from 'vitest'
 import { type ApiFixture, apiFixture } from '../../../test/support/api-fixture.ts'
@@ -10,7 +10,7 @@ import { ReadModel } from './read-model.ts'
 const filters = ['', '?silenced=false', `?filter=${encodeURIComponent('team=~"db|web"')}`]
 
 async function expectSameResponses({ server, newServer }: ApiFixture, cause: string): Promise<void> {
-  const coldServer = newServer()
+  const coldServer = newServer({ memoryLimit: 1 })
   for (const path of ['/api/v2/alerts', '/api/v2/alerts/groups']) {
     for (const filter of filters) {
       const [warm, cold] = await Promise.all([server.inject(path + filter), coldServer.inject(path + filter)])

@@ -20,6 +20,12 @@ import { ChunksByGroup } from './chunks-by-group.ts'
  */
 const idleTimeout: Duration = 5 * minute
 
+/**
+ * The JSON of alerts is cached only if the memory limit has this many bytes for each alert. An alert and its JSON take about a third of that.
+ * Responses are slower without the cache, but a single request cannot double the memory and get the process killed.
+ */
+const minMemoryPerAlert = 8192
+
 export class ReadModel implements Disposable {
   readonly #sources: AlertSources
   #caches: ReadModelCaches | undefined
@@ -95,5 +101,6 @@ function createCaches(sources: AlertSources): ReadModelCaches {
     groups: new ChunksByGroup(alerts),
     evaluator: new AlertEvaluator(sources),
     serializer: new AlertSerializer(),
+    cachesJson: () => sources.alerts.size * minMemoryPerAlert <= (sources.memoryLimit ?? Number.POSITIVE_INFINITY),
   }
 }

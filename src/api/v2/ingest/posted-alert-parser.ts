@@ -139,9 +139,12 @@ export function partsOf(alerts: readonly PostedAlert[]): readonly (readonly Post
   return parts
 }
 
-/** Estimates how long it takes to store an alert. The unit is the time for one label or annotation. The alert itself takes about 8 units. */
+/**
+ * Estimates how long it takes to store an alert. The unit is the time for one label or annotation. The alert itself takes about 8 units, but
+ * even one with a single label may open a group.
+ */
 function sizeOf({ labels, annotations }: PostedAlert): number {
-  return 8 + labels.size + annotations.size
+  return Math.max(24, 8 + labels.size + annotations.size)
 }
 
 /** Returns false when the name of a known field is written in another case, such as `startsat`. Go accepts such names. */

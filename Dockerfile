@@ -1,8 +1,8 @@
 # The image has the layout of Alertmanager's: the configuration is /etc/alertmanager/alertmanager.yml, state is in /alertmanager, and
 # arguments are flags of the server. The container runs as user 1000 and writes only to /alertmanager.
 
-# Releases pass the digest of this image, too: see docs/CONTRIBUTING.md.
-ARG NODE_IMAGE=node:24-bookworm-slim
+# Each release updates the digest: see docs/CONTRIBUTING.md.
+ARG NODE_IMAGE=node:24-bookworm-slim@sha256:01d566e8d94d8c619591d78652babfccd3c6992a3dffa9ed5ab39e11cf6c70e9
 
 FROM ${NODE_IMAGE} AS build
 WORKDIR /build
@@ -38,7 +38,7 @@ COPY config/alertmanager.yml /etc/alertmanager/alertmanager.yml
 USER 1000:1000
 # Fills the compile cache, which speeds up every start. Node.js has one cache per user and flags: the first is for the server, which loads all of
 # its code before it misses its configuration, and the second for commands. The cache is read-only afterwards.
-RUN ! node --max-semi-space-size=8 /app/dist/main.js --config.file=missing --storage.path=/tmp/none \
+RUN ! node --max-semi-space-size=8 --heap-growing-percent=40 /app/dist/main.js --config.file=missing --storage.path=/tmp/none \
  && amtool check-config /etc/alertmanager/alertmanager.yml \
  && chmod -R a-w /app/.cache
 WORKDIR /alertmanager
@@ -47,6 +47,7 @@ EXPOSE 9093
 # Any response shows that the server works: with a password it is a 401, and with TLS it says that the client should have used HTTPS. The check
 # therefore needs no credentials and no certificate. Set HEALTHCHECK_URL when the server listens on another port.
 HEALTHCHECK --interval=10s --timeout=5s --start-period=20s CMD ["node", "-e", "fetch(process.env.HEALTHCHECK_URL ?? 'http://127.0.0.1:9093/-/healthy').then(() => process.exit(0), () => process.exit(1))"]
-# docs/HAZARDS.md explains the flag of Node.js.
-ENTRYPOINT ["node", "--max-semi-space-size=8", "/app/dist/main.js"]
+# docs/HAZARDS.md explains these variables and the flags of Node.js.
+ENV MALLOC_ARENA_MAX=2 MALLOC_MMAP_THRESHOLD_=262144 MALLOC_TRIM_THRESHOLD_=1048576
+ENTRYPOINT ["node", "--max-semi-space-size=8", "--heap-growing-percent=40", "/app/dist/main.js"]
 CMD ["--config.file=/etc/alertmanager/alertmanager.yml", "--storage.path=/alertmanager"]

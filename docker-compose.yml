@@ -20,7 +20,10 @@ x-restricted: &restricted
 services:
   tocsin: &tocsin
     <<: *restricted
-    build: .
+    build:
+      context: .
+      # The demo needs this image for another service anyway, and so downloads Node.js only once.
+      args: { NODE_IMAGE: 'node:24-bookworm-slim' }
     image: tocsin:local
     command:
       - --config.file=/etc/alertmanager/alertmanager.yml

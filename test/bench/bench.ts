@@ -15,11 +15,13 @@
 //   npm run bench -- --write --from a.json --from b.json      the page, from earlier results
 //   npm run bench -- --alertmanager PATH --tocsin dist/main.js
 //   npm run bench -- --only tocsin --flag=--storage.sync=always ingest      Tocsin with other flags
+//   npm run bench -- --only tocsin --memory-limit 256 ingest hostile        Tocsin in a cgroup of 256 MiB; needs root
 //
 // Exits with 1 if a server did not complete the measured work, or if memory or files kept growing.
 
 import { readFileSync, writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
+import { createMemoryLimit } from '../support/processes/memory-limit.ts'
 import { circumstances } from './circumstances.ts'
 import { attacks } from './hostile/attacks.ts'
 import { programs } from './programs.ts'
@@ -43,6 +45,7 @@ const { values, positionals } = parseArgs({
     json: { type: 'string' },
     write: { type: 'boolean', default: false },
     from: { type: 'string', multiple: true },
+    'memory-limit': { type: 'string' },
     only: { type: 'string' },
     tocsin: { type: 'string' },
     flag: { type: 'string', multiple: true },
@@ -68,7 +71,11 @@ async function measured(): Promise<BenchResult> {
   const onlyProfiles = positionals.includes('profile')
   const ofTocsinAlone =
     onlyProfiles || (positionals.length > 0 && positionals.every((name) => name === 'soak' || name === 'floors'))
-  const commands = programs(ofTocsinAlone ? { ...values, only: 'tocsin' } : values)
+  const mebibytes = values['memory-limit']
+  using memoryLimit = mebibytes === undefined ? undefined : createMemoryLimit(Number(mebibytes))
+  if (mebibytes !== undefined && memoryLimit === undefined)
+    throw new Error('--memory-limit: no cgroup can be created. Run this as root on Linux')
+  const commands = programs({ ...values, memoryLimit, ...(ofTocsinAlone && { only: 'tocsin' }) })
   const progress = (line: string): void => console.error(line)
   const where = await circumstances(commands)
   if (where.load > 0.5) progress(`the machine is busy (load average ${where.load}): these figures are no measure`)

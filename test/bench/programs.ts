@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { type RouterKind, tocsinCommand } from '../support/processes/alert-router.ts'
+import type { MemoryLimit } from '../support/processes/memory-limit.ts'
 import { alertmanagerCommand } from '../support/processes/peers.ts'
 
 const project = join(import.meta.dirname, '../..')
@@ -14,6 +15,8 @@ export interface ProgramOptions {
   readonly flag?: readonly string[] | undefined
   /** The path of an Alertmanager. Without it: .peers, /usr/bin, PATH. */
   readonly alertmanager?: string | undefined
+  /** Runs Tocsin with this memory limit. */
+  readonly memoryLimit?: MemoryLimit | undefined
   /** Measures only this server. */
   readonly only?: string | undefined
 }
@@ -23,12 +26,13 @@ export function programs({
   tocsin,
   flag = [],
   alertmanager,
+  memoryLimit,
   only,
 }: ProgramOptions): ReadonlyMap<RouterKind, readonly string[]> {
   const found = new Map<RouterKind, readonly string[]>()
   if (only !== 'alertmanager') {
     const main = resolve(tocsin ?? join(project, 'dist/main.js'))
-    found.set('tocsin', [...tocsinCommand(main), ...flag])
+    found.set('tocsin', [...(memoryLimit?.prefix ?? []), ...tocsinCommand(main), ...flag])
   }
   if (only !== 'tocsin') found.set('alertmanager', alertmanagerCommand(resolve(alertmanager ?? findAlertmanager())))
   return found

@@ -40,7 +40,7 @@ test('a storage directory that cannot be created ends the start with one error',
 })
 
 test('a command loads neither the server nor what reads configurations', async () => {
-  const [node = '', , main = ''] = serverCommand
+  const [node = '', main = ''] = serverCommand.filter((word) => word.startsWith('/'))
   const script = `
     const { basename } = require('node:path')
     process.on('exit', () => console.log(Object.keys(require.cache).map((file) => basename(file)).join()))

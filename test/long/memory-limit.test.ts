@@ -1,58 +1,46 @@
-// The memory of the built server under load. A container with a memory limit ends a process that exceeds it.
+// The built server under load in a cgroup with a memory limit, as in a container. The kernel kills a process that exceeds the limit.
 
 import { expect, test } from 'vitest'
 import { bodyAttacks } from '../bench/hostile/bodies.ts'
 import { send } from '../bench/load/load.ts'
 import { alertBatches } from '../bench/load/prometheus-alerts.ts'
 import { startServer } from '../bench/stage/server.ts'
+import { alertsListed } from '../bench/work-done.ts'
 import { serverCommand } from '../support/processes/alert-router.ts'
+import { createMemoryLimit } from '../support/processes/memory-limit.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 import { smtpPeer } from '../support/servers/smtp-peer.ts'
 
-const mebibyte = 1_048_576
-
-/** The limit in config/kubernetes/tocsin.yaml is 512 MiB. */
-const maxMemory = 320 * mebibyte
-
-/** The heap that Node.js would choose in a container with 256 MiB, in MiB. */
-const maxHeap = 128
-
-/**
- * The first two leave tens of thousands of alerts or matchers in the store, whose memory is in proportion to their number. The last one takes
- * minutes, until the server has refused all clients that stopped.
- */
-const omitted = ['alerts', 'silence', 'stopped']
+/** The first leaves 50,000 more alerts in the store. The second takes minutes, until the server has refused all clients that stopped. */
+const omitted = ['alerts', 'stopped']
 
 const configuration = (smtpPort: number): string => `
-route: { receiver: none, routes: [{ receiver: mail, matchers: [cluster = one], group_by: [cluster], group_wait: 2s }] }
+route: { receiver: none, group_wait: 1h, routes: [{ receiver: mail, matchers: [cluster = one], group_by: [cluster], group_wait: 2s }] }
 receivers:
   - name: none
   - name: mail
     email_configs: [{ to: a@example.org, from: b@example.org, smarthost: '127.0.0.1:${smtpPort}', require_tls: false }]
 `
 
-test('alerts, an email about 5,000 of them and hostile request bodies take at most 320 MiB', async () => {
+// The limit in config/kubernetes/tocsin.yaml is twice as high.
+test('an email about 5,000 alerts, hostile request bodies and 60,000 more alerts fit into 256 MiB', async ({
+  skip,
+}) => {
+  using limit = createMemoryLimit(256)
+  if (limit === undefined) return skip('a cgroup cannot be created here: that needs root on Linux')
   await using mail = await smtpPeer()
   await using scratch = await scratchDirectory()
-  const [node = '', ...others] = serverCommand
   await using server = await startServer('tocsin', {
     configFile: await scratch.write('alertmanager.yml', configuration(mail.port)),
     directory: scratch.path,
-    program: [node, `--max-old-space-size=${maxHeap}`, ...others],
+    program: [...limit.prefix, ...serverCommand],
     idleShare: 0.05,
   })
-  const peaks: string[] = []
-  const note = (name: string): void => void peaks.push(`${name}: ${Math.round(server.memory().peak / mebibyte)} MiB`)
   const { port } = server
   await send({ port, requests: alertBatches({ count: 5000, batchSize: 256, labels: () => ({ cluster: 'one' }) }) })
   await mail.received()
-  note('email')
-  for (const { name, run } of bodyAttacks) {
-    if (omitted.includes(name)) continue
-    await run(server)
-    note(name)
-  }
-  await send({ port, requests: alertBatches({ from: 5000, count: 20_000, batchSize: 256 }) })
-  note('20,000 alerts')
-  expect(server.memory().peak, peaks.join(', ')).toBeLessThan(maxMemory)
+  for (const { name, run } of bodyAttacks) if (!omitted.includes(name)) await run(server)
+  const requests = alertBatches({ from: 5000, count: 60_000, batchSize: 64 })
+  await send({ port, requests: [...requests, ...requests] })
+  expect(await alertsListed(server, '?filter=job%3Dkube-state-metrics')).toBe(65_000)
 })

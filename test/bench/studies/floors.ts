@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import Database from 'better-sqlite3'
+import { nodeExecutable } from '../../support/processes/alert-router.ts'
 import { startProcess } from '../../support/processes/child-process.ts'
 import { freePort } from '../../support/processes/free-port.ts'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
@@ -48,7 +49,7 @@ const project = join(import.meta.dirname, '../../..')
 const count = (number: number): string => number.toLocaleString('en')
 
 export async function measureFloors({ form, programs, progress, interrupted }: RunOptions): Promise<readonly Floor[]> {
-  const [node] = programs.get('tocsin') ?? []
+  const node = programs.get('tocsin')?.find((word) => word === nodeExecutable)
   if (node === undefined) throw new Error('it is Tocsin of which the floors are measured')
   const size = sizes[form]
   const floors: Floor[] = []

@@ -2,6 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { nodeExecutable } from '../../support/processes/alert-router.ts'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
 import type { RunOptions } from '../rounds.ts'
 import type { Scenario } from '../scenario.ts'
@@ -31,11 +32,12 @@ export async function profileScenario(
   scenario: Scenario,
   { form, programs, progress, interrupted }: RunOptions,
 ): Promise<ProfileResult> {
-  const [node, ...main] = programs.get('tocsin') ?? []
-  if (node === undefined) throw new Error('it is Tocsin that is profiled')
+  const command = programs.get('tocsin')
+  if (command === undefined) throw new Error('it is Tocsin that is profiled')
   interrupted.throwIfAborted()
   await using folder = await scratchDirectory()
-  const program = [node, '--cpu-prof', `--cpu-prof-interval=${interval}`, `--cpu-prof-dir=${folder.path}`, ...main]
+  const flags = ['--cpu-prof', `--cpu-prof-interval=${interval}`, `--cpu-prof-dir=${folder.path}`]
+  const program = command.toSpliced(command.indexOf(nodeExecutable) + 1, 0, ...flags)
   await using stage = new Stage({ kind: 'tocsin', form, program, idleShare })
   stage.disposeOnAbort(interrupted)
   const { name, title } = scenario

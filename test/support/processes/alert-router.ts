@@ -38,6 +38,9 @@ export const routerUnderTest: RouterKind = process.env.TOCSIN_E2E_SERVER === 'al
 
 const project = join(import.meta.dirname, '../../..')
 
+/** The Node.js that runs the server. */
+export const nodeExecutable = join(project, 'node_modules/.bin/node')
+
 /** Starts the built server; flags follow. */
 export const serverCommand = tocsinCommand(join(project, 'dist/main.js'))
 
@@ -107,7 +110,8 @@ function programOf(kind: RouterKind): readonly string[] {
 
 /** As scripts/start and the image start it. @param main dist/main.js of any build */
 export function tocsinCommand(main: string): readonly string[] {
-  return [join(project, 'node_modules/.bin/node'), '--max-semi-space-size=8', main]
+  const allocator = ['MALLOC_ARENA_MAX=2', 'MALLOC_MMAP_THRESHOLD_=262144', 'MALLOC_TRIM_THRESHOLD_=1048576']
+  return ['env', ...allocator, nodeExecutable, '--max-semi-space-size=8', '--heap-growing-percent=40', main]
 }
 
 /** Polls /-/ready until the status is 200. */

@@ -9,6 +9,14 @@ import type { Row } from '../storage/storage.ts'
 
 export interface SilenceRow extends Row {
   readonly silence: Silence
+  /** The latest `expiresAt` of the earlier versions of the silence, if it is later than that of this one. See SilenceTombstones. */
+  readonly latestExpiry?: Instant
+}
+
+/** Returns `row` as it is stored when it replaces `previous`. */
+export function withLatestExpiry(row: SilenceRow, previous: SilenceRow | undefined): SilenceRow {
+  const latestExpiry = previous?.latestExpiry ?? previous?.expiresAt ?? 0
+  return latestExpiry > row.expiresAt ? { ...row, latestExpiry } : row
 }
 
 /**
@@ -36,6 +44,7 @@ interface StoredSilence {
   readonly comment: string
   readonly annotations: Readonly<Record<string, string>>
   readonly expiresAt: Instant
+  readonly latestExpiry?: Instant
   readonly extension?: {
     readonly alternatives: readonly StoredMatchers[]
     readonly receivers: readonly StoredMatchers[]
@@ -44,7 +53,7 @@ interface StoredSilence {
   }
 }
 
-export function encodeSilence({ silence, expiresAt }: SilenceRow): StoredSilence {
+export function encodeSilence({ silence, expiresAt, latestExpiry }: SilenceRow): StoredSilence {
   return {
     id: silence.id,
     matchers: encodeMatchers(silence.matchers),
@@ -55,6 +64,7 @@ export function encodeSilence({ silence, expiresAt }: SilenceRow): StoredSilence
     comment: silence.comment,
     annotations: silence.annotations.toJSON(),
     expiresAt,
+    ...(latestExpiry !== undefined && { latestExpiry }),
     ...(silence.extension && { extension: encodeExtension(silence.extension) }),
   }
 }
@@ -106,7 +116,9 @@ export function decodeSilence(value: unknown): SilenceRow | undefined {
       },
     }),
   }
-  return { key: silence.id, updatedAt: updatedAt.at, expiresAt: stored.expiresAt, silence }
+  const { expiresAt, latestExpiry } = stored
+  const row = { key: silence.id, updatedAt: updatedAt.at, expiresAt, silence }
+  return typeof latestExpiry === 'number' ? { ...row, latestExpiry } : row
 }
 
 function decodeMatchers(matchers: StoredMatchers): readonly Matcher[] {

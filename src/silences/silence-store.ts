@@ -16,8 +16,9 @@ import type { Duration, Instant, Timestamp } from '../model/time/instant.ts'
 import { isLater } from '../model/time/timestamp.ts'
 import type { Storage, Table } from '../storage/storage.ts'
 import { StorageError } from '../storage/storage-error.ts'
+import { ChangeQueue } from './change-queue.ts'
 import { SilenceIndex } from './silence-index.ts'
-import { decodeSilence, encodeSilence, type SilenceRow, silenceRow } from './silence-row.ts'
+import { decodeSilence, encodeSilence, type SilenceRow, silenceRow, withLatestExpiry } from './silence-row.ts'
 import {
   canUpdate,
   createSilence,
@@ -32,6 +33,7 @@ import {
   validateSilence,
 } from './silence-rules.ts'
 import { silenceSize } from './silence-size.ts'
+import { SilenceTombstones } from './silence-tombstones.ts'
 import { sortSilences } from './sort-silences.ts'
 
 /** Limits for silences. Zero or less means no limit. */
@@ -75,10 +77,10 @@ export class SilenceStore {
   readonly #table: Table<SilenceRow>
   /** The silences that are on disk, in the order of their creation. */
   readonly #rows = new Map<string, SilenceRow>()
+  readonly #tombstones: SilenceTombstones
   readonly #index: SilenceIndex
   readonly #scheduler: FairScheduler
-  /** For each silence, the last change that is still being written. The next change of the same silence waits for it. */
-  readonly #pendingChanges = new Map<string, Promise<void>>()
+  readonly #pendingChanges = new ChangeQueue()
   /** The sum of all changes to the wall clock since the start, in milliseconds. */
   #clockSetBy: Duration = 0
   #listener: (ids: readonly string[]) => void = () => undefined
@@ -96,6 +98,7 @@ export class SilenceStore {
       reconcile: (found) => this.#reconcile(found),
     })
     for (const row of this.#table.all()) this.#rows.set(row.key, row)
+    this.#tombstones = new SilenceTombstones(options.storage)
     this.#index = new SilenceIndex(() => this.#silences())
   }
 
@@ -175,7 +178,7 @@ export class SilenceStore {
    */
   set(input: SilenceInput): Promise<SetResult> {
     const id = input.id ?? ''
-    return id === '' ? this.#set(input) : this.#serialize(id, () => this.#set(input))
+    return id === '' ? this.#set(input) : this.#pendingChanges.run(id, () => this.#set(input))
   }
 
   /**
@@ -183,7 +186,7 @@ export class SilenceStore {
    * silence/silence.go (Expire).
    */
   expire(id: string): Promise<'ok' | SilenceRefusal> {
-    return this.#serialize(id, async () => {
+    return this.#pendingChanges.run(id, async () => {
       const silence = this.get(id)
       if (silence === undefined) return notFound
       const expired = expireSilence(silence, this.#options.clock.now())
@@ -230,16 +233,21 @@ export class SilenceStore {
    */
   async merge(received: readonly SilenceRow[]): Promise<readonly SilenceRow[]> {
     // Local changes of these silences are finished first, because they may be newer than the received versions.
-    while (received.some(({ key }) => this.#pendingChanges.has(key))) {
+    while (received.some(({ key }) => this.#pendingChanges.get(key) !== undefined)) {
       await Promise.all(received.map(({ key }) => this.#pendingChanges.get(key)))
     }
     const { clock, bus } = this.#options
     const now = clock.now()
-    const newer = received.filter((row) => row.expiresAt > now && this.isNewer(row.key, row.silence.updatedAt))
-    for (const row of newer) {
+    const newer: SilenceRow[] = []
+    for (const version of received) {
+      if (version.expiresAt <= now || !this.isNewer(version.key, version.silence.updatedAt)) continue
+      const replacement = this.#tombstones.replacementFor(version, now)
+      const row = withLatestExpiry(replacement ?? version, this.#rows.get(version.key))
       const previous = this.get(row.key)
+      newer.push(row)
       this.#show(row)
       bus.emit({ type: 'silence set', silence: row.silence, previous, isReplicated: true })
+      if (replacement !== undefined) this.#listener([row.key])
     }
     if (newer.length > 0) await this.#tryWriting(() => this.#table.put(newer))
     return newer
@@ -261,8 +269,12 @@ export class SilenceStore {
     const { clock, bus } = this.#options
     const start = clock.now()
     const latest = start - Math.max(this.#clockSetBy, 0)
-    const ids = [...this.#rows.values()].filter(({ expiresAt }) => expiresAt <= latest).map(({ key }) => key)
-    const refusal = await this.#tryWriting(() => this.#table.remove(ids))
+    const rows = [...this.#rows.values()].filter(({ expiresAt }) => expiresAt <= latest)
+    const ids = rows.map(({ key }) => key)
+    const refusal = await this.#tryWriting(async () => {
+      await this.#tombstones.update(rows, latest)
+      await this.#table.remove(ids)
+    })
     const removed = refusal === undefined ? ids : []
     for (const id of removed) {
       this.#rows.delete(id)
@@ -336,7 +348,9 @@ export class SilenceStore {
 
   /** Writes either all of the silences or none. Makes them visible after the write. */
   async #persist(silences: readonly Silence[]): Promise<SilenceRefusal | undefined> {
-    const rows = silences.map((silence) => silenceRow(silence, this.#options.retention))
+    const rows = silences.map((silence) =>
+      withLatestExpiry(silenceRow(silence, this.#options.retention), this.#rows.get(silence.id)),
+    )
     const refusal = await this.#tryWriting(() => this.#table.put(rows))
     if (refusal !== undefined) return refusal
     for (const row of rows) this.#show(row)
@@ -361,22 +375,6 @@ export class SilenceStore {
 
   *#silences(): Generator<Silence> {
     for (const { silence } of this.#rows.values()) yield silence
-  }
-
-  /**
-   * Runs the changes of one silence one after the other, because each change depends on the result of the previous one.
-   */
-  #serialize<T>(id: string, change: () => Promise<T>): Promise<T> {
-    const result = (this.#pendingChanges.get(id) ?? Promise.resolve()).then(change)
-    const finished = result.then(
-      () => {},
-      () => {},
-    )
-    this.#pendingChanges.set(id, finished)
-    void finished.then(() => {
-      if (this.#pendingChanges.get(id) === finished) this.#pendingChanges.delete(id)
-    })
-    return result
   }
 
   /**

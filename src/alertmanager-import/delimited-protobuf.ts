@@ -4,6 +4,8 @@
 /** The value of a field: a bigint for a varint, a number for a double, and bytes for all other types. */
 export type ProtobufValue = number | bigint | Uint8Array
 
+const utf8 = new TextDecoder()
+
 /** A parsed message. Its methods take the number of a field. A field can have several values. */
 export class ProtobufMessage {
   readonly #bytes: Uint8Array
@@ -18,7 +20,7 @@ export class ProtobufMessage {
   /** Returns the last value of a text field, or '' when the field has no value. */
   text(field: number): string {
     const value = this.#last(field)
-    return value instanceof Uint8Array ? new TextDecoder().decode(value) : ''
+    return value instanceof Uint8Array ? utf8.decode(value) : ''
   }
 
   /** Returns the last value of a number field, or 0 when the field has no value. */
@@ -65,7 +67,7 @@ export class ProtobufMessage {
     const encoded: Uint8Array[] = []
     for (const reader = new ByteReader(this.#bytes); !reader.isAtEnd; ) {
       const start = reader.position
-      const tag = Number(reader.varint())
+      const tag = reader.number()
       fieldValue(tag & 7, reader)
       if (tag >>> 3 > field) encoded.push(this.#bytes.subarray(start, reader.position))
     }
@@ -108,8 +110,7 @@ export function readDelimited<T>(
 
 /** Yields the messages in gossip. Throws a RangeError at the first damaged one. Nothing has to be salvaged: the sender has the originals. */
 export function* eachDelimited(bytes: Uint8Array): Generator<ProtobufMessage> {
-  for (const reader = new ByteReader(bytes); !reader.isAtEnd; )
-    yield new ProtobufMessage(reader.bytes(Number(reader.varint())))
+  for (const reader = new ByteReader(bytes); !reader.isAtEnd; ) yield new ProtobufMessage(reader.bytes(reader.number()))
 }
 
 function readMessage<T>(
@@ -118,7 +119,7 @@ function readMessage<T>(
 ): { readonly value: T; readonly length: number } | undefined {
   const reader = new ByteReader(bytes)
   try {
-    const length = Number(reader.varint())
+    const length = reader.number()
     // This cheap check comes first, because a damaged file may contain megabytes of bytes to skip.
     if (bytes[reader.position] !== firstTag) return undefined
     const value = read(new ProtobufMessage(reader.bytes(length)))
@@ -132,7 +133,7 @@ function readMessage<T>(
 function fieldsIn(reader: ByteReader): ReadonlyMap<number, readonly ProtobufValue[]> {
   const fields = new Map<number, ProtobufValue[]>()
   while (!reader.isAtEnd) {
-    const tag = Number(reader.varint())
+    const tag = reader.number()
     const values = fields.get(tag >>> 3) ?? []
     values.push(fieldValue(tag & 7, reader))
     fields.set(tag >>> 3, values)
@@ -143,7 +144,7 @@ function fieldsIn(reader: ByteReader): ReadonlyMap<number, readonly ProtobufValu
 function fieldValue(wireType: number, reader: ByteReader): ProtobufValue {
   if (wireType === 0) return reader.varint()
   if (wireType === 1) return reader.double()
-  if (wireType === 2) return reader.bytes(Number(reader.varint()))
+  if (wireType === 2) return reader.bytes(reader.number())
   if (wireType === 5) return reader.bytes(4)
   throw new RangeError(`unknown wire type ${wireType}`)
 }
@@ -162,6 +163,14 @@ class ByteReader {
 
   get position(): number {
     return this.#at
+  }
+
+  /** Reads a tag or a length. Most have one byte, and need no bigint. */
+  number(): number {
+    const byte = this.#bytes[this.#at]
+    if (byte === undefined || byte >= 0x80) return Number(this.varint())
+    this.#at++
+    return byte
   }
 
   varint(): bigint {

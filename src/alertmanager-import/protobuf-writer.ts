@@ -35,6 +35,8 @@ export function delimited(message: Uint8Array): Buffer {
 }
 
 function varint(value: number | bigint): Buffer {
+  // Most tags and lengths have one byte, and need no bigint.
+  if (typeof value === 'number' && value <= 0x7f) return Buffer.from([value])
   const bytes: number[] = []
   let rest = BigInt(value)
   while (rest > 0x7fn) {

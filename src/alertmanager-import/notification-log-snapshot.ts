@@ -5,7 +5,7 @@ import type { LabelSet } from '../model/labels/label-set.ts'
 import type { DeliveryData } from '../model/notification.ts'
 import type { Instant } from '../model/time/instant.ts'
 import { timestampOf } from '../model/time/timestamp.ts'
-import { entryKey, type LogEntry } from '../notification-log/log-entry.ts'
+import { entryKey, entryVersion, type LogEntry } from '../notification-log/log-entry.ts'
 import { type ProtobufMessage, readDelimited } from './delimited-protobuf.ts'
 import { bytesField, delimited, doubleField, messageField, numberField, packedField } from './protobuf-writer.ts'
 import { timestampField } from './timestamp-field.ts'
@@ -74,12 +74,13 @@ export function encodeLogEntry(entry: LogEntry, labelsOf: (fingerprint: string) 
   const message = messageField(1, [
     bytesField(1, entry.groupKey),
     messageField(2, [bytesField(1, entry.receiver), bytesField(2, entry.integration), numberField(3, entry.index)]),
-    timestampField(5, timestampOf(entry.at)),
+    timestampField(5, timestampOf(entryVersion(entry))),
     packedField(6, hashes(entry.firing)),
     packedField(7, hashes(entry.resolved)),
     ...Object.entries(entry.data ?? {}).map(([name, value]) =>
       messageField(8, [bytesField(1, name), messageField(2, [dataField(value)])]),
     ),
+    ...(entry.unknown ? [entry.unknown] : []),
   ])
   const expiresAt = timestampField(2, timestampOf(entry.expiresAt))
   return delimited(Buffer.concat([message, expiresAt, bytesField(senderField, entry.sender ?? '')]))
@@ -103,6 +104,7 @@ export function logEntryIn(message: ProtobufMessage): LogEntry | undefined {
     entry.messages(8).map((pair) => [pair.text(1), dataValue(pair.message(2))] as const),
   ) satisfies DeliveryData
   const sender = message.text(senderField)
+  const unknown = entry.encodedAfter(8)
   return {
     key: entryKey(groupKey, recipient),
     expiresAt: instantIn(message.message(2)),
@@ -115,6 +117,7 @@ export function logEntryIn(message: ProtobufMessage): LogEntry | undefined {
     resolved: entry.unsigned64(7).map(identityOf),
     ...(Object.keys(data).length > 0 && { data }),
     ...(sender !== '' && { sender }),
+    ...(unknown.length > 0 && { unknown: Buffer.from(unknown) }),
   }
 }
 

@@ -29,10 +29,22 @@ export interface LogEntry {
    * receiver_data.
    */
   readonly data?: DeliveryData
+  /**
+   * The time that the other members of a cluster receive instead of `at`. They keep the entry with the latest time, and this entry or an
+   * earlier one came from a member whose clock is ahead. Undefined otherwise, and after a restart.
+   */
+  readonly version?: Instant
   /** When the entry was received from another member of the cluster. Undefined for this instance's own entries, and after a restart. */
   readonly receivedAt?: Instant
   /** The name of the member that has notified. Undefined if that was an Alertmanager, and after a restart. */
   readonly sender?: string
+  /** Encoded fields of a newer Alertmanager, which are passed on to the other members. Undefined after a restart. */
+  readonly unknown?: Buffer
+}
+
+/** Returns the time by which the members of a cluster decide which of two entries is newer. */
+export function entryVersion({ at, version }: LogEntry): Instant {
+  return Math.max(at, version ?? at)
 }
 
 /** Returns the key of the entry for a group and an integration, in the format of Alertmanager's stateKey (nflog/nflog.go). */

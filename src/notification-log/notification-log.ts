@@ -5,12 +5,12 @@ import type { Clock } from '../event-loop/clock.ts'
 import type { IntegrationRef } from '../events/event.ts'
 import type { EventBus } from '../events/event-bus.ts'
 import type { DeliveryData } from '../model/notification.ts'
-import { type Duration, type Instant, millisecond } from '../model/time/instant.ts'
+import { type Duration, type Instant, millisecond, minute } from '../model/time/instant.ts'
 import { rowSegments } from '../storage/row-segments.ts'
 import type { Storage } from '../storage/storage.ts'
 import { StorageError } from '../storage/storage-error.ts'
 import { WriteBehindTable } from '../storage/write-behind-table.ts'
-import { entryFormat, entryKey, type LogEntry } from './log-entry.ts'
+import { entryFormat, entryKey, entryVersion, type LogEntry } from './log-entry.ts'
 
 export type { LogEntry } from './log-entry.ts'
 
@@ -110,11 +110,15 @@ export class NotificationLog implements AsyncDisposable {
    */
   merge(received: readonly LogEntry[]): readonly LogEntry[] {
     const now = this.#clock.now()
-    const newer = received.filter(({ key, at, expiresAt }) => {
-      const known = this.#entries.get(key)
-      return expiresAt > now && (known === undefined || known.at < at)
+    const newer = received.filter((entry) => {
+      const known = this.#entries.get(entry.key)
+      return entry.expiresAt > now && (known === undefined || entryVersion(known) < entryVersion(entry))
     })
-    for (const entry of newer) this.#entries.set({ ...entry, receivedAt: now })
+    for (const entry of newer) {
+      // After a restart, a time far in the future would prevent repeated notifications until then.
+      const times = entry.at > now + minute && { at: now, version: entryVersion(entry) }
+      this.#entries.set({ ...entry, ...times, receivedAt: now })
+    }
     return newer
   }
 
@@ -173,15 +177,15 @@ export class NotificationLog implements AsyncDisposable {
     const { receiver, name, index } = integration
     const key = entryKey(groupKey, integration)
     const previous = this.#entries.get(key)
+    const version = previous === undefined ? at : entryVersion(previous) + 1
     return {
       key,
       groupKey,
       receiver,
       integration: name,
       index,
-      // The members of a cluster keep the entry with the latest time. The previous entry may come from a member whose clock is ahead, so
-      // the new entry needs a later time than that.
-      at: previous?.receivedAt === undefined ? at : Math.max(at, previous.at + 1),
+      at,
+      ...(version > at && { version }),
       expiresAt: at + lifetime,
       firing,
       resolved,

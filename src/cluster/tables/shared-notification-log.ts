@@ -4,6 +4,7 @@ import { eachDelimited } from '../../alertmanager-import/delimited-protobuf.ts'
 import { encodeLogEntry, logEntryIn } from '../../alertmanager-import/notification-log-snapshot.ts'
 import type { FairScheduler } from '../../event-loop/fair-scheduler.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
+import { entryVersion } from '../../notification-log/log-entry.ts'
 import type { NotificationLog } from '../../notification-log/notification-log.ts'
 import type { SharedTable } from '../cluster.ts'
 
@@ -27,12 +28,19 @@ export function sharedNotificationLog({
     keys: () => [...notificationLog.entries()].map(({ key }) => key),
     find: (key) => {
       const entry = notificationLog.get(key)
-      return (
-        entry && { key, version: String(entry.at), expiresAt: entry.expiresAt, bytes: encodeLogEntry(entry, labelsOf) }
-      )
+      if (entry === undefined) return undefined
+      return {
+        key,
+        version: String(entryVersion(entry)),
+        expiresAt: entry.expiresAt,
+        get bytes() {
+          return encodeLogEntry(entry, labelsOf)
+        },
+      }
     },
     needs: (key, version, known) => {
-      const knownAt = known ?? notificationLog.get(key)?.at
+      const entry = notificationLog.get(key)
+      const knownAt = known ?? (entry && entryVersion(entry))
       return knownAt === undefined || Number(knownAt) < Number(version)
     },
     merge: async (bytes) => {

@@ -21,7 +21,15 @@ export function sharedSilences({ silences, scheduler, onProblem }: SharedSilence
     keys: () => silences.rows.keys(),
     find: (key) => {
       const row = silences.rows.get(key)
-      return row && { key, version: row.silence.updatedAt.text, expiresAt: row.expiresAt, bytes: encodeSilence(row) }
+      if (row === undefined) return undefined
+      return {
+        key,
+        version: row.silence.updatedAt.text,
+        expiresAt: row.expiresAt,
+        get bytes() {
+          return encodeSilence(row)
+        },
+      }
     },
     needs: (key, version, known = silences.rows.get(key)?.silence.updatedAt.text) => {
       const [offeredAt, knownAt] = [version, known ?? ''].map(parseTimestamp)

@@ -18,7 +18,7 @@ test.each<{ name: string; engine: Engine; hasPeers: boolean; most: number }>([
     most: 3,
   },
   { name: 'with peers, each state is notified once', engine: 'valkey', hasPeers: true, most: 1 },
-])('$name, and none is lost', async ({ engine, hasPeers, most }) => {
+])('$name, and none is lost', { timeout: rounds * 180_000 }, async ({ engine, hasPeers, most }) => {
   await using scratch = await scratchDirectory()
   await using sink = await openWebhookSink()
   const configFile = await scratch.write(

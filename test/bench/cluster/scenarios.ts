@@ -1,10 +1,10 @@
 // What the benchmark of clusters measures. Each scenario opens its own site.
 
-import { addressOf, type Machine, setIsolated } from '../../support/cluster/namespaces.ts'
+import { addressOf, setIsolated } from '../../support/cluster/namespaces.ts'
+import { deliveryScenarios } from './delivery-scenarios.ts'
 import { engineScenarios } from './engine-scenarios.ts'
-import { type ClusterScenario, fire, fireOneByOne, lost, machineOf, names, quantile, seconds } from './measure.ts'
+import { type ClusterScenario, fire, fireOneByOne, lost, names, quantile, seconds } from './measure.ts'
 import { operationScenarios } from './operation-scenarios.ts'
-import type { Request } from './receiver.ts'
 import { Site, sleep, until } from './site.ts'
 
 export const clusterScenarios: Readonly<Record<string, ClusterScenario>> = {
@@ -19,32 +19,47 @@ export const clusterScenarios: Readonly<Record<string, ClusterScenario>> = {
       })()
       await using site = await Site.open({ kind })
       const first = await fireOneByOne(site, 'L', 200)
+      const start = Date.now()
       await fire(site, 'A', 200)
       const groups = names('A', 200)
-      await site.post(groups.map((alertname) => ({ alertname, n: '2' })))
-      await sleep(7000)
+      // The last flush of a machine can be later than the last notification.
+      await sleep(1000)
+      await site.post(groups.flatMap((alertname) => ['1', '2'].map((n) => ({ alertname, n }))))
+      await sleep(16_000)
       await site.post(groups.flatMap((alertname) => ['1', '2'].map((n) => ({ alertname, n, isResolved: true }))))
-      await sleep(12_000)
+      await sleep(25_000)
+      const due = ['1 firing', '1 firing, 2 firing', '1 resolved, 2 resolved']
+      const steps = site.receiver.accepted('A').map(({ group, at, state }) => ({ group, at, step: due.indexOf(state) }))
+      const stale = steps.filter((one) =>
+        steps.some(({ group, at, step }) => group === one.group && at < one.at && step > one.step),
+      )
       const states = new Set(site.receiver.accepted('A').map(({ group, state }) => `${group} ${state}`)).size
       return {
         'missing states': 600 - states,
         'sent twice': site.receiver.duplicates('A'),
+        stale: stale.length,
+        early: steps.filter(({ at, step }) => at < start + 1000 + step * 15_000).length,
         'later than one alone, p50': `${quantile(first, 0.5) - quantile(alone, 0.5)} ms`,
         p99: `${quantile(first, 0.99) - quantile(alone, 0.99)} ms`,
       }
     },
   },
   storm: {
-    title: '1,000 groups at once, peer timeout 15 s',
+    title: '1,000 groups at once, right after the start and three more times; peer timeout 15 s',
     async run(kind) {
       await using site = await Site.open({ kind, peerTimeout: 15, groupInterval: 60 })
-      const took = await fire(site, 'S', 1000)
-      await sleep(5000)
+      const took: string[] = []
+      for (const storm of names('S', 4)) {
+        took.push(seconds(Math.max(...(await fire(site, `${storm}.`, 1000))) / 1000))
+        await sleep(2000)
+      }
+      // The last machine would notify after two peer timeouts.
+      await sleep(31_000)
       const duplicates = site.receiver.duplicates('S')
       return {
-        lost: lost(site, 'S', 1000),
+        lost: lost(site, 'S', 4000),
         'sent twice': duplicates,
-        'the last after': seconds(Math.max(...took) / 1000),
+        'the last after, including the group wait of 1 s': took.join(' / '),
       }
     },
   },
@@ -66,94 +81,19 @@ export const clusterScenarios: Readonly<Record<string, ClusterScenario>> = {
         await fetch(`http://${addressOf(1)}:9093/api/v2/silence/${id}`, { method: 'DELETE' })
         expired.push((await until(isEverywhere('expired'))) ?? Number.NaN)
       }
+      for (const name of names('V', 10)) await site.silence(0, name)
+      await site.post(names('V', 10).map((alertname) => ({ alertname })))
+      await sleep(12_000)
       const times = (values: readonly number[]): string =>
         `${quantile(values, 0.5)} s, at most ${Math.max(...values)} s`
-      return { 'created everywhere after': times(created), 'expired everywhere after': times(expired) }
-    },
-  },
-  outage: {
-    title: 'the receiver is down for 18 s, 20 groups',
-    async run(kind) {
-      await using site = await Site.open({ kind })
-      site.receiver.accepts = () => false
-      await site.post(names('D', 20).map((alertname) => ({ alertname })))
-      await sleep(18_000)
-      const attempts = site.receiver.requests.length
-      site.receiver.accepts = () => true
-      const recovered = await until(() => lost(site, 'D', 20) === 0)
-      await sleep(7000)
       return {
-        lost: lost(site, 'D', 20),
-        'sent twice': site.receiver.duplicates('D'),
-        'attempts per group': (attempts / 20).toFixed(1),
-        'all sent after': seconds(recovered),
+        'created everywhere after': times(created),
+        'expired everywhere after': times(expired),
+        'sent although silenced': site.receiver.accepted('V').length,
       }
     },
   },
-  slow: {
-    title: 'the receiver responds after 7 s, 10 groups',
-    async run(kind) {
-      await using site = await Site.open({ kind, groupInterval: 60 })
-      site.receiver.delay = 7000
-      await fire(site, 'L', 10)
-      await sleep(14_000)
-      return { 'sent twice': site.receiver.duplicates('L') }
-    },
-  },
-  reachable: {
-    title: 'only one machine reaches the receiver, 20 groups',
-    async run(kind) {
-      await using site = await Site.open({ kind, groupInterval: 60 })
-      site.receiver.accepts = (from) => from === addressOf(2)
-      const took = await fire(site, 'R', 20)
-      // The groups wait for one second before their first notification.
-      return { lost: lost(site, 'R', 20), 'the last after': seconds(Math.max(...took) / 1000 - 1) }
-    },
-  },
-  crash: {
-    title: 'the machine that sends is killed, peer timeout 15 s',
-    async run(kind) {
-      await using site = await Site.open({ kind, peerTimeout: 15, groupInterval: 60 })
-      site.receiver.delay = 60_000
-      await site.post([{ alertname: 'K' }])
-      await until(() => site.receiver.requests.length > 0)
-      const [first] = site.receiver.requests as [Request]
-      await site.kill(machineOf(first))
-      const takenOver = await until(() => site.receiver.requests.length > 1)
-      site.receiver.delay = 0
-      const keys = new Set(site.receiver.requests.map(({ idempotencyKey }) => idempotencyKey))
-      return {
-        'sent by another after': seconds(takenOver),
-        'same Idempotency-Key': `${keys.size === 1 && !keys.has(undefined)}`,
-      }
-    },
-  },
-  answered: {
-    title: 'the machine that sends is killed when the receiver has accepted, 10 times; alerts without a start',
-    async run(kind) {
-      await using site = await Site.open({ kind, groupInterval: 60 })
-      const repeats: number[] = []
-      let keys = 0
-      for (const group of names('G', 10)) {
-        const killed = new Promise<Machine>((resolve) => {
-          site.receiver.onAnswered = (request) => {
-            site.receiver.onAnswered = () => undefined
-            const machine = machineOf(request)
-            void site.kill(machine).then(() => resolve(machine))
-          }
-        })
-        await site.post([{ alertname: group, hasStart: false }])
-        const machine = await killed
-        await sleep(8000)
-        const accepted = site.receiver.requests.filter((request) => request.group === group)
-        repeats.push(accepted.length - 1)
-        keys = Math.max(keys, new Set(accepted.map(({ idempotencyKey }) => idempotencyKey)).size)
-        site.start(machine)
-        await site.ready()
-      }
-      return { 'sent again': repeats.join(' '), 'different keys of a notification': keys }
-    },
-  },
+  ...deliveryScenarios,
   partition: {
     title: 'one machine is cut off from the others while 50 groups fire',
     async run(kind) {
@@ -184,7 +124,7 @@ export const clusterScenarios: Readonly<Record<string, ClusterScenario>> = {
     },
   },
   asleep: {
-    title: 'one machine is suspended for 30 s while 50 groups fire',
+    title: 'one machine is suspended for a minute while 50 groups fire',
     async run(kind) {
       await using site = await Site.open({ kind, groupInterval: 20 })
       const groups = names('W', 50)
@@ -192,7 +132,7 @@ export const clusterScenarios: Readonly<Record<string, ClusterScenario>> = {
       site.setSuspended(0, true)
       await sleep(15_000)
       await site.post(groups.map((alertname) => ({ alertname, n: '2' })))
-      await sleep(15_000)
+      await sleep(40_000)
       site.setSuspended(0, false)
       await sleep(30_000)
       const states = new Set(site.receiver.accepted('W').map(({ group, state }) => `${group} ${state}`)).size
@@ -212,6 +152,7 @@ export const clusterScenarios: Readonly<Record<string, ClusterScenario>> = {
       await site.ready()
       const ready = (Date.now() - start) / 1000
       await fire(site, 'N', 1)
+      const sent = (Date.now() - start) / 1000
       await site.post(names('O', 50).map((alertname) => ({ alertname })))
       await sleep(12_000)
       const silences = (await site.get(0, '/api/v2/silences')) as readonly unknown[]
@@ -219,6 +160,7 @@ export const clusterScenarios: Readonly<Record<string, ClusterScenario>> = {
         'sent again': site.receiver.duplicates('O'),
         'silences lost': 12 - silences.length,
         'ready after': seconds(ready),
+        'a new group sent after': seconds(sent),
       }
     },
   },
@@ -238,20 +180,36 @@ export const clusterScenarios: Readonly<Record<string, ClusterScenario>> = {
       await sleep(12_000)
       const accepted = site.receiver.accepted('E')
       const complete = accepted.filter(({ state }) => state.split(', ').length === 3).length
-      return { notifications: accepted.length, complete }
+      const lists = (await Promise.all(
+        site.machines.map((machine) => site.get(machine, '/api/v2/alerts')),
+      )) as unknown[][]
+      return { notifications: accepted.length, complete, 'alerts shown': lists.map(({ length }) => length).join(' ') }
     },
   },
   clock: {
-    title: "one machine's clock is 10 min behind, 20 groups fire and resolve",
+    title: "one machine's clock is 10 min behind, ahead, then right; each time, 20 groups fire and resolve",
     async run(kind) {
       await using site = await Site.open({ kind, clockError: -600_000 })
-      await sleep(1000)
-      await fire(site, 'C', 20)
-      await site.post(names('C', 20).map((alertname) => ({ alertname })))
-      await sleep(7000)
-      await site.post(names('C', 20).map((alertname) => ({ alertname, isResolved: true })))
-      await sleep(12_000)
-      return { notifications: site.receiver.accepted('C').length, 'sent twice': site.receiver.duplicates('C') }
+      const silenced = names('Z', 12)
+      // By either wrong time, these silences are not active.
+      for (const name of silenced) await site.silence(1, name, 300_000)
+      for (const [round, nextError] of [600_000, 0, 0].entries()) {
+        const groups = names(`C${round}.`, 20)
+        await fire(site, `C${round}.`, 20)
+        await site.post([...groups, ...silenced].map((alertname) => ({ alertname })))
+        await sleep(3000)
+        site.setClockError(nextError)
+        await sleep(15_000)
+        await site.post(groups.map((alertname) => ({ alertname, isResolved: true })))
+      }
+      await sleep(25_000)
+      const duplicates = site.receiver.duplicates('C')
+      return {
+        'missing states': 120 - site.receiver.accepted('C').length + duplicates,
+        'sent twice': duplicates,
+        'sent although silenced': site.receiver.accepted('Z').length,
+        'clock steps noticed': site.output(0).split('The system clock was set').length - 1,
+      }
     },
   },
 }

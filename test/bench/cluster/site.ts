@@ -1,6 +1,6 @@
 // Three servers of one cluster, each on a machine of its own, and the receiver that they notify.
 
-import { globSync, readFileSync } from 'node:fs'
+import { globSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import {
   addressOf,
   commandOn,
@@ -29,7 +29,7 @@ export interface SiteOptions {
   /** Starts only this many of the machines. */
   readonly count?: number
   readonly flags?: readonly string[]
-  /** Milliseconds by which the clock of the first machine is wrong. Needs libfaketime. */
+  /** Milliseconds by which the clock of the first machine is wrong at the start. Needs libfaketime. */
   readonly clockError?: number
 }
 
@@ -92,7 +92,7 @@ export class Site implements AsyncDisposable {
     const configFile = await scratch.write(
       'alertmanager.yml',
       `
-route: { receiver: team, group_by: [alertname], group_wait: 1s, group_interval: ${options.groupInterval ?? 5}s, repeat_interval: 1h }
+route: { receiver: team, group_by: [alertname], group_wait: 1s, group_interval: ${options.groupInterval ?? 15}s, repeat_interval: 1h }
 receivers: [{ name: team, webhook_configs: [{ url: '${receiver.url}' }] }]
 `,
     )
@@ -103,10 +103,13 @@ receivers: [{ name: team, webhook_configs: [{ url: '${receiver.url}' }] }]
     // A server that runs alone is what the clusters are compared with.
     if (options.kind.startsWith('tocsin with an engine') && options.count !== 1) {
       const flags = ['--bind', '127.0.0.1', hostAddress, '--protected-mode', 'no']
-      engine = resources.use(await startRedisServer(scratch, { flags }))
+      engine = resources.use(
+        await startRedisServer(scratch, { flags, engine: process.env.ENGINE === 'valkey' ? 'valkey' : 'redis' }),
+      )
       clusterFlags.push(`--cluster.engine=redis://${hostAddress}:${engine.port}`)
     }
     const site = new Site(options, { receiver, scratch, configFile, clusterFlags, engine, resources })
+    site.setClockError(options.clockError ?? 0)
     for (const machine of site.machines) site.start(machine)
     try {
       await site.ready()
@@ -125,7 +128,8 @@ receivers: [{ name: team, webhook_configs: [{ url: '${receiver.url}' }] }]
       clockError !== 0 && machine === 0
         ? [
             `LD_PRELOAD=${libfaketime}`,
-            `FAKETIME=${clockError > 0 ? '+' : ''}${clockError / 1000}`,
+            `FAKETIME_TIMESTAMP_FILE=${this.#scratch.path}/clock`,
+            'FAKETIME_CACHE_DURATION=1',
             'FAKETIME_DONT_FAKE_MONOTONIC=1',
             'NO_FAKE_STAT=1',
           ]
@@ -177,6 +181,13 @@ receivers: [{ name: team, webhook_configs: [{ url: '${receiver.url}' }] }]
     await this.#processes.get(machine)?.exited
   }
 
+  /** Sets the clock of the first machine, if the site was opened with a `clockError`. */
+  setClockError(milliseconds: number): void {
+    const file = `${this.#scratch.path}/clock`
+    writeFileSync(`${file}.new`, `${milliseconds < 0 ? '' : '+'}${milliseconds / 1000}\n`)
+    renameSync(`${file}.new`, file)
+  }
+
   /** Suspends a server, or lets it go on. */
   setSuspended(machine: Machine, isSuspended: boolean): void {
     this.#processes.get(machine)?.signal(isSuspended ? 'SIGSTOP' : 'SIGCONT')
@@ -202,12 +213,12 @@ receivers: [{ name: team, webhook_configs: [{ url: '${receiver.url}' }] }]
     return (await this.#request(machine, path)).json()
   }
 
-  /** Creates a silence. Resolves with its id. */
-  async silence(machine: Machine, alertname: string): Promise<string> {
+  /** Creates a silence. Resolves with its id. @param duration in milliseconds */
+  async silence(machine: Machine, alertname: string, duration = 3_600_000): Promise<string> {
     const response = await this.#request(machine, '/api/v2/silences', {
       matchers: [{ name: 'alertname', value: alertname, isRegex: false }],
       startsAt: new Date().toISOString(),
-      endsAt: new Date(Date.now() + 3_600_000).toISOString(),
+      endsAt: new Date(Date.now() + duration).toISOString(),
       createdBy: 'bench',
       comment: 'bench',
     })

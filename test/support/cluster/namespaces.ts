@@ -100,7 +100,8 @@ function deleteNamespaces(): void {
   for (const [name, owner] of list.matchAll(new RegExp(`^${prefix}(\\d+)\\S*`, 'gm'))) {
     if (Number(owner) !== process.pid && existsSync(`/proc/${owner}`)) continue
     killProcessesIn(name)
-    // Deleting the namespace of the bridge also deletes the host's connection to it.
+    // The kernel would delete the host's connection to the bridge with the namespace, but only some time later.
+    spawnSync('ip', ['link', 'del', name])
     spawnSync('ip', ['netns', 'del', name])
     rmSync(`${configFolder}/${name}`, { recursive: true, force: true })
   }

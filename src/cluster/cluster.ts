@@ -83,7 +83,7 @@ export interface Turns {
   /**
    * Returns undefined if this member may make an attempt now. Otherwise, returns a promise, which never rejects. It resolves with true when
    * this member may make an attempt. It resolves with false if the notification log may have changed: the caller then checks whether anything
-   * is left to send, and calls `take` again. The caller may stop waiting without notice.
+   * is left to send, and calls `take` again. A caller that gets the turn but no longer needs it calls `end`.
    */
   take(key: string): Promise<boolean> | undefined
   /** Called when this member begins the attempt that `take` has allowed. It may still have to wait for other attempts of the same integration. */
@@ -96,6 +96,10 @@ export interface Turns {
   failures(key: string): number
   /** Returns the name of the member for which this one waits. Undefined if it does not wait, or if the member is not known. */
   awaited?(key: string): string | undefined
+  /** Whether the awaited member has handed the turn over because it had nothing to send, as opposed to having failed. */
+  wasHandedOver?(key: string): boolean
+  /** Called by the implementations of the port when a row of the notification log has arrived from another member. */
+  notified?(key: string): void
 }
 
 /** The state that all members share, as one table for each store. */

@@ -19,7 +19,9 @@ import { timestampOf } from '../model/time/timestamp.ts'
 import { NotificationLog } from '../notification-log/notification-log.ts'
 import { SilenceStore } from '../silences/silence-store.ts'
 import { memoryStorage } from '../storage/memory-storage.ts'
-import { messageType } from './memberlist/message.ts'
+import { tocsinMetadata } from './gossip/tocsin-messages.ts'
+import { encodeAlive, encodeMessage, messageType, protocolVersions } from './memberlist/message.ts'
+import { frameOf } from './memberlist/stream-reader.ts'
 import type { TransportHandlers } from './memberlist/transport.ts'
 import { SharedAlerts } from './tables/shared-alerts.ts'
 import { sharedNotificationLog } from './tables/shared-notification-log.ts'
@@ -100,12 +102,15 @@ function userMessage(part: string, data: unknown): Buffer {
   return Buffer.concat([Buffer.of(messageType.user), name, Buffer.of(0x12, text.length), Buffer.from(text)])
 }
 
+const report = { key: 'a', member: 'b', logVersion: 0, failures: 1, retryAfter: 2 }
+
 const packets = [
   recordedPing,
   // The first five bytes of a recorded packet are its checksum. Without it, damage reaches the inner parts.
   recordedPing.subarray(5),
   recordedSilencePacket.subarray(5),
-  userMessage('tocsin/attempts', [{ key: 'a', failures: 1, retryAfter: 2 }]),
+  userMessage('tocsin/attempts', [{ ...report, type: 'failed' }]),
+  userMessage('tocsin/attempts', [{ ...report, type: 'requested' }]),
   userMessage('tocsin/greeting', { name: 'a', version: '1', now: 1 }),
   userMessage('tocsin/offer', { from: 'a', rows: [['0123456789abcdef', '1 a']] }),
   userMessage('tocsin/request', { from: 'a', keys: ['0123456789abcdef'] }),
@@ -118,8 +123,15 @@ test('packets', { timeout }, async () => {
   })
 })
 
+/** A persistent connection of another Tocsin. */
+const persistent = Buffer.concat([
+  encodeMessage(messageType.persistent, { Node: 'a' }),
+  encodeAlive({ ...from, name: 'b', incarnation: 1, meta: Buffer.from(tocsinMetadata), versions: protocolVersions }),
+  ...packets.filter(([type]) => type === messageType.user).map((packet) => frameOf(packet.subarray(1))),
+])
+
 test('streams', { timeout }, async () => {
-  await fuzz([recordedPushPull, recordedSilencePacket.subarray(5)], async () => {
+  await fuzz([recordedPushPull, persistent, recordedSilencePacket.subarray(5)], async () => {
     const { onConnection } = await openMember()
     return (stream) => {
       const [here, there] = duplexPair()

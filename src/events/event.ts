@@ -235,6 +235,8 @@ export type TocsinEvent =
     }
   /** Emitted for each message that says that a member is alive. */
   | { readonly type: 'cluster peer alive'; readonly peer: string }
+  /** Emitted when a Tocsin joins that speaks another version of the protocol. */
+  | { readonly type: 'cluster protocol differs'; readonly peer: string; readonly protocol: string }
   /** Emitted when a member begins to answer by TCP only. */
   | { readonly type: 'cluster packets lost'; readonly peer: string; readonly address: string }
   | { readonly type: 'cluster peer answered'; readonly peer: string; readonly took: Duration }

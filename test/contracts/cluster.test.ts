@@ -99,13 +99,17 @@ async function openAll(site: Site): Promise<readonly [Member, ...Member[]]> {
   return members as [Member, ...Member[]]
 }
 
-/** Lets all members ask for the turn. Returns the names of those that may attempt, and of those that have to compare with the log again. */
+/** Lets all members ask for the turn. Returns the names of those that begin an attempt, and of those that have to compare with the log again. */
 function askAll(members: readonly Member[], key = 'key'): { readonly allowed: string[]; readonly compare: string[] } {
   const answers = { allowed: [] as string[], compare: [] as string[] }
   for (const { cluster } of members) {
     const turn = cluster.turns.take(key)
-    if (turn === undefined) answers.allowed.push(cluster.name)
-    else void turn.then((isAllowed) => answers[isAllowed ? 'allowed' : 'compare'].push(cluster.name))
+    const attempt = (): void => {
+      answers.allowed.push(cluster.name)
+      cluster.turns.begin(key)
+    }
+    if (turn === undefined) attempt()
+    else void turn.then((isAllowed) => (isAllowed ? attempt() : answers.compare.push(cluster.name)))
   }
   return answers
 }
@@ -138,7 +142,6 @@ describe.each([alone, ...clusters])('cluster: $name', ({ openSite }) => {
     await site.clock.advance(0)
     expect(allowed).toHaveLength(1)
     const first = members.find(({ cluster }) => cluster.name === allowed[0]) as Member
-    first.cluster.turns.begin('key')
     await site.clock.advance(takeover)
     expect([allowed.length, compare]).toEqual([1, []])
     first.log.set('key', 'sent')
@@ -155,7 +158,6 @@ describe.each([alone, ...clusters])('cluster: $name', ({ openSite }) => {
     const { allowed } = askAll(members)
     await site.clock.advance(0)
     const first = members.find(({ cluster }) => cluster.name === allowed[0]) as Member
-    first.cluster.turns.begin('key')
     first.cluster.turns.fail('key', 2 * second)
     await site.clock.advance(1.9 * second)
     expect(allowed).toHaveLength(1)
@@ -183,7 +185,7 @@ describe.each([alone, ...clusters])('cluster: $name', ({ openSite }) => {
     const disposed = first.cluster[Symbol.asyncDispose]()
     await site.clock.advance(takeover)
     await disposed
-    expect(new Set(allowed).size).toBe(site.names.length)
+    expect(new Set(allowed).size).toBe(Math.min(2, site.names.length))
   })
 
   it.each(['silences', 'log', 'alerts'] as const)('shares each change of the %s with all members', async (table) => {
@@ -232,6 +234,23 @@ describe.each([alone, ...clusters])('cluster: $name', ({ openSite }) => {
 })
 
 describe.each(clusters)('cluster: $name', ({ openSite }) => {
+  it('says whose turn it is', async () => {
+    const site = openSite()
+    const members = await openAll(site)
+    const { allowed } = askAll(members)
+    await site.clock.advance(second)
+    const awaited = members.map(({ cluster }) => cluster.turns.awaited?.('key'))
+    expect(awaited).toEqual(site.names.map((name) => (name === allowed[0] ? undefined : allowed[0])))
+  })
+
+  it('does not keep a member waiting if no other has the notification yet', async () => {
+    const site = openSite()
+    const [member] = await openAll(site)
+    const answers = Array.from({ length: 10 }, (_, index) => askAll([member], `key ${index}`))
+    await site.clock.advance(200)
+    for (const { allowed } of answers) expect(allowed).toEqual(['a'])
+  })
+
   it('shortens every other pause at most when the integration works again', async () => {
     const site = openSite()
     const members = await openAll(site)
@@ -246,7 +265,7 @@ describe.each(clusters)('cluster: $name', ({ openSite }) => {
       await site.clock.advance(0)
       allowedOf(attempts, 0).fail(other, second)
       await site.clock.advance(2 * second)
-      members[0].log.set(other, text)
+      members.find(({ cluster }) => cluster.name === attempts.allowed[1])?.log.set(other, text)
       allowedOf(attempts, 1).end(other)
       await site.clock.advance(2 * second)
     }

@@ -10,6 +10,7 @@ import { timestampOf } from '../../model/time/timestamp.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
 import { NotificationLog } from '../../notification-log/notification-log.ts'
 import { SilenceStore } from '../../silences/silence-store.ts'
+import { encodeAlive, protocolVersions } from '../memberlist/message.ts'
 import { sharedNotificationLog } from '../tables/shared-notification-log.ts'
 import { sharedSilences } from '../tables/shared-silences.ts'
 import type { GossipOptions } from './gossip-cluster.ts'
@@ -24,7 +25,13 @@ class Instances extends VirtualPeers {
     const { clock, scheduler } = this
     const bus = new EventBus()
     const events: TocsinEvent[] = []
-    for (const type of ['cluster settled', 'cluster changed', 'cluster packets lost', 'gossip invalid'] as const)
+    for (const type of [
+      'cluster settled',
+      'cluster changed',
+      'cluster packets lost',
+      'cluster protocol differs',
+      'gossip invalid',
+    ] as const)
       bus.on(type, (event) => events.push(event))
     const { storage, disk } = faultyStorage()
     const limits = { maxSilences: 0, maxSilenceSizeBytes: 0 }
@@ -69,7 +76,7 @@ const namesOf = ({ cluster }: Instance): string =>
     .sort()
     .join(' ')
 
-test('instances that start together find each other, and notify one after the other', async () => {
+test('instances that start together find each other, and one of them notifies', async () => {
   const instances = new Instances()
   const all = await instances.startAll('a', 'b', 'c')
   expect(all.map(namesOf)).toEqual(['a b c', 'a b c', 'a b c'])
@@ -81,10 +88,13 @@ test('instances that start together find each other, and notify one after the ot
   const start = instances.clock.now()
   const turns: number[] = []
   for (const { cluster } of all) {
-    void Promise.resolve(cluster.turns.take('key')).then(() => turns.push((instances.clock.now() - start) / second))
+    void Promise.resolve(cluster.turns.take('key')).then(() => {
+      cluster.turns.begin('key')
+      turns.push((instances.clock.now() - start) / second)
+    })
   }
   await instances.clock.advance(minute)
-  expect(turns).toEqual([0, 15, 30])
+  expect(turns).toEqual([0])
 })
 
 test('a member that fails or takes long reports it, and what it has notified of is the end for all', async () => {
@@ -233,7 +243,7 @@ test('an instance that ends leaves the cluster, and has no timers left', async (
   const ended = b.cluster[Symbol.asyncDispose]()
   await instances.clock.advance(2 * second)
   await ended
-  expect(namesOf(a)).toBe('a')
+  expect([namesOf(a), a.cluster.problem]).toEqual(['a', undefined])
   await a.cluster[Symbol.asyncDispose]()
   // The last packet may still be on its way.
   await instances.clock.advance(1)
@@ -252,4 +262,111 @@ test('damaged state of another member is reported, and has no effect', async () 
   await instances.clock.advance(second)
   expect(a.events.filter(({ type }) => type === 'gossip invalid')).toHaveLength(2)
   expect([a.silences.size, a.notificationLog.size]).toEqual([0, 0])
+})
+
+const keys = Array.from({ length: 20 }, (_, index) => `key ${index}`)
+
+test('an instance that joins does not repeat the attempts that are under way', async () => {
+  const instances = new Instances()
+  const [a] = await instances.startAll('a')
+  for (const key of keys) a.cluster.turns.begin(key)
+  instances.hosts.set('b', ['10.0.0.2'])
+  const { cluster } = await instances.start('b')
+  const allowed = cluster.turns.take('key')?.then(() => keys.filter((key) => cluster.turns.take(key) === undefined))
+  await instances.clock.advance(100)
+  expect(await allowed).toEqual([])
+})
+
+test('the attempts of an instance that crashes are taken over after one probe', async () => {
+  const instances = new Instances()
+  const [a, b] = await instances.startAll('a', 'b')
+  for (const key of keys) a.cluster.turns.begin(key)
+  await instances.clock.advance(100)
+  let allowed = 0
+  for (const key of keys) void b.cluster.turns.take(key)?.then(() => allowed++)
+  instances.network.crash('10.0.0.1')
+  await instances.clock.advance(0.9 * second)
+  expect(allowed).toBe(0)
+  await instances.clock.advance(0.2 * second)
+  expect(allowed).toBe(keys.length)
+})
+
+test('what was lost with a connection arrives when it is open again', async () => {
+  const instances = new Instances()
+  const [a, b] = await instances.startAll('a', 'b')
+  instances.network.unreachable.add('10.0.0.2')
+  const id = await a.silence('too large for gossip '.repeat(100))
+  await instances.clock.advance(100)
+  instances.network.unreachable.clear()
+  expect(b.silences.size).toBe(0)
+  await instances.clock.advance(0.5 * second)
+  expect(b.silences.get(id)).toBeDefined()
+})
+
+test('a crashed instance is no longer a problem once its host name has another address', async () => {
+  const instances = new Instances()
+  const [a] = await instances.startAll('a', 'b')
+  instances.network.crash('10.0.0.2')
+  await instances.clock.advance(20 * second)
+  expect(a.cluster.problem).toBe('a member cannot be reached')
+  instances.hosts.set('b', ['10.0.0.3'])
+  await instances.start('b', { peerName: 'new b' })
+  await instances.clock.advance(16 * second)
+  expect([namesOf(a), a.cluster.problem]).toEqual(['a new b', undefined])
+})
+
+test('two instances with the same name say so', async () => {
+  const instances = new Instances()
+  const [a] = await instances.startAll('a')
+  instances.hosts.set('b', ['10.0.0.2'])
+  await instances.start('b', { peerName: 'a' })
+  await instances.clock.advance(second)
+  expect(a.events).toContainEqual({ type: 'cluster changed', change: 'conflict', peer: 'a', address: '10.0.0.2:9094' })
+})
+
+test('a Tocsin with another version of the protocol is reported, and treated as an Alertmanager', async () => {
+  const instances = new Instances()
+  const [b] = await instances.startAll('b')
+  let received = ''
+  let connections = 0
+  const other = await instances.network.opener('10.0.0.9')({
+    onPacket: (packet) => {
+      received += packet.toString()
+    },
+    onConnection: () => connections++,
+  })
+  const member = {
+    ...other.address,
+    name: 'a',
+    incarnation: 1,
+    meta: Buffer.from('tocsin/99'),
+    versions: protocolVersions,
+  }
+  other.send(encodeAlive(member), { ip: '10.0.0.1', port: 9094 })
+  await instances.clock.advance(10)
+  expect(b.events.at(-1)).toEqual({ type: 'cluster protocol differs', peer: 'a', protocol: '99' })
+  expect(b.cluster.members.at(-1)).toMatchObject({ name: 'a', version: '(protocol 99)' })
+  // It comes first for all notifications, because of its name.
+  expect(keys.filter((key) => b.cluster.turns.take(key) === undefined)).toEqual([])
+  const id = await b.silence()
+  await b.record('notified group')
+  await instances.clock.advance(300)
+  for (const text of [id, 'notified group']) expect(received).toContain(text)
+  expect(received).not.toMatch(/tocsin\/[a-z]/)
+  expect(connections).toBe(0)
+})
+
+test('a log entry from next year neither postpones repeats nor hides later entries', async () => {
+  const instances = new Instances()
+  const { clock } = instances
+  const [a, b] = await instances.startAll('a', 'b')
+  const entry = { groupKey: 'group', integration, repeatInterval: hour, firing: [], resolved: [] }
+  await a.notificationLog.record({ ...entry, at: clock.now() + 365 * day })
+  await clock.advance(second)
+  expect(b.notificationLog.find('group', integration)?.at).toBeLessThan(clock.now())
+  for (const count of [1, 2]) {
+    await b.notificationLog.record({ ...entry, at: clock.now(), data: { count } })
+    await clock.advance(second)
+    expect(a.notificationLog.find('group', integration)?.data).toEqual({ count })
+  }
 })

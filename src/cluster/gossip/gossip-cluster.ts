@@ -7,7 +7,7 @@ import type { EventBus } from '../../events/event-bus.ts'
 import { type HostPort, joinHostPort } from '../../go/host-port.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
 import { ClosableClock } from '../closable-clock.ts'
-import type { Cluster, ClusterContext, ClusterMember, GossipFigures, SharedTable } from '../cluster.ts'
+import type { Cluster, ClusterContext, ClusterMember, GossipFigures } from '../cluster.ts'
 import { clusterOfOne } from '../cluster-of-one.ts'
 import type { Member, MemberEvent } from '../memberlist/member-table.ts'
 import { Memberlist } from '../memberlist/memberlist.ts'
@@ -22,7 +22,7 @@ import { addressText, PeerFinder } from './peer-finder.ts'
 import { maxPacketMessage, sendDirectly } from './send-directly.ts'
 import { isGossiped, SharedState } from './shared-state.ts'
 import { SuspensionDetector } from './suspension-detector.ts'
-import { isTocsin, TocsinChannel } from './tocsin-channel.ts'
+import { isTocsin, otherProtocolOf, TocsinChannel } from './tocsin-channel.ts'
 import { tocsinMetadata } from './tocsin-messages.ts'
 
 /** The options of the command line, with Alertmanager's defaults. */
@@ -96,12 +96,18 @@ async function openCluster(options: GossipClusterOptions): Promise<Cluster> {
     options.openTransport ?? (options.tls === undefined ? openTransport : await tlsTransport(options.tls, bus))
   let cluster: GossipCluster | undefined
   const state = new SharedState({
+    clock,
     scheduler,
     tables: options.tables.filter(isGossiped),
     bus,
     hasOthers: () => cluster?.hasOthers ?? false,
     send: async (message, isOwn) => cluster?.send(message, isOwn),
-    onMerged: (kind, keys) => cluster?.rowsMerged(kind, keys),
+    onChanged: (kind, keys) => {
+      if (kind === 'notification log') for (const key of keys) cluster?.turns.recorded(key)
+    },
+    onMerged: (kind, keys) => {
+      if (kind === 'notification log') for (const key of keys) cluster?.turns.notified(key)
+    },
     onOtherPart: (name, data) => cluster?.channel.receive(name, data),
   })
   const list = await Memberlist.open({
@@ -129,13 +135,14 @@ async function openCluster(options: GossipClusterOptions): Promise<Cluster> {
       bus.emit({ type: 'cluster packets lost', peer: member.name, address: addressText(member) }),
     onAnswer: (member, took) => bus.emit({ type: 'cluster peer answered', peer: member.name, took }),
   })
-  cluster = new GossipCluster({ ...options, clock }, list)
+  cluster = new GossipCluster({ ...options, clock }, { list, state })
   return cluster
 }
 
 class GossipCluster implements Cluster {
   readonly #options: GossipClusterOptions & { readonly clock: ClosableClock }
   readonly #list: Memberlist
+  readonly #state: SharedState
   readonly #peers: PeerFinder
   /** When each of the other members has joined, as far as this instance knows. */
   readonly #joinedAt = new Map<string, Instant>()
@@ -146,9 +153,13 @@ class GossipCluster implements Cluster {
   /** Resolves when this member has the state of the others. Undefined while it has. */
   #settling: Promise<void> | undefined
 
-  constructor(options: GossipClusterOptions & { readonly clock: ClosableClock }, list: Memberlist) {
+  constructor(
+    options: GossipClusterOptions & { readonly clock: ClosableClock },
+    { list, state }: { readonly list: Memberlist; readonly state: SharedState },
+  ) {
     this.#options = options
     this.#list = list
+    this.#state = state
     this.#startedAt = options.clock.now()
     this.#peers = new PeerFinder({ ...options, list })
     this.#settleBy(() => this.#joinPeers())
@@ -156,6 +167,7 @@ class GossipCluster implements Cluster {
       clock: options.clock,
       onResumed: () => this.#settleBy(() => this.#exchangeWith(this.#others())),
     })
+    const log = options.tables.find(({ kind }) => kind === 'notification log')
     this.turns = new GossipTurns({
       clock: options.clock,
       self: list.self.name,
@@ -168,13 +180,26 @@ class GossipCluster implements Cluster {
           .filter((member) => !list.isUnreachable(member))
           .map((member) => ({ name: member.name, reports: isTocsin(member) })),
       peerTimeout: options.peerTimeout,
-      refreshLog: shareNextRun(() => this.#exchangeWith(this.#others().filter((member) => !isTocsin(member)))),
-      report: (reports) => void this.channel.report(reports),
+      refreshLog: shareNextRun(() => this.#exchangeWith(this.#alertmanagers())),
+      logVersion: (key) => {
+        const row = log?.find(key)
+        // Members delete expired entries at different times, and do not accept them from each other.
+        return row !== undefined && row.expiresAt > options.clock.now() + this.clockOffset
+          ? Math.floor(Number(row.version))
+          : 0
+      },
+      resendEntry: (key) => state.share('notification log', [key]),
+      report: (report) => this.channel.report(report),
     })
     this.channel = new TocsinChannel({
       ...options,
       list,
       tables: options.tables.filter((table) => !isGossiped(table)),
+      onConnected: (member, hasGap) => {
+        if (hasGap) void this.#exchangeWith([member])
+        this.turns.reportAll()
+      },
+      onDisconnected: (member) => void this.#probe(member.name),
       onReports: (reports) => {
         for (const report of reports) this.turns.reported(report)
       },
@@ -193,7 +218,7 @@ class GossipCluster implements Cluster {
     const { version } = this.#options
     return this.#list.members.map((member) => {
       const { name } = member
-      const about = name === this.name ? { version } : this.channel.describe(name)
+      const about = name === this.name ? { version } : this.channel.describe(member)
       return { name, address: addressText(member), since: this.#joinedAt.get(name) ?? this.#startedAt, ...about }
     })
   }
@@ -207,9 +232,9 @@ class GossipCluster implements Cluster {
   }
 
   get problem(): string | undefined {
-    const { lost } = this.#peers
-    if (lost === 0) return undefined
-    return lost === 1 ? 'a member cannot be reached' : `${lost} members cannot be reached`
+    const { missing } = this.#peers
+    if (missing === 0) return undefined
+    return missing === 1 ? 'a member cannot be reached' : `${missing} members cannot be reached`
   }
 
   get gossip(): GossipFigures {
@@ -220,34 +245,35 @@ class GossipCluster implements Cluster {
   /** Sends a message to all other members. Resolves when the next message may be sent. */
   async send(message: Buffer, isOwn: boolean): Promise<void> {
     // Gossip takes some hundred milliseconds, so a change of this member is also sent directly.
-    if (isOwn) await sendDirectly(message, this.#others(), { ...this.#options, list: this.#list })
-    // Gossip repeats small messages, because packets can get lost. A larger message needs no gossip, because its sender reaches all members
-    // by TCP.
+    if (isOwn) {
+      this.channel.send(message)
+      await sendDirectly(message, this.#alertmanagers(), { clock: this.#options.clock, list: this.#list })
+    }
+    // Gossip repeats small messages, because packets can get lost, and because two members may reach each other only through a third one.
     if (message.length <= maxPacketMessage) this.#list.broadcast(message)
-  }
-
-  /** Takes note of the rows that other members have sent. */
-  rowsMerged(kind: SharedTable['kind'], keys: readonly string[]): void {
-    if (kind === 'notification log') for (const key of keys) this.turns.end(key)
   }
 
   memberChanged(event: MemberEvent): void {
     const { bus } = this.#options
     const { member, type } = event
-    const address = addressText(member)
+    const address = addressText(event.type === 'conflict' ? event.other : member)
     if (type === 'joined') {
       this.#joinedAt.set(member.name, this.#options.clock.now())
       this.#peers.memberJoined(member)
     }
-    if (type === 'left') this.#peers.memberLeft(member)
+    if (type === 'left') this.#peers.memberLeft(member, member.status === 'left')
     this.turns.membersChanged()
     this.channel.memberChanged(event)
     bus.emit({ type: 'cluster changed', change: type, peer: member.name, address })
+    const protocol = type === 'joined' || type === 'updated' ? otherProtocolOf(member) : undefined
+    if (protocol !== undefined) bus.emit({ type: 'cluster protocol differs', peer: member.name, protocol })
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#peers.stop()
-    this.channel.close()
+    // The others take over as soon as this member has left. By then, they must know what it has sent.
+    const handedOver = this.#state.sent().then(() => this.channel.close())
+    await Promise.race([handedOver, pause(this.#options.clock, leaveTimeout)])
     await this.#list.leave(leaveTimeout)
     this.#options.clock.close()
     await this.#list[Symbol.asyncDispose]()
@@ -255,6 +281,17 @@ class GossipCluster implements Cluster {
 
   #others(): readonly Member[] {
     return this.#list.members.filter(({ name }) => name !== this.name)
+  }
+
+  /** The other members that only understand Alertmanager's messages. */
+  #alertmanagers(): readonly Member[] {
+    return this.#others().filter((member) => !isTocsin(member))
+  }
+
+  async #probe(name: string): Promise<void> {
+    const member = this.#others().find((other) => other.name === name)
+    if (member !== undefined) await this.#list.probe(member)
+    this.turns.membersChanged()
   }
 
   /** Makes no attempts to notify until `task` has ended. Does nothing if such a task is already under way. */
@@ -273,7 +310,10 @@ class GossipCluster implements Cluster {
   async #joinPeers(): Promise<void> {
     const { clock, bus, settleTimeout } = this.#options
     const startedAt = clock.now()
-    await Promise.race([this.#peers.joinAll(), pause(clock, settleTimeout)])
+    const joined = this.#peers
+      .joinAll()
+      .then(() => Promise.race([this.channel.greeted(), pause(clock, exchangePatience)]))
+    await Promise.race([joined, pause(clock, settleTimeout)])
     this.#isSettled = true
     bus.emit({ type: 'cluster settled', members: this.#list.members.length, took: clock.now() - startedAt })
   }

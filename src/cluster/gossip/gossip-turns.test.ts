@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import { ManualClock, settle } from '../../../test/support/manual-clock.ts'
 import { hour, second } from '../../model/time/instant.ts'
-import { GossipTurns, type TurnMember } from './gossip-turns.ts'
+import { GossipTurns } from './gossip-turns.ts'
+import type { TurnMember } from './turn-order.ts'
 
 /** Members that hear each other's reports at once, except for those that are cut off. */
 async function setUp(names: readonly string[], alertmanagers: readonly string[] = []) {
@@ -11,14 +12,16 @@ async function setUp(names: readonly string[], alertmanagers: readonly string[] 
   const present = new Set([...names, ...alertmanagers])
   const members = (): readonly TurnMember[] => [...present].map((name) => ({ name, reports: names.includes(name) }))
   const turns = new Map<string, GossipTurns>()
+  const logVersions = new Map<string, number>()
+  const resent: string[] = []
   let reports = 0
   /** Takes a tenth of a second. */
   const refreshLog = (): Promise<void> => new Promise((resolve) => clock.at(clock.now() + 0.1 * second, resolve))
   for (const self of names) {
-    const report: ConstructorParameters<typeof GossipTurns>[0]['report'] = (messages) => {
+    const report: ConstructorParameters<typeof GossipTurns>[0]['report'] = (message) => {
       reports++
       for (const [name, other] of turns) {
-        if (name !== self && !cutOff.has(self)) for (const message of messages) other.reported(message)
+        if (name !== self && !cutOff.has(self)) queueMicrotask(() => other.reported(message))
       }
     }
     turns.set(
@@ -30,6 +33,8 @@ async function setUp(names: readonly string[], alertmanagers: readonly string[] 
         settled: () => undefined,
         peerTimeout: 15 * second,
         refreshLog,
+        logVersion: () => logVersions.get(self) ?? 0,
+        resendEntry: (key) => resent.push(key),
         report,
       }),
     )
@@ -42,12 +47,13 @@ async function setUp(names: readonly string[], alertmanagers: readonly string[] 
   }
   const of = (name: string): GossipTurns => turns.get(name) as GossipTurns
   await settle()
-  return { clock, present, cutOff, turns, order, take, of, reports: () => reports, members }
+  return { clock, present, cutOff, turns, order, take, of, reports: () => reports, logVersions, resent }
 }
 
 /** Returns the names of the members, in the order in which they attempt to notify for a key. */
 async function orderFor(names: readonly string[], key = 'key'): Promise<readonly string[]> {
-  const { clock, order, take } = await setUp(names)
+  const { clock, order, take, cutOff } = await setUp(names)
+  for (const name of names) cutOff.add(name)
   for (const name of names) take(name, key)
   await clock.advance(40 * second)
   return order.map((line) => line.replace(/ .*/, ''))
@@ -61,7 +67,8 @@ test('a member alone never waits', async () => {
 })
 
 test('when nothing is heard of the others, one member attempts after each peer timeout', async () => {
-  const { clock, order, take } = await setUp(names)
+  const { clock, order, take, cutOff } = await setUp(names)
+  for (const name of names) cutOff.add(name)
   for (const name of names) take(name)
   await clock.advance(40 * second)
   expect(order).toEqual([`${first} 0`, `${next} 15`, `${last} 30`])
@@ -82,25 +89,25 @@ test('the others wait for as long as an attempt takes, and end when it is in the
   of(first).begin('key')
   await clock.advance(30 * second)
   expect(order).toEqual([`${first} 0`])
-  for (const name of names) of(name).end('key')
+  for (const name of names) of(name).notified('key')
   await clock.advance(0)
   expect(order).toEqual([`${first} 0`, 'log 30', 'log 30'])
 })
 
-test('a short attempt is not reported', async () => {
+test('a short attempt is reported once', async () => {
   const { clock, of, reports } = await setUp(names)
   of(first).begin('key')
   await clock.advance(second / 2)
-  of(first).end('key')
+  of(first).recorded('key')
   await clock.advance(hour)
-  expect(reports()).toBe(0)
+  expect(reports()).toBe(1)
 })
 
 test('after a failure and its pause, the next member attempts', async () => {
   const { clock, order, take, of } = await setUp(names)
   for (const name of names) take(name)
-  await clock.advance(second)
   of(first).begin('key')
+  await clock.advance(second)
   of(first).fail('key', 2 * second)
   take(first)
   await clock.advance(2 * second)
@@ -115,17 +122,19 @@ test('when an integration works again, its other notifications are attempted at 
   const { clock, order, of, take } = await setUp(names)
   const keyOf = (group: string, integration = 'team/webhook/0'): string => `{}:{alertname="${group}"}:${integration}`
   const [failing, other, recovered] = [keyOf('A'), keyOf('A', 'team/email/0'), keyOf('B')]
-  const failAndWait = (key: string): void => {
+  const failAndWait = async (key: string): Promise<void> => {
     of(first).fail(key, 30 * second)
+    await settle()
     for (const name of names) take(name, key)
   }
   const recover = async (): Promise<void> => {
     of(next).fail(recovered, 30 * second)
-    for (const name of names) of(name).end(recovered)
+    await settle()
+    for (const name of names) of(name).notified(recovered)
     await clock.advance(0)
   }
-  failAndWait(failing)
-  failAndWait(other)
+  await failAndWait(failing)
+  await failAndWait(other)
   await clock.advance(second)
   expect(order).toEqual([])
   await recover()
@@ -138,7 +147,7 @@ test('when an integration works again, its other notifications are attempted at 
   expect(order).toHaveLength(2)
 })
 
-test('another member takes over within five seconds after the last sign of one that has crashed', async () => {
+test('another member takes over within a second when the one that attempts is found to be gone', async () => {
   const { clock, order, take, of, cutOff, present } = await setUp(names)
   for (const name of names) take(name)
   of(first).begin('key')
@@ -146,11 +155,12 @@ test('another member takes over within five seconds after the last sign of one t
   cutOff.add(first)
   present.delete(first)
   await clock.advance(5 * second)
-  expect(order[1]).toBe(`${next} 15`)
+  expect(order[1]).toBe(`${next} 10.1`)
 })
 
 test('a member whose end is known is not waited for', async () => {
-  const { clock, order, take, present, turns } = await setUp(names)
+  const { clock, order, take, present, turns, cutOff } = await setUp(names)
+  cutOff.add(first)
   take(next)
   await clock.advance(second)
   present.delete(first)
@@ -160,13 +170,14 @@ test('a member whose end is known is not waited for', async () => {
 })
 
 test('when the first member is lost, only the next one attempts at once', async () => {
-  const { clock, order, take, present } = await setUp(names)
+  const { clock, order, take, present, cutOff } = await setUp(names)
+  cutOff.add(first).add(next)
   take(next)
   take(last)
   await clock.advance(14 * second)
   present.delete(first)
   await clock.advance(20 * second)
-  expect(order).toEqual([`${next} 15`, `${last} 30`])
+  expect(order).toEqual([`${next} 14.1`, `${last} 29.1`])
 })
 
 test('with an Alertmanager, the order is by name, and each waits for the whole peer timeout and then for the log', async () => {
@@ -178,7 +189,8 @@ test('with an Alertmanager, the order is by name, and each waits for the whole p
 })
 
 test('a step of the wall clock does not prolong the wait', async () => {
-  const { clock, take, order } = await setUp(names)
+  const { clock, take, order, cutOff } = await setUp(names)
+  cutOff.add(first)
   take(next)
   clock.step(clock.now() - hour)
   await clock.advance(15 * second)
@@ -197,4 +209,38 @@ test('who waits knows for whom', async () => {
   take(first)
   await clock.advance(0)
   expect([of(first).awaited('key'), of(next).awaited('key'), of(last).awaited('key')]).toEqual([next, undefined, next])
+})
+
+test('a first member that has nothing to send grants the turn to one other member, and then waits for it', async () => {
+  const { clock, order, take, of } = await setUp(names)
+  take(last)
+  take(next)
+  await clock.advance(second)
+  expect(order).toEqual([`${last} 0.1`])
+  expect(of(last).wasHandedOver('key')).toBe(true)
+  of(last).begin('key')
+  of(first).end('key')
+  take(first)
+  await clock.advance(60 * second)
+  expect(order).toHaveLength(1)
+  expect([of(first).awaited('key'), of(next).awaited('key')]).toEqual([last, last])
+  of(last).end('key')
+  await clock.advance(0)
+  expect(order.slice(1)).toEqual(['log 61', 'log 61'])
+})
+
+test('a member that lacks the last entry of the log gets that entry instead of the turn', async () => {
+  const { clock, order, take, logVersions, resent } = await setUp(names)
+  logVersions.set(first, 1)
+  take(next)
+  await clock.advance(second)
+  expect([order, resent]).toEqual([[], ['key']])
+})
+
+test('a report that arrives after the entry of the log delays nothing', async () => {
+  const { of, logVersions } = await setUp(names)
+  logVersions.set(first, 1)
+  of(next).begin('key')
+  await settle()
+  expect(of(first).take('key')).toBeUndefined()
 })

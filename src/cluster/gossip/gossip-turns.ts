@@ -3,7 +3,9 @@
 //
 // - The members have an order for each notification. The first one attempts at once. The others wait until the notification log says that the
 //   receiver was notified.
-// - During a long attempt, the member that makes it keeps reporting it, and the others keep waiting.
+// - A member reports each attempt when it begins and for as long as it takes, and the others keep waiting.
+// - A member that hears of no attempt requests the turn. The first one grants it unless it is attempting: its group may be flushed later, or it
+//   may be shutting down.
 // - After a failure, it is the turn of the next member, as soon as the pause before the retry has passed. A receiver that only one member can
 //   reach is therefore still notified, and all members together make only as many attempts as a single instance would.
 // - When an integration accepts a notification after a failure, it probably works again. Its other notifications that have failed are then
@@ -15,21 +17,14 @@
 // each of them waits for `--cluster.peer-timeout` times its position. The gossip of an Alertmanager can take seconds, so a Tocsin that has waited
 // first gets the notification log of the Alertmanagers.
 
-import { createHash } from 'node:crypto'
 import type { Clock, Timer } from '../../event-loop/clock.ts'
 import { nextTurn } from '../../event-loop/next-turn.ts'
-import { memberPosition } from '../../model/member-position.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
 import { integrationIn } from '../../notification-log/log-entry.ts'
 import type { Turns } from '../cluster.ts'
+import { evictUnused } from '../evict-unused.ts'
 import type { AttemptReport } from './tocsin-messages.ts'
-
-/** The properties of a member that decide whose turn it is. */
-export interface TurnMember {
-  readonly name: string
-  /** Whether the member reports its attempts. Alertmanagers do not. */
-  readonly reports: boolean
-}
+import { allReport, type TurnMember, turnOrder } from './turn-order.ts'
 
 export interface GossipTurnsOptions {
   readonly clock: Clock
@@ -45,8 +40,12 @@ export interface GossipTurnsOptions {
    * report them.
    */
   readonly refreshLog?: () => Promise<void>
-  /** Sends reports to the other members. */
-  readonly report: (reports: readonly AttemptReport[]) => void
+  /** Returns the version of an entry in the notification log, which grows with each notification. 0 if there is none. */
+  readonly logVersion: (key: string) => number
+  /** Sends an entry of the notification log to the other members again. */
+  readonly resendEntry: (key: string) => void
+  /** Sends a report to the other members. */
+  readonly report: (report: AttemptReport) => void
 }
 
 /** How long a member counts as busy after it has reported an attempt that is under way. */
@@ -55,14 +54,11 @@ const reportLifetime: Duration = 5 * second
 /** How often a member that waits checks which members still answer. */
 const checkInterval: Duration = second
 
-/**
- * How often the attempts that are under way are reported. An attempt that has just begun is left out, because most attempts are
- * shorter than this interval.
- */
+/** How often the attempts that are under way are reported. */
 const reportInterval: Duration = second
 
-/** The maximum number of notifications whose attempts are remembered. */
-const maxKeys = 10_000
+/** How long a member waits before it requests the turn. Members that have received an alert together flush within this time. */
+const requestDelay: Duration = 100
 
 /** What is known of the attempts for one notification. */
 interface Attempts {
@@ -71,10 +67,10 @@ interface Attempts {
   notBefore: Instant
   /** The value of `failures` when the pause before the next attempt was last cut short. */
   failuresAtRecovery?: number
-  /** Until when another member is expected to be busy with an attempt. */
-  busyUntil: Instant
-  /** When this member's current attempt began. Undefined while this member makes no attempt. */
-  begunAt?: Instant | undefined
+  /** The member that makes an attempt, or was granted the turn. */
+  holder?: string | undefined
+  /** Until when `holder` has the turn without a further report. If this is past, it is when the last turn has ended. */
+  heldUntil: Instant
   /** One function for each waiting call of `take`. It makes the call check again whose turn it is. */
   readonly waiting: Set<() => void>
 }
@@ -103,59 +99,93 @@ export class GossipTurns implements Turns {
     const settled = this.#options.settled()
     if (settled !== undefined) return settled.then(() => false)
     const since = this.#now()
-    return this.#delay(key, since) > 0 ? this.#wait(key, since) : undefined
+    const delay = this.#delay(key, since)
+    return delay > 0 ? this.#wait(key, since, delay) : undefined
   }
 
   begin(key: string): void {
-    if (this.#options.members().length < 2) return
-    this.#attemptsOf(key).begunAt = this.#now()
+    if (this.#underWay.has(key)) return
     this.#underWay.add(key)
+    this.#report('attempting', key)
     this.#reporting ??= this.#reportSoon()
   }
 
   fail(key: string, retryAfter: Duration): void {
+    this.#underWay.delete(key)
     if (this.#options.members().length < 2) return
     const attempts = this.#attemptsOf(key)
-    attempts.begunAt = undefined
-    this.#underWay.delete(key)
+    this.#release(attempts)
     attempts.failures++
     attempts.notBefore = this.#now() + retryAfter
-    this.#options.report([{ key, failures: attempts.failures, retryAfter }])
+    this.#report('failed', key)
   }
 
   failures(key: string): number {
     return this.#attempts.get(key)?.failures ?? 0
   }
 
-  /** Also called when another member has notified the integration. */
   end(key: string): void {
-    const attempts = this.#attempts.get(key)
-    if (attempts === undefined) return
-    this.#attempts.delete(key)
+    const holder = this.#holderOf(key)
+    if (holder === this.#options.self) this.#report('ended', key)
+    // The attempt of another member goes on, even if this one has nothing to send.
+    else if (holder !== undefined) return
     this.#underWay.delete(key)
-    for (const wake of attempts.waiting) wake()
-    if (attempts.failures > 0) this.#recovered(integrationIn(key))
+    this.#forget(key)
+  }
+
+  notified(key: string): void {
+    const failures = this.failures(key)
+    this.#forget(key)
+    if (failures > 0) this.#recovered(integrationIn(key))
+  }
+
+  /** Call this method when this member has added an entry to the notification log. The entry ends the turn for all members. */
+  recorded(key: string): void {
+    this.#underWay.delete(key)
+    this.notified(key)
   }
 
   awaited(key: string): string | undefined {
-    const { self, members } = this.#options
-    const { failures = 0, waiting } = this.#attempts.get(key) ?? {}
-    if (waiting === undefined || waiting.size === 0) return undefined
-    const all = members()
-    const hasOrder = all.every(({ reports }) => reports)
-    const next = all.find(({ name }) =>
-      hasOrder ? positionFor(key, name, all) === failures % all.length : all.every((other) => other.name >= name),
-    )
-    return next === undefined || next.name === self ? undefined : next.name
+    if (!this.#attempts.get(key)?.waiting.size) return undefined
+    const next = this.#holderOf(key) ?? this.#firstFor(key)
+    return next === this.#options.self ? undefined : next
   }
 
-  /** Call this method when another member has reported an attempt. */
-  reported({ key, failures, retryAfter }: AttemptReport): void {
+  wasHandedOver(key: string): boolean {
+    const attempts = this.#attempts.get(key)
+    return attempts?.holder === this.#options.self && attempts.failures === 0
+  }
+
+  /** Call this method for each report of another member. */
+  reported(report: AttemptReport): void {
+    const { type, key, member, logVersion, failures, retryAfter } = report
+    if (type === 'requested') {
+      void this.#answerRequest(report)
+      return
+    }
+    if (logVersion < this.#options.logVersion(key) || (type === 'granted' && member !== this.#options.self)) return
+    if (type === 'ended') {
+      if (this.#holderOf(key) === member) this.#forget(key)
+      return
+    }
     const attempts = this.#attemptsOf(key)
+    if (type === 'failed') {
+      // The reports of different members can overtake each other.
+      if (failures <= attempts.failures && attempts.holder !== member) return
+      this.#release(attempts)
+      attempts.notBefore = this.#now() + retryAfter
+    } else {
+      this.#hold(attempts, member)
+    }
     attempts.failures = Math.max(attempts.failures, failures)
-    attempts.busyUntil = retryAfter === undefined ? this.#now() + reportLifetime : 0
-    if (retryAfter !== undefined) attempts.notBefore = this.#now() + retryAfter
-    for (const wake of attempts.waiting) wake()
+    if (type === 'granted' && attempts.waiting.size === 0 && !this.#underWay.has(key)) this.end(key)
+    if (type !== 'attempting') for (const wake of attempts.waiting) wake()
+  }
+
+  /** Reports all failures and attempts again, for a member that has missed them. */
+  reportAll(): void {
+    for (const [key, { failures }] of this.#attempts) if (failures > 0) this.#report('failed', key)
+    for (const key of this.#underWay) this.#report('attempting', key)
   }
 
   /** Call this method when a member has joined or left. */
@@ -176,59 +206,112 @@ export class GossipTurns implements Turns {
     }
   }
 
+  /** Grants the turn if it is this member's, and is not in use. */
+  async #answerRequest({ key, member, logVersion }: AttemptReport): Promise<void> {
+    const { self, settled, resendEntry } = this.#options
+    const settling = settled()
+    if (settling !== undefined) await settling
+    if (this.#holderOf(key) !== undefined || this.#firstFor(key) !== self) return
+    if (logVersion < this.#options.logVersion(key)) return resendEntry(key)
+    const attempts = this.#attemptsOf(key)
+    if (attempts.notBefore > this.#now() || attempts.waiting.size > 0) return
+    this.#hold(attempts, member)
+    this.#report('granted', key, member)
+  }
+
+  #report(type: AttemptReport['type'], key: string, member = this.#options.self): void {
+    const { report, logVersion } = this.#options
+    const { failures = 0, notBefore = 0 } = this.#attempts.get(key) ?? {}
+    const retryAfter = Math.max(0, Math.floor(notBefore - this.#now()))
+    report({ type, key, member, logVersion: logVersion(key), failures, retryAfter })
+  }
+
   #reportSoon(): Timer {
-    const { clock, report } = this.#options
+    const { clock } = this.#options
     return clock.at(clock.now() + reportInterval, () => {
-      const reports: AttemptReport[] = []
-      for (const key of this.#underWay) {
-        const { begunAt = 0, failures = 0 } = this.#attempts.get(key) ?? {}
-        if (begunAt <= this.#now() - reportInterval / 2) reports.push({ key, failures })
-      }
-      if (reports.length > 0) report(reports)
+      for (const key of this.#underWay) this.#report('attempting', key)
       this.#reporting = this.#underWay.size > 0 ? this.#reportSoon() : undefined
     })
   }
 
-  async #wait(key: string, since: Instant): Promise<boolean> {
-    const { clock } = this.#options
-    for (let delay = this.#delay(key, since); delay > 0; delay = this.#delay(key, since)) {
-      const { waiting } = this.#attemptsOf(key)
-      const isEnded = await new Promise<boolean>((resolve) => {
-        const wake = (): void => {
-          timer.cancel()
-          waiting.delete(wake)
-          resolve(this.#attempts.get(key)?.waiting !== waiting)
-        }
-        const timer = clock.at(clock.now() + Math.min(delay, checkInterval), wake)
-        waiting.add(wake)
-      })
-      if (isEnded) return false
+  async #wait(key: string, since: Instant, firstDelay: Duration): Promise<boolean> {
+    const { members, settled, refreshLog } = this.#options
+    const attempts = this.#attemptsOf(key)
+    let delay = Math.min(firstDelay, requestDelay)
+    while (delay > 0) {
+      await this.#sleep(attempts, Math.min(delay, checkInterval))
+      if (this.#attempts.get(key) !== attempts) return false
+      delay = this.#delay(key, since)
+      if (delay > 0) {
+        const isOverdue = this.#now() >= attempts.notBefore + requestDelay && attempts.holder === undefined
+        if (isOverdue && allReport(members())) this.#report('requested', key)
+        continue
+      }
+      await settled()
+      // If this process was too busy to run, its timers are due before it reads the messages that have arrived in the meantime.
+      await nextTurn()
+      if (!allReport(members())) await refreshLog?.()
+      if (this.#attempts.get(key) !== attempts) return false
+      delay = this.#delay(key, since)
     }
-    await this.#options.settled()
-    // If this process was too busy to run, its timers are due before it reads the messages that have arrived in the meantime.
-    await nextTurn()
-    if (!this.#options.members().every(({ reports }) => reports)) await this.#options.refreshLog?.()
     return true
+  }
+
+  /** Resolves after `time`, or when something has changed that may end the wait. */
+  #sleep({ waiting }: Attempts, time: Duration): Promise<void> {
+    const { clock } = this.#options
+    return new Promise((resolve) => {
+      const wake = (): void => {
+        timer.cancel()
+        waiting.delete(wake)
+        resolve()
+      }
+      const timer = clock.at(clock.now() + time, wake)
+      waiting.add(wake)
+    })
   }
 
   /** Returns how much longer this member has to wait. 0 or less if it may attempt now. @param since when it began to wait */
   #delay(key: string, since: Instant): Duration {
     const { self, peerTimeout } = this.#options
     const now = this.#now()
-    const { failures = 0, notBefore = 0, busyUntil = 0 } = this.#attempts.get(key) ?? {}
-    if (busyUntil > now) return busyUntil - now
     const all = this.#findMembers()
-    if (all.length < 2) return 0
-    if (!all.every(({ reports }) => reports)) {
-      const position = memberPosition(self, all)
-      return (failures === 0 ? since + position * peerTimeout : notBefore) - now
-    }
-    const position = positionFor(key, self, all)
-    const membersBefore = (position + all.length - (failures % all.length)) % all.length
-    const longest = Math.max(since, notBefore, busyUntil) + all.length * peerTimeout
+    const holder = this.#holderOf(key)
+    if (all.length < 2 || holder === self) return 0
+    const { failures = 0, notBefore = 0, heldUntil = 0 } = this.#attempts.get(key) ?? {}
+    if (holder !== undefined) return heldUntil - now
+    const position = turnOrder(all, { key, failures }).indexOf(self)
+    if (!allReport(all)) return (failures === 0 ? since + position * peerTimeout : notBefore) - now
+    if (position === 0) return notBefore - now
+    const freeSince = Math.max(since, notBefore, heldUntil)
     // When the first member is lost, it is the turn of the next one only. The others begin to wait for that one.
-    const turnSince = Math.max(since, notBefore, busyUntil, this.#lostMemberAt)
-    return Math.min(turnSince + membersBefore * peerTimeout, longest) - now
+    const turnSince = Math.max(freeSince, this.#lostMemberAt)
+    return Math.min(turnSince + position * peerTimeout, freeSince + all.length * peerTimeout) - now
+  }
+
+  #firstFor(key: string): string | undefined {
+    return turnOrder(this.#options.members(), { key, failures: this.failures(key) })[0]
+  }
+
+  /** Returns the member that holds the turn. Ends the turn of one that is gone, or has stopped reporting. */
+  #holderOf(key: string): string | undefined {
+    const { self, members } = this.#options
+    if (this.#underWay.has(key)) return self
+    const attempts = this.#attempts.get(key)
+    if (attempts?.holder === undefined) return undefined
+    const { holder, heldUntil } = attempts
+    if (heldUntil <= this.#now() || !members().some(({ name }) => name === holder)) this.#release(attempts)
+    return attempts.holder
+  }
+
+  #hold(attempts: Attempts, member: string): void {
+    attempts.holder = member
+    attempts.heldUntil = this.#now() + reportLifetime
+  }
+
+  #release(attempts: Attempts): void {
+    attempts.holder = undefined
+    attempts.heldUntil = Math.min(attempts.heldUntil, this.#now())
   }
 
   #findMembers(): readonly TurnMember[] {
@@ -242,31 +325,19 @@ export class GossipTurns implements Turns {
   #attemptsOf(key: string): Attempts {
     const known = this.#attempts.get(key)
     if (known !== undefined) return known
-    if (this.#attempts.size >= maxKeys) this.#forgetOldest()
-    const attempts: Attempts = { failures: 0, notBefore: 0, busyUntil: 0, waiting: new Set() }
+    evictUnused(this.#attempts, ({ waiting, heldUntil }) => waiting.size > 0 || heldUntil > this.#now())
+    const attempts: Attempts = { failures: 0, notBefore: 0, heldUntil: 0, waiting: new Set() }
     this.#attempts.set(key, attempts)
     return attempts
   }
 
-  #forgetOldest(): void {
-    for (const [key, { waiting, begunAt }] of this.#attempts) {
-      if (waiting.size > 0 || begunAt !== undefined) continue
-      this.#attempts.delete(key)
-      return
-    }
+  #forget(key: string): void {
+    const attempts = this.#attempts.get(key)
+    this.#attempts.delete(key)
+    for (const wake of attempts?.waiting ?? []) wake()
   }
 
   #now(): Instant {
     return this.#options.clock.now() - this.#clockSetBy
   }
-}
-
-/**
- * Returns the position of a member in the order for a notification, counted from 0. Each notification has a different order, so that the
- * work is distributed. An order changes little when members come and go (rendezvous hashing).
- */
-function positionFor(key: string, self: string, members: readonly TurnMember[]): number {
-  const weightOf = (name: string): number => createHash('sha1').update(`${name}\n${key}`).digest().readUIntBE(0, 6)
-  const own = weightOf(self)
-  return members.filter(({ name }) => name !== self && weightOf(name) < own).length
 }

@@ -42,6 +42,8 @@ const pingInterval: Duration = 500
 /** A member that cannot be reached. */
 interface LostPeer extends MemberAddress {
   readonly since: Instant
+  /** True if the member is known not to run there any more: it has left, or its host name has another address now. */
+  readonly isGone: boolean
 }
 
 export class PeerFinder {
@@ -50,6 +52,8 @@ export class PeerFinder {
   readonly #lost = new Map<string, LostPeer>()
   /** The addresses of lost members that are being joined. */
   readonly #joining = new Set<string>()
+  /** The addresses that each peer had when its name was last resolved. */
+  readonly #addresses = new Map<HostPort, readonly string[]>()
   readonly #timers: readonly Timer[]
 
   constructor(options: PeerFinderOptions) {
@@ -71,12 +75,18 @@ export class PeerFinder {
     return this.#lost.size
   }
 
+  /** The number of members that cannot be reached, but may still run and notify. */
+  get missing(): number {
+    return [...this.#lost.values()].filter(({ isGone }) => !isGone).length
+  }
+
   memberJoined(address: MemberAddress): void {
     this.#lost.delete(addressText(address))
   }
 
-  memberLeft({ ip, port }: MemberAddress): void {
-    this.#lost.set(addressText({ ip, port }), { ip, port, since: this.#options.clock.now() })
+  /** @param isGone true if the member has announced that it leaves */
+  memberLeft({ ip, port }: MemberAddress, isGone = false): void {
+    this.#lost.set(addressText({ ip, port }), { ip, port, isGone, since: this.#options.clock.now() })
   }
 
   /** Joins all peers. If a peer cannot be found or does not answer yet, tries again for `startPatience`. */
@@ -135,11 +145,25 @@ export class PeerFinder {
   }
 
   /** Returns the addresses of a peer, and none when its name cannot be resolved now. */
-  async #resolve({ host, port }: HostPort): Promise<readonly MemberAddress[]> {
+  async #resolve(peer: HostPort): Promise<readonly MemberAddress[]> {
+    const { host, port } = peer
     const { clock, resolver, resolveTimeout } = this.#options
     const found = resolver.resolve(host).catch(() => [])
     const addresses = await Promise.race([found, pause(clock, resolveTimeout).then(() => [])])
-    return addresses.map(({ address: ip }) => ({ ip, port: Number(port) }))
+    const members = addresses.map(({ address: ip }) => ({ ip, port: Number(port) }))
+    if (members.length > 0) this.#resolved(peer, members.map(addressText))
+    return members
+  }
+
+  #resolved(peer: HostPort, current: readonly string[]): void {
+    const former = (this.#addresses.get(peer) ?? []).filter((address) => !current.includes(address))
+    for (const address of former) {
+      const lost = this.#lost.get(address)
+      if (lost !== undefined) this.#lost.set(address, { ...lost, isGone: true })
+    }
+    // A name may change before the member at its former address is found to be dead.
+    const members = this.#options.list.members.map(addressText)
+    this.#addresses.set(peer, [...current, ...former.filter((address) => members.includes(address))])
   }
 
   /** Joins peers whose names have new addresses, for example because a replica has moved. */

@@ -1,6 +1,5 @@
 // Shares a table whose rows most members have already. A member first offers the keys and versions of its changed rows. The others request only
-// the rows that they need. Each of these messages is sent over a TCP connection, not as a packet: packets can get lost, and a lost offer is
-// not repeated.
+// the rows that they need.
 
 import type { FairScheduler } from '../../event-loop/fair-scheduler.ts'
 import type { EventBus } from '../../events/event-bus.ts'
@@ -38,13 +37,16 @@ export class RowOffers {
     this.#options = options
   }
 
-  /** Call this method when a member has joined or left. A Tocsin that has joined is offered all rows. */
-  membersChanged(joined?: string): void {
+  /** Call this method when a member has joined or left. */
+  membersChanged(): void {
     const { table, others } = this.#options
-    const names = others()
-    if (names.length === 0) this.close()
+    if (others().length === 0) this.close()
     else this.#unsubscribe ??= table.subscribe((keys) => void this.#offer(keys, others()))
-    if (joined !== undefined && names.includes(joined)) void this.#offer(table.keys(), [joined])
+  }
+
+  /** Offers all rows to a member that has joined, or may have missed offers. */
+  offerAll(to: string): void {
+    void this.#offer(this.#options.table.keys(), [to])
   }
 
   /** Handles one of the three messages from another member, and ignores all others. Throws an Error if the message is invalid. */

@@ -21,6 +21,7 @@ function setUp() {
   const notificationLog = new NotificationLog(context)
   const scheduler = new FairScheduler(clock)
   const state = new SharedState({
+    clock,
     scheduler,
     bus: context.bus,
     tables: [
@@ -29,6 +30,7 @@ function setUp() {
     ].filter(isGossiped),
     hasOthers: () => true,
     send: async () => undefined,
+    onChanged: () => undefined,
     onMerged: () => undefined,
     onOtherPart: () => undefined,
   })

@@ -3,14 +3,20 @@
 
 import { ProtobufMessage } from '../../alertmanager-import/delimited-protobuf.ts'
 import { bytesField, messageField } from '../../alertmanager-import/protobuf-writer.ts'
+import type { Clock } from '../../event-loop/clock.ts'
 import type { FairScheduler } from '../../event-loop/fair-scheduler.ts'
 import { nextTurn } from '../../event-loop/next-turn.ts'
 import type { EventBus } from '../../events/event-bus.ts'
+import type { Duration } from '../../model/time/instant.ts'
 import type { SharedTable } from '../cluster.ts'
 import type { Application } from '../memberlist/memberlist.ts'
+import { pause } from './pause.ts'
 
 /** The tables that Alertmanager shares, too, with the names that it gives them in its messages. */
 const partNames = { silences: 'sil', 'notification log': 'nfl' } as const
+
+/** The shortest time between two messages of the same kind. In a storm, a message for each notification would cost more than the notification. */
+export const batchInterval: Duration = 20
 
 export type GossipedTable = SharedTable & { readonly kind: keyof typeof partNames }
 
@@ -19,6 +25,7 @@ export function isGossiped(table: SharedTable): table is GossipedTable {
 }
 
 export interface SharedStateOptions {
+  readonly clock: Clock
   readonly scheduler: FairScheduler
   readonly bus: EventBus
   readonly tables: readonly GossipedTable[]
@@ -29,6 +36,8 @@ export interface SharedStateOptions {
    * @param isOwn false for a change that another member has sent, and that should be passed on
    */
   readonly send: (message: Buffer, isOwn: boolean) => Promise<void>
+  /** Called when this member has changed rows, with their keys. */
+  readonly onChanged: (kind: SharedTable['kind'], keys: readonly string[]) => void
   /** Called when rows of another member were taken over, with their keys. */
   readonly onMerged: (kind: SharedTable['kind'], keys: readonly string[]) => void
   /** Called for each message whose name is not that of a table. May throw an Error if the data is invalid. */
@@ -39,18 +48,30 @@ export class SharedState implements Application {
   readonly #options: SharedStateOptions
   /** For each table, the keys of the changed rows that are still to be sent. */
   readonly #changes: ReadonlyMap<GossipedTable, Set<string>>
-  #isSending = false
+  /** Undefined while there is nothing to send. */
+  #sending: Promise<void> | undefined
 
   constructor(options: SharedStateOptions) {
     this.#options = options
     this.#changes = new Map(options.tables.map((table) => [table, new Set()]))
-    for (const [table, changes] of this.#changes) {
+    for (const table of options.tables) {
       table.subscribe((keys) => {
-        if (!options.hasOthers()) return
-        for (const key of keys) changes.add(key)
-        this.#sendSoon()
+        this.share(table.kind, keys)
+        options.onChanged(table.kind, keys)
       })
     }
+  }
+
+  /** Sends rows to the other members in the next event loop turn. */
+  share(kind: GossipedTable['kind'], keys: readonly string[]): void {
+    if (!this.#options.hasOthers()) return
+    for (const [table, changes] of this.#changes) if (table.kind === kind) for (const key of keys) changes.add(key)
+    this.#sending ??= this.#sendChanges()
+  }
+
+  /** Resolves when all changes are on their way. */
+  async sent(): Promise<void> {
+    await this.#sending
   }
 
   async encodeState(): Promise<Buffer> {
@@ -66,45 +87,43 @@ export class SharedState implements Application {
     for (const part of new ProtobufMessage(state).messages(1)) await this.#merge(part)
   }
 
-  receive(message: Buffer): void {
-    void this.#receive(message)
-  }
-
-  async #receive(message: Buffer): Promise<void> {
+  async receive(message: Buffer): Promise<void> {
     this.#exchanged('received', 'update', message)
+    const reportInvalid = (error: unknown): void =>
+      this.#options.bus.emit({ type: 'gossip invalid', error: error instanceof Error ? error.message : String(error) })
     try {
+      const part = new ProtobufMessage(message)
       // A change that is new to this member may also be new to others, so it is passed on.
-      if ((await this.#merge(new ProtobufMessage(message))) > 0) await this.#send(message, false)
+      const merged = this.#merge(part).then((count) => (count > 0 ? this.#send(message, false) : undefined))
+      // Silences wait for the disk, which must not delay the following messages.
+      if (part.text(1) === partNames.silences) merged.catch(reportInvalid)
+      else await merged
     } catch (error) {
-      const text = error instanceof Error ? error.message : String(error)
-      this.#options.bus.emit({ type: 'gossip invalid', error: text })
+      reportInvalid(error)
     }
   }
 
-  #sendSoon(): void {
-    if (this.#isSending) return
-    this.#isSending = true
-    void this.#sendChanges().finally(() => {
-      this.#isSending = false
-    })
-  }
-
   /**
-   * Sends the changes of one event loop turn together. Changes that are made while a large message is still being sent follow together in
+   * Sends the changes of one event loop turn together. Changes that are made while a message is being sent, or soon after, follow together in
    * the next message.
    */
   async #sendChanges(): Promise<void> {
     await nextTurn()
-    for (let hasSent = true; hasSent; ) {
-      hasSent = false
-      for (const [table, changes] of this.#changes) {
-        if (changes.size === 0) continue
-        const keys = [...changes]
-        changes.clear()
-        await this.#send(await this.#encode(table, keys), true)
-        this.#options.bus.emit({ type: 'rows shared', kind: table.kind, direction: 'sent', count: keys.length })
-        hasSent = true
+    try {
+      for (let hasSent = true; hasSent; ) {
+        hasSent = false
+        for (const [table, changes] of this.#changes) {
+          if (changes.size === 0) continue
+          const keys = [...changes]
+          changes.clear()
+          await this.#send(await this.#encode(table, keys), true)
+          this.#options.bus.emit({ type: 'rows shared', kind: table.kind, direction: 'sent', count: keys.length })
+          hasSent = true
+        }
+        if (hasSent) await pause(this.#options.clock, batchInterval)
       }
+    } finally {
+      this.#sending = undefined
     }
   }
 

@@ -1,5 +1,5 @@
 // What the Tocsins of a cluster exchange beyond Alertmanager's gossip: reports about attempts to notify, the times of their clocks, and offers of
-// rows that Alertmanagers do not have.
+// rows that Alertmanagers do not have. All of it goes over one persistent connection to each of them.
 
 import { type Clock, every } from '../../event-loop/clock.ts'
 import { nextTurn } from '../../event-loop/next-turn.ts'
@@ -8,9 +8,10 @@ import type { ClusterContext, SharedTable } from '../cluster.ts'
 import { MemberClocks } from '../member-clocks.ts'
 import type { Member, MemberEvent } from '../memberlist/member-table.ts'
 import type { Memberlist } from '../memberlist/memberlist.ts'
+import { pause } from './pause.ts'
+import { PeerConnection } from './peer-connection.ts'
 import { RowOffers } from './row-offers.ts'
-import { sendDirectly } from './send-directly.ts'
-import { partOf } from './shared-state.ts'
+import { batchInterval, partOf } from './shared-state.ts'
 import {
   type AttemptReport,
   decodeGreeting,
@@ -24,12 +25,19 @@ import {
 /** How often the members greet each other. */
 const greetingInterval: Duration = 10 * second
 
+/** The maximum number of reports in one message. A member handles a message without a break. */
+const maxReports = 500
+
 export interface TocsinChannelOptions extends ClusterContext {
   readonly clock: Clock
   readonly list: Memberlist
   /** The tables that only Tocsins share. */
   readonly tables: readonly SharedTable[]
   readonly onReports: (reports: readonly AttemptReport[]) => void
+  /** Called when the connection to a member was opened. @param hasGap whether the member may have missed messages */
+  readonly onConnected: (member: Member, hasGap: boolean) => void
+  /** Called when the connection to a member has ended unexpectedly. */
+  readonly onDisconnected: (member: Member) => void
 }
 
 export class TocsinChannel {
@@ -39,8 +47,12 @@ export class TocsinChannel {
   /** The version of each other Tocsin that has sent a greeting. */
   readonly #versions = new Map<string, string>()
   /** Reports that have not been sent yet. */
-  #reports: AttemptReport[] = []
+  readonly #reports: AttemptReport[] = []
   #isReporting = false
+  /** The connection to each other Tocsin, by name. */
+  readonly #connections = new Map<string, PeerConnection>()
+  #onGreeted: () => void = () => undefined
+  #isClosed = false
 
   constructor(options: TocsinChannelOptions) {
     this.#options = options
@@ -53,11 +65,11 @@ export class TocsinChannel {
           table,
           scheduler,
           bus,
-          others: () => this.#others().map(({ name }) => name),
-          send: (to, part, data) => this.#sendTo(to, partOf(part, data)),
+          others: () => [...this.#connections.keys()],
+          send: async (to, part, data) => this.#connections.get(to)?.send(partOf(part, data)),
         }),
     )
-    every(clock, greetingInterval, () => void this.#greet(this.#others()))
+    every(clock, greetingInterval, () => this.send(this.#greeting()))
   }
 
   get clockOffset(): Duration {
@@ -65,32 +77,45 @@ export class TocsinChannel {
   }
 
   /** Returns what is known of another Tocsin. */
-  describe(name: string): { readonly version?: string; readonly clockOffset?: Duration } {
+  describe(member: Member): { readonly version?: string; readonly clockOffset?: Duration } {
+    const { name } = member
+    const protocol = otherProtocolOf(member)
+    if (protocol !== undefined) return { version: `(protocol ${protocol})` }
     const version = this.#versions.get(name)
     const clockOffset = this.#clocks.offsetOf(name)
     return { ...(version !== undefined && { version }), ...(clockOffset !== undefined && { clockOffset }) }
   }
 
   memberChanged({ member, type }: MemberEvent): void {
-    if (type === 'left') {
-      this.#clocks.forget(member.name)
-      this.#versions.delete(member.name)
-    }
-    if (type === 'joined' && isTocsin(member)) void this.#greet([member])
-    for (const offers of this.#offers) offers.membersChanged(type === 'joined' ? member.name : undefined)
+    if (type === 'conflict' || this.#isClosed) return
+    const { name } = member
+    this.#connections.get(name)?.destroy()
+    this.#connections.delete(name)
+    this.#clocks.forget(name)
+    this.#versions.delete(name)
+    if (type !== 'left' && isTocsin(member)) this.#connections.set(name, this.#connect(member))
+    for (const offers of this.#offers) offers.membersChanged()
   }
 
-  /** Sends the reports of one event loop turn together. A lost report is not sent again, because the next one replaces it. */
-  async report(reports: readonly AttemptReport[]): Promise<void> {
-    this.#reports.push(...reports)
-    if (this.#isReporting) return
-    this.#isReporting = true
-    await nextTurn()
-    while (this.#reports.length > 0) {
-      const message = partOf(reportsPart, encodeMessage(this.#reports.splice(0)))
-      await sendDirectly(message, this.#others(), this.#options)
+  /** Resolves when all other Tocsins have greeted this one, which then knows their time and their attempts. For one caller at a time. */
+  async greeted(): Promise<void> {
+    while ([...this.#connections.keys()].some((name) => !this.#versions.has(name))) {
+      await new Promise<void>((resolve) => {
+        this.#onGreeted = resolve
+      })
     }
-    this.#isReporting = false
+  }
+
+  /** Sends a message to all other Tocsins. */
+  send(message: Buffer): void {
+    for (const connection of this.#connections.values()) void connection.send(message)
+  }
+
+  /** Sends a report in the next event loop turn, or with the next batch if reports have just been sent. */
+  report(report: AttemptReport): void {
+    if (this.#connections.size === 0) return
+    this.#reports.push(report)
+    if (!this.#isReporting) void this.#sendBatches()
   }
 
   /** Handles a message by its name. Throws an Error if it is invalid. */
@@ -98,35 +123,67 @@ export class TocsinChannel {
     if (part === reportsPart) this.#options.onReports(decodeReports(data))
     if (part === greetingPart) {
       const { name, version, now } = decodeGreeting(data)
-      if (!this.#others().some((other) => other.name === name)) return
+      if (!this.#connections.has(name)) return
       this.#versions.set(name, version)
       this.#clocks.received(name, now)
+      this.#onGreeted()
     }
     for (const offers of this.#offers) offers.receive(part, data)
   }
 
-  close(): void {
+  /** Resolves when the other Tocsins have received everything. */
+  async close(): Promise<void> {
+    this.#isClosed = true
     for (const offers of this.#offers) offers.close()
+    this.#sendReports()
+    await Promise.all([...this.#connections.values()].map((connection) => connection.close()))
   }
 
-  #greet(members: readonly Member[]): Promise<void> {
+  #connect(member: Member): PeerConnection {
+    const { clock, list, onConnected, onDisconnected } = this.#options
+    const connection = new PeerConnection({
+      clock,
+      connect: () => list.connect(member),
+      onOpen: (hasGap) => {
+        onConnected(member, hasGap)
+        // The reports come first, because a member that joins may notify as soon as it has the greeting.
+        this.#sendReports()
+        void connection.send(this.#greeting())
+        for (const offers of this.#offers) offers.offerAll(member.name)
+      },
+      onBroken: () => onDisconnected(member),
+    })
+    return connection
+  }
+
+  async #sendBatches(): Promise<void> {
+    this.#isReporting = true
+    await nextTurn()
+    while (this.#reports.length > 0) {
+      this.#sendReports()
+      await pause(this.#options.clock, batchInterval)
+    }
+    this.#isReporting = false
+  }
+
+  #sendReports(): void {
+    while (this.#reports.length > 0) this.send(partOf(reportsPart, encodeMessage(this.#reports.splice(0, maxReports))))
+  }
+
+  #greeting(): Buffer {
     const { list, clock, version } = this.#options
-    const greeting = encodeMessage({ name: list.self.name, version, now: clock.now() })
-    return sendDirectly(partOf(greetingPart, greeting), members, this.#options)
-  }
-
-  /** Sends a message to a member over a TCP connection. Drops the message if the member has left or does not answer. */
-  async #sendTo(name: string, message: Buffer): Promise<void> {
-    const member = this.#others().find((other) => other.name === name)
-    if (member !== undefined) await this.#options.list.sendStream(message, member).catch(() => undefined)
-  }
-
-  #others(): readonly Member[] {
-    const { self, members } = this.#options.list
-    return members.filter((member) => member.name !== self.name && isTocsin(member))
+    return partOf(greetingPart, encodeMessage({ name: list.self.name, version, now: clock.now() }))
   }
 }
 
+const ownMetadata = Buffer.from(tocsinMetadata)
+
+/** Whether a member is a Tocsin that speaks this version of the protocol. */
 export function isTocsin({ meta }: Member): boolean {
-  return meta.toString() === tocsinMetadata
+  return meta.equals(ownMetadata)
+}
+
+/** Returns the version of the protocol if the member is a Tocsin that speaks another one. */
+export function otherProtocolOf(member: Member): string | undefined {
+  return isTocsin(member) ? undefined : /^tocsin\/(\d{1,9})/.exec(member.meta.toString())?.[1]
 }

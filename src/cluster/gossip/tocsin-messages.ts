@@ -2,17 +2,34 @@
 
 import type { Duration, Instant } from '../../model/time/instant.ts'
 
-/** The metadata that marks a member as a Tocsin: the name of the program, and the version of the messages. */
-export const tocsinMetadata = 'tocsin/1'
+/**
+ * The metadata that marks a member as a Tocsin: the name of the program, and the version of the protocol. Tocsins with different versions of the
+ * protocol treat each other as Alertmanagers.
+ */
+export const tocsinMetadata = 'tocsin/2'
 
-/** What a member reports about its attempts to notify. */
+/**
+ * - `attempting`: the member makes an attempt.
+ * - `failed`: its attempt has failed.
+ * - `ended`: it had the turn, but has nothing to send. A success needs no report, because the notification log has it.
+ * - `requested`: it has something to send, and asks the member whose turn it is for that turn.
+ * - `granted`: the answer to that request.
+ */
+const reportTypes = ['attempting', 'failed', 'ended', 'requested', 'granted'] as const
+
+/** What a member reports about the attempts to notify. */
 export interface AttemptReport {
+  readonly type: (typeof reportTypes)[number]
   /** Identifies the notification: the key of its entry in the notification log. */
   readonly key: string
+  /** The name of the member that reports, or of the one that is granted the turn. */
+  readonly member: string
+  /** The version of the entry in the sender's notification log, or 0. It shows whether the report is about an earlier notification. */
+  readonly logVersion: number
   /** How many attempts of all members have failed so far. */
   readonly failures: number
-  /** The pause before the next attempt. Undefined while an attempt is under way. */
-  readonly retryAfter?: Duration
+  /** The time until the next attempt may begin. */
+  readonly retryAfter: Duration
 }
 
 /** What each member sends every few seconds. */
@@ -55,12 +72,14 @@ function parse(bytes: Uint8Array): unknown {
 }
 
 function reportOf(value: unknown): AttemptReport {
-  const { key, failures, retryAfter } = (value ?? {}) as Partial<Record<keyof AttemptReport, unknown>>
-  if (typeof key !== 'string' || !isNumberUpTo(failures, Number.MAX_SAFE_INTEGER))
+  // The fields are checked below.
+  const report = (value ?? {}) as AttemptReport
+  const { type, key, member, logVersion, failures, retryAfter } = report
+  const hasTexts = reportTypes.includes(type) && typeof key === 'string' && typeof member === 'string'
+  const hasNumbers = Number.isFinite(logVersion) && Number.isSafeInteger(failures) && failures >= 0
+  if (!hasTexts || !hasNumbers || !isNumberUpTo(retryAfter, maxRetryAfter))
     throw new Error('an invalid report of an attempt')
-  if (retryAfter === undefined) return { key, failures }
-  if (!isNumberUpTo(retryAfter, maxRetryAfter)) throw new Error('an invalid report of a failed attempt')
-  return { key, failures, retryAfter }
+  return report
 }
 
 function isNumberUpTo(value: unknown, max: number): value is number {

@@ -88,6 +88,11 @@ export class FailureDetector {
     this.#losingPackets.delete(name)
   }
 
+  /** Call this method when a member has opened a connection. */
+  connected(name: string): void {
+    this.#unreachable.delete(name)
+  }
+
   start(): void {
     const { clock, probeInterval } = this.#options
     if (probeInterval > 0) this.#timer = every(clock, probeInterval, () => void this.#probeNext())
@@ -145,7 +150,7 @@ export class FailureDetector {
     if (member === undefined) return
     this.#isProbing = true
     try {
-      await this.#probe(member)
+      await this.probe(member)
     } finally {
       this.#isProbing = false
     }
@@ -168,7 +173,8 @@ export class FailureDetector {
     return first === undefined ? undefined : table.get(first)
   }
 
-  async #probe(member: Member): Promise<void> {
+  /** Pings a member in all ways, and suspects it if it does not answer. */
+  async probe(member: Member): Promise<void> {
     const { clock, table, probeInterval, probeTimeout, onAnswer, onPacketsLost } = this.#options
     const startedAt = clock.now()
     const end = startedAt + probeInterval * (this.#health + 1)
@@ -191,12 +197,16 @@ export class FailureDetector {
       })
       .then((hasAnswered) => {
         hasAnsweredByStream = hasAnswered
+        // If the ping was refused, the address belongs to another process by now.
+        isConnected = hasAnswered
       })
     // If this process was too busy to run, `end` may be past, and its timers are due before it reads what has arrived in the meantime.
     await answer.within(Math.max(end - clock.now(), probeTimeout))
     await nextTurn()
     const hasAnsweredOthers = answer.hasArrived()
     answer.forget()
+    // The member has restarted or refuted a suspicion in the meantime.
+    if (table.get(member.name)?.incarnation !== member.incarnation) return
     if (isConnected || hasAnsweredOthers) this.#unreachable.delete(member.name)
     else this.#unreachable.add(member.name)
     if (hasAnsweredOthers || hasAnsweredByStream) {

@@ -206,6 +206,7 @@ export class MemberTable {
     const { self } = this
     if (this.#hasLeft || info.incarnation < self.incarnation) return
     const isSame = info.ip === self.ip && info.port === self.port
+    if (!isSame) this.#options.onEvent({ type: 'conflict', member: self, other: info })
     if (
       info.incarnation === self.incarnation &&
       isSame &&

@@ -1,6 +1,7 @@
 // A member of a cluster that speaks the protocol of hashicorp/memberlist, which all Alertmanagers speak. It knows the other members, spreads
 // messages among them by gossip, and exchanges the whole state with one of them from time to time.
 
+import type { Duplex } from 'node:stream'
 import { type Clock, every, type Timer } from '../../event-loop/clock.ts'
 import type { FairScheduler } from '../../event-loop/fair-scheduler.ts'
 import type { Duration } from '../../model/time/instant.ts'
@@ -12,6 +13,7 @@ import {
   decodeAlive,
   decodeIndirectPing,
   decodePing,
+  encodeAlive,
   encodeMessage,
   encodePing,
   type MemberAddress,
@@ -34,8 +36,8 @@ export interface Application {
   encodeState(): Promise<Buffer>
   /** Takes over what is newer in the state of another member. Rejects when that state is invalid. */
   mergeState(state: Buffer): Promise<void>
-  /** Takes a message that another member has spread. */
-  receive(message: Buffer): void
+  /** Takes a message that another member has spread. Never rejects. A persistent connection waits for the result. */
+  receive(message: Buffer): Promise<void> | void
 }
 
 export interface MemberlistOptions {
@@ -200,6 +202,18 @@ export class Memberlist implements AsyncDisposable {
     await this.#streams.send(this.#transport, to, Buffer.concat([head, message]))
   }
 
+  /** Opens a persistent connection to a Tocsin. Rejects when that fails. */
+  connect(to: Member): Promise<Duplex> {
+    const head = encodeMessage(messageType.persistent, { Node: to.name })
+    // The other member may not have heard of this one yet.
+    return this.#streams.openPersistent(this.#transport, to, Buffer.concat([head, encodeAlive(this.self)]))
+  }
+
+  /** Finds out now whether a member still answers. Afterwards, `isUnreachable` has the result. */
+  probe(member: Member): Promise<void> {
+    return this.#detector.probe(member)
+  }
+
   /** Declares to the others that this member leaves, and gives the message some time to spread. */
   async leave(timeout: Duration): Promise<void> {
     const { clock, gossipInterval } = this.#options
@@ -232,7 +246,7 @@ export class Memberlist implements AsyncDisposable {
 
   #receive({ type, body }: PackedMessage, from: MemberAddress): void {
     if (type === messageType.user) {
-      this.#options.application.receive(body)
+      void this.#options.application.receive(body)
       return
     }
     const fields = MessageFields.in(body)
@@ -336,12 +350,25 @@ export class Memberlist implements AsyncDisposable {
     switch (type) {
       case messageType.pushPull: {
         const remote = await readPushPull(reader)
+        // A member that joins has to be known before the state is encoded, so that it receives the changes that the state lacks.
+        this.#table.merge(remote.members)
         const message = encodePushPull(await this.#localState(remote.isJoin))
-        return { message, afterwards: () => this.#merge(remote) }
+        return { message, afterwards: () => this.#merge({ ...remote, members: [] }) }
+      }
+      case messageType.persistent: {
+        // After a restart, others still try for a while to reach the previous process at this address.
+        if ((await reader.fields()).text('Node') !== this.self.name) return undefined
+        const [next] = await reader.bytes(1)
+        if (next !== messageType.alive) throw new ProtocolError('a persistent connection without a sender')
+        const sender = decodeAlive(await reader.fields())
+        this.#table.alive(sender)
+        if (!this.members.some(({ name }) => name === sender.name)) return undefined
+        this.#detector.connected(sender.name)
+        return { message: Buffer.of(messageType.ack), onNext: async (next) => this.#options.application.receive(next) }
       }
       case messageType.user: {
         const size = (await reader.fields()).number('UserMsgLen')
-        this.#options.application.receive(await reader.bytes(size))
+        void this.#options.application.receive(await reader.bytes(size))
         return undefined
       }
       case messageType.ping: {

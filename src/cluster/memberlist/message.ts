@@ -19,6 +19,8 @@ export const messageType = {
   nack: 11,
   checksummed: 12,
   error: 13,
+  /** Opens a persistent connection. Not a part of memberlist: only Tocsins send it, and only to each other. */
+  persistent: 200,
   /** Marks the label of the cluster, which comes before everything else. */
   labelled: 244,
 } as const

@@ -44,6 +44,16 @@ export class StreamReader {
     }
   }
 
+  /**
+   * Reads the next message of a persistent connection, which `frameOf` has encoded. The size is limited for each message, not for the
+   * connection. Resolves with undefined if the connection has ended between two messages, which happens whenever a member stops.
+   */
+  async frame(): Promise<Buffer | undefined> {
+    this.#received = this.#buffered.length
+    const head = await this.bytes(4).catch(() => undefined)
+    return head && this.bytes(head.readUInt32BE())
+  }
+
   /** Reads the label of the connection. Throws a ProtocolError when it differs from `label`. */
   async label(label: string): Promise<void> {
     for (;;) {
@@ -70,6 +80,13 @@ export class StreamReader {
     }
     this.#buffered = Buffer.concat(parts)
   }
+}
+
+/** Encodes a message for a persistent connection: its length, and its bytes. */
+export function frameOf(message: Buffer): Buffer {
+  const head = Buffer.allocUnsafe(4)
+  head.writeUInt32BE(message.length)
+  return Buffer.concat([head, message])
 }
 
 /** A message of a connection: its type, and a reader for the rest. */

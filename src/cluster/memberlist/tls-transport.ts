@@ -93,7 +93,7 @@ export async function openTlsTransport(
     track(socket)
     socket.setTimeout(connectTimeout, () => socket.destroy(new Error('the other member does not accept')))
     await once(socket, 'secureConnect')
-    socket.setTimeout(0)
+    socket.setTimeout(0).setNoDelay()
     return socket
   }
   const packets = new PacketSender({

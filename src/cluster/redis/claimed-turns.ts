@@ -14,6 +14,7 @@ import type { Clock, Timer } from '../../event-loop/clock.ts'
 import { runInNextTurn } from '../../event-loop/next-turn.ts'
 import { type Duration, millisecond, second } from '../../model/time/instant.ts'
 import type { SharedTable, Turns } from '../cluster.ts'
+import { evictUnused } from '../evict-unused.ts'
 import type { ClaimAnswer, ClaimHolder, RedisDatabase } from './redis-database.ts'
 
 export interface ClaimedTurnsOptions {
@@ -52,17 +53,19 @@ const prolongInterval: Duration = 1.5 * second
 /** After a failure, a member waits this long for each member that should come before it, and then tries to claim the next attempt. */
 const precedence: Duration = 100 * millisecond
 
+/** How long after the end of its attempt a member has usually released its claim. */
+const releaseTime: Duration = 100 * millisecond
+
 /** The maximum number of claims in one command. */
 const maxClaims = 500
-
-/** The maximum number of notifications whose attempts are remembered. */
-const maxKeys = 10_000
 
 /** What this member knows of the attempts for one notification. */
 interface Attempts {
   failures: number
   /** What `failures` was after the last attempt of this member. Undefined if it has not attempted yet. */
   failuresAtOwn: number | undefined
+  /** The member that had the claim when it was last refused to this one. */
+  holder?: string | undefined
   /** Whether this member has the claim. */
   isClaimed: boolean
   /**
@@ -86,6 +89,7 @@ export class ClaimedTurns implements Turns {
   /** The keys of this member's attempts that are under way. */
   readonly #underWay = new Set<string>()
   #prolonging: Timer | undefined
+  #claimingAgain: Timer | undefined
   /** The claims that are to be released, each with the pause until the next attempt, or with undefined after a success. */
   readonly #released = new Map<string, Duration | undefined>()
   #isReleasing = false
@@ -110,6 +114,7 @@ export class ClaimedTurns implements Turns {
 
   begin(key: string): void {
     this.#options.substitute.begin(key)
+    this.#attemptsOf(key).holder = undefined
     this.#underWay.add(key)
     this.#prolonging ??= this.#prolongSoon()
   }
@@ -123,6 +128,7 @@ export class ClaimedTurns implements Turns {
 
   end(key: string): void {
     this.#options.substitute.end(key)
+    this.#underWay.delete(key)
     const attempts = this.#forget(key)
     if (attempts !== undefined) this.#release(key, attempts, undefined)
   }
@@ -132,15 +138,17 @@ export class ClaimedTurns implements Turns {
   }
 
   awaited(key: string): string | undefined {
-    return this.#options.substitute.awaited?.(key)
+    return this.#options.substitute.awaited?.(key) ?? this.#attempts.get(key)?.holder
   }
 
-  /** Call this method when other members have changed rows of the notification log. */
-  notified(keys: readonly string[]): void {
-    for (const key of keys) {
-      this.#options.substitute.end(key)
-      this.#forget(key)
-    }
+  wasHandedOver(key: string): boolean {
+    return this.#options.peers?.wasHandedOver?.(key) ?? false
+  }
+
+  notified(key: string): void {
+    this.#options.substitute.notified?.(key)
+    // A claim of this member remains until `end` releases it.
+    if (this.#attempts.get(key)?.isClaimed !== true) this.#forget(key)
   }
 
   /** Prolongs the claims for this member's attempts that are under way. Claims those again that the database does not have. */
@@ -150,13 +158,22 @@ export class ClaimedTurns implements Turns {
       await this.#sendClaims(keys.slice(start, start + maxClaims))
   }
 
-  /** Call this method when the database has become unavailable. */
-  databaseLost(): void {
+  /** Has all waiting calls of `take` try again. Call this method when the database has become unavailable. */
+  claimAgain(): void {
     for (const { waiting } of this.#attempts.values()) for (const wake of waiting) wake(true)
   }
 
-  /** Waits until this member may attempt. Resolves with false when another member has notified in the meantime. */
+  /** Waits until this member may attempt. Resolves with false when another member may have notified in the meantime. */
   async #claim(key: string): Promise<boolean> {
+    const { peers } = this.#options
+    // The peers must go on waiting while the database takes long to answer.
+    peers?.begin(key)
+    const isAllowed = await this.#awaitClaim(key)
+    if (!isAllowed) peers?.end(key)
+    return isAllowed
+  }
+
+  async #awaitClaim(key: string): Promise<boolean> {
     const attempts = this.#attemptsOf(key)
     for (let wait = this.#precedenceOf(attempts); ; ) {
       if (wait > 0 && !(await this.#wait(attempts, wait))) return false
@@ -172,7 +189,13 @@ export class ClaimedTurns implements Turns {
         if (answer.row !== undefined) await this.#options.log.merge(answer.row).catch(() => undefined)
         return true
       }
-      wait = Math.min(answer.refusedFor + this.#precedenceOf(attempts), claimInterval)
+      // The entry of the notification log has arrived while the claim was on its way.
+      if (this.#attempts.get(key) !== attempts) return false
+      attempts.holder = answer.holder
+      // Peers pass the turn on a moment before the claim is released, so they try again sooner at first.
+      const interval =
+        this.#options.peers === undefined ? claimInterval : Math.min(2 * wait + releaseTime, claimInterval)
+      wait = Math.min(answer.refusedFor + this.#precedenceOf(attempts), interval)
     }
   }
 
@@ -198,7 +221,7 @@ export class ClaimedTurns implements Turns {
 
   /** Returns how long this member lets others go first. The more attempts have failed since its own last one, the shorter. */
   #precedenceOf({ failures, failuresAtOwn }: Attempts): Duration {
-    if (failuresAtOwn === undefined) return 0
+    if (failuresAtOwn === undefined || this.#options.peers !== undefined) return 0
     return Math.max(0, this.#options.memberCount() - 1 - (failures - failuresAtOwn)) * precedence
   }
 
@@ -280,23 +303,25 @@ export class ClaimedTurns implements Turns {
     const attempts = this.#attempts.get(key)
     this.#attempts.delete(key)
     for (const wake of attempts?.waiting ?? []) wake(false)
+    if (attempts !== undefined && attempts.failures > 0) this.#claimAgainSoon()
     return attempts
+  }
+
+  /** An integration works again, so the database may end the pauses of its other notifications early. */
+  #claimAgainSoon(): void {
+    const { clock } = this.#options
+    this.#claimingAgain ??= clock.at(clock.now() + releaseTime, () => {
+      this.#claimingAgain = undefined
+      this.claimAgain()
+    })
   }
 
   #attemptsOf(key: string): Attempts {
     const known = this.#attempts.get(key)
     if (known !== undefined) return known
-    if (this.#attempts.size >= maxKeys) this.#forgetOldest()
+    evictUnused(this.#attempts, ({ waiting, isClaimed }) => waiting.size > 0 || isClaimed)
     const attempts: Attempts = { failures: 0, failuresAtOwn: undefined, isClaimed: false, waiting: new Set() }
     this.#attempts.set(key, attempts)
     return attempts
-  }
-
-  #forgetOldest(): void {
-    for (const [key, { waiting, isClaimed }] of this.#attempts) {
-      if (waiting.size > 0 || isClaimed) continue
-      this.#attempts.delete(key)
-      return
-    }
   }
 }

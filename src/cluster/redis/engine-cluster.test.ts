@@ -9,7 +9,7 @@ test.each([
   ['ahead', hour],
   ['back', -hour],
 ])(
-  'when the clock of the engine is set %s, the members still know each other, and one of them notifies',
+  'when the clock of the engine is set %s, the members still know each other, keep their time, and one of them notifies',
   async (_, by) => {
     await using scratch = await scratchDirectory()
     await using server = await startRedisServer(scratch)
@@ -24,6 +24,7 @@ test.each([
       expect(members.map(({ name }) => name).sort()).toEqual(['a', 'b', 'c'])
       expect(problem).toBeUndefined()
     }
+    expect([...engine.corrections]).toEqual([0])
     const allowed: string[] = []
     for (const { turns, name } of clusters)
       void Promise.resolve(turns.take('key')).then((isAllowed) => isAllowed && allowed.push(name))

@@ -97,7 +97,7 @@ class EngineCluster implements Cluster {
           onWritten: (count) => bus.emit({ type: 'rows shared', kind: table.kind, direction: 'sent', count }),
           onMerged: (kind, keys) => {
             bus.emit({ type: 'rows shared', kind, direction: 'received', count: keys.length })
-            if (kind === 'notification log') this.turns.notified(keys)
+            if (kind === 'notification log') for (const key of keys) this.turns.notified(key)
           },
           onInvalid: (error) => bus.emit({ type: 'gossip invalid', error }),
         }),
@@ -132,6 +132,8 @@ class EngineCluster implements Cluster {
       settled: () => (this.#isSettled ? undefined : this.#settled.promise),
       members: () => this.#members.all.map((member) => ({ name: member.name, reports: true })),
       peerTimeout,
+      logVersion: () => 0,
+      resendEntry: () => undefined,
       report: () => undefined,
     })
     return {
@@ -139,6 +141,8 @@ class EngineCluster implements Cluster {
       begin: () => undefined,
       fail: () => undefined,
       end: (key) => turns.end(key),
+      notified: (key) => turns.notified(key),
+      awaited: (key) => turns.awaited(key),
       failures: () => 0,
     }
   }
@@ -247,7 +251,7 @@ class EngineCluster implements Cluster {
       this.#database = undefined
       for (const table of this.#tables) table.disconnect()
       connection.close()
-      this.turns.databaseLost()
+      this.turns.claimAgain()
     }
   }
 
@@ -255,6 +259,8 @@ class EngineCluster implements Cluster {
     this.#members.connected()
     await database.checkRights()
     const { isNew, lastEntry } = await this.#members.keepAlive(database)
+    // Only now does this member know how its clock differs from the engine's, which the others need to check theirs.
+    await this.#members.keepAlive(database)
     for (const table of this.#tables) await table.connect(database, this.#disconnect)
     this.#database = database
     if (isNew && this.#wasConnected) this.#restore()

@@ -1,6 +1,6 @@
 // The members of a cluster, as the engine knows them. Each member says regularly that it is alive, and compares its clock with the engine's.
 
-import type { Duration, Instant } from '../../model/time/instant.ts'
+import { type Duration, type Instant, second } from '../../model/time/instant.ts'
 import type { ClosableClock } from '../closable-clock.ts'
 import type { ClusterContext, ClusterMember } from '../cluster.ts'
 import { MemberClocks } from '../member-clocks.ts'
@@ -24,6 +24,12 @@ interface MemberDescription {
   readonly ahead?: Duration
 }
 
+/**
+ * After the clock of the engine was set, what the others say about their clocks is wrong until they have noticed it, too. So their clocks are
+ * ignored for this number of answers.
+ */
+const minStableAnswers = 5
+
 export class EngineMembers {
   readonly #options: EngineMembersOptions
   readonly #self: ClusterMember
@@ -32,6 +38,8 @@ export class EngineMembers {
   readonly #clocks: MemberClocks
   /** How far the clock of this instance is ahead of the engine's. Undefined until the first answer of the engine. */
   #ahead: Duration | undefined
+  /** The number of answers since `#ahead` has last jumped. */
+  #stableAnswers = Number.POSITIVE_INFINITY
   /** Before this time, the engine may not know all members. Those that it does not know are still listed. */
   #completeAt: Instant = 0
 
@@ -71,6 +79,8 @@ export class EngineMembers {
     const before = clock.now()
     const answer = await database.keepAlive(name, JSON.stringify(description))
     this.#ahead = (before + clock.now()) / 2 - answer.now
+    if (ahead !== undefined && Math.abs(this.#ahead - ahead) > second) this.#stableAnswers = 0
+    else this.#stableAnswers++
     if (answer.isNew) this.connected()
     const others = [...answer.members].filter(([member]) => member !== name)
     const members = others.map(([member, text]) => this.#memberIn(member, text, answer.now))
@@ -88,7 +98,7 @@ export class EngineMembers {
     const description = descriptionIn(text)
     if (description === undefined) return undefined
     const { address, version, since, ahead } = description
-    if (ahead !== undefined) this.#clocks.received(name, now + ahead)
+    if (ahead !== undefined && this.#stableAnswers >= minStableAnswers) this.#clocks.received(name, now + ahead)
     const clockOffset = this.#clocks.offsetOf(name)
     return {
       name,

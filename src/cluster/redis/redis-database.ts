@@ -62,6 +62,8 @@ export interface ClaimAnswer {
   readonly refusedFor: Duration
   /** The number of failed attempts of all members since the last success. */
   readonly failures: number
+  /** The name of the other member that has the claim. */
+  readonly holder: string | undefined
   /** The row of the notification log, if its version differs from the one that the member has. */
   readonly row: Uint8Array | undefined
 }
@@ -69,8 +71,8 @@ export interface ClaimAnswer {
 /** How long a member counts as alive after it has called `keepAlive`. */
 export const memberLifetime: Duration = 10 * second
 
-/** How long a claim lasts if it is neither prolonged nor released. */
-const claimDuration: Duration = 5 * second
+/** How long a claim lasts if it is neither prolonged nor released. Another member takes over within five seconds after a crash. */
+const claimDuration: Duration = 4.5 * second
 
 export class RedisDatabase {
   readonly #connection: RedisConnection
@@ -144,26 +146,30 @@ export class RedisDatabase {
    * @param known the row of each key in the notification log of this member
    */
   async claim(
-    { name, processId }: ClaimHolder,
+    holder: ClaimHolder,
     known: ReadonlyMap<string, StoredVersion | undefined>,
   ): Promise<ReadonlyMap<string, ClaimAnswer> | undefined> {
     const log = ['versions:notification log', 'rows:notification log']
     const keys = this.#keys('members', ...log, ...[...known.keys()].flatMap(claimKeys))
     const values = [...known].flatMap(([key, version]) => [key, version === undefined ? '' : textOf(version)])
-    const reply = await this.#connection.run(claim, keys, [name, processId, claimDuration, ...values])
+    const reply = await this.#connection.run(claim, keys, [holder.name, holderText(holder), claimDuration, ...values])
     if (reply === null) return undefined
-    const answers = (reply as readonly (readonly Reply[])[]).map(([refusedFor, failures, row]) => ({
+    const answers = (reply as readonly (readonly Reply[])[]).map(([refusedFor, failures, detail]) => ({
       refusedFor: Number(refusedFor) * millisecond,
       failures: Number(failures),
-      row: row instanceof Uint8Array ? row : undefined,
+      holder: refusedFor === 0 ? undefined : `${detail}`.split('\n')[1],
+      row: refusedFor === 0 && detail instanceof Uint8Array ? detail : undefined,
     }))
     return new Map([...known.keys()].map((key, index) => [key, answers[index] as ClaimAnswer]))
   }
 
   /** @param pauses for each key, the time until the next attempt after a failure, or undefined after a success */
-  async release({ processId }: ClaimHolder, pauses: ReadonlyMap<string, Duration | undefined>): Promise<void> {
+  async release(holder: ClaimHolder, pauses: ReadonlyMap<string, Duration | undefined>): Promise<void> {
     const values = [...pauses.values()].map((pause) => (pause === undefined ? -1 : Math.max(0, Math.round(pause))))
-    await this.#connection.run(release, this.#keys(...[...pauses.keys()].flatMap(claimKeys)), [processId, ...values])
+    await this.#connection.run(release, this.#keys(...[...pauses.keys()].flatMap(claimKeys)), [
+      holderText(holder),
+      ...values,
+    ])
   }
 
   #keys(...names: readonly string[]): readonly string[] {
@@ -178,6 +184,10 @@ export class RedisDatabase {
 function claimKeys(key: string): readonly [string, string] {
   const hash = (text: string): string => createHash('sha256').update(text).digest('base64url')
   return [`claim:${hash(key)}`, `recovery:${hash(integrationIn(key))}`]
+}
+
+function holderText({ processId, name }: ClaimHolder): string {
+  return `${processId}\n${name}`
 }
 
 /** The version of a row as it is in the database. */

@@ -115,8 +115,8 @@ end
 
 /**
  * Claims attempts, or prolongs the claims that the holder has. Returns two or three items for each claim: 0 if it is granted, or else how long
- * it is still refused; the number of failures; and the row of the notification log, if its version is not the known one. Returns nothing if
- * the member is unknown.
+ * it is still refused; the number of failures; and the holder if it is refused, or else the row of the notification log if its version is not the
+ * known one. Returns nothing if the member is unknown.
  *
  * Keys: the members, the versions and the rows of the notification log, then for each claim, the claim and the recovery of its integration.
  * Values: the name of the member, the holder of the claims, the duration of a claim, then the key of each row in the notification log and its
@@ -142,7 +142,7 @@ for i = 4, #KEYS, 2 do
     claim.isShortened = false
   end
   if remaining > 0 and claim.holder ~= me then
-    table.insert(answers, {remaining, claim.failures})
+    table.insert(answers, {remaining, claim.failures, claim.holder})
   else
     claim.holder = me
     write(KEYS[i], claim, duration)

@@ -4,7 +4,7 @@
 import type { FairScheduler } from '../../event-loop/fair-scheduler.ts'
 import { nextTurn } from '../../event-loop/next-turn.ts'
 import type { Instant } from '../../model/time/instant.ts'
-import type { SharedRow, SharedTable } from '../cluster.ts'
+import type { SharedTable } from '../cluster.ts'
 import type { ChangedRow, RedisDatabase, StoredVersion } from './redis-database.ts'
 
 /** The maximum number of rows that one command writes or reads. */
@@ -76,8 +76,15 @@ export class RedisTable {
   /** Reads those of the changed rows that this member needs. Rejects if the database fails. */
   async receive(changes: readonly ChangedRow[]): Promise<void> {
     const { table } = this.#options
-    const needed = changes.filter(({ kind, key, version }) => kind === table.kind && table.needs(key, version))
-    await this.#read(new Set(needed.map(({ key }) => key)))
+    const latest = new Map(changes.filter(({ kind }) => kind === table.kind).map(({ key, version }) => [key, version]))
+    const needed = new Set<string>()
+    for (const [key, version] of latest) {
+      if (table.needs(key, version)) needed.add(key)
+      // When two members write a row at once, the older version may come last. The versions of an alert have no such order.
+      else if (table.kind !== 'alerts') this.#writeIfNewer(key, version)
+    }
+    this.#writeSoon()
+    await this.#read(needed)
   }
 
   /**
@@ -105,17 +112,19 @@ export class RedisTable {
       if (expired.size > 0) await database.delete(table.kind, expired)
     }
     for (const key of [...table.keys()]) {
-      const row = table.find(key)
-      if (row !== undefined && this.#isMissing(row, stored.get(key))) this.#changed.add(key)
+      this.#writeIfNewer(key, stored.get(key))
       if (budget.countItem()) await budget.yield()
     }
     this.#writeSoon()
     await this.written()
   }
 
-  #isMissing({ key, version, expiresAt }: SharedRow, stored: string | undefined): boolean {
-    if (expiresAt <= this.#options.now() || version === stored) return false
-    return stored === undefined || this.#options.table.needs(key, version, stored)
+  /** @param stored the version in the database */
+  #writeIfNewer(key: string, stored: string | undefined): void {
+    const { table, now } = this.#options
+    const row = table.find(key)
+    if (row === undefined || row.version === stored || row.expiresAt <= now()) return
+    if (stored === undefined || table.needs(key, row.version, stored)) this.#changed.add(key)
   }
 
   async #read(keys: ReadonlySet<string>): Promise<void> {

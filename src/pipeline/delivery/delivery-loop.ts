@@ -34,6 +34,7 @@ import { type Duration, hour, type Instant } from '../../model/time/instant.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
 import type { NotificationLog } from '../../notification-log/notification-log.ts'
 import { Backoff } from './backoff.ts'
+import { DeliveryTurn } from './delivery-turn.ts'
 import { findUpdate, isOutdatedBy, type NotificationUpdate, senderOf } from './notification-update.ts'
 import type { Sender } from './sender.ts'
 
@@ -95,18 +96,14 @@ export class DeliveryLoop {
    * `current` in the state.
    */
   #latest: PendingNotification | undefined
-  /** Whether it is this instance's turn to notify. This stays true if a newer notification replaces the waiting one. */
-  #isMyTurn = false
-  /** Whether the loop has waited for its turn, and has made no attempt since. */
-  #hasWaited = false
-  /** The member that this instance has let notify first. Undefined if there was none, or if it is not known. */
-  #awaited: string | undefined
+  readonly #turn: DeliveryTurn
   #isCancelled = false
   #running: Promise<void> = Promise.resolve()
 
   constructor(options: DeliveryLoopOptions) {
     this.#options = options
     this.#backoff = new Backoff(options.random)
+    this.#turn = new DeliveryTurn(options)
   }
 
   get integration(): IntegrationRef {
@@ -122,7 +119,7 @@ export class DeliveryLoop {
     return new Promise((settle) => {
       this.drop()
       this.#latest = { notification, settle, isStarted: false, attempts: 0, lastFailure: undefined }
-      if (this.#state.name === 'idle') this.#running = this.#run()
+      if (this.#state.name === 'idle') this.#running = this.#run(this.#keyOf(this.#latest))
     })
   }
 
@@ -161,21 +158,17 @@ export class DeliveryLoop {
     return 'current' in this.#state ? this.#state.current : undefined
   }
 
-  async #run(): Promise<void> {
+  async #run(key: string): Promise<void> {
     try {
       while (this.#latest !== undefined) {
         const update = this.#compare(this.#latest)
         if (update === undefined) continue
-        const key = this.#keyOf(update.pending)
-        const turn = this.#isMyTurn ? undefined : this.#options.turns.take(key)
-        if (turn !== undefined) {
-          await this.#awaitTurn(turn, key)
+        const wait = this.#turn.take(key)
+        if (wait !== undefined) {
+          this.#state = { name: 'awaiting its turn', end: wait.end }
+          await wait.done
           continue
         }
-        this.#options.bus.emit({ type: 'turn taken', by: 'self', isTakeover: this.#isMyTurn })
-        this.#isMyTurn = true
-        this.#hasWaited = false
-        this.#options.turns.begin(key)
         this.#start(update.pending)
         if (update.alerts.length === 0) {
           await this.#record(update, update.previous)
@@ -186,6 +179,7 @@ export class DeliveryLoop {
         else await this.#sendWithPermit(permit, update.sender)
       }
     } finally {
+      this.#turn.release(key)
       this.#becomeIdle()
     }
   }
@@ -204,10 +198,7 @@ export class DeliveryLoop {
     const update = findUpdate(notification, { last, sendResolved: sender.sendResolved })
     const isOutdated = update !== undefined && isOutdatedBy(last, notification)
     if (update !== undefined && !isOutdated) return { ...update, pending, sender }
-    this.#endTurn(pending)
-    if (this.#hasWaited) bus.emit({ type: 'turn taken', by: 'other', isTakeover: false })
-    this.#hasWaited = false
-    this.#awaited = undefined
+    this.#turn.end(this.#keyOf(pending))
     const alerts = notification.alerts.map((alert) => ({ fingerprint: alert.labels.fingerprint, by: [] }))
     bus.emit({
       type: 'notification stopped',
@@ -218,21 +209,6 @@ export class DeliveryLoop {
       ...senderOf(last),
     })
     return this.#settle(pending, !isOutdated)
-  }
-
-  /** Enters the state `awaiting its turn`, until `turn` resolves or the loop is cancelled. */
-  async #awaitTurn(turn: Promise<boolean>, key: string): Promise<void> {
-    this.#hasWaited = true
-    this.#awaited = this.#options.turns.awaited?.(key)
-    this.#isMyTurn = await new Promise<boolean>((resolve) => {
-      this.#state = { name: 'awaiting its turn', end: () => resolve(false) }
-      void turn.then(resolve)
-    })
-  }
-
-  #endTurn(pending: PendingNotification): void {
-    this.#isMyTurn = false
-    this.#options.turns.end(this.#keyOf(pending))
   }
 
   #keyOf({ notification }: PendingNotification): string {
@@ -281,6 +257,7 @@ export class DeliveryLoop {
     this.#backoff.reset()
     const { integration, bus } = this.#options
     const { attempts } = pending
+    const { insteadOf } = this.#turn
     const took = this.#options.clock.now() - startedAt
     bus.emit({
       type: 'notification sent',
@@ -290,10 +267,9 @@ export class DeliveryLoop {
       alerts,
       attempts,
       took,
-      ...(this.#awaited !== undefined && { insteadOf: this.#awaited }),
+      ...(insteadOf !== undefined && { insteadOf }),
       ...(result.payload && { payload: result.payload }),
     })
-    this.#awaited = undefined
     await this.#record(update, result.data ?? previous)
   }
 
@@ -301,9 +277,8 @@ export class DeliveryLoop {
     pending.lastFailure = failure
     const { turns } = this.#options
     const key = this.#keyOf(pending)
-    this.#isMyTurn = false
     if (!failure.retry) {
-      turns.fail(key, 0)
+      this.#turn.fail(key, 0)
       this.#backoff.reset()
       this.#giveUp(pending, ' due to unrecoverable error')
       return
@@ -311,7 +286,7 @@ export class DeliveryLoop {
     const isReplaced = this.#latest !== pending
     if (isReplaced || this.#isCancelled) this.#giveUp(pending)
     if (this.#isCancelled) {
-      turns.fail(key, 0)
+      this.#turn.fail(key, 0)
       return
     }
     // The pause counts from the start of the attempt, as in Alertmanager. `took` is negative if the wall clock was set
@@ -319,7 +294,7 @@ export class DeliveryLoop {
     const took = this.#options.clock.now() - startedAt
     const pause = this.#backoff.next(turns.failures(key)) - Math.max(0, took)
     const wait = Math.max(0, pause, Math.min(failure.after ?? 0, maxRetryAfter))
-    turns.fail(key, wait)
+    this.#turn.fail(key, wait)
     await this.#backOff(wait)
   }
 
@@ -333,7 +308,7 @@ export class DeliveryLoop {
     const repeatInterval = notifyResolvedWhenMuted ? 0 : pending.notification.repeatInterval
     const at = clock.now()
     await log.record({ groupKey, integration, at, firing, resolved, repeatInterval, ...(data && { data }) })
-    this.#endTurn(pending)
+    this.#turn.end(this.#keyOf(pending))
     this.#settle(pending, true)
   }
 

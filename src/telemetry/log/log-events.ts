@@ -222,6 +222,12 @@ function logCluster({ bus, logger, clock }: LogListenerOptions): readonly (() =>
       const message = 'Two members of the cluster have the same name; set --cluster.peer-name'
       conflicts.pass((suppressed) => logger.warn(message, { peer, address, ...countOf(suppressed) }))
     }),
+    bus.on('cluster protocol differs', ({ peer, protocol }) =>
+      logger.warn(
+        'A cluster member has another protocol version and is treated as an Alertmanager; upgrade all members',
+        { peer, protocol },
+      ),
+    ),
     bus.on('cluster packets lost', ({ peer, address }) =>
       logger.warn('A cluster member answers by TCP, but not by UDP; allow both for the port of the cluster', {
         peer,

@@ -19,6 +19,8 @@ export class VirtualEngine {
   readonly #prefix: string
   /** How far the clock of the server is ahead of those of the members. */
   clockOffset: Duration = 0
+  /** By how much the members have corrected their clocks. */
+  readonly corrections = new Set<Duration | undefined>()
   /** How many commands wait for an answer. */
   #waiting = 0
   /** How many commands were sent. */
@@ -45,7 +47,7 @@ export class VirtualEngine {
       tables,
       random: () => 0.5,
       version: '1.0.0',
-      correctClock: () => undefined,
+      correctClock: (by) => this.corrections.add(by),
       name,
       address: `${name}:9093`,
       processId: `process of ${name}`,

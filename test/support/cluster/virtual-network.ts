@@ -1,6 +1,6 @@
 // A network between members in one process, in virtual time. Tests can take members off the network.
 
-import { duplexPair } from 'node:stream'
+import { Duplex } from 'node:stream'
 import type { MemberAddress } from '../../../src/cluster/memberlist/message.ts'
 import type { Transport, TransportHandlers } from '../../../src/cluster/memberlist/transport.ts'
 import type { Clock } from '../../../src/event-loop/clock.ts'
@@ -11,6 +11,8 @@ const latency = 1
 export class VirtualNetwork {
   readonly #clock: Clock
   readonly #members = new Map<string, TransportHandlers>()
+  /** The open connections, each with the IP address that has accepted it. */
+  readonly #sockets = new Map<Duplex, string>()
   /** IP addresses that can neither send nor receive. */
   readonly unreachable = new Set<string>()
   /** Set to true to lose all packets. Connections still work. */
@@ -36,7 +38,9 @@ export class VirtualNetwork {
         connect: async (to) => {
           const other = this.#members.get(to.ip)
           if (other === undefined || !this.#isReachable(address, to)) throw new Error('connection refused')
-          const [here, there] = duplexPair()
+          const [here, there] = socketPair(() => this.#isReachable(address, to))
+          this.#sockets.set(there, to.ip)
+          there.once('close', () => this.#sockets.delete(there))
           other.onConnection(there, address)
           return here
         },
@@ -45,7 +49,38 @@ export class VirtualNetwork {
     }
   }
 
+  /** Ends the connections to a member and takes it off the network, as a crash does. */
+  crash(ip: string): void {
+    this.unreachable.add(ip)
+    for (const [socket, to] of this.#sockets) if (to === ip) socket.destroy()
+  }
+
   #isReachable(from: MemberAddress, to: MemberAddress): boolean {
     return !this.unreachable.has(from.ip) && !this.unreachable.has(to.ip)
   }
+}
+
+/** Returns the two ends of a connection. It breaks when something is written while `isUp` is false. */
+function socketPair(isUp: () => boolean): readonly [Duplex, Duplex] {
+  const endFor = (other: () => Duplex): Duplex =>
+    new Duplex({
+      allowHalfOpen: false,
+      read: () => undefined,
+      write(bytes, _, done) {
+        if (!isUp()) return done(new Error('connection reset'))
+        other().push(bytes)
+        done()
+      },
+      final(done) {
+        other().push(null)
+        done()
+      },
+      destroy(error, done) {
+        other().push(null)
+        done(error)
+      },
+    })
+  const here: Duplex = endFor(() => there)
+  const there: Duplex = endFor(() => here)
+  return [here, there]
 }

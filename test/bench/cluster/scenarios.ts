@@ -147,19 +147,19 @@ export const clusterScenarios: Readonly<Record<string, ClusterScenario>> = {
       for (const name of names('Z', 12)) await site.silence(1, name)
       await sleep(500)
       await Promise.all(site.machines.map((machine) => site.kill(machine)))
-      const start = Date.now()
       for (const machine of site.machines) site.start(machine)
+      const sent = await until(async () => {
+        await site.post([{ alertname: 'N' }])
+        await sleep(50)
+        return lost(site, 'N', 1) === 0
+      })
       await site.ready()
-      const ready = (Date.now() - start) / 1000
-      await fire(site, 'N', 1)
-      const sent = (Date.now() - start) / 1000
       await site.post(names('O', 50).map((alertname) => ({ alertname })))
       await sleep(12_000)
       const silences = (await site.get(0, '/api/v2/silences')) as readonly unknown[]
       return {
         'sent again': site.receiver.duplicates('O'),
         'silences lost': 12 - silences.length,
-        'ready after': seconds(ready),
         'a new group sent after': seconds(sent),
       }
     },

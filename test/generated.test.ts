@@ -8,12 +8,14 @@ import { configJsonSchema, testFileJsonSchema, viewsJsonSchema } from './support
 import { flagReference } from './support/generators/flag-reference.ts'
 import { openApiDocument } from './support/generators/openapi.ts'
 import { receiverReference } from './support/generators/receiver-reference.ts'
+import { webConfigReference } from './support/generators/web-config-reference.ts'
 
 test.each([
   ['docs/reference/flags.gen.md', flagReference],
   ['docs/reference/cli.md', cliReference],
   ['docs/reference/openapi.gen.json', openApiDocument],
   ['docs/reference/receivers.md', () => receiverReference()],
+  ['docs/reference/web-config.gen.md', webConfigReference],
   ['config/alertmanager.schema.json', () => configJsonSchema()],
   ['config/views.schema.json', viewsJsonSchema],
   ['config/test-file.schema.json', testFileJsonSchema],

@@ -1,15 +1,10 @@
 // Requests every route with every method, over each protocol, with each kind of credentials.
 
-import { once } from 'node:events'
-import http from 'node:http'
-import { connect as connectHttp2 } from 'node:http2'
-import https from 'node:https'
 import { hashSync } from 'bcryptjs'
 import { expect, test } from 'vitest'
-import { authority, tlsConfig, webServer } from '../../test/support/servers/listening-server.ts'
+import { tlsConfig, webServer } from '../../test/support/servers/listening-server.ts'
+import { methods, protocols } from '../../test/support/servers/status-clients.ts'
 import { managementRoutes, tocsinRoot, tocsinRoutes, v2Root, v2Routes } from './routes.ts'
-
-const methods = ['GET', 'HEAD', 'POST', 'DELETE', 'PUT', 'PATCH', 'OPTIONS'] as const
 
 /**
  * The expected status of each method, in the order of `methods`. The requests have no body, no silence has the requested id, and the
@@ -33,6 +28,7 @@ const statuses: Readonly<Record<string, readonly number[]>> = {
   '/api/v2/silences': [200, 405, 422, 405, 405, 405, 405],
   '/api/v2/status': [200, 405, 405, 405, 405, 405, 405],
   '/api/tocsin/v1/groups': [200, 405, 405, 405, 405, 405, 200],
+  '/api/tocsin/v1/identity': [200, 405, 405, 405, 405, 405, 200],
   '/api/tocsin/v1/receivers': [200, 405, 405, 405, 405, 405, 200],
   '/api/tocsin/v1/routes': [200, 405, 405, 405, 405, 405, 200],
   '/api/tocsin/v1/operation': [200, 405, 405, 405, 405, 405, 200],
@@ -68,48 +64,8 @@ const credentials = {
   right: `Basic ${btoa('alice:secret')}`,
 }
 
-interface Sent {
-  readonly method: string
-  readonly path: string
-  readonly headers: Readonly<Record<string, string>>
-}
-
-/** Opens a client for a port. The client sends requests, and returns the status of each response. */
-type OpenClient = (port: number) => ((sent: Sent) => Promise<number>) & Disposable
-
-const protocols: Readonly<Record<string, { readonly config: string; readonly open: OpenClient }>> = {
-  'HTTP/1.1': { config: '', open: (port) => http1Client(http, port) },
-  'HTTP/1.1 over TLS': { config: tlsConfig, open: (port) => http1Client(https, port) },
-  'HTTP/2': { config: tlsConfig, open: http2Client },
-}
-
-function http1Client({ request, Agent }: typeof http | typeof https, port: number): ReturnType<OpenClient> {
-  const agent = new Agent({ keepAlive: true })
-  const send = async (sent: Sent): Promise<number> => {
-    const outgoing = request({ host: '127.0.0.1', port, ca: authority.cert, agent, ...sent })
-    outgoing.end()
-    const [response] = await once(outgoing, 'response')
-    // The live stream never ends.
-    if (response.headers['content-type'] === 'text/event-stream') response.destroy()
-    else await once(response.resume(), 'end')
-    return response.statusCode
-  }
-  return Object.assign(send, { [Symbol.dispose]: () => agent.destroy() })
-}
-
-function http2Client(port: number): ReturnType<OpenClient> {
-  const session = connectHttp2(`https://127.0.0.1:${port}`, { ca: authority.cert })
-  const send = async ({ method, path, headers }: Sent): Promise<number> => {
-    const stream = session.request({ ...headers, ':method': method, ':path': path }, { endStream: true })
-    const [response] = await once(stream, 'response')
-    stream.close()
-    return response[':status']
-  }
-  return Object.assign(send, { [Symbol.dispose]: () => session.destroy() })
-}
-
-test.each(Object.entries(protocols))('every route over %s', async (_, { config, open }) => {
-  await using server = await webServer(config + users)
+test.each(Object.entries(protocols))('every route over %s', async (_, { isTls, open }) => {
+  await using server = await webServer((isTls ? tlsConfig : '') + users)
   using send = open(server.port)
   for (const [route, expected] of Object.entries(statuses)) {
     const path = route.replace(':silenceID', '00000000-0000-4000-8000-000000000000')

@@ -1,4 +1,4 @@
-// The paths of the server, with their methods.
+// The paths of the server, with their methods. access/route-permissions.ts says who may use them.
 
 export type Method = 'GET' | 'HEAD' | 'POST' | 'DELETE'
 
@@ -21,6 +21,7 @@ export const v2Routes = {
 /** The routes of Tocsin's own API, below /api/tocsin/v1. */
 export const tocsinRoutes = {
   '/groups': ['GET'],
+  '/identity': ['GET'],
   '/receivers': ['GET'],
   '/routes': ['GET'],
   '/operation': ['GET'],
@@ -45,6 +46,16 @@ export const managementRoutes = {
   '/api/v1/alerts': ['GET', 'POST'],
   '/api/v1/silences': ['GET', 'POST'],
   '/api/v1/silence/:silenceID': ['GET', 'DELETE'],
+} as const satisfies RouteTable
+
+/** The routes of OpenID Connect. They exist only while the web configuration enables it. */
+export const loginRoutes = {
+  '/-/login': ['GET'],
+  '/-/login/callback': ['GET'],
+  '/-/logout': ['POST'],
+  '/-/logout/done': ['GET'],
+  '/-/logout/back-channel': ['POST'],
+  '/-/logout/front-channel': ['GET'],
 } as const satisfies RouteTable
 
 /** Returns the methods that a path supports; undefined when no route matches the path. */

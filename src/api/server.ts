@@ -1,11 +1,16 @@
 // Creates the HTTP server, a fastify instance with one plugin for each concern. listen.ts opens the ports.
 
-import fastify, { type FastifyError, type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify'
+import fastify, {
+  type FastifyError,
+  type FastifyInstance,
+  type FastifyPluginCallback,
+  type FastifyReply,
+  type FastifyRequest,
+} from 'fastify'
 import type { ApiDeps } from './api-deps.ts'
 import { managementRoutes } from './management-routes.ts'
 import { PageFiles } from './page/page-files.ts'
 import { pageRoutes } from './page/page-routes.ts'
-import { accessCheck } from './plugins/access-check.ts'
 import { notFound } from './plugins/not-found.ts'
 import { pipelinedRequests } from './plugins/pipelined-requests.ts'
 import { redirects } from './plugins/redirects.ts'
@@ -19,13 +24,18 @@ import { errorText, redirect } from './response/text-response.ts'
 import { tocsinRoot, v2Root } from './routes.ts'
 import { tocsinApi } from './tocsin/tocsin-api.ts'
 import { v2Api } from './v2/v2-api.ts'
-import type { AccessControl } from './web/access-control.ts'
 
 /** The server before it listens on a port. Tests can send requests to it with `inject`. */
 export type ApiServer = FastifyInstance
 
-/** @param accessControl undefined when there is no web configuration file; the server then accepts every client */
-export function createServer(deps: ApiDeps, accessControl?: AccessControl): ApiServer {
+/** The plugins that apply the web configuration: the check of every request, and the routes of logins. See `accessCheck`. */
+export interface AccessPlugins {
+  readonly check: FastifyPluginCallback<{ readonly routePrefix: string }>
+  readonly routes: FastifyPluginCallback<{ readonly deps: ApiDeps }>
+}
+
+/** @param access undefined when there is no web configuration file; the server then accepts every client */
+export function createServer(deps: ApiDeps, access?: AccessPlugins): ApiServer {
   const { options, observer, traceRequest } = deps
   const routePrefix = options.routePrefix === '/' ? '' : options.routePrefix
   const server = fastify({
@@ -50,7 +60,7 @@ export function createServer(deps: ApiDeps, accessControl?: AccessControl): ApiS
   // The hooks of these plugins run in the order of registration, which is also the order of Alertmanager's checks.
   server.register(pipelinedRequests)
   if (traceRequest !== undefined) server.register(tracedRequests, { traceRequest })
-  if (accessControl !== undefined) server.register(accessCheck, { accessControl })
+  if (access !== undefined) server.register(access.check, { routePrefix })
   server.register(requestLimits, deps)
   if (observer !== undefined) server.register(requestMetrics, { observer })
   server.register(redirects, { routePrefix })
@@ -58,6 +68,7 @@ export function createServer(deps: ApiDeps, accessControl?: AccessControl): ApiS
   server.register(v2Api, { prefix: routePrefix + v2Root, context })
   server.register(tocsinApi, { prefix: routePrefix + tocsinRoot, context })
   if (page !== undefined) server.register(pageRoutes, { prefix: routePrefix, page })
+  if (access !== undefined) server.register(access.routes, { prefix: routePrefix, deps })
   server.register(managementRoutes, { prefix: routePrefix, deps, hasPage: page !== undefined })
   if (routePrefix !== '') {
     server.get('/', { config: { handler: '/' } }, (request, reply) =>

@@ -9,9 +9,6 @@ import { type Listeners, listen } from '../api/listen.ts'
 import { LiveFeed } from '../api/live/live-feed.ts'
 import { ViewsFile } from '../api/page/views-file.ts'
 import { type ApiServer, createServer } from '../api/server.ts'
-import { AccessControl } from '../api/web/access-control.ts'
-import type { ComparePassword } from '../api/web/password-queue.ts'
-import type { WebConfigFile } from '../api/web/web-config-file.ts'
 import { CorrectedClock } from '../cluster/corrected-clock.ts'
 import { SharedAlerts } from '../cluster/tables/shared-alerts.ts'
 import { sharedNotificationLog } from '../cluster/tables/shared-notification-log.ts'
@@ -301,11 +298,21 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   }
   const onInvalidConfig = (error: unknown): void =>
     logger.error('The web configuration file is invalid', { err: error })
-  const webConfig = options.web.configFile === '' ? undefined : await openWebConfig(options.web.configFile)
   const logins = opened.use(new WorkerPool<WorkerJobs>({ clock, file: workerFile }))
-  const comparePassword: ComparePassword = (input, signal) => logins.run('comparePassword', input, { signal })
-  const accessControl = webConfig && new AccessControl({ file: webConfig, clock, comparePassword, onInvalidConfig })
-  const server = createServer(deps, accessControl)
+  // The module is imported only if it is needed, because Node.js' TLS is slow to load.
+  const webModule = options.web.configFile === '' ? undefined : await import('../api/access/open-web-config.ts')
+  const web = webModule?.openWebConfig(options.web.configFile, {
+    clock,
+    bus,
+    network,
+    storage,
+    onInvalidConfig,
+    corsOrigin: options.web.corsOrigin,
+    externalURL: () => externalURL,
+    comparePassword: (input, signal) => logins.run('comparePassword', input, { signal }),
+  })
+  const webConfig = web?.file
+  const server = createServer(deps, web?.access)
   opened.defer(() => server.close())
 
   const resources = opened.move()
@@ -329,15 +336,6 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
       await resources.disposeAsync()
     },
   }
-}
-
-/**
- * Opens the web configuration file. The module is imported only if there is such a file, because Node.js' TLS is slow
- * to load. Throws an Error if the file is invalid.
- */
-async function openWebConfig(path: string): Promise<WebConfigFile> {
-  const { WebConfigFile } = await import('../api/web/web-config-file.ts')
-  return new WebConfigFile(path)
 }
 
 /**

@@ -30,6 +30,20 @@ export interface GroupRef {
   readonly receiver: string
 }
 
+/** Who has made a change. Empty if the client was not authenticated, or if another member of the cluster has made the change. */
+export interface Attribution {
+  readonly author?: string
+  /** The reason that an admin gave for a silence that breaks the silence policy. */
+  readonly overrideReason?: string
+}
+
+/** A client of the HTTP server. */
+export interface ClientRef {
+  readonly address: string
+  /** Undefined if the client is not authenticated. `source` is a key of the web configuration, such as `oidc`. */
+  readonly identity: { readonly name: string; readonly source: string } | undefined
+}
+
 export type TocsinEvent =
   | { readonly type: 'alerts received'; readonly firing: number; readonly resolved: number; readonly apiVersion: 'v2' }
   | { readonly type: 'alert invalid'; readonly apiVersion: 'v2'; readonly reason: string }
@@ -110,14 +124,14 @@ export type TocsinEvent =
       /** Returns what the last attempt sent, without secrets. Absent if it sent nothing. */
       readonly payload?: () => string
     }
-  | {
+  | (Attribution & {
       readonly type: 'silence set'
       readonly silence: Silence
       readonly previous: Silence | undefined
       /** True if another member of the cluster has made the change. */
       readonly isReplicated?: boolean
-    }
-  | { readonly type: 'silence expired'; readonly silence: Silence }
+    })
+  | (Attribution & { readonly type: 'silence expired'; readonly silence: Silence })
   | { readonly type: 'silence removed'; readonly id: string }
   | {
       /** Emitted after a query of the silences or the notification log. */
@@ -172,6 +186,25 @@ export type TocsinEvent =
       readonly at: Instant
     }
   | { readonly type: 'config refused'; readonly file: string; readonly error: string; readonly at: Instant }
+  | {
+      /** Emitted after each allowed request that can change something, if the web configuration has the section `tocsin`. */
+      readonly type: 'write requested'
+      readonly client: ClientRef
+      readonly method: string
+      readonly path: string
+      readonly isPostOfAlerts: boolean
+      /** Undefined if the client has disconnected before the response. The change may have been made all the same. */
+      readonly status: number | undefined
+    }
+  | {
+      readonly type: 'access denied'
+      readonly client: ClientRef
+      /** One of a few fixed texts, such as `invalid credentials`. */
+      readonly reason: string
+      readonly message: string
+    }
+  | { readonly type: 'session changed'; readonly change: 'login' | 'logout'; readonly client: ClientRef }
+  | { readonly type: 'identity provider failed'; readonly source: 'oidc' | 'kubernetes'; readonly error: string }
   | {
       /** Emitted for each event that the event recorder has passed to an output, or could not write. */
       readonly type: 'event recorded'

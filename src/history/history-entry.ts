@@ -72,6 +72,9 @@ export interface HistoryDetails {
   readonly matchers?: readonly string[]
   readonly createdBy?: string
   readonly comment?: string
+  /** The authenticated user who has changed the silence, and the reason if an admin has overridden the silence policy. */
+  readonly author?: string
+  readonly overrideReason?: string
   /** The path of the configuration file, and the value of the metric alertmanager_config_hash. */
   readonly file?: string
   readonly hash?: number

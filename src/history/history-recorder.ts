@@ -7,7 +7,6 @@ import { type Alert, isResolvedAt } from '../model/alert.ts'
 import type { Fingerprint } from '../model/labels/fingerprint.ts'
 import type { LabelSet } from '../model/labels/label-set.ts'
 import type { Notification } from '../model/notification.ts'
-import type { Silence } from '../model/silence.ts'
 import { type Duration, hour, type Instant } from '../model/time/instant.ts'
 import {
   type HistoryAlert,
@@ -105,10 +104,10 @@ export class HistoryRecorder implements AsyncDisposable {
           payload: this.#payloadText(payload),
         }),
       ),
-      bus.on('silence set', ({ silence, previous }) =>
-        this.#record(previous === undefined ? 'silence created' : 'silence changed', { details: describe(silence) }),
+      bus.on('silence set', (event) =>
+        this.#record(event.previous ? 'silence changed' : 'silence created', { details: describe(event) }),
       ),
-      bus.on('silence expired', ({ silence }) => this.#record('silence expired', { details: describe(silence) })),
+      bus.on('silence expired', (event) => this.#record('silence expired', { details: describe(event) })),
       bus.on('config loaded', ({ file, hash }) => this.#configLoaded(file, hash)),
       bus.on('config refused', ({ file, error }) =>
         this.#record('config refused', { details: { file, error: error.slice(0, maxConfigError) } }),
@@ -334,15 +333,12 @@ function integrationText(integration: IntegrationRef | undefined): string {
   return integration === undefined ? '' : `${integration.name}[${integration.index}]`
 }
 
-function describe({
-  id,
-  matchers,
-  startsAt,
-  endsAt,
-  createdBy,
-  comment,
-}: Silence): NonNullable<HistoryEntry['details']> {
+function describe(event: EventOf<'silence set' | 'silence expired'>): NonNullable<HistoryEntry['details']> {
+  const { author, overrideReason } = event
+  const { id, matchers, startsAt, endsAt, createdBy, comment } = event.silence
   return {
+    ...(author !== undefined && { author }),
+    ...(overrideReason !== undefined && { overrideReason }),
     silence: id,
     matchers: matchers.map(String),
     startsAt: startsAt.text,

@@ -129,6 +129,11 @@ export class DecodeContext {
     this.#origins.set(value, origin)
   }
 
+  /** Whether the mapping of a decoded object has a key, even one without a value. */
+  hasKey(value: object, key: string): boolean {
+    return this.#origins.get(value)?.entries.has(key) === true
+  }
+
   /**
    * Returns the position of the value that a decoded object has at `key`. Returns the position of the object if `key` is undefined or
    * absent.

@@ -111,3 +111,24 @@ export function lazy<T>(field: () => Field<T>, zero: T): Field<T> {
     isZero: (value) => field().isZero(value),
   }
 }
+
+/**
+ * Adds a check to a field.
+ * @param findProblem called when the field itself has found no problem; returns a message and a hint when it finds one
+ */
+export function checked<T>(
+  field: Field<T>,
+  findProblem: (value: T) => readonly [message: string, hint: string] | undefined,
+): Field<T> {
+  return {
+    ...field,
+    decode(node, context) {
+      const { diagnostics } = context
+      const previousProblems = diagnostics.problemCount
+      const value = field.decode(node, context)
+      const problem = diagnostics.problemCount === previousProblems ? findProblem(value) : undefined
+      if (problem !== undefined) diagnostics.report(node, ...problem)
+      return value
+    },
+  }
+}

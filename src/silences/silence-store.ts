@@ -17,6 +17,7 @@ import { isLater } from '../model/time/timestamp.ts'
 import type { Storage, Table } from '../storage/storage.ts'
 import { StorageError } from '../storage/storage-error.ts'
 import { ChangeQueue } from './change-queue.ts'
+import type { Admission, SetResult, SilenceRefusal, WriteContext } from './silence-change.ts'
 import { SilenceIndex } from './silence-index.ts'
 import { decodeSilence, encodeSilence, type SilenceRow, silenceRow, withLatestExpiry } from './silence-row.ts'
 import {
@@ -60,15 +61,6 @@ export interface SilenceStoreOptions {
   /** Runs the job `validateLargeMatchers` in a worker thread. */
   readonly validateLargeMatchers?: (input: MatchersInput) => Promise<Refused | undefined>
 }
-
-/** The reason why the store refused a change. The message is Alertmanager's, if Alertmanager has one for this case. */
-export interface SilenceRefusal {
-  readonly ok: false
-  readonly code: 'not found' | 'invalid' | 'storage'
-  readonly message: string
-}
-
-export type SetResult = { readonly ok: true; readonly id: string } | SilenceRefusal
 
 const notFound: SilenceRefusal = { ok: false, code: 'not found', message: 'silence not found' }
 
@@ -176,24 +168,26 @@ export class SilenceStore {
    * would alter what was silenced in the past, the old silence expires, and a new silence with another id replaces it.
    * Follows Alertmanager's silence/silence.go (Set).
    */
-  set(input: SilenceInput): Promise<SetResult> {
+  set(input: SilenceInput, admit?: Admission): Promise<SetResult> {
     const id = input.id ?? ''
-    return id === '' ? this.#set(input) : this.#pendingChanges.run(id, () => this.#set(input))
+    return id === '' ? this.#set(input, admit) : this.#pendingChanges.run(id, () => this.#set(input, admit))
   }
 
   /**
    * Expires a silence now. A silence that has already expired does not change. Follows Alertmanager's
    * silence/silence.go (Expire).
    */
-  expire(id: string): Promise<'ok' | SilenceRefusal> {
+  expire(id: string, admit?: Admission): Promise<'ok' | SilenceRefusal> {
     return this.#pendingChanges.run(id, async () => {
       const silence = this.get(id)
       if (silence === undefined) return notFound
+      const admitted = admit === undefined ? {} : await admit({ draft: undefined, previous: silence })
+      if ('code' in admitted) return admitted
       const expired = expireSilence(silence, this.#options.clock.now())
       if (expired === undefined) return 'ok'
       const refusal = await this.#persist([expired])
       if (refusal !== undefined) return refusal
-      this.#options.bus.emit({ type: 'silence expired', silence: expired })
+      this.#options.bus.emit({ type: 'silence expired', silence: expired, ...admitted })
       return 'ok'
     })
   }
@@ -287,7 +281,7 @@ export class SilenceStore {
     return removed.length
   }
 
-  async #set(input: SilenceInput): Promise<SetResult> {
+  async #set(input: SilenceInput, admit: Admission | undefined): Promise<SetResult> {
     const matchers = await this.#validateMatchers(input.matchers)
     const now = this.#options.clock.now()
     const draft = validateSilence(input, matchers, now)
@@ -295,8 +289,10 @@ export class SilenceStore {
     const id = input.id ?? ''
     const previous = this.get(id)
     if (id !== '' && previous === undefined) return notFound
-    if (previous !== undefined && canUpdate(previous, draft, now)) return this.#update(previous, draft, now)
-    return this.#create(draft, previous, now)
+    const by = admit === undefined ? {} : await admit({ draft, previous })
+    if ('code' in by) return by
+    if (previous !== undefined && canUpdate(previous, draft, now)) return this.#update(previous, draft, { now, by })
+    return this.#create(draft, previous, { now, by })
   }
 
   async #validateMatchers(matchers: readonly MatcherInput[]): Promise<readonly Matcher[] | Refused> {
@@ -308,17 +304,17 @@ export class SilenceStore {
     return refused ?? inputs.map(({ type, name, value }) => Matcher.lazy(type, name, value))
   }
 
-  async #update(previous: Silence, draft: SilenceDraft, now: Instant): Promise<SetResult> {
+  async #update(previous: Silence, draft: SilenceDraft, { now, by }: WriteContext): Promise<SetResult> {
     const { id } = previous
     const updatedAt = updateTime(previous, now)
     const silence: Silence = { ...previous, ...createSilence(draft, { id, now }), updatedAt, startsAt: draft.startsAt }
     const refusal = this.#checkSize(silence) ?? (await this.#persist([silence]))
     if (refusal !== undefined) return refusal
-    this.#options.bus.emit({ type: 'silence set', silence, previous })
+    this.#options.bus.emit({ type: 'silence set', silence, previous, ...by })
     return { ok: true, id }
   }
 
-  async #create(draft: SilenceDraft, replaced: Silence | undefined, now: Instant): Promise<SetResult> {
+  async #create(draft: SilenceDraft, replaced: Silence | undefined, { now, by }: WriteContext): Promise<SetResult> {
     const { limits, bus } = this.#options
     const count = this.#rows.size + this.#pendingCreations
     if (limits.maxSilences > 0 && count + 1 > limits.maxSilences) {
@@ -333,8 +329,8 @@ export class SilenceStore {
       () => this.#pendingCreations--,
     )
     if (refusal !== undefined) return refusal
-    if (expired !== undefined) bus.emit({ type: 'silence expired', silence: expired })
-    bus.emit({ type: 'silence set', silence, previous: undefined })
+    if (expired !== undefined) bus.emit({ type: 'silence expired', silence: expired, ...by })
+    bus.emit({ type: 'silence set', silence, previous: undefined, ...by })
     return { ok: true, id: silence.id }
   }
 

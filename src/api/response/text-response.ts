@@ -20,6 +20,11 @@ export function errorText(status: number, text: string, headers: Readonly<Record
   }
 }
 
+/** Escapes a text for the content of an HTML element, or for an attribute in quotes. */
+export function escapeHtml(text: string): string {
+  return text.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`)
+}
+
 const redirectNames = { 301: 'Moved Permanently', 302: 'Found', 307: 'Temporary Redirect' } as const
 
 /**
@@ -31,10 +36,9 @@ export function redirect(method: string, status: keyof typeof redirectNames, tar
   // Browsers read a backslash as a slash. A redirect to `/\host` would therefore lead to another host, like one to `//host`.
   const location = path.replaceAll('\\', '%5C') + target.slice(path.length)
   if (method !== 'GET' && method !== 'HEAD') return { status, headers: { location }, body: '' }
-  const href = location.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`)
   return {
     status,
     headers: { location, 'content-type': 'text/html; charset=utf-8' },
-    body: `<a href="${href}">${redirectNames[status]}</a>.\n\n`,
+    body: `<a href="${escapeHtml(location)}">${redirectNames[status]}</a>.\n\n`,
   }
 }

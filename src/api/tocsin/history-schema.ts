@@ -54,6 +54,10 @@ export interface WireHistoryEntry {
   readonly matchers?: readonly string[]
   readonly createdBy?: string
   readonly comment?: string
+  /** The authenticated user who has created, changed or expired the silence. */
+  readonly author?: string
+  /** Why an admin has overridden the silence policy. */
+  readonly overrideReason?: string
   /** The path of the configuration file. */
   readonly file?: string
   /** The value that the metric alertmanager_config_hash had with this configuration. */

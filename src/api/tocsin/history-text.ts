@@ -4,7 +4,8 @@ import { type StoredEntry, sentByOther } from '../../history/history-entry.ts'
 
 /** Returns a sentence in the past tense, such as `webhook[0] of team was notified: first notification.` */
 export function historyText({ kind, receiver, integration, times, details = {} }: StoredEntry): string {
-  const { reason, by = [], error, comment, createdBy, file, attempts, insteadOf } = details
+  const { reason, by = [], error, comment, createdBy, file, attempts, insteadOf, author, overrideReason } = details
+  const override = overrideReason === undefined ? '' : `, overriding the silence policy (${overrideReason})`
   const target = integration === undefined ? receiver : `${integration} of ${receiver}`
   const why = error === undefined ? '' : `: ${error}`
   switch (kind) {
@@ -33,10 +34,11 @@ export function historyText({ kind, receiver, integration, times, details = {} }
     case 'notification failed':
       return `${target} could not be notified after ${attempts === 1 ? 'an attempt' : `${attempts} attempts`}${why}`
     case 'silence created':
-      return `${createdBy} created a silence: ${comment}`
+      return `${createdBy} created a silence${override}: ${comment}`
     case 'silence changed':
-      return `${createdBy} changed a silence: ${comment}`
+      return `${createdBy} changed a silence${override}: ${comment}`
     case 'silence expired':
+      if (author !== undefined) return `${author} expired a silence of ${createdBy}: ${comment}`
       return `A silence of ${createdBy} expired: ${comment}`
     case 'config loaded':
       return `The configuration ${file} was loaded.`

@@ -7,6 +7,30 @@ import type { WireHistoryEntry } from './history-schema.ts'
 export type * from './history-schema.ts'
 export type * from './views-schema.ts'
 
+/** The response of GET /api/tocsin/v1/identity: who the client is, and what it may do. */
+export interface WireIdentity {
+  /** Becomes `createdBy` of the client's silences. Absent if the server does not identify its clients. */
+  readonly name?: string
+  /** The key of the web configuration by which the client was authenticated, such as `oidc`. */
+  readonly source?: string
+  readonly role: 'viewer' | 'silencer' | 'admin'
+  /** A silence must stay within one of these. Absent if the role has no bounds. */
+  readonly bounds?: readonly WireBounds[]
+  /** Present for a session. Requests that change something need it in the header X-CSRF-Token. */
+  readonly csrfToken?: string
+}
+
+/** The matchers of one role binding, such as `team="db"`. */
+export interface WireBounds {
+  readonly matchers: readonly string[]
+}
+
+/** The response of POST /-/logout. */
+export interface WireLogout {
+  /** Where the browser goes next. */
+  readonly location: string
+}
+
 /**
  * The response of GET /api/tocsin/v1/groups. With `?alerts=false`, the list `alerts` is empty, and all other fields stay the same. With
  * `?window=500`, a server with many alerts sends only the first ones, and the response may be up to 5 seconds old. `cursor` says whether a change in

@@ -6,6 +6,7 @@ import { promisify } from 'node:util'
 import { createGzip, gzip } from 'node:zlib'
 import type { FastifyPluginCallback, FastifyReply, FastifyRequest } from 'fastify'
 import { packageFile } from '../../package-files.ts'
+import { wireIdentity } from '../access/wire-identity.ts'
 import type { ApiContext } from '../api-context.ts'
 import type { ApiDeps } from '../api-deps.ts'
 import { Query } from '../query.ts'
@@ -42,6 +43,7 @@ export const tocsinApi: FastifyPluginCallback<{ readonly context: ApiContext }> 
       if (isShared && acceptsGzip(request)) sendCompressed(reply, await shared.get(request.url, () => compress(json())))
       else sendJson(request, reply, Readable.from(json()))
     },
+    '/identity': (request, reply) => sendValue(request, reply, wireIdentity(request.caller)),
     '/receivers': (request, reply) => sendValue(request, reply, receiverRecords(deps)),
     '/routes': (request, reply) => sendValue(request, reply, routeTree(deps)),
     '/operation': (request, reply) => sendValue(request, reply, operationOf(deps)),

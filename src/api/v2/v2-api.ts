@@ -69,7 +69,13 @@ function toFastifyHandler(handle: Handler, bodies: BodyReader): RouteHandlerMeth
   return async (request, reply) => {
     const { silenceID = '' } = request.params as { readonly silenceID?: string }
     const respond = (body?: Buffer): ApiResponse | Promise<ApiResponse> =>
-      handle({ query: Query.of(request.url), silenceID, body, isAborted: () => isAborted(reply) })
+      handle({
+        query: Query.of(request.url),
+        silenceID,
+        body,
+        caller: request.caller,
+        isAborted: () => isAborted(reply),
+      })
     try {
       sendApiResponse(reply, await (request.method === 'POST' ? bodies.withBody(request, respond) : respond()))
     } catch (error) {

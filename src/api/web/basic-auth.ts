@@ -71,7 +71,8 @@ function cache(keys: Set<string>, key: string): void {
   keys.add(key)
 }
 
-function parseCredentials(authorization: string | undefined): Credentials | undefined {
+/** Returns undefined unless the value of an Authorization header has a user name and a password. */
+export function parseCredentials(authorization: string | undefined): Credentials | undefined {
   const encoded = /^basic ([A-Za-z0-9+/]*={0,2})$/i.exec(authorization ?? '')?.[1]
   if (encoded === undefined) return undefined
   const text = Buffer.from(encoded, 'base64').toString()

@@ -1,4 +1,4 @@
-// The rate_limit of the web configuration: a token bucket that all clients share.
+// A token bucket, for the rate limits of the web configuration.
 
 import type { Clock } from '../../event-loop/clock.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
@@ -17,6 +17,11 @@ export class RateLimiter {
     this.#burst = limit.burst
     this.#tokens = limit.burst
     this.#refilledAt = clock.now()
+  }
+
+  /** How long after a refused request the next one is accepted. */
+  get retryAfter(): Duration {
+    return (1 - this.#tokens) * this.#interval
   }
 
   /** Returns false when the request exceeds the limit. */

@@ -1,5 +1,6 @@
 // Converts the TLS settings of the web configuration to options of Node.js, and checks client certificates.
 
+import { constants } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import {
   createSecureContext,
@@ -9,7 +10,7 @@ import {
   type TLSSocket,
 } from 'node:tls'
 import { cipherNames, curveNames, tls13Ciphers } from './tls-names.ts'
-import type { TlsServerConfig } from './web-config.ts'
+import { type TlsServerConfig, verifiesClients } from './web-config.ts'
 
 const versions: Readonly<Record<string, SecureVersion>> = {
   TLS10: 'TLSv1',
@@ -41,6 +42,8 @@ export function tlsOptions(config: TlsServerConfig): SecureContextOptions {
       ? {}
       : { ecdhCurve: config.curvePreferences.map((name) => curveNames[name]).join(':') }),
     honorCipherOrder: config.preferServerCipherSuites,
+    // In a renegotiation, a client could replace its verified certificate by any other. Go's servers do not renegotiate either.
+    secureOptions: constants.SSL_OP_NO_RENEGOTIATION,
   }
   try {
     createSecureContext(options)
@@ -86,8 +89,7 @@ export function acceptsClient(
   const hasCertificate = certificate.raw !== undefined
   const type = config.clientAuthType
   if (!hasCertificate) return type === 'RequestClientCert' || type === 'VerifyClientCertIfGiven'
-  const needsVerification = type === 'VerifyClientCertIfGiven' || type === 'RequireAndVerifyClientCert'
-  if (needsVerification && !socket.authorized) return false
+  if (verifiesClients(config) && !socket.authorized) return false
   if (config.clientAllowedSans.length === 0) return true
   return parseAlternativeNames(certificate.subjectaltname ?? '').some((name) => config.clientAllowedSans.includes(name))
 }

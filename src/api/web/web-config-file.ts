@@ -1,4 +1,4 @@
-// Loads the file of --web.config.file. Loads it again when the file, or a certificate that it names, has changed.
+// Loads the file of --web.config.file. Loads it again when the file, or a certificate or secret that it names, has changed.
 
 import { statSync } from 'node:fs'
 import type { SecureContextOptions } from 'node:tls'
@@ -19,7 +19,7 @@ export interface WebSettings {
 
 interface LoadedSettings {
   readonly settings: WebSettings
-  /** The configuration file and the certificates that it names. */
+  /** The configuration file and the certificates and secrets that it names. */
   readonly files: readonly string[]
   /** The inode, size and modification time of each file when it was read. */
   readonly stamp: string
@@ -53,12 +53,13 @@ function loadSettings(file: string, previous?: SecureContextOptions): LoadedSett
   // The stamp is taken before the file is read. If the file changes in between, the next call of `load` reads it again.
   const stamp = stampOf([file])
   const config = parseWebConfig(readConfigText(file, '--web.config.file'), file)
-  if (!config.tlsServerConfig.enabled) return { settings: { config, tls: undefined }, files: [file], stamp }
-  const certificates = tlsFiles(config.tlsServerConfig)
+  const { tlsServerConfig: tls, tocsin } = config
+  const secrets = [tocsin?.oidc?.clientSecretFile, tocsin?.oidc?.sessionSecretFile].flatMap((each) => each?.path ?? [])
+  const named = [...(tls.enabled ? tlsFiles(tls) : []), ...secrets]
   return {
-    files: [file, ...certificates],
-    stamp: [stamp, ...certificates.map((certificate) => stampOf([certificate]))].join(' '),
-    settings: { config, ...loadTls(config.tlsServerConfig, previous) },
+    files: [file, ...named],
+    stamp: [stamp, ...named.map((path) => stampOf([path]))].join(' '),
+    settings: { config, ...(tls.enabled ? loadTls(tls, previous) : { tls: undefined }) },
   }
 }
 

@@ -1,8 +1,9 @@
 // The schema of the web configuration: TLS, users and headers, in the format that all Prometheus projects share (exporter-toolkit,
 // web/tls_config.go). tls.ts reads the certificates.
 
+import { checkIdentityConfig, identityConfig } from '../../identity/schema/identity-schema.ts'
 import { decodeText } from '../../schema/decode-text.ts'
-import { type Field, type Infer, member } from '../../schema/field.ts'
+import { checked, type Field, type Infer, member, optional } from '../../schema/field.ts'
 import { listOrEmpty, mapOf } from '../../schema/fields/collection-fields.ts'
 import { boolean, goDuration, integer } from '../../schema/fields/number-fields.ts'
 import { initialValues, object } from '../../schema/fields/object.ts'
@@ -123,7 +124,7 @@ const rateLimit = object('rate_limit', {
   interval: member(goDuration, 'How long it takes until one more request is accepted; 0 for no limit.'),
 })
 
-const webConfig = object('the web configuration', {
+const sections = {
   tls_server_config: member(tlsServerConfig, 'TLS. Without a certificate, the server uses plain HTTP.', {
     initial: { ...initialValues(tlsServerConfig.members), enabled: false },
   }),
@@ -137,7 +138,24 @@ const webConfig = object('the web configuration', {
     listOrEmpty(text),
     'Paths that everyone may request, such as /-/healthy for probes that have no password. The rate limit does not apply to them.',
   ),
+  tocsin: member(optional(identityConfig), 'Identities, roles, the silence policy, and rate limits for each client.'),
+}
+
+const webConfig = object('the web configuration', sections, {
+  finish(value, _report, context) {
+    const { tocsin, basicAuthUsers, tlsServerConfig: tls } = value
+    if (tocsin === undefined || context.diagnostics.problemCount > 0) return value
+    // Without client_ca, any certificate from a public authority would count as verified.
+    const verifiesCertificates = verifiesClients(tls) && (tls.clientCa !== '' || tls.clientCaFile !== '')
+    checkIdentityConfig(tocsin, { hasPasswords: basicAuthUsers.size > 0, verifiesCertificates }, context)
+    return value
+  },
 })
+
+/** Whether the server refuses a client whose certificate it cannot verify. */
+export function verifiesClients({ clientAuthType }: { readonly clientAuthType: string }): boolean {
+  return clientAuthType === 'VerifyClientCertIfGiven' || clientAuthType === 'RequireAndVerifyClientCert'
+}
 
 export type WebConfig = Infer<typeof webConfig>
 export type TlsServerConfig = WebConfig['tlsServerConfig']
@@ -145,25 +163,4 @@ export type TlsServerConfig = WebConfig['tlsServerConfig']
 /** Parses the web configuration. @param source the text of `file` @throws a ConfigError that lists all problems */
 export function parseWebConfig(source: string, file: string): WebConfig {
   return decodeText(webConfig, { text: source, file })
-}
-
-/**
- * Adds a check to a field.
- * @param findProblem called when the field itself has found no problem; returns a message and a hint when it finds one
- */
-function checked<T>(
-  field: Field<T>,
-  findProblem: (value: T) => readonly [message: string, hint: string] | undefined,
-): Field<T> {
-  return {
-    ...field,
-    decode(node, context) {
-      const { diagnostics } = context
-      const previousProblems = diagnostics.problemCount
-      const value = field.decode(node, context)
-      const problem = diagnostics.problemCount === previousProblems ? findProblem(value) : undefined
-      if (problem !== undefined) diagnostics.report(node, ...problem)
-      return value
-    },
-  }
 }

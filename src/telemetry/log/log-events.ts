@@ -1,6 +1,6 @@
 // Writes log lines for events. This file decides the level and the text of each event's line.
 
-import type { EventOf, IntegrationRef } from '../../events/event.ts'
+import type { ClientRef, EventOf, IntegrationRef } from '../../events/event.ts'
 import type { EventBus } from '../../events/event-bus.ts'
 import type { Silence } from '../../model/silence.ts'
 import { type Instant, second } from '../../model/time/instant.ts'
@@ -22,6 +22,7 @@ export function logEvents(options: LogListenerOptions): () => void {
     ...logNotifications(options),
     ...logRefusals(options),
     ...logSilences(options),
+    ...logAccess(options),
     ...logStorage(options),
     ...logCluster(options),
     ...logEventRecorder(options),
@@ -139,6 +140,40 @@ function logSilences({ bus, logger, silences }: LogListenerOptions): readonly ((
 
 function describeSilence({ id, createdBy, comment, startsAt, endsAt, matchers }: Silence): Record<string, string> {
   return { id, createdBy, comment, startsAt: startsAt.text, endsAt: endsAt.text, matchers: `{${matchers.join(',')}}` }
+}
+
+/** Logs who has changed something, and who was refused. Lines that clients without credentials can cause are throttled. */
+function logAccess({ bus, logger, clock }: LogListenerOptions): readonly (() => void)[] {
+  const denials = new Map<string, Throttle>()
+  const failures = new Throttle(clock)
+  const who = ({ identity, address }: ClientRef) => ({ user: identity?.name, source: identity?.source, address })
+  return [
+    bus.on('write requested', ({ client, method, path, status, isPostOfAlerts }) => {
+      const level = isPostOfAlerts || client.identity === undefined ? 'debug' : 'info'
+      logger.log(level, 'Write requested', { ...who(client), method, path: path.slice(0, 200), status })
+    }),
+    bus.on('silence set', ({ silence, author, overrideReason }) => {
+      if (overrideReason !== undefined)
+        logger.warn('Silence policy overridden', { user: author, id: silence.id, reason: overrideReason })
+    }),
+    bus.on('session changed', ({ change, client }) =>
+      logger.info(change === 'login' ? 'User logged in' : 'User logged out', who(client)),
+    ),
+    bus.on('access denied', ({ client, reason, message }) => {
+      // The first request of every browser has no credentials.
+      const level = reason === 'no credentials' ? 'debug' : 'warn'
+      const throttle = denials.get(reason) ?? new Throttle(clock)
+      denials.set(reason, throttle)
+      throttle.pass((suppressed) =>
+        logger.log(level, 'Access denied', { ...who(client), reason, err: message, ...countOf(suppressed) }),
+      )
+    }),
+    bus.on('identity provider failed', ({ source, error }) =>
+      failures.pass((suppressed) =>
+        logger.error('The identity provider cannot be used', { source, err: error, ...countOf(suppressed) }),
+      ),
+    ),
+  ]
 }
 
 function logStorage({ bus, logger, clock }: LogListenerOptions): readonly (() => void)[] {

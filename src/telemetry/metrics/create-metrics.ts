@@ -2,6 +2,7 @@
 // event bus. Gauges read the current state at each scrape.
 
 import type { EventBus } from '../../events/event-bus.ts'
+import { accessMetrics } from './access-metrics.ts'
 import { type AlertSources, alertMetrics } from './alert-metrics.ts'
 import { type ClusterSource, clusterMetrics } from './cluster-metrics.ts'
 import { configMetrics } from './config-metrics.ts'
@@ -65,6 +66,7 @@ export function createMetrics(options: MetricsOptions): Metrics {
     notificationLogMetrics(bus, sources),
     storageMetrics(bus, sources),
     configMetrics(bus),
+    accessMetrics(bus),
     clusterMetrics(bus, cluster),
     eventRecorderMetrics(bus, options.eventRecorder),
   ]

@@ -294,6 +294,12 @@ export const tocsinOperations: Operations<typeof tocsinRoutes> = {
       responses: { 200: { description: 'The state', json: ref('Operation') } },
     },
   },
+  '/identity': {
+    GET: {
+      summary: 'Get the name and the role of the client',
+      responses: { 200: { description: 'The identity', json: ref('Identity') } },
+    },
+  },
   '/views': {
     GET: {
       summary: 'Get the views of the Alerts page that everyone sees',

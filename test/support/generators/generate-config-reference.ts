@@ -1,13 +1,15 @@
-// Writes docs/reference/receivers.md and the JSON schemas in config/: `npm run generate`. test/generated.test.ts sees when that was forgotten.
+// Writes the references of configurations and the JSON schemas in config/: `npm run generate`. test/generated.test.ts sees when that was forgotten.
 
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { configJsonSchema, testFileJsonSchema, viewsJsonSchema } from './config-json-schema.ts'
 import { receiverReference } from './receiver-reference.ts'
+import { webConfigReference } from './web-config-reference.ts'
 
 const project = join(import.meta.dirname, '../../..')
 mkdirSync(join(project, 'docs/reference'), { recursive: true })
 writeFileSync(join(project, 'docs/reference/receivers.md'), receiverReference())
+writeFileSync(join(project, 'docs/reference/web-config.gen.md'), webConfigReference())
 writeFileSync(join(project, 'config/alertmanager.schema.json'), configJsonSchema())
 writeFileSync(join(project, 'config/views.schema.json'), viewsJsonSchema())
 writeFileSync(join(project, 'config/test-file.schema.json'), testFileJsonSchema())

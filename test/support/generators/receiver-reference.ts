@@ -41,7 +41,7 @@ function sectionOf({ name, key, config, globals }: IntegrationDefinition, shared
 }
 
 /** The tables of an object and of all objects inside it, except those that have their own section. */
-function tablesOf(key: string, field: Field<unknown>, shared: ReadonlySet<Members>): string[] {
+export function tablesOf(key: string, field: Field<unknown>, shared: ReadonlySet<Members>): string[] {
   const lines: string[] = []
   for (const [members, name] of objectsIn(field.shape)) {
     if (shared.has(members)) continue
@@ -52,7 +52,7 @@ function tablesOf(key: string, field: Field<unknown>, shared: ReadonlySet<Member
 }
 
 /** All objects in a shape, with their names. Outer ones come first. */
-function objectsIn(shape: Shape, found: Map<Members, string> = new Map()): ReadonlyMap<Members, string> {
+export function objectsIn(shape: Shape, found: Map<Members, string> = new Map()): ReadonlyMap<Members, string> {
   switch (shape.type) {
     case 'object':
       if (found.has(shape.members)) return found

@@ -3,12 +3,15 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { compare } from 'bcryptjs'
+import { accessCheck } from '../../../src/api/access/access-check.ts'
+import type { AccessControlOptions } from '../../../src/api/access/access-control.ts'
 import { type ListenOptions, type ListenTarget, listen } from '../../../src/api/listen.ts'
 import { createServer } from '../../../src/api/server.ts'
-import { AccessControl } from '../../../src/api/web/access-control.ts'
-import type { ComparePassword } from '../../../src/api/web/password-queue.ts'
 import { WebConfigFile } from '../../../src/api/web/web-config-file.ts'
 import { SystemClock } from '../../../src/event-loop/clock.ts'
+import { EventBus } from '../../../src/events/event-bus.ts'
+import { HttpNetwork } from '../../../src/integrations/http-client/http-network.ts'
+import { memoryStorage } from '../../../src/storage/memory-storage.ts'
 import { apiFixture } from '../api-fixture.ts'
 import { scratchDirectory } from '../scratch-directory.ts'
 import { createCertificate, type KeyAndCertificate } from './certificates.ts'
@@ -30,14 +33,25 @@ export async function listeningServer(options: Partial<ListenOptions> = {}) {
   const clock = new SystemClock()
   const defaults = { targets: [tcp('127.0.0.1')], webConfig: undefined, clock, onInvalidConfig: () => {} }
   const given = { ...defaults, ...options }
-  const listeners = await listen(createServer(apiFixture({ clock }).deps, accessControlOf(given)), given)
+  const access = given.webConfig && accessCheck(accessOptions({ ...given, file: given.webConfig }))
+  const listeners = await listen(createServer(apiFixture({ clock }).deps, access), given)
   const port = listeners.addresses[0]?.port ?? 0
   return { listeners, port, [Symbol.asyncDispose]: () => listeners.close() }
 }
 
-function accessControlOf({ webConfig: file, clock, onInvalidConfig }: ListenOptions): AccessControl | undefined {
-  const comparePassword: ComparePassword = ({ password, hash }) => compare(password, hash)
-  return file && new AccessControl({ file, clock, comparePassword, onInvalidConfig })
+/** Completes the options of an access check with defaults. */
+export function accessOptions(
+  given: Pick<AccessControlOptions, 'file' | 'clock' | 'onInvalidConfig'>,
+): AccessControlOptions {
+  return {
+    ...given,
+    bus: new EventBus(),
+    network: new HttpNetwork({ clock: given.clock, version: 'test' }),
+    storage: memoryStorage(),
+    corsOrigin: undefined,
+    externalURL: () => 'http://localhost:9093',
+    comparePassword: ({ password, hash }) => compare(password, hash),
+  }
 }
 
 /** A web configuration that enables TLS. */

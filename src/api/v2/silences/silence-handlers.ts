@@ -3,6 +3,7 @@
 import { goQuote } from '../../../go/text/quote.ts'
 import type { Matcher } from '../../../model/matchers/matcher.ts'
 import { type Silence, type SilenceState, silenceState } from '../../../model/silence.ts'
+import type { SilenceRefusal } from '../../../silences/silence-change.ts'
 import type { ApiDeps } from '../../api-deps.ts'
 import {
   type ApiResponse,
@@ -17,6 +18,7 @@ import { parseJsonBody } from '../json-body.ts'
 import { parseFilter } from '../matcher-parameters.ts'
 import type { StepRunner } from '../step-runner.ts'
 import { parsePostedSilence } from './posted-silence.ts'
+import { admissionFor, attributeTo } from './silence-admission.ts'
 import { silenceJson } from './silence-json.ts'
 
 /** GET /silences: lists silences in the order of the store. Behaves like getSilencesHandler in Alertmanager's api/v2/api.go. */
@@ -48,11 +50,11 @@ export function getSilence(deps: ApiDeps, { silenceID }: ApiRequest): ApiRespons
 }
 
 /** DELETE /silence/{silenceID}: expires the silence. Also succeeds when the silence has already expired. */
-export async function deleteSilence(deps: ApiDeps, { silenceID }: ApiRequest): Promise<ApiResponse> {
+export async function deleteSilence(deps: ApiDeps, { silenceID, caller, isAborted }: ApiRequest): Promise<ApiResponse> {
   if (!isUuid(silenceID)) return notUuid(silenceID)
-  const result = await deps.silences.expire(silenceID)
+  const result = await deps.silences.expire(silenceID, caller && admissionFor(caller, deps, isAborted))
   if (result === 'ok') return emptyResponse
-  return result.code === 'not found' ? { status: 404 } : errorResponse(500, result.message)
+  return result.code === 'not found' ? { status: 404 } : errorResponse(statusOf(result.code), result.message)
 }
 
 /**
@@ -64,13 +66,17 @@ export async function postSilence(deps: ApiDeps, runner: StepRunner, request: Ap
   if (!body.ok) return body.response
   const silence = parsePostedSilence(body.value)
   if (!silence.ok) return silence.response
-  const result = await deps.silences.set(silence.value)
+  const { caller, isAborted } = request
+  const input = caller === undefined ? silence.value : attributeTo(caller, silence.value)
+  const result = await deps.silences.set(input, caller && admissionFor(caller, deps, isAborted))
   if (result.ok) return jsonResponse({ silenceID: result.id })
   return errorResponse(statusOf(result.code), result.message)
 }
 
-function statusOf(code: 'not found' | 'invalid' | 'storage'): 400 | 404 | 500 {
+function statusOf(code: SilenceRefusal['code']): 400 | 403 | 404 | 500 {
   switch (code) {
+    case 'forbidden':
+      return 403
     case 'not found':
       return 404
     case 'invalid':

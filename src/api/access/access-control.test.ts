@@ -1,11 +1,12 @@
 import { writeFileSync } from 'node:fs'
-import { compare, hashSync } from 'bcryptjs'
+import { hashSync } from 'bcryptjs'
 import { expect, test } from 'vitest'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { scratchDirectory } from '../../../test/support/scratch-directory.ts'
+import { accessOptions } from '../../../test/support/servers/listening-server.ts'
 import { second } from '../../model/time/instant.ts'
+import { WebConfigFile } from '../web/web-config-file.ts'
 import { AccessControl } from './access-control.ts'
-import { WebConfigFile } from './web-config-file.ts'
 
 const users = `basic_auth_users: {alice: ${hashSync('secret', 4)}}\n`
 const alice = `Basic ${Buffer.from('alice:secret').toString('base64')}`
@@ -16,15 +17,22 @@ async function setUp(text: string) {
   const clock = new ManualClock()
   const errors: unknown[] = []
   const file = new WebConfigFile(path)
-  const accessControl = new AccessControl({
-    file,
-    clock,
-    comparePassword: ({ password, hash }) => compare(password, hash),
-    onInvalidConfig: (error) => errors.push(error),
-  })
+  const accessControl = new AccessControl(
+    accessOptions({ file, clock, onInvalidConfig: (error) => errors.push(error) }),
+  )
   const { signal } = new AbortController()
   const check = (authorization: string | undefined, path = '/') =>
-    accessControl.check({ authorization, path, client: '127.0.0.1', signal })
+    accessControl.check({
+      method: 'GET',
+      path,
+      route: path,
+      host: 'localhost',
+      headers: { authorization },
+      rawHeaders: [],
+      peer: '127.0.0.1',
+      certificateSubject: () => undefined,
+      signal,
+    })
   return { check, clock, errors, path, file, [Symbol.asyncDispose]: () => directory[Symbol.asyncDispose]() }
 }
 

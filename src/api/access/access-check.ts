@@ -1,0 +1,90 @@
+// Refuses requests that the web configuration does not allow, before any other plugin handles them, and reports who writes.
+
+import type { FastifyPluginCallback, FastifyReply, FastifyRequest } from 'fastify'
+import fastifyPlugin from 'fastify-plugin'
+import { every } from '../../event-loop/clock.ts'
+import type { Caller } from '../../identity/caller.ts'
+import { minute } from '../../model/time/instant.ts'
+import { sendTextResponse } from '../response/send-response.ts'
+import type { AccessPlugins } from '../server.ts'
+import { AccessControl, type AccessControlOptions } from './access-control.ts'
+import type { AccessRequest } from './access-request.ts'
+import { certificateSubject } from './certificate-subject.ts'
+import { loginRoutes } from './login-routes.ts'
+import { isWrite, requirementOf } from './route-permissions.ts'
+
+declare module 'fastify' {
+  interface FastifyRequest {
+    /** Undefined if the web configuration has no section `tocsin`, and for paths that are open to everyone. */
+    caller: Caller | undefined
+  }
+}
+
+/** Returns the plugins that apply the web configuration. Throws an Error if the certificates for an identity provider cannot be used. */
+export function accessCheck(options: AccessControlOptions): AccessPlugins {
+  const { clock, bus, externalURL } = options
+  const accessControl = new AccessControl(options)
+  const check: FastifyPluginCallback<{ readonly routePrefix: string }> = (server, { routePrefix }, done) => {
+    server.decorateRequest('caller', undefined)
+    server.addHook('onClose', () => accessControl[Symbol.asyncDispose]())
+    server.addHook('onRequest', async (request, reply) => {
+      const access = accessRequest(request, routePrefix)
+      const { headers, refusal, caller } = await accessControl.check(access)
+      reply.headers(headers)
+      // Later hooks release what they hold when the response closes. If the client has left during the check, that has already happened.
+      if (request.raw.socket.destroyed) return reply.hijack()
+      if (refusal !== undefined) {
+        sendTextResponse(reply, refusal)
+        return reply
+      }
+      if (caller === undefined) return undefined
+      request.caller = caller
+      if (isWrite(request.method) && !request.is404) reportWrite(access, caller, reply)
+      if (request.routeOptions.config.isEndless) checkRegularly(access, reply)
+      return undefined
+    })
+    done()
+  }
+  return {
+    check: fastifyPlugin(check, { name: 'access-check' }),
+    routes: (server, { deps }, done) => loginRoutes(server, { deps, accessControl, externalURL }, done),
+  }
+
+  function reportWrite(
+    { method, path, route }: AccessRequest,
+    { address, identity }: Caller,
+    reply: FastifyReply,
+  ): void {
+    const isPostOfAlerts = requirementOf(method, route) === 'post alerts'
+    reply.raw.once('close', () => {
+      const status = reply.raw.headersSent ? reply.raw.statusCode : undefined
+      bus.emit({ type: 'write requested', client: { address, identity }, method, path, isPostOfAlerts, status })
+    })
+  }
+
+  /** Ends a stream whose client has logged out or lost its role. */
+  function checkRegularly(access: AccessRequest, reply: FastifyReply): void {
+    const timer = every(clock, minute, async () => {
+      const decision = await accessControl.check(access).catch(() => undefined)
+      if (decision === undefined || decision.refusal !== undefined) reply.raw.destroy()
+    })
+    reply.raw.once('close', () => timer.cancel())
+  }
+}
+
+function accessRequest(request: FastifyRequest, routePrefix: string): AccessRequest {
+  const { method, headers, raw, host } = request
+  const { url: route } = request.routeOptions
+  return {
+    method,
+    headers,
+    host,
+    rawHeaders: raw.rawHeaders,
+    path: request.url.split('?', 1)[0] as string,
+    route: route?.startsWith(routePrefix) ? route.slice(routePrefix.length) : route,
+    // A closed connection has no address.
+    peer: request.ip ?? '',
+    certificateSubject: () => certificateSubject(raw.socket),
+    signal: request.signal,
+  }
+}

@@ -1,0 +1,134 @@
+// Decides whether a client may use the server. The web configuration file sets the rate limit, the users, and the headers of every
+// response. Behaves like ServeHTTP in exporter-toolkit's web/handler.go. If the file has the section `tocsin`, an Authorizer
+// takes the place of the password check.
+
+import { AttemptLimiter } from '../../identity/attempt-limiter.ts'
+import { Logouts } from '../../identity/oidc/logouts.ts'
+import type { Storage } from '../../storage/storage.ts'
+import { errorText, type TextResponse } from '../response/text-response.ts'
+import { BasicAuth } from '../web/basic-auth.ts'
+import { type ComparePassword, TooManyLoginsError } from '../web/password-queue.ts'
+import { RateLimiter } from '../web/rate-limiter.ts'
+import type { WebConfig } from '../web/web-config.ts'
+import type { WebConfigFile } from '../web/web-config-file.ts'
+import type { AccessDecision, AccessRequest } from './access-request.ts'
+import type { Authenticator } from './authenticator.ts'
+import { Authorizer, type AuthorizerOptions } from './authorizer.ts'
+import { isWrite, requirementOf } from './route-permissions.ts'
+
+export interface AccessControlOptions
+  extends Pick<AuthorizerOptions, 'clock' | 'bus' | 'network' | 'externalURL' | 'corsOrigin'> {
+  readonly file: WebConfigFile
+  /** Keeps the logouts. */
+  readonly storage: Storage
+  readonly comparePassword: ComparePassword
+  /** Called when the web configuration file has become invalid. Every request is refused until the file is valid again. */
+  readonly onInvalidConfig: (error: unknown) => void
+}
+
+export class AccessControl implements AsyncDisposable {
+  readonly #options: AccessControlOptions
+  readonly #attempts: AttemptLimiter
+  readonly #auth: BasicAuth
+  /** Applies the limit that was configured when the server started. Like exporter-toolkit, Tocsin ignores later changes of this limit. */
+  readonly #rateLimiter: RateLimiter | undefined
+  /** The last valid configuration. */
+  #config: WebConfig
+  #authorizer: Authorizer | undefined
+  #logouts: Logouts | undefined
+
+  /** @throws an Error if the certificates for an identity provider cannot be used */
+  constructor(options: AccessControlOptions) {
+    const { file, clock, comparePassword } = options
+    this.#options = options
+    this.#auth = new BasicAuth(comparePassword)
+    this.#attempts = new AttemptLimiter(clock)
+    this.#config = file.load().config
+    this.#authorizer = this.#createAuthorizer(this.#config)
+    const { rateLimit } = this.#config
+    this.#rateLimiter = rateLimit.interval === 0 ? undefined : new RateLimiter(clock, rateLimit)
+  }
+
+  /** Undefined while the file has no section `tocsin`. */
+  get authenticator(): Authenticator | undefined {
+    return this.#authorizer?.authenticator
+  }
+
+  /** Checks a request. Every call counts towards the rate limits. */
+  async check(request: AccessRequest): Promise<AccessDecision> {
+    const config = this.#loadConfig()
+    // Kubernetes restarts a server whose health probe fails, so probes must succeed even while the web configuration file is invalid.
+    if (this.#isExcluded(request)) return { headers: headersOf(this.#config) }
+    if (config === undefined) return { headers: {}, refusal: errorText(500, 'Internal Server Error') }
+    if (this.#rateLimiter?.tryAcquire() === false) return { headers: {}, refusal: errorText(429, 'Too Many Requests') }
+    const headers = headersOf(config)
+    const decision = this.#authorizer && (await this.#authorizer.check(request))
+    if (decision !== undefined) return { ...decision, headers: { ...headers, ...decision.headers } }
+    const refusal = await this.#checkPassword(config, request)
+    return refusal === undefined ? { headers } : { headers, refusal }
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.authenticator?.[Symbol.asyncDispose]()
+  }
+
+  /** With the section `tocsin`, an excluded path is open only for reading and for posting alerts, so it bypasses no bounds and no policy. */
+  #isExcluded({ path, method, route }: AccessRequest): boolean {
+    if (!this.#config.basicAuthExcludedPaths.includes(path)) return false
+    return this.#authorizer === undefined || requirementOf(method, route) === (isWrite(method) ? 'post alerts' : 'read')
+  }
+
+  async #checkPassword(config: WebConfig, { headers, peer, signal }: AccessRequest): Promise<TextResponse | undefined> {
+    if (config.basicAuthUsers.size === 0) return undefined
+    const login = { authorization: headers.authorization, client: peer, signal }
+    try {
+      if (await this.#auth.verify(passwordHashesOf(config), login)) return undefined
+    } catch (error) {
+      if (error instanceof TooManyLoginsError) return errorText(429, 'Too Many Requests', { 'retry-after': '1' })
+      // If the client has closed its connection, the error does not matter, because no one reads the response.
+      if (!login.signal.aborted) throw error
+    }
+    return errorText(401, 'Unauthorized', { 'www-authenticate': 'Basic' })
+  }
+
+  #loadConfig(): WebConfig | undefined {
+    try {
+      const { config } = this.#options.file.load()
+      if (config !== this.#config) this.#apply(config)
+      return config
+    } catch (error) {
+      this.#options.onInvalidConfig(error)
+      return undefined
+    }
+  }
+
+  #apply(config: WebConfig): void {
+    // A file is empty for a moment while an editor saves it. That must not make everyone an admin.
+    if (this.#config.tocsin?.roleBindings.length && !config.tocsin?.roleBindings.length)
+      throw new Error('tocsin.role_bindings is gone: restore it, or restart Tocsin to turn roles off')
+    const replaced = this.authenticator
+    this.#authorizer = this.#createAuthorizer(config)
+    this.#config = config
+    void replaced?.[Symbol.asyncDispose]()
+  }
+
+  #createAuthorizer(config: WebConfig): Authorizer | undefined {
+    if (config.tocsin === undefined) return undefined
+    return new Authorizer({
+      ...this.#options,
+      config: config.tocsin,
+      passwordHashes: passwordHashesOf(config),
+      basicAuth: this.#auth,
+      attempts: this.#attempts,
+      openLogouts: () => (this.#logouts ??= new Logouts(this.#options)),
+    })
+  }
+}
+
+function passwordHashesOf({ basicAuthUsers }: WebConfig): ReadonlyMap<string, string> {
+  return new Map([...basicAuthUsers].map(([user, hash]) => [user, hash?.reveal() ?? '']))
+}
+
+function headersOf({ httpServerConfig }: WebConfig): Readonly<Record<string, string>> {
+  return Object.fromEntries([...httpServerConfig.headers].map(([name, value]) => [name.toLowerCase(), value]))
+}

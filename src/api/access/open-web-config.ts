@@ -1,0 +1,15 @@
+// The entry point to everything that --web.config.file enables. A server without that file never loads this module.
+
+import type { AccessPlugins } from '../server.ts'
+import { WebConfigFile } from '../web/web-config-file.ts'
+import { accessCheck } from './access-check.ts'
+import type { AccessControlOptions } from './access-control.ts'
+
+/** Loads the web configuration, and creates the plugins that apply it. Throws an Error if the file is invalid. */
+export function openWebConfig(
+  path: string,
+  options: Omit<AccessControlOptions, 'file'>,
+): { readonly file: WebConfigFile; readonly access: AccessPlugins } {
+  const file = new WebConfigFile(path)
+  return { file, access: accessCheck({ ...options, file }) }
+}

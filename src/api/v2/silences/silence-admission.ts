@@ -1,0 +1,75 @@
+// Decides whether a caller may save or expire a silence: by the bounds of the caller's role, and by the silence policy.
+
+import type { TimeBudget } from '../../../event-loop/time-budget.ts'
+import type { Caller } from '../../../identity/caller.ts'
+import { implies } from '../../../identity/silences/implies.ts'
+import { type AlertCounts, findViolations } from '../../../identity/silences/silence-policy.ts'
+import { isResolvedAt } from '../../../model/alert.ts'
+import { formatMatchers, type Matcher, matchAll } from '../../../model/matchers/matcher.ts'
+import { overrideAnnotation, policyRefusal } from '../../../model/policy-override.ts'
+import type { Admission, SilenceChange, SilenceRefusal } from '../../../silences/silence-change.ts'
+import type { SilenceDraft, SilenceInput } from '../../../silences/silence-rules.ts'
+import type { ApiDeps } from '../../api-deps.ts'
+
+/** Replaces what a client must not choose: the creator, and a reason for overriding the policy unless it is an admin. */
+export function attributeTo(caller: Caller, input: SilenceInput): SilenceInput {
+  return {
+    ...input,
+    createdBy: caller.identity?.name ?? input.createdBy,
+    annotations: input.annotations.filter((name) => name !== overrideAnnotation || mayOverride(caller)),
+  }
+}
+
+/** Returns the check that the silence store runs before it makes a change for this caller. */
+export function admissionFor(caller: Caller, deps: ApiDeps, isAborted: () => boolean): Admission {
+  return async (change) => {
+    const outside = checkBounds(caller, change)
+    if (outside !== undefined) return outside
+    const { draft } = change
+    const author = caller.identity && { author: caller.identity.name }
+    if (draft === undefined) return { ...author }
+    const needsCounts = caller.silencePolicy.some(({ maxAlertShare }) => maxAlertShare !== undefined)
+    const alerts = needsCounts ? await countAlerts(draft.matchers, deps, deps.scheduler.startJob(isAborted)) : undefined
+    const violations = findViolations(caller.silencePolicy, { silence: draft, now: deps.clock.now(), alerts })
+    if (violations.length === 0) return { ...author }
+    const overrideReason = mayOverride(caller) ? draft.annotations.get(overrideAnnotation).trim() : ''
+    if (overrideReason !== '') return { ...author, overrideReason }
+    const hint = mayOverride(caller) ? `\nTo override it, give a reason in the annotation ${overrideAnnotation}.` : ''
+    return { ok: false, code: 'invalid', message: policyRefusal + violations.join('; ') + hint }
+  }
+}
+
+function mayOverride({ identity, grant }: Caller): boolean {
+  return identity !== undefined && grant.role === 'admin'
+}
+
+function checkBounds({ grant: { bounds } }: Caller, { draft, previous }: SilenceChange): SilenceRefusal | undefined {
+  if (bounds === undefined) return undefined
+  const isWithin = ({ matchers, extension }: SilenceDraft): boolean =>
+    [matchers, ...(extension?.alternatives ?? [])].every((set) => bounds.some((bound) => implies(set, bound)))
+  const allowed = bounds.map(formatMatchers).join(' or ')
+  // Replacing a silence expires it, so the previous version has to be within the bounds as well.
+  if (previous !== undefined && !isWithin(previous))
+    return { ok: false, code: 'forbidden', message: `you may only change silences within ${allowed}` }
+  if (draft !== undefined && !isWithin(draft))
+    return {
+      ok: false,
+      code: 'forbidden',
+      message: `you may only silence alerts within ${allowed}: add these matchers`,
+    }
+  return undefined
+}
+
+async function countAlerts(matchers: readonly Matcher[], deps: ApiDeps, budget: TimeBudget): Promise<AlertCounts> {
+  const now = deps.clock.now()
+  const counts = { matched: 0, firing: 0 }
+  for (const alert of [...deps.alerts.all()]) {
+    if (budget.countItem()) await budget.yield()
+    if (isResolvedAt(alert, now)) continue
+    const slow = deps.slowMatches.computeList(matchers, [alert.labels], budget)
+    if (slow !== undefined) await slow
+    counts.firing++
+    if (matchAll(matchers, alert.labels)) counts.matched++
+  }
+  return counts
+}

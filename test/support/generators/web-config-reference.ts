@@ -1,0 +1,19 @@
+// Generates docs/reference/web-config.gen.md from the schema of the section `tocsin`.
+
+import { identityConfig } from '../../../src/identity/schema/identity-schema.ts'
+import { httpClient } from '../../../src/schema/http-client/http-client.ts'
+import { objectsIn, tablesOf } from './receiver-reference.ts'
+
+export function webConfigReference(): string {
+  return [
+    '<!-- Written by `npm run generate` from the fields in src/identity/schema. -->',
+    '# The web configuration',
+    '',
+    'The keys that Tocsin adds to the file of `--web.config.file`. [The guide](../guides/identity.md) has examples. `http_config` is',
+    '[that of receivers](receivers.md#http_config), except that redirects are never followed.',
+    '',
+    '## tocsin',
+    '',
+    ...tablesOf('tocsin', identityConfig, new Set(objectsIn(httpClient.shape).keys())),
+  ].join('\n')
+}

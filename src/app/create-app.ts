@@ -27,6 +27,7 @@ import { HistoryRecorder } from '../history/history-recorder.ts'
 import { LastResults } from '../history/last-results.ts'
 import { OperationalState } from '../history/operational-state.ts'
 import { searchableHistory } from '../history/searchable-history.ts'
+import { buildIntegration } from '../integrations/integration.ts'
 import type { LabelSet } from '../model/labels/label-set.ts'
 import { type Duration, second } from '../model/time/instant.ts'
 import { entryKey } from '../notification-log/log-entry.ts'
@@ -203,9 +204,8 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     clock,
     bus,
     random,
-    network,
-    mail,
-    readOptionFile: ports.readOptionFile,
+    // A spread would copy the current value of the getter `externalURL`.
+    buildIntegration: (entry, context) => buildIntegration(entry, Object.assign(context, { network, mail })),
     runComposeJob: ports.composerThreads > 0 ? (input, job) => composers.run('composeMessage', input, job) : undefined,
     alerts,
     silences,

@@ -15,10 +15,7 @@ import type { EventBus } from '../events/event-bus.ts'
 import { Inhibitor } from '../inhibition/inhibitor.ts'
 import type { InhibitRuleConfig } from '../inhibition/rule-schema.ts'
 import { MessageComposer, type RunComposeJob } from '../integrations/composing/message-composer.ts'
-import type { Integration, IntegrationContext } from '../integrations/integration.ts'
-import { buildIntegration } from '../integrations/integration.ts'
-import type { MailTransport } from '../integrations/mail.ts'
-import type { Network } from '../integrations/network.ts'
+import type { Integration, IntegrationConfig, IntegrationContext } from '../integrations/integration.ts'
 import { hasTemplates, type RenderedRouteLabels } from '../integrations/rendering/render-route-labels.ts'
 import { rendererFactory } from '../integrations/rendering/renderers.ts'
 import type { Alert } from '../model/alert.ts'
@@ -46,9 +43,8 @@ export interface EngineOptions extends Pick<DeliveriesOptions, 'turns'>, Pick<In
   readonly clock: Clock
   readonly bus: EventBus
   readonly random: () => number
-  readonly network: Network
-  readonly mail: MailTransport
-  readonly readOptionFile: IntegrationContext['readFile']
+  /** Connects an entry of a receiver to the network, or to a simulated service. */
+  readonly buildIntegration: (entry: IntegrationConfig, context: Omit<IntegrationContext, 'network'>) => Integration
   /** Calls `notify`, and traces the flush until the promise resolves. */
   readonly traceFlush: (notification: Notification, notify: () => Promise<boolean>) => Promise<boolean>
   /** Composes a large message in a worker thread. If undefined, all messages are composed in the main thread. */
@@ -344,7 +340,7 @@ export class Engine {
    * (app/reloader.go).
    */
   #buildReceivers(config: Config, composer: MessageComposer | undefined): ReadonlyMap<string, readonly Integration[]> {
-    const { clock, network, mail, externalURL, readOptionFile: readFile, traceAttempt } = this.#options
+    const { clock, buildIntegration, externalURL, traceAttempt } = this.#options
     const createRenderers = rendererFactory(config.templateSet)
     const named = new Set([...walkRoutes(config.route)].map(({ receiver }) => receiver))
     const receivers = new Map<string, readonly Integration[]>()
@@ -352,9 +348,6 @@ export class Engine {
       if (!named.has(name)) continue
       const context = {
         clock,
-        network,
-        mail,
-        readFile,
         createRenderers,
         traceAttempt,
         ...(composer && { composer }),

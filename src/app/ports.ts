@@ -10,7 +10,6 @@ import type { HistoryFile, HistoryStore } from '../history/history-entry.ts'
 import { HistoryThread } from '../history/history-thread.ts'
 import { HttpNetwork } from '../integrations/http-client/http-network.ts'
 import { SystemAuthorities, usesSystemAuthorities } from '../integrations/http-client/system-authorities.ts'
-import type { IntegrationContext } from '../integrations/integration.ts'
 import type { MailTransport } from '../integrations/mail.ts'
 import type { Network } from '../integrations/network.ts'
 import { SmtpTransport } from '../integrations/smtp/smtp-transport.ts'
@@ -26,8 +25,6 @@ export interface Ports {
   readonly clock: Clock
   readonly network: Network
   readonly mail: MailTransport
-  /** Reads the files of a receiver that contain secrets, such as its `url_file`. By default, they are read from the disk. */
-  readonly readOptionFile?: IntegrationContext['readFile']
   readonly openStorage: (options: SqliteStorageOptions) => Promise<Storage>
   /** Opens the history, or creates it at the first write. */
   readonly openHistory: (file: HistoryFile) => HistoryStore

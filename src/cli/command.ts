@@ -26,7 +26,7 @@ export interface CliIo {
 
 /** The parsed command line of a command. */
 export interface Invocation<F extends FlagTable = Record<never, never>> {
-  readonly flags: FlagValues<SharedFlags & F>
+  readonly flags: FlagValues<Omit<SharedFlags, keyof F> & F>
   readonly operands: readonly string[]
   readonly io: CliIo
 }
@@ -49,14 +49,14 @@ export interface CommandInput extends Pick<Scanned, 'given' | 'operands'> {
 }
 
 interface CommandDefinition<F extends FlagTable> extends Omit<Command, 'run' | 'commands' | 'flags'> {
-  /** The flags that other commands do not have. */
+  /** The flags that other commands do not have. They may replace shared flags. */
   readonly flags: F
   readonly run: (invocation: Invocation<F>) => Promise<number>
 }
 
 /** Defines a command whose flags are `definition.flags` and those that all commands share. */
 export function defineCommand<F extends FlagTable>(definition: CommandDefinition<F>): Command {
-  const flags = { ...sharedFlags, ...definition.flags }
+  const flags: Omit<SharedFlags, keyof F> & F = { ...sharedFlags, ...definition.flags }
   return {
     ...definition,
     run: ({ given, operands, io }) => definition.run({ flags: readValues({ given }, flags), operands, io }),

@@ -1,37 +1,7 @@
 import { expect, test } from 'vitest'
+import { runCommand as run } from '../../test/support/run-command.ts'
 import { scratchDirectory } from '../../test/support/scratch-directory.ts'
-import type { Options } from '../app/options.ts'
 import { readBuildInfo } from '../version.ts'
-import { runCli } from './run-cli.ts'
-
-interface Outcome {
-  readonly code: number
-  readonly stdout: string
-  readonly stderr: string
-  /** The options of each server that was started. */
-  readonly served: readonly Options[]
-}
-
-async function run(argv: readonly string[], stdin?: string): Promise<Outcome> {
-  let stdout = ''
-  let stderr = ''
-  const served: Options[] = []
-  const code = await runCli(argv, {
-    stdout: (text) => {
-      stdout += text
-    },
-    stderr: (text) => {
-      stderr += text
-    },
-    environment: {},
-    readStdin: async () => stdin,
-    serve: async (options) => {
-      served.push(options)
-      return 7
-    },
-  })
-  return { code, stdout, stderr, served }
-}
 
 test.each([[[]], [['serve']], [['--config.file=alertmanager.yml']], [['serve', '--config.file', 'alertmanager.yml']]])(
   '%j runs the server and exits as it does',

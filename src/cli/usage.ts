@@ -58,6 +58,7 @@ function commandRows(commands: readonly Command[], parent?: string): string {
 }
 
 function flagSections(flags: FlagTable): readonly string[] {
-  const shared = `Flags of all commands:\n${describeFlags(sharedFlags)}`
+  const others = Object.entries(sharedFlags).filter(([name]) => !Object.hasOwn(flags, name))
+  const shared = `Flags of all commands:\n${describeFlags(Object.fromEntries(others))}`
   return Object.keys(flags).length === 0 ? [shared] : [`Flags:\n${describeFlags(flags)}`, shared]
 }

@@ -60,17 +60,38 @@ export function configLoader(file: string, options: LoadOptions): () => Promise<
   }
 }
 
+/** Loads a configuration and its templates, but does not look at certificates and files with secrets. Throws a ConfigError with all problems. */
+export async function loadWithoutCredentials(
+  file: string,
+  { mode, environment }: Pick<LoadOptions, 'mode' | 'environment'>,
+): Promise<DecodedConfig> {
+  const loaded = await runChunked(decodeConfig(await readText(file), { file, mode, environment }))
+  const { templateSet, problems } = await loadTemplates(loaded, loaded.config.templateSet)
+  const errors = [...loaded.context.diagnostics.problems, ...problems]
+  if (errors.length > 0) throw new ConfigError(errors)
+  return { ...loaded, config: { ...loaded.config, templateSet } }
+}
+
+/** Returns the templates, and the problems in their files. Reports invalid patterns to the context. */
+async function loadTemplates(
+  { config, decoded, context }: DecodedConfig,
+  defaults: TemplateSet,
+): Promise<{ readonly templateSet: TemplateSet; readonly problems: readonly Problem[] }> {
+  const { templates } = config
+  const { templates: templateSet, problems, badPatterns } = await loadTemplateFiles(templates, defaults)
+  for (const { index, message } of badPatterns) {
+    const at = context.positionOfItem(decoded, 'templates', index)
+    context.diagnostics.report(at, message, 'Use a file name or a pattern with * and ?.')
+  }
+  return { templateSet, problems }
+}
+
 /** Loads the template files, and checks the certificate files. Throws a ConfigError with all problems. */
 async function checkFiles(
   { config, decoded, context }: DecodedConfig,
   options: LoadOptions & { readonly defaultTemplates: TemplateSet },
 ): Promise<Config> {
-  const { templates } = config
-  const { templates: templateSet, problems, badPatterns } = await loadTemplateFiles(templates, options.defaultTemplates)
-  for (const { index, message } of badPatterns) {
-    const at = context.positionOfItem(decoded, 'templates', index)
-    context.diagnostics.report(at, message, 'Use a file name or a pattern with * and ?.')
-  }
+  const { templateSet, problems } = await loadTemplates({ config, decoded, context }, options.defaultTemplates)
   const isForStart = options.purpose !== 'check'
   const severity = isForStart ? 'error' : 'warning'
   const clientProblems = (await checkHttpClients({ config, decoded, context })).map((finding) =>

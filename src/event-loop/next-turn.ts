@@ -17,6 +17,12 @@ export function runAfterCallback(task: () => void): void {
   queueMicrotask(task)
 }
 
+/** Resolves when all promises that wait for neither I/O nor timers have settled. This is much faster than an event loop turn. */
+export function afterMicrotasks(): Promise<void> {
+  // Node.js runs a tick that a microtask has requested only when there are no microtasks left.
+  return new Promise((resolve) => queueMicrotask(() => process.nextTick(resolve)))
+}
+
 /**
  * Runs `task` in the second event loop turn from now. Use this function for work that blocks the event loop, such as a commit. Timers that
  * the caller makes due run in the first turn. The notifications that these timers cause are sent in the second turn, before `task` starts.

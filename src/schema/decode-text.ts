@@ -12,15 +12,23 @@ import { readYaml } from './yaml/yaml-reader.ts'
  * Decodes the text of a YAML file. An empty text counts as an empty mapping.
  * @throws a ConfigError that lists all problems
  */
-export function decodeText<T>(field: Field<T>, { text, file }: { readonly text: string; readonly file: string }): T {
+export function decodeText<T>(field: Field<T>, source: { readonly text: string; readonly file: string }): T {
+  return decodeWithContext(field, source).value
+}
+
+/** Like `decodeText`, but also returns the context, which knows the positions of the decoded objects. */
+export function decodeWithContext<T>(
+  field: Field<T>,
+  { text, file }: { readonly text: string; readonly file: string },
+): { readonly value: T; readonly context: DecodeContext } {
   const context = new DecodeContext({ source: new SourceText(file, text), mode: 'fallback', directory: dirname(file) })
   const { root, problems } = readYaml(text)
   for (const problem of problems) context.diagnostics.report(problem, problem.message, problem.hint)
   if (problems.length > 0) throw new ConfigError(context.diagnostics.problems)
-  if (root === undefined) return decodeText(field, { text: '{}', file })
+  if (root === undefined) return decodeWithContext(field, { text: '{}', file })
   const config = context.decodeRoot(field, root)
   if (config === undefined || context.diagnostics.problemCount > 0) throw new ConfigError(context.diagnostics.problems)
-  return config
+  return { value: config, context }
 }
 
 /**

@@ -5,19 +5,21 @@ import { nextTurn } from '../event-loop/next-turn.ts'
 import type { Duration, Instant } from '../model/time/instant.ts'
 
 interface Entry {
-  readonly when: Instant
-  readonly order: number
+  when: Instant
   readonly task: () => void
 }
 
 /** Virtual time. Timers run when they are due. Timers for the same instant run in the order in which they were set. */
 export class ManualClock implements Clock {
   #now: Instant
-  #order = 0
-  #entries: Entry[] = []
+  /** The timer that runs next is the last one. */
+  readonly #entries: Entry[] = []
+  readonly #settle: () => Promise<void>
   readonly #listeners: ((by: Duration) => void)[] = []
 
-  constructor(start: Instant = Date.UTC(2026, 0, 5, 12, 0, 0)) {
+  /** @param settled resolves when the work that a timer has started is complete */
+  constructor(start: Instant = Date.UTC(2026, 0, 5, 12, 0, 0), settled = settle) {
+    this.#settle = settled
     this.#now = start
   }
 
@@ -26,12 +28,12 @@ export class ManualClock implements Clock {
   }
 
   at(when: Instant, task: () => void): Timer {
-    const entry: Entry = { when, order: this.#order++, task }
-    const index = this.#entries.findIndex((other) => other.when > when)
-    this.#entries.splice(index < 0 ? this.#entries.length : index, 0, entry)
+    const entry: Entry = { when, task }
+    this.#entries.splice(this.#countLater(when), 0, entry)
     return {
       cancel: () => {
-        this.#entries = this.#entries.filter((other) => other.order !== entry.order)
+        const index = this.#entries.indexOf(entry, this.#countLater(entry.when))
+        if (index >= 0) this.#entries.splice(index, 1)
       },
     }
   }
@@ -46,19 +48,23 @@ export class ManualClock implements Clock {
     await this.advanceTo(this.#now + span)
   }
 
-  /** Like `advance`, but to an instant. */
-  async advanceTo(target: Instant): Promise<void> {
-    await settle()
+  /**
+   * Like `advance`, but to an instant.
+   * @param shouldStop called before each timer. If it returns true, time stands still at the previous timer.
+   */
+  async advanceTo(target: Instant, shouldStop?: () => boolean): Promise<void> {
+    await this.#settle()
     for (;;) {
-      const next = this.#entries[0]
+      if (shouldStop?.() === true) return
+      const next = this.#entries.at(-1)
       if (next === undefined || next.when > target) break
-      this.#entries.shift()
+      this.#entries.pop()
       this.#now = Math.max(this.#now, next.when)
       next.task()
-      await settle()
+      await this.#settle()
     }
     this.#now = Math.max(this.#now, target)
-    await settle()
+    await this.#settle()
   }
 
   /** Moves time forward as if the process were suspended: timers that become due do not run before the next call of `advance`. */
@@ -74,8 +80,19 @@ export class ManualClock implements Clock {
   step(to: Instant): void {
     const by = to - this.#now
     this.#now = to
-    this.#entries = this.#entries.map((entry) => ({ ...entry, when: entry.when + by }))
+    for (const entry of this.#entries) entry.when += by
     for (const listener of this.#listeners) listener(by)
+  }
+
+  /** Counts the timers that are due after `when`, by a binary search. */
+  #countLater(when: Instant): number {
+    let [low, high] = [0, this.#entries.length]
+    while (low < high) {
+      const middle = (low + high) >> 1
+      if ((this.#entries[middle] as Entry).when > when) low = middle + 1
+      else high = middle
+    }
+    return low
   }
 }
 

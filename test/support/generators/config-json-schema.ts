@@ -5,7 +5,7 @@ import { viewsFile } from '../../../src/api/page/views-file.ts'
 import { configFile } from '../../../src/config/schema/config-schema.ts'
 import type { Field, Member, Members, Shape } from '../../../src/schema/field.ts'
 import type { YamlValue } from '../../../src/schema/yaml/yaml-value.ts'
-import { testFile } from '../../../src/simulation/test-file-schema.ts'
+import { testFile } from '../../../src/simulation/testing/test-file-schema.ts'
 
 export type JsonSchema = Readonly<Record<string, unknown>>
 

@@ -4,7 +4,26 @@ import type { Clock } from '../../../src/event-loop/clock.ts'
 import { HistoryDatabase } from '../../../src/history/history-database.ts'
 import type { HistoryFile, HistoryStore } from '../../../src/history/history-entry.ts'
 
-export { discardedHistory } from '../../../src/history/discarded-history.ts'
+/** Returns a history that discards its entries. */
+export function discardedHistory({ path }: HistoryFile): HistoryStore {
+  return {
+    path,
+    status: async () => ({ lastId: 0, size: 0 }),
+    write: async () => ({ lastId: 0, size: 0 }),
+    search: async () => ({ entries: [] }),
+    summarize: async ({ from }) => ({
+      from,
+      firstHour: from,
+      notifications: [],
+      firing: [],
+      integrations: [],
+      flapping: [],
+    }),
+    configAt: async () => undefined,
+    payloadOf: async () => undefined,
+    [Symbol.asyncDispose]: async () => {},
+  }
+}
 
 /** The real history, in memory and in this thread. It can be used again after it was closed, like a file. */
 export function memoryHistory(clock: Clock): HistoryStore {

@@ -1,0 +1,7 @@
+config_file: ../configs/teams.yml
+tests:
+  - name: something else
+    alerts: [{ labels: { alertname: Disk, team: db }, annotations: { summary: 95 % full }, until: 10m }]
+    expect:
+      - { at: 30s }
+    expect_nothing_else: true

@@ -1,0 +1,4 @@
+config_file: ../configs/teams.yml
+tests:
+  - name: no expectation
+    alerts: [{ labels: { alertname: Disk, team: db }, annotations: { summary: 95 % full }, until: 10m }]

@@ -1,0 +1,3 @@
+route: { receiver: all, group_interval: 1ms }
+receivers:
+  - { name: all }

@@ -1,0 +1,3 @@
+route: { receiver: all }
+receivers:
+  - { name: all, webhook_configs: [{ url: 'http://all.example' }] }

@@ -30,6 +30,7 @@ RUN install --directory --owner=1000 --group=1000 /alertmanager /app/.cache \
  # Where Alertmanager's image has it.
  && ln -s /app/dist/main.js /bin/amtool
 COPY LICENSE package.json /app/
+COPY config/alertmanager.schema.json /app/config/
 COPY docs/reference/openapi.gen.json /app/docs/reference/
 COPY --from=build /build/node_modules /app/node_modules
 COPY --from=build /build/dist /app/dist

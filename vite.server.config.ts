@@ -22,7 +22,7 @@ export default defineConfig(({ mode }) => ({
     ],
   },
   build: {
-    ssr: mode === 'worker' ? 'src/worker.ts' : 'src/main.ts',
+    ssr: isWorker(mode) ? `src/${mode}.ts` : 'src/main.ts',
     outDir: 'dist',
     emptyOutDir: false,
     target: 'node22.19',
@@ -31,15 +31,15 @@ export default defineConfig(({ mode }) => ({
     minify: false,
     reportCompressedSize: false,
     // The main thread has all packages that the worker threads have.
-    license: mode !== 'worker' && { fileName: 'THIRD-PARTY-LICENSES.md' },
+    license: !isWorker(mode) && { fileName: 'THIRD-PARTY-LICENSES.md' },
     // All files are directly in dist/, one level below the root of the package like src/: package-files.ts relies on that.
     rolldownOptions: {
       output: {
         format: 'cjs',
         entryFileNames: '[name].js',
-        // The chunks of the two builds must not replace each other.
-        chunkFileNames: mode === 'worker' ? 'worker-[name].js' : '[name].js',
-        codeSplitting: mode !== 'worker' && { groups: chunks },
+        // The chunks of the builds must not replace each other.
+        chunkFileNames: isWorker(mode) ? `${mode}-[name].js` : '[name].js',
+        codeSplitting: !isWorker(mode) && { groups: chunks },
         // Comments would only make the file larger, which every start reads.
         comments: { legal: true, annotation: false, jsdoc: false },
       },
@@ -60,6 +60,11 @@ const chunks = [
   // Not loaded by the start, but otherwise divided into files with names such as dist.js.
   { name: 'otlp-exporter', test: /src[\\/]tracing[\\/]otlp-exporter\.ts$/, priority: 0 },
 ]
+
+/** Whether the mode is the name of an entry point of worker threads. */
+function isWorker(mode: string): boolean {
+  return mode === 'worker' || mode === 'simulation-worker'
+}
 
 /** Adds a package.json that overrides `"type": "module"` of the package. */
 function markAsCommonJs(): Plugin {

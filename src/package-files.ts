@@ -9,5 +9,10 @@ export function packageFile(path: string): URL {
   return new URL(`../${path}`, import.meta.url)
 }
 
+const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js'
+
 /** The module that worker threads run: src/worker.ts, or the file that the build makes of it. */
-export const workerFile = new URL(import.meta.url.endsWith('.ts') ? './worker.ts' : './worker.js', import.meta.url)
+export const workerFile = new URL(`./worker.${extension}`, import.meta.url)
+
+/** Like `workerFile`, for the threads that simulate configurations. */
+export const simulationWorkerFile = new URL(`./simulation-worker.${extension}`, import.meta.url)

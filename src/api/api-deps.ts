@@ -25,6 +25,7 @@ import type { HttpObserver } from '../telemetry/metrics/http-metrics.ts'
 import type { LiveFeed } from './live/live-feed.ts'
 import type { TraceRequest } from './plugins/traced-requests.ts'
 import type { WireViews } from './tocsin/schema.ts'
+import type { Simulator } from './tocsin/simulation/simulator.ts'
 import type { MatcherTexts, ParsedMatcherTexts } from './v2/parse-matcher-texts.ts'
 
 /** All dependencies of the HTTP server. */
@@ -170,6 +171,7 @@ export interface ClusterView {
 
 /** The results of notifications, configuration reloads and disk writes. The web page shows them. */
 export interface HistorySources {
+  readonly simulator: Simulator
   /** Undefined when the history is off. */
   readonly history: Pick<HistoryStore, 'search' | 'summarize' | 'payloadOf'> | undefined
   /** The result of the last notification that an integration sent for a group; undefined when there is none. */

@@ -38,6 +38,10 @@ const statuses: Readonly<Record<string, readonly number[]>> = {
   '/api/tocsin/v1/history/summary': [404, 405, 405, 405, 405, 405, 200],
   // The status is 400 because the request has neither the parameter `labels` nor `fingerprint`.
   '/api/tocsin/v1/explain': [400, 405, 405, 405, 405, 405, 200],
+  '/api/tocsin/v1/simulation': [405, 405, 415, 405, 405, 405, 200],
+  '/api/tocsin/v1/simulation/check': [405, 405, 415, 405, 405, 405, 200],
+  '/api/tocsin/v1/simulation/config': [200, 405, 405, 405, 405, 405, 200],
+  '/api/tocsin/v1/simulation/schema.json': [200, 405, 405, 405, 405, 405, 200],
   '/api/tocsin/v1/live': [200, 405, 405, 405, 405, 405, 200],
   '/api/tocsin/v1/openapi.json': [200, 405, 405, 405, 405, 405, 200],
   '/unknown': [404, 404, 404, 404, 404, 404, 404],

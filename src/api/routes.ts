@@ -30,6 +30,10 @@ export const tocsinRoutes = {
   '/history/payload': ['GET'],
   '/history/summary': ['GET'],
   '/explain': ['GET'],
+  '/simulation': ['POST'],
+  '/simulation/check': ['POST'],
+  '/simulation/config': ['GET'],
+  '/simulation/schema.json': ['GET'],
   '/live': ['GET'],
   '/openapi.json': ['GET'],
 } as const satisfies RouteTable

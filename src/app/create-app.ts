@@ -9,6 +9,7 @@ import { type Listeners, listen } from '../api/listen.ts'
 import { LiveFeed } from '../api/live/live-feed.ts'
 import { ViewsFile } from '../api/page/views-file.ts'
 import { type ApiServer, createServer } from '../api/server.ts'
+import { SimulationThreads } from '../api/tocsin/simulation/simulation-threads.ts'
 import { CorrectedClock } from '../cluster/corrected-clock.ts'
 import { SharedAlerts } from '../cluster/tables/shared-alerts.ts'
 import { sharedNotificationLog } from '../cluster/tables/shared-notification-log.ts'
@@ -254,6 +255,18 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
 
   const searchable = history && recorder && searchableHistory(history, recorder)
   const pastConfigs = searchable && new PastConfigs(searchable, { mode: matcherMode, environment })
+  const simulator = opened.use(
+    new SimulationThreads({
+      clock,
+      alerts,
+      silences,
+      history: searchable,
+      mode: matcherMode,
+      expandsEnvironment: options.expandsEnvironment,
+      config: () => engine.config,
+      isClustered: () => cluster.members.length > 1,
+    }),
+  )
   const views = new ViewsFile(options.web.viewsFile, (error) =>
     logger.error('The views file is invalid', { err: error }),
   )
@@ -289,6 +302,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
       quarantinedFiles: storage.quarantinedFiles(),
     }),
     history: searchable,
+    simulator,
     live,
     views: () => views.read(),
     build,

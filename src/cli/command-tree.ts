@@ -1,4 +1,4 @@
-// All commands that talk to a server or read its files: those of amtool, and `explain` and `test`, which amtool does not have.
+// All commands that talk to a server or read its files: those of amtool, and `explain`, `test` and `simulate`, which amtool does not have.
 
 import { type Command, defineGroup } from './command.ts'
 import { alertAdd } from './commands/alert-add.ts'
@@ -13,6 +13,7 @@ import { silenceExpire } from './commands/silence-expire.ts'
 import { silenceImport } from './commands/silence-import.ts'
 import { silenceQuery } from './commands/silence-query.ts'
 import { silenceUpdate } from './commands/silence-update.ts'
+import { simulate } from './commands/simulate.ts'
 import { templateRender } from './commands/template-render.ts'
 import { test } from './commands/test.ts'
 
@@ -27,6 +28,7 @@ export const commandTree: readonly Command[] = [
   explain,
   checkConfig,
   test,
+  simulate,
   defineGroup({
     name: 'config',
     summary: 'Print the configuration and its route tree.',

@@ -6,7 +6,7 @@ import type { EventRecorderConfig } from '../event-recorder/event-recorder-schem
 import type { MatcherMode } from '../model/matchers/matcher-parser.ts'
 import type { RouteConfig } from '../routing/route-schema.ts'
 import { ConfigError, type Problem } from '../schema/config-error.ts'
-import { DecodeContext } from '../schema/decode-context.ts'
+import { DecodeContext, type Substitute } from '../schema/decode-context.ts'
 import { SourceText } from '../schema/source-text.ts'
 import { readYamlChunked, type YamlDocument } from '../schema/yaml/yaml-reader.ts'
 import { writeYaml } from '../schema/yaml/yaml-writer.ts'
@@ -58,6 +58,8 @@ export interface ParseOptions {
   readonly defaultTemplates?: TemplateSet
   /** The environment variables that replace `${NAME}` in values. If undefined, `${NAME}` stays as it is. */
   readonly environment?: Environment | undefined
+  /** Replaces values before they are decoded. */
+  readonly substitute?: Substitute
 }
 
 /** Parses a configuration without reading other files. Throws a ConfigError with all problems. */
@@ -86,6 +88,7 @@ export function* decodeConfig(text: string, options: ParseOptions): Chunked<Deco
     directory: dirname(file),
     keyHint: createKeyHint(),
     maskMessage: variables?.mask,
+    substitute: options.substitute,
   })
   const decoded = decodeFile(document, context)
   yield 'long'

@@ -28,6 +28,9 @@ export interface ObjectOrigin {
 /** Returns the hint for an unknown key. `object` is the name of the object in messages, and `known` has the keys that it can have. */
 export type KeyHint = (key: string, object: string, known: readonly string[]) => string
 
+/** Returns the node that is decoded in place of `node`. */
+export type Substitute = (node: ContentNode, decoder: Decoder<unknown>) => ContentNode
+
 /** The default KeyHint: suggests the most similar known key, or lists all known keys. */
 function similarKey(key: string, _object: string, known: readonly string[]): string {
   const nearest = nearestName(key, known)
@@ -49,6 +52,7 @@ export class DecodeContext {
   readonly mode: MatcherMode
   readonly keyHint: KeyHint
   readonly #directory: string
+  readonly #substitute: Substitute | undefined
   readonly #aliases: AliasGuard
   readonly #origins = new Map<object, ObjectOrigin>()
 
@@ -63,7 +67,9 @@ export class DecodeContext {
     directory: string
     keyHint?: KeyHint
     maskMessage?: ((message: string) => string) | undefined
+    substitute?: Substitute | undefined
   }) {
+    this.#substitute = options.substitute
     this.keyHint = options.keyHint ?? similarKey
     this.diagnostics = new Diagnostics(options.source, options.maskMessage)
     this.mode = options.mode
@@ -88,7 +94,8 @@ export class DecodeContext {
     this.#aliases.count(node)
     if (node.kind === 'alias')
       return this.#aliases.follow(node, (target) => this.decode(decoder, target)) ?? decoder.zero
-    return isNull(node) ? decoder.zero : decoder.decode(node, this)
+    const content = this.#substitute?.(node, decoder) ?? node
+    return isNull(content) ? decoder.zero : decoder.decode(content, this)
   }
 
   /** Calls `fill` with each mapping that a merge key (`<<`) refers to, starting with the last one. */

@@ -102,6 +102,11 @@ export function apiFixture(given: ApiFixtureOptions = {}): ApiFixture {
     build: { version: '9.9.9', compatibleWith: '0.34.0', runtime: 'node24.0.0' },
     startedAt: clock.now(),
     history: undefined,
+    simulator: {
+      configText: () => '',
+      check: async () => ({ problems: [] }),
+      simulate: () => Promise.reject(new Error('there is no history')),
+    },
     lastResult: () => undefined,
     integrationRecord: () => ({}),
     operation: () => ({

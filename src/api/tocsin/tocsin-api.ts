@@ -13,17 +13,21 @@ import { Query } from '../query.ts'
 import { problemResponse } from '../response/api-response.ts'
 import { claimResponse, isAborted, sendApiResponse } from '../response/send-response.ts'
 import { SharedResponses } from '../response/shared-responses.ts'
-import { tocsinRoot, type tocsinRoutes } from '../routes.ts'
+import { tocsinRoot, tocsinRoutes } from '../routes.ts'
 import { explain } from './explain.ts'
 import { groupsJson } from './groups.ts'
 import { historyIsOff, historyLines, historyPage, historySummary, parseHistoryQuery, sentPayload } from './history.ts'
 import { receiverRecords } from './integration-result.ts'
 import { operationOf } from './operation.ts'
 import { routeTree } from './route-tree.ts'
+import { SimulationHandlers } from './simulation/simulation-handlers.ts'
 import { parseWindow } from './window/alert-window.ts'
 
 /** The OpenAPI document, which `npm run generate` creates. */
 const openApiFile = packageFile('docs/reference/openapi.gen.json')
+
+/** The JSON schema of the configuration, for the editor of the web page. */
+const configSchemaFile = packageFile('config/alertmanager.schema.json')
 
 type Handler = (request: FastifyRequest, reply: FastifyReply) => void | Promise<void>
 
@@ -31,6 +35,7 @@ type Handler = (request: FastifyRequest, reply: FastifyReply) => void | Promise<
 export const tocsinApi: FastifyPluginCallback<{ readonly context: ApiContext }> = (server, { context }, done) => {
   const { deps } = context
   const shared = new SharedResponses(deps.clock)
+  const simulations = new SimulationHandlers(deps)
   const handlers: Record<keyof typeof tocsinRoutes, Handler> = {
     '/groups': async (request, reply) => {
       const query = Query.of(request.url)
@@ -64,14 +69,23 @@ export const tocsinApi: FastifyPluginCallback<{ readonly context: ApiContext }> 
       if (explained.ok) sendValue(request, reply, explained.value)
       else sendApiResponse(reply, explained.response)
     },
+    '/simulation': (request, reply) => simulations.simulate(request, reply),
+    '/simulation/check': (request, reply) => simulations.check(request, reply),
+    '/simulation/config': (request, reply) => sendValue(request, reply, { text: deps.simulator.configText() }),
+    '/simulation/schema.json': (request, reply) => sendJson(request, reply, createReadStream(configSchemaFile)),
     '/live': (request, reply) => sendLiveStream(deps, request, reply),
     '/openapi.json': (request, reply) => sendJson(request, reply, createReadStream(openApiFile)),
   }
-  for (const [path, handle] of Object.entries(handlers)) {
+  for (const [path, handle] of Object.entries(handlers) as [keyof typeof handlers, Handler][]) {
     const config = { handler: tocsinRoot + path, isEndless: path === '/live' }
-    server.get(path, { config }, async (request, reply) => {
-      await handle(request, reply.header('cache-control', 'no-store').header('x-content-type-options', 'nosniff'))
-      return reply
+    server.route({
+      method: [...tocsinRoutes[path]],
+      url: path,
+      config,
+      handler: async (request, reply) => {
+        await handle(request, reply.header('cache-control', 'no-store').header('x-content-type-options', 'nosniff'))
+        return reply
+      },
     })
   }
   done()

@@ -40,7 +40,8 @@ export function formatSilences(
   )
 }
 
-function toMatcher({ name, value, isRegex, isEqual = true }: WireMatcher): Matcher {
+/** Converts a matcher of the API, without compiling its regular expression. */
+export function toMatcher({ name, value, isRegex, isEqual = true }: WireMatcher): Matcher {
   const type = isRegex ? (isEqual ? '=~' : '!~') : isEqual ? '=' : '!='
   return Matcher.lazy(type, name, value)
 }

@@ -11,12 +11,11 @@ import { checkSupport } from './support.ts'
 import { checkTemplates } from './templates.ts'
 import { checkChannels, checkPlaceholders } from './values.ts'
 
-const checks: readonly ConfigCheck[] = [
+/** The checks that do not look at the file system. */
+export const checksOfText: readonly ConfigCheck[] = [
   checkSupport,
   checkPlaceholders,
   checkChannels,
-  checkFiles,
-  checkTemplatePatterns,
   checkTemplates,
   checkReceiversInUse,
   checkRoutes,
@@ -25,8 +24,10 @@ const checks: readonly ConfigCheck[] = [
   checkTimeIntervals,
 ]
 
-/** Runs all checks. Resolves with their findings as warnings, in the order of the checks. */
-export async function findWarnings(checked: CheckedConfig): Promise<readonly Problem[]> {
+const allChecks: readonly ConfigCheck[] = [...checksOfText, checkFiles, checkTemplatePatterns]
+
+/** Runs checks. Resolves with their findings as warnings, in the order of the checks. */
+export async function findWarnings(checked: CheckedConfig, checks = allChecks): Promise<readonly Problem[]> {
   const warnings: Problem[] = []
   for (const check of checks) {
     for await (const finding of check(checked)) warnings.push(checked.context.diagnostics.locate('warning', finding))

@@ -21,7 +21,7 @@ interface ResponseDescription {
 export interface Operation {
   readonly summary: string
   readonly parameters?: readonly Parameter[]
-  /** The schema of the request's JSON body. */
+  /** The schema of the request's body, which is JSON unless the schema has a `contentMediaType`. */
   readonly body?: JsonSchema
   /** By status. */
   readonly responses: Readonly<Record<number, ResponseDescription>>
@@ -30,6 +30,7 @@ export interface Operation {
 const ref = (name: string): JsonSchema => ({ $ref: `#/components/schemas/${name}` })
 const listOf = (name: string): JsonSchema => ({ type: 'array', items: ref(name) })
 const message: JsonSchema = { type: 'string' }
+const configuration: JsonSchema = { type: 'string', contentMediaType: 'application/yaml' }
 
 const filter: Parameter = {
   name: 'filter',
@@ -304,6 +305,44 @@ export const tocsinOperations: Operations<typeof tocsinRoutes> = {
     GET: {
       summary: 'Get the views of the Alerts page that everyone sees',
       responses: { 200: { description: 'The views', json: ref('Views') } },
+    },
+  },
+  '/simulation': {
+    POST: {
+      summary: 'Replay the history with another configuration. Nothing is sent. Close the connection to cancel',
+      parameters: [
+        { name: 'from', kind: 'text', description: 'The start of the time range. By default, a day before its end.' },
+        { name: 'to', kind: 'text', description: 'The end of the time range. By default, now.' },
+      ],
+      body: configuration,
+      responses: {
+        200: { description: 'A SimulationMessage in each line', contentType: 'application/jsonl' },
+        400: invalidParameter,
+        404: { description: 'The history is off', json: message },
+      },
+    },
+  },
+  '/simulation/check': {
+    POST: {
+      summary: 'Check a configuration without loading it',
+      body: configuration,
+      responses: {
+        200: { description: 'Its problems and its routes', json: ref('ConfigCheck') },
+        422: { description: 'The check needs too much time or memory', json: ref('Problem') },
+        503: { description: 'Too many checks are waiting', json: ref('Problem') },
+      },
+    },
+  },
+  '/simulation/config': {
+    GET: {
+      summary: 'Get the text of the configuration in force, without its secrets',
+      responses: { 200: { description: 'The text', json: ref('EditableConfig') } },
+    },
+  },
+  '/simulation/schema.json': {
+    GET: {
+      summary: 'Get the JSON schema of the configuration',
+      responses: { 200: { description: 'The schema', json: { type: 'object' } } },
     },
   },
   '/live': {

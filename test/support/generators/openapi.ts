@@ -30,6 +30,7 @@ export function openApiDocument(): string {
         ...schemasOf('v2/schema.ts'),
         ...schemasOf('tocsin/schema.ts'),
         ...schemasOf('tocsin/history-schema.ts'),
+        ...schemasOf('tocsin/simulation/schema.ts'),
         ...schemasOf('tocsin/views-schema.ts'),
         HistoryKind: { enum: historyKinds },
       },
@@ -72,7 +73,12 @@ function operationObject({ summary, parameters = [], body, responses }: Operatio
     ...(all.length > 0 ? { parameters: all } : {}),
     ...(body === undefined
       ? {}
-      : { requestBody: { required: true, content: { 'application/json': { schema: body } } } }),
+      : {
+          requestBody: {
+            required: true,
+            content: { [String(body.contentMediaType ?? 'application/json')]: { schema: body } },
+          },
+        }),
     responses: Object.fromEntries(
       Object.entries(responses).map(([status, { description, json, contentType }]) => [
         status,

@@ -1,0 +1,90 @@
+// Decodes a configuration that was uploaded to a server. It is not trusted: no file that it names is opened or even looked for, and it sees no
+// environment variables.
+
+import { routeTree } from '../api/tocsin/route-tree.ts'
+import type { WireConfigCheck, WireConfigProblem } from '../api/tocsin/simulation/schema.ts'
+import type { Upload } from '../api/tocsin/simulation/simulation-threads.ts'
+import { checksOfText, findWarnings } from '../config/checks/config-checks.ts'
+import { type DecodedConfig, decodeConfig } from '../config/config.ts'
+import { runSync } from '../event-loop/chunked.ts'
+import type { Instant } from '../model/time/instant.ts'
+import { ConfigError, type Problem } from '../schema/config-error.ts'
+import type { Decoder } from '../schema/decode-context.ts'
+import type { Field } from '../schema/field.ts'
+import { secretMark } from '../schema/secret.ts'
+import type { ContentNode } from '../schema/yaml/yaml-node.ts'
+import { TemplateSet } from '../template/template-set.ts'
+import { simulatedSecret } from './simulated-integration.ts'
+
+/** The main thread serializes the result of a check, so its size is limited. */
+const maxProblems = 200
+const maxRoutesSize = 4_000_000
+
+/** If the configuration has `templates`, it gets those that the server has loaded. Throws a ConfigError with all problems. */
+export function decodeUpload({ text, mode, expandsEnvironment, loaded }: Upload): DecodedConfig {
+  const environment = expandsEnvironment ? {} : undefined
+  const result = runSync(decodeConfig(text, { file: loaded.file, mode, environment, substitute: replaceSecretMark }))
+  const { config, decoded, context } = result
+  for (const [index, pattern] of config.templates.entries()) {
+    if (loaded.templates.includes(pattern)) continue
+    const hint =
+      'The templates of the configuration in force are used instead. To try other files, use tocsin simulate.'
+    context.diagnostics.warn(
+      context.positionOfItem(decoded, 'templates', index),
+      'the server reads no files for an uploaded configuration',
+      hint,
+    )
+  }
+  return config.templates.length === 0
+    ? result
+    : { ...result, config: { ...config, templateSet: new TemplateSet(loaded.sources) } }
+}
+
+/** Returns the errors of a configuration, or its warnings and routes. */
+export async function checkUpload(upload: Upload, now: Instant): Promise<WireConfigCheck> {
+  try {
+    const decoded = decodeUpload(upload)
+    const { config, context } = decoded
+    const checked = {
+      ...decoded,
+      templateSet: config.templateSet,
+      now,
+      retention: undefined,
+      isForStart: false,
+      isExpanded: upload.expandsEnvironment,
+    }
+    const routes = routeTree({ config: () => config })
+    if (JSON.stringify(routes).length > maxRoutesSize)
+      throw new Error('the route tree is too large to show: use tocsin simulate')
+    return {
+      problems: wireProblems([...context.diagnostics.warnings, ...(await findWarnings(checked, checksOfText))]),
+      routes,
+    }
+  } catch (error) {
+    if (error instanceof ConfigError) return { problems: wireProblems(error.problems) }
+    throw error
+  }
+}
+
+function wireProblems(problems: readonly Problem[]): readonly WireConfigProblem[] {
+  return problems
+    .toSorted((a, b) => a.line - b.line)
+    .slice(0, maxProblems)
+    .map(({ severity, line, column, source, message, hint }) => ({
+      severity,
+      line,
+      column,
+      width: source?.width ?? 1,
+      message,
+      hint,
+    }))
+}
+
+/** The editor starts with a text that has `<secret>` in place of some values. Replaces it by a valid value of the expected type. */
+function replaceSecretMark(node: ContentNode, decoder: Decoder<unknown>): ContentNode {
+  if (node.kind !== 'scalar' || node.text !== secretMark) return node
+  let { shape } = decoder as Partial<Field<unknown>> // Most decoders are fields.
+  while (shape?.type === 'optional') shape = shape.field.shape
+  if (shape?.type !== 'text') return { ...node, text: 'null', plain: true }
+  return { ...node, text: shape.format === 'host-port' ? 'simulated.example:25' : simulatedSecret }
+}

@@ -20,6 +20,7 @@ import { historyIsOff, historyLines, historyPage, historySummary, parseHistoryQu
 import { receiverRecords } from './integration-result.ts'
 import { operationOf } from './operation.ts'
 import { routeTree } from './route-tree.ts'
+import type { WireEditableConfig } from './simulation/schema.ts'
 import { SimulationHandlers } from './simulation/simulation-handlers.ts'
 import { parseWindow } from './window/alert-window.ts'
 
@@ -71,7 +72,8 @@ export const tocsinApi: FastifyPluginCallback<{ readonly context: ApiContext }> 
     },
     '/simulation': (request, reply) => simulations.simulate(request, reply),
     '/simulation/check': (request, reply) => simulations.check(request, reply),
-    '/simulation/config': (request, reply) => sendValue(request, reply, { text: deps.simulator.configText() }),
+    '/simulation/config': (request, reply) =>
+      sendValue(request, reply, { text: deps.simulator.configText() } satisfies WireEditableConfig),
     '/simulation/schema.json': (request, reply) => sendJson(request, reply, createReadStream(configSchemaFile)),
     '/live': (request, reply) => sendLiveStream(deps, request, reply),
     '/openapi.json': (request, reply) => sendJson(request, reply, createReadStream(openApiFile)),

@@ -7,7 +7,7 @@ import type { Instant, Timestamp } from './time/instant.ts'
 export type SilenceState = 'pending' | 'active' | 'expired'
 
 /**
- * The parts of a silence that the API cannot express. They come from Alertmanagers, in whose format they are defined
+ * The parts of a silence that the API cannot set. They come from Alertmanagers, in whose format they are defined
  * (silence/silencepb/silence.proto).
  */
 export interface SilenceExtension {

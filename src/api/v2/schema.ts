@@ -76,6 +76,10 @@ export interface WireSilence extends WirePostableSilence {
   readonly id: string
   readonly status: { readonly state: 'active' | 'pending' | 'expired' }
   readonly updatedAt: string
+  /** Further sets of matchers, each of which silences alerts as `matchers` does. Only in silences from other members of a cluster. */
+  readonly alternativeMatchers?: readonly (readonly WireMatcher[])[]
+  /** If present, the silence only applies to receivers whose labels match one of these sets. Also only from other members. */
+  readonly receiverMatchers?: readonly (readonly WireMatcher[])[]
 }
 
 export interface WirePeer {

@@ -89,10 +89,12 @@ function statusOf(code: SilenceRefusal['code']): 400 | 403 | 404 | 500 {
 }
 
 /**
- * True when the silence contains each of these matchers, with the same name, operator and value. The matchers are not applied to labels.
+ * True when a set of the silence's matchers contains each of these matchers, with the same name, operator and value.
+ * The matchers are not applied to labels.
  */
 function hasMatchers(silence: Silence, matchers: readonly Matcher[]): boolean {
-  return matchers.every((matcher) => silence.matchers.some((own) => own.equals(matcher)))
+  const sets = [silence.matchers, ...(silence.extension?.alternatives ?? [])]
+  return sets.some((set) => matchers.every((matcher) => set.some((own) => own.equals(matcher))))
 }
 
 /**

@@ -9,7 +9,15 @@ import { formatMillis, timestampOf } from '../../../model/time/timestamp.ts'
 export function silenceJson(silence: Silence, state: SilenceState): string {
   const annotations = silence.annotations.size === 0 ? '' : `"annotations":${goJsonLabels(silence.annotations)},`
   const matchers = silence.matchers.map(matcherJson).join(',')
-  return `{"id":${goJsonString(silence.id)},"status":{"state":"${state}"},"updatedAt":"${utcMillis(silence.updatedAt)}",${annotations}"comment":${goJsonString(silence.comment)},"createdBy":${goJsonString(silence.createdBy)},"endsAt":"${utcMillis(silence.endsAt)}","matchers":[${matchers}],"startsAt":"${utcMillis(silence.startsAt)}"}`
+  const { alternatives, receivers } = silence.extension ?? {}
+  const extension = setsJson('alternativeMatchers', alternatives) + setsJson('receiverMatchers', receivers)
+  return `{"id":${goJsonString(silence.id)},"status":{"state":"${state}"},"updatedAt":"${utcMillis(silence.updatedAt)}",${annotations}"comment":${goJsonString(silence.comment)},"createdBy":${goJsonString(silence.createdBy)},"endsAt":"${utcMillis(silence.endsAt)}","matchers":[${matchers}],"startsAt":"${utcMillis(silence.startsAt)}"${extension}}`
+}
+
+/** Returns a field that Alertmanager does not have, with its leading comma. Returns '' if there are no sets. */
+function setsJson(name: string, sets: readonly (readonly Matcher[])[] = []): string {
+  if (sets.length === 0) return ''
+  return `,"${name}":[${sets.map((set) => `[${set.map(matcherJson).join(',')}]`).join(',')}]`
 }
 
 function matcherJson({ type, name, value }: Matcher): string {

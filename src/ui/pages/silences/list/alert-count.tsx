@@ -24,7 +24,10 @@ export function AlertCount({ item, state, count }: AlertCountProps) {
 function MatchingCount({ item }: { readonly item: SilenceItem }) {
   const { data } = useAllGroups()
   const count = useMemo(
-    () => (data?.alerts ?? []).filter(({ labels }) => matchesAll(item.matchers, labels)).length,
+    () =>
+      (data?.alerts ?? []).filter(({ labels }) =>
+        [item.matchers, ...item.alternatives].some((set) => matchesAll(set, labels)),
+      ).length,
     [data, item],
   )
   return <Count count={count} />

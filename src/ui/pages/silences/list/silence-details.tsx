@@ -2,7 +2,8 @@
 
 import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
-import { formatMatchers } from '../../../../model/matchers/matcher.ts'
+import { Fragment } from 'react'
+import { formatMatchers, type Matcher } from '../../../../model/matchers/matcher.ts'
 import { Button, buttonClass } from '../../../components/button/button.tsx'
 import { CopyButton } from '../../../components/button/copy-button.tsx'
 import { Fact, FactList } from '../../../components/fact-list/fact-list.tsx'
@@ -30,13 +31,13 @@ export function SilenceDetails({ item, state, count, actions }: SilenceDetailsPr
     <div className={classes.details}>
       <FactList>
         <Fact name={t`Matchers`}>
-          <span className={classes.chips}>
-            {matchers.map((matcher, index) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: a silence may have the same matcher twice, and their order never changes
-              <MatcherChip key={index} matcher={matcher} />
-            ))}
-          </span>
+          <MatcherSets sets={[matchers, ...item.alternatives]} />
         </Fact>
+        {item.receivers.length > 0 && (
+          <Fact name={t`Only for receivers`}>
+            <MatcherSets sets={item.receivers} />
+          </Fact>
+        )}
         <Fact name={t`Comment`}>
           <SilenceComment text={silence.comment} />
         </Fact>
@@ -89,5 +90,18 @@ export function SilenceDetails({ item, state, count, actions }: SilenceDetailsPr
         <CopyButton text={() => new URL(`#/silences/${silence.id}`, location.href).href}>{t`Copy link`}</CopyButton>
       </div>
     </div>
+  )
+}
+
+/** Shows sets of matchers of which one has to match. */
+function MatcherSets({ sets }: { readonly sets: readonly (readonly Matcher[])[] }) {
+  const parts = sets.flatMap((set) => [undefined, ...set]).slice(1)
+  return (
+    <span className={classes.chips}>
+      {parts.map((matcher, index) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: a silence may have the same matcher twice, and their order never changes
+        <Fragment key={index}>{matcher ? <MatcherChip matcher={matcher} /> : <span>{t`or`}</span>}</Fragment>
+      ))}
+    </span>
   )
 }

@@ -33,7 +33,7 @@ const maxMatchers = 8
 export const SilenceLine = memo(function SilenceLine(props: SilenceLineProps) {
   const { item, state, count, isOpen, isSelected, isNarrow, actions, onToggle, onSelect } = props
   const { silence, matchers } = item
-  const hidden = matchers.length - maxMatchers
+  const hidden = Math.max(0, matchers.length - maxMatchers) + [...item.alternatives, ...item.receivers].flat().length
   return (
     <>
       <div className={classes.line} data-open={isOpen}>

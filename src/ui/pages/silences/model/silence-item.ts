@@ -9,6 +9,9 @@ import type { SilenceOrder, SilenceState } from './silences-view.ts'
 export interface SilenceItem {
   readonly silence: WireSilence
   readonly matchers: readonly Matcher[]
+  /** Further sets of matchers, and those for receivers. See WireSilence. */
+  readonly alternatives: readonly (readonly Matcher[])[]
+  readonly receivers: readonly (readonly Matcher[])[]
   readonly startsAt: Instant
   readonly endsAt: Instant
   /** The text that the search looks at: matchers, creator, comment, annotations and id, in lower case. */
@@ -17,13 +20,18 @@ export interface SilenceItem {
 
 export function toSilenceItem(silence: WireSilence): SilenceItem {
   const matchers = silence.matchers.map(fromWireMatcher)
+  const alternatives = (silence.alternativeMatchers ?? []).map((set) => set.map(fromWireMatcher))
+  const receivers = (silence.receiverMatchers ?? []).map((set) => set.map(fromWireMatcher))
+  const all = [matchers, ...alternatives, ...receivers].flat()
   const annotations = Object.entries(silence.annotations ?? {}).flat()
   return {
     silence,
     matchers,
+    alternatives,
+    receivers,
     startsAt: Date.parse(silence.startsAt),
     endsAt: Date.parse(silence.endsAt),
-    searchText: [...matchers, silence.createdBy, silence.comment, ...annotations, silence.id].join('\n').toLowerCase(),
+    searchText: [...all, silence.createdBy, silence.comment, ...annotations, silence.id].join('\n').toLowerCase(),
   }
 }
 

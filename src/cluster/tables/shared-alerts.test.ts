@@ -96,6 +96,16 @@ test('nothing is transferred while a client sends everything to both, and an end
   expect(announced).toHaveLength(2 * 6)
 })
 
+test('an end that moves by more than usual is announced before the previous end', async () => {
+  const { clock, here, there, post } = setUp()
+  post([here, there], { endsIn: minute })
+  await clock.advance(30 * second)
+  const endsAt = clock.now() + hour
+  post([here], { endsIn: hour })
+  await clock.advance(second)
+  expect([...there.alerts.all()].map((alert) => alert.endsAt.at)).toEqual([endsAt])
+})
+
 test('an alert that a client posts without a start has the earliest one everywhere', async () => {
   const { clock, here, there, post, transferred } = setUp()
   const startsAt = clock.now()

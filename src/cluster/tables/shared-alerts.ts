@@ -198,6 +198,8 @@ function isAnnounced(alert: Alert, previous: Alert | undefined): boolean {
   if (!previous.annotations.equals(alert.annotations)) return true
   if (isResolved) return false
   const interval = (alert.endsAt.at - now) / 2
+  // The client has prolonged the alert by more than usual, so the end that the others know may come before the next announcement.
+  if (previous.endsAt.at - now < interval) return true
   const intervalAt = (instant: Instant): number => Math.floor((instant - alert.startsAt.at) / interval)
   return intervalAt(now) !== intervalAt(previous.updatedAt.at)
 }

@@ -285,6 +285,7 @@ export class Engine {
       bus,
       route: config.route,
       startAt: () => this.#startAt,
+      settling: () => this.#options.turns.settling?.(),
       timers: groupTimers,
       retention,
       notify: (notification, group) =>

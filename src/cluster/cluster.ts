@@ -81,6 +81,11 @@ export interface GossipFigures {
  */
 export interface Turns {
   /**
+   * Returns a promise while this member catches up with the others, after its start or after it was suspended. Its alerts may be outdated until
+   * then, so no group is flushed. The promise never rejects.
+   */
+  settling?(): Promise<void> | undefined
+  /**
    * Returns undefined if this member may make an attempt now. Otherwise, returns a promise, which never rejects. It resolves with true when
    * this member may make an attempt. It resolves with false if the notification log may have changed: the caller then checks whether anything
    * is left to send, and calls `take` again. A caller that gets the turn but no longer needs it calls `end`.

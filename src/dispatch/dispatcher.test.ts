@@ -31,7 +31,9 @@ const route: Route = {
   routeIndex: indexRoutes([]),
 }
 
-function setUp(options: { startDelay?: number; route?: Partial<Route> } = {}) {
+function setUp(
+  options: { startDelay?: number; route?: Partial<Route>; settling?: () => Promise<void> | undefined } = {},
+) {
   const clock = new ManualClock()
   const start = clock.now()
   const notified: { at: number; alerts: string[] }[] = []
@@ -47,6 +49,7 @@ function setUp(options: { startDelay?: number; route?: Partial<Route> } = {}) {
     timers: new GroupTimers({ clock, storage: memoryStorage() }),
     retention: 4 * hour,
     startAt: () => start + (options.startDelay ?? 0),
+    settling: options.settling,
     onGroupStop: () => {},
     notify: async (notification) => {
       const alerts = notification.alerts.map(
@@ -189,4 +192,21 @@ test('a stopped dispatcher does not flush', async () => {
   await clock.advance(hour)
   expect(notified).toEqual([])
   expect(clock.pending).toBe(0)
+})
+
+test('a flush waits until the cluster has settled, and has the alerts as they are by then', async () => {
+  const { promise, resolve } = Promise.withResolvers<void>()
+  let settling: Promise<void> | undefined = promise
+  const { clock, send, notified } = setUp({ settling: () => settling })
+  send('1', { endsIn: second })
+  await clock.advance(32 * second)
+  send('1')
+  settling = undefined
+  resolve()
+  await clock.advance(0)
+  await clock.advance(5 * minute)
+  expect(notified).toEqual([
+    { at: 32, alerts: ['1'] },
+    { at: 330, alerts: ['1'] },
+  ])
 })

@@ -14,7 +14,7 @@ import { GroupIndex } from './group-index.ts'
 import type { GroupTimer, GroupTimers } from './group-timers.ts'
 import { type AdoptedGroup, type GroupAssignment, type PlannedGroup, planAdoption } from './plan-adoption.ts'
 
-export interface DispatcherOptions {
+export interface DispatcherOptions extends Pick<GroupOwner, 'settling'> {
   readonly clock: Clock
   readonly bus: EventBus
   /** The root of the route tree. */
@@ -53,6 +53,7 @@ export class Dispatcher {
       onResolved: (alerts, group) =>
         options.bus.emit({ type: 'resolved alerts removed', alerts, group: referenceTo(group) }),
       onEmpty: (group) => this.#close(group),
+      settling: options.settling,
       onStop: options.onGroupStop,
     }
   }

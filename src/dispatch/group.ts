@@ -23,6 +23,8 @@ import type { GroupTimer } from './group-timers.ts'
 
 /** The dispatcher that has opened or adopted the group. */
 export interface GroupOwner {
+  /** Returns a promise while the alerts may be outdated, because this instance catches up with its cluster. Flushes wait for it. */
+  readonly settling?: (() => Promise<void> | undefined) | undefined
   /** Notifies the receiver. Resolves with true if nothing is left to deliver. */
   notify(notification: Notification, group: Group): Promise<boolean>
   /** Called when the `timer` of the group has changed. */
@@ -62,6 +64,7 @@ export class Group {
    * because two routes may have the same matchers.
    */
   readonly key: string
+  readonly #clock: Clock
   readonly #retention: Duration
   readonly #schedule: FlushSchedule
   readonly #alerts: GroupAlerts
@@ -83,6 +86,7 @@ export class Group {
     const { route, labels, name, key, clock, owner, firstFlush, notBefore, openedAt, retention, timer } = options
     this.labels = labels
     this.key = key
+    this.#clock = clock
     this.#retention = retention
     this.#route = route
     this.#name = name
@@ -198,6 +202,7 @@ export class Group {
   /** If the last flush was not delivered, notifies the receiver again without waiting for the next flush. */
   resume(now: Instant): void {
     if (this.#isStopped || this.#isDelivered || this.#inFlight > 0) return
+    if (this.#postpone((later) => this.resume(later))) return
     void this.#notify(this.#takeSnapshot(now))
   }
 
@@ -229,9 +234,19 @@ export class Group {
    * (dispatch/dispatch.go, aggrGroup.run). An integration that hangs therefore delays all others in Alertmanager.
    */
   #flush(now: Instant): void {
+    if (this.#isStopped || this.#postpone((later) => this.#flush(later))) return
     this.#schedule.advance(this.#route.groupInterval, now)
     this.#alerts.markAllProcessed()
     void this.#notify(this.#takeSnapshot(now))
+  }
+
+  /** If the owner is settling, runs `task` afterwards and returns true. */
+  #postpone(task: (now: Instant) => void): boolean {
+    const clock = this.#clock
+    const settling = this.#owner.settling?.()
+    // Timers share a time budget, so thousands of postponed flushes do not block the event loop.
+    void settling?.then(() => clock.at(clock.now(), () => task(clock.now())))
+    return settling !== undefined
   }
 
   async #notify(notification: Notification): Promise<void> {

@@ -211,15 +211,16 @@ describe.each([alone, ...clusters])('cluster: $name', ({ openSite }) => {
       silences.set(cluster.name, 'created')
       alerts.set(cluster.name, 'firing')
     }
+    await site.clock.advance(second)
     const joined = await open(site, late)
+    expect(joined.cluster.turns.take('key') === undefined).toBe(others.length === 0)
     let known: readonly string[] | undefined
-    const turn = joined.cluster.turns.take('key') ?? Promise.resolve()
+    const turn = joined.cluster.turns.settling?.() ?? Promise.resolve()
     void turn.then(() => {
-      known = joined.silences.texts
+      known = [...joined.silences.texts, ...joined.alerts.texts]
     })
     await site.clock.advance(takeover)
-    expect(known).toEqual(others.map((name) => `${name}: created`))
-    expect(joined.alerts.texts).toEqual(others.map((name) => `${name}: firing`))
+    expect(known).toEqual(['created', 'firing'].flatMap((text) => others.map((name) => `${name}: ${text}`)))
   })
 
   it('ends without leaving timers', async () => {

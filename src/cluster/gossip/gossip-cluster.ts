@@ -62,6 +62,9 @@ const leaveTimeout: Duration = 2 * second
 /** How long a notification may be delayed by a member that does not send its state. */
 const exchangePatience: Duration = 2 * second
 
+/** How long a member that has started or was suspended waits for the alerts of the others. */
+const catchUpPatience: Duration = 4 * second
+
 /**
  * Starts to listen, and to look for the other members. Rejects if peers are configured but the listen address cannot be used. If no
  * peers are configured, this instance works alone when the address cannot be used.
@@ -165,7 +168,7 @@ class GossipCluster implements Cluster {
     this.#settleBy(() => this.#joinPeers())
     const suspension = new SuspensionDetector({
       clock: options.clock,
-      onResumed: () => this.#settleBy(() => this.#exchangeWith(this.#others())),
+      onResumed: () => this.#settleBy(() => this.#catchUp()),
     })
     const log = options.tables.find(({ kind }) => kind === 'notification log')
     this.turns = new GossipTurns({
@@ -301,6 +304,15 @@ class GossipCluster implements Cluster {
     })
   }
 
+  async #catchUp(): Promise<void> {
+    this.channel.catchUp()
+    await Promise.all([this.#exchangeWith(this.#others()), this.#caughtUp()])
+  }
+
+  #caughtUp(): Promise<void> {
+    return Promise.race([this.channel.caughtUp(), pause(this.#options.clock, catchUpPatience)])
+  }
+
   async #exchangeWith(members: readonly Member[]): Promise<void> {
     const exchanged = Promise.allSettled(members.map((member) => this.#list.exchange(member)))
     await Promise.race([exchanged, pause(this.#options.clock, exchangePatience)])
@@ -310,9 +322,7 @@ class GossipCluster implements Cluster {
   async #joinPeers(): Promise<void> {
     const { clock, bus, settleTimeout } = this.#options
     const startedAt = clock.now()
-    const joined = this.#peers
-      .joinAll()
-      .then(() => Promise.race([this.channel.greeted(), pause(clock, exchangePatience)]))
+    const joined = this.#peers.joinAll().then(() => this.#caughtUp())
     await Promise.race([joined, pause(clock, settleTimeout)])
     this.#isSettled = true
     bus.emit({ type: 'cluster settled', members: this.#list.members.length, took: clock.now() - startedAt })

@@ -95,6 +95,10 @@ export class GossipTurns implements Turns {
     })
   }
 
+  settling(): Promise<void> | undefined {
+    return this.#options.settled()
+  }
+
   take(key: string): Promise<boolean> | undefined {
     const settled = this.#options.settled()
     if (settled !== undefined) return settled.then(() => false)

@@ -51,7 +51,7 @@ export class TocsinChannel {
   #isReporting = false
   /** The connection to each other Tocsin, by name. */
   readonly #connections = new Map<string, PeerConnection>()
-  #onGreeted: () => void = () => undefined
+  #onProgress: () => void = () => undefined
   #isClosed = false
 
   constructor(options: TocsinChannelOptions) {
@@ -66,6 +66,7 @@ export class TocsinChannel {
           scheduler,
           bus,
           others: () => [...this.#connections.keys()],
+          onComplete: () => this.#onProgress(),
           send: async (to, part, data) => this.#connections.get(to)?.send(partOf(part, data)),
         }),
     )
@@ -94,14 +95,22 @@ export class TocsinChannel {
     this.#clocks.forget(name)
     this.#versions.delete(name)
     if (type !== 'left' && isTocsin(member)) this.#connections.set(name, this.#connect(member))
-    for (const offers of this.#offers) offers.membersChanged()
+    for (const offers of this.#offers) offers.memberChanged(name)
+    this.#onProgress()
   }
 
-  /** Resolves when all other Tocsins have greeted this one, which then knows their time and their attempts. For one caller at a time. */
-  async greeted(): Promise<void> {
-    while ([...this.#connections.keys()].some((name) => !this.#versions.has(name))) {
+  /** Asks the other Tocsins for the rows that this one may have missed. */
+  catchUp(): void {
+    for (const offers of this.#offers) offers.catchUp()
+  }
+
+  /** Resolves when this member has the time, the attempts and the rows of all other Tocsins. For one caller at a time. */
+  async caughtUp(): Promise<void> {
+    const isKnown = (name: string): boolean =>
+      this.#versions.has(name) && this.#offers.every((offers) => offers.isCompleteFrom(name))
+    while (![...this.#connections.keys()].every(isKnown)) {
       await new Promise<void>((resolve) => {
-        this.#onGreeted = resolve
+        this.#onProgress = resolve
       })
     }
   }
@@ -126,7 +135,7 @@ export class TocsinChannel {
       if (!this.#connections.has(name)) return
       this.#versions.set(name, version)
       this.#clocks.received(name, now)
-      this.#onGreeted()
+      this.#onProgress()
     }
     for (const offers of this.#offers) offers.receive(part, data)
   }

@@ -1,4 +1,4 @@
-// The messages that Tocsin members of a cluster send each other. Alertmanager members get none of them. row-offers.ts has three more.
+// The messages that Tocsin members of a cluster send each other. Alertmanager members get none of them. row-offers.ts has more.
 
 import type { Duration, Instant } from '../../model/time/instant.ts'
 

@@ -20,8 +20,8 @@ import type { ClaimAnswer, ClaimHolder, RedisDatabase } from './redis-database.t
 export interface ClaimedTurnsOptions {
   readonly clock: Clock
   readonly holder: ClaimHolder
-  /** Resolves when this member has read the state of the others, or when the database is unavailable. It makes no attempts before that. */
-  readonly settled: Promise<void>
+  /** Returns a promise while this member reads the state of the others. It makes no attempts until then. */
+  readonly settling: () => Promise<void> | undefined
   readonly log: SharedTable
   /** Returns undefined while the database is unavailable. */
   readonly database: () => RedisDatabase | undefined
@@ -51,7 +51,7 @@ const claimInterval: Duration = second
 const prolongInterval: Duration = 1.5 * second
 
 /** After a failure, a member waits this long for each member that should come before it, and then tries to claim the next attempt. */
-const precedence: Duration = 100 * millisecond
+const precedence: Duration = 200 * millisecond
 
 /** How long after the end of its attempt a member has usually released its claim. */
 const releaseTime: Duration = 100 * millisecond
@@ -83,7 +83,6 @@ interface Request {
 export class ClaimedTurns implements Turns {
   readonly #options: ClaimedTurnsOptions
   readonly #attempts = new Map<string, Attempts>()
-  #isSettled = false
   /** Claims that are requested in the next event loop turn. */
   #requests: Request[] = []
   /** The keys of this member's attempts that are under way. */
@@ -96,16 +95,16 @@ export class ClaimedTurns implements Turns {
 
   constructor(options: ClaimedTurnsOptions) {
     this.#options = options
-    void options.settled.then(() => {
-      this.#isSettled = true
-    })
+  }
+
+  settling(): Promise<void> | undefined {
+    return this.#options.settling() ?? this.#options.peers?.settling?.()
   }
 
   take(key: string): Promise<boolean> | undefined {
-    const { settled, database, restored, peers, substitute } = this.#options
-    if (!this.#isSettled) return settled.then(() => false)
-    const restoring = restored()
-    if (restoring !== undefined) return restoring.then(() => false)
+    const { settling, database, restored, peers, substitute } = this.#options
+    const reading = settling() ?? restored()
+    if (reading !== undefined) return reading.then(() => false)
     const isAvailable = database() !== undefined
     const turn = (isAvailable ? peers : substitute)?.take(key)
     if (turn !== undefined) return this.#claimAfter(key, turn)
@@ -175,8 +174,10 @@ export class ClaimedTurns implements Turns {
 
   async #awaitClaim(key: string): Promise<boolean> {
     const attempts = this.#attemptsOf(key)
-    for (let wait = this.#precedenceOf(attempts); ; ) {
+    for (let wait = 0; ; ) {
       if (wait > 0 && !(await this.#wait(attempts, wait))) return false
+      const othersFirst = this.#precedenceOf(attempts)
+      if (othersFirst > 0 && !(await this.#wait(attempts, othersFirst))) return false
       const answer = this.#options.restored() === undefined ? await this.#request(key) : undefined
       if (answer === undefined) {
         const restoring = this.#options.restored()
@@ -191,11 +192,10 @@ export class ClaimedTurns implements Turns {
       }
       // The entry of the notification log has arrived while the claim was on its way.
       if (this.#attempts.get(key) !== attempts) return false
+      // An attempt may fail soon after it has begun, and peers pass the turn on a moment before its claim is released.
+      const interval = answer.holder === attempts.holder ? 2 * Math.max(wait, releaseTime) : 2 * releaseTime
       attempts.holder = answer.holder
-      // Peers pass the turn on a moment before the claim is released, so they try again sooner at first.
-      const interval =
-        this.#options.peers === undefined ? claimInterval : Math.min(2 * wait + releaseTime, claimInterval)
-      wait = Math.min(answer.refusedFor + this.#precedenceOf(attempts), interval)
+      wait = Math.min(answer.refusedFor, answer.holder === undefined ? claimInterval : interval, claimInterval)
     }
   }
 

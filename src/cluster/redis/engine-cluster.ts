@@ -9,6 +9,7 @@ import { ClosableClock } from '../closable-clock.ts'
 import type { Cluster, ClusterMember, GossipFigures, SharedTable, Turns } from '../cluster.ts'
 import { GossipTurns } from '../gossip/gossip-turns.ts'
 import { pause } from '../gossip/pause.ts'
+import { SuspensionDetector } from '../gossip/suspension-detector.ts'
 import { answerInTime } from './answer-in-time.ts'
 import { ClaimedTurns } from './claimed-turns.ts'
 import { EngineMembers, type EngineMembersOptions } from './engine-members.ts'
@@ -81,6 +82,8 @@ class EngineCluster implements Cluster {
   #wasConnected = false
   /** Set after the engine has lost its data. Resolves when the members have written everything again. */
   #restored: Promise<void> | undefined
+  /** Set after this process was suspended. Resolves when it has read what has changed in the meantime. */
+  #catchingUp: PromiseWithResolvers<void> | undefined
 
   constructor(options: EngineClusterOptions & { readonly clock: ClosableClock }) {
     this.#options = options
@@ -103,13 +106,17 @@ class EngineCluster implements Cluster {
         }),
     )
     const log = tables.find(({ kind }) => kind === 'notification log') as SharedTable
+    const suspension = new SuspensionDetector({ clock, onResumed: () => void this.#catchUp() })
     this.turns = new ClaimedTurns({
       clock,
       holder: options,
       restored: () => this.#restored,
       onForgotten: () => this.#restore(),
       log,
-      settled: this.#settled.promise,
+      settling: () => {
+        suspension.check()
+        return this.#isSettled ? this.#catchingUp?.promise : this.#settled.promise
+      },
       database: () => this.#database,
       logWritten: async () => this.#tables.find(({ kind }) => kind === log.kind)?.written(),
       memberCount: () => this.#members.all.length,
@@ -288,6 +295,20 @@ class EngineCluster implements Cluster {
     }
   }
 
+  async #catchUp(): Promise<void> {
+    if (this.#problem !== undefined || this.#catchingUp !== undefined) return
+    this.#catchingUp = Promise.withResolvers()
+    // If the connection has timed out during the suspension, the next attempt to connect ends the wait.
+    const database = this.#database
+    if (database === undefined) return
+    try {
+      await this.#compare()
+      if (this.#database === database) this.#settle()
+    } catch (error) {
+      if (this.#database === database) this.#disconnect(error)
+    }
+  }
+
   async #compare(): Promise<void> {
     for (const table of this.#tables) await table.compare()
   }
@@ -319,7 +340,8 @@ class EngineCluster implements Cluster {
   }
 
   #settle(): void {
-    if (this.#isSettled) return
+    this.#catchingUp?.resolve()
+    this.#catchingUp = undefined
     this.#isSettled = true
     this.#settled.resolve()
   }

@@ -65,6 +65,34 @@ export const operationScenarios: Readonly<Record<string, ClusterScenario>> = {
       return { ...(await traffic.finish()), 'ready again after': seconds(Math.max(...ready)) }
     },
   },
+  absent: {
+    title:
+      'one machine is down, later one is suspended, each while 25 groups resolve and 25 outlast the end that it knows',
+    async run(kind) {
+      await using site = await Site.open({ kind })
+      for (const absence of ['down', 'suspended']) {
+        const resolving = names(`J resolving ${absence}`, 25).map((alertname) => ({ alertname }))
+        const lasting = names(`J lasting ${absence}`, 25).map((alertname) => ({ alertname }))
+        await site.post([...resolving, ...lasting.map((alert) => ({ ...alert, lasts: 15_000 }))])
+        await sleep(3000)
+        if (absence === 'down') await site.stop(0)
+        else site.setSuspended(0, true)
+        await sleep(8000)
+        await site.post([...resolving.map((alert) => ({ ...alert, isResolved: true })), ...lasting], [1, 2])
+        await sleep(8000)
+        if (absence === 'down') site.start(0)
+        else site.setSuspended(0, false)
+        await site.ready()
+        await sleep(18_000)
+      }
+      const { receiver } = site
+      return {
+        'missing states': 100 - receiver.accepted('J resolving').length + receiver.duplicates('J resolving'),
+        'sent twice': receiver.duplicates('J'),
+        'wrongly resolved': receiver.accepted('J lasting').filter(({ state }) => state.includes('resolved')).length,
+      }
+    },
+  },
   move: {
     title:
       'three machines move from Alertmanager to Tocsin one by one, and back, while 30 groups a second fire; peer timeout 15 s',

@@ -38,6 +38,8 @@ export interface PostedAlert {
   /** Distinguishes the alerts of a group. */
   readonly n?: string
   readonly isResolved?: boolean
+  /** How long the alert fires unless it is posted again, in milliseconds. */
+  readonly lasts?: number
   /** False for a client that leaves the start to the server. */
   readonly hasStart?: boolean
 }
@@ -200,10 +202,10 @@ receivers: [{ name: team, webhook_configs: [{ url: '${receiver.url}' }] }]
   /** Posts alerts to the running servers as Prometheus does. */
   async post(alerts: readonly PostedAlert[], to: readonly Machine[] = this.machines): Promise<void> {
     const now = Date.now()
-    const body = alerts.map(({ alertname, n = '1', isResolved, hasStart = true }) => {
+    const body = alerts.map(({ alertname, n = '1', isResolved, hasStart = true, lasts = 240_000 }) => {
       const startsAt = this.#starts.get(`${alertname} ${n}`) ?? new Date(now).toISOString()
       this.#starts.set(`${alertname} ${n}`, startsAt)
-      const endsAt = new Date(isResolved ? now : now + 240_000).toISOString()
+      const endsAt = new Date(isResolved ? now : now + lasts).toISOString()
       return { labels: { alertname, n }, ...(hasStart && { startsAt }), endsAt }
     })
     await Promise.all(to.map((machine) => this.#request(machine, '/api/v2/alerts', body).catch(() => undefined)))

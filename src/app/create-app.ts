@@ -214,6 +214,8 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     groupTimers,
     slowMatches,
     externalURL: () => externalURL,
+    traceDispatch: (count) => tracing.traceDispatch(count),
+    traceStage: (stage, notification) => tracing.traceStage(stage, notification),
     traceFlush: (notification, notify) => tracing.traceFlush(notification, notify),
     traceAttempt: (delivery, integration) => tracing.traceAttempt(delivery, integration),
     turns: cluster.turns,

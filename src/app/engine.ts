@@ -39,12 +39,16 @@ import { type RenderRouteLabels, routeLabelRenderer } from './route-label-render
 /** Interval between removals of resolved alerts from the inhibitor. */
 const inhibitorGcInterval: Duration = 15 * minute
 
-export interface EngineOptions extends Pick<DeliveriesOptions, 'turns'>, Pick<IntegrationContext, 'traceAttempt'> {
+export interface EngineOptions
+  extends Pick<DeliveriesOptions, 'turns' | 'traceStage'>,
+    Pick<IntegrationContext, 'traceAttempt'> {
   readonly clock: Clock
   readonly bus: EventBus
   readonly random: () => number
   /** Connects an entry of a receiver to the network, or to a simulated service. */
   readonly buildIntegration: (entry: IntegrationConfig, context: Omit<IntegrationContext, 'network'>) => Integration
+  /** Begins the span in which this number of alerts is routed. Returns undefined if nothing is traced. */
+  readonly traceDispatch?: (alerts: number) => { end(): void } | undefined
   /** Calls `notify`, and traces the flush until the promise resolves. */
   readonly traceFlush: (notification: Notification, notify: () => Promise<boolean>) => Promise<boolean>
   /** Composes a large message in a worker thread. If undefined, all messages are composed in the main thread. */
@@ -224,8 +228,10 @@ export class Engine {
 
   #alertsChanged(alerts: readonly Alert[], now: Instant): void {
     if (this.#current === undefined) return
+    const span = this.#options.traceDispatch?.(alerts.length)
     for (const alert of alerts) this.#current.inhibitor.alertChanged(alert, now)
     this.#current.dispatcher.dispatch(alerts, now)
+    span?.end()
   }
 
   async #load(): Promise<void> {
@@ -278,6 +284,7 @@ export class Engine {
       silences,
       receiverLabels: (receiver) => labels.get(receiver),
       timeIntervals,
+      traceStage: this.#options.traceStage,
       deliveries: this.#deliveries,
     })
     const dispatcher = new Dispatcher({

@@ -17,7 +17,7 @@ export interface StartTracingOptions {
 
 /** Call this function before the configuration is loaded: the event `config loaded` makes it open the exporter. */
 export function startTracing({ bus, logger, openTraceExporter, config }: StartTracingOptions): Tracing {
-  const tracing = new Tracing(bus)
+  const tracing = new Tracing()
   const onFailure = (error: string): void => logger.warn('Traces could not be sent', { err: error })
   let opened: Promise<void> = Promise.resolve()
   bus.on('config loaded', () => {

@@ -1,6 +1,7 @@
 // Runs many short jobs in one event loop turn, up to a time budget. Without the budget, a burst of requests would delay timers and all
 // other requests.
 
+import { AsyncResource } from 'node:async_hooks'
 import type { Instant } from '../model/time/instant.ts'
 import { budgets } from './budgets.ts'
 import type { Clock } from './clock.ts'
@@ -22,7 +23,9 @@ export class TickBatcher {
    */
   run<T>(job: () => Promise<T>): Promise<T> {
     if (this.#waiting.length === 0 && this.#hasTime()) return job()
-    return new Promise((resolve) => this.#waiting.push(() => resolve(job())))
+    // Without its own context, a job that has waited would continue the trace of another request.
+    const context = new AsyncResource('TickBatcher')
+    return new Promise((resolve) => this.#waiting.push(() => resolve(context.runInAsyncScope(job))))
   }
 
   #hasTime(): boolean {

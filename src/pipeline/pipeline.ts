@@ -11,7 +11,7 @@ import type { Notification } from '../model/notification.ts'
 import type { SilenceStore } from '../silences/silence-store.ts'
 import type { Deliveries, GroupHandle, IntegrationPreview } from './delivery/deliveries.ts'
 import { addResolved } from './resolved-when-muted.ts'
-import { runStages, type Stage } from './stage.ts'
+import { runStages, type Stage, type TraceStage } from './stage.ts'
 import { activeTimesStage } from './stages/active-times.ts'
 import { inhibitStage } from './stages/inhibit.ts'
 import { muteTimesStage } from './stages/mute-times.ts'
@@ -25,6 +25,7 @@ export interface PipelineOptions {
   readonly receiverLabels: (receiver: string) => LabelSet | undefined
   readonly timeIntervals: TimeIntervals
   readonly deliveries: Deliveries
+  readonly traceStage?: TraceStage | undefined
 }
 
 /** What the pipeline would do with a notification. */
@@ -39,12 +40,12 @@ export interface NotificationPreview {
 
 /** The pipeline of one configuration. A reload creates a new pipeline. */
 export class Pipeline {
-  readonly #bus: EventBus
+  readonly #observers: Pick<PipelineOptions, 'bus' | 'traceStage'>
   readonly #stages: readonly Stage[]
   readonly #deliveries: Deliveries
 
-  constructor({ bus, inhibitor, silences, receiverLabels, timeIntervals, deliveries }: PipelineOptions) {
-    this.#bus = bus
+  constructor({ bus, inhibitor, silences, receiverLabels, timeIntervals, deliveries, traceStage }: PipelineOptions) {
+    this.#observers = { bus, traceStage }
     this.#deliveries = deliveries
     this.#stages = [
       inhibitStage(inhibitor),
@@ -60,7 +61,7 @@ export class Pipeline {
    * false if an integration was not notified, or if a later flush replaced this notification.
    */
   run(notification: Notification, group: GroupHandle): Promise<boolean> {
-    const passed = runStages(this.#stages, notification, this.#bus)
+    const passed = runStages(this.#stages, notification, this.#observers)
     if (notification.notifyResolvedWhenMuted) return this.#runWithResolved(notification, passed?.alerts ?? [], group)
     if (passed !== undefined) return this.#deliveries.notify(passed, group)
     this.#deliveries.drop(group)
@@ -80,7 +81,7 @@ export class Pipeline {
       const stopped = stage.decide(notification).stopped.find((alert) => alert.fingerprint === fingerprint)
       return stopped === undefined ? [] : [{ reason: stage.reason, by: stopped.by }]
     })
-    const passed = runStages(this.#stages, notification, new EventBus())
+    const passed = runStages(this.#stages, notification, { bus: new EventBus() })
     return { suppressions, integrations: this.#deliveries.preview(passed ?? { ...notification, alerts: [] }, group) }
   }
 

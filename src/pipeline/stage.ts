@@ -31,6 +31,15 @@ export interface Stage {
   decide(notification: Notification): Verdict
 }
 
+/**
+ * Begins the span of a stage, of the comparison with the notification log (`duplicate`), or of the write to that log (`record`). Returns a
+ * function that ends the span with the number of stopped alerts, or undefined if the flush is not traced.
+ */
+export type TraceStage = (
+  stage: StopReason | 'record',
+  notification: Notification,
+) => ((stopped: number) => void) | undefined
+
 /** Creates a stage that decides on each alert separately. `by` returns what suppresses the alert, or an empty list. */
 export function alertStage(
   reason: StopReason,
@@ -76,11 +85,13 @@ export function notificationStage(reason: StopReason, by: (notification: Notific
 export function runStages(
   stages: readonly Stage[],
   notification: Notification,
-  bus: EventBus,
+  { bus, traceStage }: { readonly bus: EventBus; readonly traceStage?: TraceStage | undefined },
 ): Notification | undefined {
   let current = notification
   for (const stage of stages) {
+    const endSpan = traceStage?.(stage.reason, current)
     const { passed, stopped } = stage.decide(current)
+    endSpan?.(stopped.length)
     if (stopped.length > 0) {
       bus.emit({ type: 'notification stopped', reason: stage.reason, notification: current, alerts: stopped })
       current = { ...current, alerts: passed }

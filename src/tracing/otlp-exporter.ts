@@ -65,7 +65,6 @@ function spanOf(span: ReturnType<ReturnType<TracerProvider['getTracer']>['startS
   return {
     traceparent: `00-${traceId}-${spanId}-0${traceFlags}`,
     setAttributes: (attributes) => void span.setAttributes(attributes),
-    addEvent: (name, attributes) => void span.addEvent(name, attributes),
     end(error) {
       if (error !== undefined) span.setStatus({ code: SpanStatusCode.ERROR, message: error })
       span.end()

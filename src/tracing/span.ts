@@ -7,7 +7,6 @@ export interface Span {
   /** Identifies the span in requests to other programs: the value of the header `traceparent` (W3C Trace Context). */
   readonly traceparent: string
   setAttributes(attributes: SpanAttributes): void
-  addEvent(name: string, attributes: SpanAttributes): void
   /** @param error why the work has failed */
   end(error?: string): void
 }

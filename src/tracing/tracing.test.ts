@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { deliveredAlert, deliveryOf } from '../../test/support/delivery.ts'
-import { EventBus } from '../events/event-bus.ts'
+import { ManualClock } from '../../test/support/manual-clock.ts'
+import { TickBatcher } from '../event-loop/tick-batcher.ts'
 import type { Span, SpanOptions, TraceExporter } from './span.ts'
 import { Tracing } from './tracing.ts'
 
@@ -14,8 +15,9 @@ function recordingExporter(): TraceExporter & { readonly lines: string[] } {
       lines.push(within === undefined ? `+ ${name}` : `+ ${name} in ${within}`)
       return {
         traceparent: name,
-        setAttributes: () => {},
-        addEvent: (event, attributes) => void lines.push(`${name}: ${event} ${JSON.stringify(attributes)}`),
+        setAttributes(attributes) {
+          if (name.includes('Stage')) lines.push(JSON.stringify(attributes))
+        },
         end: (error) => void lines.push(`- ${name}${error === undefined ? '' : ` (${error})`}`),
       }
     },
@@ -27,12 +29,11 @@ const delivery = deliveryOf([deliveredAlert({ alertname: 'Disk' })])
 const { notification } = delivery
 
 test('a flush contains its attempts and what was suppressed', async () => {
-  const bus = new EventBus()
-  const tracing = new Tracing(bus)
+  const tracing = new Tracing()
   const exporter = recordingExporter()
   await tracing.use(exporter)
   await tracing.traceFlush(notification, async () => {
-    bus.emit({ type: 'notification stopped', reason: 'muted', notification, alerts: [] })
+    tracing.traceStage('muted', notification)?.(1)
     const attempt = tracing.traceAttempt(delivery, 'webhook')
     expect(attempt?.headers).toEqual({ traceparent: 'notify.Integration.Notify' })
     attempt?.end({ sent: false, retry: true, reason: 'other', error: 'no connection' })
@@ -40,39 +41,40 @@ test('a flush contains its attempts and what was suppressed', async () => {
   })
   expect(exporter.lines).toEqual([
     '+ dispatch.AggregationGroup.flush',
-    'dispatch.AggregationGroup.flush: alerts suppressed {"alerting.suppressed.reason":"mute_time_interval","alerting.alerts.muted.count":0}',
+    '+ notify.TimeMuteStage.Exec in dispatch.AggregationGroup.flush',
+    '{"alerting.suppressed.reason":"mute_time_interval","alerting.alerts.muted.count":1}',
+    '- notify.TimeMuteStage.Exec',
     '+ notify.Integration.Notify in dispatch.AggregationGroup.flush',
     '- notify.Integration.Notify (no connection)',
     '- dispatch.AggregationGroup.flush (notification failed)',
   ])
 })
 
-test('events belong to the request that the current code handles', async () => {
-  const bus = new EventBus()
-  const tracing = new Tracing(bus)
+test('routing belongs to its own request, even if it has waited for a later turn', async () => {
+  const tracing = new Tracing()
   const exporter = recordingExporter()
   await tracing.use(exporter)
   const post = (url: string, handle: () => void): void =>
     tracing.traceRequest({ method: 'POST', url, headers: {} }, handle)?.(503)
-  const { promise: body, resolve: receiveBody } = Promise.withResolvers<void>()
-  let routed = body
-  post('/a?b=c', () => {
-    routed = body.then(() => bus.emit({ type: 'alerts routed', alerts: 2, took: 0 }))
+  const clock = new ManualClock()
+  const batcher = new TickBatcher(clock)
+  let routed: unknown
+  post('/a?b=c', () => void batcher.run(async () => clock.suspend(1000)))
+  post('/b', () => {
+    routed = batcher.run(async () => tracing.traceDispatch(2))
   })
-  post('/b', receiveBody)
   await routed
   expect(exporter.lines).toEqual([
     '+ POST /a',
     '- POST /a (status 503)',
     '+ POST /b',
     '- POST /b (status 503)',
-    'POST /a: alerts routed {"alerting.alerts.count":2}',
+    '+ dispatch.Dispatcher.routeAlert in POST /b',
   ])
 })
 
 test('without an exporter, everything runs and nothing is traced', async () => {
-  const bus = new EventBus()
-  const tracing = new Tracing(bus)
+  const tracing = new Tracing()
   const exporter = recordingExporter()
   await tracing.use(exporter)
   await tracing.use(undefined)
@@ -82,6 +84,6 @@ test('without an exporter, everything runs and nothing is traced', async () => {
   })
   expect([isHandled, end, tracing.traceAttempt(delivery, 'webhook')]).toEqual([true, undefined, undefined])
   expect(await tracing.traceFlush(notification, async () => true)).toBe(true)
-  expect(bus.hasListeners('alerts routed')).toBe(false)
+  expect([tracing.traceDispatch(1), tracing.traceStage('muted', notification)]).toEqual([undefined, undefined])
   expect(exporter.lines).toEqual(['closed'])
 })

@@ -1,33 +1,34 @@
-// Traces requests, flushes and attempts, with the names and attributes of Alertmanager's spans.
+// Traces requests, routing, flushes, stages and attempts, with the names and attributes of Alertmanager's spans.
 
 import { AsyncLocalStorage } from 'node:async_hooks'
 import type { TracedRequest } from '../api/plugins/traced-requests.ts'
-import type { EventBus } from '../events/event-bus.ts'
 import type { AttemptTrace } from '../integrations/integration.ts'
 import type { Delivery, Notification } from '../model/notification.ts'
 import { suppressionReasons } from '../telemetry/metrics/notification-metrics.ts'
 import type { Span, TraceExporter } from './span.ts'
 
+/** Alertmanager uses the same stage for inhibition and silences. The attribute `alerting.suppressed.reason` distinguishes them. */
+const stageSpans = {
+  inhibited: 'notify.MuteStage.Exec',
+  inactive: 'notify.TimeActiveStage.Exec',
+  muted: 'notify.TimeMuteStage.Exec',
+  silenced: 'notify.MuteStage.Exec',
+  duplicate: 'notify.DedupStage.Exec',
+  record: 'notify.SetNotifiesStage.Exec',
+} as const
+
 /** Creates the spans. While there is no exporter, it does nothing. */
 export class Tracing {
-  readonly #bus: EventBus
   #exporter: TraceExporter | undefined
-  #unsubscribe: readonly (() => void)[] = []
   /** The span of the request that the current code handles. */
   readonly #request = new AsyncLocalStorage<Span>()
   /** The flushes whose notifications are not delivered yet, by `flushKey`. */
   readonly #flushes = new Map<string, Span>()
 
-  constructor(bus: EventBus) {
-    this.#bus = bus
-  }
-
   /** Replaces the exporter. Resolves when the previous one has sent its spans. */
   async use(exporter: TraceExporter | undefined): Promise<void> {
     const previous = this.#exporter
     this.#exporter = exporter
-    for (const unsubscribe of this.#unsubscribe) unsubscribe()
-    this.#unsubscribe = exporter === undefined ? [] : this.#subscribe()
     await previous?.close()
   }
 
@@ -48,6 +49,15 @@ export class Tracing {
       span.setAttributes({ 'http.response.status_code': status })
       span.end(status >= 500 ? `status ${status}` : undefined)
     }
+  }
+
+  /** Starts the span in which alerts are routed and grouped. Unlike in Alertmanager, alerts that arrive together share one span. */
+  traceDispatch(alerts: number): Span | undefined {
+    return this.#exporter?.start('dispatch.Dispatcher.routeAlert', {
+      kind: 'internal',
+      attributes: { 'alerting.alerts.count': alerts },
+      parent: this.#request.getStore(),
+    })
   }
 
   /**
@@ -79,6 +89,23 @@ export class Tracing {
     }
   }
 
+  /** Starts the span of a stage, as a part of the span of the flush. Returns a function that ends it with the number of stopped alerts. */
+  traceStage(stage: keyof typeof stageSpans, notification: Notification): ((stopped: number) => void) | undefined {
+    const span = this.#exporter?.start(stageSpans[stage], {
+      kind: 'internal',
+      attributes: { 'alerting.group.key': notification.groupKey, 'alerting.alerts.count': notification.alerts.length },
+      parent: this.#flushes.get(flushKey(notification)),
+    })
+    if (span === undefined) return undefined
+    return (stopped) => {
+      if (stage !== 'record' && stopped > 0) {
+        const reason = stage === 'duplicate' ? stage : suppressionReasons[stage]
+        span.setAttributes({ 'alerting.suppressed.reason': reason, 'alerting.alerts.muted.count': stopped })
+      }
+      span.end()
+    }
+  }
+
   /** Starts the span of an attempt to send a notification, as a part of the span of the flush. */
   traceAttempt({ notification, alerts }: Delivery, integration: string): AttemptTrace | undefined {
     const span = this.#exporter?.start('notify.Integration.Notify', {
@@ -98,21 +125,6 @@ export class Tracing {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.use(undefined)
-  }
-
-  #subscribe(): readonly (() => void)[] {
-    const bus = this.#bus
-    return [
-      bus.on('alerts routed', ({ alerts }) =>
-        this.#request.getStore()?.addEvent('alerts routed', { 'alerting.alerts.count': alerts }),
-      ),
-      bus.on('notification stopped', ({ notification, reason, alerts }) =>
-        this.#flushes.get(flushKey(notification))?.addEvent('alerts suppressed', {
-          'alerting.suppressed.reason': reason === 'duplicate' ? reason : suppressionReasons[reason],
-          'alerting.alerts.muted.count': alerts.length,
-        }),
-      ),
-    ]
   }
 }
 

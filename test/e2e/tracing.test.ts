@@ -99,6 +99,15 @@ test.each([
       error: expect.stringContaining('unexpected status code 400'),
     })
     expect(ancestors(attempt, spans)).toContain(flush.name)
+    expect(find('dispatch.Dispatcher.routeAlert').traceId).toBe(clientTrace)
+    const stages = spans.filter(({ name }) => /(?:Mute|Active|Dedup)Stage/.test(name))
+    expect(stages.map(({ name }) => name)).toEqual(
+      ['Mute', 'TimeActive', 'TimeMute', 'Mute', 'Dedup'].map((name) => `notify.${name}Stage.Exec`),
+    )
+    for (const stage of stages) {
+      expect(ancestors(stage, spans)).toContain(flush.name)
+      expect(stage.attributes).toMatchObject({ 'alerting.alerts.count': 1 })
+    }
     // The receiver continues the trace.
     expect(traceparent).toContain(attempt.traceId)
     if (kind === 'tocsin')

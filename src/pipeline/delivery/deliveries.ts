@@ -10,11 +10,11 @@ import type { Alert } from '../../model/alert.ts'
 import type { Notification, NotificationReason } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { NotificationLog } from '../../notification-log/notification-log.ts'
-import { DeliveryLoop } from './delivery-loop.ts'
+import { DeliveryLoop, type DeliveryLoopOptions } from './delivery-loop.ts'
 import { findUpdate, notifiedAsFiring, senderOf } from './notification-update.ts'
 import { Sender } from './sender.ts'
 
-export interface DeliveriesOptions {
+export interface DeliveriesOptions extends Pick<DeliveryLoopOptions, 'traceStage'> {
   readonly clock: Clock
   readonly bus: EventBus
   /** Returns a number from 0 up to but not including 1, for the jitter of the back-off. */
@@ -177,10 +177,10 @@ export class Deliveries {
     const loops = this.#loops.get(group) ?? []
     const known = loops.find((loop) => isSameIntegration(loop.integration, integration))
     if (known !== undefined) return known
-    const { clock, bus, random, notificationLog: log, turns } = this.#options
+    const { clock, bus, random, notificationLog: log, turns, traceStage } = this.#options
     const findSender = (): Sender | undefined => this.#findSender(integration)
     const onIdle = (loop: DeliveryLoop): void => this.#forget(group, loop)
-    const loop = new DeliveryLoop({ clock, bus, random, log, integration, findSender, onIdle, turns })
+    const loop = new DeliveryLoop({ clock, bus, random, log, integration, findSender, onIdle, turns, traceStage })
     this.#loops.set(group, [...loops, loop])
     return loop
   }

@@ -33,6 +33,7 @@ import type { Delivery, DeliveryData, Notification } from '../../model/notificat
 import { type Duration, hour, type Instant } from '../../model/time/instant.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
 import type { NotificationLog } from '../../notification-log/notification-log.ts'
+import type { TraceStage } from '../stage.ts'
 import { Backoff } from './backoff.ts'
 import { DeliveryTurn } from './delivery-turn.ts'
 import { findUpdate, isOutdatedBy, type NotificationUpdate, senderOf } from './notification-update.ts'
@@ -58,6 +59,7 @@ export interface DeliveryLoopOptions {
   readonly findSender: () => Sender | undefined
   /** Decides which member of the cluster makes the next attempt. */
   readonly turns: Turns
+  readonly traceStage?: TraceStage | undefined
   /** Called when the loop has become idle. An idle loop has no state worth keeping, so its owner can drop it. */
   readonly onIdle: (loop: DeliveryLoop) => void
 }
@@ -194,9 +196,11 @@ export class DeliveryLoop {
     const { notification } = pending
     const sender = findSender()
     if (sender === undefined || sender.isClosing) return this.#settle(pending, false)
+    const endSpan = this.#options.traceStage?.('duplicate', notification)
     const last = log.find(notification.groupKey, integration)
     const update = findUpdate(notification, { last, sendResolved: sender.sendResolved })
     const isOutdated = update !== undefined && isOutdatedBy(last, notification)
+    endSpan?.(update === undefined || isOutdated ? notification.alerts.length : 0)
     if (update !== undefined && !isOutdated) return { ...update, pending, sender }
     this.#turn.end(this.#keyOf(pending))
     const alerts = notification.alerts.map((alert) => ({ fingerprint: alert.labels.fingerprint, by: [] }))
@@ -307,7 +311,9 @@ export class DeliveryLoop {
     // because alerts can be muted for any length of time. With a repeat interval of 0, the log retains the entry as long as possible.
     const repeatInterval = notifyResolvedWhenMuted ? 0 : pending.notification.repeatInterval
     const at = clock.now()
+    const endSpan = this.#options.traceStage?.('record', pending.notification)
     await log.record({ groupKey, integration, at, firing, resolved, repeatInterval, ...(data && { data }) })
+    endSpan?.(0)
     this.#turn.end(this.#keyOf(pending))
     this.#settle(pending, true)
   }

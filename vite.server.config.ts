@@ -12,6 +12,8 @@ export default defineConfig(({ mode }) => ({
     external: [
       // Contains native libraries.
       'better-sqlite3',
+      // Loads an optional native library at run time.
+      '@platformatic/kafka',
       // OpenTelemetry requires it when it sends the first traces. Bundled as well, its classes would exist twice.
       '@grpc/grpc-js',
       // fastify requires these only for features that we do not use: schemas, logging and injected requests.

@@ -46,7 +46,6 @@ import { joinCluster } from './join-cluster.ts'
 import { type Options, resolveExternalURL } from './options.ts'
 import { PastConfigs } from './past-configs.ts'
 import type { Ports } from './ports.ts'
-import { startEventRecorder } from './start-event-recorder.ts'
 import { startTracing } from './start-tracing.ts'
 
 /** How long a shutdown waits for notifications that are being sent. Alertmanager does not wait. */
@@ -231,7 +230,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   })
   const eventRecorder = opened.use(
     options.features.eventRecorder
-      ? startEventRecorder({
+      ? (await import('./start-event-recorder.ts')).startEventRecorder({
           clock,
           bus,
           scheduler,

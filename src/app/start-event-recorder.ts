@@ -6,6 +6,8 @@ import type { FairScheduler } from '../event-loop/fair-scheduler.ts'
 import type { EventOutput, SerializedEvent } from '../event-recorder/event-output.ts'
 import { EventRecorder } from '../event-recorder/event-recorder.ts'
 import type { EventRecorderConfig } from '../event-recorder/event-recorder-schema.ts'
+import { KafkaOutput } from '../event-recorder/kafka/kafka-output.ts'
+import { kafkaProducer } from '../event-recorder/kafka/kafka-producer.ts'
 import { fileOutput, stdoutOutput } from '../event-recorder/line-outputs.ts'
 import { WebhookOutput } from '../event-recorder/webhook-output.ts'
 import type { EventBus } from '../events/event-bus.ts'
@@ -59,6 +61,9 @@ function openOutputs(config: EventRecorderConfig, options: StartEventRecorderOpt
   return [
     ...config.fileOutputs.map(({ path }) => fileOutput(path)),
     ...config.webhookOutputs.map((webhook) => openWebhook(webhook, options)),
+    ...config.kafkaOutputs.map(
+      (kafka) => new KafkaOutput({ ...options, config: kafka, producer: kafkaProducer(kafka, options.instance) }),
+    ),
     ...config.stdoutOutputs.map(stdoutOutput),
   ]
 }

@@ -1,5 +1,10 @@
 // What the event recorder expects of its outputs.
 
+import { type Duration, second } from '../model/time/instant.ts'
+
+/** How long `close` waits for deliveries. Alertmanager waits for 30 s, after which Kubernetes kills a process that has to stop. */
+export const maxCloseTime: Duration = 5 * second
+
 /** A recorded event. */
 export interface SerializedEvent {
   /** The name of the event's type in Alertmanager's metrics, such as `alert_created`. */

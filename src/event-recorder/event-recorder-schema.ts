@@ -101,4 +101,6 @@ export const eventRecorderConfig = object('event_recorder', {
 
 export type EventRecorderConfig = Infer<typeof eventRecorderConfig>
 
+export type KafkaOutputConfig = Infer<typeof kafkaOutput>
+
 export type WebhookOutputConfig = Infer<typeof webhookOutput>

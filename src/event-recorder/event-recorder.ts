@@ -1,4 +1,4 @@
-// Alertmanager's event recorder (eventrecorder/recorder.go): writes what happens to alerts, silences and notifications to files, webhooks or
+// Alertmanager's event recorder (eventrecorder/recorder.go): writes what happens to alerts, silences and notifications to files, webhooks, Kafka or
 // the standard output. It listens to the event bus. Nothing waits for the recorder: when its outputs are too slow, it drops events.
 
 import type { Clock } from '../event-loop/clock.ts'

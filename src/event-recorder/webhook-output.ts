@@ -4,16 +4,13 @@ import PQueue from 'p-queue'
 import type { Clock, Timer } from '../event-loop/clock.ts'
 import type { Network } from '../integrations/network.ts'
 import { type Duration, second } from '../model/time/instant.ts'
-import type { EventOutput, SerializedEvent } from './event-output.ts'
+import { type EventOutput, maxCloseTime, type SerializedEvent } from './event-output.ts'
 import type { WebhookOutputConfig } from './event-recorder-schema.ts'
 
 /** How many events can wait for their delivery. Further events are dropped. */
 const maxWaiting = 1024
 
 const maxBackoff: Duration = 30 * second
-
-/** How long `close` waits for deliveries. Alertmanager waits for 30 s, after which Kubernetes kills a process that has to stop. */
-const maxCloseTime: Duration = 5 * second
 
 export interface WebhookOutputOptions {
   readonly config: WebhookOutputConfig

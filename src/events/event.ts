@@ -217,7 +217,13 @@ export type TocsinEvent =
   | { readonly type: 'history entry dropped' }
   /** Emitted when the event recorder has dropped an event, because too many are waiting. `output` is undefined if they wait for all outputs. */
   | { readonly type: 'event dropped'; readonly eventType: string; readonly output?: string }
-  | { readonly type: 'event output failed'; readonly output: string; readonly error: string }
+  | {
+      readonly type: 'event output failed'
+      readonly output: string
+      readonly error: string
+      /** For Kafka: the category of the error in Alertmanager's metric. */
+      readonly kafkaErrorType?: string
+    }
   | {
       /** Emitted when this instance has finished looking for the other members of its cluster. From then on, it may send notifications. */
       readonly type: 'cluster settled'

@@ -34,11 +34,7 @@ type Row = readonly [name: string, text: string, ...warnings: string[]]
 const sections: readonly Row[] = [
   ['the least', base],
   ['tracing', `${base}tracing: {endpoint: x}\n`],
-  [
-    'events for Kafka',
-    `${base}event_recorder: {kafka_outputs: [{brokers: ['x:1'], topic: t}]}\n`,
-    '4:18: Kafka outputs are not supported yet. Tocsin sends no events to Kafka. Use another output, or remove this one.',
-  ],
+  ['events for Kafka', `${base}event_recorder: {kafka_outputs: [{brokers: ['x:1'], topic: t}]}\n`],
   ['the event recorder', `${base}event_recorder: {stdout_outputs: [{}]}\n`],
   [
     'a deprecated key',

@@ -7,13 +7,11 @@ import { checkInhibitRules } from './inhibit-rules.ts'
 import { checkRepeatIntervals, checkTimeIntervals } from './intervals.ts'
 import { checkReceiversInUse } from './receivers-in-use.ts'
 import { checkRoutes } from './routes.ts'
-import { checkSupport } from './support.ts'
 import { checkTemplates } from './templates.ts'
 import { checkChannels, checkPlaceholders } from './values.ts'
 
 /** The checks that do not look at the file system. */
 export const checksOfText: readonly ConfigCheck[] = [
-  checkSupport,
   checkPlaceholders,
   checkChannels,
   checkTemplates,

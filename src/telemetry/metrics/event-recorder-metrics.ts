@@ -30,14 +30,22 @@ export function eventRecorderMetrics(
     help: 'The total number of events dropped by an output due to a full local buffer.',
     labels: ['output'],
   })
+  const kafkaErrors = new Counter({
+    name: 'alertmanager_event_kafka_produce_errors_total',
+    help: 'The total number of Kafka produce attempts that failed.',
+    labels: ['output', 'error_type'],
+  })
   const queueLength = gauge({
     name: 'alertmanager_event_recorder_queue_length',
     help: 'Current number of events waiting in the event recorder write queue.',
     read: () => source().waiting,
   })
   return {
-    metrics: [recorded, bytesWritten, dropped, droppedByOutput, queueLength],
+    metrics: [recorded, bytesWritten, dropped, droppedByOutput, kafkaErrors, queueLength],
     unsubscribe: [
+      bus.on('event output failed', ({ output, kafkaErrorType }) => {
+        if (kafkaErrorType !== undefined) kafkaErrors.add(1, output, kafkaErrorType)
+      }),
       bus.on('event recorded', ({ eventType, output, bytes }) => {
         recorded.add(1, eventType, output, bytes === undefined ? 'error' : 'success')
         if (bytes !== undefined) bytesWritten.add(bytes, eventType, output)

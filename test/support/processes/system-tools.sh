@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
-# Installs what some of the long tests need, unless it is there already: strace, which records file operations, and libfaketime, which changes
-# the clock of a single process.
+# Installs what some of the long tests need, unless it is there already: strace, which records file operations, libfaketime, which changes
+# the clock of a single process, and kcat, which has a Kafka client and a mock of the brokers.
 set -euo pipefail
 missing=()
 command -v strace >/dev/null || missing+=(strace)
+command -v kcat >/dev/null || missing+=(kcat)
 compgen -G '/usr/lib/*/faketime/libfaketimeMT.so.1' >/dev/null || missing+=(libfaketime)
 [ ${#missing[@]} -eq 0 ] && exit
 command -v apt-get >/dev/null || { echo "${missing[*]}: missing, and this machine has no apt-get" >&2; exit 1; }

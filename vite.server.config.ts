@@ -56,6 +56,8 @@ export default defineConfig(({ mode }) => ({
 const chunks = [
   // What every command needs. It is small, so commands that ask a server start fast.
   { name: 'program', test: /src[\\/]program\.ts$/, priority: 3 },
+  // A command that finds a file with defaults for its flags needs this, but not the schema of configurations.
+  { name: 'yaml', test: /node_modules[\\/]yaml[\\/]/, priority: 3 },
   // What the server shares with the commands that read configurations.
   { name: 'configuration', test: /src[\\/]config[\\/]load-config\.ts$/, priority: 2 },
   { name: 'server', test: /src[\\/]app[\\/]serve\.ts$/, priority: 1 },

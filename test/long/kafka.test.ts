@@ -3,16 +3,20 @@
 
 import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
 import type { AddressInfo } from 'node:net'
 import { hostname } from 'node:os'
 import { createServer, type TLSSocket } from 'node:tls'
-import { afterAll, beforeAll, expect, test } from 'vitest'
-import { readFileSync } from 'node:fs'
 import { createFileRegistry, fromBinary, fromJsonString, toBinary } from '@bufbuild/protobuf'
-import { FileDescriptorProtoSchema, file_google_protobuf_duration, file_google_protobuf_timestamp } from '@bufbuild/protobuf/wkt'
-import { peer } from '../support/processes/peers.ts'
+import {
+  FileDescriptorProtoSchema,
+  file_google_protobuf_duration,
+  file_google_protobuf_timestamp,
+} from '@bufbuild/protobuf/wkt'
+import { afterAll, beforeAll, expect, test } from 'vitest'
 import { startRouter } from '../support/processes/alert-router.ts'
 import { type ChildProcess, startProcess } from '../support/processes/child-process.ts'
+import { peer } from '../support/processes/peers.ts'
 import { record } from '../support/recorded-events.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 import { authority, certificateFor } from '../support/servers/listening-server.ts'
@@ -86,7 +90,9 @@ test('Kafka receives the events of the file, as JSON and in the protobuf of Aler
   const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
   expect(consume('ours').map(hex)).toEqual(ours.map((line) => hex(toBinary(schema, fromJsonString(schema, line)))))
 
-  execFileSync('kcat', ['-P', '-b', brokers, '-t', 'theirs', '-k', hostname(), '-X', 'partitioner=murmur2'], { input: 'a' })
+  execFileSync('kcat', ['-P', '-b', brokers, '-t', 'theirs', '-k', hostname(), '-X', 'partitioner=murmur2'], {
+    input: 'a',
+  })
   const places = (topic: string) => [...new Set(consume(topic, '%k %p').map(String))]
   expect(places('ours')).toEqual(places('theirs'))
   expect(places('ours')).toEqual([expect.stringContaining(hostname())])

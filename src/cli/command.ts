@@ -16,6 +16,8 @@ export interface CliIo {
   /** Writes text without adding a newline. */
   stdout(text: string): void
   stderr(text: string): void
+  /** Which streams lead to a terminal. By default, none does. */
+  readonly terminals?: { readonly stdout: boolean; readonly stderr: boolean }
   /** Reads all of standard input. Resolves with undefined if standard input is a terminal. */
   readStdin(): Promise<string | undefined>
   /** Runs the server until it is stopped. Resolves with the exit code. */
@@ -28,6 +30,11 @@ export interface CliIo {
 export interface Invocation<F extends FlagTable = Record<never, never>> {
   readonly flags: FlagValues<Omit<SharedFlags, keyof F> & F>
   readonly operands: readonly string[]
+  /**
+   * Whether to print JSON where amtool ignores --output. Scripts written for amtool rely on its output, so this is true only if the program
+   * was called as `tocsin`, with --output=json on the command line and not in a file of defaults.
+   */
+  readonly asksForJson: boolean
   readonly io: CliIo
 }
 
@@ -45,6 +52,8 @@ export interface Command extends CommandSyntax<Command> {
 
 /** The command line of a command, whose flags are still text. */
 export interface CommandInput extends Pick<Scanned, 'given' | 'operands'> {
+  /** Whether the program was called as `tocsin`, with --output on the command line. */
+  readonly isOutputExplicit: boolean
   readonly io: CliIo
 }
 
@@ -59,7 +68,10 @@ export function defineCommand<F extends FlagTable>(definition: CommandDefinition
   const flags: Omit<SharedFlags, keyof F> & F = { ...sharedFlags, ...definition.flags }
   return {
     ...definition,
-    run: ({ given, operands, io }) => definition.run({ flags: readValues({ given }, flags), operands, io }),
+    run({ given, operands, io, isOutputExplicit }) {
+      const asksForJson = isOutputExplicit && readValues({ given }, sharedFlags).output === 'json'
+      return definition.run({ flags: readValues({ given }, flags), operands, io, asksForJson })
+    },
   }
 }
 

@@ -10,6 +10,7 @@ import type { CliIo, Command } from './command.ts'
 import { commandTree } from './command-tree.ts'
 import { completionOutput } from './completion.ts'
 import { readFlagFiles } from './flag-files.ts'
+import { painter } from './output/terminal.ts'
 import { sharedFlags } from './shared-flags.ts'
 import { commandUsage, programUsage } from './usage.ts'
 
@@ -27,8 +28,9 @@ export async function runCli(argv: readonly string[], io: CliIo): Promise<number
   try {
     return await dispatch(program === 'amtool' ? argv.slice(1) : argv, program, io)
   } catch (error) {
-    if (error instanceof CommandLineError) io.stderr(`${program}: error: ${error.message}\n`)
-    else if (error instanceof ConfigError) io.stderr(`${program}: error: ${error.withLines()}\n`)
+    const prefix = `${program}: ${painter(io, 'stderr')('red', 'error:')}`
+    if (error instanceof CommandLineError) io.stderr(`${prefix} ${error.message}\n`)
+    else if (error instanceof ConfigError) io.stderr(`${prefix} ${error.withLines()}\n`)
     else throw error
     return 1
   }
@@ -86,7 +88,8 @@ async function runCommand(argv: readonly string[], program: Program, io: CliIo):
     return 0
   }
   const configured = await readFlagFiles({ ...sharedFlags, ...command.flags }, io.environment)
-  return command.run({ given: new Map([...configured, ...given]), operands, io })
+  const isOutputExplicit = program === 'tocsin' && given.has('output')
+  return command.run({ given: new Map([...configured, ...given]), operands, io, isOutputExplicit })
 }
 
 /** @param commands a command after its parents. If there are none, returns the help of the program. */

@@ -4,6 +4,7 @@ import type { WirePostableAlert } from '../../api/v2/schema.ts'
 import { text, texts } from '../../app/options/flag-kinds.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
+import { jsonLine } from '../output/output-format.ts'
 import { matcherMode, readPairs, readTime, withAlertName } from '../read-arguments.ts'
 
 export const alertAdd = defineCommand({
@@ -21,7 +22,7 @@ export const alertAdd = defineCommand({
     }),
     annotation: texts({ placeholder: 'NAME=VALUE', help: 'Annotation. Repeatable.' }),
   },
-  run: async ({ flags, operands, io }) => {
+  run: async ({ flags, operands, io, asksForJson }) => {
     const mode = matcherMode(flags)
     const [startsAt, endsAt] = [readTime(flags.start), readTime(flags.end)]
     const alert: WirePostableAlert = {
@@ -33,6 +34,7 @@ export const alertAdd = defineCommand({
     }
     await using api = await connect({ flags, io })
     await api.post('api/v2/alerts', [alert])
+    if (asksForJson) io.stdout(jsonLine(alert))
     return 0
   },
 })

@@ -5,6 +5,7 @@ import { text, toggle } from '../../app/options/flag-kinds.ts'
 import { connect, type Parameters } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { formatAlerts } from '../output/format-alerts.ts'
+import { printList } from '../output/terminal.ts'
 import { matcherMode, withAlertName } from '../read-arguments.ts'
 
 export const alertQuery = defineCommand({
@@ -35,7 +36,7 @@ export const alertQuery = defineCommand({
       ...filters.map((filter) => ['filter', filter] as const),
     ]
     await using api = await connect({ flags, io })
-    io.stdout(formatAlerts(await api.get<readonly WireAlert[]>('api/v2/alerts', parameters), flags))
+    printList(formatAlerts(await api.get<readonly WireAlert[]>('api/v2/alerts', parameters), flags), { io, flags })
     return 0
   },
 })

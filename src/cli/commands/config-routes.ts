@@ -2,6 +2,7 @@
 
 import { text, toggle } from '../../app/options/flag-kinds.ts'
 import { defineCommand, defineGroup } from '../command.ts'
+import { jsonLine } from '../output/output-format.ts'
 import { matcherMode, readPairs } from '../read-arguments.ts'
 
 const routeFlags = {
@@ -17,8 +18,9 @@ const show = defineCommand({
   summary: 'Print the route tree.',
   flags: routeFlags,
   run: async (invocation) => {
-    const { loadRoutes, formatRoutes } = await import('../output/route-trees.ts')
-    invocation.io.stdout(formatRoutes(await loadRoutes(invocation)))
+    const { loadRoutes, formatRoutes, routeJson } = await import('../output/route-trees.ts')
+    const root = await loadRoutes(invocation)
+    invocation.io.stdout(invocation.asksForJson ? jsonLine(routeJson(root)) : formatRoutes(root))
     return 0
   },
 })
@@ -42,13 +44,15 @@ const test = defineCommand({
     const labels = readPairs(operands, { what: 'labels', mode: matcherMode(flags) })
     const { loadRoutes, formatMatchingRoutes, receiversOf } = await import('../output/route-trees.ts')
     const root = await loadRoutes(invocation)
-    if (flags.tree) io.stdout(formatMatchingRoutes(root, labels))
-    const receivers = receiversOf(root, labels).join(',')
-    io.stdout(`${receivers}\n`)
-    const expected = flags['verify.receivers']
-    if (expected === '' || expected === receivers) return 0
-    io.stdout('WARNING: Expected receivers did not match resolved receivers.\n')
-    return 1
+    const receivers = receiversOf(root, labels)
+    const isExpected = ['', receivers.join(',')].includes(flags['verify.receivers'])
+    if (invocation.asksForJson) io.stdout(jsonLine({ receivers }))
+    else {
+      if (flags.tree) io.stdout(formatMatchingRoutes(root, labels))
+      io.stdout(`${receivers.join(',')}\n`)
+      if (!isExpected) io.stdout('WARNING: Expected receivers did not match resolved receivers.\n')
+    }
+    return isExpected ? 0 : 1
   },
 })
 

@@ -8,6 +8,7 @@ import { SystemClock } from '../../event-loop/clock.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
+import { jsonLine } from '../output/output-format.ts'
 import { matcherMode, readMatcher, readPairs, readTime, wireTime, withAlertName } from '../read-arguments.ts'
 import { endOfSilence } from '../silence-period.ts'
 
@@ -26,7 +27,7 @@ export const silenceAdd = defineCommand({
     comment: text({ short: 'c', placeholder: 'COMMENT', help: 'Comment, such as the reason for the silence.' }),
     annotation: texts({ placeholder: 'NAME=VALUE', help: 'Annotation. Repeatable.' }),
   },
-  run: async ({ flags, operands, io }) => {
+  run: async ({ flags, operands, io, asksForJson }) => {
     const mode = matcherMode(flags)
     const matchers = withAlertName(operands, mode).map((each) => readMatcher(each, mode))
     if (matchers.length === 0) throw new CommandLineError('no matchers specified')
@@ -47,7 +48,7 @@ export const silenceAdd = defineCommand({
     }
     await using api = await connect({ flags, io })
     const { silenceID } = await api.post<{ readonly silenceID: string }>('api/v2/silences', silence)
-    io.stdout(`${silenceID}\n`)
+    io.stdout(asksForJson ? jsonLine({ silenceID }) : `${silenceID}\n`)
     return 0
   },
 })

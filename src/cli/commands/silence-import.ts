@@ -7,6 +7,8 @@ import { number, toggle } from '../../app/options/flag-kinds.ts'
 import { isJsonObject } from '../../go/json-object.ts'
 import { type ApiClient, ApiError, connect } from '../client/api-client.ts'
 import { type CliIo, defineCommand } from '../command.ts'
+import { jsonLine } from '../output/output-format.ts'
+import { showProgress } from '../output/terminal.ts'
 import { postable } from './silence-update.ts'
 
 export const silenceImport = defineCommand({
@@ -22,23 +24,28 @@ A silence whose id exists already is updated.`,
     force: toggle({ short: 'f', help: 'Create new silences even for ids that exist already.' }),
     worker: number({ short: 'w', default: '8', whole: true, help: 'Maximum number of concurrent requests.' }),
   },
-  run: async ({ flags, operands: [file], io }) => {
+  run: async ({ flags, operands: [file], io, asksForJson }) => {
     const silences = parseSilences(await readInput(file, io))
     const waiting = silences.values()
     await using api = await connect({ flags, io })
-    let failures = 0
+    const results: ImportResult[] = []
     const work = async (): Promise<void> => {
       for (const silence of waiting) {
-        try {
-          io.stdout(`${await importSilence(flags.force ? withoutId(silence) : silence, api)}\n`)
-        } catch (error) {
-          if (!(error instanceof CommandLineError)) throw error
-          failures++
-          io.stderr(`Error adding silence id='${silence.id ?? ''}': ${error.message}\n`)
-        }
+        const result = await importSilence(flags.force ? withoutId(silence) : silence, api).then(
+          (silenceID) => ({ silenceID }),
+          failureOf,
+        )
+        results.push({ id: silence.id, ...result })
+        showProgress(io, '')
+        if ('error' in result) io.stderr(`Error adding silence id='${silence.id ?? ''}': ${result.error}\n`)
+        else if (!asksForJson) io.stdout(`${result.silenceID}\n`)
+        showProgress(io, `${results.length} of ${silences.length} silences`)
       }
     }
     await Promise.all(Array.from({ length: Math.max(flags.worker, 1) }, work))
+    showProgress(io, '')
+    if (asksForJson) io.stdout(jsonLine(results))
+    const failures = results.filter((result) => 'error' in result).length
     if (failures > 0) throw new CommandLineError(`couldn't import ${failures} out of ${silences.length} silences`)
     return 0
   },
@@ -46,6 +53,14 @@ A silence whose id exists already is updated.`,
 
 /** A silence in the file. The server checks its fields, not this command. */
 type ImportedSilence = Partial<WireSilence>
+
+/** The id that a silence has in the file, with its id on the server or the reason why it was not imported. */
+type ImportResult = { readonly id: string | undefined } & ({ readonly silenceID: string } | { readonly error: string })
+
+function failureOf(error: unknown): { readonly error: string } {
+  if (error instanceof CommandLineError) return { error: error.message }
+  throw error
+}
 
 async function readInput(file: string | undefined, io: CliIo): Promise<string> {
   if (file === undefined) return (await io.readStdin()) ?? ''

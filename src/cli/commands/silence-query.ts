@@ -7,6 +7,7 @@ import type { Instant } from '../../model/time/instant.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { formatSilences } from '../output/format-silences.ts'
+import { printList } from '../output/terminal.ts'
 import { matcherMode, withAlertName } from '../read-arguments.ts'
 
 export const silenceQuery = defineCommand({
@@ -40,7 +41,7 @@ export const silenceQuery = defineCommand({
         (flags['created-by'] === '' || silence.createdBy === flags['created-by']) &&
         (flags.id === '' || silence.id === flags.id),
     )
-    io.stdout(formatSilences(selected, flags))
+    printList(formatSilences(selected, flags), { io, flags })
     return 0
   },
 })

@@ -6,6 +6,7 @@ import { text, toggle } from '../../app/options/flag-kinds.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { formatSilences } from '../output/format-silences.ts'
+import { printList } from '../output/terminal.ts'
 import { readTime } from '../read-arguments.ts'
 import { checkPeriod, endOfSilence } from '../silence-period.ts'
 
@@ -32,7 +33,7 @@ export const silenceUpdate = defineCommand({
       const { silenceID } = await api.post<{ readonly silenceID: string }>('api/v2/silences', postable(changed))
       updated.push({ ...changed, id: silenceID })
     }
-    io.stdout(formatSilences(updated, flags))
+    printList(formatSilences(updated, flags), { io, flags })
     return 0
   },
 })

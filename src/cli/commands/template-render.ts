@@ -3,6 +3,7 @@
 import { CommandLineError } from '../../app/options/command-line.ts'
 import { choice, text, texts } from '../../app/options/flag-kinds.ts'
 import { defineCommand } from '../command.ts'
+import { jsonLine } from '../output/output-format.ts'
 
 export const templateRender = defineCommand({
   name: 'render',
@@ -25,7 +26,7 @@ export const templateRender = defineCommand({
       help: 'JSON file with the data, in the format of a webhook body. By default, there are two sample alerts.',
     }),
   },
-  run: async ({ flags, io }) => {
+  run: async ({ flags, io, asksForJson }) => {
     if (flags['template.text'] === '') throw new CommandLineError("required flag(s) '--template.text' not provided")
     const { renderTemplate } = await import('../render-template.ts')
     return renderTemplate(
@@ -35,7 +36,7 @@ export const templateRender = defineCommand({
         type: flags['template.type'],
         dataFile: flags['template.data'],
       },
-      io,
+      asksForJson ? { ...io, stdout: (rendered) => io.stdout(jsonLine({ text: rendered })) } : io,
     )
   },
 })

@@ -36,6 +36,12 @@ export function receiversOf(root: Route, labels: Labels): readonly string[] {
   return matchRoutes(root, LabelSet.fromRecord(labels)).map(({ receiver }) => receiver)
 }
 
+/** Returns what `formatRoutes` prints as an object, with the keys of the configuration file. */
+export function routeJson(route: Route): object {
+  const { receiver, matchers, routes } = route
+  return { receiver, matchers: matchers.map(String), continue: route.continue, routes: routes.map(routeJson) }
+}
+
 interface Tree {
   readonly text: string
   readonly children: readonly Tree[]

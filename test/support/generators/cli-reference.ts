@@ -44,6 +44,9 @@ tocsin --completion-script-fish > ~/.config/fish/completions/tocsin.fish
 - The configuration files of the original and of Debian's amtool are both read.
 - Times can be relative, such as \`--end=+2h\`.
 - \`--output=json\` also applies to \`check-config\`, which prints a list of errors and warnings. \`check-config\` checks all files of a folder.
+- Called as \`tocsin\` with \`--output=json\` on the command line, the commands that ignore this flag in amtool print JSON, too.
+- On a terminal, tables and errors have colours (unless \`NO_COLOR\` is set), control characters in tables are replaced, and \`silence import\` shows
+  its progress.
 - \`--template.glob\` is optional. The sample data of \`template render\` is other data.
 - \`config show --output=extended\` and \`silence update --quiet\` print texts where amtool prints addresses in memory.
 - Warnings about how matchers are parsed are not printed.

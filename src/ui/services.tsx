@@ -7,6 +7,7 @@ import { createContext, type ReactNode, useContext } from 'react'
 import type { WireAlert } from '../api/v2/schema.ts'
 import { ApiClient } from './api/client.ts'
 import { Connection } from './api/connection.ts'
+import { currentCsrfToken } from './api/identity-query.ts'
 import { LiveUpdates } from './api/live-updates.ts'
 import { Shortcuts } from './components/shortcuts/shortcuts.ts'
 import { Ticker } from './components/time/ticker.ts'
@@ -45,7 +46,11 @@ export interface ViewAlerts {
 export function createServices(root: URL): Services {
   const clock = new PageClock()
   const connection = new Connection(clock)
-  const client = new ApiClient(root, (outcome) => connection.requestEnded(outcome))
+  const client: ApiClient = new ApiClient(
+    root,
+    (outcome) => connection.requestEnded(outcome),
+    () => currentCsrfToken(client, queries),
+  )
   const queries = new QueryClient({
     defaultOptions: {
       // LiveUpdates decides when to refetch data. Until then the page keeps the old data, even while the server is unreachable.

@@ -28,7 +28,7 @@ export function findViolations(rules: readonly SilenceRule[], input: PolicyInput
   return rules.flatMap((rule) => {
     const problems = [...findProblems(rule, input)].join(', and ')
     if (problems === '') return []
-    return rule.message === '' ? problems : `${rule.message} (${problems})`
+    return rule.message === '' ? problems : `${rule.message.trim().replaceAll('\n', ' ')} (${problems})`
   })
 }
 

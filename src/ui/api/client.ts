@@ -33,14 +33,17 @@ export type RequestOutcome = ApiErrorKind | 'succeeded'
 
 export class ApiClient {
   readonly #root: URL
+  readonly #csrfToken: () => Promise<string | undefined>
   readonly #onOutcome: (outcome: RequestOutcome) => void
 
   /**
    * @param root URL of the folder that contains the page
    * @param onOutcome called after each request that was not aborted
+   * @param csrfToken returns the token that requests of a session need to change something
    */
-  constructor(root: URL, onOutcome: (outcome: RequestOutcome) => void) {
+  constructor(root: URL, onOutcome: (outcome: RequestOutcome) => void, csrfToken: () => Promise<string | undefined>) {
     this.#root = root
+    this.#csrfToken = csrfToken
     this.#onOutcome = onOutcome
   }
 
@@ -66,10 +69,15 @@ export class ApiClient {
   }
 
   async #request<T>(path: string, { method = 'GET', body, signal }: RequestOptions): Promise<T> {
+    const csrfToken = method === 'GET' ? undefined : await this.#csrfToken()
     const response = await this.#fetch(path, {
       method,
       credentials: 'same-origin',
-      headers: { accept: 'application/json', ...(body === undefined ? {} : { 'content-type': 'application/json' }) },
+      headers: {
+        accept: 'application/json',
+        ...(csrfToken === undefined ? {} : { 'x-csrf-token': csrfToken }),
+        ...(body === undefined ? {} : { 'content-type': 'application/json' }),
+      },
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
       ...(signal === undefined ? {} : { signal }),
     })

@@ -1,6 +1,7 @@
 // Explains to the user why a change failed, and what to do about it.
 
 import { t } from '@lingui/core/macro'
+import { policyRefusal } from '../../model/policy-override.ts'
 import { ApiError } from './client.ts'
 
 /**
@@ -22,7 +23,21 @@ export function failureText(error: unknown): string {
   }
 }
 
-function refusalText({ status, message }: ApiError): string {
+/** Whether the silence policy has refused a silence. */
+export function breaksPolicy(error: unknown): boolean {
+  return error instanceof ApiError && error.message.startsWith(policyRefusal)
+}
+
+function refusalText(error: ApiError): string {
+  const { status, message } = error
+  if (breaksPolicy(error)) {
+    // The second line says how clients of the API override the policy.
+    const rules = message.slice(policyRefusal.length).replace(/\n.*/s, '')
+    return t`The silence policy does not allow this: ${rules}.`
+  }
+  // These are Tocsin's own refusals. That of a proxy may be a whole HTML page.
+  const reason = /^(?:Forbidden: |(?=you may only))(.+)/.exec(message)?.[1]
+  if (status === 403 && reason !== undefined) return t`Permission denied: ${reason}.`
   if (status === 403) return t`Permission denied by the server or the proxy in front of it.`
   if (status === 404) return t`This silence no longer exists: its retention time has passed. Create a new one.`
   if (status === 429) return t`The server is overloaded. Try again in a moment.`

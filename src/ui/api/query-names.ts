@@ -10,6 +10,7 @@ export const queryNames = [
   'routes',
   'operation',
   'views',
+  'identity',
 ] as const
 
 export type QueryName = (typeof queryNames)[number]

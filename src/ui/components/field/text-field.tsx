@@ -13,6 +13,7 @@ interface TextFieldProps {
   readonly onChange: (value: string) => void
   readonly error?: string | undefined
   readonly isMultiline?: boolean
+  readonly isReadOnly?: boolean
   readonly type?: 'text' | 'datetime-local'
   readonly autoComplete?: string
   readonly placeholder?: string
@@ -28,6 +29,7 @@ export function TextField(props: TextFieldProps) {
       value={value}
       onChange={onChange}
       type={type}
+      isReadOnly={props.isReadOnly ?? false}
       autoComplete={autoComplete}
       isInvalid={error !== undefined}
       validationBehavior="aria"

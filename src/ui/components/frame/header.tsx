@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import { useGroups } from '../../api/queries.ts'
 import { formatNumber } from '../../i18n/formats.ts'
+import { AccountMenu } from '../../identity/account-menu.tsx'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import { Button } from '../button/button.tsx'
@@ -37,6 +38,7 @@ export function Header({ onHelp }: { readonly onHelp: () => void }) {
           <Button variant="icon" aria-label={t`Help and settings`} onClick={onHelp}>
             ?
           </Button>
+          <AccountMenu />
         </div>
       </div>
     </header>

@@ -4,11 +4,14 @@ import { t } from '@lingui/core/macro'
 import { useRouter } from '@tanstack/react-router'
 import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import type { WireSilence } from '../../../api/v2/schema.ts'
-import { failureText } from '../../api/failure-text.ts'
+import { overrideAnnotation } from '../../../model/policy-override.ts'
+import { breaksPolicy, failureText } from '../../api/failure-text.ts'
 import { Button } from '../../components/button/button.tsx'
 import { TextField } from '../../components/field/text-field.tsx'
 import type { FilterBarHandle } from '../../components/filter-bar/filter-bar.tsx'
 import { formatShortTime } from '../../components/time/format-time.ts'
+import { RoleNotice } from '../../identity/role-notice.tsx'
+import { useIdentity, useMaySilence } from '../../identity/use-identity.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import { AnnotationsField } from './annotations-field.tsx'
@@ -42,6 +45,11 @@ export function SilenceForm({ draftState, replaced, beforeSave, children }: Sile
   const [isValidated, setValidated] = useState(false)
   const [isSaving, setSaving] = useState(false)
   const [failure, setFailure] = useState<string>()
+  const identity = useIdentity()
+  const maySilence = useMaySilence()
+  const isIdentified = identity?.name !== undefined
+  // Undefined until the policy has refused the silence of an admin.
+  const [overrideReason, setOverrideReason] = useState<string>()
   const { draft, validated, preview, latestPreview, change } = draftState
   const errors = isValidated ? validated.errors : {}
   const hasMatchers = validated.matchers.length > 0
@@ -56,7 +64,8 @@ export function SilenceForm({ draftState, replaced, beforeSave, children }: Sile
     if ('stop' in before) return setFailure(before.stop)
     const silence = postableFromDraft(draft, validateDraft(draft, { now: clock.now(), zone }), before.replaced)
     const { done } = submitText(latestPreview(), { isUpdate: before.replaced !== undefined, when })
-    await save({ silence, replaced: before.replaced, doneText: done })
+    const annotations = { ...silence.annotations, ...(overrideReason && { [overrideAnnotation]: overrideReason }) }
+    await save({ silence: { ...silence, annotations }, replaced: before.replaced, doneText: done })
   }
   const onSubmit = async (event: FormEvent): Promise<void> => {
     event.preventDefault()
@@ -69,6 +78,7 @@ export function SilenceForm({ draftState, replaced, beforeSave, children }: Sile
       await submit()
     } catch (error) {
       setFailure(t`${failureText(error)} Your input is kept.`)
+      if (breaksPolicy(error) && isIdentified && identity.role === 'admin') setOverrideReason(overrideReason ?? '')
     } finally {
       setSaving(false)
     }
@@ -86,6 +96,7 @@ export function SilenceForm({ draftState, replaced, beforeSave, children }: Sile
           counts={preview.countByMatcher}
           error={errors.chips}
         />
+        <RoleNotice chips={draft.chips} onChange={(chips) => change({ chips })} />
       </div>
       <div className={classes.preview}>
         <PreviewPanel
@@ -110,6 +121,7 @@ export function SilenceForm({ draftState, replaced, beforeSave, children }: Sile
           onChange={(creator) => change({ creator })}
           error={errors.creator}
           autoComplete="username"
+          isReadOnly={isIdentified}
         />
         <TextField
           label={t`Comment`}
@@ -128,8 +140,11 @@ export function SilenceForm({ draftState, replaced, beforeSave, children }: Sile
             {failure}
           </p>
         )}
+        {overrideReason !== undefined && (
+          <TextField label={t`Reason for overriding the policy`} value={overrideReason} onChange={setOverrideReason} />
+        )}
         <div className={classes.buttons}>
-          <Button type="submit" variant="primary" disabled={isSaving}>
+          <Button type="submit" variant="primary" disabled={isSaving || !maySilence}>
             {submitText(preview, { isUpdate, when }).button}
           </Button>
           <CancelButton />

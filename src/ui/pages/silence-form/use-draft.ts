@@ -5,6 +5,7 @@ import { useAllGroups } from '../../api/queries.ts'
 import { formatLocalDateTime, parseLocalDateTime } from '../../components/time/local-date-time.ts'
 import { useNow } from '../../components/time/times.tsx'
 import { matchersOf } from '../../filter/chip.ts'
+import { useIdentity } from '../../identity/use-identity.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import type { TimeZone } from '../../settings/settings.ts'
@@ -24,7 +25,9 @@ export interface DraftState {
 export function useDraft(initial: SilenceDraft, editedId = ''): DraftState {
   const zone = useObservable(useServices().settings.timeZone)
   const now = useNow()
-  const [draft, setDraft] = useState(initial)
+  const [edited, setDraft] = useState(initial)
+  // The server ignores any other creator.
+  const draft = { ...edited, creator: useIdentity()?.name ?? edited.creator }
   const previousZone = useRef(zone)
   useEffect(() => {
     const previous = previousZone.current

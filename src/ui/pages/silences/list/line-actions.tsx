@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import { Button, buttonClass } from '../../../components/button/button.tsx'
 import { MenuButton, MenuItem } from '../../../components/menu/menu.tsx'
+import { useMaySilence } from '../../../identity/use-identity.ts'
 import { extensions, extensionText } from '../model/extension.ts'
 import type { SilenceItem } from '../model/silence-item.ts'
 import type { SilenceState } from '../model/silences-view.ts'
@@ -17,6 +18,7 @@ interface LineActionsProps {
 }
 
 export function LineActions({ item, state, actions }: LineActionsProps) {
+  if (!useMaySilence()) return <span className={classes.actions} />
   const name = item.matchers.join(', ')
   const editText = state === 'expired' ? t`Recreate` : t`Edit`
   return (
@@ -59,6 +61,7 @@ export function LineActions({ item, state, actions }: LineActionsProps) {
 const arrow = <span aria-hidden="true">▾</span>
 
 export function LineActionsMenu({ item, state, actions }: LineActionsProps) {
+  if (!useMaySilence()) return <span className={classes.menu} />
   return (
     <span className={classes.menu}>
       <MenuButton label={t`Actions for ${item.matchers.join(', ')}`} button="⋯" variant="icon">

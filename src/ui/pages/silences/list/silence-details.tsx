@@ -10,6 +10,7 @@ import { Fact, FactList } from '../../../components/fact-list/fact-list.tsx'
 import { MatcherChip } from '../../../components/labels/matcher-chip.tsx'
 import { TextWithLinks } from '../../../components/text/safe-link.tsx'
 import { ExactTime } from '../../../components/time/times.tsx'
+import { useMaySilence } from '../../../identity/use-identity.ts'
 import { SilenceComment } from '../../../silences/silence-comment.tsx'
 import { extensions, extensionText } from '../model/extension.ts'
 import type { SilenceItem } from '../model/silence-item.ts'
@@ -27,6 +28,7 @@ interface SilenceDetailsProps {
 
 export function SilenceDetails({ item, state, count, actions }: SilenceDetailsProps) {
   const { silence, matchers } = item
+  const maySilence = useMaySilence()
   return (
     <div className={classes.details}>
       <FactList>
@@ -72,7 +74,7 @@ export function SilenceDetails({ item, state, count, actions }: SilenceDetailsPr
         </Fact>
       </FactList>
       <div className={classes.actions}>
-        {state !== 'expired' && (
+        {maySilence && state !== 'expired' && (
           <>
             {extensions.map((extension) => (
               <Button
@@ -83,9 +85,11 @@ export function SilenceDetails({ item, state, count, actions }: SilenceDetailsPr
             <Button onClick={() => void actions.expire([item])}>{t`Expire now`}</Button>
           </>
         )}
-        <Link className={buttonClass()} to="/silences/$silenceId/edit" params={{ silenceId: silence.id }}>
-          {state === 'expired' ? t`Recreate` : t`Edit`}
-        </Link>
+        {maySilence && (
+          <Link className={buttonClass()} to="/silences/$silenceId/edit" params={{ silenceId: silence.id }}>
+            {state === 'expired' ? t`Recreate` : t`Edit`}
+          </Link>
+        )}
         <Link className={buttonClass()} to="/history" search={{ search: [silence.id] }}>{t`History`}</Link>
         <CopyButton text={() => new URL(`#/silences/${silence.id}`, location.href).href}>{t`Copy link`}</CopyButton>
       </div>

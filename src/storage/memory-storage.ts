@@ -1,4 +1,4 @@
-// A storage in memory, for simulations and tests.
+// A storage in memory, for tests.
 
 import { decodeRow, encodeRow } from './row-codec.ts'
 import type { PendingChanges, Row, Storage, Table, TableOptions } from './storage.ts'

@@ -146,11 +146,11 @@ function alignGroups(
 ): void {
   const groupsOf = ({ labels }: Episode): readonly string[] =>
     matchRoutes(root, labels).map((route) => groupKeyFor(route, groupLabelsFor(route, labels)))
-  const waiting = new Set(older)
+  const waiting = new Set([...older].flatMap(groupsOf))
+  if (waiting.size === 0) return
   const firstNotified = new Map<string, Instant>()
   for (const { at, firing } of sent.filter((notification) => notification.at < until)) {
-    for (const key of firing.filter((episode) => waiting.delete(episode)).flatMap(groupsOf))
-      if (!firstNotified.has(key)) firstNotified.set(key, at)
+    for (const key of firing.flatMap(groupsOf)) if (waiting.delete(key)) firstNotified.set(key, at)
   }
   for (const episode of episodes.filter(({ at }) => at < until)) {
     const times = groupsOf(episode).flatMap((key) => firstNotified.get(key) ?? [])

@@ -28,6 +28,26 @@ describe('routes', () => {
     expect(requirementOf(method, '/api/tocsin/v1/new')).toBe('administer')
   })
 
+  test('only admins may check and simulate configurations', async () => {
+    const tocsin = {
+      tokens: tokenEntries('viewer', 'silencer', 'admin'),
+      role_bindings: [...roles.role_bindings, { role: 'silencer', tokens: ['silencer'] }],
+    }
+    await using server = await securedServer({ tocsin })
+    // The handlers respond to POST with 415, because the body is not YAML.
+    for (const [method, path, status] of [
+      ['POST', '', 415],
+      ['POST', '/check', 415],
+      ['GET', '/config', 200],
+      ['GET', '/schema.json', 200],
+    ]) {
+      const responses = [{}, viewer, bearer(tokenOf('silencer')), admin].map((headers) =>
+        server.send(`${method} /api/tocsin/v1/simulation${path}`, headers),
+      )
+      expect((await Promise.all(responses)).map((response) => response.status)).toEqual([401, 403, 403, status])
+    }
+  })
+
   test('no other spelling of a path gets around its role', async () => {
     const config = { tocsin: roles, basic_auth_excluded_paths: ['/am/-/ready'] }
     await using server = await securedServer(config, { externalURL: 'http://tocsin.example/am' })

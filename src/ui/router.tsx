@@ -106,6 +106,12 @@ const routes = createRoute({
   component: lazyRouteComponent(() => withRegexps(import('./pages/routes/routes-page.tsx')), 'RoutesPage'),
 })
 
+const simulation = createRoute({
+  getParentRoute: () => root,
+  path: '/simulation',
+  component: lazyRouteComponent(() => withRegexps(import('./pages/simulation/simulation-page.tsx')), 'SimulationPage'),
+})
+
 const status = createRoute({
   getParentRoute: () => root,
   path: '/status',
@@ -132,6 +138,7 @@ export function createPageRouter() {
       editSilence,
       history,
       routes,
+      simulation,
       status,
     ]),
     history: createHashHistory(),

@@ -26,6 +26,10 @@ export interface RequestOptions {
   readonly method?: 'GET' | 'POST' | 'DELETE'
   /** A value that the client sends as JSON. */
   readonly body?: unknown
+  /** A text that the client sends instead of `body`. */
+  readonly yaml?: string
+  /** For a response with lines of JSON: called with each line when it arrives. The last one is the result of the request. */
+  readonly onLine?: (line: string) => void
   readonly signal?: AbortSignal
 }
 
@@ -68,7 +72,9 @@ export class ApiClient {
     }
   }
 
-  async #request<T>(path: string, { method = 'GET', body, signal }: RequestOptions): Promise<T> {
+  async #request<T>(path: string, { method = 'GET', body, yaml, onLine, signal }: RequestOptions): Promise<T> {
+    const content = body === undefined ? yaml : JSON.stringify(body)
+    const type = body === undefined ? 'application/yaml' : 'application/json'
     const csrfToken = method === 'GET' ? undefined : await this.#csrfToken()
     const response = await this.#fetch(path, {
       method,
@@ -76,12 +82,12 @@ export class ApiClient {
       headers: {
         accept: 'application/json',
         ...(csrfToken === undefined ? {} : { 'x-csrf-token': csrfToken }),
-        ...(body === undefined ? {} : { 'content-type': 'application/json' }),
+        ...(content === undefined ? {} : { 'content-type': type }),
       },
-      ...(body === undefined ? {} : { body: JSON.stringify(body) }),
+      ...(content === undefined ? {} : { body: content }),
       ...(signal === undefined ? {} : { signal }),
     })
-    const text = await this.#readText(response, signal)
+    const text = await this.#readText(response, signal, onLine)
     // A proxy that requires a login responds with its login page, or redirects the request to that page.
     const isPage = response.headers.get('content-type')?.startsWith('text/html') ?? false
     if (response.status === 401 || (response.ok && (isPage || response.redirected))) {
@@ -104,13 +110,31 @@ export class ApiClient {
     }
   }
 
-  async #readText(response: Response, signal: AbortSignal | undefined): Promise<string> {
+  async #readText(
+    response: Response,
+    signal: AbortSignal | undefined,
+    onLine: RequestOptions['onLine'],
+  ): Promise<string> {
     try {
-      return await response.text()
+      const hasLines = onLine !== undefined && response.headers.get('content-type') === 'application/jsonl'
+      return await (hasLines ? readLines(response, onLine) : response.text())
     } catch (error) {
       throw toApiError(error, signal)
     }
   }
+}
+
+/** Returns the last complete line. */
+async function readLines({ body }: Response, onLine: (line: string) => void): Promise<string> {
+  const reader = body?.pipeThrough(new TextDecoderStream()).getReader()
+  let [last, rest] = ['', '']
+  for (let part = await reader?.read(); part?.value !== undefined; part = await reader?.read()) {
+    const lines = (rest + part.value).split('\n')
+    rest = lines.pop() ?? ''
+    for (const line of lines) onLine(line)
+    last = lines.at(-1) ?? last
+  }
+  return last
 }
 
 /** Converts a network error to an ApiError. Returns the error of an aborted request unchanged. */

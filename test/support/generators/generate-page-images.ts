@@ -58,6 +58,18 @@ const pictures: readonly Picture[] = [
     prepare: (page) => page.getByText('team-db').first().waitFor(),
   },
   {
+    name: 'simulation',
+    url: '/simulation',
+    prepare: async (page) => {
+      await page.getByRole('textbox').getByText('routes', { exact: true }).first().click()
+      await page.keyboard.press('End')
+      await page.keyboard.insertText('\n    - { matchers: [cluster="eu-1"], receiver: blackhole }')
+      await page.getByRole('button', { name: 'Simulate' }).click()
+      await page.getByText('By receiver').waitFor()
+      await page.getByRole('list', { name: 'Routes' }).getByText('eu-1').first().waitFor()
+    },
+  },
+  {
     name: 'status',
     url: '/status',
     prepare: (page) => page.getByText('ECONNREFUSED').first().waitFor(),

@@ -22,6 +22,7 @@ export function CommandPalette({ onClose }: { readonly onClose: () => void }) {
         { label: t`New silence`, run: () => void navigate({ to: '/silences/new' }) },
         { label: t`Go to history`, run: () => void navigate({ to: '/history' }) },
         { label: t`Go to routes`, run: () => void navigate({ to: '/routes' }) },
+        { label: t`Try a configuration`, run: () => void navigate({ to: '/simulation' }) },
         { label: t`Go to status`, run: () => void navigate({ to: '/status' }) },
         ...shortcuts,
       ]

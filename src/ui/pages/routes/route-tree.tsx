@@ -19,8 +19,8 @@ interface RouteTreeProps {
   readonly root: Route
   /** The routes that match the entered labels. Undefined when the user has entered none. */
   readonly matched: MatchedRoutes | undefined
-  /** The number of groups and alerts of each route, by the id of the route. */
-  readonly counts: ReadonlyMap<string, RouteCount>
+  /** The number of groups and alerts of each route, by the id of the route. Undefined for a configuration that is not in force. */
+  readonly counts: ReadonlyMap<string, RouteCount> | undefined
 }
 
 export function RouteTree({ root, matched, counts }: RouteTreeProps) {
@@ -53,9 +53,11 @@ function RouteNode({ route, parent, matched, counts }: RouteNodeProps) {
           {isTarget && <span className={classes.target}> {t`notified`}</span>}
         </span>
         <span className={classes.options}>{ownOptions(route, parent).join(' · ')}</span>
-        <span className={classes.count}>
-          <AlertsLink receiver={route.receiver} count={counts.get(route.id)} />
-        </span>
+        {counts !== undefined && (
+          <span className={classes.count}>
+            <AlertsLink receiver={route.receiver} count={counts.get(route.id)} />
+          </span>
+        )}
       </div>
       {route.routes.length > 0 && (
         <ul>

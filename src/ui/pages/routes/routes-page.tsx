@@ -1,7 +1,7 @@
 // The Routes page. It shows the route tree, and which receivers an alert with the entered labels would notify.
 
 import { t } from '@lingui/core/macro'
-import { useNavigate, useSearch } from '@tanstack/react-router'
+import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import { useMemo, useRef, useState } from 'react'
 import type { WireGroups } from '../../../api/tocsin/schema.ts'
 import { minute } from '../../../model/time/instant.ts'
@@ -72,6 +72,7 @@ export function RoutesPage() {
         </div>
         <Button onClick={() => setPicking(true)}>{t`Select an alert…`}</Button>
         <EvaluationTime at={view.at} onChange={(at) => change({ at })} />
+        <Link to="/simulation" preload={false}>{t`Try a configuration`}</Link>
       </div>
       {table === undefined && (
         <p className="quiet">{error === null ? t`Loading routes…` : t`The routes could not be loaded yet.`}</p>

@@ -1,0 +1,139 @@
+// The Simulation page: edit or upload a configuration, and see its errors, its routes and what it would have sent. Nothing is loaded or sent.
+
+import { t } from '@lingui/core/macro'
+import { useQuery } from '@tanstack/react-query'
+import { useBlocker } from '@tanstack/react-router'
+import { useMemo, useRef, useState } from 'react'
+import { FileTrigger, Pressable } from 'react-aria-components'
+import type { WireEditableConfig, WireSimulationProgress } from '../../../api/tocsin/simulation/schema.ts'
+import { day, hour } from '../../../model/time/instant.ts'
+import { ApiError } from '../../api/client.ts'
+import { Button } from '../../components/button/button.tsx'
+import { SelectField } from '../../components/field/select-field.tsx'
+import { PageTitle } from '../../components/frame/page-title.tsx'
+import { useServices } from '../../services.tsx'
+import { RouteTree } from '../routes/route-tree.tsx'
+import { toRoutingTable } from '../routes/routing-table.ts'
+import { ConfigEditor, type ConfigEditorHandle } from './config-editor.tsx'
+import type { ConfigSchema } from './schema-completion.ts'
+import classes from './simulation-page.module.css'
+import { SimulationResult } from './simulation-result.tsx'
+import { useConfigCheck } from './use-config-check.ts'
+import { useSimulation } from './use-simulation.ts'
+
+const ranges = { hour, day, week: 7 * day }
+
+export function SimulationPage() {
+  const { client } = useServices()
+  const { data, error } = useQuery({
+    queryKey: ['editor'],
+    queryFn: () =>
+      Promise.all([
+        client.request<WireEditableConfig>('api/tocsin/v1/simulation/config'),
+        client.request<ConfigSchema>('api/tocsin/v1/simulation/schema.json'),
+      ]),
+    // Read once for each visit, because a newer text would replace what the user has typed.
+    staleTime: 'static',
+    gcTime: 0,
+    retry: false,
+  })
+  const isForbidden = error instanceof ApiError && error.status === 403
+  return (
+    <>
+      <PageTitle>{t`Try a configuration`}</PageTitle>
+      {error !== null && <p role="alert">{isForbidden ? t`This page needs the role admin.` : error.message}</p>}
+      {data === undefined && error === null && <p className="quiet">{t`Loading the configuration…`}</p>}
+      {data !== undefined && <SimulationForm initialText={data[0].text} schema={data[1]} />}
+    </>
+  )
+}
+
+function SimulationForm({ initialText, schema }: { readonly initialText: string; readonly schema: ConfigSchema }) {
+  const editor = useRef<ConfigEditorHandle>(null)
+  const [text, setText] = useState(initialText)
+  const [range, setRange] = useState<keyof typeof ranges>('day')
+  const { problems, routes, failure } = useConfigCheck(text)
+  const tree = useMemo(
+    () => routes && <RouteTree root={toRoutingTable(routes).root} matched={undefined} counts={undefined} />,
+    [routes],
+  )
+  const { state, start, cancel } = useSimulation()
+  const isRunning = state !== undefined && 'progress' in state
+  const hasErrors = problems !== undefined && routes === undefined
+  // The text may contain secrets, so the browser does not store it.
+  useBlocker({
+    disabled: text === initialText,
+    shouldBlockFn: () => !window.confirm(t`Leave this page, and discard the edited configuration?`),
+  })
+
+  return (
+    <>
+      <p className="quiet">{t`This is a copy of the configuration in force, without its secrets and comments. Nothing here is saved, loaded or sent to receivers.`}</p>
+      <div className={classes.toolbar}>
+        <FileTrigger
+          onSelect={(files) => void files?.[0]?.text().then((uploaded) => editor.current?.replace(uploaded))}
+        >
+          <Pressable>
+            <Button>{t`Open a file…`}</Button>
+          </Pressable>
+        </FileTrigger>
+        <SelectField
+          label={t`Replay`}
+          value={range}
+          onChange={setRange}
+          options={[
+            { value: 'hour', text: t`the last hour` },
+            { value: 'day', text: t`the last day` },
+            { value: 'week', text: t`the last week` },
+          ]}
+        />
+        <Button
+          variant={isRunning ? 'secondary' : 'primary'}
+          disabled={hasErrors && !isRunning}
+          onClick={isRunning ? cancel : () => void start(text, ranges[range])}
+        >
+          {isRunning ? t`Cancel` : t`Simulate`}
+        </Button>
+        {isRunning && <Progress {...state.progress} />}
+      </div>
+      <div className={classes.columns}>
+        <ConfigEditor ref={editor} initialText={initialText} schema={schema} onChange={setText} problems={problems} />
+        <div>
+          <section aria-label={t`Difference`}>
+            <h2>{t`Difference`}</h2>
+            {(state === undefined || isRunning) && (
+              <p className="quiet">{t`A simulation compares what this configuration would have sent with what was sent.`}</p>
+            )}
+            {state !== undefined && 'error' in state && (
+              <p role="alert" className={classes.failure}>
+                {state.error}
+              </p>
+            )}
+            {state !== undefined && 'result' in state && (
+              <SimulationResult result={state.result} isOutdated={state.yaml !== text} />
+            )}
+          </section>
+          <section>
+            <h2>{t`Routes`}</h2>
+            {failure !== undefined && (
+              <p role="alert" className={classes.failure}>
+                {failure}
+              </p>
+            )}
+            {hasErrors && <p className="quiet">{t`Correct the errors to see the routes.`}</p>}
+            {tree}
+          </section>
+        </div>
+      </div>
+    </>
+  )
+}
+
+function Progress({ phase, entries, fraction }: WireSimulationProgress) {
+  return (
+    <label className="quiet figures">
+      <progress value={phase === 'reading' ? undefined : fraction} />{' '}
+      {phase === 'reading' ? t`Reading the history: ${entries} entries` : t`Simulating…`}
+    </label>
+  )
+}

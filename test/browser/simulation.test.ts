@@ -1,0 +1,130 @@
+/// <reference lib="dom" />
+// The Simulation page in Chromium: the editor, and the difference to the history of a real server.
+
+import type { Page } from 'playwright-core'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { type PageFixture, pageFixture, seriousFaults } from '../support/page-fixture.ts'
+import { untilRecorded } from '../support/processes/until-recorded.ts'
+import { openWebhookSink, type WebhookSink } from '../support/servers/webhook-sink.ts'
+
+const resources = new AsyncDisposableStack()
+let sink: WebhookSink
+let fixture: PageFixture
+
+const dropping = (team: string) => `route:
+  receiver: on-call
+  group_by: [alertname]
+  group_wait: 0s
+  routes:
+    - matchers: [team="${team}"]
+      receiver: none
+receivers:
+  - name: none
+  - name: on-call
+    webhook_configs:
+      - url: ${sink.url}/hidden
+`
+
+beforeAll(async () => {
+  sink = resources.use(await openWebhookSink())
+  fixture = resources.use(await pageFixture({ configuration: dropping('web') }))
+  const teams = { DiskFull: 'db', '<b>Lag</b>': 'db', SlowPages: 'web', HighLoad: 'ops' }
+  await fixture.fire(...Object.entries(teams).map(([alertname, team]) => ({ labels: { alertname, team } })))
+  await untilRecorded(fixture.router, 3)
+})
+
+afterAll(() => resources.disposeAsync())
+
+const editorOf = (page: Page) => page.getByRole('textbox', { name: 'Configuration' })
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+
+async function upload(page: Page, text: string): Promise<void> {
+  const before = await editorOf(page).innerText()
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, 'Open a file…').click()])
+  await chooser.setFiles({ name: 'new.yml', mimeType: 'application/yaml', buffer: Buffer.from(text) })
+  await expect.poll(() => editorOf(page).innerText()).not.toBe(before)
+}
+
+test('the editor is only loaded with its page, and starts with the configuration in force', async () => {
+  await using opened = await fixture.open('/routes')
+  const { page } = opened
+  const hasEditorCode = () =>
+    page.evaluate(async () => {
+      const scripts = performance.getEntriesByType('resource').filter(({ name }) => name.endsWith('.js'))
+      const texts = await Promise.all(scripts.map(async ({ name }) => (await fetch(name)).text()))
+      return texts.some((text) => text.includes('cm-scroller'))
+    })
+  const link = page.getByRole('link', { name: 'Try a configuration' })
+  await link.waitFor()
+  expect(await hasEditorCode()).toBe(false)
+  await link.click()
+  expect(await editorOf(page).innerText()).toContain('url: <secret>')
+  expect(await hasEditorCode()).toBe(true)
+  await button(page, 'Simulate').click()
+  await page.getByText('No difference.').waitFor()
+  expect(opened.complaints).toEqual([])
+})
+
+test('the editor completes keys, marks errors where they are, and asks before its text is lost', async () => {
+  await using opened = await fixture.open('/simulation')
+  const { page } = opened
+  await editorOf(page).getByText('group_wait').click()
+  await page.keyboard.press('End')
+  await page.keyboard.type('\nrepe')
+  await page.getByRole('option', { name: 'repeat_interval' }).click()
+  await page.keyboard.type('soon')
+  await expect.poll(() => page.locator('.cm-lintRange-error').allInnerTexts()).toEqual(['soon'])
+  expect(await button(page, 'Simulate').isDisabled()).toBe(true)
+  expect(await seriousFaults(page)).toEqual([])
+  await button(page, 'Error in line 5').click()
+  await page.keyboard.type('7h')
+  await expect.poll(() => page.getByRole('list', { name: 'Routes' }).innerText()).toMatch(/7\s?h/)
+  await Promise.all([page.waitForEvent('dialog'), page.getByRole('link', { name: 'Status' }).click()])
+  expect(await editorOf(page).innerText()).toContain('repeat_interval: 7h')
+  expect(opened.complaints).toEqual([expect.stringContaining('discard the edited configuration?')])
+})
+
+test.each([
+  ['light', 1280],
+  ['dark', 360],
+] as const)('an uploaded file shows its difference, and nothing is sent: %s, %i px', async (colorScheme, width) => {
+  await using opened = await fixture.open('/simulation', { colorScheme, viewport: { width, height: 800 } })
+  const { page } = opened
+  await upload(page, dropping('db'))
+  await button(page, 'Simulate').click()
+  await page.getByText('33 % fewer notifications: 2 instead of 3.').waitFor()
+  const alerts = async (name: string) => (await page.getByRole('list', { name }).locator('code').allInnerTexts()).sort()
+  expect(await alerts('no receiver')).toEqual([
+    '{alertname="<b>Lag</b>", team="db"}',
+    '{alertname="DiskFull", team="db"}',
+  ])
+  expect(await alerts('newly')).toEqual(['{alertname="SlowPages", team="web"}'])
+  expect(await page.getByRole('row', { name: 'on-call' }).getByRole('cell').allInnerTexts()).toEqual([
+    '3',
+    '2',
+    '2',
+    '1',
+    '0',
+  ])
+  expect(await seriousFaults(page)).toEqual([])
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width)
+  expect(sink.arrivals).toHaveLength(3)
+  expect(opened.complaints).toEqual([])
+})
+
+test('a long simulation shows its progress, and can be cancelled', async () => {
+  await using opened = await fixture.open('/simulation')
+  const { page } = opened
+  await upload(
+    page,
+    dropping('db')
+      .replace('group_by: [alertname]', 'group_interval: 1ms')
+      .replace('hidden', '{{ range 99999999 }}{{ end }}'),
+  )
+  await button(page, 'Simulate').click()
+  await page.getByRole('progressbar', { name: 'Simulating…' }).waitFor()
+  await button(page, 'Cancel').click()
+  await upload(page, dropping('web'))
+  await button(page, 'Simulate').click()
+  await page.getByText('No difference.').waitFor()
+})

@@ -69,7 +69,7 @@ export function defineCommand<F extends FlagTable>(definition: CommandDefinition
   return {
     ...definition,
     run({ given, operands, io, isOutputExplicit }) {
-      const asksForJson = isOutputExplicit && readValues({ given }, sharedFlags).output === 'json'
+      const asksForJson = isOutputExplicit && given.get('output')?.[0] === 'json'
       return definition.run({ flags: readValues({ given }, flags), operands, io, asksForJson })
     },
   }

@@ -181,7 +181,23 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   const alerts = opened.use(new AlertStore({ clock, bus, storage, ...options.alerts }))
   const groupTimers = opened.use(new GroupTimers({ clock, storage }))
   const labelsOf = (fingerprint: string): LabelSet | undefined => alerts.find(fingerprint)?.labels
+  const onInvalidConfig = (error: unknown): void =>
+    logger.error('The web configuration file is invalid', { err: error })
+  const logins = opened.use(new WorkerPool<WorkerJobs>({ clock, file: workerFile }))
+  // The module is imported only if it is needed, because Node.js' TLS is slow to load.
+  const webModule = options.web.configFile === '' ? undefined : await import('../api/access/open-web-config.ts')
+  const web = webModule?.openWebConfig(options.web.configFile, {
+    clock,
+    bus,
+    network,
+    storage,
+    onInvalidConfig,
+    corsOrigin: options.web.corsOrigin,
+    externalURL: () => externalURL,
+    comparePassword: (input, signal) => logins.run('comparePassword', input, { signal }),
+  })
   const tables = [
+    ...(web?.tables ?? []),
     sharedSilences({ silences, scheduler, onProblem: (error) => bus.emit({ type: 'gossip invalid', error }) }),
     sharedNotificationLog({ notificationLog, scheduler, labelsOf }),
     new SharedAlerts({ alerts, bus, clock, scheduler }),
@@ -311,21 +327,6 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     observer: metrics.http,
     traceRequest: (request, handle) => tracing.traceRequest(request, handle),
   }
-  const onInvalidConfig = (error: unknown): void =>
-    logger.error('The web configuration file is invalid', { err: error })
-  const logins = opened.use(new WorkerPool<WorkerJobs>({ clock, file: workerFile }))
-  // The module is imported only if it is needed, because Node.js' TLS is slow to load.
-  const webModule = options.web.configFile === '' ? undefined : await import('../api/access/open-web-config.ts')
-  const web = webModule?.openWebConfig(options.web.configFile, {
-    clock,
-    bus,
-    network,
-    storage,
-    onInvalidConfig,
-    corsOrigin: options.web.corsOrigin,
-    externalURL: () => externalURL,
-    comparePassword: (input, signal) => logins.run('comparePassword', input, { signal }),
-  })
   const webConfig = web?.file
   const server = createServer(deps, web?.access)
   opened.defer(() => server.close())

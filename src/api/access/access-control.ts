@@ -3,8 +3,6 @@
 // takes the place of the password check.
 
 import { AttemptLimiter } from '../../identity/attempt-limiter.ts'
-import { Logouts } from '../../identity/oidc/logouts.ts'
-import type { Storage } from '../../storage/storage.ts'
 import { errorText, type TextResponse } from '../response/text-response.ts'
 import { BasicAuth } from '../web/basic-auth.ts'
 import { type ComparePassword, TooManyLoginsError } from '../web/password-queue.ts'
@@ -17,10 +15,8 @@ import { Authorizer, type AuthorizerOptions } from './authorizer.ts'
 import { isWrite, requirementOf } from './route-permissions.ts'
 
 export interface AccessControlOptions
-  extends Pick<AuthorizerOptions, 'clock' | 'bus' | 'network' | 'externalURL' | 'corsOrigin'> {
+  extends Pick<AuthorizerOptions, 'clock' | 'bus' | 'network' | 'externalURL' | 'corsOrigin' | 'logouts'> {
   readonly file: WebConfigFile
-  /** Keeps the logouts. */
-  readonly storage: Storage
   readonly comparePassword: ComparePassword
   /** Called when the web configuration file has become invalid. Every request is refused until the file is valid again. */
   readonly onInvalidConfig: (error: unknown) => void
@@ -35,7 +31,6 @@ export class AccessControl implements AsyncDisposable {
   /** The last valid configuration. */
   #config: WebConfig
   #authorizer: Authorizer | undefined
-  #logouts: Logouts | undefined
 
   /** @throws an Error if the certificates for an identity provider cannot be used */
   constructor(options: AccessControlOptions) {
@@ -120,7 +115,6 @@ export class AccessControl implements AsyncDisposable {
       passwordHashes: passwordHashesOf(config),
       basicAuth: this.#auth,
       attempts: this.#attempts,
-      openLogouts: () => (this.#logouts ??= new Logouts(this.#options)),
     })
   }
 }

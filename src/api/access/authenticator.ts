@@ -32,7 +32,7 @@ export interface AuthenticatorOptions extends Pick<ProviderClientOptions, 'netwo
   readonly externalURL: () => string
   readonly basicAuth: BasicAuth
   readonly attempts: AttemptLimiter
-  readonly openLogouts: () => Logouts
+  readonly logouts: Logouts
 }
 
 type Outcome = Identity | AuthenticationFailure
@@ -51,13 +51,12 @@ export class Authenticator implements AsyncDisposable {
   /** @throws an Error if the certificates for a provider cannot be used */
   constructor(options: AuthenticatorOptions) {
     const { tokens, trustedProxy, oidc, kubernetes, roleBindings: bindings } = options.config
-    const { clock, externalURL } = options
+    const { clock, externalURL, logouts } = options
     this.#options = options
     this.#tokens = new Map(tokens.map(({ sha256, name }) => [sha256?.reveal().toLowerCase(), name]))
     this.#proxy = trustedProxy && new TrustedProxy(trustedProxy)
     if (oidc !== undefined) {
       const client = this.#clients.use(new ProviderClient({ ...options, source: 'oidc', http: oidc.httpConfig }))
-      const logouts = options.openLogouts()
       this.login = import('../../identity/oidc/oidc-login.ts').then(
         (loaded) => new loaded.OidcLogin({ config: oidc, clock, externalURL, client, bindings, logouts }),
       )

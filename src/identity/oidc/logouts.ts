@@ -23,6 +23,7 @@ export class Logouts {
   readonly #seen = new LruMap<true>(3 * maxCached)
   /** When someone without credentials asked to end a scope that this process had not seen. */
   readonly #unconfirmed = new LruMap<Instant>(maxCached)
+  #listener: (keys: readonly string[]) => void = () => undefined
 
   /** Loads the logouts from the storage. */
   constructor({ clock, storage }: { readonly clock: Clock; readonly storage: Storage }) {
@@ -39,6 +40,17 @@ export class Logouts {
     for (const row of this.#table.all()) this.#rows.set(row.key, row)
   }
 
+  /** The logouts by their keys. */
+  get rows(): ReadonlyMap<string, Row> {
+    return this.#rows
+  }
+
+  /** Calls `listener` with the keys of the logouts at this instance. There is one listener. */
+  subscribe(listener: (keys: readonly string[]) => void): () => void {
+    this.#listener = listener
+    return () => this.subscribe(() => undefined)
+  }
+
   /** Whether a genuine session with these scopes has been ended since its login. */
   hasEnded(scopes: readonly LogoutScope[], loginAt: Instant): boolean {
     return scopes.some((scope) => {
@@ -52,17 +64,27 @@ export class Logouts {
 
   /** Ends the sessions of a scope at once. Resolves when that is on disk, or when the write has failed: the storage then repeats it. */
   async add(scope: LogoutScope): Promise<void> {
+    const key = hash('sha256', scope)
+    this.#seen.delete(key)
+    this.#listener(await this.merge([logoutRow(key, this.#clock.now())]))
+  }
+
+  /** Takes over the logouts that are later than the known ones, and deletes expired ones. Resolves like `add`, with the changed keys. */
+  async merge(received: readonly Row[]): Promise<readonly string[]> {
     const now = this.#clock.now()
-    const row = logoutRow(hash('sha256', scope), now)
-    this.#rows.set(row.key, row)
-    this.#seen.delete(row.key)
+    const newer = received.filter(
+      (row) => row.expiresAt > now && row.updatedAt > (this.#rows.get(row.key)?.updatedAt ?? 0),
+    )
+    if (newer.length === 0) return []
+    for (const row of newer) this.#rows.set(row.key, row)
     const expired = [...this.#rows.values()].filter(({ expiresAt }) => expiresAt <= now).map(({ key }) => key)
     for (const key of expired) this.#rows.delete(key)
     try {
-      await Promise.all([this.#table.put([row]), this.#table.remove(expired)])
+      await Promise.all([this.#table.put(newer), this.#table.remove(expired)])
     } catch (error) {
       if (!(error instanceof StorageError)) throw error
     }
+    return newer.map(({ key }) => key)
   }
 
   /** Like `add`, for a request that anyone can send. Made-up scopes take no disk space, and cannot evict real logouts. */
@@ -73,6 +95,7 @@ export class Logouts {
   }
 }
 
-function logoutRow(key: string, at: Instant): Row {
+/** Creates the row for a logout at the time `at`. It is retained until no earlier session can be left. */
+export function logoutRow(key: string, at: Instant): Row {
   return { key, updatedAt: at, expiresAt: at + longestSession }
 }

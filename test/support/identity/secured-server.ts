@@ -35,6 +35,24 @@ export const mutualTls = {
   client_auth_type: 'VerifyClientCertIfGiven',
 }
 
+export type TestClient = ReturnType<typeof clientOf>
+
+export function clientOf(url: string) {
+  /** Sends a request such as `GET /-/ready`, with a body as JSON. Follows no redirect. */
+  const send = async (line: string, headers: Readonly<Record<string, string>> = {}, body?: unknown) => {
+    const [method = '', path] = line.split(' ')
+    const response = await fetch(url + path, {
+      method,
+      redirect: 'manual',
+      headers: { 'content-type': 'application/json', connection: 'close', ...headers },
+      ...(body !== undefined && { body: body instanceof URLSearchParams ? body : JSON.stringify(body) }),
+    })
+    const text = await response.text()
+    return { status: response.status, headers: response.headers, text, json: () => JSON.parse(text) }
+  }
+  return { send, whoAmI: (headers: Readonly<Record<string, string>>) => send('GET /api/tocsin/v1/identity', headers) }
+}
+
 interface SecuredServerOptions {
   readonly flags?: readonly string[]
   readonly port?: number
@@ -76,27 +94,14 @@ export async function securedServer(webConfig: object | string, options: Secured
     return started
   }
   let app = await start()
-  /** Sends a request such as `GET /-/ready`, with a body as JSON. Follows no redirect. */
-  const send = async (line: string, headers: Readonly<Record<string, string>> = {}, body?: unknown) => {
-    const [method = '', path] = line.split(' ')
-    const response = await fetch(url + path, {
-      method,
-      redirect: 'manual',
-      headers: { 'content-type': 'application/json', connection: 'close', ...headers },
-      ...(body !== undefined && { body: body instanceof URLSearchParams ? body : JSON.stringify(body) }),
-    })
-    const text = await response.text()
-    return { status: response.status, headers: response.headers, text, json: () => JSON.parse(text) }
-  }
   return {
+    ...clientOf(url),
     url,
     port,
     clock,
     log,
-    send,
     configure,
     directory,
-    whoAmI: (headers: Readonly<Record<string, string>>) => send('GET /api/tocsin/v1/identity', headers),
     async restart() {
       await app.close()
       app = await start()

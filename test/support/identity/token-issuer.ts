@@ -3,7 +3,7 @@
 import { generateKeyPairSync, randomUUID } from 'node:crypto'
 import { decodeJwt, SignJWT } from 'jose'
 import { recordingServer } from '../servers/recording-server.ts'
-import type { SecuredServer } from './secured-server.ts'
+import type { TestClient } from './secured-server.ts'
 
 export function signingKey() {
   return { kid: randomUUID() as string, ...generateKeyPairSync('ec', { namedCurve: 'P-256' }) }
@@ -49,7 +49,7 @@ export async function tokenIssuer() {
     return token
   }
   /** Begins a login. Returns the request of the callback, and the cookie that the browser has by then. */
-  const beginLogin = async (tocsin: SecuredServer, claims: object, { query = '', issue = sign } = {}) => {
+  const beginLogin = async (tocsin: TestClient, claims: object, { query = '', issue = sign } = {}) => {
     const { headers } = await tocsin.send(`GET /-/login${query}`)
     const sent = new URL(headers.get('location') ?? '').searchParams
     const code = await issue({ sub: 'subject', email_verified: true, nonce: sent.get('nonce'), ...claims })
@@ -64,7 +64,7 @@ export async function tokenIssuer() {
     /** The value of `tocsin.oidc`. */
     oidc: { issuer: url, client_id: 'tocsin', client_secret: 'the-client-secret', session_secret: sessionSecret },
     /** Logs in, and returns the headers that the page would send. */
-    async logIn(tocsin: SecuredServer, claims: object) {
+    async logIn(tocsin: TestClient, claims: object) {
       const login = await beginLogin(tocsin, claims)
       const cookie = cookieOf((await tocsin.send(login.callback, { cookie: login.cookie })).headers)
       return { cookie, 'x-csrf-token': (await tocsin.whoAmI({ cookie })).json().csrfToken as string }

@@ -10,6 +10,7 @@ import { createServer } from '../../../src/api/server.ts'
 import { WebConfigFile } from '../../../src/api/web/web-config-file.ts'
 import { SystemClock } from '../../../src/event-loop/clock.ts'
 import { EventBus } from '../../../src/events/event-bus.ts'
+import { Logouts } from '../../../src/identity/oidc/logouts.ts'
 import { HttpNetwork } from '../../../src/integrations/http-client/http-network.ts'
 import { memoryStorage } from '../../../src/storage/memory-storage.ts'
 import { apiFixture } from '../api-fixture.ts'
@@ -47,7 +48,7 @@ export function accessOptions(
     ...given,
     bus: new EventBus(),
     network: new HttpNetwork({ clock: given.clock, version: 'test' }),
-    storage: memoryStorage(),
+    logouts: new Logouts({ clock: given.clock, storage: memoryStorage() }),
     corsOrigin: undefined,
     externalURL: () => 'http://localhost:9093',
     comparePassword: ({ password, hash }) => compare(password, hash),

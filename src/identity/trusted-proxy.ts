@@ -44,7 +44,7 @@ export class TrustedProxy {
   /** Returns undefined if the request names no user. */
   authenticate({ peer, headers, rawHeaders }: ProxiedRequest): Identity | AuthenticationFailure | undefined {
     const header = this.#userHeader
-    if (!headers[header]) return undefined
+    if (header === '' || !headers[header]) return undefined
     if (!this.#trusts(peer))
       return invalidCredentials(`${peer} may not set ${header}: it is not in trusted_proxy.addresses`)
     // A proxy that appends its header leaves the one of the client in place.

@@ -105,6 +105,12 @@ describe('guessing', () => {
     expect(server.log.join()).not.toMatch(/guess|outdated/)
   })
 
+  test('an enormous password is refused without a comparison, which would accept it by its first 72 bytes', async () => {
+    await using server = await securedServer({ basic_auth_users: { ada: hashSync('a'.repeat(72), 4) } })
+    const status = async (length: number) => (await server.whoAmI(basic('ada', 'a'.repeat(length)))).status
+    expect([await status(100), await status(10_000)]).toEqual([200, 401])
+  })
+
   test('wrong tokens lock out no right one, and the hash is not a token', async () => {
     await using server = await securedServer({ tocsin: roles })
     expect((await server.whoAmI(bearer(roles.tokens[0]?.sha256 ?? ''))).status).toBe(401)

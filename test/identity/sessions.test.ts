@@ -51,7 +51,13 @@ describe('a login', () => {
     const target = async (wanted: string) =>
       (await logIn(ada, { query: `?return=${encodeURIComponent(wanted)}` })).headers.get('location')
     expect(await target('#/silences?a=%22b%22')).toBe(`${externalURL}/#/silences?a=%22b%22`)
-    for (const wanted of ['//evil.example', 'https://evil.example', '#\r\nset-cookie: a=b', '#é'])
+    for (const wanted of [
+      '//evil.example',
+      'https://evil.example',
+      '#\r\nset-cookie: a=b',
+      '#é',
+      `#${'"'.repeat(2000)}`,
+    ])
       expect(await target(wanted)).toBe(`${externalURL}/`)
   })
 

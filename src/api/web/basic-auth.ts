@@ -7,6 +7,9 @@ import { type ComparePassword, PasswordQueue } from './password-queue.ts'
 /** The maximum number of cached successful logins, and also of cached failed logins. */
 const maxCached = 1000
 
+/** bcrypt reads 72 bytes of a password. Without a limit, a thousand passwords of a megabyte each could wait for their comparison. */
+const maxHeaderLength = 4096
+
 /** The parts of a request that are needed to authenticate its client. */
 export interface Login {
   /** The value of the Authorization header. */
@@ -73,7 +76,8 @@ function cache(keys: Set<string>, key: string): void {
 
 /** Returns undefined unless the value of an Authorization header has a user name and a password. */
 export function parseCredentials(authorization: string | undefined): Credentials | undefined {
-  const encoded = /^basic ([A-Za-z0-9+/]*={0,2})$/i.exec(authorization ?? '')?.[1]
+  if (authorization === undefined || authorization.length > maxHeaderLength) return undefined
+  const encoded = /^basic ([A-Za-z0-9+/]*={0,2})$/i.exec(authorization)?.[1]
   if (encoded === undefined) return undefined
   const text = Buffer.from(encoded, 'base64').toString()
   const colon = text.indexOf(':')

@@ -56,7 +56,7 @@ export class OidcLogin {
    */
   async begin(returnTo: string): Promise<Navigation | AuthenticationFailure> {
     const { clock, externalURL } = this.#options
-    const fragment = returnTo.length <= maxFragmentLength && /^#[!-~]*$/.test(returnTo) ? returnTo : ''
+    const fragment = JSON.stringify(returnTo).length <= maxFragmentLength && /^#[!-~]*$/.test(returnTo) ? returnTo : ''
     try {
       const { url, secrets } = await this.#provider.authorize(`${externalURL()}/-/login/callback`)
       const cookie = await this.#pending.write(

@@ -78,6 +78,11 @@ const table: Readonly<Record<string, Silences>> = {
       'team=dbweb': 'team=dbweb',
     },
   },
+  'id=~[0-9]+': {
+    accepted: ['id=~1|22', 'id!=1 & id!=2 & id!=3 & id!=4 & id=~[0-9]+'],
+    escaping: { 'id=~1|x': 'id=x' },
+    unproven: [`id=~${Array.from({ length: 101 }, (_, i) => i).join('|')}`],
+  },
   'host=a.b': {
     accepted: ['host=a.b', 'host=~a\\.b'],
     escaping: { 'host=~a.b': 'host=axb', 'host=~a\\\\.b': 'host=a\\xb' },

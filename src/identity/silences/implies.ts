@@ -5,11 +5,15 @@ import type { Matcher } from '../../model/matchers/matcher.ts'
 import { literalAlternatives } from '../../model/matchers/regexp-fast-path.ts'
 
 /** Limits for the work that a client can cause. Matchers beyond them prove nothing, and can only narrow the silence. */
-const maxExamined = { matchersOfLabel: 4, characters: 4096, regexpSize: 200 }
+const maxExamined = { matchersOfLabel: 4, characters: 4096, regexpSize: 200, valuesForRegexp: 100 }
 
 /** True only if all label sets that match all of `matchers` also match all of `bounds`. */
 export function implies(matchers: readonly Matcher[], bounds: readonly Matcher[]): boolean {
-  return bounds.every((bound) => examinedMatchers(matchers, bound.name).some((own) => isSubset(own, bound)))
+  return bounds.every(
+    (bound) =>
+      matchers.some((own) => own.equals(bound)) ||
+      examinedMatchers(matchers, bound.name).some((own) => isSubset(own, bound)),
+  )
 }
 
 /** Returns the matchers of a label that can be examined in a short time. */
@@ -20,9 +24,11 @@ export function examinedMatchers(matchers: readonly Matcher[], label: string): r
 }
 
 function isSubset(own: Matcher, bound: Matcher): boolean {
-  if (own.equals(bound)) return true
   const accepted = own.onlyValues
-  if (accepted !== undefined) return accepted.every((value) => bound.matches(value))
+  if (accepted !== undefined) {
+    if (bound.regexpSize > 0 && accepted.length > maxExamined.valuesForRegexp) return false
+    return accepted.every((value) => bound.matches(value))
+  }
   const forbidden = onlyRejectedValues(bound)
   if (forbidden !== undefined)
     return own.regexpSize <= maxExamined.regexpSize && !forbidden.some((value) => own.matches(value))

@@ -65,7 +65,7 @@ const chunks = [
   { name: 'otlp-exporter', test: /src[\\/]tracing[\\/]otlp-exporter\.ts$/, priority: 0 },
 ]
 
-/** Whether the mode is the name of an entry point of worker threads. */
+/** Whether the mode is the name of an entry point of workers. */
 function isWorker(mode: string): boolean {
   return mode === 'worker' || mode === 'simulation-worker'
 }

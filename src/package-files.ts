@@ -14,5 +14,5 @@ const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js'
 /** The module that worker threads run: src/worker.ts, or the file that the build makes of it. */
 export const workerFile = new URL(`./worker.${extension}`, import.meta.url)
 
-/** Like `workerFile`, for the threads that simulate configurations. */
+/** Like `workerFile`, for the processes that simulate configurations. */
 export const simulationWorkerFile = new URL(`./simulation-worker.${extension}`, import.meta.url)

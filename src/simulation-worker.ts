@@ -1,15 +1,17 @@
-// The entry point of the worker threads that check and simulate uploaded configurations.
+// The entry point of the child processes that check and simulate uploaded configurations.
 
+import { writeFileSync } from 'node:fs'
 import { constants, setPriority } from 'node:os'
 import { SystemClock } from './event-loop/clock.ts'
 import { serveJobs } from './event-loop/serve-jobs.ts'
 import { uploadJobs } from './simulation/upload-jobs.ts'
 
 try {
-  // Real notifications come first. Only on Linux does this concern the thread and not the whole process.
-  if (process.platform === 'linux') setPriority(constants.priority.PRIORITY_BELOW_NORMAL)
+  // The server comes first: it gets the CPU, and Linux kills this process instead if memory runs out.
+  if (process.platform === 'linux') writeFileSync('/proc/self/oom_score_adj', '1000')
+  setPriority(constants.priority.PRIORITY_BELOW_NORMAL)
 } catch {
-  // The priority is lower already, or a sandbox forbids changing it.
+  // A sandbox forbids this, or the priority is lower already.
 }
 
 serveJobs(uploadJobs(new SystemClock()))

@@ -9,7 +9,7 @@ import { type Listeners, listen } from '../api/listen.ts'
 import { LiveFeed } from '../api/live/live-feed.ts'
 import { ViewsFile } from '../api/page/views-file.ts'
 import { type ApiServer, createServer } from '../api/server.ts'
-import { SimulationThreads } from '../api/tocsin/simulation/simulation-threads.ts'
+import { SimulationWorkers } from '../api/tocsin/simulation/simulation-workers.ts'
 import { CorrectedClock } from '../cluster/corrected-clock.ts'
 import { SharedAlerts } from '../cluster/tables/shared-alerts.ts'
 import { sharedNotificationLog } from '../cluster/tables/shared-notification-log.ts'
@@ -273,7 +273,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   const searchable = history && recorder && searchableHistory(history, recorder)
   const pastConfigs = searchable && new PastConfigs(searchable, { mode: matcherMode, environment })
   const simulator = opened.use(
-    new SimulationThreads({
+    new SimulationWorkers({
       clock,
       alerts,
       silences,

@@ -1,4 +1,4 @@
-// Runs in a worker thread, and executes the jobs that a WorkerPool sends to it.
+// Runs in a worker thread or in a child process, and executes the jobs that a WorkerPool sends to it.
 
 import { parentPort } from 'node:worker_threads'
 import { cloneableError, type FromWorker, type Jobs, type ToWorker } from './worker-protocol.ts'
@@ -8,13 +8,16 @@ interface PendingCall {
   readonly reject: (error: unknown) => void
 }
 
-/** Receives jobs from the thread that has started this worker thread, and runs them. Throws when it is called in the main thread. */
+/** Receives jobs from the pool that has started this worker, and runs them. Throws when it is called outside a worker. */
 export function serveJobs(jobs: Jobs): void {
-  if (parentPort === null) throw new Error('jobs are served in worker threads only')
-  const port = parentPort
+  if (parentPort === null && process.send === undefined) throw new Error('jobs are served in workers only')
+  const port: { on(event: 'message', listener: (message: ToWorker) => void): void } = parentPort ?? process
   const calls = new Map<number, PendingCall>()
   let lastCall = 0
-  const send = (message: FromWorker, moved: readonly ArrayBuffer[] = []): void => port.postMessage(message, moved)
+  const send = (message: FromWorker, moved: readonly ArrayBuffer[] = []): void => {
+    if (parentPort === null) process.send?.(message)
+    else parentPort.postMessage(message, moved)
+  }
 
   async function run(id: number, name: string, input: unknown): Promise<void> {
     const callBack = (request: unknown): Promise<unknown> =>

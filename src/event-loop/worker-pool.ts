@@ -16,6 +16,12 @@ export class WorkerBusyError extends Error {
   override readonly name = 'WorkerBusyError'
 }
 
+/** What the pool needs of a Worker. Its events are `message`, `error` and `exit`. */
+export interface PoolWorker extends NodeJS.EventEmitter, Pick<Worker, 'ref' | 'unref'> {
+  postMessage(message: ToWorker, transfer: readonly ArrayBuffer[]): void
+  terminate(): unknown
+}
+
 export interface WorkerPoolOptions {
   readonly clock: Clock
   /** The module that each thread runs. It must call `serveJobs`. */
@@ -29,6 +35,8 @@ export interface WorkerPoolOptions {
    * Node.js.
    */
   readonly maxHeap?: number
+  /** Starts something else in place of a thread, such as a child process. */
+  readonly startWorker?: (file: URL, maxHeap: number | undefined) => PoolWorker
   /** The pool terminates a thread that was idle for this long, to free its memory. Default: a minute. */
   readonly idleTime?: Duration
 }
@@ -59,7 +67,7 @@ interface Task {
 
 /** A thread and the task that it is running. */
 interface Thread {
-  readonly worker: Worker
+  readonly worker: PoolWorker
   task?: Task | undefined
   /** The timer that terminates the thread. It fires after `maxTime` while a task is running, and otherwise after `idleTime`. */
   timer?: Timer
@@ -146,16 +154,18 @@ export class WorkerPool<J extends Jobs> implements AsyncDisposable {
   }
 
   #startThread(): Thread {
-    const { file, maxHeap } = this.#options
-    const worker = new Worker(file, {
-      resourceLimits: maxHeap === undefined ? {} : { maxOldGenerationSizeMb: maxHeap },
-    })
+    const { file, maxHeap, startWorker } = this.#options
+    const worker: PoolWorker =
+      startWorker?.(file, maxHeap) ??
+      new Worker(file, {
+        resourceLimits: maxHeap === undefined ? {} : { maxOldGenerationSizeMb: maxHeap },
+      })
     const thread: Thread = { worker }
     this.#threads.add(thread)
     worker.on('message', (message: FromWorker) => this.#receive(thread, message))
     worker.on(
       'error',
-      (error) => void this.#end(thread, new WorkerEndedError(`the worker thread ended: ${error.message}`)),
+      (error: Error) => void this.#end(thread, new WorkerEndedError(`the worker thread ended: ${error.message}`)),
     )
     worker.on('exit', () => void this.#end(thread, new WorkerEndedError('the worker thread ended')))
     return thread

@@ -1,17 +1,21 @@
-// The jobs of the worker threads for uploaded configurations. SimulationThreads starts them, and answers their calls.
+// The jobs of the child processes for uploaded configurations. SimulationWorkers starts them, and answers their calls.
 
-import type { CurrentItem, SimulationCall, SimulationJobs } from '../api/tocsin/simulation/simulation-threads.ts'
+import type { CurrentItem, SimulationCall, SimulationJobs } from '../api/tocsin/simulation/simulation-workers.ts'
 import type { Clock } from '../event-loop/clock.ts'
 import type { HistoryPage } from '../history/history-entry.ts'
 import { type HistorySource, searchAll } from './replay/history-source.ts'
 import { simulateHistory } from './replay/simulate-history.ts'
 import { checkUpload, decodeUpload } from './uploaded-config.ts'
 
+/** In characters. */
+const maxResultSize = 2_000_000
+const maxErrorLength = 20_000
+
 /** @param clock the real time */
 export function uploadJobs(clock: Pick<Clock, 'now'>): SimulationJobs {
   return {
-    checkUpload: (upload) => checkUpload(upload, clock.now()),
-    async simulateUpload({ from, to, timeout, isClustered, ...upload }, callBack) {
+    checkUpload: withSmallResult((upload) => checkUpload(upload, clock.now())),
+    simulateUpload: withSmallResult(async ({ from, to, timeout, isClustered, ...upload }, callBack) => {
       // The type of each answer depends on the type of the call.
       const call = <T>(request: SimulationCall) => callBack(request) as Promise<T>
       const history: HistorySource = {
@@ -35,6 +39,22 @@ export function uploadJobs(clock: Pick<Clock, 'now'>): SimulationJobs {
         clock,
         onProgress: (progress) => void call({ type: 'progress', progress }),
       })
-    },
+    }),
+  }
+}
+
+/** The event loop of the server copies results and errors. With aliases, a short configuration can make both enormous. */
+function withSmallResult<P extends unknown[], R>(job: (...parameters: P) => Promise<R>): typeof job {
+  return async (...parameters) => {
+    const result = await job(...parameters).catch((error: Error) => {
+      throw new Error(error.message.slice(0, maxErrorLength))
+    })
+    let size = 0
+    JSON.stringify(result, (key, value: unknown) => {
+      size += key.length + (typeof value === 'string' ? value.length : 1)
+      if (size > maxResultSize) throw new Error('the result is too large to show: use tocsin simulate')
+      return value
+    })
+    return result
   }
 }

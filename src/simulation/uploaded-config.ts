@@ -3,7 +3,7 @@
 
 import { routeTree } from '../api/tocsin/route-tree.ts'
 import type { WireConfigCheck, WireConfigProblem } from '../api/tocsin/simulation/schema.ts'
-import type { Upload } from '../api/tocsin/simulation/simulation-threads.ts'
+import type { Upload } from '../api/tocsin/simulation/simulation-workers.ts'
 import { checksOfText, findWarnings } from '../config/checks/config-checks.ts'
 import { type DecodedConfig, decodeConfig } from '../config/config.ts'
 import { runSync } from '../event-loop/chunked.ts'
@@ -16,9 +16,7 @@ import type { ContentNode } from '../schema/yaml/yaml-node.ts'
 import { TemplateSet } from '../template/template-set.ts'
 import { simulatedSecret } from './simulated-integration.ts'
 
-/** The main thread serializes the result of a check, so its size is limited. */
 const maxProblems = 200
-const maxRoutesSize = 4_000_000
 
 /** If the configuration has `templates`, it gets those that the server has loaded. Throws a ConfigError with all problems. */
 export function decodeUpload({ text, mode, expandsEnvironment, loaded }: Upload): DecodedConfig {
@@ -54,8 +52,6 @@ export async function checkUpload(upload: Upload, now: Instant): Promise<WireCon
       isExpanded: upload.expandsEnvironment,
     }
     const routes = routeTree({ config: () => config })
-    if (JSON.stringify(routes).length > maxRoutesSize)
-      throw new Error('the route tree is too large to show: use tocsin simulate')
     return {
       problems: wireProblems([...context.diagnostics.warnings, ...(await findWarnings(checked, checksOfText))]),
       routes,

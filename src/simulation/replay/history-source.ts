@@ -2,7 +2,7 @@
 
 import { wireEntry } from '../../api/tocsin/history.ts'
 import type { WireHistoryEntry } from '../../api/tocsin/schema.ts'
-import type { CurrentItem } from '../../api/tocsin/simulation/simulation-threads.ts'
+import type { CurrentItem } from '../../api/tocsin/simulation/simulation-workers.ts'
 import type { HistoryKind, HistoryPosition, HistoryStore } from '../../history/history-entry.ts'
 import type { Instant } from '../../model/time/instant.ts'
 

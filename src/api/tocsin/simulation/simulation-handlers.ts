@@ -1,4 +1,4 @@
-// POST /api/tocsin/v1/simulation and /simulation/check. The body of both is a configuration, which this thread passes on without parsing it.
+// POST /api/tocsin/v1/simulation and /simulation/check. The body of both is a configuration, which the server passes on without parsing it.
 
 import { PassThrough } from 'node:stream'
 import type { FastifyReply, FastifyRequest } from 'fastify'
@@ -103,6 +103,6 @@ function untilClosed(reply: FastifyReply): AbortSignal {
 function describe(error: Error): string {
   if (error instanceof WorkerBusyError) return 'the server is busy with another configuration: try again later'
   if (error instanceof WorkerEndedError)
-    return `this needs more time or memory than the server allows (${error.message}): use tocsin simulate`
+    return 'this needs more time or memory than the server allows: use tocsin simulate'
   return error.message
 }

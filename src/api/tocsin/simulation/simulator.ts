@@ -1,4 +1,4 @@
-// What the API needs to check and simulate uploaded configurations. Worker threads do the work: see SimulationThreads.
+// What the API needs to check and simulate uploaded configurations. Child processes do the work: see SimulationWorkers.
 
 import type { Instant } from '../../../model/time/instant.ts'
 import type { WireConfigCheck, WireSimulation, WireSimulationProgress } from './schema.ts'

@@ -17,7 +17,7 @@ export function useConfigCheck(yaml: string): ConfigCheck {
   const { client, clock } = useServices()
   const [check, setCheck] = useState<ConfigCheck>({})
   useEffect(() => {
-    // An outdated request is ignored and not aborted, because the server would have to start a new thread for the next one.
+    // An outdated request is ignored and not aborted, because the server would have to start a new process for the next one.
     let isCurrent = true
     const cancel = clock.after(pause, async () => {
       const result = await client

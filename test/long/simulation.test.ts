@@ -107,6 +107,15 @@ test('an endless simulation reports its progress, keeps others out but not alert
 })
 
 test.each([
+  ['one enormous string', `{ match: { ${Array.from({ length: 200 }, (_, i) => `a${i}: *long`)} } }`],
+  ['an enormous result', '{}, {}, {}'],
+])('aliases that expand to %s are refused, and the server goes on', async (_, routes) => {
+  const text = `receivers: [{ name: &long 中${'n'.repeat(1_000_000)} }]\nroute: { receiver: *long, routes: [${routes}] }`
+  expect((await upload('/check', text)).status).toBe(422)
+  expect((await upload('/check', route)).status).toBe(200)
+})
+
+test.each([
   ['?from=yesterday', 400, route],
   ['/check', 413, '#'.repeat(3_000_000)],
 ])('%s is refused with %i', async (path, status, text) => {

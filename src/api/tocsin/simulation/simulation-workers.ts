@@ -1,7 +1,7 @@
-// Checks and simulates uploaded configurations in worker threads, with limits for their time and memory. A configuration can be as expensive as
-// its author wants, so the main thread only supplies the history. The threads run src/simulation-worker.ts.
+// Checks and simulates uploaded configurations in child processes, with limits for their time and memory. A configuration can be as expensive as
+// its author wants, so the server only supplies the history. The processes run src/simulation-worker.ts.
 
-import { WorkerPool } from '../../../event-loop/worker-pool.ts'
+import { WorkerPool, type WorkerPoolOptions } from '../../../event-loop/worker-pool.ts'
 import type { CallBack } from '../../../event-loop/worker-protocol.ts'
 import type { HistoryQuery } from '../../../history/history-entry.ts'
 import { isResolvedAt } from '../../../model/alert.ts'
@@ -12,13 +12,14 @@ import type { ApiDeps } from '../../api-deps.ts'
 import type { WireHistoryEntry } from '../schema.ts'
 import type { WireConfigCheck, WireSimulation, WireSimulationProgress } from './schema.ts'
 import type { SimulationRequest, Simulator } from './simulator.ts'
+import { WorkerProcess } from './worker-process.ts'
 
 const maxCheckTime: Duration = 30 * second
 
-/** After this time, a simulation ends with what it has found. A thread that has not answered a minute later is terminated. */
+/** After this time, a simulation ends with what it has found. A process that has not answered a minute later is terminated. */
 const maxSimulationTime: Duration = 5 * minute
 
-/** How many alerts and silences are copied to a thread at once. */
+/** How many alerts and silences are copied to a process at once. */
 const itemsPerCall = 500
 
 /** What is needed of the configuration in force. */
@@ -39,7 +40,7 @@ export interface Upload {
   readonly loaded: Pick<LoadedConfig, 'file' | 'templates'> & LoadedConfig['templateSet']
 }
 
-/** The jobs of the threads. */
+/** The jobs of the processes. */
 export type SimulationJobs = {
   checkUpload(upload: Upload): Promise<WireConfigCheck>
   simulateUpload(
@@ -48,7 +49,7 @@ export type SimulationJobs = {
   ): Promise<WireSimulation>
 }
 
-/** What a simulation asks of the main thread. `current` returns the next alerts and silences of the server, and at last an empty list. */
+/** What a simulation asks of the server. `current` returns the next alerts and silences of the server, and at last an empty list. */
 export type SimulationCall =
   | { readonly type: 'search'; readonly query: HistoryQuery }
   | { readonly type: 'current' }
@@ -60,23 +61,27 @@ export type CurrentItem = Pick<
   'alerts' | 'annotations' | 'silence' | 'matchers' | 'startsAt' | 'endsAt'
 >
 
-export interface SimulationThreadsOptions
+export interface SimulationWorkersOptions
   extends Pick<ApiDeps, 'clock' | 'alerts' | 'silences' | 'history'>,
     Pick<Upload, 'mode' | 'expandsEnvironment'> {
   readonly config: () => LoadedConfig
   readonly isClustered: () => boolean
 }
 
-export class SimulationThreads implements Simulator, AsyncDisposable {
-  readonly #options: SimulationThreadsOptions
-  /** Checks have a thread of their own, so that the editor works during a simulation. */
+export class SimulationWorkers implements Simulator, AsyncDisposable {
+  readonly #options: SimulationWorkersOptions
+  /** Checks have a process of their own, so that the editor works during a simulation. */
   readonly #checks: WorkerPool<SimulationJobs>
   readonly #simulations: WorkerPool<SimulationJobs>
 
-  constructor(options: SimulationThreadsOptions) {
+  constructor(options: SimulationWorkersOptions) {
     this.#options = options
-    const pool = { clock: options.clock, file: simulationWorkerFile }
-    // In a container, the heaps must run out before the kernel kills the process.
+    const pool: WorkerPoolOptions = {
+      clock: options.clock,
+      file: simulationWorkerFile,
+      startWorker: (file, maxHeap) => new WorkerProcess(file, maxHeap),
+    }
+    // In a container, the heaps must run out before its memory does.
     const memory = (process.constrainedMemory() || Number.POSITIVE_INFINITY) / 2 ** 20
     this.#checks = new WorkerPool({ ...pool, maxWaiting: 8, maxHeap: Math.min(256, memory / 8) })
     this.#simulations = new WorkerPool({ ...pool, maxWaiting: 0, maxHeap: Math.min(512, memory / 4) })

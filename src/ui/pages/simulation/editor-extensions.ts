@@ -41,6 +41,8 @@ export function editorExtensions(schema: ConfigSchema): Extension {
       '.cm-content': { caretColor: 'var(--text)' },
       '.cm-gutters': { background: 'var(--paper-raised)', color: 'var(--text-quiet)', borderColor: 'var(--rule)' },
       '.cm-tooltip': { background: 'var(--paper-raised)', borderColor: 'var(--rule-strong)' },
+      // On a phone, the description of a key would cover the other suggestions.
+      '.cm-completionInfo-left-narrow, .cm-completionInfo-right-narrow': { visibility: 'hidden' },
       '.cm-tooltip-autocomplete ul li[aria-selected]': { background: 'var(--link)', color: 'var(--paper)' },
     }),
   ]

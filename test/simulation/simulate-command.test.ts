@@ -69,6 +69,12 @@ describe('under its own configuration, nothing differs from the history', () => 
     },
   )
 
+  test('of a label with a line separator', async () => {
+    const own = config({ route: { routes: [{ matchers: ['alertname=~"ü.*"'], receiver: 'b' }] } })
+    const { history } = await record({ config: own, steps: [at(0, post('ü\u2028'))], until: 5 })
+    expect(await resultOf(history, own)).toMatchObject(same(1))
+  })
+
   test('of alerts and silences that began days before the replay', async () => {
     const own = config({ route: { ...defaultTimings, group_interval: '35m' } })
     const steps = [

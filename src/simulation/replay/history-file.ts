@@ -65,10 +65,11 @@ async function openCopy(
 async function* readLines(path: string, { kinds, from, to }: EntrySelection): AsyncGenerator<WireHistoryEntry> {
   await using file = await open(path)
   let [number, previous] = [0, never]
-  for await (const line of file.readLines()) {
+  // Lines are decoded after they are split, because Node.js would also split at U+2028, which a label may contain.
+  for await (const line of file.readLines({ encoding: 'latin1' })) {
     number++
     if (line === '') continue
-    const entry = parseEntry(line)
+    const entry = parseEntry(Buffer.from(line, 'latin1').toString())
     if (entry === undefined)
       throw new UnusableHistoryError(`${path}:${number}: this is not a complete entry of a history. ${howToExport}`)
     const at = Date.parse(entry.at)

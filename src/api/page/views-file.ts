@@ -61,6 +61,11 @@ const labelStyle = object(
   },
 )
 
+const annotationOrder = object('the annotations', {
+  first: member(listOrEmpty(text), 'Annotations that the details of an alert show before the others, in this order.'),
+  hidden: member(listOrEmpty(text), 'Annotations that the details of an alert show only on request.'),
+})
+
 /** Whether a text is an HTTP URL that contains one of the placeholders. */
 function isTemplate(url: string, placeholders: readonly string[]): boolean {
   return /^https?:\/\/./.test(url) && placeholders.some((name) => url.includes(`{${name}}`))
@@ -79,6 +84,7 @@ export const viewsFile = object(
       mapOf(labelStyle, { key: checkLabelName }),
       'How the page shows certain labels: with links, and in colours.',
     ),
+    annotations: member(optional(annotationOrder), 'Which annotations the page shows first, and which it hides.'),
     tickets: member(
       mapOf(text),
       'Links for tickets in the comments of silences. A key is what stands before the number of a ticket, such as OPS-. In the URL, {ticket} stands for the ticket, and {number} for its number.',
@@ -110,13 +116,21 @@ export const viewsFile = object(
 
 /** Parses the file. @throws a ConfigError that lists all problems */
 export function parseViews(source: string, file: string): WireViews {
-  const { default: first, grafanaUrl, labels, tickets, views } = decodeText(viewsFile, { text: source, file })
+  const {
+    default: first,
+    grafanaUrl,
+    labels,
+    annotations,
+    tickets,
+    views,
+  } = decodeText(viewsFile, { text: source, file })
   return {
     ...(first === '' ? {} : { default: first }),
     ...(grafanaUrl === '' ? {} : { grafanaUrl }),
     ...(labels.size > 0 && {
       labels: Object.fromEntries([...labels].map(([name, each]) => [name, toWireStyle(each)])),
     }),
+    ...(annotations !== undefined && { annotations }),
     ...(tickets.size > 0 && { tickets: Object.fromEntries(tickets) }),
     views: views.map(toWireView),
   }

@@ -14,6 +14,11 @@ declare module 'fastify' {
     /** True for a route whose response never ends by itself. Neither limit applies to this route. */
     readonly isEndless?: boolean
   }
+
+  interface FastifyRequest {
+    /** Stops counting a GET request that only waits for the result of another one. Undefined if the request is not counted. */
+    releaseSlot: (() => void) | undefined
+  }
 }
 
 type Options = Pick<ApiDeps, 'clock' | 'observer' | 'options'>
@@ -23,6 +28,7 @@ const plugin: FastifyPluginCallback<Options> = (server, { clock, observer, optio
   const apiRoot = `${routePrefix === '/' ? '' : routePrefix}/api/`
   let getsInFlight = 0
 
+  server.decorateRequest('releaseSlot', undefined)
   server.addHook('onRequest', (request, reply, next) => {
     if (request.routeOptions.config.isEndless) return next()
     if (request.method === 'GET' && request.url.startsWith(apiRoot)) {
@@ -33,10 +39,12 @@ const plugin: FastifyPluginCallback<Options> = (server, { clock, observer, optio
       }
       getsInFlight++
       observer?.getStarted()
-      reply.raw.once('close', () => {
+      request.releaseSlot = () => {
+        request.releaseSlot = undefined
         getsInFlight--
         observer?.getFinished()
-      })
+      }
+      reply.raw.once('close', () => request.releaseSlot?.())
     }
     if (timeout > 0) startTimeout(reply)
     next()

@@ -7,6 +7,7 @@ import type { Instant } from '../../model/time/instant.ts'
 import type { GroupView } from '../api-deps.ts'
 import type { AlertCache } from './alert-cache.ts'
 import type { AlertChunk, RenderContext } from './alert-chunk.ts'
+import type { AlertClassifier, Classify } from './alert-classifier.ts'
 import type { AlertEvaluator } from './alert-evaluator.ts'
 import { type AlertSerializer, receiversJson, statusJson, stringsJson } from './alert-serializer.ts'
 import { type CachedAlert, hasEndedBefore, type InputVersions, type Suppression } from './cached-alert.ts'
@@ -16,6 +17,7 @@ import type { CachedGroup, ChunksByGroup } from './chunks-by-group.ts'
 export interface ReadModelCaches {
   readonly alerts: AlertCache
   readonly groups: ChunksByGroup
+  readonly classifier: AlertClassifier
   readonly evaluator: AlertEvaluator
   readonly serializer: AlertSerializer
   /** Whether there is enough memory to keep the JSON of all alerts. */
@@ -46,6 +48,11 @@ export class AlertReader {
   /** Returns the cached alert for an alert of a group; undefined when the alert has ended and is no longer listed. */
   find(alert: Alert): CachedAlert | undefined {
     return hasEndedBefore(alert, this.now) ? undefined : this.#caches.alerts.find(alert)
+  }
+
+  /** Returns a function that classifies the alerts of a group, without bringing them into the cache. */
+  classifier(budget: TimeBudget): Classify {
+    return this.#caches.classifier.at(this.#versions, this.now, budget)
   }
 
   suppression(cached: CachedAlert): Suppression {

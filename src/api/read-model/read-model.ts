@@ -9,6 +9,7 @@ import { type Matcher, tryMatchAll } from '../../model/matchers/matcher.ts'
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
 import type { AlertSources } from '../api-deps.ts'
 import { AlertCache } from './alert-cache.ts'
+import { AlertClassifier } from './alert-classifier.ts'
 import { AlertEvaluator } from './alert-evaluator.ts'
 import { AlertReader, type ReadModelCaches } from './alert-reader.ts'
 import { AlertSerializer } from './alert-serializer.ts'
@@ -42,14 +43,20 @@ export class ReadModel implements Disposable {
    * @param budget the time budget of the response
    */
   async open(filter: readonly Matcher[], budget: TimeBudget): Promise<AlertReader> {
-    const { clock } = this.#sources
-    this.#lastRead = clock.now()
-    this.#caches ??= createCaches(this.#sources)
-    this.#evictionTimer ??= this.#evictAt(this.#lastRead + idleTimeout)
-    const caches = this.#caches
+    const caches = this.#touchCaches()
     await this.#computeSlowMatches(filter, budget)
     await caches.alerts.refresh()
-    return new AlertReader(caches, clock.now())
+    return new AlertReader(caches, this.#sources.clock.now())
+  }
+
+  /**
+   * Like `open`, for a response that serializes only a few alerts, which it looks up with `find`. It does not bring all alerts into the cache. The
+   * reader's `classifier` computes the slow matches of silences.
+   */
+  async openForLookups(filter: readonly Matcher[], budget: TimeBudget): Promise<AlertReader> {
+    const caches = this.#touchCaches()
+    if (filter.some(({ regexpSize }) => regexpSize > 0)) await this.#computeSlowMatches(filter, budget)
+    return new AlertReader(caches, this.#sources.clock.now())
   }
 
   [Symbol.dispose](): void {
@@ -77,6 +84,13 @@ export class ReadModel implements Disposable {
     }
   }
 
+  #touchCaches(): ReadModelCaches {
+    this.#lastRead = this.#sources.clock.now()
+    this.#caches ??= createCaches(this.#sources)
+    this.#evictionTimer ??= this.#evictAt(this.#lastRead + idleTimeout)
+    return this.#caches
+  }
+
   #evictAt(when: Instant): Timer {
     const { clock } = this.#sources
     return clock.at(when, () => {
@@ -99,6 +113,7 @@ function createCaches(sources: AlertSources): ReadModelCaches {
   return {
     alerts,
     groups: new ChunksByGroup(alerts),
+    classifier: new AlertClassifier(sources),
     evaluator: new AlertEvaluator(sources),
     serializer: new AlertSerializer(),
     cachesJson: () => sources.alerts.size * minMemoryPerAlert <= (sources.memoryLimit ?? Number.POSITIVE_INFINITY),

@@ -8,15 +8,15 @@ const lifetimeFactor = 10
 
 const maxLifetime: Duration = 5 * second
 
-interface SharedResponse {
-  readonly body: Promise<Buffer>
+interface SharedResponse<Body> {
+  readonly body: Promise<Body>
   /** Infinite until the response is complete. */
   validUntil: Instant
 }
 
-export class SharedResponses {
+export class SharedResponses<Body = Buffer> {
   readonly #clock: Pick<Clock, 'now'>
-  readonly #responses = new Map<string, SharedResponse>()
+  readonly #responses = new Map<string, SharedResponse<Body>>()
 
   constructor(clock: Pick<Clock, 'now'>) {
     this.#clock = clock
@@ -25,13 +25,17 @@ export class SharedResponses {
   /**
    * Returns the response for a key. It may be up to `maxLifetime` old.
    * @param make called if there is no such response
+   * @param onShared called instead if there is one
    */
-  get(key: string, make: () => Promise<Buffer>): Promise<Buffer> {
+  get(key: string, make: () => Promise<Body>, onShared?: () => void): Promise<Body> {
     const start = this.#clock.now()
     for (const [other, { validUntil }] of this.#responses) if (validUntil <= start) this.#responses.delete(other)
     const known = this.#responses.get(key)
-    if (known !== undefined) return known.body
-    const response: SharedResponse = { body: make(), validUntil: Number.POSITIVE_INFINITY }
+    if (known !== undefined) {
+      onShared?.()
+      return known.body
+    }
+    const response: SharedResponse<Body> = { body: make(), validUntil: Number.POSITIVE_INFINITY }
     this.#responses.set(key, response)
     response.body.then(
       () => {

@@ -2,17 +2,20 @@
 
 import type { TimeBudget } from '../../event-loop/time-budget.ts'
 import { compareUtf8 } from '../../go/text/compare-utf8.ts'
+import { type Alert, compareAlerts } from '../../model/alert.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { ApiContext } from '../api-context.ts'
 import type { ApiDeps, GroupView } from '../api-deps.ts'
 import type { AlertReader } from '../read-model/alert-reader.ts'
-import { type CachedAlert, compareCachedAlerts, type Suppression } from '../read-model/cached-alert.ts'
+import type { CachedAlert, Suppression } from '../read-model/cached-alert.ts'
 import { commaSeparated, joinWithinBudget } from '../response/json-stream.ts'
 import { wireResult } from './integration-result.ts'
 import { isoTime } from './iso-time.ts'
 import type { WireGroup, WireGroupCounts, WireIntegrationResult } from './schema.ts'
-import { canBeInSeveralGroups, chooseAlerts, type WindowRequest } from './window/alert-window.ts'
+import { canBeInSeveralGroups } from './window/alert-counter.ts'
+import { chooseAlerts } from './window/alert-window.ts'
 import { groupId } from './window/group-id.ts'
+import type { WindowRequest } from './window/window-request.ts'
 
 /** How many alerts are processed between two checks of the time budget. */
 const alertsPerBudgetCheck = 64
@@ -32,12 +35,12 @@ export async function* groupsJson(
   { deps, readModel }: ApiContext,
   { budget, withAlerts, window }: GroupsRequest,
 ): AsyncGenerator<string, void> {
-  const isWindow = window !== undefined && deps.alerts.size > maxComplete
-  const reader = await readModel.open(isWindow ? window.filter.matchers : [], budget)
-  if (isWindow) {
+  if (window !== undefined && deps.alerts.size > maxComplete) {
+    const reader = await readModel.openForLookups(window.filter.matchers, budget)
     yield await windowJson(deps, { reader, budget, window })
     return
   }
+  const reader = await readModel.open([], budget)
   // The cursor is a position in the live stream. It is taken before any data is read, so the stream also reports the changes during this response.
   const cursor = deps.live.cursor()
   const groups = await deps.groups(budget)
@@ -47,21 +50,28 @@ export async function* groupsJson(
 /** Returns the JSON of a WireGroups object with the alerts of a window. */
 async function windowJson(
   deps: ApiDeps,
-  options: { readonly reader: AlertReader; readonly budget: TimeBudget; readonly window: WindowRequest },
+  options: { readonly budget: TimeBudget; readonly reader: AlertReader; readonly window: WindowRequest },
 ): Promise<string> {
-  const { reader } = options
+  const { reader, budget, window } = options
   const cursor = deps.live.cursor()
-  const { groups, counts } = await chooseAlerts(await deps.groups(options.budget), {
-    ...options,
+  const { groups, counts } = await chooseAlerts(await deps.groups(budget), {
+    window,
+    budget,
+    now: reader.now,
+    classify: reader.classifier(budget),
     canRepeat: canBeInSeveralGroups(deps.config().route),
   })
   const integrations = integrationsByReceiver(deps)
-  const alerts = [...new Set(groups.flatMap((group) => group.alerts))]
+  const alerts = [...new Set(groups.flatMap((group) => group.alerts).flatMap((alert) => reader.find(alert) ?? []))]
+  const isUnfiltered =
+    window.filter.matchers.length === 0 && counts.receivers.every((name) => window.receivers.matches(name))
+  const lastEnded = isUnfiltered && counts.matching === 0 ? lastEnd(deps) : undefined
   const head = {
     now: isoTime(reader.now),
     cursor,
     activeSilences: deps.silences.count('active'),
     window: counts,
+    ...(lastEnded !== undefined && { lastEnded: isoTime(lastEnded) }),
     groups: groups.map(({ group, window, ...shown }) => ({
       ...wireGroup(group, { ...shown, integrations: integrations(group) }),
       window,
@@ -87,7 +97,7 @@ function* groupsTexts({ deps, reader, cursor, groups, withAlerts }: GroupsInput)
   let checked = 0
   let separator = `{"now":"${isoTime(reader.now)}","cursor":${JSON.stringify(cursor)},"activeSilences":${deps.silences.count('active')},"groups":[`
   for (const group of groups) {
-    const listed: CachedAlert[] = []
+    const listed: Alert[] = []
     const counts = { active: 0, silenced: 0, inhibited: 0 }
     for (const alert of [...group.alerts()]) {
       // A group can be large. An empty text lets `joinWithinBudget` check the time budget before the group is complete.
@@ -97,7 +107,7 @@ function* groupsTexts({ deps, reader, cursor, groups, withAlerts }: GroupsInput)
       const known = receivers.get(cached)
       if (known === undefined) receivers.set(cached, [group.receiver])
       else if (!known.includes(group.receiver)) known.push(group.receiver)
-      listed.push(cached)
+      listed.push(cached.alert)
       count(reader.suppression(cached), counts)
     }
     if (listed.length === 0) continue
@@ -145,7 +155,7 @@ function integrationsByReceiver(deps: ApiDeps): (group: GroupView) => readonly W
 function wireGroup(
   group: GroupView,
   shown: {
-    readonly alerts: readonly CachedAlert[]
+    readonly alerts: readonly Alert[]
     readonly counts: WireGroupCounts
     readonly integrations: readonly WireIntegrationResult[]
   },
@@ -161,7 +171,7 @@ function wireGroup(
     mutedBy,
     nextFlush: isoTime(nextFlush),
     counts: shown.counts,
-    alerts: shown.alerts.toSorted(compareCachedAlerts).map(({ alert }) => alert.labels.fingerprint),
+    alerts: shown.alerts.toSorted(compareAlerts).map(({ labels }) => labels.fingerprint),
     integrations: shown.integrations,
   }
 }

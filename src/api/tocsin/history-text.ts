@@ -1,4 +1,4 @@
-// Says what an entry of the history means, in one sentence. The web page, the command line and explanations show these sentences.
+// Says what an entry of the history means, in one sentence. The command line and explanations show these sentences.
 
 import { type StoredEntry, sentByOther } from '../../history/history-entry.ts'
 

@@ -3,9 +3,11 @@
 
 import type { WireAlert, WireMatcher } from '../v2/schema.ts'
 import type { WireHistoryEntry } from './history-schema.ts'
+import type { WireAlertWindow, WireGroupWindow } from './window/window-schema.ts'
 
 export type * from './history-schema.ts'
 export type * from './views-schema.ts'
+export type * from './window/window-schema.ts'
 
 /** The response of GET /api/tocsin/v1/identity: who the client is, and what it may do. */
 export interface WireIdentity {
@@ -51,42 +53,6 @@ export interface WireGroups {
   readonly restored: readonly string[]
   /** Present if the server has so many alerts that `groups` and `alerts` have only those that come first. */
   readonly window?: WireAlertWindow
-}
-
-/** The numbers of all alerts that match the parameters of the request, each counted once. */
-export interface WireAlertWindow {
-  /** The number of alerts in any state. */
-  readonly matching: number
-  /** The number of alerts in the requested states. */
-  readonly total: number
-  /** The number of alerts in each state, whether or not it was requested. An alert can be in several. */
-  readonly states: WireStateCounts
-  /** The number of alerts in the requested states, by severity. */
-  readonly severities: WireSeverityCounts
-  /** The number of groups with alerts in the requested states. */
-  readonly groups: number
-}
-
-export interface WireStateCounts {
-  readonly active: number
-  readonly silenced: number
-  readonly inhibited: number
-  readonly muted: number
-}
-
-export interface WireSeverityCounts {
-  readonly critical: number
-  readonly warning: number
-  readonly info: number
-  readonly other: number
-}
-
-/** What a group has besides the alerts that are listed. */
-export interface WireGroupWindow {
-  /** How many further alerts of the group match, and are in the requested states. */
-  readonly more: number
-  /** The number of all these alerts, by severity. */
-  readonly severities: WireSeverityCounts
 }
 
 /** An alert group with at least one alert that has not ended. */

@@ -22,7 +22,7 @@ import { operationOf } from './operation.ts'
 import { routeTree } from './route-tree.ts'
 import type { WireEditableConfig } from './simulation/schema.ts'
 import { SimulationHandlers } from './simulation/simulation-handlers.ts'
-import { parseWindow } from './window/alert-window.ts'
+import { parseWindow } from './window/window-request.ts'
 
 /** The OpenAPI document, which `npm run generate` creates. */
 const openApiFile = packageFile('docs/reference/openapi.gen.json')
@@ -35,6 +35,7 @@ type Handler = (request: FastifyRequest, reply: FastifyReply) => void | Promise<
 /** A fastify plugin, registered below /api/tocsin/v1. */
 export const tocsinApi: FastifyPluginCallback<{ readonly context: ApiContext }> = (server, { context }, done) => {
   const { deps } = context
+  const summaries = new SharedResponses<Awaited<ReturnType<typeof historySummary>>>(deps.clock)
   const shared = new SharedResponses(deps.clock)
   const simulations = new SimulationHandlers(deps)
   const handlers: Record<keyof typeof tocsinRoutes, Handler> = {
@@ -46,7 +47,8 @@ export const tocsinApi: FastifyPluginCallback<{ readonly context: ApiContext }> 
       const window = await parseWindow(query, deps, budget)
       if (!window.ok) return sendApiResponse(reply, window.response)
       const json = () => groupsJson(context, { budget, withAlerts: query.flag('alerts'), window: window.value })
-      if (isShared && acceptsGzip(request)) sendCompressed(reply, await shared.get(request.url, () => compress(json())))
+      if (isShared && acceptsGzip(request))
+        sendCompressed(reply, await shared.get(request.url, () => compress(json()), request.releaseSlot))
       else sendJson(request, reply, Readable.from(json()))
     },
     '/identity': (request, reply) => sendValue(request, reply, wireIdentity(request.caller)),
@@ -61,7 +63,11 @@ export const tocsinApi: FastifyPluginCallback<{ readonly context: ApiContext }> 
       else sendApiResponse(reply, payload.response)
     },
     '/history/summary': async (request, reply) => {
-      const summary = await historySummary(deps, Query.of(request.url))
+      const summary = await summaries.get(
+        request.url,
+        () => historySummary(deps, Query.of(request.url)),
+        request.releaseSlot,
+      )
       if (summary.ok) sendValue(request, reply, summary.value)
       else sendApiResponse(reply, summary.response)
     },

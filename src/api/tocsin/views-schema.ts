@@ -11,6 +11,8 @@ export interface WireViews {
   readonly grafanaUrl?: string
   /** How the page shows certain labels, by their names. */
   readonly labels?: Readonly<Record<string, WireLabelStyle>>
+  /** The names of the annotations that the details of an alert show before the others, and of those that they show only on request. */
+  readonly annotations?: { readonly first: readonly string[]; readonly hidden: readonly string[] }
   /**
    * The URLs of tickets in the comments of silences, by what stands before the number of a ticket, such as `OPS-`. In a URL, `{ticket}` stands for
    * the whole ticket, and `{number}` for its number.

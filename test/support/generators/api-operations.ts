@@ -187,6 +187,13 @@ export const tocsinOperations: Operations<typeof tocsinRoutes> = {
           description: 'What comes first: `severity`, `newest`, `oldest` or `name`. By default, `severity`.',
         },
         {
+          name: 'group_by',
+          kind: 'text',
+          description:
+            'Up to 64 label names, separated by commas. The window is chosen as if the alerts were grouped by them.',
+        },
+        { name: 'labels', kind: 'text', description: 'With `true`, a window also counts the values of all labels.' },
+        {
           name: 'expand',
           kind: 'repeated',
           description: 'The id of a group of which all alerts are sent, up to 2,000.',

@@ -32,6 +32,7 @@ export function openApiDocument(): string {
         ...schemasOf('tocsin/history-schema.ts'),
         ...schemasOf('tocsin/simulation/schema.ts'),
         ...schemasOf('tocsin/views-schema.ts'),
+        ...schemasOf('tocsin/window/window-schema.ts'),
         HistoryKind: { enum: historyKinds },
       },
     },

@@ -50,7 +50,7 @@ test('a window has the groups that the page shows first, with their first alerts
   expect(contentOf(window)).toEqual(['New 1 of 1', 'New 1 of 1', 'Old 1 of 1', 'Warned 1 of 1', 'Many2 10 of 1700'])
   expect(window.alerts).toHaveLength(13)
   expect(window.alerts.find(({ labels }) => labels.alertname === 'Many2')?.labels.index).toBe('5099')
-  expect(window.window).toEqual({
+  expect(window.window).toMatchObject({
     ...{ matching: 5103, total: 5103, groups: 7 },
     states: { active: 5102, silenced: 0, inhibited: 1, muted: 0 },
     severities: { critical: 2, warning: 1, info: 5100, other: 0 },
@@ -69,6 +69,43 @@ test('its parameters select and sort the alerts, and list a group in full', asyn
     `window=1&order=name&filter=alertname="Many1"&expand=${encodeURIComponent(many?.id ?? '')}`,
   )
   expect(contentOf(expanded)).toEqual(['Many1 1700 of 1700'])
+})
+
+test('it can be grouped by other labels, and counts the labels of all alerts', async () => {
+  const { get } = await withManyAlerts()
+  const { window, alerts } = await get('window=500&group_by=team&labels=true')
+  expect(alerts).toHaveLength(11)
+  expect(window?.regrouped).toEqual({
+    '["db"]': { more: 0, severities: { critical: 1, warning: 0, info: 0, other: 0 } },
+    '[""]': { more: 5092, severities: { critical: 1, warning: 1, info: 5100, other: 0 } },
+  })
+  expect(window?.labels).toContainEqual({
+    name: 'severity',
+    count: 5103,
+    distinct: 4,
+    values: { info: 5100, page: 1, critical: 1, warning: 1 },
+  })
+  expect((await get('window=500&group_by=')).window).toMatchObject({ groups: 1, regrouped: { '[]': { more: 5093 } } })
+})
+
+test('its numbers follow new alerts and silences', async () => {
+  const { get, server, clock } = await withManyAlerts()
+  const states = async () => (await get('window=1&filter=alertname="Many1"')).window?.states
+  expect(await states()).toMatchObject({ active: 1700, silenced: 0 })
+  const [startsAt, endsAt] = [clock.now(), clock.now() + 60_000].map((at) => new Date(at).toISOString())
+  const matchers = [{ name: 'index', value: '7', isRegex: false }]
+  await server.inject({
+    method: 'POST',
+    url: '/api/v2/silences',
+    payload: { matchers, startsAt, endsAt, createdBy: 'ana', comment: 'known' },
+  })
+  expect(await states()).toMatchObject({ active: 1699, silenced: 1 })
+  await server.inject({
+    method: 'POST',
+    url: '/api/v2/alerts',
+    payload: [{ labels: { alertname: 'Many1', index: '7' } }],
+  })
+  expect(await states()).toMatchObject({ active: 1699, silenced: 2 })
 })
 
 test.each(['0', '5001', 'x'])('window=%s is refused', async (size) => {

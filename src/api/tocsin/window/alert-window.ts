@@ -1,24 +1,19 @@
 // Chooses which alerts the web page receives if there are too many to send it all of them: those that it would show first.
 
 import type { TimeBudget } from '../../../event-loop/time-budget.ts'
-import { compareUtf8 } from '../../../go/text/compare-utf8.ts'
+import type { Alert } from '../../../model/alert.ts'
 import { tryMatchAll } from '../../../model/matchers/matcher.ts'
-import { type Severity, severities, severityFrom } from '../../../model/severity.ts'
+import { severityFrom } from '../../../model/severity.ts'
 import type { Instant } from '../../../model/time/instant.ts'
-import type { Route } from '../../../routing/route.ts'
 import type { GroupView } from '../../api-deps.ts'
-import type { Query } from '../../query.ts'
-import type { AlertReader } from '../../read-model/alert-reader.ts'
-import { type CachedAlert, compareCachedAlerts } from '../../read-model/cached-alert.ts'
-import { errorResponse, type Parsed } from '../../response/api-response.ts'
-import { type AlertFilter, parseAlertFilter } from '../../v2/alerts/alert-filter.ts'
-import { ReceiverFilter, type ReceiverSources } from '../../v2/alerts/receiver-filter.ts'
-import type { ParserDeps } from '../../v2/matcher-parameters.ts'
+import type { Classify } from '../../read-model/alert-classifier.ts'
 import type { WireAlertWindow, WireGroupCounts, WireGroupWindow } from '../schema.ts'
+import { AlertCounter, stateBits } from './alert-counter.ts'
+import { countLabels } from './count-labels.ts'
 import { groupId } from './group-id.ts'
-
-const orders = ['severity', 'newest', 'oldest', 'name'] as const
-type Order = (typeof orders)[number]
+import { compareAlertsBy, Section } from './section.ts'
+import { smallest } from './smallest.ts'
+import type { WindowRequest } from './window-request.ts'
 
 /** How many alerts of a group are listed, unless the client has asked for all of them. The page shows the same number. */
 const maxPerGroup = 10
@@ -26,50 +21,10 @@ const maxPerGroup = 10
 /** How many alerts are listed of a group that the client has asked for. */
 const maxPerExpandedGroup = 2000
 
-const maxSize = 5000
-
-export interface WindowRequest {
-  /** No group is added to a window that has this many alerts. */
-  readonly size: number
-  readonly filter: AlertFilter
-  readonly receivers: ReceiverFilter
-  /** Whether alerts of groups that a time interval mutes are listed. */
-  readonly listsMuted: boolean
-  readonly order: Order
-  /** The ids of groups of which all alerts are listed. */
-  readonly expanded: ReadonlySet<string>
-}
-
-/** Parses the parameters. Returns undefined if the client wants all alerts. */
-export async function parseWindow(
-  query: Query,
-  deps: ParserDeps & ReceiverSources,
-  budget: TimeBudget,
-): Promise<Parsed<WindowRequest | undefined>> {
-  const text = query.last('window')
-  if (text === undefined) return { ok: true, value: undefined }
-  const size = Number(text)
-  if (!Number.isInteger(size) || size < 1 || size > maxSize)
-    return { ok: false, response: errorResponse(400, `window must be a number from 1 to ${maxSize}`) }
-  const filter = await parseAlertFilter(query, deps)
-  if (!filter.ok) return filter
-  return {
-    ok: true,
-    value: {
-      size,
-      filter: filter.value,
-      receivers: await ReceiverFilter.create(filter.value, deps, budget),
-      listsMuted: query.flag('muted'),
-      order: orders.find((order) => order === query.last('order')) ?? 'severity',
-      expanded: new Set(query.all('expand')),
-    },
-  }
-}
-
 /** A group with those of its alerts that are in the window. */
 export interface WindowGroup {
   readonly group: GroupView
-  readonly alerts: readonly CachedAlert[]
+  readonly alerts: readonly Alert[]
   readonly counts: WireGroupCounts
   readonly window: WireGroupWindow
 }
@@ -79,46 +34,102 @@ export interface AlertWindow {
   readonly counts: WireAlertWindow
 }
 
-/** The states of an alert, as bits, because an alert of several groups can be muted in one and active in another. */
-const stateBits = { active: 1, silenced: 2, inhibited: 4, muted: 8 } as const
-
 interface ScannedGroup {
   readonly group: GroupView
-  readonly listed: readonly CachedAlert[]
+  readonly section: Section
   readonly counts: WireGroupCounts
-  readonly severities: Readonly<Record<Severity, number>>
-  readonly newest: Instant
-  readonly oldest: Instant
 }
 
 interface WindowContext {
   readonly window: WindowRequest
-  readonly reader: AlertReader
+  readonly classify: Classify
+  readonly now: Instant
   readonly budget: TimeBudget
   /** Whether an alert can belong to several groups. */
   readonly canRepeat: boolean
 }
 
 /** Chooses the groups that come first in the order of the request, and their first alerts. Counts all others. */
-export async function chooseAlerts(groups: Iterable<GroupView>, context: WindowContext): Promise<AlertWindow> {
-  const { window } = context
+export async function chooseAlerts(groups: readonly GroupView[], context: WindowContext): Promise<AlertWindow> {
+  const { window, budget } = context
   const counter = new AlertCounter(listedBitsOf(window), context.canRepeat)
   const scanned: ScannedGroup[] = []
   for (const group of groups) {
     const found = window.receivers.matches(group.receiver) ? await scan(group, counter, context) : undefined
     if (found !== undefined) scanned.push(found)
   }
-  scanned.sort(comparatorOf(window.order))
-  const chosen: WindowGroup[] = []
-  let size = 0
-  for (const { group, listed, counts, severities } of scanned) {
-    if (size >= window.size) break
-    const limit = window.expanded.has(groupId(group)) ? maxPerExpandedGroup : maxPerGroup
-    const alerts = listed.length <= limit ? listed : listed.toSorted(compareAlertsBy(window.order)).slice(0, limit)
-    size += alerts.length
-    chosen.push({ group, alerts, counts, window: { more: listed.length - alerts.length, severities } })
+  const counts = {
+    ...counter.counts,
+    receivers: [...new Set(groups.map(({ receiver }) => receiver))],
+    ...(window.countsLabels && { labels: await countLabels(uniqueAlerts(scanned, context), budget) }),
   }
-  return { groups: chosen, counts: { ...counter.counts, groups: scanned.length } }
+  if (window.groupBy === undefined) {
+    const chosen = await takeFirst(scanned, ({ group }) => groupId(group), context)
+    return { groups: chosen.map(toWindowGroup), counts: { ...counts, groups: scanned.length } }
+  }
+
+  // The response still has the groups of the routes, because they say who is notified. The client regroups their alerts.
+  const sections = await regroup(uniqueAlerts(scanned, context), window.groupBy, budget)
+  const chosen = await takeFirst(sections, ({ id }) => id, context)
+  const wanted = new Set(chosen.flatMap(({ alerts }) => alerts.map(({ labels }) => labels.fingerprint)))
+  const routed: WindowGroup[] = []
+  for (const each of scanned) {
+    const alerts = each.section.alerts.filter(({ labels }) => wanted.has(labels.fingerprint))
+    if (alerts.length > 0) routed.push(toWindowGroup({ ...each, alerts }))
+    if (budget.isExhausted) await budget.yield()
+  }
+  const regrouped = Object.fromEntries(chosen.map(({ id, section, alerts }) => [id, section.besides(alerts)]))
+  return { groups: routed, counts: { ...counts, groups: sections.length, regrouped } }
+}
+
+function toWindowGroup({ group, counts, section, alerts }: ScannedGroup & Pick<WindowGroup, 'alerts'>): WindowGroup {
+  return { group, counts, alerts, window: section.besides(alerts) }
+}
+
+/** Returns as many of the first sections as fill the window, each with its first alerts. */
+async function takeFirst<T extends { readonly section: Section }>(
+  all: readonly T[],
+  idOf: (item: T) => string,
+  { window, budget }: WindowContext,
+) {
+  const chosen: (T & Pick<WindowGroup, 'alerts'>)[] = []
+  let size = 0
+  for (const item of await smallest(all, {
+    count: window.size,
+    compare: (a, b) => a.section.compare(b.section, window.order),
+    budget,
+  })) {
+    if (size >= window.size) break
+    const count = window.expanded.has(idOf(item)) ? maxPerExpandedGroup : maxPerGroup
+    const alerts = await smallest(item.section.alerts, { count, compare: compareAlertsBy(window.order), budget })
+    size += alerts.length
+    chosen.push({ ...item, alerts })
+  }
+  return chosen
+}
+
+/** Groups alerts by other labels than their routes do. The id of such a group is the JSON array of its values. */
+async function regroup(alerts: Iterable<Alert>, names: readonly string[], budget: TimeBudget) {
+  const byId = new Map<string, Section>()
+  for (const alert of alerts) {
+    const id = JSON.stringify(names.map((name) => alert.labels.get(name)))
+    const section = byId.get(id) ?? new Section(id)
+    byId.set(id, section)
+    section.add({ alert, startsAt: alert.startsAt.at, severity: severityFrom(alert.labels.get('severity')) })
+    if (budget.countItem()) await budget.yield()
+  }
+  return Array.from(byId, ([id, section]) => ({ id, section }))
+}
+
+function* uniqueAlerts(scanned: readonly ScannedGroup[], { canRepeat }: WindowContext): Generator<Alert> {
+  const seen = canRepeat ? new Set<string>() : undefined
+  for (const { section } of scanned) {
+    for (const alert of section.alerts) {
+      if (seen?.has(alert.labels.fingerprint)) continue
+      seen?.add(alert.labels.fingerprint)
+      yield alert
+    }
+  }
 }
 
 /**
@@ -128,36 +139,26 @@ export async function chooseAlerts(groups: Iterable<GroupView>, context: WindowC
 async function scan(
   group: GroupView,
   counter: AlertCounter,
-  { window, reader, budget }: WindowContext,
+  { window, classify, now, budget }: WindowContext,
 ): Promise<ScannedGroup | undefined> {
+  const { matchers } = window.filter
   const listedBits = listedBitsOf(window)
   const muted = group.mutedBy.length > 0 ? stateBits.muted : 0
   const counts = { active: 0, silenced: 0, inhibited: 0 }
-  const severities = { critical: 0, warning: 0, info: 0, other: 0 }
-  const listed: CachedAlert[] = []
-  let newest = Number.NEGATIVE_INFINITY
-  let oldest = Number.POSITIVE_INFINITY
-  for (const alert of [...group.alerts()]) {
+  const section = new Section(group.labels.get('alertname'))
+  for (const classification of await classify(group)) {
+    const { labels, endsAt, severity, isSilenced, isInhibited } = classification
     if (budget.countItem()) await budget.yield()
-    if (tryMatchAll(window.filter.matchers, alert.labels) !== true) continue
-    const cached = reader.find(alert)
-    if (cached === undefined) continue
-    const { silencedBy, inhibitedBy } = reader.suppression(cached)
-    if (silencedBy.length > 0) counts.silenced++
-    if (inhibitedBy.length > 0) counts.inhibited++
-    if (silencedBy.length + inhibitedBy.length === 0) counts.active++
-    const suppression =
-      muted | (silencedBy.length > 0 ? stateBits.silenced : 0) | (inhibitedBy.length > 0 ? stateBits.inhibited : 0)
+    if (endsAt < now || tryMatchAll(matchers, labels) !== true) continue
+    if (isSilenced) counts.silenced++
+    if (isInhibited) counts.inhibited++
+    if (!isSilenced && !isInhibited) counts.active++
+    const suppression = muted | (isSilenced ? stateBits.silenced : 0) | (isInhibited ? stateBits.inhibited : 0)
     const states = suppression === 0 ? stateBits.active : suppression
-    const severity = severityOf(cached)
-    counter.add(cached, states, severity)
-    if ((states & listedBits) === 0) continue
-    listed.push(cached)
-    severities[severity]++
-    newest = Math.max(newest, alert.startsAt.at)
-    oldest = Math.min(oldest, alert.startsAt.at)
+    counter.add(labels, states, severity)
+    if ((states & listedBits) !== 0) section.add(classification)
   }
-  return listed.length === 0 ? undefined : { group, listed, counts, severities, newest, oldest }
+  return section.alerts.length === 0 ? undefined : { group, section, counts }
 }
 
 function listedBitsOf({ filter: { active, silenced, inhibited }, listsMuted }: WindowRequest): number {
@@ -167,82 +168,4 @@ function listedBitsOf({ filter: { active, silenced, inhibited }, listsMuted }: W
     (inhibited ? stateBits.inhibited : 0) |
     (listsMuted ? stateBits.muted : 0)
   )
-}
-
-function severityOf({ alert }: CachedAlert): Severity {
-  return severityFrom(alert.labels.get('severity'))
-}
-
-/** The order of the groups on the page. */
-function comparatorOf(order: Order): (a: ScannedGroup, b: ScannedGroup) => number {
-  const rankOf = ({ severities: counts }: ScannedGroup): number => severities.findIndex((each) => counts[each] > 0)
-  switch (order) {
-    case 'severity':
-      return (a, b) => rankOf(a) - rankOf(b) || b.newest - a.newest
-    case 'newest':
-      return (a, b) => b.newest - a.newest
-    case 'oldest':
-      return (a, b) => a.oldest - b.oldest
-    case 'name':
-      return (a, b) => compareUtf8(a.group.labels.get('alertname'), b.group.labels.get('alertname'))
-    default:
-      return order satisfies never
-  }
-}
-
-/** The order of the alerts within a group on the page. */
-function compareAlertsBy(order: Order): (a: CachedAlert, b: CachedAlert) => number {
-  const startOf = ({ alert }: CachedAlert): Instant => alert.startsAt.at
-  const rankOf = (cached: CachedAlert): number => severities.indexOf(severityOf(cached))
-  switch (order) {
-    case 'severity':
-      return (a, b) => rankOf(a) - rankOf(b) || startOf(b) - startOf(a)
-    case 'newest':
-      return (a, b) => startOf(b) - startOf(a)
-    case 'oldest':
-      return (a, b) => startOf(a) - startOf(b)
-    case 'name':
-      return compareCachedAlerts
-    default:
-      return order satisfies never
-  }
-}
-
-/** Whether an alert can belong to several groups: whether a route lets alerts continue to its siblings. */
-export function canBeInSeveralGroups(route: Pick<Route, 'continue' | 'routes'>): boolean {
-  return route.continue || route.routes.some(canBeInSeveralGroups)
-}
-
-/** Counts alerts. An alert in several groups counts once, and has all states that it has in one of them. */
-class AlertCounter {
-  readonly #listedBits: number
-  /** The states of each alert so far. Undefined if no alert is in several groups, because remembering all alerts takes long. */
-  readonly #statesOf: Map<CachedAlert, number> | undefined
-  readonly #states = { active: 0, silenced: 0, inhibited: 0, muted: 0 }
-  readonly #severities = { critical: 0, warning: 0, info: 0, other: 0 }
-  #matching = 0
-  #total = 0
-
-  constructor(listedBits: number, canRepeat: boolean) {
-    this.#listedBits = listedBits
-    this.#statesOf = canRepeat ? new Map() : undefined
-  }
-
-  add(cached: CachedAlert, states: number, severity: Severity): void {
-    const known = this.#statesOf?.get(cached) ?? 0
-    this.#statesOf?.set(cached, known | states)
-    const added = states & ~known
-    if ((added & stateBits.active) !== 0) this.#states.active++
-    if ((added & stateBits.silenced) !== 0) this.#states.silenced++
-    if ((added & stateBits.inhibited) !== 0) this.#states.inhibited++
-    if ((added & stateBits.muted) !== 0) this.#states.muted++
-    if (known === 0) this.#matching++
-    if ((states & this.#listedBits) === 0 || (known & this.#listedBits) !== 0) return
-    this.#total++
-    this.#severities[severity]++
-  }
-
-  get counts(): Omit<WireAlertWindow, 'groups'> {
-    return { matching: this.#matching, total: this.#total, states: this.#states, severities: this.#severities }
-  }
 }

@@ -23,9 +23,17 @@ export default defineConfig({
     // Published with the package, not served.
     license: { fileName: 'THIRD-PARTY-LICENSES.md' },
     rolldownOptions: {
+      // On a busy machine, this would warn of slow plugins at the first start.
+      checks: { pluginTimings: false },
       output: {
         // Libraries change less often than the page, so browsers can keep them in their cache after an update of Tocsin.
-        codeSplitting: { groups: [{ name: 'react', test: /node_modules\/(?:react|react-dom|scheduler)\// }] },
+        codeSplitting: {
+          groups: [
+            { name: 'react', test: /node_modules\/(?:react|react-dom|scheduler)\// },
+            // One file for the rest of what the first screen needs loads faster than twenty small ones.
+            { name: 'initial', tags: ['$initial'] },
+          ],
+        },
       },
     },
   },
@@ -39,6 +47,9 @@ function loadRe2jsOnDemand(): Plugin {
   return {
     name: 'load-re2js-on-demand',
     enforce: 'pre',
-    resolveId: (source, importer) => (source === 're2js' && importer !== substitute ? substitute : undefined),
+    resolveId: {
+      filter: { id: /^re2js$/ },
+      handler: (_source, importer) => (importer === substitute ? undefined : substitute),
+    },
   }
 }

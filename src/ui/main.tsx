@@ -7,12 +7,14 @@ import { RouterProvider } from '@tanstack/react-router'
 import { StrictMode } from 'react'
 import { I18nProvider } from 'react-aria-components'
 import { createRoot } from 'react-dom/client'
+import { prefetchGroups } from './api/queries.ts'
 import { language } from './i18n/language.ts'
 import { createPageRouter } from './router.tsx'
 import { createServices, ServicesProvider } from './services.tsx'
 import { applyTheme } from './theme/theme.ts'
 
 const services = createServices(new URL('.', location.href))
+prefetchGroups(services)
 const router = createPageRouter()
 applyTheme(services.settings.theme)
 document.documentElement.lang = language

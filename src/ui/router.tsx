@@ -11,6 +11,7 @@ import {
 import { Frame } from './components/frame/frame.tsx'
 import { NotFoundPage } from './components/frame/not-found-page.tsx'
 import { PageError } from './components/frame/page-error.tsx'
+import { AlertsPage } from './pages/alerts/alerts-page.tsx'
 import { HomePage } from './pages/home/home-page.tsx'
 import { loadRegexps } from './regexps/re2js-on-demand.ts'
 import { formatUrlSearch, parseUrlSearch, type SearchParams } from './url-search.ts'
@@ -22,14 +23,11 @@ function validateSearch(search: Record<string, unknown>): SearchParams {
 
 const root = createRootRoute({ component: Frame, notFoundComponent: NotFoundPage, validateSearch })
 
-const importAlertsPage = () => import('./pages/alerts/alerts-page.tsx')
-
 const home = createRoute({
   getParentRoute: () => root,
   path: '/',
   beforeLoad: ({ search }) => {
     if (Object.keys(search).length > 0) throw redirect({ to: '/alerts', search, replace: true })
-    void importAlertsPage()
   },
   component: HomePage,
 })
@@ -46,7 +44,8 @@ const alerts = createRoute({
     )
       await loadRegexps()
   },
-  component: lazyRouteComponent(importAlertsPage, 'AlertsPage'),
+  // Most visits begin here, so this page does not wait for a second round of downloads.
+  component: AlertsPage,
 })
 
 const wall = createRoute({

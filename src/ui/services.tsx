@@ -34,10 +34,14 @@ export interface Services {
 
 /** The alerts of a view, which the browser's tab and desktop notifications are about. Both lists are from the same response. */
 export interface ViewAlerts {
+  /** Absent if the view has no name. */
+  readonly viewName?: string | undefined
   /** The active alerts that match the filter. */
   readonly active: readonly WireAlert[]
   /** The number of active alerts. It is greater than that of `active` if the server has not sent all of them. */
   readonly count: number
+  /** Whether the server has sent only some of its alerts. */
+  readonly isWindow: boolean
   /** All alerts of the response. */
   readonly all: readonly WireAlert[]
 }

@@ -56,3 +56,31 @@ test('the wall display shows the alerts of its view, even if they are not among 
   await opened.page.getByText('1,500 info').waitFor()
   expect(await opened.page.getByRole('listitem').first().innerText()).toMatch(/^30 × Alert/)
 })
+
+test('the overview and a grouping by labels count all alerts', async () => {
+  await using opened = await fixture.open('/alerts?group=job')
+  const { page } = opened
+  await expect
+    .poll(() => page.locator('[data-index="0"]').innerText())
+    .toMatch(/500 critical\s+1,000 warning\s+500 info/)
+  await page.getByRole('button', { name: 'Show 1,990 more' }).first().waitFor()
+  await page.getByRole('button', { name: 'Labels' }).click()
+  await page.getByRole('button', { name: 'postgres 2,000' }).waitFor()
+})
+
+test('the page uses the response that index.html preloads', async () => {
+  await using opened = await fixture.open('/alerts')
+  const { page } = opened
+  await page.locator('[data-index]').first().waitFor()
+  const initiators = await page.evaluate(() =>
+    (performance.getEntriesByType('resource') as PerformanceResourceTiming[])
+      .filter(({ name }) => name.includes('/groups'))
+      .map(({ initiatorType }) => initiatorType),
+  )
+  expect(initiators).toEqual(['link'])
+})
+
+test('pages that wait for the same window do not exceed --web.get-concurrency', async () => {
+  const status = async () => (await fetch(`${fixture.router.url}/api/tocsin/v1/groups?window=5000&labels=true`)).status
+  expect(new Set(await Promise.all(Array.from({ length: 100 }, status)))).toEqual(new Set([200]))
+})

@@ -29,7 +29,7 @@ test('10,000 silences', { timeout: 240_000 }, async () => {
   const lines = page.locator('button[data-silence]')
   await lines.first().waitFor()
   expect(await lines.count()).toBeLessThan(80)
-  await page.getByText(`active ${many}`, { exact: true }).waitFor()
+  await page.getByText(`active ${many.toLocaleString('en')}`, { exact: true }).waitFor()
 
   const duration = await page.evaluate(async () => {
     const field = document.querySelector<HTMLInputElement>('input[type=search]')

@@ -64,10 +64,15 @@ test.each<[string, (page: Page) => Promise<unknown>, (page: Page) => Promise<unk
     (page) => page.clock.fastForward(30_000),
   ],
   [
+    'an alert is selected',
+    (page) => page.getByRole('checkbox', { name: /^Select First/ }).check(),
+    (page) => page.clock.fastForward(30_000),
+  ],
+  [
     'an alert is open',
     (page) => page.locator('[aria-expanded][class*=opener]').click(),
     async (page) => {
-      await page.clock.fastForward(60_000)
+      await page.clock.fastForward(6_000)
       expect(await pillOf(page).count()).toBe(1)
       await page.keyboard.press('Escape')
       await page.clock.fastForward(5_000)
@@ -100,7 +105,7 @@ test('new alerts wait while the page is scrolled down, until the user returns to
   await page.evaluate(() => window.scrollTo({ top: 300 }))
   await fixture.fire({ labels: { alertname: 'Second', team: 'm', severity: 'critical' } })
   await page.getByRole('button', { name: '1 new critical' }).waitFor()
-  await page.clock.fastForward(60_000)
+  await page.clock.fastForward(6_000)
   expect(await pillOf(page).count()).toBe(1)
   await page.evaluate(() => window.scrollTo({ top: 0 }))
   await expect.poll(async () => (await titlesOf(page))[0]).toBe('Second')

@@ -53,3 +53,19 @@ test('notifies once of new alerts that match the filter and are severe enough', 
   await expect.poll(shown).toEqual(['Lag is firing', 'Down and 1 more are firing'])
   expect(opened.complaints).toEqual([])
 })
+
+test('each view has its own settings', async () => {
+  const views = 'views: [{ name: Db, matchers: [team="db"] }, { name: Web, matchers: [team="web"] }]'
+  await using fixture = await pageFixture({ configuration, views })
+  await using opened = await fixture.open('/alerts')
+  const { page } = opened
+  const checkboxOf = async (view: string) => {
+    await page.goto(`${fixture.router.url}/#/alerts?view=${view}`)
+    await page.reload()
+    await page.getByRole('button', { name: 'Help and settings' }).click()
+    return page.getByRole('checkbox', { name: `of the view ${view}` })
+  }
+  await (await checkboxOf('Db')).check()
+  expect(await (await checkboxOf('Web')).isChecked()).toBe(false)
+  expect(await (await checkboxOf('Db')).isChecked()).toBe(true)
+})

@@ -146,6 +146,7 @@ describe('the filter bar', () => {
     const { page } = opened
     await linesOf(page).first().waitFor()
     await page.keyboard.press('/')
+    await filterOf(page).waitFor()
     await page.keyboard.type('sever')
     await page.keyboard.press('ArrowDown')
     await page.keyboard.press('Enter')
@@ -330,7 +331,10 @@ test('hostile labels stay text: no script runs, and only harmless URLs become li
       generatorURL: `javascript:alert(${index})`,
     })),
   )
-  await using opened = await hostileFixture.open('/alerts?group=n&customGrouping=true')
+  await using opened = await hostileFixture.open('/alerts?group=n&customGrouping=true', {
+    // The list renders only what is near the window, and all details are opened.
+    viewport: { width: 1280, height: 4000 },
+  })
   const { page } = opened
   await expect.poll(() => linesOf(page).count()).toBe(hostile.length)
   for (let index = 0; index < hostile.length; index++) await linesOf(page).nth(index).click()

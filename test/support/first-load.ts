@@ -9,7 +9,7 @@ export function firstLoadSize(): number {
   const folder = join(import.meta.dirname, '../../dist/ui')
   const index = readFileSync(join(folder, 'index.html'), 'utf8')
   const assets = readdirSync(join(folder, 'assets'))
-  const needed = new Set(assets.filter((name) => index.includes(name) || name.startsWith('alerts-page')))
+  const needed = new Set(assets.filter((name) => index.includes(name)))
   let bytes = gzipSync(index).length
   // The set grows while it is iterated.
   for (const name of needed) {

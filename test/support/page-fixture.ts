@@ -102,11 +102,16 @@ export async function openPage(browser: Browser, url: string, options: BrowserCo
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 
 /**
- * The serious and critical violations of WCAG 2.2, levels A and AA, that axe-core finds, one line for each element.
+ * The serious and critical ones among the `accessibilityFaults`.
  * @param exceptions ids of axe's rules that do not apply to the present state of the page
  */
 export async function seriousFaults(page: Page, exceptions: readonly string[] = []): Promise<readonly string[]> {
-  await page.evaluate(axe)
+  return (await accessibilityFaults(page, exceptions)).filter((fault) => /^(?:serious|critical) /.test(fault))
+}
+
+/** All violations of WCAG 2.2, levels A and AA, and of best practices that axe-core finds, one line for each element. */
+export async function accessibilityFaults(page: Page, exceptions: readonly string[] = []): Promise<readonly string[]> {
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe)
   return page.evaluate(async (exceptions) => {
     const { axe } = window as unknown as {
       // axe-core's types would pull the browser's into every test.
@@ -119,11 +124,16 @@ export async function seriousFaults(page: Page, exceptions: readonly string[] = 
       readonly nodes: readonly { readonly html: string; readonly failureSummary?: string }[]
     }
     const tags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice']
-    const { violations } = await axe.run(document, { runOnly: { type: 'tag', values: tags } })
+    const { violations } = await axe.run(document, {
+      runOnly: { type: 'tag', values: tags },
+      resultTypes: ['violations'],
+    })
     return violations
-      .filter(({ id, impact }) => (impact === 'serious' || impact === 'critical') && !exceptions.includes(id))
-      .flatMap(({ id, help, nodes }) =>
-        nodes.map(({ html, failureSummary }) => `${id}: ${help}: ${html.slice(0, 200)} ${failureSummary ?? ''}`),
+      .filter(({ id }) => !exceptions.includes(id))
+      .flatMap(({ id, impact, help, nodes }) =>
+        nodes.map(
+          ({ html, failureSummary }) => `${impact} ${id}: ${help}: ${html.slice(0, 200)} ${failureSummary ?? ''}`,
+        ),
       )
   }, exceptions)
 }

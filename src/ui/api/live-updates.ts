@@ -12,6 +12,8 @@ import { type QueryName, queryNames } from './query-names.ts'
 /** The minimum pause between two refreshes. After a slow refresh, the pause is as long as the refresh, to spare a slow connection. */
 const minPause: Duration = 1_000
 
+/** The pause after a window that was already outdated. In a storm, an earlier request would mostly get the same shared response again. */
+const stormPause: Duration = 3_000
 const pollInterval: Duration = 15_000
 
 /**
@@ -90,12 +92,14 @@ export class LiveUpdates {
 
   /** Opens the event stream when the first groups have arrived, so that it can begin with the first change after that response. */
   #openStreamWhenLoaded(): () => void {
-    const unsubscribe = this.#queries.getQueryCache().subscribe(({ type, query }) => {
-      const isFirstResponse = type === 'updated' && query.queryKey[0] === ('groups' satisfies QueryName)
-      if (!isFirstResponse || query.state.fetchStatus !== 'idle' || query.state.status === 'pending') return
+    const openIfLoaded = (): void => {
+      const state = this.#queries.getQueryState(['groups' satisfies QueryName])
+      if (state?.fetchStatus !== 'idle' || state.status === 'pending') return
       unsubscribe()
       if (this.#events === undefined) this.#openStream()
-    })
+    }
+    const unsubscribe = this.#queries.getQueryCache().subscribe(openIfLoaded)
+    openIfLoaded()
     return unsubscribe
   }
 
@@ -155,9 +159,11 @@ export class LiveUpdates {
     const start = this.#clock.elapsed()
     await Promise.all(names.map((name) => this.#queries.invalidateQueries({ queryKey: [name] })))
     // With many alerts, all pages share one response for some seconds. It may be older than the last change.
-    if (this.#hasOldGroups()) this.#outdated.add('groups')
+    const isBehind = this.#hasOldGroups()
+    if (isBehind) this.#outdated.add('groups')
+    const isStorm = isBehind && this.#queries.getQueryData<WireGroups>(['groups'])?.window !== undefined
     const duration = this.#clock.elapsed() - start
-    this.#clock.after(Math.max(minPause, duration), () => {
+    this.#clock.after(Math.max(isStorm ? stormPause : minPause, duration), () => {
       this.#isRefreshing = false
       void this.#refresh()
     })

@@ -1,6 +1,7 @@
 // The queries for all data that the page reads from the server. Components share the responses, and LiveUpdates refetches them.
 
-import { useQuery } from '@tanstack/react-query'
+import { queryOptions, useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
 import type {
   WireExplanation,
   WireGroups,
@@ -14,7 +15,7 @@ import type { WireSilence, WireStatus } from '../../api/v2/schema.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { formatMatchers, Matcher } from '../../model/matchers/matcher.ts'
 import { type Duration, minute, second } from '../../model/time/instant.ts'
-import { useServices } from '../services.tsx'
+import { type Services, useServices } from '../services.tsx'
 import { ApiError } from './client.ts'
 import type { QueryName } from './query-names.ts'
 import { reuseUnchanged } from './reuse-unchanged.ts'
@@ -44,14 +45,35 @@ export function useAllGroups() {
 }
 
 /**
- * The groups of a window with other parameters than `firstAlerts`.
+ * The groups of a window with other parameters than `firstAlerts`. While it is being fetched, the result is the previous window.
  * @param parameters undefined means `firstAlerts`
  */
 export function useGroupsWindow(parameters: string | undefined, options: GroupsOptions = {}) {
   const first = useGroups(options)
   const isOther = first.data?.window !== undefined && parameters !== undefined
   const other = useGroupsQuery({ ...options, queryKey: [parameters], parameters: parameters ?? '', isEnabled: isOther })
-  return isOther && other.data !== undefined ? other : first
+  const { data, isError } = isOther ? other : first
+  const [previous, setPrevious] = useState(data)
+  if (data !== undefined && data !== previous) setPrevious(data)
+  return { data: data ?? (isError ? undefined : previous), isError }
+}
+
+/**
+ * The labels of all alerts that a window was chosen from. They are not fetched after each change, because counting is expensive for the server.
+ * @param parameters those of the window. Undefined fetches nothing
+ */
+export function useLabelCounts(parameters: string | undefined) {
+  const { client } = useServices()
+  return useQuery({
+    queryKey: ['label-counts', parameters],
+    queryFn: async ({ signal }) =>
+      (await client.request<WireGroups>(`api/tocsin/v1/groups?${parameters}&window=1&labels=true`, { signal })).window
+        ?.labels ?? [],
+    enabled: parameters !== undefined,
+    refetchInterval: 30 * second,
+    staleTime: 30 * second,
+    gcTime: minute,
+  })
 }
 
 /** A response, with the parameters of its request. */
@@ -66,31 +88,39 @@ interface GroupsQuery extends GroupsOptions {
   readonly isEnabled?: boolean
 }
 
-function useGroupsQuery({ queryKey, parameters, refetchInterval, isEnabled = true }: GroupsQuery) {
-  const { client, clock } = useServices()
-  return useQuery<LoadedGroups>({
+/**
+ * Requests a window before a component asks for it, so that the server works while the browser renders.
+ * @param parameters undefined means `firstAlerts`. Others are ignored if the page has all alerts
+ */
+export function prefetchGroups(services: Services, parameters?: string): void {
+  const { queries } = services
+  const isOther = parameters !== undefined && queries.getQueryData<WireGroups>(['groups'])?.window !== undefined
+  const query = isOther ? { queryKey: [parameters], parameters } : { queryKey: [], parameters: firstAlerts }
+  void queries.prefetchQuery(groupsQuery(services, query))
+}
+
+function useGroupsQuery(query: GroupsQuery) {
+  return useQuery(groupsQuery(useServices(), query))
+}
+
+function groupsQuery(
+  { client, clock }: Services,
+  { queryKey, parameters, refetchInterval, isEnabled = true }: GroupsQuery,
+) {
+  return queryOptions<LoadedGroups>({
     queryKey: ['groups' satisfies QueryName, ...queryKey],
     enabled: isEnabled,
     refetchInterval: refetchInterval ?? false,
     // Each change of the filter makes another query, so the page cannot keep all of them.
     ...(queryKey.length > 0 && { gcTime: minute }),
-    // While a changed filter is being fetched, the page applies it to the alerts that it has.
-    placeholderData: (previous) => previous,
     queryFn: async ({ signal }) => {
       const groups = await client.request<WireGroups>(`api/tocsin/v1/groups?${parameters}`, { signal })
       clock.synchronize(Date.parse(groups.now))
       return { ...groups, parameters }
     },
     // The type assertions are correct, because both arguments are responses to this query.
-    structuralSharing: (previous, next) => reuseGroups(previous as LoadedGroups | undefined, next as LoadedGroups),
+    structuralSharing: (previous, next) => reuseUnchanged(previous as LoadedGroups | undefined, next as LoadedGroups),
   })
-}
-
-/** TanStack Query also calls this function with the placeholder, again and again. It then needs the same object, or it renders forever. */
-function reuseGroups(previous: LoadedGroups | undefined, next: LoadedGroups): LoadedGroups {
-  const isSameResponse =
-    previous?.parameters === next.parameters && previous.now === next.now && previous.cursor === next.cursor
-  return isSameResponse ? previous : reuseUnchanged(previous, next)
 }
 
 /** Why the receivers of an alert are or are not notified, and what has happened to the alert. */

@@ -1,5 +1,6 @@
 // Counts how often each label name and each label value occurs in a set of alerts. The filter bar suggests these names and values.
 
+import type { WireLabelCounts } from '../../api/tocsin/schema.ts'
 import type { Labels } from './labels.ts'
 
 /** A label name or value, and how many label sets have it. */
@@ -13,12 +14,29 @@ export class LabelVocabulary {
   readonly #readSets: () => readonly Labels[]
   readonly #counts = new Map<string, ReadonlyMap<string, number>>()
   readonly #values = new Map<string, readonly LabelCount[]>()
+  readonly #distinct = new Map<string, number>()
   #sets: readonly Labels[] | undefined
   #names: readonly LabelCount[] | undefined
 
   /** @param readSets called when the vocabulary is used for the first time */
   constructor(readSets: () => readonly Labels[]) {
     this.#readSets = readSets
+  }
+
+  /** Returns the vocabulary of alerts that the server has counted. It has only the most frequent values. */
+  static fromCounts(labels: readonly WireLabelCounts[]): LabelVocabulary {
+    const vocabulary = new LabelVocabulary(() => [])
+    vocabulary.#names = sortByCount(new Map(labels.map(({ name, count }) => [name, count])))
+    for (const { name, distinct, values } of labels) {
+      vocabulary.#counts.set(name, new Map(Object.entries(values)))
+      vocabulary.#distinct.set(name, distinct)
+    }
+    return vocabulary
+  }
+
+  /** Returns how many different values a label has. */
+  distinct(name: string): number {
+    return this.#distinct.get(name) ?? this.counts(name).size
   }
 
   /** Returns all label names, the most frequent first. */

@@ -4,7 +4,8 @@ import { language } from './language.ts'
 
 /** Formats a number that stands alone, such as `12,345`. `t` and `plural` format their numbers themselves. */
 export function formatNumber(value: number): string {
-  return value.toLocaleString(language)
+  // Most numbers on the page are small counts, for which Intl would only cost time.
+  return Number.isInteger(value) && Math.abs(value) < 1000 ? String(value) : value.toLocaleString(language)
 }
 
 /** Joins items as in `a, b, and c`, or as in `a, b, or c`. */

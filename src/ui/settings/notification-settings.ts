@@ -20,9 +20,26 @@ const defaults: NotificationSettings = {
   quietTo: 0,
 }
 
-/** Parses the text in the browser's storage. Replaces missing and invalid settings by their defaults. */
-export function parseNotificationSettings(text: string | null): NotificationSettings {
-  const stored: Partial<Record<keyof NotificationSettings, unknown>> = Object(JSON.parse(text ?? '{}'))
+/** The settings of each view, by its name. The name '' has those for everything else. */
+export type NotificationsByView = ReadonlyMap<string, NotificationSettings>
+
+/** Returns the settings that apply while a view is open. */
+export function notificationsOf(all: NotificationsByView, viewName = ''): NotificationSettings {
+  return all.get(viewName) ?? all.get('') ?? defaults
+}
+
+/** Returns the text for the browser's storage. */
+export function formatNotificationSettings(all: NotificationsByView): string {
+  return JSON.stringify([...all])
+}
+
+/** Parses the text in the browser's storage. Replaces invalid settings by their defaults. @throws if the text is not a list of pairs */
+export function parseNotificationSettings(text: string | null): NotificationsByView {
+  const stored = new Map<string, unknown>(JSON.parse(text ?? '[]'))
+  return new Map([...stored].map(([name, settings]) => [name, toSettings(Object(settings))]))
+}
+
+function toSettings(stored: Partial<Record<keyof NotificationSettings, unknown>>): NotificationSettings {
   return {
     isEnabled: stored.isEnabled === true,
     minSeverity: severities.find((severity) => severity === stored.minSeverity) ?? defaults.minSeverity,

@@ -3,7 +3,11 @@
 import type { WireView } from '../../api/tocsin/schema.ts'
 import { Observable } from '../observable.ts'
 import { attempt } from './attempt.ts'
-import { type NotificationSettings, parseNotificationSettings } from './notification-settings.ts'
+import {
+  formatNotificationSettings,
+  type NotificationsByView,
+  parseNotificationSettings,
+} from './notification-settings.ts'
 import { formatViews, parseViews } from './saved-views.ts'
 
 export type TimeZone = 'local' | 'UTC'
@@ -15,7 +19,7 @@ export class Settings {
   readonly theme: Observable<Theme>
   /** The creator of the last silence that the user saved in this browser. '' when there is none. */
   readonly creator: Observable<string>
-  readonly notifications: Observable<NotificationSettings>
+  readonly notifications: Observable<NotificationsByView>
   /** Whether the overview on the Alerts page shows the labels. */
   readonly hasLabelPanel: Observable<boolean>
   /** The views of the Alerts page that the user has saved. */
@@ -27,7 +31,12 @@ export class Settings {
       text === 'light' || text === 'dark' ? text : 'auto',
     )
     this.creator = persisted(storage, 'tocsin-creator', (text) => text ?? '')
-    this.notifications = persisted(storage, 'tocsin-notifications', parseNotificationSettings, JSON.stringify)
+    this.notifications = persisted(
+      storage,
+      'tocsin-notifications',
+      parseNotificationSettings,
+      formatNotificationSettings,
+    )
     this.hasLabelPanel = persisted(storage, 'tocsin-label-panel', (text) => text === 'true')
     this.views = persisted(storage, 'tocsin-views', (text) => (text === null ? [] : parseViews(text)), formatViews)
   }

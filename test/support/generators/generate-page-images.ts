@@ -6,14 +6,16 @@
 
 import { join } from 'node:path'
 import type { BrowserContextOptions, Page } from 'playwright-core'
-import { type PageFixture, pageFixture } from '../page-fixture.ts'
+import { pageFixture } from '../page-fixture.ts'
 import { openWebhookSink } from '../servers/webhook-sink.ts'
-import { nightAlerts, nightConfiguration } from './night.ts'
+import { createSilences, nightAlerts, nightConfiguration } from './night.ts'
 
 interface Picture {
   /** Of the file, before `-light`, `-dark` or `-phone`. */
   readonly name: string
   readonly url: string
+  /** By default, light, dark and phone. */
+  readonly variants?: Readonly<Record<string, BrowserContextOptions>>
   /** Brings the page into the state to be shown; returns when it is there. */
   readonly prepare: (page: Page, isPhone: boolean) => Promise<void>
 }
@@ -21,7 +23,7 @@ interface Picture {
 const desktop = { viewport: { width: 1280, height: 800 } }
 const phone = { viewport: { width: 360, height: 740 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true }
 
-const variants: Readonly<Record<string, BrowserContextOptions>> = {
+const usualVariants: Readonly<Record<string, BrowserContextOptions>> = {
   light: { ...desktop, colorScheme: 'light' },
   dark: { ...desktop, colorScheme: 'dark' },
   phone: { ...phone, colorScheme: 'light' },
@@ -30,12 +32,19 @@ const variants: Readonly<Record<string, BrowserContextOptions>> = {
 const pictures: readonly Picture[] = [
   {
     name: 'alerts',
+    variants: { ...usualVariants, chinese: { ...desktop, locale: 'zh-CN' } },
     url: '/alerts?silenced=true&inhibited=true&muted=true',
     prepare: async (page, isPhone) => {
       const alert = page.getByRole('button', { name: /95 % full/ })
       await alert.waitFor()
       if (!isPhone) await alert.click()
     },
+  },
+  {
+    name: 'wall',
+    url: '/wall',
+    variants: { dark: { viewport: { width: 1920, height: 1080 }, colorScheme: 'dark' } },
+    prepare: (page) => page.getByRole('listitem').first().waitFor(),
   },
   {
     name: 'silences',
@@ -81,12 +90,12 @@ await using sink = await openWebhookSink()
 await using fixture = await pageFixture({ configuration: nightConfiguration(sink.url) })
 await fixture.fire(...nightAlerts)
 await createSilences(fixture)
-for (const { name, url, prepare } of pictures) {
+for (const { name, url, prepare, variants = usualVariants } of pictures) {
   if (wanted.length > 0 && !wanted.includes(name)) continue
   for (const [variant, options] of Object.entries(variants)) {
     await using opened = await fixture.open(url, { timezoneId: 'UTC', ...options })
     const { page } = opened
-    await page.getByText(/^(?:live|paused)$/).waitFor()
+    if (name !== 'wall') await page.locator('[data-state=live], [data-state=paused]').waitFor()
     await prepare(page, variant === 'phone')
     await page.waitForLoadState('networkidle')
     await page.evaluate(showUsualPaths)
@@ -102,23 +111,5 @@ function showUsualPaths(): void {
     text.data = text.data
       .replace(/\/tmp\/[\w-]+\/data-tocsin/, '/var/lib/tocsin')
       .replace(/\/tmp\/[\w-]+/, '/etc/tocsin')
-  }
-}
-
-async function createSilences({ router }: PageFixture): Promise<void> {
-  const hour = 3_600_000
-  const silences = [
-    { name: 'alertname', value: 'BackupFailed', hours: 4, createdBy: 'ana', comment: 'Known, fixed on Monday' },
-    { name: 'cluster', value: 'eu-2', hours: 30, createdBy: 'jo', comment: 'Migration of the cluster: OPS-412' },
-    { name: 'instance', value: 'node-7', hours: 1, createdBy: 'ana', comment: 'Rebooting' },
-  ]
-  for (const { name, value, hours, createdBy, comment } of silences) {
-    await router.post('/api/v2/silences', {
-      matchers: [{ name, value, isRegex: false, isEqual: true }],
-      startsAt: new Date().toISOString(),
-      endsAt: new Date(Date.now() + hours * hour).toISOString(),
-      createdBy,
-      comment,
-    })
   }
 }

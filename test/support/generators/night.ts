@@ -1,6 +1,6 @@
 // Example alerts and a configuration, for screenshots of the web page.
 
-import type { FiredAlert } from '../page-fixture.ts'
+import type { FiredAlert, PageFixture } from '../page-fixture.ts'
 
 /** @param url of a webhook that accepts everything */
 export function nightConfiguration(url: string): string {
@@ -75,3 +75,22 @@ export const nightAlerts: readonly FiredAlert[] = [
   ),
   alert({ alertname: 'Watchdog', severity: 'none' }, { summary: 'Alerting works from end to end' }, 57_600),
 ]
+
+/** Creates the silences of that night. */
+export async function createSilences({ router }: PageFixture): Promise<void> {
+  const hour = 3_600_000
+  const silences = [
+    { name: 'alertname', value: 'BackupFailed', hours: 4, createdBy: 'ana', comment: 'Known, fixed on Monday' },
+    { name: 'cluster', value: 'eu-2', hours: 30, createdBy: 'jo', comment: 'Migration of the cluster: OPS-412' },
+    { name: 'instance', value: 'node-7', hours: 1, createdBy: 'ana', comment: 'Rebooting' },
+  ]
+  for (const { name, value, hours, createdBy, comment } of silences) {
+    await router.post('/api/v2/silences', {
+      matchers: [{ name, value, isRegex: false, isEqual: true }],
+      startsAt: new Date().toISOString(),
+      endsAt: new Date(Date.now() + hours * hour).toISOString(),
+      createdBy,
+      comment,
+    })
+  }
+}

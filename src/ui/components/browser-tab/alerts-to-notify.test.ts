@@ -1,9 +1,15 @@
 import { expect, test } from 'vitest'
 import type { WireAlert } from '../../../api/v2/schema.ts'
-import { type NotificationSettings, parseNotificationSettings } from '../../settings/notification-settings.ts'
+import {
+  formatNotificationSettings,
+  type NotificationSettings,
+  notificationsOf,
+  parseNotificationSettings,
+} from '../../settings/notification-settings.ts'
 import { alertsToNotify } from './alerts-to-notify.ts'
 
-const enabled: NotificationSettings = { ...parseNotificationSettings(null), isEnabled: true }
+const defaults = notificationsOf(new Map())
+const enabled: NotificationSettings = { ...defaults, isEnabled: true }
 const active = ['info', 'warning', 'critical', 'page'].map(
   (severity) =>
     ({ fingerprint: severity, startsAt: '2026-01-01T00:00:00Z', labels: { severity } }) as unknown as WireAlert, // the function reads nothing else
@@ -29,10 +35,12 @@ test('alerts that started long ago are not new', () => {
 })
 
 test.each([
-  [null, parseNotificationSettings('{}')],
-  ['true', parseNotificationSettings('{}')],
-  ['{"minSeverity":"none","quietFrom":99,"quietTo":"x"}', parseNotificationSettings('{}')],
-  [JSON.stringify(enabled), enabled],
+  [null, defaults],
+  ['[["Db",true]]', defaults],
+  ['[["Db",{"minSeverity":"none","quietFrom":99,"quietTo":"x"}]]', defaults],
+  [formatNotificationSettings(new Map([['Db', enabled]])), enabled],
+  [formatNotificationSettings(new Map([['', enabled]])), enabled],
+  [formatNotificationSettings(new Map([['Web', enabled]])), defaults],
 ])('the stored settings %s', (text, expected) => {
-  expect(parseNotificationSettings(text)).toEqual(expected)
+  expect(notificationsOf(parseNotificationSettings(text), 'Db')).toEqual(expected)
 })

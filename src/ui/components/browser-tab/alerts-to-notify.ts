@@ -8,7 +8,7 @@ import type { NotificationSettings } from '../../settings/notification-settings.
 interface NotificationContext {
   readonly settings: NotificationSettings
   /** Fingerprints of the alerts that the page already had. */
-  readonly known: ReadonlySet<string>
+  readonly known: Pick<ReadonlySet<string>, 'has'>
   /** Alerts that started earlier are not new. */
   readonly since: Instant
   /** The hour of the day, from 0 to 23. */

@@ -5,7 +5,7 @@ import { useState } from 'react'
 import { type Severity, severities } from '../../alerts/severity.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
-import type { NotificationSettings } from '../../settings/notification-settings.ts'
+import { type NotificationSettings, notificationsOf } from '../../settings/notification-settings.ts'
 import { SelectField } from '../field/select-field.tsx'
 import classes from './notification-fields.module.css'
 import { playSound } from './play-sound.ts'
@@ -20,11 +20,13 @@ const severityTexts: Readonly<Record<Severity, string>> = {
 const hours = Array.from({ length: 24 }, (_, hour) => ({ value: String(hour), text: `${hour}:00` }))
 
 export function NotificationFields() {
-  const { settings } = useServices()
-  const current = useObservable(settings.notifications)
+  const { settings, viewAlerts } = useServices()
+  const name = useObservable(viewAlerts)?.viewName
+  const all = useObservable(settings.notifications)
+  const current = notificationsOf(all, name)
   const [permission, setPermission] = useState(() => ('Notification' in window ? Notification.permission : 'denied'))
   const change = (changed: Partial<NotificationSettings>): void =>
-    settings.notifications.set({ ...settings.notifications.value, ...changed })
+    settings.notifications.set(new Map(all).set(name ?? '', { ...current, ...changed }))
   const enable = async (isEnabled: boolean): Promise<void> => {
     change({ isEnabled })
     if (isEnabled && 'Notification' in window) setPermission(await Notification.requestPermission())
@@ -37,11 +39,17 @@ export function NotificationFields() {
           checked={current.isEnabled}
           onChange={(event) => void enable(event.currentTarget.checked)}
         />
-        {t`Desktop notifications for new alerts of the current view while this page is open`}
+        {name === undefined
+          ? t`Desktop notifications for new alerts of the current view while this page is open`
+          : t`Desktop notifications for new alerts of the view ${name} while it is open`}
       </label>
       {current.isEnabled && (
         <>
-          {permission !== 'granted' && (
+          {permission === 'granted' && (
+            <span className="quiet">{t`The browser allows notifications from this site.`}</span>
+          )}
+          {permission === 'default' && <span className="quiet">{t`The browser is waiting for your permission.`}</span>}
+          {permission === 'denied' && (
             <p
               className={classes.problem}
               role="status"

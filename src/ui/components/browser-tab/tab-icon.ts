@@ -13,7 +13,7 @@ export function tabIcon(worst: Severity | undefined, count: string): string | un
   const canvas = document.createElement('canvas')
   canvas.width = 64
   canvas.height = 64
-  const context = canvas.getContext('2d')
+  const context = canvas.getContext('2d', { willReadFrequently: true })
   if (context === null) return undefined
   const color = colors[worst ?? 'other']
   context.fillStyle = color

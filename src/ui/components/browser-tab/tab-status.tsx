@@ -16,7 +16,12 @@ export function TabStatus() {
   const unfiltered = useMemo(() => {
     if (data === undefined) return undefined
     const active = unsuppressedAlerts(data)
-    return { active, count: data.window?.states.active ?? active.length, all: data.alerts }
+    return {
+      active,
+      count: data.window?.states.active ?? active.length,
+      all: data.alerts,
+      isWindow: data.window !== undefined,
+    }
   }, [data])
   const alerts = useObservable(viewAlerts) ?? unfiltered
   useDesktopNotifications(alerts)

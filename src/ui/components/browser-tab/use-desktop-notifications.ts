@@ -3,10 +3,11 @@
 import { t } from '@lingui/core/macro'
 import { useEffect, useRef } from 'react'
 import type { WireAlert } from '../../../api/v2/schema.ts'
-import { type Duration, minute } from '../../../model/time/instant.ts'
+import { type Duration, type Instant, minute } from '../../../model/time/instant.ts'
 import { labelOf, summaryOf } from '../../filter/labels.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices, type ViewAlerts } from '../../services.tsx'
+import { notificationsOf } from '../../settings/notification-settings.ts'
 import { alertsToNotify } from './alerts-to-notify.ts'
 import { playSound } from './play-sound.ts'
 
@@ -16,17 +17,19 @@ const maxDelay: Duration = 10 * minute
 /** @param alerts undefined before the first response */
 export function useDesktopNotifications(alerts: ViewAlerts | undefined): void {
   const { clock, settings } = useServices()
-  const notifications = useObservable(settings.notifications)
+  const notifications = notificationsOf(useObservable(settings.notifications), alerts?.viewName)
   // Alerts that were firing when the page was opened are not new. Neither are those that a change of the filter has added to the view.
-  const known = useRef<ReadonlySet<string> | undefined>(undefined)
+  const known = useRef<ReadonlyMap<string, Instant> | undefined>(undefined)
   useEffect(() => {
     if (alerts === undefined) return
     const previous = known.current
-    known.current = new Set(alerts.all.map(({ fingerprint }) => fingerprint))
+    // An alert may leave a window and enter it again, so it stays known for as long as it could count as new.
+    const recent = [...(previous ?? [])].filter(([, seenAt]) => alerts.isWindow && clock.now() - seenAt < maxDelay)
+    known.current = new Map([...recent, ...alerts.all.map(({ fingerprint }) => [fingerprint, clock.now()] as const)])
     if (previous === undefined) return
     const hour = new Date(clock.now()).getHours()
     // If the server has not sent all alerts, an old one may appear because others have resolved.
-    const since = alerts.count > alerts.active.length ? clock.now() - maxDelay : Number.NEGATIVE_INFINITY
+    const since = alerts.isWindow ? clock.now() - maxDelay : Number.NEGATIVE_INFINITY
     const started = alertsToNotify(alerts.active, { settings: notifications, known: previous, since, hour })
     const [first] = started
     if (first === undefined) return

@@ -2,28 +2,36 @@
 
 import { t } from '@lingui/core/macro'
 import { Outlet, useLocation } from '@tanstack/react-router'
-import { lazy, Suspense, useEffect, useState } from 'react'
+import { lazy, Suspense, useDeferredValue, useEffect, useState } from 'react'
+import { useGroups } from '../../api/queries.ts'
 import { useServices } from '../../services.tsx'
+import { useAfterPaint } from '../../use-after-paint.ts'
 import { TabStatus } from '../browser-tab/tab-status.tsx'
 import { useShortcuts } from '../shortcuts/use-shortcuts.ts'
 import { ConnectionBanner } from './connection-banner.tsx'
 import classes from './frame.module.css'
 import { Header } from './header.tsx'
 
-// No overlay is visible at first, so the browser loads their code separately, in parallel with the first data.
+// No overlay is visible at first, so the browser loads their code after it has drawn the page.
 const Overlays = lazy(async () => ({ default: (await import('./overlays.tsx')).Overlays }))
 
 export function Frame() {
   const { live, ticker, shortcuts } = useServices()
   useEffect(() => live.start(), [live])
   useEffect(() => ticker.start(), [ticker])
+  const [dialog, setDialog] = useState<'help' | 'palette'>()
+  const isPainted = useAfterPaint(useDeferredValue(!useGroups().isPending))
   useEffect(() => {
-    const onKeyDown = (event: KeyboardEvent): void => shortcuts.handle(event)
+    const onKeyDown = (event: KeyboardEvent): void => {
+      if ((event.ctrlKey || event.metaKey) && !event.altKey && event.key.toLowerCase() === 'k') {
+        event.preventDefault()
+        setDialog('palette')
+      } else shortcuts.handle(event)
+    }
     document.addEventListener('keydown', onKeyDown)
     return () => document.removeEventListener('keydown', onKeyDown)
   }, [shortcuts])
-  const [isHelpOpen, setHelpOpen] = useState(false)
-  const openHelp = (): void => setHelpOpen(true)
+  const openHelp = (): void => setDialog('help')
   useShortcuts([{ key: '?', label: t`Help and settings`, run: openHelp }])
 
   const isWall = useLocation({ select: ({ pathname }) => pathname === '/wall' })
@@ -45,7 +53,7 @@ export function Frame() {
         <Outlet />
       </main>
       <Suspense>
-        <Overlays isHelpOpen={isHelpOpen} onCloseHelp={() => setHelpOpen(false)} />
+        {(isPainted || dialog !== undefined) && <Overlays dialog={dialog} onClose={() => setDialog(undefined)} />}
       </Suspense>
       <TabStatus />
     </>

@@ -59,20 +59,22 @@ export function SearchDialog({ label, placeholder, search, emptyText, onClose }:
         <SearchField autoFocus aria-label={label}>
           <Input className={classes.input ?? ''} placeholder={placeholder} onKeyDownCapture={onKeyDown} />
         </SearchField>
-        <Menu
-          aria-label={t`Results`}
-          className={classes.results ?? ''}
-          items={results.slice(0, maxResults)}
-          renderEmptyState={() => <span className="quiet">{emptyText}</span>}
-          onAction={(id) => choose(results.find((result) => result.id === id))}
-        >
-          {({ id, text, hint }) => (
-            <MenuItem id={id} textValue={text} className={classes.result ?? ''}>
-              {text}
-              {hint !== undefined && <kbd className="quiet">{hint}</kbd>}
-            </MenuItem>
-          )}
-        </Menu>
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a list that scrolls must be reachable with the keyboard */}
+        <div className={classes.results} tabIndex={0}>
+          <Menu
+            aria-label={t`Results`}
+            items={results.slice(0, maxResults)}
+            renderEmptyState={() => <span className="quiet">{emptyText}</span>}
+            onAction={(id) => choose(results.find((result) => result.id === id))}
+          >
+            {({ id, text, hint }) => (
+              <MenuItem id={id} textValue={text} className={classes.result ?? ''}>
+                {text}
+                {hint !== undefined && <kbd className="quiet">{hint}</kbd>}
+              </MenuItem>
+            )}
+          </Menu>
+        </div>
       </Autocomplete>
       {results.length > maxResults && <p className={classes.rest}>{moreText(results.length - maxResults)}</p>}
     </Dialog>

@@ -58,7 +58,7 @@ export function formatCountdown(duration: Duration): string {
 export function formatExactTime(at: Instant, zone: TimeZone): string {
   if (!isValid(at)) return t`unknown`
   const { date, time, seconds } = partsOf(at, zone)
-  return `${date} ${time}:${seconds}${suffixOf(zone)}`
+  return `${dateText(date)} ${time}:${seconds}${suffixOf(zone)}`
 }
 
 /** Formats a time of today as `14:03`, and other times as `2026-11-20 14:03`. Appends `UTC` when `zone` is UTC. */
@@ -66,7 +66,7 @@ export function formatShortTime(at: Instant, now: Instant, zone: TimeZone): stri
   if (!isValid(at)) return t`unknown`
   const { date, time } = partsOf(at, zone)
   const isToday = date === partsOf(now, zone).date
-  return `${isToday ? '' : `${date} `}${time}${suffixOf(zone)}`
+  return `${isToday ? '' : `${dateText(date)} `}${time}${suffixOf(zone)}`
 }
 
 /** Formats the time of day as `14:03:21`. */
@@ -82,7 +82,14 @@ export function formatDate(at: Instant, zone: TimeZone): string {
 
 /** Formats a date such as `2026-11-21` with its weekday. Returns `Today, 2026-11-21` or `Yesterday, 2026-11-20` for the last two days. */
 export function formatDay(date: string, now: Instant, zone: TimeZone): string {
-  return `${dayName(date, now, zone)}, ${date}${suffixOf(zone)}`
+  return `${dayName(date, now, zone)}, ${dateText(date)}${suffixOf(zone)}`
+}
+
+/** English has ISO dates, because its readers disagree about the order of day and month. Other languages have their own format. */
+function dateText(date: string): string {
+  return language === 'en'
+    ? date
+    : new Date(date).toLocaleDateString(language, { dateStyle: 'medium', timeZone: 'UTC' })
 }
 
 function dayName(date: string, now: Instant, zone: TimeZone): string {

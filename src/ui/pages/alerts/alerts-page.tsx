@@ -2,18 +2,18 @@
 
 import { t } from '@lingui/core/macro'
 import { useNavigate } from '@tanstack/react-router'
-import { lazy, Suspense, useMemo, useRef } from 'react'
+import { lazy, Suspense, useMemo, useRef, useState } from 'react'
 import { Matcher } from '../../../model/matchers/matcher.ts'
 import { useGroups, useGroupsWindow, useSharedViews } from '../../api/queries.ts'
 import { useViewAlerts } from '../../components/browser-tab/use-view-alerts.ts'
 import { Button } from '../../components/button/button.tsx'
-import type { FilterBarHandle } from '../../components/filter-bar/filter-bar.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import { SelectionBar } from '../../components/selection-bar/selection-bar.tsx'
 import { useShortcuts } from '../../components/shortcuts/use-shortcuts.ts'
 import { silenceSearch } from '../../filter/alert-links.ts'
 import { addChip, chipOf } from '../../filter/chip.ts'
 import { matchersForLabelSets } from '../../filter/matchers-for-labels.ts'
+import { useAfterPaint } from '../../use-after-paint.ts'
 import classes from './alerts-page.module.css'
 import { writeAlertsView } from './alerts-view.ts'
 import { EmptyState } from './empty-state.tsx'
@@ -30,22 +30,23 @@ import { useStableOrder } from './view-model/use-stable-order.ts'
 import { maxWindow, windowParameters } from './view-model/window-parameters.ts'
 import { useCurrentView } from './views/use-views.ts'
 
-// The browser loads the toolbar's code separately, in parallel with the first data, so the page shows the alerts earlier.
+// The browser loads the toolbar's code after it has drawn the alerts.
 const AlertsToolbar = lazy(async () => ({ default: (await import('./alerts-toolbar.tsx')).AlertsToolbar }))
 
 const noStyles = {}
 
 export function AlertsPage() {
-  const { data, isError } = useGroups()
+  const { data } = useGroups()
   const control = useAlertsView()
   const { view, isLoading, change, setOpen } = control
   const viewKey = JSON.stringify(writeAlertsView({ ...view, open: [] }))
   const { expandedGroups, expandGroup, size, showMore } = useExpansion(viewKey)
-  const { data: ofView } = useGroupsWindow(windowParameters(view, { size, expanded: expandedGroups }))
+  const { data: ofView, isError } = useGroupsWindow(windowParameters(view, { size, expanded: expandedGroups }))
   const model = useAlertsViewModel(isLoading ? undefined : ofView, view)
   const currentView = useCurrentView(view)
   const selection = useSelection()
-  const filter = useRef<FilterBarHandle>(null)
+  const hasToolbar = useAfterPaint(model.isLoaded || isError)
+  const [focusRequests, setFocusRequests] = useState(0)
   const navigate = useNavigate()
 
   const isPinned = view.open.length > 0 || selection.selected.size > 0
@@ -57,7 +58,7 @@ export function AlertsPage() {
     isPinned,
     list,
   })
-  useViewAlerts(model)
+  useViewAlerts(model, currentView?.name)
   const { columns, hidden, isCompact } = view
   const styles = useSharedViews().data?.labels ?? noStyles
   const layout = useMemo(() => ({ columns, hidden, isCompact, styles }), [columns, hidden, isCompact, styles])
@@ -72,7 +73,7 @@ export function AlertsPage() {
     void navigate({ to: '/silences/new', search: silenceSearch(matchersForLabelSets(labelSets)) })
   }
   useShortcuts([
-    { key: '/', label: t`Filter alerts`, run: () => filter.current?.focus() },
+    { key: '/', label: t`Filter alerts`, run: () => setFocusRequests(focusRequests + 1) },
     {
       key: 'Escape',
       label: t`Close details and clear the selection`,
@@ -85,7 +86,7 @@ export function AlertsPage() {
     {
       key: 'm',
       label: t`Show as a matrix`,
-      run: () => void navigate({ to: '/matrix', search: writeAlertsView(view) }),
+      run: () => void navigate({ to: '/matrix', search: writeAlertsView({ ...view, columns: [] }) }),
     },
     {
       key: 'w',
@@ -104,7 +105,7 @@ export function AlertsPage() {
       <PageTitle isHidden>{currentView?.name ?? t`Alerts`}</PageTitle>
       <div className={classes.toolbar}>
         <Suspense>
-          <AlertsToolbar control={control} model={model} filterRef={filter} />
+          {hasToolbar && <AlertsToolbar control={control} model={model} focusRequests={focusRequests} />}
         </Suspense>
       </div>
       <NewAlertsPill order={order} onUpdate={update} />
@@ -132,9 +133,9 @@ export function AlertsPage() {
             }}
           />
         )}
-        {ofView?.window !== undefined && ofView.groups.length < ofView.window.groups && (
+        {ofView?.window !== undefined && model.groups.length < ofView.window.groups && (
           <p className={classes.end}>
-            {t`The list has the first ${ofView.groups.length} of ${ofView.window.groups} groups.`}{' '}
+            {t`The list has the first ${model.groups.length} of ${ofView.window.groups} groups.`}{' '}
             {size < maxWindow ? <Button onClick={showMore}>{t`Show more`}</Button> : t`A filter shows others.`}
           </p>
         )}

@@ -2,15 +2,21 @@
 
 import { plural, t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
-import type { Ref } from 'react'
+import { memo, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import type { Duration } from '../../../model/time/instant.ts'
+import { useLabelCounts } from '../../api/queries.ts'
 import { buttonClass } from '../../components/button/button.tsx'
 import { SelectField } from '../../components/field/select-field.tsx'
 import { FilterBar, type FilterBarHandle } from '../../components/filter-bar/filter-bar.tsx'
 import { silenceSearch } from '../../filter/alert-links.ts'
 import { addChip, chipOf, matchersOf } from '../../filter/chip.ts'
 import { quoteRegexp } from '../../filter/matchers-for-labels.ts'
+import { LabelVocabulary } from '../../filter/vocabulary.ts'
 import { formatNumber } from '../../i18n/formats.ts'
 import { alertStateNames } from '../../i18n/terms.ts'
+import { useObservable } from '../../observable.ts'
+import { useServices } from '../../services.tsx'
+import { useDebounced } from '../../use-debounced.ts'
 import { useMediaQuery } from '../../use-media-query.ts'
 import classes from './alerts-toolbar.module.css'
 import { type AlertSortOrder, alertSortOrders, alertStates } from './alerts-view.ts'
@@ -27,7 +33,8 @@ import { ViewsMenu } from './views/views-menu.tsx'
 interface AlertsToolbarProps {
   readonly control: ViewControl
   readonly model: AlertsViewModel
-  readonly filterRef: Ref<FilterBarHandle>
+  /** The filter takes the focus whenever this number grows. The user may ask for that before the toolbar is loaded. */
+  readonly focusRequests: number
 }
 
 const orderText: Readonly<Record<AlertSortOrder, string>> = {
@@ -37,18 +44,40 @@ const orderText: Readonly<Record<AlertSortOrder, string>> = {
   name: t`name`,
 }
 
-export function AlertsToolbar({ control, model, filterRef }: AlertsToolbarProps) {
+/** After a change of the filter, the chart and the counts of labels wait this long, so that the server selects the alerts first. */
+const overviewDelay: Duration = 500
+
+export const AlertsToolbar = memo(function AlertsToolbar({ control, model, focusRequests }: AlertsToolbarProps) {
+  const filterRef = useRef<FilterBarHandle>(null)
+  useLayoutEffect(() => {
+    if (focusRequests > 0) filterRef.current?.focus()
+  }, [focusRequests])
   const { view, change } = control
   const matchers = matchersOf(view.chips)
   const isNarrow = useMediaQuery('(max-width: 720px)')
   const isValid = matchers.length > 0 && matchers.length === view.chips.length
+  const [hasFocus, setFocus] = useState(false)
+  const hasLabelPanel = useObservable(useServices().settings.hasLabelPanel)
+  const chartChips = useDebounced(view.chips, overviewDelay)
+  const isSettled = useDebounced(model.selection, overviewDelay) === model.selection
+  // If the list is only a window, the server counts the labels, but only while someone may look at them.
+  const { data: labels } = useLabelCounts(
+    model.selection !== '' && isSettled && (hasFocus || hasLabelPanel) ? model.selection : undefined,
+  )
+  const counted = useMemo(() => labels && LabelVocabulary.fromCounts(labels), [labels])
+  const vocabulary = counted ?? model.vocabulary
   return (
-    <search className={classes.toolbar} aria-label={t`Alerts`}>
+    <search
+      onFocus={() => setFocus(true)}
+      onBlur={() => setFocus(false)}
+      className={classes.toolbar}
+      aria-label={t`Alerts`}
+    >
       <FilterBar
         ref={filterRef}
         label={t`Filter alerts`}
         chips={view.chips}
-        vocabulary={model.vocabulary}
+        vocabulary={vocabulary}
         onChange={(chips) => change({ chips, open: [] })}
       >
         {isValid && model.total > 0 && (
@@ -61,7 +90,7 @@ export function AlertsToolbar({ control, model, filterRef }: AlertsToolbarProps)
       <div className={classes.options}>
         <GroupByMenu
           groupBy={view.groupBy}
-          vocabulary={model.vocabulary}
+          vocabulary={vocabulary}
           onChange={(groupBy) => change({ groupBy, open: [] })}
         />
         <SelectField
@@ -76,7 +105,7 @@ export function AlertsToolbar({ control, model, filterRef }: AlertsToolbarProps)
           onChange={(order) => change({ order })}
           options={alertSortOrders.map((order) => ({ value: order, text: orderText[order] }))}
         />
-        {!isNarrow && <DisplayMenu view={view} vocabulary={model.vocabulary} onChange={change} />}
+        {!isNarrow && <DisplayMenu view={view} vocabulary={vocabulary} onChange={change} />}
         <fieldset className={classes.states}>
           <legend className="visually-hidden">{t`States`}</legend>
           {alertStates.map((state) => (
@@ -95,22 +124,22 @@ export function AlertsToolbar({ control, model, filterRef }: AlertsToolbarProps)
       <Overview
         alerts={model.alerts}
         counts={model.severities}
+        counted={counted}
         onPick={(matcher) => change({ chips: addChip(view.chips, chipOf(matcher)), open: [] })}
-        chart={!isNarrow && <DayChart chips={view.chips} />}
+        chart={!isNarrow && <DayChart chips={chartChips} />}
       >
         <CopyMenu view={view} model={model} />
       </Overview>
     </search>
   )
-}
+})
 
 /**
  * Returns an option for each receiver. If a link from a notification selects several receivers with a regular expression, this
  * expression is an additional option.
  */
-function receiverOptions({ all }: AlertsViewModel, current: string) {
-  const names = [...new Set(all.map(({ group }) => group.receiver))].sort()
-  const options = names.map((name) => ({ value: quoteRegexp(name), text: name }))
+function receiverOptions({ receivers }: AlertsViewModel, current: string) {
+  const options = receivers.toSorted().map((name) => ({ value: quoteRegexp(name), text: name }))
   const isKnown = current === '' || options.some(({ value }) => value === current)
   return [{ value: '', text: t`all` }, ...(isKnown ? [] : [{ value: current, text: current }]), ...options]
 }

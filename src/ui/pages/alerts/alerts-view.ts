@@ -38,7 +38,9 @@ export function readAlertsView(params: SearchParams): AlertsView {
   return {
     chips: parseFilters(params.filter ?? []),
     receiver: last('receiver') ?? '',
-    states: new Set(alertStates.filter((state) => isShown(state, last(state)))),
+    states: alertStates.some((state) => state in params)
+      ? new Set(alertStates.filter((state) => isShown(state, last(state))))
+      : defaultStates,
     groupBy: groupBy === undefined ? undefined : splitNames(groupBy),
     order: alertSortOrders.find((known) => known === order) ?? 'severity',
     columns: splitNames(last('columns') ?? ''),
@@ -74,6 +76,9 @@ function isShown(state: AlertState, text: string | undefined): boolean {
   return text === undefined ? defaultStates.has(state) : text.toLowerCase() !== 'false'
 }
 
+/** Most lists are empty. If they are the same object, a change of the URL does not render all lines again. */
+const noNames: readonly string[] = []
+
 function splitNames(text: string): readonly string[] {
-  return text.split(',').filter((name) => name !== '')
+  return text === '' ? noNames : text.split(',').filter((name) => name !== '')
 }

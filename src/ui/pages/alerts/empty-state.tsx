@@ -22,10 +22,11 @@ interface EmptyStateProps {
 }
 
 export function EmptyState({ data, control, model }: EmptyStateProps) {
-  if (data.alerts.length === 0) return <NoAlerts lastResolved={data.lastEnded} />
+  if ((data.window?.matching ?? data.alerts.length) === 0) return <NoAlerts lastResolved={data.lastEnded} />
   const { view } = control
   const isFiltered = view.chips.length > 0 || view.receiver !== ''
-  if (isFiltered && model.filtered.length === 0) return <NoMatch control={control} model={model} />
+  if (isFiltered && alertStates.every((state) => model.counts[state] === 0))
+    return <NoMatch control={control} model={model} />
   return <NoneInState control={control} model={model} />
 }
 
@@ -82,7 +83,7 @@ function NoMatch({ control: { view, change }, model }: Omit<EmptyStateProps, 'da
               Show without <span className="mono">{removed.text}</span>
             </Trans>
           </Button>{' '}
-          <span className="quiet">{alertCountText(count)}</span>
+          {model.selection === '' && <span className="quiet">{alertCountText(count)}</span>}
         </p>
       ))}
     </section>

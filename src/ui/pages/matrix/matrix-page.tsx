@@ -21,7 +21,9 @@ export function MatrixPage() {
   const search = useSearch({ strict: false }) as SearchParams // parseUrlSearch returns SearchParams
   const rows = search.rows?.at(-1) ?? 'instance'
   const columns = search.columns?.at(-1) ?? 'alertname'
-  const { view, isLoading } = useUrlView()
+  const { view: inUrl, isLoading } = useUrlView()
+  // On the Alerts page, to which the cells link, the parameter `columns` means something else.
+  const view = { ...inUrl, columns: [] }
   const { data } = useAllGroups()
   const model = useAlertsViewModel(isLoading ? undefined : data, view)
   useViewAlerts(model)

@@ -7,6 +7,7 @@ import { Matcher } from '../../../model/matchers/matcher.ts'
 import { addChip, chipOf } from '../../filter/chip.ts'
 import { severityNames } from '../../i18n/terms.ts'
 import { formatUrlSearch } from '../../url-search.ts'
+import { useOverscan } from '../../use-overscan.ts'
 import { type AlertsView, writeAlertsView } from '../alerts/alerts-view.ts'
 import type { Matrix, MatrixLine } from './matrix.ts'
 import classes from './matrix-table.module.css'
@@ -26,7 +27,7 @@ export function MatrixTable({ matrix: { rows, columns, cell }, labels, view }: M
     count: rows.length,
     getScrollElement: () => container.current,
     estimateSize: () => rowHeight,
-    overscan: 10,
+    overscan: useOverscan(10),
   })
   const visible = virtualizer.getVirtualItems()
   const above = visible[0]?.start ?? 0

@@ -6,6 +6,7 @@ import { formatAgeInWords } from '../../components/time/format-time.ts'
 import { useNow } from '../../components/time/times.tsx'
 import { summaryOf } from '../../filter/labels.ts'
 import { formatNumber } from '../../i18n/formats.ts'
+import { severityNames } from '../../i18n/terms.ts'
 import { type DisplayGroup, titleLabels } from '../alerts/view-model/grouping.ts'
 import { lineLabels } from '../alerts/view-model/line-labels.ts'
 import classes from './wall-line.module.css'
@@ -18,14 +19,14 @@ export function WallLine({ group }: { readonly group: DisplayGroup }) {
   const now = useNow()
   const [first] = entries
   if (first === undefined) return null
-  const count = entries.length + (group.routed?.window?.more ?? 0)
+  const count = entries.length + group.more
   const names = entries.length === 1 ? lineLabels(first.alert.labels, group).map(({ value }) => value) : []
   const newest = Math.max(...entries.map(({ startsAt }) => startsAt))
   return (
-    <li className={classes.line} data-severity={worst}>
+    <li className={classes.line} data-severity={worst} title={severityNames[worst]}>
       <span className={classes.title}>
         {count > 1 && <span className="figures">{formatNumber(count)} × </span>}
-        {titleText(title)} <span className={classes.names}>{names.join(' ')}</span>
+        <bdi>{titleText(title)}</bdi> <span className={classes.names}>{names.join(' ')}</span>
       </span>
       <span className={classes.summary}>{summaryOf(first.alert.annotations)}</span>
       {now - newest < newFor ? <strong className={classes.new}>{t`new`}</strong> : <span />}

@@ -4,7 +4,7 @@ import { t } from '@lingui/core/macro'
 import type { CSSProperties } from 'react'
 import { type Duration, second } from '../../../model/time/instant.ts'
 import { severities } from '../../alerts/severity.ts'
-import { firstAlerts, useGroupsWindow } from '../../api/queries.ts'
+import { useGroupsWindow } from '../../api/queries.ts'
 import { useViewAlerts } from '../../components/browser-tab/use-view-alerts.ts'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import { formatTimeOfDay } from '../../components/time/format-time.ts'
@@ -15,7 +15,7 @@ import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import { type AlertsViewModel, useAlertsViewModel } from '../alerts/view-model/use-alerts-view-model.ts'
 import { windowParameters, windowStep } from '../alerts/view-model/window-parameters.ts'
-import { useUrlView } from '../alerts/views/use-views.ts'
+import { useCurrentView, useUrlView } from '../alerts/views/use-views.ts'
 import { useReloadAfterUpgrade } from './use-reload-after-upgrade.ts'
 import { useWakeLock } from './use-wake-lock.ts'
 import { WallLine } from './wall-line.tsx'
@@ -32,12 +32,9 @@ const refetchInterval: Duration = 15 * second
 export function WallPage() {
   const { view, isLoading } = useUrlView()
   const parameters = windowParameters(view, { size: windowStep, expanded: new Set() })
-  const response = useGroupsWindow(parameters, { refetchInterval }).data
-  // The window of another view may lack the alerts of this one, and must not be shown as 'All quiet'.
-  const isOfView = response?.window === undefined || response.parameters === (parameters ?? firstAlerts)
-  const data = isOfView ? response : undefined
+  const { data } = useGroupsWindow(parameters, { refetchInterval })
   const model = useAlertsViewModel(isLoading ? undefined : data, view)
-  useViewAlerts(model)
+  useViewAlerts(model, useCurrentView(view)?.name)
   useReloadAfterUpgrade()
   const now = useNow()
   const { items, lines, number, count } = wallPage(model.groups, now)
@@ -47,8 +44,8 @@ export function WallPage() {
       <WallWarning dataFrom={data?.now} />
       <header className={classes.header}>
         <Counts counts={model.severities} />
-        {data?.window !== undefined && data.groups.length < data.window.groups && (
-          <span className="quiet">{t`first ${data.groups.length} of ${data.window.groups} groups`}</span>
+        {data?.window !== undefined && model.groups.length < data.window.groups && (
+          <span className="quiet">{t`first ${model.groups.length} of ${data.window.groups} groups`}</span>
         )}
         {count > 1 && <span className="quiet">{t`page ${number} of ${count}`}</span>}
         <TimeOfDay />

@@ -31,7 +31,17 @@ function groupOf(title: Readonly<Record<string, string>>, alerts: readonly WireA
     isRestored: false,
   }))
   const counts = { critical: 0, warning: 0, info: 0, other: 0 }
-  return { id: '', title, entries, worst: 'other', counts, routed: undefined, receivers: [], shared: new Set() }
+  return {
+    id: '',
+    title,
+    entries,
+    worst: 'other',
+    counts,
+    routed: undefined,
+    more: 0,
+    receivers: [],
+    shared: new Set(),
+  }
 }
 
 const disk = alertOf({ alertname: 'DiskFull', instance: 'db_7', severity: 'critical' }, '92 % full')

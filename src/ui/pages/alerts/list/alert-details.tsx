@@ -13,7 +13,7 @@ import { CopyButton } from '../../../components/button/copy-button.tsx'
 import { Fact, FactList } from '../../../components/fact-list/fact-list.tsx'
 import type { PickLabel } from '../../../components/labels/label-button.tsx'
 import { safeHref } from '../../../components/text/safe-href.ts'
-import { SafeLink, TextWithLinks } from '../../../components/text/safe-link.tsx'
+import { SafeLink } from '../../../components/text/safe-link.tsx'
 import { Age, ExactTime } from '../../../components/time/times.tsx'
 import { alertSearch, silenceSearch } from '../../../filter/alert-links.ts'
 import { labelOf } from '../../../filter/labels.ts'
@@ -23,6 +23,7 @@ import { StateBadge } from '../state-badge.tsx'
 import type { DisplayGroup } from '../view-model/grouping.ts'
 import classes from './alert-details.module.css'
 import { AlertExplanation } from './alert-explanation.tsx'
+import { AnnotationFacts } from './annotation-facts.tsx'
 
 interface AlertDetailsProps {
   readonly alert: WireAlert
@@ -44,11 +45,7 @@ export function AlertDetails({ alert, mutedBy, group, styles, onPickLabel }: Ale
         <LabelButtons labels={Object.entries(labels)} styles={styles} onPick={onPickLabel} variant="chip" />
       </div>
       <FactList>
-        {Object.entries(annotations).map(([name, value]) => (
-          <Fact key={name} name={name}>
-            <TextWithLinks text={value} />
-          </Fact>
-        ))}
+        <AnnotationFacts annotations={annotations} />
         <Fact name={t`Started`}>
           <Trans>
             <ExactTime at={alert.startsAt} /> (<Age at={alert.startsAt} /> ago)

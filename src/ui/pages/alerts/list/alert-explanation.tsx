@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
+import { entryText } from '../../../alerts/entry-text.ts'
 import { useExplanation } from '../../../api/queries.ts'
 import { TextWithTimes } from '../../../components/time/text-with-times.tsx'
 import { ShortTime } from '../../../components/time/times.tsx'
@@ -19,7 +20,7 @@ export function AlertExplanation({ fingerprint }: { readonly fingerprint: string
   return (
     <section className={classes.explanation} aria-label={t`Notifications`}>
       {data?.groups.map(({ groupKey, receiver, summary }) => (
-        <p key={`${receiver} ${groupKey}`} className={classes.summary}>
+        <p key={`${receiver} ${groupKey}`} lang="en" className={classes.summary}>
           <TextWithTimes text={summary} />
         </p>
       ))}
@@ -33,21 +34,24 @@ export function AlertExplanation({ fingerprint }: { readonly fingerprint: string
       {data !== undefined && <ExplanationTree explanation={data} />}
       {data !== undefined && data.history.length > 0 && (
         <ol className={classes.history}>
-          {data.history.slice(0, maxEntries).map(({ id, at, until, times = 1, kind, text }) => (
-            <li key={id}>
-              <ShortTime at={at} />
-              {until !== undefined && (
-                <>
-                  {' – '}
-                  <ShortTime at={until} />
-                </>
-              )}{' '}
-              <span>
-                <TextWithTimes text={text} />
-                {times > 1 && kind !== 'attempt failed' && ` (${t`${times} times`})`}
-              </span>
-            </li>
-          ))}
+          {data.history
+            .slice(0, maxEntries)
+            .map((entry) => ({ ...entry, text: entryText(entry) }))
+            .map(({ id, at, until, times = 1, kind, text }) => (
+              <li key={id}>
+                <ShortTime at={at} />
+                {until !== undefined && (
+                  <>
+                    {' – '}
+                    <ShortTime at={until} />
+                  </>
+                )}{' '}
+                <span>
+                  <TextWithTimes text={text} />
+                  {times > 1 && kind !== 'attempt failed' && ` (${t`${times} times`})`}
+                </span>
+              </li>
+            ))}
         </ol>
       )}
       {data !== undefined && data.history.length > 0 && (

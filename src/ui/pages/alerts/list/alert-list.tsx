@@ -2,9 +2,10 @@
 
 import { t } from '@lingui/core/macro'
 import { useWindowVirtualizer } from '@tanstack/react-virtual'
-import { useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useShortcuts } from '../../../components/shortcuts/use-shortcuts.ts'
 import { useMediaQuery } from '../../../use-media-query.ts'
+import { useOverscan } from '../../../use-overscan.ts'
 import type { LineLayout } from '../view-model/line-labels.ts'
 import type { Row } from '../view-model/rows.ts'
 import type { AdditionTimes } from '../view-model/use-stable-order.ts'
@@ -53,8 +54,10 @@ export function AlertList(props: AlertListProps) {
       const index = Number(element.getAttribute('data-index'))
       return entry?.borderBoxSize[0]?.blockSize ?? measurementsCache[index]?.size ?? estimateSize(index)
     },
-    getItemKey: (index) => rows[index]?.key ?? index,
-    overscan: 10,
+    getItemKey: useCallback((index: number) => rows[index]?.key ?? index, [rows]),
+    overscan: useOverscan(5),
+    // Without a size, the first rendering would have no rows.
+    initialRect: { width: window.innerWidth, height: window.innerHeight },
     scrollMargin: listTop,
     scrollPaddingStart: headerHeight,
     scrollPaddingEnd: 64,
@@ -75,7 +78,7 @@ export function AlertList(props: AlertListProps) {
 
   const stableActions = useStableActions({ ...actions, onFocus: cursor.onFocus })
   return (
-    <div ref={list} className={classes.list} style={{ height: virtualizer.getTotalSize() }}>
+    <div ref={list} className={classes.list} data-virtual-list style={{ height: virtualizer.getTotalSize() }}>
       {virtualizer.getVirtualItems().map(({ index, key, start }) => {
         const row = rows[index]
         if (row === undefined) return null

@@ -2,6 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
+import { memo } from 'react'
 import type { WireGroup, WireIntegrationResult } from '../../../../api/tocsin/schema.ts'
 import { integrationName } from '../../../alerts/integration-name.ts'
 import { LabelButtons } from '../../../alerts/label-buttons.tsx'
@@ -21,7 +22,7 @@ interface GroupHeaderProps {
   readonly onPickLabel: PickLabel
 }
 
-export function GroupHeader({ group, layout, onPickLabel }: GroupHeaderProps) {
+export const GroupHeader = memo(function GroupHeader({ group, layout, onPickLabel }: GroupHeaderProps) {
   const { title, counts, routed, receivers, worst } = group
   const labels = titleLabels(title)
   return (
@@ -58,7 +59,7 @@ export function GroupHeader({ group, layout, onPickLabel }: GroupHeaderProps) {
       ))}
     </div>
   )
-}
+})
 
 function integrationsText(integrations: readonly WireIntegrationResult[]): string {
   return integrations.length === 0 ? t`no integrations` : [...new Set(integrations.map(({ name }) => name))].join(', ')

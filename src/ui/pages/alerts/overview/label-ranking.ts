@@ -19,9 +19,13 @@ export function rankLabels(vocabulary: LabelVocabulary, total: number): readonly
     .names()
     .filter(({ text }) => text !== 'severity') // The overview shows the severities separately.
     .map(({ text: name }) => {
-      const all = vocabulary.values(name)
-      const values = all.slice(0, maxValues)
-      return { name, values, hidden: all.length - values.length, information: informationOf(values, total) }
+      const values = vocabulary.values(name).slice(0, maxValues)
+      return {
+        name,
+        values,
+        hidden: vocabulary.distinct(name) - values.length,
+        information: informationOf(values, total),
+      }
     })
     .filter(({ information }) => information > 0)
     .sort((a, b) => b.information - a.information)

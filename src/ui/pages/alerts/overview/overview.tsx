@@ -28,6 +28,11 @@ interface SeveritiesProps extends OverviewProps {
   readonly counts: WireSeverityCounts
 }
 
+interface LabelPanelProps extends SeveritiesProps {
+  /** The labels of all alerts, if the list does not have all of them. */
+  readonly counted: LabelVocabulary | undefined
+}
+
 /**
  * @param props.chart a chart in the middle of the first line
  * @param props.children a menu at its end
@@ -36,9 +41,10 @@ export function Overview({
   alerts,
   counts,
   onPick,
+  counted,
   chart,
   children,
-}: SeveritiesProps & { readonly chart: ReactNode; readonly children: ReactNode }) {
+}: LabelPanelProps & { readonly chart: ReactNode; readonly children: ReactNode }) {
   const { hasLabelPanel } = useServices().settings
   const isOpen = useObservable(hasLabelPanel)
   return (
@@ -53,7 +59,7 @@ export function Overview({
           {children}
         </span>
       </div>
-      {isOpen && <LabelPanel alerts={alerts} onPick={onPick} />}
+      {isOpen && <LabelPanel alerts={alerts} counts={counts} counted={counted} onPick={onPick} />}
     </section>
   )
 }
@@ -77,10 +83,11 @@ function Severities({ alerts, counts, onPick }: SeveritiesProps) {
   )
 }
 
-function LabelPanel({ alerts, onPick }: OverviewProps) {
+function LabelPanel({ alerts, counts, counted, onPick }: LabelPanelProps) {
+  const total = severities.reduce((sum, severity) => sum + counts[severity], 0)
   const labels = useMemo(
-    () => rankLabels(new LabelVocabulary(() => alerts.map(({ labels }) => labels)), alerts.length),
-    [alerts],
+    () => rankLabels(counted ?? new LabelVocabulary(() => alerts.map(({ labels }) => labels)), total),
+    [alerts, counted, total],
   )
   if (labels.length === 0) return <p className="quiet">{t`No label divides these alerts.`}</p>
   return (

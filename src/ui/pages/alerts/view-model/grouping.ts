@@ -1,6 +1,6 @@
 // Groups and sorts the entries. The user chooses between the server's groups and groups by other labels. All functions are pure.
 
-import type { WireGroup } from '../../../../api/tocsin/schema.ts'
+import type { WireAlertWindow, WireGroup, WireGroupWindow } from '../../../../api/tocsin/schema.ts'
 import type { Instant } from '../../../../model/time/instant.ts'
 import { type Severity, severities, severityRank } from '../../../alerts/severity.ts'
 import { type Labels, labelOf } from '../../../filter/labels.ts'
@@ -16,6 +16,8 @@ export interface DisplayGroup {
   readonly worst: Severity
   /** Number of alerts by severity. They include those that the server has not sent. */
   readonly counts: Readonly<Record<Severity, number>>
+  /** Number of alerts that the server has not sent. */
+  readonly more: number
   /** The group in the server's response. Undefined when the user has chosen to group by labels. */
   readonly routed: WireGroup | undefined
   readonly receivers: readonly string[]
@@ -27,9 +29,14 @@ export interface Grouping {
   /** The label names to group by. Undefined means the server's groups, which the routes define. */
   readonly groupBy: readonly string[] | undefined
   readonly order: AlertSortOrder
+  /** The sizes of the groups by `groupBy`, if the server has not sent all alerts. */
+  readonly regrouped?: WireAlertWindow['regrouped']
 }
 
-export function groupAndSort(groups: readonly GroupEntries[], { groupBy, order }: Grouping): readonly DisplayGroup[] {
+export function groupAndSort(
+  groups: readonly GroupEntries[],
+  { groupBy, order, regrouped }: Grouping,
+): readonly DisplayGroup[] {
   const contents: readonly GroupContent[] =
     groupBy === undefined
       ? groups.map(({ group, entries }) => ({
@@ -41,7 +48,9 @@ export function groupAndSort(groups: readonly GroupEntries[], { groupBy, order }
         }))
       : groupByLabels(groups, groupBy)
   return sortGroups(
-    contents.map((content) => toDisplayGroup(content, order)),
+    contents.map((content) =>
+      toDisplayGroup({ ...content, window: content.routed?.window ?? regrouped?.[content.id] }, order),
+    ),
     order,
   )
 }
@@ -54,7 +63,7 @@ function groupByLabels(groups: readonly GroupEntries[], names: readonly string[]
     for (const entry of entries) {
       const title: Record<string, string> = Object.create(null)
       for (const name of names) title[name] = labelOf(entry.alert.labels, name)
-      const id = JSON.stringify(title)
+      const id = JSON.stringify(names.map((name) => title[name]))
       let found = byId.get(id)
       if (found === undefined) {
         found = { title, entries: new Map(), receivers: new Set() }
@@ -80,13 +89,22 @@ function leastMuted(known: AlertEntry | undefined, entry: AlertEntry): AlertEntr
   return known.mutedBy.length <= entry.mutedBy.length ? known : entry
 }
 
-function toDisplayGroup(content: GroupContent, order: AlertSortOrder): DisplayGroup {
+function toDisplayGroup(
+  { window, ...content }: GroupContent & { readonly window: WireGroupWindow | undefined },
+  order: AlertSortOrder,
+): DisplayGroup {
   const entries = content.entries.toSorted(entryComparator(order))
   const counts: Record<Severity, number> = { critical: 0, warning: 0, info: 0, other: 0 }
   for (const { severity } of entries) counts[severity]++
-  const worst = severities.find((severity) => counts[severity] > 0) ?? 'other'
-  const { window } = content.routed ?? {}
-  return { ...content, entries, counts: window?.severities ?? counts, worst, shared: sharedNames(entries) }
+  const worst = severities.find((severity) => (window?.severities ?? counts)[severity] > 0) ?? 'other'
+  return {
+    ...content,
+    entries,
+    more: window?.more ?? 0,
+    counts: window?.severities ?? counts,
+    worst,
+    shared: sharedNames(entries),
+  }
 }
 
 function sharedNames(entries: readonly AlertEntry[]): ReadonlySet<string> {

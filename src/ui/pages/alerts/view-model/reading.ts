@@ -5,7 +5,7 @@ import { type Duration, second } from '../../../../model/time/instant.ts'
 /** When the pointer and the keyboard have been still for this time, the user is probably not reading a line any more. */
 const pause: Duration = 5 * second
 
-/** With the focus in a field or in an open menu, the user may return to it after a while, so the list waits longer. */
+/** After this time without any input, no one seems to be there. New alerts must not stay hidden on an unattended screen. */
 const longPause: Duration = 30 * second
 
 export interface Reading {
@@ -17,9 +17,11 @@ export interface Reading {
   readonly isInField: boolean
   /** How long ago the pointer moved over the list, or the user pressed a key or a button. */
   readonly idleFor: Duration
+  /** Like `idleFor`, but opening and scrolling the page count too. */
+  readonly unattendedFor: Duration
 }
 
 /** Whether the list can change without anyone losing their place. */
-export function canChangeList({ isAtTop, isPinned, isInField, idleFor }: Reading): boolean {
-  return isAtTop && !isPinned && idleFor >= (isInField ? longPause : pause)
+export function canChangeList({ isAtTop, isPinned, isInField, idleFor, unattendedFor }: Reading): boolean {
+  return unattendedFor >= longPause || (isAtTop && !isPinned && !isInField && idleFor >= pause)
 }

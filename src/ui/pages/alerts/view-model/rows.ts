@@ -28,7 +28,7 @@ export function toRows({ groups }: StableOrder, expanded: Expansion): readonly R
     const { entries } = group
     const count = expanded.groups.has(id) ? entries.length : visibleCount(entries, { limit, open: expanded.alerts })
     // The server has not sent all alerts of a large group. It does so when the group is shown in full.
-    const hidden = entries.length - count + (group.group.routed?.window?.more ?? 0)
+    const hidden = entries.length - count + group.group.more
     return [
       { kind: 'group', key: `g ${id}`, group },
       ...entries.slice(0, count).map((line): Row => {

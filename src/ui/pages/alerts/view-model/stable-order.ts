@@ -42,7 +42,7 @@ export function keepOrder(shown: readonly DisplayGroup[], current: readonly Disp
     const group = currentGroups.get(old.id)
     currentGroups.delete(old.id)
     // The server sends only the first alerts of a large group. One that is missing may just have moved down.
-    const isComplete = (group?.routed?.window?.more ?? 0) === 0
+    const isComplete = (group?.more ?? 0) === 0
     const remaining = new Map(group?.entries.map((entry) => [entry.alert.fingerprint, entry]))
     const entries = old.entries.map((oldEntry): StableEntry => {
       const { fingerprint } = oldEntry.alert

@@ -33,6 +33,8 @@ export interface AlertsViewModel {
   /** The entries that match the filter, in any state. */
   readonly filtered: readonly GroupEntries[]
   readonly counts: StateCounts
+  /** The receivers that have alerts, whether or not these match the filter. */
+  readonly receivers: readonly string[]
   /** The groups in the list, with the entries in the chosen states. */
   readonly groups: readonly DisplayGroup[]
   /** The alerts in `groups`, each only once. */
@@ -53,14 +55,18 @@ export function useAlertsViewModel(data: LoadedGroups | undefined, view: AlertsV
   const latest = useDeferredValue(data)
   const { chips, receiver, states, groupBy, order } = view
   const all = useMemo(() => (latest === undefined ? [] : toEntries(latest, cache.current)), [latest])
-  const filtered = useMemo(
-    () => filterEntries(all, { matchers: matchersOf(chips), receiver: receiverRegexp(receiver) }),
-    [all, chips, receiver],
-  )
+  // The server has filtered a window already.
   const window = latest?.window
+  const filtered = useMemo(
+    () => (window ? all : filterEntries(all, { matchers: matchersOf(chips), receiver: receiverRegexp(receiver) })),
+    [all, window, chips, receiver],
+  )
   const counts = useMemo(() => window?.states ?? countStates(filtered), [filtered, window])
-  const shown = useMemo(() => filterByState(filtered, states), [filtered, states])
-  const groups = useMemo(() => groupAndSort(shown, { groupBy, order }), [shown, groupBy, order])
+  const shown = useMemo(() => (window ? filtered : filterByState(filtered, states)), [filtered, window, states])
+  const groups = useMemo(
+    () => groupAndSort(shown, { groupBy, order, regrouped: window?.regrouped }),
+    [shown, groupBy, order, window],
+  )
   const alerts = useMemo(() => uniqueAlerts(shown), [shown])
   const severities = useMemo(() => window?.severities ?? countSeverities(alerts), [alerts, window])
   const active = useMemo(() => uniqueAlerts(filterByState(filtered, new Set(['active']))), [filtered])
@@ -68,20 +74,24 @@ export function useAlertsViewModel(data: LoadedGroups | undefined, view: AlertsV
     const source = filtered.length > 0 ? filtered : all
     return new LabelVocabulary(() => uniqueAlerts(source).map(({ labels }) => labels))
   }, [filtered, all])
-  return {
-    isLoaded: latest !== undefined,
-    selection: window === undefined ? '' : (latest?.parameters ?? ''),
-    received: latest?.alerts,
-    all,
-    filtered,
-    counts,
-    groups,
-    alerts,
-    total: window?.total ?? alerts.length,
-    severities,
-    active,
-    vocabulary,
-  }
+  return useMemo(
+    () => ({
+      isLoaded: latest !== undefined,
+      selection: window === undefined ? '' : (latest?.parameters ?? ''),
+      received: latest?.alerts,
+      all,
+      filtered,
+      counts,
+      groups,
+      alerts,
+      receivers: window?.receivers ?? [...new Set(all.map(({ group }) => group.receiver))],
+      total: window?.total ?? alerts.length,
+      severities,
+      active,
+      vocabulary,
+    }),
+    [latest, window, all, filtered, counts, groups, alerts, severities, active, vocabulary],
+  )
 }
 
 /** An invalid regular expression matches no receiver, as in Alertmanager. */

@@ -1,9 +1,12 @@
 // A hook that reads the state of the Alerts page from the URL, and returns it with functions that change it.
 
 import { useNavigate } from '@tanstack/react-router'
-import { useCallback } from 'react'
+import { useCallback, useMemo } from 'react'
+import { prefetchGroups } from '../../../api/queries.ts'
+import { useServices } from '../../../services.tsx'
 import { type AlertsView, writeAlertsView } from '../alerts-view.ts'
 import { type UrlView, useUrlView } from '../views/use-views.ts'
+import { windowParameters, windowStep } from './window-parameters.ts'
 
 export interface ViewControl extends UrlView {
   /** Changes some properties of the view. The browser's Back button undoes the change. */
@@ -15,15 +18,19 @@ export interface ViewControl extends UrlView {
 export function useAlertsView(): ViewControl {
   const { view, isLoading } = useUrlView()
   const navigate = useNavigate()
+  const services = useServices()
   const change = useCallback(
-    (change: Partial<AlertsView>) =>
-      void navigate({ to: '/alerts', search: writeAlertsView({ ...view, ...change }), resetScroll: true }),
-    [navigate, view],
+    (change: Partial<AlertsView>) => {
+      const next = { ...view, ...change }
+      prefetchGroups(services, windowParameters(next, { size: windowStep, expanded: new Set() }))
+      void navigate({ to: '/alerts', search: writeAlertsView(next), resetScroll: true })
+    },
+    [navigate, services, view],
   )
   const setOpen = useCallback(
     (open: readonly string[]) =>
       void navigate({ to: '/alerts', search: writeAlertsView({ ...view, open }), replace: true, resetScroll: false }),
     [navigate, view],
   )
-  return { view, isLoading, change, setOpen }
+  return useMemo(() => ({ view, isLoading, change, setOpen }), [view, isLoading, change, setOpen])
 }

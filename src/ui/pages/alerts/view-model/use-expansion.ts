@@ -9,10 +9,12 @@ interface Expansion {
   readonly size: number
 }
 
+const noGroups: ReadonlySet<string> = new Set()
+
 /** @param viewKey identifies the filter, the grouping and the order. When the key changes, the list begins with the usual size again */
 export function useExpansion(viewKey: string) {
-  const [last, setExpansion] = useState<Expansion>({ viewKey, groups: new Set(), size: windowStep })
-  const { groups, size } = last.viewKey === viewKey ? last : { groups: last.groups, size: windowStep }
+  const [last, setExpansion] = useState<Expansion>({ viewKey, groups: noGroups, size: windowStep })
+  const { groups, size } = last.viewKey === viewKey ? last : { groups: noGroups, size: windowStep }
   return {
     expandedGroups: groups,
     expandGroup: (id: string) => setExpansion({ viewKey, groups: new Set([...groups, id]), size }),

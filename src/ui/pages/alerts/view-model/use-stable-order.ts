@@ -1,6 +1,6 @@
 // Keeps the order of the list while the user reads it, and decides when the list changes to the order of the latest data.
 
-import { type RefObject, useEffect, useMemo, useRef, useState } from 'react'
+import { type RefObject, startTransition, useEffect, useMemo, useRef, useState } from 'react'
 import { type Duration, type Instant, minute, second } from '../../../../model/time/instant.ts'
 import { isTyping } from '../../../components/shortcuts/shortcuts.ts'
 import { useServices } from '../../../services.tsx'
@@ -19,7 +19,7 @@ interface StableOrderOptions {
   readonly current: readonly DisplayGroup[] | undefined
   /** Identifies the filter, the grouping and the order. When the key changes, the list updates immediately. */
   readonly viewKey: string
-  /** Whether alerts are open or selected. The list then never updates by itself. */
+  /** Whether alerts are open or selected. */
   readonly isPinned: boolean
   /** The element that contains the list. */
   readonly list: RefObject<HTMLElement | null>
@@ -57,7 +57,8 @@ export function useStableOrder({ current, viewKey, isPinned, list }: StableOrder
     const now = clock.now()
     const recent = [...next.addedAt].filter(([, at]) => now - at < newFor)
     const added = order.added.map(({ alert }) => [alert.fingerprint, now] as const)
-    setShown({ groups: current, viewKey, addedAt: new Map([...recent, ...added]) })
+    // A transition is rendered in slices, so the page stays responsive when all visible rows are new.
+    startTransition(() => setShown({ groups: current, viewKey, addedAt: new Map([...recent, ...added]) }))
   }
   const latestUpdate = useRef(update)
   useEffect(() => {
@@ -76,7 +77,8 @@ export function useStableOrder({ current, viewKey, isPinned, list }: StableOrder
         isAtTop: window.scrollY < 8,
         isPinned,
         isInField: isTyping(document.activeElement),
-        idleFor: clock.elapsed() - idleSince.current,
+        idleFor: clock.elapsed() - idleSince.current.input,
+        unattendedFor: clock.elapsed() - Math.max(idleSince.current.input, idleSince.current.scroll),
       }
       if (isEmpty || canChangeList(reading)) latestUpdate.current()
     }
@@ -91,16 +93,19 @@ export function useStableOrder({ current, viewKey, isPinned, list }: StableOrder
   return { order, addedAt: next?.addedAt ?? noTimes, update }
 }
 
-/** Returns when the pointer last moved over the list, or the user last pressed a key or a button, as a time of `PageClock.elapsed`. */
-function useIdleSince(list: RefObject<HTMLElement | null>): RefObject<number> {
+/**
+ * Returns two times of `PageClock.elapsed`. `input`: when the pointer last moved over the list, or the user last pressed a key or a button.
+ * `scroll`: when the page was opened or last scrolled.
+ */
+function useIdleSince(list: RefObject<HTMLElement | null>): RefObject<{ input: number; scroll: number }> {
   const { clock } = useServices()
-  const idleSince = useRef(Number.NEGATIVE_INFINITY)
+  const idleSince = useRef({ input: Number.NEGATIVE_INFINITY, scroll: clock.elapsed() })
   useEffect(() => {
     const onInput = (event: Event): void => {
       const isElsewhere = event.type === 'pointermove' && !list.current?.contains(event.target as Node)
-      if (!isElsewhere) idleSince.current = clock.elapsed()
+      if (!isElsewhere) idleSince.current[event.type === 'scroll' ? 'scroll' : 'input'] = clock.elapsed()
     }
-    const inputs = ['pointermove', 'pointerdown', 'keydown'] as const
+    const inputs = ['pointermove', 'pointerdown', 'keydown', 'scroll'] as const
     for (const input of inputs) addEventListener(input, onInput, { passive: true })
     return () => {
       for (const input of inputs) removeEventListener(input, onInput)

@@ -18,14 +18,15 @@ export const maxWindow = 5000
 
 /** @returns undefined if the parameters would be `firstAlerts` (queries.ts), which the page has requested already */
 export function windowParameters(view: AlertsView, { size, expanded }: WindowOptions): string | undefined {
-  const { chips, receiver, states, order } = view
+  const { chips, receiver, states, order, groupBy } = view
   const matchers = matchersOf(chips)
   const isActiveOnly = states.size === 1 && states.has('active')
   const isFirst = matchers.length === 0 && receiver === '' && isActiveOnly && order === 'severity'
-  if (isFirst && size === windowStep && expanded.size === 0) return undefined
+  if (isFirst && groupBy === undefined && size === windowStep && expanded.size === 0) return undefined
   return new URLSearchParams([
     ['window', String(size)],
     ['order', order],
+    ...(groupBy === undefined ? [] : [['group_by', groupBy.join(',')]]),
     ...alertStates.map((state) => [state, String(states.has(state))]),
     ...(receiver === '' ? [] : [['receiver', receiver]]),
     ...matchers.map((matcher) => ['filter', String(matcher)]),

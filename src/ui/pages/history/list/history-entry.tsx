@@ -5,6 +5,7 @@ import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
 import { memo } from 'react'
 import type { WireHistoryEntry } from '../../../../api/tocsin/schema.ts'
+import { entryText } from '../../../alerts/entry-text.ts'
 import { severityOf } from '../../../alerts/severity.ts'
 import { useGroups, useSilences } from '../../../api/queries.ts'
 import { LabelButton, type PickLabel } from '../../../components/labels/label-button.tsx'
@@ -50,8 +51,10 @@ export const HistoryEntry = memo(function HistoryEntry(props: HistoryEntryProps)
   )
 })
 
-/** The sentence from the server, in which the ids of silences and the fingerprints of alerts are links. */
-function Sentence({ entry: { text, by = [], reason } }: { readonly entry: WireHistoryEntry }) {
+/** What has happened, in a sentence in which the ids of silences and the fingerprints of alerts are links. */
+function Sentence({ entry }: { readonly entry: WireHistoryEntry }) {
+  const { by = [], reason } = entry
+  const text = entryText(entry)
   const list = by.join(', ')
   const start = text.lastIndexOf(list)
   if ((reason !== 'silenced' && reason !== 'inhibited') || list === '' || start < 0) return text
@@ -89,7 +92,7 @@ function AlertLink({ fingerprint }: { readonly fingerprint: string }) {
   )
 }
 
-/** Shows how often the event happened in a row, and until when. The server's sentence about failed attempts already has the number. */
+/** Shows how often the event happened in a row, and until when. The sentence about failed attempts already has the number. */
 function Repetitions({ entry: { kind, until, times = 1 } }: { readonly entry: WireHistoryEntry }) {
   if (until === undefined) return null
   return (

@@ -11,6 +11,7 @@ import { useNow } from '../../../components/time/times.tsx'
 import { useObservable } from '../../../observable.ts'
 import { useServices } from '../../../services.tsx'
 import { useMediaQuery } from '../../../use-media-query.ts'
+import { useOverscan } from '../../../use-overscan.ts'
 import { toRows } from '../model/rows.ts'
 import type { History } from '../model/use-history.ts'
 import { HistoryEntry } from './history-entry.tsx'
@@ -48,7 +49,7 @@ export function HistoryList({ history, open, onToggle, onPickLabel }: HistoryLis
     count: rows.length,
     estimateSize: (index) => (rows[index]?.kind === 'day' ? 48 : isNarrow ? 72 : 33),
     getItemKey: (index) => rows[index]?.key ?? index,
-    overscan: 15,
+    overscan: useOverscan(15),
     scrollMargin: listTop,
     scrollPaddingStart: headerHeight,
   })
@@ -82,6 +83,7 @@ export function HistoryList({ history, open, onToggle, onPickLabel }: HistoryLis
         role="list"
         aria-label={t`History`}
         className={classes.list}
+        data-virtual-list
         style={{ height: virtualizer.getTotalSize() }}
       >
         {items.map(({ index, key, start }) => {

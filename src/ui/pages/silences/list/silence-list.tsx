@@ -5,6 +5,7 @@ import { useWindowVirtualizer } from '@tanstack/react-virtual'
 import { useLayoutEffect, useRef, useState } from 'react'
 import { useShortcuts } from '../../../components/shortcuts/use-shortcuts.ts'
 import { useMediaQuery } from '../../../use-media-query.ts'
+import { useOverscan } from '../../../use-overscan.ts'
 import type { SilenceItem } from '../model/silence-item.ts'
 import type { SilenceState } from '../model/silences-view.ts'
 import type { SilenceActions } from '../model/use-silence-actions.ts'
@@ -34,7 +35,7 @@ export function SilenceList({ items, state, alertCounts, selected, actions, onSe
     count: items.length,
     estimateSize: () => lineHeight,
     getItemKey: (index) => items[index]?.silence.id ?? index,
-    overscan: 12,
+    overscan: useOverscan(12),
     scrollMargin: listTop,
   })
   // useState keeps the function the same in each rendering, so the memoized lines do not render again.
@@ -79,6 +80,7 @@ export function SilenceList({ items, state, alertCounts, selected, actions, onSe
       role="list"
       aria-label={t`Silences`}
       className={classes.list}
+      data-virtual-list
       style={{ height: virtualizer.getTotalSize() }}
     >
       {virtualizer.getVirtualItems().map(({ index, key, start }) => {

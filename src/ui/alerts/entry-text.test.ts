@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest'
+import { historyText } from '../../api/tocsin/history-text.ts'
+import { historyKinds, type StoredEntry, sentByOther } from '../../history/history-entry.ts'
+import { entryText } from './entry-text.ts'
+
+const plain = { createdBy: 'ana', comment: 'known', file: 'a.yml', attempts: 1 }
+const full = {
+  ...plain,
+  attempts: 3,
+  by: ['a', 'b'],
+  error: 'refused',
+  insteadOf: 'c',
+  author: 'jo',
+  overrideReason: 'why',
+}
+
+test.each(historyKinds)("in English, the sentence for %s is the server's", (kind) => {
+  for (const reason of ['first notification', sentByOther, 'silenced', 'inhibited', 'muted', 'inactive']) {
+    for (const fields of [plain, full]) {
+      const details = { ...fields, reason }
+      const entry = { kind, receiver: 'ops', integration: 'email[0]', times: details.attempts }
+      const stored = { ...entry, details } as unknown as StoredEntry // the function reads nothing else
+      expect(entryText({ ...entry, ...details, text: '' })).toBe(historyText(stored))
+    }
+  }
+})

@@ -1,0 +1,77 @@
+// Says in the user's language what an entry of the history means. The server's own sentence, `text`, is always in English. A test keeps the
+// two equal in that language.
+
+import { plural, t } from '@lingui/core/macro'
+import type { WireHistoryEntry } from '../../api/tocsin/schema.ts'
+
+const reasons = new Map([
+  ['first notification', t`first notification`],
+  ['new alerts added', t`new alerts added`],
+  ['some alerts resolved', t`some alerts resolved`],
+  ['all alerts resolved', t`all alerts resolved`],
+  ['repeat interval elapsed', t`repeat interval elapsed`],
+])
+
+/** Returns a sentence in the past tense. Falls back to the server's sentence for an entry that has no translation. */
+export function entryText(entry: Omit<WireHistoryEntry, 'id' | 'at' | 'alerts' | 'alertCount'>): string {
+  const { receiver = '', integration, reason = '', by = [], times = 1, attempts = 1, insteadOf } = entry
+  const { createdBy = '', comment = '', author, overrideReason, file = '' } = entry
+  const target = integration === undefined ? receiver : t`${integration} of ${receiver}`
+  const error = entry.error === undefined ? '' : `: ${entry.error}`
+  const override = overrideReason === undefined ? '' : t`, overriding the silence policy (${overrideReason})`
+  switch (entry.kind) {
+    case 'alert firing':
+      return t`The alert started firing.`
+    case 'alert changed':
+      return t`The annotations of the alert changed.`
+    case 'alert resolved':
+      return t`The alert resolved.`
+    case 'alert expired':
+      return t`The alert ended, because no client sent it again.`
+    case 'group opened':
+      return t`A group for ${receiver} was opened.`
+    case 'group closed':
+      return t`The group was closed, because all of its alerts had resolved.`
+    case 'alerts suppressed':
+      return t`${receiver} was not notified: ${causeText(reason, by.join(', '))}.`
+    case 'notification unnecessary':
+      return reason === 'sent by another member'
+        ? t`${target} was not notified, because ${memberText(by[0])} had sent the notification.`
+        : t`${target} was not notified again, because nothing had changed and the repeat interval had not elapsed.`
+    case 'notification sent': {
+      const sent = t`${target} was notified: ${reasons.get(reason) ?? reason}.`
+      return insteadOf === undefined
+        ? sent
+        : t`${sent} It was the turn of ${memberText(insteadOf)}, which had not notified.`
+    }
+    case 'attempt failed':
+      return t`${plural(times, { one: 'An attempt', other: '# attempts' })} to notify ${target} failed and will be retried${error}`
+    case 'notification failed':
+      return t`${target} could not be notified after ${plural(attempts, { one: 'an attempt', other: '# attempts' })}${error}`
+    case 'silence created':
+      return t`${createdBy} created a silence${override}: ${comment}`
+    case 'silence changed':
+      return t`${createdBy} changed a silence${override}: ${comment}`
+    case 'silence expired':
+      return author === undefined
+        ? t`A silence of ${createdBy} expired: ${comment}`
+        : t`${author} expired a silence of ${createdBy}: ${comment}`
+    case 'config loaded':
+      return t`The configuration ${file} was loaded.`
+    case 'config refused':
+      return t`The configuration ${file} was refused${error}`
+    default:
+      return entry.text
+  }
+}
+
+function memberText(name: string | undefined): string {
+  return name === undefined ? t`another member of the cluster` : t`the member ${name} of the cluster`
+}
+
+function causeText(reason: string, causes: string): string {
+  if (reason === 'silenced') return t`silenced by ${causes}`
+  if (reason === 'inhibited') return t`inhibited by the alert ${causes}`
+  if (reason === 'muted') return t`muted by the time interval ${causes}`
+  return reason === 'inactive' ? t`outside of the active time intervals ${causes}` : reason
+}

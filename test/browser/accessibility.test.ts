@@ -1,0 +1,217 @@
+/// <reference lib="dom" />
+// Every page in both languages and themes, and for people who use a screen reader, a high zoom level, forced colours or a printer.
+// With SCREENSHOTS=FOLDER, the tests also save pictures of what they check.
+
+import { join } from 'node:path'
+import type { Page } from 'playwright-core'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { createSilences, nightAlerts, nightConfiguration } from '../support/generators/night.ts'
+import { accessibilityFaults, type PageFixture, pageFixture } from '../support/page-fixture.ts'
+import { openWebhookSink } from '../support/servers/webhook-sink.ts'
+
+const resources = new AsyncDisposableStack()
+let fixture: PageFixture
+
+beforeAll(async () => {
+  const sink = resources.use(await openWebhookSink())
+  fixture = resources.use(await pageFixture({ configuration: nightConfiguration(sink.url) }))
+  await fixture.fire(...nightAlerts)
+  await createSilences(fixture)
+})
+
+afterAll(() => resources.disposeAsync())
+
+interface State {
+  readonly name: string
+  readonly url: string
+  /** What to click, in this order. The selectors work in both languages. */
+  readonly clicks?: readonly string[]
+  readonly act?: (page: Page) => Promise<unknown>
+  /** Selects an element that appears when the page is in this state. */
+  readonly shows: string
+}
+
+const opener = '[class*=opener]'
+const viewsMenu = 'search [aria-haspopup=true]'
+
+async function goOffline(page: Page): Promise<void> {
+  await page.context().setOffline(true)
+  // On a machine without a network, the browser was offline before, and sends no event.
+  await page.evaluate(() => dispatchEvent(new Event('offline')))
+}
+
+const states: readonly State[] = [
+  {
+    name: 'alerts',
+    url: '/alerts?silenced=true&inhibited=true&muted=true',
+    clicks: ['search section [aria-expanded]', opener, '[data-index] summary', '[data-index] input'],
+    shows: '[data-selection-bar]',
+  },
+  { name: 'no-match', url: '/alerts?filter={a="b"}&filter=wrong', shows: '[data-invalid=true]' },
+  { name: 'menu', url: '/alerts', clicks: [viewsMenu], shows: '[role=menu]' },
+  { name: 'views', url: '/alerts', clicks: [viewsMenu, '[role=menuitem] >> nth=-1'], shows: '[role=dialog] form' },
+  {
+    name: 'help',
+    url: '/alerts',
+    clicks: ['header button:text-is("?")', '[role=dialog] input'],
+    shows: '[role=dialog] select >> nth=2',
+  },
+  {
+    name: 'palette',
+    url: '/alerts',
+    clicks: [opener],
+    act: (page) => page.keyboard.press('Control+k'),
+    shows: '[role=menuitem]',
+  },
+  {
+    name: 'offline',
+    url: '/alerts',
+    clicks: ['search input[type=checkbox] >> nth=1'],
+    act: goOffline,
+    shows: '[data-state=offline]',
+  },
+  { name: 'matrix', url: '/matrix', shows: 'td a' },
+  { name: 'wall', url: '/wall', shows: 'li' },
+  { name: 'wall-offline', url: '/wall', clicks: ['li'], act: goOffline, shows: '[role=alert] p' },
+  {
+    name: 'silences',
+    url: '/silences',
+    clicks: ['[data-silence]', '[data-index="0"] button >> nth=-1'],
+    shows: '[role=alertdialog]',
+  },
+  { name: 'silence', url: '/silences', clicks: ['[data-silence]', 'a.mono'], shows: 'h1:not(.visually-hidden)' },
+  {
+    name: 'silence-form',
+    url: '/silences/new?filter={cluster="eu-1"}',
+    clicks: ['[type=submit]'],
+    shows: '[aria-invalid=true]',
+  },
+  { name: 'history', url: '/history', shows: '[data-kind]' },
+  { name: 'routes', url: '/routes?filter={team="db"}', shows: '[data-match=target]' },
+  { name: 'simulation', url: '/simulation', shows: '.cm-line' },
+  { name: 'status', url: '/status', shows: 'pre' },
+  { name: 'not-found', url: '/nowhere', shows: 'h1' },
+]
+
+async function screenshot(page: Page, name: string): Promise<void> {
+  if (process.env.SCREENSHOTS) await page.screenshot({ path: join(process.env.SCREENSHOTS, `${name}.png`) })
+}
+
+describe.each(['en', 'zh-CN'])('in %s', (locale) => {
+  test.each(states)(
+    '$name passes axe in both themes, fits 320 px, and does not move',
+    async ({ name, url, clicks = [], act, shows }) => {
+      await using opened = await fixture.open(url, { locale, reducedMotion: 'reduce' })
+      const { page } = opened
+      for (const selector of clicks) await page.locator(selector).first().click()
+      await act?.(page)
+      await page.locator(shows).first().waitFor()
+      expect(await page.evaluate(() => [document.documentElement.lang, document.getAnimations().length])).toEqual([
+        locale,
+        0,
+      ])
+      for (const colorScheme of ['dark', 'light'] as const) {
+        await page.emulateMedia({ colorScheme })
+        expect.soft(await accessibilityFaults(page), colorScheme).toEqual([])
+      }
+      await screenshot(page, `${name}-${locale}`)
+      await page.setViewportSize({ width: 320, height: 640 })
+      await expect
+        .poll(() => page.evaluate(() => document.documentElement.scrollWidth), { timeout: 5000 })
+        .toBeLessThanOrEqual(320)
+      await screenshot(page, `${name}-${locale}-320`)
+    },
+  )
+})
+
+test("the language is the browser's until the user switches it", async () => {
+  await using opened = await fixture.open('/alerts?filter={alertname="DiskFull"}', { locale: 'zh-SG' })
+  const { page } = opened
+  await page.getByRole('link', { name: /^静默这 \d 条告警$/ }).waitFor()
+  await page.getByRole('button', { name: '帮助与设置' }).click()
+  await page.getByLabel('语言').selectOption('English')
+  await page.getByRole('link', { name: /^Silence these \d$/ }).waitFor()
+  expect(opened.complaints).toEqual([])
+})
+
+test('a screen reader finds navigation, filter, group, alert and details in this order', async () => {
+  await using opened = await fixture.open('/alerts?filter={alertname="DiskFull"}')
+  const { page } = opened
+  await page.getByRole('search').waitFor()
+  await page.locator(opener).first().click()
+  await page.getByText('Last received').waitFor()
+  let unread = await page.locator('body').ariaSnapshot()
+  for (const expected of [
+    'button "Skip to content"',
+    'navigation "Pages"',
+    'main:',
+    'heading "Alerts" [level=1]',
+    'combobox "Filter alerts"',
+    'region "Overview"',
+    'heading "DiskFull',
+    'critical',
+    'Receivers:',
+    'checkbox "Select DiskFull',
+    '[expanded]',
+    'link "Silence"',
+    'term: Started',
+    'checkbox "Select DiskFull',
+  ]) {
+    expect(unread).toContain(expected)
+    unread = unread.slice(unread.indexOf(expected) + expected.length)
+  }
+})
+
+test('at a zoom of 400 %, the header leaves the window to the alerts, and they can be silenced', async () => {
+  await using opened = await fixture.open('/alerts', { viewport: { width: 320, height: 200 }, deviceScaleFactor: 4 })
+  const { page } = opened
+  await page.getByRole('search').waitFor()
+  await page.locator(opener).first().click()
+  expect(await page.getByRole('banner').evaluate((header) => header.getBoundingClientRect().bottom)).toBeLessThan(0)
+  await screenshot(page, 'zoom')
+  await page.getByRole('link', { name: 'Silence', exact: true }).click()
+  await page.getByRole('button', { name: 'Silence 1 alert' }).click({ trial: true })
+})
+
+test('with forced colours, the current page and the current choice stand out', async () => {
+  await using opened = await fixture.open('/silences', { forcedColors: 'active', colorScheme: 'dark' })
+  const { page } = opened
+  const style = (selector: string, property: string) =>
+    page
+      .locator(selector)
+      .first()
+      .evaluate((element, property) => getComputedStyle(element).getPropertyValue(property), property)
+  expect(await style('nav [aria-current]', 'border-bottom-color')).not.toBe(await style('nav a', 'border-bottom-color'))
+  expect(await style('label[data-selected]', 'background-color')).not.toBe(await style('body', 'background-color'))
+  await screenshot(page, 'forced-colours')
+})
+
+test('a label that is written from right to left does not reorder its neighbours', async () => {
+  await fixture.fire({ labels: { alertname: 'שרת\u202e', instance: 'خادم-١', script: 'rtl' } })
+  await using opened = await fixture.open('/wall?filter={script="rtl"}')
+  const { page } = opened
+  const leftOf = async (text: string) => (await page.getByText(text).last().boundingBox())?.x ?? Number.NaN
+  expect(await leftOf('שרת')).toBeLessThan(await leftOf('خادم'))
+  await screenshot(page, 'right-to-left')
+})
+
+test('a printout is dark on white, and has the rows outside of the window too', async () => {
+  await fixture.fire(
+    ...Array.from({ length: 60 }, (_, index) => ({ labels: { alertname: `Printed${index}`, on: 'paper' } })),
+  )
+  await using opened = await fixture.open('/alerts?filter={on="paper"}', { colorScheme: 'dark' })
+  const { page } = opened
+  await page.locator(opener).first().waitFor()
+  expect(await page.locator(opener).count()).toBeLessThan(60)
+  const printed = await page.evaluateHandle((opener) => {
+    const printed = { rows: 0 }
+    addEventListener('beforeprint', () => {
+      printed.rows = document.querySelectorAll(opener).length
+    })
+    return printed
+  }, opener)
+  await page.pdf(process.env.SCREENSHOTS ? { path: join(process.env.SCREENSHOTS, 'print.pdf') } : {})
+  expect(await printed.jsonValue()).toEqual({ rows: 60 })
+  await page.emulateMedia({ media: 'print' })
+  expect(await page.evaluate(() => getComputedStyle(document.body).backgroundColor)).toBe('rgb(255, 255, 255)')
+})

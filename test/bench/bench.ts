@@ -3,6 +3,7 @@
 //   npm run bench                                 every scenario
 //   npm run bench -- ingest reads --rounds 5      the scenarios whose names begin with these words
 //   npm run bench -- ingest-64-cold               only on a server that has just started
+//   npm run bench -- page                         the web page with 100,000 alerts, in Chromium
 //   npm run bench -- growth                       how costs grow
 //   npm run bench -- profile ingest               where Tocsin spends its time in these scenarios
 //   npm run bench -- floors                       what Node.js alone needs for the same work

@@ -1,5 +1,6 @@
 // All scenarios, in the order in which they run. Those that have a warm-up are measured cold first, and then warm.
 
+import { pageInBrowser, pageViewers } from './page/page-scenarios.ts'
 import type { Scenario } from './scenario.ts'
 import { afterRestart } from './scenarios/after-restart.ts'
 import { continuousFlushes } from './scenarios/continuous-flushes.ts'
@@ -42,6 +43,8 @@ const all: readonly Scenario[] = [
   ready,
   readyWithSilences,
   reload,
+  pageInBrowser,
+  pageViewers,
 ]
 
 export const scenarios: readonly Scenario[] = all.flatMap((scenario) => [

@@ -11,7 +11,18 @@ export type Target =
   /** As good as another of Tocsin's measures in the same scenario, within a tolerance: the fraction `slack`, or the value `within`. */
   | { readonly kind: 'as good as'; readonly key: string; readonly slack: number; readonly within?: number }
 
-export type Unit = 'alerts/s' | 'notifications/s' | 'silences/s' | 'ms' | 's' | 'MiB' | 'alerts'
+export type Unit =
+  | 'alerts/s'
+  | 'notifications/s'
+  | 'silences/s'
+  | 'ms'
+  | 's'
+  | 'kB'
+  | 'MB'
+  | '%'
+  | 'tasks'
+  | 'MiB'
+  | 'alerts'
 
 /** The CPU time that goes with a value. */
 export interface CpuMeasure {

@@ -15,7 +15,7 @@ import { anchors, codeBlocks, inlineCode, linkTargets } from './support/generato
 import { ManualClock } from './support/manual-clock.ts'
 
 const project = join(import.meta.dirname, '..')
-const documents = ['README.md', 'CHANGELOG.md', ...globSync('docs/**/*.md', { cwd: project }).sort()]
+const documents = ['README.md', 'README.zh-CN.md', 'CHANGELOG.md', ...globSync('docs/**/*.md', { cwd: project }).sort()]
 const npmCommands = [
   'pack',
   'install',

@@ -88,7 +88,8 @@ export function isLargeRegexp(sources: readonly string[]): boolean {
  * as `a)|(b` valid.
  */
 export function validateRegexp(source: string): void {
-  engineTest(source)
+  // Simple patterns are valid. `isLargeRegexp` does not count them, so a long list of literals would be parsed in the main thread.
+  if (fastTest(source) === undefined) engineTest(source)
 }
 
 /**

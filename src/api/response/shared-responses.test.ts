@@ -36,3 +36,14 @@ test('a failure is not shared', async () => {
   await expect(responses.get('a', () => Promise.reject(new Error('no')))).rejects.toThrow('no')
   expect(String(await responses.get('a', async () => Buffer.from('yes')))).toBe('yes')
 })
+
+test('a minimum lifetime applies even to a response that took no time', async () => {
+  const clock = new ManualClock(0)
+  const responses = new SharedResponses<number>(clock, () => 60_000)
+  const get = () => responses.get('a', async () => clock.now())
+  await get()
+  await clock.advance(59_999)
+  expect(await get()).toBe(0)
+  await clock.advance(1)
+  expect(await get()).toBe(60_000)
+})

@@ -16,9 +16,12 @@ interface SharedResponse<Body> {
 
 export class SharedResponses<Body = Buffer> {
   readonly #clock: Pick<Clock, 'now'>
+  readonly #minLifetime: () => Duration
   readonly #responses = new Map<string, SharedResponse<Body>>()
 
-  constructor(clock: Pick<Clock, 'now'>) {
+  /** @param minLifetime how long a response that has just been made is shared at least, even beyond `maxLifetime` */
+  constructor(clock: Pick<Clock, 'now'>, minLifetime: () => Duration = () => 0) {
+    this.#minLifetime = minLifetime
     this.#clock = clock
   }
 
@@ -40,7 +43,7 @@ export class SharedResponses<Body = Buffer> {
     response.body.then(
       () => {
         const now = this.#clock.now()
-        response.validUntil = now + Math.min(lifetimeFactor * (now - start), maxLifetime)
+        response.validUntil = now + Math.max(this.#minLifetime(), Math.min(lifetimeFactor * (now - start), maxLifetime))
       },
       () => this.#responses.delete(key),
     )

@@ -21,7 +21,7 @@ import type { WindowRequest } from './window/window-request.ts'
 const alertsPerBudgetCheck = 64
 
 /** With more alerts than this, a client that accepts a window of the alerts receives only that. */
-const maxComplete = 5000
+export const maxComplete = 5000
 
 export interface GroupsRequest {
   readonly budget: TimeBudget

@@ -5,6 +5,7 @@ import { Readable } from 'node:stream'
 import { promisify } from 'node:util'
 import { createGzip, gzip } from 'node:zlib'
 import type { FastifyPluginCallback, FastifyReply, FastifyRequest } from 'fastify'
+import { minute } from '../../model/time/instant.ts'
 import { packageFile } from '../../package-files.ts'
 import { wireIdentity } from '../access/wire-identity.ts'
 import type { ApiContext } from '../api-context.ts'
@@ -15,7 +16,7 @@ import { claimResponse, isAborted, sendApiResponse } from '../response/send-resp
 import { SharedResponses } from '../response/shared-responses.ts'
 import { tocsinRoot, tocsinRoutes } from '../routes.ts'
 import { explain } from './explain.ts'
-import { groupsJson } from './groups.ts'
+import { groupsJson, maxComplete } from './groups.ts'
 import { historyIsOff, historyLines, historyPage, historySummary, parseHistoryQuery, sentPayload } from './history.ts'
 import { receiverRecords } from './integration-result.ts'
 import { operationOf } from './operation.ts'
@@ -35,7 +36,10 @@ type Handler = (request: FastifyRequest, reply: FastifyReply) => void | Promise<
 /** A fastify plugin, registered below /api/tocsin/v1. */
 export const tocsinApi: FastifyPluginCallback<{ readonly context: ApiContext }> = (server, { context }, done) => {
   const { deps } = context
-  const summaries = new SharedResponses<Awaited<ReturnType<typeof historySummary>>>(deps.clock)
+  // With many alerts, a summary keeps the history's thread busy for long. Each page asks once a minute, so one a minute is enough for all.
+  const summaries = new SharedResponses<Awaited<ReturnType<typeof historySummary>>>(deps.clock, () =>
+    deps.alerts.size > maxComplete ? minute : 0,
+  )
   const shared = new SharedResponses(deps.clock)
   const simulations = new SimulationHandlers(deps)
   const handlers: Record<keyof typeof tocsinRoutes, Handler> = {

@@ -28,7 +28,8 @@ export async function openViewers(url: string, count: number): Promise<() => Pro
       // Closing the pool aborts the stream.
       stream.on('error', () => {}).resume()
       await sleep((index * pause) / count)
-      for (let round = index; isOpen; round++) {
+      // The single client of a warm-up must not fetch the chart, or the measured ones would share its response.
+      for (let round = index + 1; isOpen; round++) {
         const paths = round % (60_000 / pause) === 0 ? [groups, 'views', 'identity', 'history/summary?'] : [groups]
         await Promise.all(paths.map(async (path) => (await get(path)).bytes()))
         updates++

@@ -66,7 +66,10 @@ export interface WireHistoryEntry {
   readonly hasPayload?: true
 }
 
-/** The response of GET /api/tocsin/v1/history/summary: what has happened in a time range, by default the last day. */
+/**
+ * The response of GET /api/tocsin/v1/history/summary: what has happened in a time range, by default the last day. On a server with more than 5,000
+ * alerts, it may be a minute old.
+ */
 export interface WireHistorySummary {
   /** When the summary begins. It is later than requested if there are too many entries. */
   readonly from: string

@@ -24,7 +24,7 @@ afterAll(() => scratch?.[Symbol.asyncDispose]())
 test('the tarball has the built program, its documentation and the examples, and nothing else', () => {
   const paths = packed.files.map(({ path }) => path)
   const wanted =
-    /^(?:bin\/tocsin|dist\/.*\.js|dist\/package\.json|dist\/THIRD-PARTY-LICENSES\.md|dist\/ui\/.*|docs\/.*|config\/.*|README\.md|SECURITY\.md|CHANGELOG\.md|LICENSE|package\.json)$/
+    /^(?:bin\/tocsin|dist\/.*\.js|dist\/package\.json|dist\/THIRD-PARTY-LICENSES\.md|dist\/ui\/.*|docs\/.*|config\/.*|README(?:\.zh-CN)?\.md|SECURITY\.md|CHANGELOG\.md|LICENSE|package\.json)$/
   expect(paths.filter((path) => !wanted.test(path))).toEqual([])
   expect(paths.filter((path) => /\.test\.|\.map$|\/\.built/.test(path))).toEqual([])
   expect(paths).toEqual(

@@ -235,6 +235,15 @@ describe.each([alone, ...clusters])('cluster: $name', ({ openSite }) => {
 })
 
 describe.each(clusters)('cluster: $name', ({ openSite }) => {
+  it('soon stops listing a member that has left', async () => {
+    const site = openSite()
+    const [leaving, ...others] = await openAll(site)
+    const disposed = leaving.cluster[Symbol.asyncDispose]()
+    await site.clock.advance(2.5 * second)
+    await disposed
+    for (const { cluster } of others) expect(cluster.members).toHaveLength(others.length)
+  })
+
   it('says whose turn it is', async () => {
     const site = openSite()
     const members = await openAll(site)

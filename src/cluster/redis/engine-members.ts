@@ -62,7 +62,8 @@ export class EngineMembers {
 
   /** Call this method after an interruption, during which the engine may have forgotten members. */
   connected(): void {
-    this.#completeAt = this.#options.clock.now() + memberLifetime
+    // At the start, this member knows no others that the engine could have forgotten.
+    if (this.#members.length > 1) this.#completeAt = this.#options.clock.now() + memberLifetime
   }
 
   /** Says that this member is alive, and updates the list of members. Rejects if the engine fails. */
@@ -79,9 +80,10 @@ export class EngineMembers {
     const before = clock.now()
     const answer = await database.keepAlive(name, JSON.stringify(description))
     this.#ahead = (before + clock.now()) / 2 - answer.now
-    if (ahead !== undefined && Math.abs(this.#ahead - ahead) > second) this.#stableAnswers = 0
-    else this.#stableAnswers++
-    if (answer.isNew) this.connected()
+    const hasStepped = ahead !== undefined && Math.abs(this.#ahead - ahead) > second
+    this.#stableAnswers = hasStepped ? 0 : this.#stableAnswers + 1
+    // After a step of its clock, the engine considers the other members expired.
+    if (answer.isNew || hasStepped) this.connected()
     const others = [...answer.members].filter(([member]) => member !== name)
     const members = others.map(([member, text]) => this.#memberIn(member, text, answer.now))
     const missing =

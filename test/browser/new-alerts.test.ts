@@ -45,7 +45,7 @@ test('new alerts show at once, and are marked as new for a minute', async () => 
   await expect.poll(() => titlesOf(page)).toEqual(['Second', 'First'])
   expect(await page.getByText('new', { exact: true }).count()).toBe(1)
   // The title and the icon count the alerts that match the filter.
-  expect(await page.title()).toBe('(2) Alerts · Tocsin')
+  await expect.poll(() => page.title()).toBe('(2) Alerts · Tocsin')
   expect(await icon()).not.toBe(before)
   await page.clock.fastForward(60_000)
   await expect.poll(() => page.getByText('new', { exact: true }).count()).toBe(0)
@@ -89,7 +89,7 @@ test.each<[string, (page: Page) => Promise<unknown>, (page: Page) => Promise<unk
   )
   await page.getByText('2 new, 1 critical, 1 removed').waitFor()
   expect(await titlesOf(page)).toEqual(['First'])
-  expect(await page.title()).toBe('(2) Alerts · Tocsin')
+  await expect.poll(() => page.title()).toBe('(2) Alerts · Tocsin')
   await leave(page)
   await expect.poll(() => titlesOf(page)).toEqual(['Second', 'Third'])
   expect(await pillOf(page).count()).toBe(0)

@@ -40,7 +40,7 @@ test('shows the alerts of the filter with their age in words, and marks new ones
     '2 × DiskFull 95 % 14 minutes',
     'Lag c new 1 minute',
   ])
-  expect(await page.title()).toBe('(3) Wall · Tocsin')
+  await expect.poll(() => page.title()).toBe('(3) Wall · Tocsin')
   expect(await seriousFaults(page)).toEqual([])
   expect(await page.locator('button, a, input, select').count()).toBe(0)
   expect(opened.complaints).toEqual([])

@@ -89,7 +89,7 @@ describe('the list', () => {
       .getByText(/webhook is failing and being retried.*ECONNREFUSED/)
       .first()
       .waitFor()
-    expect(await page.title()).toBe('(4) Alerts · Tocsin')
+    await expect.poll(() => page.title()).toBe('(4) Alerts · Tocsin')
     expect(await page.locator('link[rel=icon]').getAttribute('href')).toMatch(/^data:image\/png/)
     expect(opened.complaints).toEqual([])
   })

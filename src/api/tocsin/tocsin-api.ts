@@ -128,8 +128,13 @@ async function sendHistory(
   else sendApiResponse(reply, page.response)
 }
 
+/** Shorter JSON is sent at once. A compressing stream takes several turns of the event loop, and holds a slot of --web.get-concurrency meanwhile. */
+const minCompressedLength = 16_384
+
 function sendValue(request: FastifyRequest, reply: FastifyReply, value: unknown): void {
-  sendJson(request, reply, Readable.from([`${JSON.stringify(value)}\n`]))
+  const json = `${JSON.stringify(value)}\n`
+  if (json.length >= minCompressedLength) sendJson(request, reply, Readable.from([json]))
+  else if (claimResponse(reply)) reply.header('content-type', 'application/json').send(Buffer.from(json))
 }
 
 /**

@@ -13,6 +13,7 @@ import { SimulationWorkers } from '../api/tocsin/simulation/simulation-workers.t
 import { CorrectedClock } from '../cluster/corrected-clock.ts'
 import { SharedAlerts } from '../cluster/tables/shared-alerts.ts'
 import { sharedNotificationLog } from '../cluster/tables/shared-notification-log.ts'
+import { sharedRecords } from '../cluster/tables/shared-records.ts'
 import { sharedSilences } from '../cluster/tables/shared-silences.ts'
 import type { Config } from '../config/config.ts'
 import { configLoader } from '../config/load-config.ts'
@@ -34,6 +35,7 @@ import { type Duration, second } from '../model/time/instant.ts'
 import { entryKey } from '../notification-log/log-entry.ts'
 import { NotificationLog } from '../notification-log/notification-log.ts'
 import { workerFile } from '../package-files.ts'
+import { RecordStore } from '../records/record-store.ts'
 import { SilenceStore } from '../silences/silence-store.ts'
 import { logEvents } from '../telemetry/log/log-events.ts'
 import { Logger } from '../telemetry/log/logger.ts'
@@ -142,6 +144,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   const storage = opened.use(
     await ports.openStorage({ directory: options.storagePath, sync: options.storageSync, bus, clock }),
   )
+  const records = new RecordStore({ clock, storage })
   const { matcherMode } = options.features
   // Clients can send regular expressions that take long to match. Separate worker threads match them, so that they do not
   // delay notifications.
@@ -172,6 +175,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   const maintenance = every(clock, options.maintenanceInterval, () => {
     void silences.gc()
     void notificationLog.gc()
+    void records.gc()
   })
   opened.defer(() => maintenance.cancel())
 
@@ -190,14 +194,14 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     clock,
     bus,
     network,
-    storage,
+    records,
     onInvalidConfig,
     corsOrigin: options.web.corsOrigin,
     externalURL: () => externalURL,
     comparePassword: (input, signal) => logins.run('comparePassword', input, { signal }),
   })
   const tables = [
-    ...(web?.tables ?? []),
+    sharedRecords(records, scheduler),
     sharedSilences({ silences, scheduler, onProblem: (error) => bus.emit({ type: 'gossip invalid', error }) }),
     sharedNotificationLog({ notificationLog, scheduler, labelsOf }),
     new SharedAlerts({ alerts, bus, clock, scheduler }),

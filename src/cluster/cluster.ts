@@ -109,7 +109,7 @@ export interface Turns {
 
 /** The state that all members share, as one table for each store. */
 export interface SharedTable {
-  readonly kind: 'silences' | 'notification log' | 'alerts' | 'logouts'
+  readonly kind: 'silences' | 'notification log' | 'alerts' | 'records'
   /** The keys of all rows. A member that joins needs all of them. */
   keys(): Iterable<string>
   /** Returns undefined if the row was deleted in the meantime. */

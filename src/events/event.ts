@@ -267,7 +267,7 @@ export type TocsinEvent =
     }
   | {
       readonly type: 'rows shared'
-      readonly kind: 'silences' | 'notification log' | 'alerts' | 'logouts'
+      readonly kind: 'silences' | 'notification log' | 'alerts' | 'records'
       /** `received` rows have changed this instance's state. */
       readonly direction: 'sent' | 'received'
       readonly count: number

@@ -84,13 +84,15 @@ interface Member {
   readonly silences: TextTable
   readonly log: TextTable
   readonly alerts: TextTable
+  readonly records: TextTable
 }
 
 async function open(site: Site, name: string): Promise<Member> {
   const silences = new TextTable('silences')
   const log = new TextTable('notification log')
   const alerts = new TextTable('alerts')
-  return { cluster: await site.open(name, [silences, log, alerts]), silences, log, alerts }
+  const records = new TextTable('records')
+  return { cluster: await site.open(name, [silences, log, alerts, records]), silences, log, alerts, records }
 }
 
 async function openAll(site: Site): Promise<readonly [Member, ...Member[]]> {
@@ -133,6 +135,16 @@ describe.each([alone, ...clusters])('cluster: $name', ({ openSite }) => {
       expect(cluster.problem).toBeUndefined()
       expect(Math.abs(cluster.clockOffset)).toBeLessThan(second)
     }
+  })
+
+  it('keeps records apart from alerts with the same key', async () => {
+    const site = openSite()
+    const members = await openAll(site)
+    members[0].records.set('key', 'record')
+    members[0].alerts.set('key', 'alert')
+    await site.clock.advance(patience)
+    for (const { records, alerts } of members)
+      expect([records.texts, alerts.texts]).toEqual([['key: record'], ['key: alert']])
   })
 
   it('has one member attempt, and the others wait for as long as the attempt takes', async () => {

@@ -1,20 +1,18 @@
 // The entry point to everything that --web.config.file enables. A server without that file never loads this module.
 
-import type { SharedTable } from '../../cluster/cluster.ts'
 import { Logouts } from '../../identity/oidc/logouts.ts'
-import { sharedLogouts } from '../../identity/oidc/shared-logouts.ts'
-import type { Storage } from '../../storage/storage.ts'
+import type { RecordStore } from '../../records/record-store.ts'
 import type { AccessPlugins } from '../server.ts'
 import { WebConfigFile } from '../web/web-config-file.ts'
 import { accessCheck } from './access-check.ts'
 import type { AccessControlOptions } from './access-control.ts'
 
-/** Loads the web configuration, and creates the plugins that apply it and the table that a cluster shares. Throws an Error if the file is invalid. */
+/** Loads the web configuration, and creates the plugins that apply it. Throws an Error if the file is invalid. */
 export function openWebConfig(
   path: string,
-  options: Omit<AccessControlOptions, 'file' | 'logouts'> & { readonly storage: Storage },
-): { readonly file: WebConfigFile; readonly access: AccessPlugins; readonly tables: readonly SharedTable[] } {
+  options: Omit<AccessControlOptions, 'file' | 'logouts'> & { readonly records: RecordStore },
+): { readonly file: WebConfigFile; readonly access: AccessPlugins } {
   const file = new WebConfigFile(path)
   const logouts = new Logouts(options)
-  return { file, access: accessCheck({ ...options, file, logouts }), tables: [sharedLogouts(logouts)] }
+  return { file, access: accessCheck({ ...options, file, logouts }) }
 }

@@ -1,4 +1,4 @@
-// Shares a table whose rows most members have already. A member first offers the keys and versions of its changed rows. The others request only
+// Shares a table among Tocsins only. A member first offers the keys and versions of its changed rows. The others request only
 // the rows that they need.
 
 import type { FairScheduler } from '../../event-loop/fair-scheduler.ts'
@@ -47,6 +47,10 @@ export class RowOffers {
 
   constructor(options: RowOffersOptions) {
     this.#options = options
+  }
+
+  get kind(): SharedTable['kind'] {
+    return this.#options.table.kind
   }
 
   /** Call this method when a member has joined or left. */

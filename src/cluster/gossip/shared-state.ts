@@ -12,8 +12,8 @@ import type { SharedTable } from '../cluster.ts'
 import type { Application } from '../memberlist/memberlist.ts'
 import { pause } from './pause.ts'
 
-/** The names of the tables in messages. Alertmanager shares the first two under the same names, and ignores the third. */
-const partNames = { silences: 'sil', 'notification log': 'nfl', logouts: 'tocsin/logouts' } as const
+/** The names of the tables in messages, which are Alertmanager's. */
+const partNames = { silences: 'sil', 'notification log': 'nfl' } as const
 
 /** The shortest time between two messages of the same kind. In a storm, a message for each notification would cost more than the notification. */
 export const batchInterval: Duration = 20
@@ -77,8 +77,6 @@ export class SharedState implements Application {
   async encodeState(): Promise<Buffer> {
     const parts: Buffer[] = []
     for (const table of this.#options.tables) {
-      // Alertmanager logs a warning for each part that it does not know.
-      if (table.kind === 'logouts' && [...table.keys()].length === 0) continue
       parts.push(messageField(1, [await this.#encode(table, table.keys())]))
     }
     const state = Buffer.concat(parts)
@@ -99,8 +97,8 @@ export class SharedState implements Application {
       const part = new ProtobufMessage(message)
       // A change that is new to this member may also be new to others, so it is passed on.
       const merged = this.#merge(part).then((count) => (count > 0 ? this.#send(message, false) : undefined))
-      // Silences and logouts wait for the disk, which must not delay the following messages.
-      if (part.text(1) === partNames.silences || part.text(1) === partNames.logouts) merged.catch(reportInvalid)
+      // Silences wait for the disk, which must not delay the following messages.
+      if (part.text(1) === partNames.silences) merged.catch(reportInvalid)
       else await merged
     } catch (error) {
       reportInvalid(error)

@@ -25,6 +25,9 @@ import {
 /** How often the members greet each other. */
 const greetingInterval: Duration = 10 * second
 
+/** How often the members offer each other all records. */
+const recordOfferInterval: Duration = 60 * second
+
 /** The maximum number of reports in one message. A member handles a message without a break. */
 const maxReports = 500
 
@@ -67,10 +70,11 @@ export class TocsinChannel {
           bus,
           others: () => [...this.#connections.keys()],
           onComplete: () => this.#onProgress(),
-          send: async (to, part, data) => this.#connections.get(to)?.send(partOf(part, data)),
+          send: async (to, part, data) => this.#connections.get(to)?.send(partOf(prefixOf(table) + part, data)),
         }),
     )
     every(clock, greetingInterval, () => this.send(this.#greeting()))
+    every(clock, recordOfferInterval, () => this.#offerRecords())
   }
 
   get clockOffset(): Duration {
@@ -137,7 +141,10 @@ export class TocsinChannel {
       this.#clocks.received(name, now)
       this.#onProgress()
     }
-    for (const offers of this.#offers) offers.receive(part, data)
+    for (const offers of this.#offers) {
+      const prefix = prefixOf(offers)
+      if (part.startsWith(prefix)) offers.receive(part.slice(prefix.length), data)
+    }
   }
 
   /** Resolves when the other Tocsins have received everything. */
@@ -146,6 +153,12 @@ export class TocsinChannel {
     for (const offers of this.#offers) offers.close()
     this.#sendReports()
     await Promise.all([...this.#connections.values()].map((connection) => connection.close()))
+  }
+
+  /** A change may have reached only some members, and unlike an alert, a record is not sent again by its client. */
+  #offerRecords(): void {
+    const offers = this.#offers.find(({ kind }) => kind === 'records')
+    for (const name of this.#connections.keys()) offers?.offerAll(name)
   }
 
   #connect(member: Member): PeerConnection {
@@ -183,6 +196,11 @@ export class TocsinChannel {
     const { list, clock, version } = this.#options
     return partOf(greetingPart, encodeMessage({ name: list.self.name, version, now: clock.now() }))
   }
+}
+
+/** Returns what precedes the names of the messages about a table. Those about alerts have no prefix. */
+function prefixOf({ kind }: Pick<SharedTable, 'kind'>): string {
+  return kind === 'alerts' ? '' : `${kind}:`
 }
 
 const ownMetadata = Buffer.from(tocsinMetadata)

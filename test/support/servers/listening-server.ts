@@ -12,6 +12,7 @@ import { SystemClock } from '../../../src/event-loop/clock.ts'
 import { EventBus } from '../../../src/events/event-bus.ts'
 import { Logouts } from '../../../src/identity/oidc/logouts.ts'
 import { HttpNetwork } from '../../../src/integrations/http-client/http-network.ts'
+import { RecordStore } from '../../../src/records/record-store.ts'
 import { memoryStorage } from '../../../src/storage/memory-storage.ts'
 import { apiFixture } from '../api-fixture.ts'
 import { scratchDirectory } from '../scratch-directory.ts'
@@ -48,7 +49,10 @@ export function accessOptions(
     ...given,
     bus: new EventBus(),
     network: new HttpNetwork({ clock: given.clock, version: 'test' }),
-    logouts: new Logouts({ clock: given.clock, storage: memoryStorage() }),
+    logouts: new Logouts({
+      clock: given.clock,
+      records: new RecordStore({ clock: given.clock, storage: memoryStorage() }),
+    }),
     corsOrigin: undefined,
     externalURL: () => 'http://localhost:9093',
     comparePassword: ({ password, hash }) => compare(password, hash),

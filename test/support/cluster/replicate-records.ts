@@ -1,0 +1,15 @@
+// Copies records from one store to another, as a cluster does.
+
+import { sharedRecords } from '../../../src/cluster/tables/shared-records.ts'
+import { SystemClock } from '../../../src/event-loop/clock.ts'
+import { FairScheduler } from '../../../src/event-loop/fair-scheduler.ts'
+import type { RecordStore } from '../../../src/records/record-store.ts'
+
+/** Offers all rows of `from` to `to`, and transfers those that it needs. */
+export async function replicate(from: RecordStore, to: RecordStore): Promise<void> {
+  const scheduler = new FairScheduler(new SystemClock())
+  const [source, target] = [sharedRecords(from, scheduler), sharedRecords(to, scheduler)]
+  const rows = [...source.keys()].flatMap((key) => source.find(key) ?? [])
+  const needed = rows.filter(({ key, version }) => target.needs(key, version))
+  await target.merge(Buffer.concat(needed.map(({ bytes }) => bytes)))
+}

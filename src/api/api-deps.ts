@@ -12,6 +12,8 @@ import type { HistoryStore, StoredConfig } from '../history/history-entry.ts'
 import type { IntegrationRecord, NotificationResult } from '../history/last-results.ts'
 import type { OperationalStatus } from '../history/operational-state.ts'
 import type { Alert } from '../model/alert.ts'
+import type { DeliveryPolicy, DeliveryState } from '../model/delivery-policy.ts'
+import type { HeartbeatStates } from '../model/heartbeat.ts'
 import type { Fingerprint } from '../model/labels/fingerprint.ts'
 import type { LabelSet } from '../model/labels/label-set.ts'
 import type { MatcherMode } from '../model/matchers/matcher-parser.ts'
@@ -95,6 +97,17 @@ export interface ExplainedGroup {
   readonly suppressions: readonly ExplainedSuppression[]
   /** The integrations of the receiver. */
   readonly integrations: readonly ExplainedIntegration[]
+  /** The receiver's fallback, followed by the fallbacks of that fallback. */
+  readonly fallbacks: readonly ExplainedFallback[]
+}
+
+/** What a fallback does for a group. */
+export interface ExplainedFallback {
+  readonly receiver: string
+  readonly groupKey: string
+  /** When it is notified at the latest. Undefined if it is not about to stand in. */
+  readonly dueAt: Instant | undefined
+  readonly integrations: readonly Pick<ExplainedIntegration, 'integration' | 'lastNotified' | 'digestAt'>[]
 }
 
 export interface ExplainedSuppression {
@@ -112,6 +125,8 @@ export interface ExplainedIntegration {
   /** Why the next flush would notify the integration. Undefined if no notification is due. */
   readonly reason: NotificationReason | undefined
   readonly lastNotified: Instant | undefined
+  /** If the last notification went into a digest: when that digest is due. */
+  readonly digestAt?: Instant | undefined
   /** Whether another member of the cluster sent the last notification. */
   readonly isSentByOther: boolean
   /** The name of that member. Absent if it is not known, as for an Alertmanager. */
@@ -180,6 +195,8 @@ export interface HistorySources {
   awaitedMember(groupKey: string, integration: IntegrationRef): string | undefined
   /** The last success and the last failure of an integration, over all groups. */
   integrationRecord(integration: IntegrationRef): IntegrationRecord
+  deliveryState(receiver: string): DeliveryState
+  heartbeats(): HeartbeatStates
   operation(): OperationalStatus & {
     /** The directory in which the server stores its state. */
     readonly directory: string
@@ -213,11 +230,10 @@ export interface ApiConfig {
   readonly original: () => string
   readonly route: Route
   readonly timeIntervals: ReadonlyMap<string, readonly TimeInterval[]>
-  readonly receivers: readonly {
-    readonly name: string
+  readonly receivers: readonly (DeliveryPolicy & {
     readonly labels: LabelSet
     readonly integrations: readonly { readonly name: string; readonly index: number }[]
-  }[]
+  })[]
   readonly global: { readonly resolveTimeout: Duration }
 }
 

@@ -6,6 +6,7 @@ import type { TimeBudget } from '../event-loop/time-budget.ts'
 import type { NotificationResult } from '../history/last-results.ts'
 import type { Instant } from '../model/time/instant.ts'
 import type { LogEntry } from '../notification-log/log-entry.ts'
+import { digestTime } from '../pipeline/delivery/held-update.ts'
 import { senderOf } from '../pipeline/delivery/notification-update.ts'
 import type { Engine } from './engine.ts'
 
@@ -41,7 +42,14 @@ export function latestResult(
 ): NotificationResult | undefined {
   if (entry === undefined || (own !== undefined && own.at >= (entry.receivedAt ?? 0))) return own
   const { isSentByOther, ...sender } = senderOf(entry)
-  return { result: 'sent', at: entry.at, reason: undefined, isByOther: isSentByOther, ...sender }
+  return {
+    result: 'sent',
+    at: entry.at,
+    reason: undefined,
+    digestAt: digestTime(entry.data),
+    isByOther: isSentByOther,
+    ...sender,
+  }
 }
 
 /** Returns undefined when clustering is disabled. */

@@ -25,6 +25,7 @@ import { FairScheduler } from '../event-loop/fair-scheduler.ts'
 import { SlowMatches } from '../event-loop/slow-matches.ts'
 import { WorkerPool } from '../event-loop/worker-pool.ts'
 import { EventBus } from '../events/event-bus.ts'
+import { Heartbeats } from '../heartbeats/heartbeats.ts'
 import { HistoryRecorder } from '../history/history-recorder.ts'
 import { LastResults } from '../history/last-results.ts'
 import { OperationalState } from '../history/operational-state.ts'
@@ -118,6 +119,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     processMetrics: ports.processMetrics,
     cluster: options.cluster || options.engine ? () => cluster : undefined,
     history: recorder && (() => recorder),
+    heartbeats: () => heartbeats.states.expected,
     eventRecorder: options.features.eventRecorder ? () => ({ waiting: eventRecorder?.waiting ?? 0 }) : undefined,
     sources: {
       alertsByState: () => countAlertStates(engine.groups(), alertStates()),
@@ -230,6 +232,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     alerts,
     silences,
     notificationLog,
+    records,
     groupTimers,
     slowMatches,
     externalURL: () => externalURL,
@@ -272,6 +275,19 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   ports.clock.onStep((by) => logger.warn('The system clock was set', { by: `${by / second}s` }))
   opened.defer(() => mail.close?.())
   opened.defer(() => engine.close())
+  const heartbeats: Heartbeats = opened.use(
+    new Heartbeats({
+      clock,
+      bus,
+      network,
+      alerts,
+      records,
+      config: () => engine.config,
+      dispatchProblem: () => engine.dispatchProblem(),
+      isSettling: () => cluster.turns.settling?.() !== undefined,
+      externalURL: () => externalURL,
+    }),
+  )
   await engine.load()
 
   const searchable = history && recorder && searchableHistory(history, recorder)
@@ -315,6 +331,8 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     lastResult: (groupKey, integration) =>
       latestResult(lastResults.find(groupKey, integration), notificationLog.find(groupKey, integration)),
     awaitedMember: (groupKey, integration) => cluster.turns.awaited?.(entryKey(groupKey, integration)),
+    deliveryState: (receiver) => engine.deliveryState(receiver),
+    heartbeats: () => heartbeats.states,
     integrationRecord: (integration) => lastResults.recordOf(integration),
     operation: () => ({
       ...operation.state,
@@ -363,10 +381,10 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
  * the start. The code is not loaded at the first notification, because an update of the installed package may have replaced its files by
  * then.
  */
-function prepareToSend({ receivers }: Config, { network, mail }: Ports): void {
+function prepareToSend({ receivers, outboundHeartbeat }: Config, { network, mail }: Ports): void {
   const names = new Set(receivers.flatMap(({ integrations }) => integrations.map(({ name }) => name)))
   if (names.delete('email')) void mail.prepare?.()
-  if (names.size > 0) void network.prepare?.()
+  if (names.size > 0 || outboundHeartbeat !== undefined) void network.prepare?.()
 }
 
 /**

@@ -8,62 +8,56 @@ import type { Config } from '../config/config.ts'
 import { Dispatcher } from '../dispatch/dispatcher.ts'
 import type { Group } from '../dispatch/group.ts'
 import type { GroupTimers } from '../dispatch/group-timers.ts'
-import { type Clock, every, type Timer } from '../event-loop/clock.ts'
+import { every, type Timer } from '../event-loop/clock.ts'
 import { shareNextRun } from '../event-loop/share-next-run.ts'
 import type { SlowMatches } from '../event-loop/slow-matches.ts'
 import type { EventBus } from '../events/event-bus.ts'
 import { Inhibitor } from '../inhibition/inhibitor.ts'
 import type { InhibitRuleConfig } from '../inhibition/rule-schema.ts'
-import { MessageComposer, type RunComposeJob } from '../integrations/composing/message-composer.ts'
-import type { Integration, IntegrationConfig, IntegrationContext } from '../integrations/integration.ts'
+import type { Integration } from '../integrations/integration.ts'
 import { hasTemplates, type RenderedRouteLabels } from '../integrations/rendering/render-route-labels.ts'
-import { rendererFactory } from '../integrations/rendering/renderers.ts'
 import type { Alert } from '../model/alert.ts'
+import type { DeliveryState } from '../model/delivery-policy.ts'
 import type { Fingerprint } from '../model/labels/fingerprint.ts'
 import type { LabelSet } from '../model/labels/label-set.ts'
 import type { Matcher } from '../model/matchers/matcher.ts'
 import type { MatcherIndex } from '../model/matchers/matcher-index.ts'
+import type { Notice } from '../model/notice.ts'
 import type { Notification } from '../model/notification.ts'
 import { type Duration, type Instant, minute } from '../model/time/instant.ts'
 import type { NotificationLog } from '../notification-log/notification-log.ts'
 import { Deliveries, type DeliveriesOptions } from '../pipeline/delivery/deliveries.ts'
+import { Fallbacks } from '../pipeline/delivery/fallbacks.ts'
+import { RateLimits } from '../pipeline/delivery/rate-limits.ts'
+import { Outbox } from '../pipeline/outbox/outbox.ts'
 import { Pipeline } from '../pipeline/pipeline.ts'
 import { mutedByTimes } from '../pipeline/time-intervals.ts'
-import { type Route, walkRoutes } from '../routing/route.ts'
+import type { RecordStore } from '../records/record-store.ts'
+import type { Route } from '../routing/route.ts'
 import { summarizeProblem } from '../schema/config-error.ts'
 import type { SilenceStore } from '../silences/silence-store.ts'
 import { explainAlert, hypotheticalAlert } from './explain-alert.ts'
-import { matcherListsOf } from './matcher-lists.ts'
-import { type RenderRouteLabels, routeLabelRenderer } from './route-label-renderer.ts'
+import { buildReceivers, type ReceiverOptions } from './generation/build-receivers.ts'
+import { matcherListsOf } from './generation/matcher-lists.ts'
+import { type RenderRouteLabels, routeLabelRenderer } from './generation/route-label-renderer.ts'
 
 /** Interval between removals of resolved alerts from the inhibitor. */
 const inhibitorGcInterval: Duration = 15 * minute
 
-export interface EngineOptions
-  extends Pick<DeliveriesOptions, 'turns' | 'traceStage'>,
-    Pick<IntegrationContext, 'traceAttempt'> {
-  readonly clock: Clock
+export interface EngineOptions extends Pick<DeliveriesOptions, 'turns' | 'traceStage'>, ReceiverOptions {
   readonly bus: EventBus
   readonly random: () => number
-  /** Connects an entry of a receiver to the network, or to a simulated service. */
-  readonly buildIntegration: (entry: IntegrationConfig, context: Omit<IntegrationContext, 'network'>) => Integration
   /** Begins the span in which this number of alerts is routed. Returns undefined if nothing is traced. */
   readonly traceDispatch?: (alerts: number) => { end(): void } | undefined
   /** Calls `notify`, and traces the flush until the promise resolves. */
   readonly traceFlush: (notification: Notification, notify: () => Promise<boolean>) => Promise<boolean>
-  /** Composes a large message in a worker thread. If undefined, all messages are composed in the main thread. */
-  readonly runComposeJob: RunComposeJob | undefined
   readonly alerts: AlertStore
   readonly silences: SilenceStore
   readonly notificationLog: NotificationLog
+  readonly records: RecordStore
   readonly groupTimers: GroupTimers
   /** Matches regular expressions in a worker thread if they take too long for the main thread. */
   readonly slowMatches: SlowMatches
-  /**
-   * Returns the external URL. The engine calls this for each notification, because the default URL is final only after
-   * the server has started to listen.
-   */
-  readonly externalURL: () => string
   /** The retention of the notification log. A longer repeat_interval causes a warning. */
   readonly retention: Duration
   /** No group is flushed before this time. */
@@ -92,6 +86,9 @@ export class Engine {
   readonly #unsubscribe: () => void
   readonly #gcTimer: Timer
   readonly #deliveries: Deliveries
+  readonly #fallbacks: Fallbacks
+  readonly #outbox: Outbox
+  readonly #rateLimits: RateLimits
   /** No group is flushed before this time. */
   #startAt: Instant
   #current: Generation | undefined
@@ -100,7 +97,10 @@ export class Engine {
   constructor(options: EngineOptions) {
     this.#options = options
     this.#startAt = options.startAt
-    this.#deliveries = new Deliveries(options)
+    this.#deliveries = new Deliveries({ ...options, hold: (...update) => this.#rateLimits.hold(...update) })
+    this.#fallbacks = new Fallbacks({ ...options, deliveries: this.#deliveries })
+    this.#outbox = new Outbox({ ...options, deliveries: this.#fallbacks })
+    this.#rateLimits = new RateLimits({ ...options, outbox: this.#outbox })
     this.#unsubscribe = options.alerts.subscribe((alerts, now) => this.#alertsChanged(alerts, now))
     options.alerts.setReferenceSource(() => this.#alertsInGroups())
     this.#gcTimer = every(options.clock, inhibitorGcInterval, () =>
@@ -129,6 +129,21 @@ export class Engine {
   /** How many notifications are waiting or being sent. */
   get pendingNotifications(): number {
     return this.#deliveries.pending
+  }
+
+  /** See `SendNotice`. */
+  sendNotice(notice: Notice): Promise<void> {
+    return this.#outbox.send(notice)
+  }
+
+  /** The current effects of a receiver's fallback and rate limit. */
+  deliveryState(receiver: string): DeliveryState {
+    return { fallbackSince: this.#fallbacks.standsInSince(receiver), digest: this.#rateLimits.digestOf(receiver) }
+  }
+
+  /** Returns why groups are not being flushed, or undefined if they are. */
+  dispatchProblem(): string | undefined {
+    return this.#generation.dispatcher.findProblem()
   }
 
   inhibitedBy(...[labels, now]: Parameters<Inhibitor['inhibitedBy']>): ReturnType<Inhibitor['inhibitedBy']> {
@@ -169,7 +184,7 @@ export class Engine {
   explain(labels: LabelSet, now: Instant): AlertExplanation {
     const { config: rules, ...sources } = this.#generation
     const alert = this.#options.alerts.get(labels.fingerprint)
-    return explainAlert(alert ?? hypotheticalAlert(labels, now), { ...sources, rules, now })
+    return explainAlert(alert ?? hypotheticalAlert(labels, now), { ...sources, fallbacks: this.#fallbacks, rules, now })
   }
 
   /** The names of the time intervals that mute a route at `now`. */
@@ -194,6 +209,8 @@ export class Engine {
   stop(): void {
     this.#unsubscribe()
     this.#gcTimer.cancel()
+    this.#fallbacks.stop()
+    this.#outbox.stop()
     this.#current?.dispatcher.stop()
   }
 
@@ -272,8 +289,7 @@ export class Engine {
 
   #build(config: Config): Generation {
     const { clock, bus, silences, groupTimers, retention, traceFlush } = this.#options
-    const composer = this.#createComposer(config)
-    const receivers = this.#buildReceivers(config, composer)
+    const { receivers, composer } = buildReceivers(config, this.#options)
     const renderRouteLabels = routeLabelRenderer({ config, composer, externalURL: this.#options.externalURL })
     const inhibitor = new Inhibitor(config.inhibitRules)
     const { timeIntervals } = config
@@ -285,7 +301,7 @@ export class Engine {
       receiverLabels: (receiver) => labels.get(receiver),
       timeIntervals,
       traceStage: this.#options.traceStage,
-      deliveries: this.#deliveries,
+      deliveries: this.#fallbacks,
     })
     const dispatcher = new Dispatcher({
       clock,
@@ -297,7 +313,7 @@ export class Engine {
       retention,
       notify: (notification, group) =>
         traceFlush(notification, () => this.#notify({ pipeline, renderRouteLabels }, notification, group)),
-      onGroupStop: (group) => this.#deliveries.release(group),
+      onGroupStop: (group) => this.#fallbacks.release(group),
     })
     return {
       config,
@@ -337,40 +353,6 @@ export class Engine {
     return labels === notification.routeLabels ? notification : { ...notification, routeLabels: labels }
   }
 
-  #createComposer({ receivers, templateSet: templates }: Config): MessageComposer | undefined {
-    const { runComposeJob: runJob } = this.#options
-    const entries = receivers.flatMap(({ integrations }) => integrations)
-    return runJob && new MessageComposer({ templates, entries, runJob })
-  }
-
-  /**
-   * Builds the integrations of all receivers that a route refers to. Receivers that no route refers to are ignored, as in Alertmanager
-   * (app/reloader.go).
-   */
-  #buildReceivers(config: Config, composer: MessageComposer | undefined): ReadonlyMap<string, readonly Integration[]> {
-    const { clock, buildIntegration, externalURL, traceAttempt } = this.#options
-    const createRenderers = rendererFactory(config.templateSet)
-    const named = new Set([...walkRoutes(config.route)].map(({ receiver }) => receiver))
-    const receivers = new Map<string, readonly Integration[]>()
-    for (const { name, integrations } of config.receivers) {
-      if (!named.has(name)) continue
-      const context = {
-        clock,
-        createRenderers,
-        traceAttempt,
-        ...(composer && { composer }),
-        get externalURL() {
-          return externalURL()
-        },
-      }
-      receivers.set(
-        name,
-        integrations.map((entry) => buildIntegration(entry, context)),
-      )
-    }
-    return receivers
-  }
-
   /**
    * Replaces the configuration in force. The function is synchronous, so no alert can arrive in the meantime. The
    * inhibitor receives all alerts before the first group can be flushed.
@@ -382,6 +364,9 @@ export class Engine {
     for (const alert of alerts.all()) next.inhibitor.alertChanged(alert, now)
     this.#current = next
     this.#deliveries.replaceIntegrations(next.receivers)
+    this.#fallbacks.configure(next.config.receivers)
+    this.#rateLimits.configure(next.config.receivers)
+    this.#outbox.start(next.config.receiversInUse)
     next.dispatcher.adoptGroups(replaced?.dispatcher, alerts.includingPendingResolves(), now)
   }
 }

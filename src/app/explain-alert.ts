@@ -10,6 +10,7 @@ import type { Alert } from '../model/alert.ts'
 import { LabelSet } from '../model/labels/label-set.ts'
 import { hour, type Instant } from '../model/time/instant.ts'
 import { timestampOf } from '../model/time/timestamp.ts'
+import type { Fallbacks } from '../pipeline/delivery/fallbacks.ts'
 import { nextRepeat } from '../pipeline/delivery/notification-reason.ts'
 import type { Pipeline } from '../pipeline/pipeline.ts'
 import { endOfMuting } from '../pipeline/time-intervals.ts'
@@ -20,6 +21,7 @@ export interface ExplanationSources {
   readonly rules: AlertRules
   readonly inhibitor: Pick<Inhibitor, 'findInhibition'>
   readonly dispatcher: Pick<Dispatcher, 'findGroup'>
+  readonly fallbacks: Pick<Fallbacks, 'previewFallbacks'>
   readonly pipeline: Pick<Pipeline, 'preview'>
   readonly now: Instant
 }
@@ -72,6 +74,7 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
     suppressions: suppressions.map((suppression) =>
       locateSuppression(suppression, { ...sources, labels: alert.labels, route }),
     ),
+    fallbacks: sources.fallbacks.previewFallbacks(notification, group),
     integrations: integrations.map((integration) => ({
       ...integration,
       nextRepeat:

@@ -4,6 +4,7 @@
 import type { RouteConfig } from '../routing/route-schema.ts'
 import type { DecodeContext } from '../schema/decode-context.ts'
 import { nearestName } from '../schema/nearest-name.ts'
+import { receiverReferences } from './receiver-references.ts'
 import type { ConfigFile } from './schema/config-schema.ts'
 
 interface KnownNames {
@@ -17,6 +18,7 @@ export function checkReferences(file: ConfigFile, context: DecodeContext): void 
     receivers: uniqueNames(file.receivers, 'receiver', context),
     intervals: uniqueNames([...file.muteTimeIntervals, ...file.timeIntervals], 'time interval', context),
   }
+  uniqueNames(file.heartbeats, 'heartbeat', context)
   if (file.route === undefined) {
     context.reportAt(file, undefined, 'there is no route', 'Add a route with a receiver.')
     return
@@ -25,7 +27,36 @@ export function checkReferences(file: ConfigFile, context: DecodeContext): void 
   if (isMapping) checkRoot(file.route, context)
   // If the file has no receivers but a faulty key, this key is probably `receivers`, misspelled. Errors about unknown
   // receivers would only distract from it.
-  if (known.receivers.size > 0 || context.faultyKeysOf(file).size === 0) checkRoute(file.route, known, context)
+  if (known.receivers.size === 0 && context.faultyKeysOf(file).size > 0) return
+  checkReceiverNames(file, known, context)
+  checkFallbackCycles(file, context)
+  checkRoute(file.route, known, context)
+}
+
+function checkReceiverNames(file: ConfigFile, { receivers }: KnownNames, context: DecodeContext): void {
+  const fallbacks = file.receivers.map((owner) => ({ name: owner.fallback, owner, key: 'fallback' }))
+  for (const { name, owner, key } of [...receiverReferences(file), ...fallbacks]) {
+    if (name !== '' && !receivers.has(name))
+      context.reportAt(owner, key, `there is no receiver "${name}"`, suggestion(name, receivers, 'receivers'))
+  }
+}
+
+/** Reports each cycle once, at the fallback that closes it. */
+function checkFallbackCycles({ receivers }: ConfigFile, context: DecodeContext): void {
+  const unvisited = new Map(
+    receivers.filter(({ fallback }) => fallback !== '').map((receiver) => [receiver.name, receiver]),
+  )
+  for (const first of unvisited.keys()) {
+    const path: string[] = []
+    for (let receiver = unvisited.get(first); receiver !== undefined; receiver = unvisited.get(receiver.fallback)) {
+      unvisited.delete(receiver.name)
+      path.push(receiver.name)
+      const start = path.indexOf(receiver.fallback)
+      if (start < 0) continue
+      const cycle = [...path.slice(start), receiver.fallback].join(' → ')
+      context.reportAt(receiver, 'fallback', `the fallbacks form a cycle: ${cycle}`, 'Remove one of these fallbacks.')
+    }
+  }
 }
 
 function uniqueNames(
@@ -86,14 +117,6 @@ function isSet({ written }: RouteConfig, key: 'match' | 'match_re' | 'matchers')
 }
 
 function checkRoute(route: RouteConfig, known: KnownNames, context: DecodeContext): void {
-  if (route.receiver !== '' && !known.receivers.has(route.receiver)) {
-    context.reportAt(
-      route,
-      'receiver',
-      `there is no receiver "${route.receiver}"`,
-      suggestion(route.receiver, known.receivers, 'receivers'),
-    )
-  }
   for (const key of ['mute_time_intervals', 'active_time_intervals'] as const) {
     const names = key === 'mute_time_intervals' ? route.muteTimeIntervals : route.activeTimeIntervals
     for (const [i, name] of names.entries()) {

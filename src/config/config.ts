@@ -3,8 +3,8 @@
 import { dirname } from 'node:path'
 import { type Chunked, runSync } from '../event-loop/chunked.ts'
 import type { EventRecorderConfig } from '../event-recorder/event-recorder-schema.ts'
+import type { HeartbeatConfig, OutboundHeartbeatConfig } from '../heartbeats/heartbeat-schema.ts'
 import type { MatcherMode } from '../model/matchers/matcher-parser.ts'
-import type { RouteConfig } from '../routing/route-schema.ts'
 import { ConfigError, type Problem } from '../schema/config-error.ts'
 import { DecodeContext, type Substitute } from '../schema/decode-context.ts'
 import { SourceText } from '../schema/source-text.ts'
@@ -18,6 +18,7 @@ import { configHash } from './config-hash.ts'
 import { type Environment, EnvironmentVariables } from './environment-variables.ts'
 import { explainErrors } from './mistakes/explain-errors.ts'
 import { createKeyHint } from './mistakes/key-hints.ts'
+import { receiversInUse } from './receiver-references.ts'
 import { type ConfigFile, configFile } from './schema/config-schema.ts'
 import { defaultGlobalConfig, type GlobalConfig } from './schema/global-schema.ts'
 import { inheritGlobals, normalizeGlobals, type ReceiverConfig, receiverConfigOf } from './schema/receiver-schema.ts'
@@ -44,6 +45,10 @@ export interface Config extends AlertRules {
   /** The default templates. loadConfig adds the templates in the files that match `templates`. */
   readonly templateSet: TemplateSet
   readonly receivers: readonly ReceiverConfig[]
+  /** The names of the receivers that can be notified. The others are ignored, as in Alertmanager (app/reloader.go). */
+  readonly receiversInUse: ReadonlySet<string>
+  readonly heartbeats: readonly HeartbeatConfig[]
+  readonly outboundHeartbeat: OutboundHeartbeatConfig | undefined
   readonly tracing: TracingConfig
   readonly eventRecorder: EventRecorderConfig
   /** Warnings about what will fail or have no effect. parseConfig finds fewer than loadConfig, because it reads no other files. */
@@ -136,18 +141,11 @@ function decodeFile({ root, problems }: YamlDocument, context: DecodeContext): C
 /** Returns the file with the defaults of `global`, and with the keys that its receivers inherit from `global`. */
 function withInherited(decoded: ConfigFile, context: DecodeContext): ConfigFile & { readonly global: GlobalConfig } {
   const global = decoded.global ?? defaultGlobalConfig
-  const inUse = new Set(receiversInUse(decoded.route))
+  const inUse = receiversInUse(decoded)
   const receivers = decoded.receivers.map((receiver) =>
     inheritGlobals(receiver, global, { context, inUse: inUse.has(receiver.name) }),
   )
   return { ...decoded, global: normalizeGlobals(global, decoded.receivers), receivers }
-}
-
-/** The names of the receivers to which routes refer. */
-function* receiversInUse(route: RouteConfig | undefined): Generator<string> {
-  if (route === undefined) return
-  yield route.receiver
-  for (const child of route.routes) yield* receiversInUse(child)
 }
 
 function configOf(
@@ -159,7 +157,7 @@ function configOf(
     readonly lineOf: (value: object) => number
   },
 ): Config {
-  const { global, templates, route, tracing, eventRecorder } = complete
+  const { global, templates, route, tracing, eventRecorder, outboundHeartbeat: outbound } = complete
   if (route === undefined) throw new Error('a configuration without a route passed the checks')
   return Object.freeze({
     ...source,
@@ -168,6 +166,9 @@ function configOf(
     templates,
     ...alertRulesOf(complete, { route, lineOf }),
     receivers: complete.receivers.map(receiverConfigOf),
+    receiversInUse: receiversInUse(complete),
+    heartbeats: complete.heartbeats,
+    outboundHeartbeat: outbound && { ...outbound, httpConfig: outbound.httpConfig ?? global.httpConfig },
     tracing,
     eventRecorder,
   })

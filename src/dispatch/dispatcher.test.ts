@@ -210,3 +210,17 @@ test('a flush waits until the cluster has settled, and has the alerts as they ar
     { at: 330, alerts: ['1'] },
   ])
 })
+
+test('the dispatcher reports that it flushes nothing while it catches up with the cluster', () => {
+  const { dispatcher } = setUp({ settling: () => new Promise(() => {}) })
+  expect(dispatcher.findProblem()).toBe('this instance is catching up with its cluster')
+})
+
+test('the dispatcher reports a flush that is more than a minute late', async () => {
+  const { clock, dispatcher, send } = setUp()
+  send('1')
+  clock.suspend(2 * minute)
+  expect(dispatcher.findProblem()).toContain('late')
+  await clock.advance(0)
+  expect(dispatcher.findProblem()).toBeUndefined()
+})

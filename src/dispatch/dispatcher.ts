@@ -6,7 +6,7 @@ import type { EventBus } from '../events/event-bus.ts'
 import type { Alert } from '../model/alert.ts'
 import type { LabelSet } from '../model/labels/label-set.ts'
 import type { Notification } from '../model/notification.ts'
-import type { Duration, Instant } from '../model/time/instant.ts'
+import { type Duration, type Instant, minute } from '../model/time/instant.ts'
 import { groupLabelsFor, matchRoutes, type Route } from '../routing/route.ts'
 import { routeIdentities } from '../routing/route-identity.ts'
 import { Group, type GroupOwner } from './group.ts'
@@ -110,6 +110,18 @@ export class Dispatcher {
 
   get groupCount(): number {
     return this.#groups.size
+  }
+
+  /** Returns why groups are not being flushed, or undefined if they are. */
+  findProblem(): string | undefined {
+    const { clock, startAt, settling } = this.#options
+    const now = clock.now()
+    if (now < startAt()) return '--dispatch.start-delay has not elapsed'
+    if (settling?.() !== undefined) return 'this instance is catching up with its cluster'
+    for (const { nextFlush } of this.#groups) {
+      if (Math.max(nextFlush, startAt()) < now - minute) return 'the flush of a group is more than a minute late'
+    }
+    return undefined
   }
 
   /** Stops all groups except those that another dispatcher has adopted. */

@@ -3,19 +3,12 @@
 import type { Alert } from '../model/alert.ts'
 import type { Fingerprint } from '../model/labels/fingerprint.ts'
 import type { LabelSet } from '../model/labels/label-set.ts'
-import type { FailureReason, Notification, NotificationReason } from '../model/notification.ts'
+import type { FailureReason, IntegrationRef, Notification, NotificationReason } from '../model/notification.ts'
 import type { Silence } from '../model/silence.ts'
 import type { Duration, Instant } from '../model/time/instant.ts'
+import type { DeliveryEvent } from './delivery-event.ts'
 
-/**
- * Identifies an integration of a receiver. `index` is its position among the receiver's integrations of the same name,
- * as in the notification log.
- */
-export interface IntegrationRef {
-  readonly receiver: string
-  readonly name: string
-  readonly index: number
-}
+export type { IntegrationRef }
 
 /**
  * Why Tocsin does not send a notification, or some of its alerts. All reasons except `duplicate` exist in Alertmanager,
@@ -47,6 +40,7 @@ export interface ClientRef {
 export type TocsinEvent =
   | { readonly type: 'alerts received'; readonly firing: number; readonly resolved: number; readonly apiVersion: 'v2' }
   | { readonly type: 'alert invalid'; readonly apiVersion: 'v2'; readonly reason: string }
+  | DeliveryEvent
   | { readonly type: 'alert limited'; readonly alertname: string }
   | {
       readonly type: 'alert changed'

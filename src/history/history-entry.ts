@@ -20,6 +20,11 @@ export const historyKinds = [
   /** An integration was not notified, because there was nothing new to notify it of. */
   'notification unnecessary',
   'notification sent',
+  /** A rate limit has put the alerts of a notification into a digest. */
+  'notification held',
+  'notice queued',
+  'fallback started',
+  'fallback ended',
   /** An attempt has failed, and is retried. */
   'attempt failed',
   /** Tocsin has given up a notification. The next flush of the group tries again. */
@@ -67,6 +72,10 @@ export interface HistoryDetails {
   readonly took?: Duration
   /** The member of the cluster whose turn it was to notify first. Absent if it was this instance's turn. */
   readonly insteadOf?: string
+  /** The fallback that has begun or ceased to stand in. */
+  readonly fallback?: string
+  /** Of a notification to a fallback: the receiver for which it was meant. */
+  readonly fallbackFor?: string
   /** The silence's id, matchers, creator and comment. */
   readonly silence?: string
   readonly matchers?: readonly string[]

@@ -92,6 +92,24 @@ export class HistoryRecorder implements AsyncDisposable {
         this.#lastOfGroups.delete(groupKey)
         this.#record('group closed', { groupKey })
       }),
+      bus.on('deliveries ended', ({ groupKey }) => this.#lastOfGroups.delete(groupKey)),
+      bus.on('notice queued', ({ type, groupKey, receiver, alert }) =>
+        this.#record(type, {
+          groupKey,
+          receiver,
+          alerts: [withLabels(alert)],
+          annotations: textPairsOf(alert.annotations),
+        }),
+      ),
+      bus.on('notification held', ({ type, integration, groupKey, alerts, reason }) =>
+        this.#record(type, { groupKey, ...fieldsOf(integration), alerts: referencesTo(alerts), details: { reason } }),
+      ),
+      bus.on('fallback started', ({ type, receiver, fallback }) =>
+        this.#record(type, { receiver, details: { fallback } }),
+      ),
+      bus.on('fallback ended', ({ type, receiver, fallback }) =>
+        this.#record(type, { receiver, details: { fallback } }),
+      ),
       bus.on('notification stopped', (event) => this.#notificationStopped(event)),
       bus.on('notification attempted', (event) => this.#attempted(event)),
       bus.on('notification sent', (event) => this.#sent(event)),
@@ -148,12 +166,14 @@ export class HistoryRecorder implements AsyncDisposable {
 
   #sent(event: EventOf<'notification sent'>): void {
     const { notification, reason, attempts, took, insteadOf } = event
+    const { fallbackFor, isNotice } = notification
+    const details = insteadOf === undefined ? { reason, attempts, took } : { reason, attempts, took, insteadOf }
     this.#record('notification sent', {
       groupKey: notification.groupKey,
       receiver: event.integration.receiver,
       integration: integrationText(event.integration),
-      alerts: referencesTo(event.alerts),
-      details: insteadOf === undefined ? { reason, attempts, took } : { reason, attempts, took, insteadOf },
+      alerts: isNotice ? event.alerts.map(withLabels) : referencesTo(event.alerts),
+      details: fallbackFor === undefined ? details : { ...details, fallbackFor },
       payload: this.#payloadText(event.payload),
     })
   }
@@ -314,6 +334,11 @@ function entryAbout(alert: Alert, kind: HistoryKind): BuildEntry {
       ? { id, at, kind, alerts, details: { startsAt: startsAt.text, endsAt: endsAt.text } }
       : { id, at, kind, alerts, details: { startsAt: startsAt.text }, annotations: textPairsOf(annotations) }
   }
+}
+
+/** For the alerts of notices, which no earlier entry may have. */
+function withLabels({ labels }: Alert): HistoryAlert {
+  return { fingerprint: labels.fingerprint, labels: textPairsOf(labels) }
 }
 
 function textPairsOf({ names, values }: LabelSet): TextPairs {

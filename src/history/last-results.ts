@@ -13,6 +13,8 @@ export type NotificationResult =
       readonly result: 'sent'
       readonly at: Instant
       readonly reason: NotificationReason | undefined
+      /** If the notification went into a digest: when that digest is due. */
+      readonly digestAt?: Instant | undefined
       /** Whether another member of the cluster has sent the notification. */
       readonly isByOther?: boolean
       /** The name of that member, if it is known. */
@@ -68,6 +70,9 @@ export class LastResults implements Disposable {
         this.#remember(notification.groupKey, integration, { result: 'sent', at, reason })
         this.#record(integration, { lastSent: { at, groupKey: notification.groupKey } })
       }),
+      bus.on('notification held', ({ integration, groupKey, reason, until }) =>
+        this.#remember(groupKey, integration, { result: 'sent', at: clock.now(), reason, digestAt: until }),
+      ),
       bus.on('notification failed', (failed) =>
         this.#failed('failed', { ...failed, error: failed.lastError }, failed.reason),
       ),

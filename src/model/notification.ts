@@ -28,6 +28,16 @@ export type FailureReason =
   | 'authError'
   | 'rateLimited'
 
+/**
+ * Identifies an integration of a receiver. `index` is its position among the receiver's integrations of the same name,
+ * as in the notification log.
+ */
+export interface IntegrationRef {
+  readonly receiver: string
+  readonly name: string
+  readonly index: number
+}
+
 /** The alerts of a group at one flush. Immutable: a pipeline stage that removes alerts returns a copy. */
 export interface Notification {
   /** The route's key and the group's labels, such as `{}/{team="db"}:{alertname="X"}`. */
@@ -36,6 +46,12 @@ export interface Notification {
   readonly routeId: string
   readonly routeLabels: LabelSet
   readonly receiver: string
+  /** If `receiver` is a fallback: the receiver for which the notification was meant. */
+  readonly fallbackFor?: string
+  /** Present if the notification comes from the outbox, and not from a group. */
+  readonly isNotice?: true
+  /** If the notice is a digest: the integration whose rate limit has held its alerts back. */
+  readonly digestOf?: IntegrationRef
   readonly repeatInterval: Duration
   /** Whether integrations are notified of resolved alerts even if these alerts are suppressed. */
   readonly notifyResolvedWhenMuted: boolean

@@ -24,7 +24,7 @@ export interface PipelineOptions {
   readonly silences: Pick<SilenceStore, 'silencedBy'>
   readonly receiverLabels: (receiver: string) => LabelSet | undefined
   readonly timeIntervals: TimeIntervals
-  readonly deliveries: Deliveries
+  readonly deliveries: Pick<Deliveries, 'notify' | 'drop' | 'preview' | 'notifiedAsFiring'>
   readonly traceStage?: TraceStage | undefined
 }
 
@@ -42,7 +42,7 @@ export interface NotificationPreview {
 export class Pipeline {
   readonly #observers: Pick<PipelineOptions, 'bus' | 'traceStage'>
   readonly #stages: readonly Stage[]
-  readonly #deliveries: Deliveries
+  readonly #deliveries: PipelineOptions['deliveries']
 
   constructor({ bus, inhibitor, silences, receiverLabels, timeIntervals, deliveries, traceStage }: PipelineOptions) {
     this.#observers = { bus, traceStage }

@@ -18,6 +18,7 @@ import type { Silence } from '../model/silence.ts'
 import { type Duration, hour, type Instant } from '../model/time/instant.ts'
 import { timestampOf } from '../model/time/timestamp.ts'
 import { NotificationLog } from '../notification-log/notification-log.ts'
+import { RecordStore } from '../records/record-store.ts'
 import { silenceRow } from '../silences/silence-row.ts'
 import { SilenceStore } from '../silences/silence-store.ts'
 import { discardingStorage } from './discarding-storage.ts'
@@ -92,6 +93,7 @@ export class SimulatedServer {
       // Random delays always have their average length, so that every run has the same result.
       random: () => 0.5,
       buildIntegration: (entry, context) => simulatedIntegration(entry, context, services),
+      records: new RecordStore(shared),
       runComposeJob: undefined,
       alerts: this.#alerts,
       silences: this.#silences,

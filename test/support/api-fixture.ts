@@ -108,6 +108,8 @@ export function apiFixture(given: ApiFixtureOptions = {}): ApiFixture {
       simulate: () => Promise.reject(new Error('there is no history')),
     },
     lastResult: () => undefined,
+    deliveryState: () => ({}),
+    heartbeats: () => ({ expected: [], outbound: undefined }),
     integrationRecord: () => ({}),
     operation: () => ({
       directory: 'data/',

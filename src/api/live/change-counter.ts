@@ -19,6 +19,9 @@ export const liveEvents = [
   'group flushed',
   'group closed',
   'notification sent',
+  'notification held',
+  'fallback started',
+  'fallback ended',
   'notification failed',
   'config loaded',
   'config refused',
@@ -38,6 +41,7 @@ export class ChangeCounter {
   #notifications = { sent: 0, failed: 0 }
   #config: WireChange['config']
   #hasClusterChanged = false
+  #haveReceiversChanged = false
 
   /** Counts an event. Returns false when the event does not change what the web page shows. */
   add(event: LiveEvent, now: Instant): boolean {
@@ -70,6 +74,12 @@ export class ChangeCounter {
       case 'notification failed':
         this.#notifications.failed++
         return true
+      case 'notification held':
+      case 'fallback started':
+      case 'fallback ended':
+        this.#haveReceiversChanged = true
+        this.#groups++
+        return true
       case 'rows shared':
         // Another member of the cluster has notified. For changed silences and alerts, there are other events.
         if (event.kind !== 'notification log' || event.direction === 'sent' || event.count === 0) return false
@@ -96,19 +106,21 @@ export class ChangeCounter {
     const ids = this.#silenceIds
     const groups = this.#groups
     const notifications = this.#notifications
+    const hasNotifications = notifications.sent + notifications.failed > 0 || this.#haveReceiversChanged
     const config = this.#config
     const hasClusterChanged = this.#hasClusterChanged
     this.#alerts = { fired: 0, resolved: 0, changed: 0 }
     this.#silenceIds = new Set()
     this.#groups = 0
     this.#notifications = { sent: 0, failed: 0 }
+    this.#haveReceiversChanged = false
     this.#config = undefined
     this.#hasClusterChanged = false
     return {
       ...(alerts.fired + alerts.resolved + alerts.changed > 0 ? { alerts } : {}),
       ...(ids.size > 0 ? { silences: { count: ids.size, ids: ids.size > maxSilenceIds ? [] : [...ids] } } : {}),
       ...(groups > 0 ? { groups } : {}),
-      ...(notifications.sent + notifications.failed > 0 ? { notifications } : {}),
+      ...(hasNotifications ? { notifications } : {}),
       ...(config === undefined ? {} : { config }),
       ...(hasClusterChanged && { cluster: true as const }),
     }

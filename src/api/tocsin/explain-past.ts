@@ -18,6 +18,7 @@ const decisions: readonly HistoryKind[] = [
   'alerts suppressed',
   'notification unnecessary',
   'notification sent',
+  'notification held',
   'attempt failed',
   'notification failed',
 ]
@@ -97,8 +98,11 @@ async function explainGroup(
   }
   if (decision === undefined) return { ...common, suppressions: [], integrations: [], summary: notFlushed }
   const { kind, details: { reason, by = [] } = {} } = decision
-  if (kind !== 'alerts suppressed' || !isSuppression(reason))
-    return { ...common, suppressions: [], integrations: [], summary: decisionText(decision) }
+  if (kind !== 'alerts suppressed' || !isSuppression(reason)) {
+    const ofFallback = made.find(({ details }) => details?.fallbackFor === route.receiver)
+    const summary = [ofFallback ?? [], decision].flat().map(decisionText).join(' ')
+    return { ...common, suppressions: [], integrations: [], summary }
+  }
   const source = reason === 'inhibited' ? await findLabels(deps, by[0], at) : undefined
   const suppression = routing.locate({ reason, by }, { route, source })
   const context: ExplanationContext = { ...deps, file: routing.config.file, labelsOf: () => source }

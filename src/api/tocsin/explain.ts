@@ -9,7 +9,7 @@ import type { ApiDeps, ExplainedGroup } from '../api-deps.ts'
 import type { Query } from '../query.ts'
 import { errorResponse, type Parsed } from '../response/api-response.ts'
 import { explainPast } from './explain-past.ts'
-import { type ExplanationContext, groupSummary } from './explanation-text.ts'
+import { type ExplanationContext, groupSummary, heartbeatSummary } from './explanation-text.ts'
 import { wireEntry } from './history.ts'
 import { isoTime } from './iso-time.ts'
 import type { WireExplainedGroup, WireExplanation } from './schema.ts'
@@ -24,6 +24,7 @@ type ExplainDeps = Pick<
   | 'silences'
   | 'history'
   | 'lastResult'
+  | 'heartbeats'
   | 'awaitedMember'
   | 'operation'
   | 'options'
@@ -108,7 +109,7 @@ async function explainSubject(deps: ExplainDeps, { labels, at }: Subject): Promi
   const context: ExplanationContext = { ...deps, file: config?.file, labelsOf: (id) => alerts.get(id)?.labels }
   const explained = groups.map((group) => wireGroup(context, group))
   const isKnown = alerts.get(fingerprint) !== undefined
-  const summaries = explained.map(({ summary }) => summary)
+  const summaries = [...explained.map(({ summary }) => summary), ...heartbeatSummary(labels, deps.heartbeats())]
   return {
     ...common,
     ...(config && { config: { file: config.file, loadedAt: isoTime(config.at) } }),

@@ -1,7 +1,17 @@
 // Says in sentences why receivers are or are not notified of an alert.
 
+import { type HeartbeatStates, missingHeartbeatName } from '../../model/heartbeat.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
-import type { ApiDeps, ExplainedGroup, ExplainedIntegration, ExplainedSuppression } from '../api-deps.ts'
+import { matchAll } from '../../model/matchers/matcher.ts'
+import { formatDuration } from '../../model/time/duration.ts'
+import type { Instant } from '../../model/time/instant.ts'
+import type {
+  ApiDeps,
+  ExplainedFallback,
+  ExplainedGroup,
+  ExplainedIntegration,
+  ExplainedSuppression,
+} from '../api-deps.ts'
 import { otherMember, suppressionText } from './history-text.ts'
 import { isoTime } from './iso-time.ts'
 
@@ -18,15 +28,50 @@ export function groupSummary(context: ExplanationContext, group: ExplainedGroup)
   const [cause] = suppressions
   if (cause !== undefined) return `${route.receiver} is not notified: ${causeText(context, cause)}.`
   if (integrations.length === 0) return `${route.receiver} has no integrations, so nothing is sent.`
-  return integrations.map((integration) => integrationSummary(context, group, integration)).join(' ')
+  return [
+    ...integrations.map((integration) => integrationSummary(context, group, integration)),
+    ...group.fallbacks.flatMap((fallback) => fallbackSummary(context, fallback)),
+  ].join(' ')
+}
+
+function fallbackSummary(
+  { lastResult }: ExplanationContext,
+  { receiver, groupKey, dueAt, integrations }: ExplainedFallback,
+): readonly string[] {
+  if (dueAt !== undefined)
+    return [`Unless the notification is delivered by ${isoTime(dueAt)}, it goes to the fallback ${receiver}.`]
+  return integrations.flatMap(({ integration, lastNotified, digestAt }) => {
+    const name = `${integration.name}[${integration.index}] of the fallback ${receiver}`
+    const result = lastResult(groupKey, integration)
+    if (result !== undefined && result.result !== 'sent') return `${name} could not be notified: ${result.error}.`
+    if (digestAt !== undefined) return digestText(name, digestAt)
+    return lastNotified === undefined ? [] : `${name} was notified at ${isoTime(lastNotified)}.`
+  })
+}
+
+/** Says which heartbeats an alert counts as, or which missing heartbeat it reports. */
+export function heartbeatSummary(labels: LabelSet, { expected }: HeartbeatStates): readonly string[] {
+  const isReport = labels.get('alertname') === missingHeartbeatName
+  return expected
+    .filter(({ name, matchers }) => (isReport ? labels.get('heartbeat') === name : matchAll(matchers, labels)))
+    .map(({ name, expectEvery, lastReceived }) => {
+      const role = isReport ? 'Tocsin fires this alert in the absence of' : 'This alert counts as'
+      const last = lastReceived === undefined ? 'has never arrived' : `last arrived at ${isoTime(lastReceived)}`
+      return `${role} the heartbeat ${name}, which is expected every ${formatDuration(expectEvery)} and ${last}.`
+    })
+}
+
+function digestText(name: string, dueAt: Instant): string {
+  return `${name} had reached its rate limit, so the notification went into the digest due at ${isoTime(dueAt)}.`
 }
 
 function integrationSummary(
   { lastResult, awaitedMember }: ExplanationContext,
   { route, groupKey, nextFlush }: ExplainedGroup,
-  { integration, reason, lastNotified, isSentByOther, sender, nextRepeat, nextAttempt }: ExplainedIntegration,
+  { integration, reason, lastNotified, isSentByOther, sender, nextRepeat, nextAttempt, digestAt }: ExplainedIntegration,
 ): string {
   const name = `${integration.name}[${integration.index}] of ${route.receiver}`
+  if (digestAt !== undefined && reason === undefined) return digestText(name, digestAt)
   const result = lastResult(groupKey, integration)
   if (result !== undefined && result.result !== 'sent') {
     const next = nextAttempt ?? (result.result === 'failed' ? nextFlush : undefined)

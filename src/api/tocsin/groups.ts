@@ -144,11 +144,26 @@ function count(
 
 function integrationsByReceiver(deps: ApiDeps): (group: GroupView) => readonly WireIntegrationResult[] {
   const receivers = new Map(deps.config().receivers.map((receiver) => [receiver.name, receiver.integrations]))
+  const standIns = new Map(
+    deps
+      .config()
+      .receivers.map(({ name, fallback }) => [
+        name,
+        fallback && deps.deliveryState(name).fallbackSince !== undefined && { fallback: fallback.receiver },
+      ]),
+  )
   return ({ groupKey, receiver }) =>
     (receivers.get(receiver) ?? []).map(({ name, index }) => {
       const last = deps.lastResult(groupKey, { receiver, name, index })
       const awaits = deps.awaitedMember(groupKey, { receiver, name, index })
-      return { name, index, ...(last && { last: wireResult(last) }), ...(awaits !== undefined && { awaits }) }
+      const standIn = last?.result !== 'sent' && standIns.get(receiver)
+      return {
+        name,
+        index,
+        ...(last && { last: wireResult(last) }),
+        ...standIn,
+        ...(awaits !== undefined && { awaits }),
+      }
     })
 }
 

@@ -49,6 +49,10 @@ export interface WireHistoryEntry {
   readonly took?: number
   /** The member of the cluster whose turn it was to notify first. Absent if it was this instance's turn. */
   readonly insteadOf?: string
+  /** The fallback that has begun or ceased to stand in. */
+  readonly fallback?: string
+  /** Of a notification to a fallback: the receiver for which it was meant. */
+  readonly fallbackFor?: string
   /** The id of a silence. */
   readonly silence?: string
   readonly matchers?: readonly string[]

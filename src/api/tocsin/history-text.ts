@@ -6,7 +6,9 @@ import { type StoredEntry, sentByOther } from '../../history/history-entry.ts'
 export function historyText({ kind, receiver, integration, times, details = {} }: StoredEntry): string {
   const { reason, by = [], error, comment, createdBy, file, attempts, insteadOf, author, overrideReason } = details
   const override = overrideReason === undefined ? '' : `, overriding the silence policy (${overrideReason})`
-  const target = integration === undefined ? receiver : `${integration} of ${receiver}`
+  const { fallback = '', fallbackFor } = details
+  const name = integration === undefined ? receiver : `${integration} of ${receiver}`
+  const target = fallbackFor === undefined ? name : `${name} (the fallback for ${fallbackFor})`
   const why = error === undefined ? '' : `: ${error}`
   switch (kind) {
     case 'alert firing':
@@ -29,6 +31,14 @@ export function historyText({ kind, receiver, integration, times, details = {} }
         : `${target} was not notified again, because nothing had changed and the repeat interval had not elapsed.`
     case 'notification sent':
       return `${target} was notified: ${reason}.${insteadOf === undefined ? '' : ` It was the turn of ${otherMember(insteadOf)}, which had not notified.`}`
+    case 'notification held':
+      return `${target} had reached its rate limit, so the notification went into a digest.`
+    case 'notice queued':
+      return `Tocsin queued a notice for ${receiver}.`
+    case 'fallback started':
+      return `${fallback} began to stand in for ${receiver}, which had not accepted a notification in time.`
+    case 'fallback ended':
+      return `${fallback} stopped standing in for ${receiver}.`
     case 'attempt failed':
       return `${times === 1 ? 'An attempt' : `${times} attempts`} to notify ${target} failed and will be retried${why}`
     case 'notification failed':

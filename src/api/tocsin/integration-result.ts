@@ -1,6 +1,7 @@
 // The results of notifications, in the format of Tocsin's own API.
 
 import type { IntegrationRecord, NotificationResult } from '../../history/last-results.ts'
+import type { DeliveryPolicy, DeliveryState } from '../../model/delivery-policy.ts'
 import type { ApiDeps } from '../api-deps.ts'
 import { isoTime } from './iso-time.ts'
 import type { WireNotificationResult, WireReceiverRecord } from './schema.ts'
@@ -10,22 +11,38 @@ export function wireResult(last: NotificationResult): WireNotificationResult {
   const reason = last.reason === undefined ? {} : { reason: last.reason }
   if (last.result === 'sent') {
     const sender = last.sender === undefined ? {} : { sender: last.sender }
-    return { result: 'sent', at, ...reason, ...(last.isByOther && { isByOther: true }), ...sender }
+    const digest = last.digestAt === undefined ? {} : { digestAt: isoTime(last.digestAt) }
+    return { result: 'sent', at, ...reason, ...digest, ...(last.isByOther && { isByOther: true }), ...sender }
   }
   const { result, error, lastSent } = last
   return { result, at, ...reason, error, ...(lastSent === undefined ? {} : { lastSent: isoTime(lastSent) }) }
 }
 
 /** GET /api/tocsin/v1/receivers: the receivers in the order of the configuration. */
-export function receiverRecords(deps: Pick<ApiDeps, 'config' | 'integrationRecord'>): readonly WireReceiverRecord[] {
+export function receiverRecords(
+  deps: Pick<ApiDeps, 'config' | 'deliveryState' | 'integrationRecord'>,
+): readonly WireReceiverRecord[] {
   return deps.config().receivers.map((receiver) => ({
     name: receiver.name,
+    ...wirePolicy(receiver, deps.deliveryState(receiver.name)),
     integrations: receiver.integrations.map(({ name, index }) => ({
       name,
       index,
       ...wireRecord(deps.integrationRecord({ receiver: receiver.name, name, index })),
     })),
   }))
+}
+
+function wirePolicy(
+  { fallback, rateLimit }: DeliveryPolicy,
+  { fallbackSince, digest }: DeliveryState,
+): Pick<WireReceiverRecord, 'fallback' | 'rateLimit' | 'digest'> {
+  const activity = fallbackSince !== undefined && { activeSince: isoTime(fallbackSince) }
+  return {
+    ...(fallback && { fallback: { ...fallback, ...activity } }),
+    ...(rateLimit && { rateLimit }),
+    ...(digest && { digest: { ...digest, dueAt: isoTime(digest.dueAt) } }),
+  }
 }
 
 function wireRecord({

@@ -1,11 +1,14 @@
 // GET /api/tocsin/v1/operation: the state of the configuration, the cluster and the storage. /api/v2/status does not include this state.
 
+import type { HeartbeatStates } from '../../model/heartbeat.ts'
 import { type Duration, minute, second } from '../../model/time/instant.ts'
 import type { ApiDeps, ClusterView } from '../api-deps.ts'
 import { isoTime } from './iso-time.ts'
 import type { WireOperation } from './schema.ts'
 
-export function operationOf(deps: Pick<ApiDeps, 'clock' | 'cluster' | 'operation' | 'startedAt'>): WireOperation {
+export function operationOf(
+  deps: Pick<ApiDeps, 'clock' | 'cluster' | 'heartbeats' | 'operation' | 'startedAt'>,
+): WireOperation {
   const { directory, problem, loaded, refused, quarantined, quarantinedFiles, clockDifference } = deps.operation()
   const now = deps.clock.now()
   const cluster = deps.cluster()
@@ -18,6 +21,7 @@ export function operationOf(deps: Pick<ApiDeps, 'clock' | 'cluster' | 'operation
       ...(loaded === undefined ? {} : { loaded: { ...loaded, at: isoTime(loaded.at) } }),
       ...(refused === undefined ? {} : { refused: { ...refused, at: isoTime(refused.at) } }),
     },
+    ...wireHeartbeats(deps.heartbeats()),
     ...(cluster && { cluster: wireCluster(cluster) }),
     storage: {
       directory,
@@ -26,6 +30,23 @@ export function operationOf(deps: Pick<ApiDeps, 'clock' | 'cluster' | 'operation
       quarantinedFiles: quarantinedFiles.map((file) => ({ ...file, at: isoTime(file.at) })),
     },
   }
+}
+
+function wireHeartbeats({
+  expected,
+  outbound,
+}: HeartbeatStates): Pick<WireOperation, 'heartbeats' | 'outboundHeartbeat'> {
+  const heartbeats = expected.map(({ matchers, lastReceived, ...state }) => ({
+    ...state,
+    matchers: matchers.map(String),
+    ...(lastReceived !== undefined && { lastReceived: isoTime(lastReceived) }),
+  }))
+  const outboundHeartbeat = outbound && {
+    interval: outbound.interval,
+    ...(outbound.lastSent !== undefined && { lastSent: isoTime(outbound.lastSent) }),
+    ...(outbound.problem !== undefined && { problem: outbound.problem }),
+  }
+  return { ...(heartbeats.length > 0 && { heartbeats }), ...(outboundHeartbeat && { outboundHeartbeat }) }
 }
 
 /** A smaller difference between clocks is not reported. */

@@ -95,6 +95,8 @@ export interface WireIntegrationResult {
   readonly last?: WireNotificationResult
   /** The name of the cluster member whose turn it is to notify. Present while this instance waits for it. */
   readonly awaits?: string
+  /** The receiver that stands in while this integration fails. */
+  readonly fallback?: string
 }
 
 export type WireNotificationResult =
@@ -105,6 +107,8 @@ export type WireNotificationResult =
       readonly reason?: string
       /** Present when another member of the cluster has sent the notification. */
       readonly isByOther?: true
+      /** If the notification went into a digest: when that digest is due. */
+      readonly digestAt?: string
       /** The name of that member. Absent if it is not known, as for an Alertmanager. */
       readonly sender?: string
     }
@@ -122,6 +126,12 @@ export type WireNotificationResult =
 /** A receiver of GET /api/tocsin/v1/receivers, with the last success and the last failure of each integration since the server started. */
 export interface WireReceiverRecord {
   readonly name: string
+  /** `after` is in milliseconds. `activeSince` is present while the fallback stands in. */
+  readonly fallback?: { readonly receiver: string; readonly after: number; readonly activeSince?: string }
+  /** `per` is in milliseconds. */
+  readonly rateLimit?: { readonly notifications: number; readonly per: number }
+  /** Present while alerts wait for a digest. */
+  readonly digest?: { readonly alerts: number; readonly dueAt: string }
   readonly integrations: readonly {
     readonly name: string
     readonly index: number
@@ -207,6 +217,17 @@ export interface WireOperation {
    * posted alerts that it regards as firing, but that had already ended according to this server's clock.
    */
   readonly clockDifference?: number
+  /** The heartbeats that the server expects. Absent if there are none. */
+  readonly heartbeats?: readonly {
+    readonly name: string
+    readonly matchers: readonly string[]
+    /** In milliseconds. */
+    readonly expectEvery: number
+    readonly lastReceived?: string
+    readonly isMissing: boolean
+  }[]
+  /** The heartbeat that the server sends every `interval` milliseconds. `problem` says why the last one has failed or was withheld. */
+  readonly outboundHeartbeat?: { readonly interval: number; readonly lastSent?: string; readonly problem?: string }
   readonly config: {
     readonly loaded?: { readonly at: string; readonly file: string; readonly warnings: readonly string[] }
     /** Present when the last reload failed. `error` has one line for each problem, with its file, line and column. */
@@ -340,6 +361,8 @@ export interface WireExplainedGroup {
     /** Why the next flush will notify the integration. Absent if no notification is due. */
     readonly reason?: string
     readonly lastNotified?: string
+    /** If the last notification went into a digest: when that digest is due. */
+    readonly digestAt?: string
     /** The member of the cluster that sent the last notification. Absent if this instance sent it, or if the member is not known. */
     readonly sender?: string
     /** The member of the cluster whose turn it is to notify. Present while this instance waits for it. */

@@ -33,7 +33,15 @@ export function wireSuppression({
 
 /** @param awaited the member of the cluster that has to notify first */
 export function wireIntegration(
-  { integration: { name, index }, reason, lastNotified, sender, nextRepeat, nextAttempt }: ExplainedIntegration,
+  {
+    integration: { name, index },
+    reason,
+    lastNotified,
+    sender,
+    nextRepeat,
+    nextAttempt,
+    digestAt,
+  }: ExplainedIntegration,
   awaited: string | undefined,
 ): WireExplainedGroup['integrations'][number] {
   return {
@@ -41,6 +49,7 @@ export function wireIntegration(
     index,
     ...(reason !== undefined && { reason }),
     ...(lastNotified !== undefined && { lastNotified: isoTime(lastNotified) }),
+    ...(digestAt !== undefined && { digestAt: isoTime(digestAt) }),
     ...(sender !== undefined && { sender }),
     ...(awaited !== undefined && { awaits: awaited }),
     ...(nextRepeat !== undefined && { nextRepeat: isoTime(nextRepeat) }),

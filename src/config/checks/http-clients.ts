@@ -3,7 +3,6 @@
 
 import { createPrivateKey, X509Certificate } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
-import { walkRoutes } from '../../routing/route.ts'
 import type { Finding } from '../../schema/diagnostics.ts'
 import type { HttpClientConfig } from '../../schema/http-client/http-client.ts'
 import { jwtBearerGrant } from '../../schema/http-client/oauth2.ts'
@@ -12,11 +11,10 @@ import type { DecodedConfig } from '../config.ts'
 
 /** Finds invalid certificates, invalid keys and secret references in the receivers that routes use. */
 export async function checkHttpClients({ config, context }: DecodedConfig): Promise<readonly Finding[]> {
-  const used = new Set([...walkRoutes(config.route)].map(({ receiver }) => receiver))
   const checked = new Set<HttpClientConfig>()
   const problems: Finding[] = []
   for (const receiver of config.receivers) {
-    if (!used.has(receiver.name)) continue
+    if (!config.receiversInUse.has(receiver.name)) continue
     for (const integration of receiver.integrations) {
       // Every integration with an http_config has it in the property `httpConfig`.
       const http = (integration.config as { readonly httpConfig?: HttpClientConfig }).httpConfig

@@ -1,13 +1,11 @@
 // Finds receivers that no route uses.
 
-import { walkRoutes } from '../../routing/route.ts'
 import type { Finding } from '../../schema/diagnostics.ts'
 import type { CheckedConfig } from './config-check.ts'
 
 export function* checkReceiversInUse({ config, decoded, context }: CheckedConfig): Generator<Finding> {
-  const used = new Set([...walkRoutes(config.route)].map(({ receiver }) => receiver))
   for (const receiver of decoded.receivers) {
-    if (used.has(receiver.name)) continue
+    if (config.receiversInUse.has(receiver.name)) continue
     yield {
       range: context.positionOf(receiver, 'name').range,
       message: `no route uses the receiver "${receiver.name}"`,

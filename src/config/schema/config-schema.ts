@@ -1,10 +1,12 @@
 // The schema of the configuration file. Follows Config in Alertmanager's config/config.go.
 
 import { eventRecorderConfig } from '../../event-recorder/event-recorder-schema.ts'
+import { heartbeatConfig, outboundHeartbeatConfig } from '../../heartbeats/heartbeat-schema.ts'
 import { inhibitRuleConfig } from '../../inhibition/rule-schema.ts'
 import { routeConfig } from '../../routing/route-schema.ts'
 import { type Infer, member, optional } from '../../schema/field.ts'
 import { listOrEmpty } from '../../schema/fields/collection-fields.ts'
+import { listOfEntries } from '../../schema/fields/list-of-entries.ts'
 import { object } from '../../schema/fields/object.ts'
 import { relativePath } from '../../schema/fields/text-fields.ts'
 import { tracingConfig } from '../../tracing/tracing-schema.ts'
@@ -24,6 +26,14 @@ export const configFile = object('the configuration', {
     deprecated: 'use time_intervals',
   }),
   time_intervals: member(listOrEmpty(namedTimeIntervals), 'Named time intervals, to which routes refer.'),
+  heartbeats: member(
+    listOfEntries(heartbeatConfig),
+    'Alerts that must arrive regularly. Tocsin fires an alert while one does not. Alertmanager does not have this section.',
+  ),
+  outbound_heartbeat: member(
+    optional(outboundHeartbeatConfig),
+    'A URL that Tocsin requests regularly while it dispatches alerts. Alertmanager does not have this section.',
+  ),
   tracing: member(tracingConfig, 'Export of traces.'),
   event_recorder: member(eventRecorderConfig, 'Recording of events, which needs --enable-feature=event-recorder.'),
 })

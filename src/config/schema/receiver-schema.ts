@@ -6,17 +6,23 @@ import type { EntryConfig } from '../../integrations/entry-members.ts'
 import { withTrailingSlash } from '../../integrations/http/request-url.ts'
 import type { IntegrationConfig } from '../../integrations/integration.ts'
 import { integrations } from '../../integrations/registry.ts'
+import type { DeliveryPolicy } from '../../model/delivery-policy.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import type { DecodeContext } from '../../schema/decode-context.ts'
 import { type Field, type Member, member, optional } from '../../schema/field.ts'
 import { listOrEmpty, mapOf } from '../../schema/fields/collection-fields.ts'
 import { camelCase, object } from '../../schema/fields/object.ts'
 import { text } from '../../schema/fields/text-fields.ts'
+import {
+  checkFallbackAfter,
+  type DecodedDeliveryPolicy,
+  deliveryPolicyMembers,
+  deliveryPolicyOf,
+} from './delivery-policy-schema.ts'
 import type { GlobalConfig } from './global-schema.ts'
 
 /** A receiver whose integrations are ready to be built. */
-export interface ReceiverConfig {
-  readonly name: string
+export interface ReceiverConfig extends DeliveryPolicy {
   /** Always includes the label `name`. */
   readonly labels: LabelSet
   readonly integrations: readonly IntegrationConfig[]
@@ -43,13 +49,14 @@ function sectionMembers(): Record<string, Member<readonly unknown[]>> {
 const members = {
   name: member(text, 'Name, by which routes refer to it.', { always: true }),
   labels: member(mapOf(text), 'Labels, by which API clients can select receivers. `name` is always added.'),
+  ...deliveryPolicyMembers,
 }
 
 /**
  * A decoded receiver: its name, its labels, and one list for each kind of integration. The lists have their keys in
  * camel case, such as `webhookConfigs`.
  */
-export interface DecodedReceiver extends Readonly<Record<string, unknown>> {
+export interface DecodedReceiver extends DecodedDeliveryPolicy, Readonly<Record<string, unknown>> {
   readonly name: string
   readonly labels: ReadonlyMap<string, string>
 }
@@ -59,6 +66,7 @@ export const receiverField: Field<DecodedReceiver> = object<typeof members, Deco
   { ...members, ...sectionMembers() },
   {
     finish(value, report, context) {
+      checkFallbackAfter(value, report)
       const given = value.labels.get('name')
       if (value.name === '') report('name', 'this receiver has no name', 'Add name.')
       else if (given !== undefined && given !== value.name) {
@@ -98,7 +106,7 @@ export function inheritGlobals(
   globals: GlobalConfig,
   { context, inUse }: { readonly context: DecodeContext; readonly inUse: boolean },
 ): DecodedReceiver {
-  const filled: Record<string, unknown> = { ...receiver }
+  const filled: Record<string, unknown> = {}
   for (const [key, definition] of definitions) {
     const entries = sectionOf(receiver, key) as readonly (EntryConfig | undefined)[]
     if (entries.length === 0) continue
@@ -112,7 +120,7 @@ export function inheritGlobals(
       return definition.inherit === undefined ? config : definition.inherit(config, globals, report, inUse)
     })
   }
-  return { ...filled, name: receiver.name, labels: receiver.labels }
+  return { ...receiver, ...filled }
 }
 
 /**
@@ -156,5 +164,10 @@ export function receiverConfigOf(receiver: DecodedReceiver): ReceiverConfig {
       config,
     })),
   )
-  return { name: receiver.name, labels: LabelSet.fromEntries(receiver.labels), integrations: found }
+  return {
+    name: receiver.name,
+    labels: LabelSet.fromEntries(receiver.labels),
+    integrations: found,
+    ...deliveryPolicyOf(receiver),
+  }
 }

@@ -11,10 +11,11 @@ import type { Notification, NotificationReason } from '../../model/notification.
 import type { Instant } from '../../model/time/instant.ts'
 import type { NotificationLog } from '../../notification-log/notification-log.ts'
 import { DeliveryLoop, type DeliveryLoopOptions } from './delivery-loop.ts'
+import { digestTime } from './held-update.ts'
 import { findUpdate, notifiedAsFiring, senderOf } from './notification-update.ts'
 import { Sender } from './sender.ts'
 
-export interface DeliveriesOptions extends Pick<DeliveryLoopOptions, 'traceStage'> {
+export interface DeliveriesOptions extends Pick<DeliveryLoopOptions, 'traceStage' | 'hold'> {
   readonly clock: Clock
   readonly bus: EventBus
   /** Returns a number from 0 up to but not including 1, for the jitter of the back-off. */
@@ -33,6 +34,8 @@ export interface IntegrationPreview {
   readonly reason: NotificationReason | undefined
   /** When the integration was last notified of the group. */
   readonly lastNotified: Instant | undefined
+  /** If the last notification went into a digest: when that digest is due. */
+  readonly digestAt?: Instant | undefined
   /** Whether another member of the cluster sent the last notification. */
   readonly isSentByOther: boolean
   /** The name of that member. Absent if it is not known, as for an Alertmanager. */
@@ -95,7 +98,7 @@ export class Deliveries {
    * flush then tries again.
    */
   async notify(notification: Notification, group: GroupHandle): Promise<boolean> {
-    const senders = this.#senders.get(notification.receiver) ?? []
+    const senders = this.#sendersFor(notification)
     const [only, ...others] = senders
     // Fast path: most receivers have one integration, so there are no results to combine.
     if (only !== undefined && others.length === 0) return this.#loopFor(group, only.ref).notify(notification)
@@ -127,6 +130,7 @@ export class Deliveries {
         integration,
         reason: isSent ? update.reason : undefined,
         lastNotified: wasSent ? last.at : undefined,
+        digestAt: digestTime(last?.data),
         ...senderOf(last),
         nextAttempt: loops.find((loop) => isSameIntegration(loop.integration, integration))?.nextAttempt,
       }
@@ -173,14 +177,20 @@ export class Deliveries {
     await Promise.all(senders.map((sender) => sender.close()))
   }
 
+  /** A digest goes only to its own integration, unless a reload has removed that integration or a fallback stands in. */
+  #sendersFor({ receiver, digestOf }: Notification): readonly Sender[] {
+    const own = digestOf?.receiver === receiver ? this.#findSender(digestOf) : undefined
+    return own === undefined ? (this.#senders.get(receiver) ?? []) : [own]
+  }
+
   #loopFor(group: GroupHandle, integration: IntegrationRef): DeliveryLoop {
     const loops = this.#loops.get(group) ?? []
     const known = loops.find((loop) => isSameIntegration(loop.integration, integration))
     if (known !== undefined) return known
-    const { clock, bus, random, notificationLog: log, turns, traceStage } = this.#options
+    const { clock, bus, random, notificationLog: log, turns, traceStage, hold } = this.#options
     const findSender = (): Sender | undefined => this.#findSender(integration)
     const onIdle = (loop: DeliveryLoop): void => this.#forget(group, loop)
-    const loop = new DeliveryLoop({ clock, bus, random, log, integration, findSender, onIdle, turns, traceStage })
+    const loop = new DeliveryLoop({ clock, bus, random, log, integration, findSender, onIdle, turns, traceStage, hold })
     this.#loops.set(group, [...loops, loop])
     return loop
   }

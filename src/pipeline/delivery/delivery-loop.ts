@@ -7,7 +7,8 @@
 // - comparing: the loop compares the notification with the integration's entry in the notification log. If the
 //   integration has already been notified of everything, the loop settles the notification and goes back to idle. If
 //   there are alerts to send, the loop acquires a permit of the integration and goes to sending. If no permit is free,
-//   it goes to waiting. If there are no alerts to send but the log entry has to change, it goes to recording.
+//   it goes to waiting. If there are no alerts to send but the log entry has to change, it goes to recording. It does
+//   the same if a rate limit has put the alerts into a digest.
 // - awaiting its turn: in a cluster, other instances may notify before this one. When they have had their time,
 //   the loop compares again. By then, the notification log says whether one of them has notified.
 // - waiting: the loop waits for a permit of the integration. With the permit, it compares again and goes to sending.
@@ -36,6 +37,7 @@ import type { NotificationLog } from '../../notification-log/notification-log.ts
 import type { TraceStage } from '../stage.ts'
 import { Backoff } from './backoff.ts'
 import { DeliveryTurn } from './delivery-turn.ts'
+import { type HoldUpdate, withoutDigest } from './held-update.ts'
 import { findUpdate, isOutdatedBy, type NotificationUpdate, senderOf } from './notification-update.ts'
 import type { Sender } from './sender.ts'
 
@@ -60,6 +62,8 @@ export interface DeliveryLoopOptions {
   /** Decides which member of the cluster makes the next attempt. */
   readonly turns: Turns
   readonly traceStage?: TraceStage | undefined
+  /** Applies the receiver's rate limit. */
+  readonly hold?: HoldUpdate | undefined
   /** Called when the loop has become idle. An idle loop has no state worth keeping, so its owner can drop it. */
   readonly onIdle: (loop: DeliveryLoop) => void
 }
@@ -171,6 +175,12 @@ export class DeliveryLoop {
           await wait.done
           continue
         }
+        const held = this.#options.hold?.(update, update.pending.notification, this.integration)
+        if (held !== undefined) {
+          this.#state = { name: 'recording', current: update.pending }
+          await this.#record(update, await held)
+          continue
+        }
         this.#start(update.pending)
         if (update.alerts.length === 0) {
           await this.#record(update, update.previous)
@@ -274,7 +284,7 @@ export class DeliveryLoop {
       ...(insteadOf !== undefined && { insteadOf }),
       ...(result.payload && { payload: result.payload }),
     })
-    await this.#record(update, result.data ?? previous)
+    await this.#record(update, result.data ?? withoutDigest(previous))
   }
 
   async #handleFailure(pending: PendingNotification, failure: FailedAttempt, startedAt: Instant): Promise<void> {

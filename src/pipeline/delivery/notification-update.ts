@@ -52,7 +52,8 @@ export function findUpdate(
   const { alerts, repeatInterval, now } = notification
   const firing = alerts.filter((alert) => !isResolvedAt(alert, now))
   const resolved = firing.length === alerts.length ? [] : alerts.filter((alert) => isResolvedAt(alert, now))
-  const identities = identify(firing, resolved, fingerprintOf)
+  // Members exchange Alertmanager's hashes. Those of a notice cannot be computed later, because its alerts are not in the alert store.
+  const identities = identify(firing, resolved, notification.isNotice ? importedIdentity : fingerprintOf)
   // An entry that was imported from Alertmanager identifies alerts by Alertmanager's hashes.
   const compared = last !== undefined && isImported(last) ? identify(firing, resolved, importedIdentity) : identities
   const reason = notificationReason({ last: last && inOwnTime(last), ...compared, repeatInterval, sendResolved, now })

@@ -5,6 +5,7 @@ import type { CurrentItem } from '../../api/tocsin/simulation/simulation-workers
 import type { HistoryKind } from '../../history/history-entry.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { parseMatcher } from '../../model/matchers/matcher-parser.ts'
+import { digestName, isNoticeKey } from '../../model/notice.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { SimulatedSilence } from '../simulated-server.ts'
 import { type HistorySource, UnusableHistoryError } from './history-source.ts'
@@ -60,6 +61,8 @@ export async function readEntries(
   let oldest = Number.POSITIVE_INFINITY
   for await (const entry of history.entries({ kinds: [...inputKinds, ...otherKinds], from, to })) {
     onEntry()
+    // A replay does not repeat what has caused a notice.
+    if (isNoticeKey(entry.groupKey ?? '')) continue
     const compacted = compact(entry, labelSets)
     entries.push(compacted)
     oldest = Math.min(oldest, compacted.at)
@@ -97,6 +100,7 @@ export async function readEntries(
 function* inferAlerts(entries: readonly ReplayEntry[], known: ReadonlySet<string>): Generator<ReplayEntry> {
   const seen = new Set<LabelSet>()
   for (const entry of entries) {
+    if (entry.alerts.some((labels) => labels.get('alertname') === digestName)) continue
     for (const labels of entry.alerts) {
       if (
         !inputKinds.includes(entry.kind) &&

@@ -2,10 +2,12 @@
 // event bus. Gauges read the current state at each scrape.
 
 import type { EventBus } from '../../events/event-bus.ts'
+import type { HeartbeatState } from '../../model/heartbeat.ts'
 import { accessMetrics } from './access-metrics.ts'
 import { type AlertSources, alertMetrics } from './alert-metrics.ts'
 import { type ClusterSource, clusterMetrics } from './cluster-metrics.ts'
 import { configMetrics } from './config-metrics.ts'
+import { deliveryMetrics } from './delivery-metrics.ts'
 import { eventRecorderMetrics } from './event-recorder-metrics.ts'
 import { formatMetrics, type Metric } from './exposition.ts'
 import { type HistorySource, historyMetrics } from './history-metrics.ts'
@@ -25,6 +27,7 @@ export interface MetricsOptions {
   readonly eventRecorder?: (() => { readonly waiting: number }) | undefined
   /** Undefined when the history is off. */
   readonly history?: (() => HistorySource) | undefined
+  readonly heartbeats?: () => readonly HeartbeatState[]
   readonly features: {
     readonly receiverNameInMetrics: boolean
     readonly alertNamesInMetrics: boolean
@@ -62,6 +65,7 @@ export function createMetrics(options: MetricsOptions): Metrics {
       groupKeys: features.groupKeyInMetrics,
     }),
     notificationMetrics({ bus, sources, receiverName: features.receiverNameInMetrics }),
+    deliveryMetrics(bus, options.heartbeats),
     silenceMetrics(bus, sources),
     notificationLogMetrics(bus, sources),
     storageMetrics(bus, sources),

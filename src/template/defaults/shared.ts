@@ -1,8 +1,10 @@
 // The default templates that other default templates include. Users' templates can include them too.
 
+import { fallbackAnnotation } from '../../model/delivery-policy.ts'
 import { define } from './definition.ts'
 
 const subject =
+  `{{ with .CommonAnnotations }}{{ with .${fallbackAnnotation} }}[FALLBACK for {{ . }}] {{ end }}{{ end }}` +
   '[{{ toUpper .Status }}{{ if eq .Status "firing" }}:{{ len .Alerts.Firing }}{{ end }}] ' +
   '{{ join " " .GroupLabels.Values }} ' +
   '{{ if gt (len .CommonLabels) (len .GroupLabels) }}' +

@@ -16,7 +16,9 @@ const reasons = new Map([
 export function entryText(entry: Omit<WireHistoryEntry, 'id' | 'at' | 'alerts' | 'alertCount'>): string {
   const { receiver = '', integration, reason = '', by = [], times = 1, attempts = 1, insteadOf } = entry
   const { createdBy = '', comment = '', author, overrideReason, file = '' } = entry
-  const target = integration === undefined ? receiver : t`${integration} of ${receiver}`
+  const { fallback = '', fallbackFor } = entry
+  const name = integration === undefined ? receiver : t`${integration} of ${receiver}`
+  const target = fallbackFor === undefined ? name : t`${name} (the fallback for ${fallbackFor})`
   const error = entry.error === undefined ? '' : `: ${entry.error}`
   const override = overrideReason === undefined ? '' : t`, overriding the silence policy (${overrideReason})`
   switch (entry.kind) {
@@ -44,6 +46,14 @@ export function entryText(entry: Omit<WireHistoryEntry, 'id' | 'at' | 'alerts' |
         ? sent
         : t`${sent} It was the turn of ${memberText(insteadOf)}, which had not notified.`
     }
+    case 'notification held':
+      return t`${target} had reached its rate limit, so the notification went into a digest.`
+    case 'notice queued':
+      return t`Tocsin queued a notice for ${receiver}.`
+    case 'fallback started':
+      return t`${fallback} began to stand in for ${receiver}, which had not accepted a notification in time.`
+    case 'fallback ended':
+      return t`${fallback} stopped standing in for ${receiver}.`
     case 'attempt failed':
       return t`${plural(times, { one: 'An attempt', other: '# attempts' })} to notify ${target} failed and will be retried${error}`
     case 'notification failed':

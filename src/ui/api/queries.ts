@@ -193,9 +193,18 @@ export function useSharedViews() {
   return useResource<WireViews>('views', 'api/tocsin/v1/views')
 }
 
-function useResource<T>(name: QueryName, path: string) {
+const heartbeatPollInterval: Duration = 10 * second
+
+/** Like `useOperation`, but polls if the server has heartbeats, because the live updates do not report them. */
+export function useHeartbeats() {
+  const { data } = useOperation()
+  const hasHeartbeats = data?.heartbeats !== undefined || data?.outboundHeartbeat !== undefined
+  return useResource<WireOperation>('operation', 'api/tocsin/v1/operation', hasHeartbeats && heartbeatPollInterval)
+}
+
+function useResource<T>(name: QueryName, path: string, refetchInterval: Duration | false = false) {
   const { client } = useServices()
-  return useQuery({ queryKey: [name], queryFn: ({ signal }) => client.request<T>(path, { signal }) })
+  return useQuery({ queryKey: [name], queryFn: ({ signal }) => client.request<T>(path, { signal }), refetchInterval })
 }
 
 const silencePollInterval: Duration = 3 * second

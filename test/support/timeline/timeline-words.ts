@@ -111,6 +111,8 @@ export function config({ route = {}, receivers = [], ...rest }: ConfigParts = {}
 export interface ConfigParts {
   readonly route?: YamlObject
   readonly receivers?: readonly YamlObject[]
+  readonly heartbeats?: readonly YamlObject[]
+  readonly outbound_heartbeat?: YamlObject
   readonly global?: YamlObject
   readonly inhibit_rules?: readonly YamlObject[]
   readonly time_intervals?: readonly YamlObject[]

@@ -33,7 +33,7 @@ interface Parts {
 }
 
 /** Immutable: each method returns a new timeline. */
-class Timeline {
+export class Timeline {
   readonly #parts: Parts
 
   constructor(parts: Parts) {
@@ -66,6 +66,12 @@ class Timeline {
   async sends(...lines: readonly string[]): Promise<void> {
     const requests = await this.play()
     expect(requests.map((request) => `${spanOf(request.at)} ${describeRequest(request)}`)).toEqual(lines)
+  }
+
+  /** Like `sends`, but ignores the requests that have failed. */
+  async delivers(...lines: readonly string[]): Promise<void> {
+    const accepted = (await this.play()).filter(({ answer }) => answer === 200)
+    expect(accepted.map((request) => `${spanOf(Math.floor(request.at))} ${describeRequest(request)}`)).toEqual(lines)
   }
 
   /** Plays the timeline, and expects these entries of the history, oldest first: `30s notification sent: A (first notification)`. */

@@ -96,7 +96,8 @@ function LastFailure({ failure, isFailing }: LastFailureProps) {
   )
 }
 
-function Ago({ at }: { readonly at: string }) {
+/** How long ago something has happened. */
+export function Ago({ at }: { readonly at: string }) {
   return (
     <Trans>
       <Age at={at} /> ago

@@ -3,6 +3,8 @@
 import { t } from '@lingui/core/macro'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import { ConfigSection } from './config-section.tsx'
+import { DeliveryPoliciesSection } from './delivery-policies-section.tsx'
+import { HeartbeatsSection } from './heartbeats-section.tsx'
 import { Problems } from './problems.tsx'
 import { ReceiversSection } from './receivers-section.tsx'
 import { ServerSection } from './server-section.tsx'
@@ -14,6 +16,8 @@ export function StatusPage() {
       <PageTitle isHidden>{t`Status`}</PageTitle>
       <Problems />
       <ReceiversSection />
+      <DeliveryPoliciesSection />
+      <HeartbeatsSection />
       <ServerSection />
       <ConfigSection />
     </div>

@@ -8,7 +8,7 @@ import { integrationName } from '../../../alerts/integration-name.ts'
 import { LabelButtons } from '../../../alerts/label-buttons.tsx'
 import { severities } from '../../../alerts/severity.ts'
 import type { PickLabel } from '../../../components/labels/label-button.tsx'
-import { Age, Countdown } from '../../../components/time/times.tsx'
+import { Age, Countdown, ShortTime } from '../../../components/time/times.tsx'
 import { formatNumber } from '../../../i18n/formats.ts'
 import { severityNames } from '../../../i18n/terms.ts'
 import { StateBadge } from '../state-badge.tsx'
@@ -71,6 +71,7 @@ function NotificationStatus({ group }: { readonly group: WireGroup }) {
     .flatMap(({ last }) => (last?.result === 'sent' ? [last] : []))
     .sort((a, b) => Date.parse(a.at) - Date.parse(b.at))
     .at(-1)
+  const fallback = integrations.find((integration) => integration.fallback !== undefined)?.fallback
   const awaited = integrations.find(({ awaits }) => awaits !== undefined)?.awaits
   return (
     <span className={classes.status}>
@@ -81,11 +82,18 @@ function NotificationStatus({ group }: { readonly group: WireGroup }) {
       )}
       {lastSent !== undefined && (
         <span title={lastSent.isByOther ? senderText(lastSent.sender) : undefined}>
-          <Trans>
-            notified <Age at={lastSent.at} /> ago
-          </Trans>
+          {lastSent.digestAt === undefined ? (
+            <Trans>
+              notified <Age at={lastSent.at} /> ago
+            </Trans>
+          ) : (
+            <Trans>
+              in the digest of <ShortTime at={lastSent.digestAt} />
+            </Trans>
+          )}
         </span>
       )}
+      {fallback !== undefined && <strong>{t`${fallback} stands in`}</strong>}
       {awaited !== undefined && (
         <span
           className="quiet"

@@ -27,6 +27,10 @@ const kindsOfTopic: Readonly<Record<HistoryTopic, readonly HistoryKind[]>> = {
   alerts: ['alert firing', 'alert changed', 'alert resolved', 'alert expired'],
   notifications: [
     'notification sent',
+    'notification held',
+    'notice queued',
+    'fallback started',
+    'fallback ended',
     'notification unnecessary',
     'alerts suppressed',
     'attempt failed',

@@ -1,13 +1,13 @@
 // Renders the labels of routes, which may be templates.
 
-import type { Config } from '../config/config.ts'
-import type { MessageComposer } from '../integrations/composing/message-composer.ts'
+import type { Config } from '../../config/config.ts'
+import type { MessageComposer } from '../../integrations/composing/message-composer.ts'
 import {
   type RenderedRouteLabels,
   renderRouteLabels,
   type UnrenderedNotification,
-} from '../integrations/rendering/render-route-labels.ts'
-import { budgetFor } from '../integrations/rendering/renderers.ts'
+} from '../../integrations/rendering/render-route-labels.ts'
+import { budgetFor } from '../../integrations/rendering/renderers.ts'
 
 /** Returns a promise only if rendering the labels takes long. */
 export type RenderRouteLabels = (

@@ -1,0 +1,31 @@
+// Finds the places at which a configuration names receivers, and the receivers that can be notified.
+
+import type { RouteConfig } from '../routing/route-schema.ts'
+import type { ConfigFile } from './schema/config-schema.ts'
+
+/** The name of a receiver, as the value of `key` in the decoded object `owner`. An empty name refers to no receiver. */
+export interface ReceiverReference {
+  readonly name: string
+  readonly owner: object
+  readonly key: string
+}
+
+/** Returns all references to receivers, except for fallbacks. */
+export function* receiverReferences(file: ConfigFile): Generator<ReceiverReference> {
+  if (file.route !== undefined) yield* referencesOfRoute(file.route)
+}
+
+function* referencesOfRoute(route: RouteConfig): Generator<ReceiverReference> {
+  yield { name: route.receiver, owner: route, key: 'receiver' }
+  for (const child of route.routes) yield* referencesOfRoute(child)
+}
+
+/** Returns the names of the receivers that something refers to, and of their fallbacks. */
+export function receiversInUse(file: ConfigFile): ReadonlySet<string> {
+  const fallbacks = new Map(file.receivers.map(({ name, fallback }) => [name, fallback]))
+  const names = new Set(Array.from(receiverReferences(file), ({ name }) => name))
+  // The loop also visits the names that it adds.
+  for (const name of names) names.add(fallbacks.get(name) ?? '')
+  names.delete('')
+  return names
+}

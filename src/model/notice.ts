@@ -1,0 +1,24 @@
+// A notice: a message from Tocsin itself, such as a reminder.
+
+/** The receiver gets a notice as one notification with one firing alert. It cannot be suppressed, is not repeated, and never resolves. */
+export interface Notice {
+  /** Of all notices with the same id and receiver, a cluster sends only one within the retention of its notification log. */
+  readonly id: string
+  readonly receiver: string
+  /** Must include `alertname`. */
+  readonly labels: Readonly<Record<string, string>>
+  readonly annotations: Readonly<Record<string, string>>
+  /** What the alert links to below the external URL, such as `/#/silences`. */
+  readonly path?: string
+}
+
+/** Queues a notice. Resolves when the notice is on disk. Never rejects: if the write fails, the notice is sent all the same. */
+export type SendNotice = (notice: Notice) => Promise<void>
+
+/** The name of the first alert of a digest, which summarizes the others. */
+export const digestName = 'TocsinDigest'
+
+/** Whether a group key is that of a notice other than a digest. */
+export function isNoticeKey(groupKey: string): boolean {
+  return groupKey.startsWith('notice:{id=')
+}

@@ -1,0 +1,117 @@
+// Limits how many notifications an integration sends in a fixed window. The alerts of further notifications go into a digest, which the outbox
+// sends at the end of the window. Windows begin at multiples of their length, so the members of a cluster agree on them.
+
+import { hash } from 'node:crypto'
+import type { Clock } from '../../event-loop/clock.ts'
+import type { IntegrationRef } from '../../events/event.ts'
+import type { EventBus } from '../../events/event-bus.ts'
+import type { DeliveryPolicy, DeliveryState, RateLimit } from '../../model/delivery-policy.ts'
+import type { DeliveryData, Notification } from '../../model/notification.ts'
+import type { Instant } from '../../model/time/instant.ts'
+import type { RecordCollection } from '../../records/record-collection.ts'
+import type { RecordStore } from '../../records/record-store.ts'
+import type { Outbox } from '../outbox/outbox.ts'
+import { digestEnvelope, type Envelope } from '../outbox/outbox-entry.ts'
+import { hasOwnMessage, withDigest } from './held-update.ts'
+import type { NotificationUpdate } from './notification-update.ts'
+
+export interface RateLimitsOptions {
+  readonly clock: Clock
+  readonly bus: EventBus
+  readonly records: RecordStore
+  readonly outbox: Pick<Outbox, 'add' | 'has' | 'notices'>
+}
+
+/** A notification that counts towards the limit of a window. The group key of a window's digest identifies the window. */
+type CountedNotification = Pick<Envelope, 'groupKey' | 'dueAt'>
+
+/** The rate limits of all receivers. */
+export class RateLimits {
+  readonly #options: RateLimitsOptions
+  readonly #counted: RecordCollection<CountedNotification>
+  readonly #windows = new Map<string, { readonly end: Instant; count: number }>()
+  #limits: ReadonlyMap<string, RateLimit> = new Map()
+
+  constructor(options: RateLimitsOptions) {
+    this.#options = options
+    this.#counted = options.records.collection({ name: 'rate-limits', decode: decodeCounted })
+    for (const counted of this.#counted.values()) this.#count(counted)
+    this.#counted.subscribe(({ value, previous }) => {
+      if (value !== undefined && previous === undefined) this.#count(value)
+    })
+  }
+
+  /** Takes over the limits of a configuration. */
+  configure(policies: readonly DeliveryPolicy[]): void {
+    this.#limits = new Map(policies.flatMap(({ name, rateLimit }) => (rateLimit ? [[name, rateLimit]] : [])))
+  }
+
+  /** See `HoldUpdate`. */
+  hold(
+    update: NotificationUpdate,
+    notification: Notification,
+    integration: IntegrationRef,
+  ): Promise<DeliveryData> | undefined {
+    const { alerts, reason, lastNotified } = update
+    const limit = this.#limits.get(integration.receiver)
+    if (limit === undefined || alerts.length === 0 || notification.digestOf !== undefined) return undefined
+    const { clock, bus, outbox } = this.#options
+    const envelope = digestEnvelope(integration, (Math.floor(clock.now() / limit.per) + 1) * limit.per)
+    // A pager closes an incident only for a notification with the key of the group that has opened it.
+    if (
+      (hasOwnMessage(update) && reason === 'all alerts resolved') ||
+      this.#admit(`${notification.groupKey} ${lastNotified}`, envelope, limit)
+    ) {
+      // The digest arrives later, so it must not have older versions of these alerts.
+      void outbox.add(
+        envelope,
+        alerts.filter((alert) => outbox.has({ envelope, alert })),
+      )
+      return undefined
+    }
+    bus.emit({
+      type: 'notification held',
+      integration,
+      groupKey: notification.groupKey,
+      alerts,
+      reason,
+      until: envelope.dueAt,
+    })
+    return outbox.add(envelope, alerts).then(() => withDigest(update, envelope.dueAt))
+  }
+
+  /** Returns what waits for the digests of a receiver. If it has several, the number is that of the largest one. */
+  digestOf(receiver: string): DeliveryState['digest'] {
+    const digests = [...this.#options.outbox.notices].filter(({ envelope }) => envelope.digestOf?.receiver === receiver)
+    if (digests.length === 0) return undefined
+    return {
+      alerts: Math.max(...digests.map(({ alerts }) => alerts.size)),
+      dueAt: Math.min(...digests.map(({ envelope }) => envelope.dueAt)),
+    }
+  }
+
+  /** @param id the same for all attempts of a notification, whichever member makes them */
+  #admit(id: string, { groupKey, dueAt }: Envelope, limit: RateLimit): boolean {
+    const key = hash('sha256', groupKey + id, 'base64url')
+    if (this.#counted.get(key) !== undefined) return true
+    if ((this.#windows.get(groupKey)?.count ?? 0) >= limit.notifications) return false
+    void this.#counted.set(key, { groupKey, dueAt }, { expiresAt: dueAt })
+    return true
+  }
+
+  #count({ groupKey, dueAt }: CountedNotification): void {
+    const window = this.#windows.get(groupKey)
+    if (window !== undefined) {
+      window.count++
+      return
+    }
+    const now = this.#options.clock.now()
+    for (const [key, { end }] of this.#windows) if (end <= now) this.#windows.delete(key)
+    this.#windows.set(groupKey, { end: dueAt, count: 1 })
+  }
+}
+
+function decodeCounted(json: unknown): CountedNotification | undefined {
+  const { groupKey, dueAt } = json as Record<string, unknown> // For null, this throws, and the record is ignored.
+  return typeof groupKey === 'string' && typeof dueAt === 'number' ? { groupKey, dueAt } : undefined
+}

@@ -1,0 +1,181 @@
+// Keeps Tocsin's own notices, including digests, until they are delivered. Every member of a cluster has all of them, and passes them to its
+// delivery loops as a group does at a flush. The turns and the notification log then ensure that only one member sends each notice.
+
+import type { Turns } from '../../cluster/cluster.ts'
+import type { Clock, Timer } from '../../event-loop/clock.ts'
+import type { EventBus } from '../../events/event-bus.ts'
+import type { Alert } from '../../model/alert.ts'
+import type { Notice } from '../../model/notice.ts'
+import type { Duration, Instant } from '../../model/time/instant.ts'
+import type { RecordCollection, RecordWrite } from '../../records/record-collection.ts'
+import type { RecordStore } from '../../records/record-store.ts'
+import type { Deliveries } from '../delivery/deliveries.ts'
+import {
+  type Envelope,
+  noticeEntry,
+  noticeNotification,
+  type OutboxEntry,
+  outboxFormat,
+  retryInterval,
+} from './outbox-entry.ts'
+
+/** How many records are changed before the outbox waits for the disk, which lets the event loop serve others. */
+const batchSize = 200
+
+export interface OutboxOptions {
+  readonly clock: Clock
+  readonly bus: EventBus
+  readonly records: RecordStore
+  readonly turns: Pick<Turns, 'settling'>
+  readonly deliveries: Pick<Deliveries, 'notify' | 'preview' | 'release'>
+  readonly externalURL: () => string
+  /** How long a notice that cannot be delivered is retried. */
+  readonly retention: Duration
+}
+
+/** A notice that is not delivered yet. */
+export interface QueuedNotice {
+  readonly envelope: Envelope
+  /** The alerts by their fingerprints. */
+  readonly alerts: ReadonlyMap<string, Alert>
+}
+
+interface ScheduledNotice extends QueuedNotice {
+  readonly alerts: Map<string, Alert>
+  flushes: number
+  timer?: Timer
+}
+
+/** The notices that wait for their delivery. */
+export class Outbox {
+  readonly #options: OutboxOptions
+  readonly #entries: RecordCollection<OutboxEntry>
+  /** The entries by their group keys. */
+  readonly #notices = new Map<string, ScheduledNotice>()
+  /** Undefined before `start` and after `stop`. */
+  #receivers: ReadonlySet<string> | undefined
+
+  constructor(options: OutboxOptions) {
+    this.#options = options
+    this.#entries = options.records.collection(outboxFormat)
+    for (const entry of this.#entries.values()) this.#added(entry)
+    this.#entries.subscribe(({ value, previous }) => {
+      if (value !== undefined) this.#added(value)
+      else if (previous !== undefined) this.#removed(previous)
+    })
+  }
+
+  get notices(): Iterable<QueuedNotice> {
+    return this.#notices.values()
+  }
+
+  /** Begins to deliver to these receivers. A reload calls this again: it may have repaired a receiver, so what is due is retried at once. */
+  start(receivers: ReadonlySet<string>): void {
+    this.#receivers = receivers
+    for (const notice of this.#notices.values()) this.#schedule(notice, notice.envelope.dueAt)
+  }
+
+  /** Ends all retries. The notices stay on disk. */
+  stop(): void {
+    this.#receivers = undefined
+    for (const notice of this.#notices.values()) this.#release(notice)
+  }
+
+  /** See `SendNotice`. */
+  async send(notice: Notice): Promise<void> {
+    const { clock, bus, deliveries, externalURL } = this.#options
+    const circumstances = { now: clock.now(), externalURL: externalURL(), flush: 0 }
+    const { envelope, alert } = noticeEntry(notice, circumstances)
+    const previews = deliveries.preview(noticeNotification(envelope, [alert], circumstances), undefined)
+    if (this.#notices.has(envelope.groupKey) || previews.some(({ lastNotified }) => lastNotified !== undefined)) return
+    bus.emit({ type: 'notice queued', groupKey: envelope.groupKey, receiver: envelope.receiver, alert })
+    await this.add(envelope, [alert])
+  }
+
+  /** Adds alerts to a notice, or replaces their earlier versions. Resolves when they are on disk, or the write has failed. */
+  add(envelope: Envelope, alerts: readonly Alert[]): Promise<void> {
+    const expiresAt = envelope.dueAt + this.#options.retention
+    return inBatches(alerts, (alert) =>
+      this.#entries.set(keyOf({ envelope, alert }), { envelope, alert }, { expiresAt }),
+    )
+  }
+
+  /** Whether a notice contains any version of an alert. */
+  has(entry: OutboxEntry): boolean {
+    return this.#entries.get(keyOf(entry)) !== undefined
+  }
+
+  #added({ envelope, alert }: OutboxEntry): void {
+    let notice = this.#notices.get(envelope.groupKey)
+    if (notice === undefined) {
+      notice = { envelope, alerts: new Map(), flushes: 0 }
+      this.#notices.set(envelope.groupKey, notice)
+      this.#schedule(notice, envelope.dueAt)
+    }
+    notice.alerts.set(alert.labels.fingerprint, alert)
+  }
+
+  #removed({ envelope, alert }: OutboxEntry): void {
+    const notice = this.#notices.get(envelope.groupKey)
+    notice?.alerts.delete(alert.labels.fingerprint)
+    if (notice?.alerts.size !== 0) return
+    this.#notices.delete(envelope.groupKey)
+    this.#release(notice)
+  }
+
+  #release(notice: ScheduledNotice): void {
+    notice.timer?.cancel()
+    this.#options.deliveries.release(notice)
+    this.#options.bus.emit({ type: 'deliveries ended', groupKey: notice.envelope.groupKey })
+  }
+
+  #schedule(notice: ScheduledNotice, at: Instant): void {
+    notice.timer?.cancel()
+    if (this.#receivers === undefined || this.#notices.get(notice.envelope.groupKey) !== notice) return
+    notice.timer = this.#options.clock.at(at, () => void this.#flush(notice))
+  }
+
+  async #flush(notice: ScheduledNotice): Promise<void> {
+    const { clock, turns } = this.#options
+    const settling = turns.settling?.()
+    if (settling !== undefined) return settling.then(() => this.#schedule(notice, clock.now()))
+    this.#schedule(notice, clock.now() + retryInterval)
+    const alerts = [...notice.alerts.values()]
+    if (!(await this.#deliver(notice, alerts))) return
+    await inBatches(alerts, async (alert) => {
+      if (this.#receivers === undefined || notice.alerts.get(alert.labels.fingerprint) !== alert) return undefined
+      const entry = { envelope: notice.envelope, alert }
+      // The collection does not report the deletion of a record that has expired.
+      this.#removed(entry)
+      return this.#entries.delete(keyOf(entry))
+    })
+    // Alerts may have been added during the delivery.
+    this.#schedule(notice, clock.now())
+  }
+
+  /** Resolves with true if the alerts were delivered, or never will be. */
+  async #deliver(notice: ScheduledNotice, alerts: readonly Alert[]): Promise<boolean> {
+    const { clock, bus, deliveries, externalURL, retention } = this.#options
+    const { groupKey, receiver, dueAt } = notice.envelope
+    const now = clock.now()
+    const isExpired = now >= dueAt + retention
+    // Another member may already have a configuration with this receiver, so the notice is not dropped at once.
+    const isUnknown = !this.#receivers?.has(receiver)
+    if (isExpired || (isUnknown && now >= dueAt + retryInterval)) {
+      bus.emit({ type: 'notice dropped', groupKey, receiver, reason: isUnknown ? 'unknown receiver' : 'expired' })
+      return true
+    }
+    if (isUnknown) return false
+    const circumstances = { now, externalURL: externalURL(), flush: ++notice.flushes }
+    return deliveries.notify(noticeNotification(notice.envelope, alerts, circumstances), notice)
+  }
+}
+
+function keyOf({ envelope, alert }: OutboxEntry): string {
+  return `${envelope.groupKey}/${alert.labels.fingerprint}`
+}
+
+async function inBatches(alerts: readonly Alert[], write: (alert: Alert) => RecordWrite): Promise<void> {
+  for (let start = 0; start < alerts.length; start += batchSize)
+    await Promise.all(alerts.slice(start, start + batchSize).map(write))
+}

@@ -1,0 +1,156 @@
+// Receivers with a rate limit, and their digests.
+
+import { expect, test } from 'vitest'
+import { type Timeline, timeline } from '../support/timeline/timeline.ts'
+import {
+  alert,
+  config,
+  crash,
+  post,
+  receiver,
+  reload,
+  resolved,
+  restart,
+  silence,
+  webhook,
+  type YamlObject,
+} from '../support/timeline/timeline-words.ts'
+
+const lasting = (name: string, labels = {}) => alert(name, { labels, startsAt: 'now', endsAt: '+60d' })
+const route = { group_wait: '30s', group_interval: '1m', repeat_interval: '1h', group_by: ['alertname'] }
+const configOf = (a: YamlObject = {}) =>
+  config({ route, receivers: [{ ...webhook('a'), rate_limit: { notifications: 1, per: '10m' }, ...a }, webhook('b')] })
+/** A uses up the window that ends at 10m. */
+const exhausted = (text = configOf()) =>
+  timeline(text)
+    .at('0s', post(lasting('A')))
+    .until('25m')
+const holding = (text = configOf()) => exhausted(text).at('1m', post(lasting('B')))
+const first = '30s /a first notification: A'
+const digest = (at: string, alerts: string, to = '/a') => `${at} ${to} first notification: TocsinDigest ${alerts}`
+
+test.each<[string, Timeline, ...string[]]>([
+  ['there is no digest within the limit', exhausted(), first],
+  ['further groups are in one digest', holding().at('2m', post(lasting('C'))), first, digest('10m', 'B C')],
+  [
+    'the next window has the whole limit',
+    holding().at('10m', post(lasting('C'))),
+    first,
+    digest('10m', 'B'),
+    '10m30s /a first notification: C',
+  ],
+  [
+    'an alert that resolves before the digest is in it',
+    holding().at('3m', post(resolved('B'))),
+    first,
+    digest('10m', '-B'),
+  ],
+  [
+    'even with send_resolved: false',
+    holding(configOf(webhook('a', { send_resolved: false }))).at('3m', post(resolved('B'))),
+    first,
+    digest('10m', 'B'),
+  ],
+  [
+    'a flapping alert is in it once',
+    holding()
+      .at('3m', post(resolved('B')))
+      .at('5m', post(lasting('B'))),
+    first,
+    digest('10m', 'B'),
+  ],
+  ['silenced alerts are not', holding().at('0s', silence('s', 'alertname="B"')), first],
+  [
+    'the end of a group that had its own message is never held',
+    exhausted().at('2m', post(resolved('A'))),
+    first,
+    '2m30s /a all alerts resolved: -A',
+  ],
+  [
+    'and the digest does not contradict it',
+    exhausted()
+      .at('1m', post(lasting('A', { instance: '2' })))
+      .at('2m', post(resolved('A'), resolved(alert('A', { labels: { instance: '2' } })))),
+    first,
+    '2m30s /a all alerts resolved: -A@2 -A',
+    digest('10m', '-A@2 -A'),
+  ],
+  [
+    'repeats count',
+    holding().until('75m'),
+    first,
+    digest('10m', 'B'),
+    '1h1m30s /a repeat interval elapsed: A',
+    digest('1h10m', 'B'),
+  ],
+  [
+    'retries do not count',
+    exhausted()
+      .at('0s', receiver('/a', { answers: 403 }))
+      .at('3m', receiver('/a', { answers: 200 })),
+    '3m30s /a first notification: A',
+  ],
+  [
+    'each integration has its own digest',
+    holding(configOf(webhook('a', {}, { path: '/chat' }))),
+    first,
+    '30s /chat first notification: A',
+    digest('10m', 'B'),
+    digest('10m', 'B', '/chat'),
+  ],
+  ['the count survives a crash', holding().at('45s', crash()), first, digest('10m', 'B')],
+  [
+    'the digest survives a crash and a restart',
+    holding()
+      .at('3m', post(resolved('B')))
+      .at('5m', crash())
+      .at('6m', restart()),
+    first,
+    digest('10m', '-B'),
+  ],
+  ['a crash does not repeat it', holding().at('11m', crash()), first, digest('10m', 'B')],
+  [
+    'it is sent after a reload has removed the limit',
+    holding().at('2m', reload(config({ route })), post(lasting('C'))),
+    first,
+    '2m30s /a first notification: C',
+    digest('10m', 'B'),
+  ],
+  [
+    'a refused digest is sent again',
+    holding()
+      .at('9m', receiver('/a', { answers: 403 }))
+      .at('11m', receiver('/a', { answers: 200 })),
+    first,
+    digest('15m', 'B'),
+  ],
+  ['being held is no reason for a fallback', holding(configOf({ fallback: 'b' })), first, digest('10m', 'B')],
+  [
+    'a digest that fails goes to the fallback',
+    holding(configOf({ fallback: 'b' })).at('9m', receiver('/a', { answers: 500 })),
+    first,
+    digest('12m', 'B', '/b'),
+  ],
+])('%s', (_, played, ...lines) => played.delivers(...lines))
+
+test('no alert of a storm is lost', async () => {
+  const storm = Array.from({ length: 450 }, (_, index) =>
+    lasting(index < 400 ? 'Down' : `Other${index}`, { instance: `${index}` }),
+  )
+  const requests = await exhausted()
+    .at('1m', post(...storm))
+    .play()
+  expect(requests.map(({ payload }) => payload.alerts.length)).toEqual([1, 451])
+  expect(requests[1]?.payload.alerts[0]?.annotations).toEqual({
+    summary: 'Alerts that the rate limit of a has held back: 450 firing, 0 resolved',
+    description: expect.stringMatching(/^Down \(400\), Other\d+ \(1\), .*, …$/),
+  })
+})
+
+test('the explanation and the history name the digest', async () => {
+  const { summary, history } = await holding().until('2m').explains('labels=alertname="B"')
+  expect(summary).toContain(
+    'had reached its rate limit, so the notification went into the digest due at 2026-01-05T12:10:00',
+  )
+  expect(history.map(({ kind }) => kind)).toEqual(['notification held', 'alert firing'])
+})

@@ -1,7 +1,9 @@
 // The dependencies of the API: stores, functions of the alerting engine, and command line options. Each part of the API has an interface
 // with only the dependencies that it uses.
 
+import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
+import type { DeadLetterStore } from '../dead-letters/dead-letter-store.ts'
 import type { Clock } from '../event-loop/clock.ts'
 import type { FairScheduler } from '../event-loop/fair-scheduler.ts'
 import type { SlowMatches } from '../event-loop/slow-matches.ts'
@@ -26,7 +28,7 @@ import type { SilenceStore } from '../silences/silence-store.ts'
 import type { HttpObserver } from '../telemetry/metrics/http-metrics.ts'
 import type { LiveFeed } from './live/live-feed.ts'
 import type { TraceRequest } from './plugins/traced-requests.ts'
-import type { WireViews } from './tocsin/schema.ts'
+import type { WireReceiverTest, WireTestAttempt, WireViews } from './tocsin/schema.ts'
 import type { Simulator } from './tocsin/simulation/simulator.ts'
 import type { MatcherTexts, ParsedMatcherTexts } from './v2/parse-matcher-texts.ts'
 
@@ -38,6 +40,10 @@ export interface ApiDeps extends AlertSources, ManagementDeps, HistorySources {
   readonly observer?: HttpObserver
   /** Traces requests. Absent in tests that need no traces. */
   readonly traceRequest?: TraceRequest
+  readonly acknowledgements: Pick<AcknowledgementStore, 'find' | 'list' | 'acknowledge' | 'end'>
+  readonly deadLetters: Pick<DeadLetterStore, 'get' | 'list' | 'resend' | 'discard'>
+  /** Sends a sample alert through a receiver. Resolves with no attempts if it has no such integration. */
+  testReceiver(test: WireReceiverTest): Promise<readonly WireTestAttempt[]>
   /** The views of the Alerts page that everyone sees. */
   views(): WireViews
   /** Runs the job `parseMatcherTexts` in a worker thread. */
@@ -127,6 +133,8 @@ export interface ExplainedIntegration {
   readonly lastNotified: Instant | undefined
   /** If the last notification went into a digest: when that digest is due. */
   readonly digestAt?: Instant | undefined
+  /** Whether the notification is not repeated, because all firing alerts of the group are acknowledged. */
+  readonly isAcknowledged: boolean
   /** Whether another member of the cluster sent the last notification. */
   readonly isSentByOther: boolean
   /** The name of that member. Absent if it is not known, as for an Alertmanager. */

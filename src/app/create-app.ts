@@ -17,7 +17,6 @@ import { sharedRecords } from '../cluster/tables/shared-records.ts'
 import { sharedSilences } from '../cluster/tables/shared-silences.ts'
 import type { Config } from '../config/config.ts'
 import { configLoader } from '../config/load-config.ts'
-import { type AlertStateContext, countAlertStates, countAlertStatesByGroup } from '../dispatch/count-alert-states.ts'
 import { GroupTimers } from '../dispatch/group-timers.ts'
 import { runWithinBudget } from '../event-loop/chunked.ts'
 import { every, withTimeout } from '../event-loop/clock.ts'
@@ -44,8 +43,10 @@ import { createMetrics } from '../telemetry/metrics/create-metrics.ts'
 import { readBuildInfo } from '../version.ts'
 import type { WorkerJobs } from '../worker.ts'
 import { clusterView, groupViews, latestResult } from './api-sources.ts'
+import { createActions } from './create-actions.ts'
 import { Engine } from './engine.ts'
 import { joinCluster } from './join-cluster.ts'
+import { metricSources } from './metric-sources.ts'
 import { type Options, resolveExternalURL } from './options.ts'
 import { PastConfigs } from './past-configs.ts'
 import type { Ports } from './ports.ts'
@@ -105,12 +106,6 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   // The metrics are created first, so that they count every event. The functions that return their values use parts that are created later.
   // This is safe, because these functions are only called when the metrics are read.
   const scheduler = new FairScheduler(clock)
-  const alertStates = (): AlertStateContext => ({
-    isSuppressed: (labels, now) =>
-      silences.silencedBy(labels, now).length > 0 || engine.inhibitedBy(labels, now).length > 0,
-    now: clock.now(),
-    budget: scheduler.startJob(),
-  })
   const metrics = createMetrics({
     bus,
     build,
@@ -121,19 +116,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     history: recorder && (() => recorder),
     heartbeats: () => heartbeats.states.expected,
     eventRecorder: options.features.eventRecorder ? () => ({ waiting: eventRecorder?.waiting ?? 0 }) : undefined,
-    sources: {
-      alertsByState: () => countAlertStates(engine.groups(), alertStates()),
-      alertsByGroup: () => countAlertStatesByGroup(engine.groups(), alertStates()),
-      groups: () => [...engine.groups()].length,
-      silencesByState: () => ({
-        active: silences.count('active'),
-        pending: silences.count('pending'),
-        expired: silences.count('expired'),
-      }),
-      notificationLogSize: () => notificationLog.size,
-      quarantinedFiles: () => storage.quarantinedFiles(),
-      pendingNotifications: () => engine.pendingNotifications,
-    },
+    sources: metricSources(() => ({ clock, scheduler, engine, storage, silences, notificationLog, ...actions })),
   })
   opened.defer(() => metrics.close())
   const lastResults = opened.use(new LastResults({ clock, bus }))
@@ -178,6 +161,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     void silences.gc()
     void notificationLog.gc()
     void records.gc()
+    actions.acknowledgements.gc()
   })
   opened.defer(() => maintenance.cancel())
 
@@ -186,6 +170,8 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   let externalURL = options.web.externalURL
   const alerts = opened.use(new AlertStore({ clock, bus, storage, ...options.alerts }))
   const groupTimers = opened.use(new GroupTimers({ clock, storage }))
+  const stores = { clock, bus, records, alerts, notificationLog }
+  const actions = createActions(options, ports, { ...stores, engine: () => engine, externalURL: () => externalURL })
   const labelsOf = (fingerprint: string): LabelSet | undefined => alerts.find(fingerprint)?.labels
   const onInvalidConfig = (error: unknown): void =>
     logger.error('The web configuration file is invalid', { err: error })
@@ -241,6 +227,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     traceFlush: (notification, notify) => tracing.traceFlush(notification, notify),
     traceAttempt: (delivery, integration) => tracing.traceAttempt(delivery, integration),
     turns: cluster.turns,
+    isAcknowledged: (notification): boolean => actions.acknowledgements.covers(notification),
     retention: options.retention,
     startAt: startedAt + options.dispatch.startDelay,
     configFile: options.configFile,
@@ -322,6 +309,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     computeSlowMatches: (labelSets) => engine.computeSlowMatches(labelSets),
     inhibitedBy: (labels, now) => engine.inhibitedBy(labels, now),
     explain: (labels, now) => engine.explain(labels, now),
+    ...actions,
     routePast: async (labels, at) => pastConfigs?.route(labels, at),
     inhibitionVersionAt: (now) => engine.inhibitionVersionAt(now),
     metrics: () => metrics.expose(),

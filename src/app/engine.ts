@@ -29,6 +29,7 @@ import type { NotificationLog } from '../notification-log/notification-log.ts'
 import { Deliveries, type DeliveriesOptions } from '../pipeline/delivery/deliveries.ts'
 import { Fallbacks } from '../pipeline/delivery/fallbacks.ts'
 import { RateLimits } from '../pipeline/delivery/rate-limits.ts'
+import type { Redelivery } from '../pipeline/delivery/redeliver.ts'
 import { Outbox } from '../pipeline/outbox/outbox.ts'
 import { Pipeline } from '../pipeline/pipeline.ts'
 import { mutedByTimes } from '../pipeline/time-intervals.ts'
@@ -44,7 +45,9 @@ import { type RenderRouteLabels, routeLabelRenderer } from './generation/route-l
 /** Interval between removals of resolved alerts from the inhibitor. */
 const inhibitorGcInterval: Duration = 15 * minute
 
-export interface EngineOptions extends Pick<DeliveriesOptions, 'turns' | 'traceStage'>, ReceiverOptions {
+export interface EngineOptions
+  extends Pick<DeliveriesOptions, 'turns' | 'traceStage' | 'isAcknowledged'>,
+    ReceiverOptions {
   readonly bus: EventBus
   readonly random: () => number
   /** Begins the span in which this number of alerts is routed. Returns undefined if nothing is traced. */
@@ -185,6 +188,11 @@ export class Engine {
     const { config: rules, ...sources } = this.#generation
     const alert = this.#options.alerts.get(labels.fingerprint)
     return explainAlert(alert ?? hypotheticalAlert(labels, now), { ...sources, fallbacks: this.#fallbacks, rules, now })
+  }
+
+  /** See `Deliveries.redeliver`. */
+  redeliver(redelivery: Redelivery): Promise<string | undefined> {
+    return this.#deliveries.redeliver(redelivery)
   }
 
   /** The names of the time intervals that mute a route at `now`. */

@@ -78,7 +78,7 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
     integrations: integrations.map((integration) => ({
       ...integration,
       nextRepeat:
-        nextFlush === undefined || integration.lastNotified === undefined
+        nextFlush === undefined || integration.lastNotified === undefined || integration.isAcknowledged
           ? undefined
           : nextRepeat(integration.lastNotified, { ...route, nextFlush }),
     })),

@@ -9,6 +9,7 @@ import type { HistoryFile } from '../history/history-entry.ts'
 import { Regexp } from '../model/matchers/regexp.ts'
 import type { Duration } from '../model/time/instant.ts'
 import { describeBuild, readBuildInfo } from '../version.ts'
+import { readAllowedHost } from './options/allowed-host.ts'
 import { CommandLineError, readValues, type Scanned, scanCommandLine } from './options/command-line.ts'
 import { resolveExternalURL, routePrefix } from './options/external-url.ts'
 import { type Features, readFeatures } from './options/features.ts'
@@ -32,6 +33,8 @@ export interface Options {
   readonly storageSync: 'always' | 'interval'
   readonly retention: Duration
   readonly maintenanceInterval: Duration
+  /** The internal addresses, subnets and host names to which tests of receivers may connect. */
+  readonly receiverTestAllow: readonly string[]
   /** The file of the alert history. Undefined if Tocsin records no history. */
   readonly history: (HistoryFile & { readonly hasPayloads: boolean }) | undefined
   readonly silences: { readonly maxSilences: number; readonly maxSilenceSizeBytes: number; readonly log: boolean }
@@ -160,6 +163,7 @@ function readOptions(scanned: Scanned, environment: Environment): Options {
     storageSync: flags['storage.sync'],
     retention: flags['data.retention'],
     maintenanceInterval: flags['data.maintenance-interval'],
+    receiverTestAllow: withFlagName('receiver-test.allow', () => flags['receiver-test.allow'].map(readAllowedHost)),
     history: readHistoryOptions(flags),
     silences: {
       maxSilences: Math.max(flags['silences.max-silences'], 0),

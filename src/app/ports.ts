@@ -12,6 +12,7 @@ import { HttpNetwork } from '../integrations/http-client/http-network.ts'
 import { SystemAuthorities, usesSystemAuthorities } from '../integrations/http-client/system-authorities.ts'
 import type { MailTransport } from '../integrations/mail.ts'
 import type { Network } from '../integrations/network.ts'
+import { restrictedTransports, type Transports } from '../integrations/receiver-test/restricted-transports.ts'
 import { SmtpTransport } from '../integrations/smtp/smtp-transport.ts'
 import { packageFile, workerFile } from '../package-files.ts'
 import { openSqliteStorage, type SqliteStorageOptions } from '../storage/sqlite/sqlite-storage.ts'
@@ -25,6 +26,8 @@ export interface Ports {
   readonly clock: Clock
   readonly network: Network
   readonly mail: MailTransport
+  /** Returns the clients for one test of a receiver. Absent if `network` and `mail` make no real connections. */
+  readonly openRestrictedTransports?: (allowed: readonly string[]) => Transports
   readonly openStorage: (options: SqliteStorageOptions) => Promise<Storage>
   /** Opens the history, or creates it at the first write. */
   readonly openHistory: (file: HistoryFile) => HistoryStore
@@ -56,6 +59,7 @@ export function systemPorts({ clock, logSink }: { clock: Clock; logSink: LogSink
     clock,
     network: new HttpNetwork({ clock, lookup, authorities, version }),
     mail: new SmtpTransport({ clock, lookup, authorities }),
+    openRestrictedTransports: (allowed) => restrictedTransports(allowed, { clock, lookup, authorities, version }),
     openStorage: openSqliteStorage,
     openHistory: (file) =>
       new HistoryThread({

@@ -1,6 +1,9 @@
-// All commands that talk to a server or read its files: those of amtool, and `explain`, `test` and `simulate`, which amtool does not have.
+// All commands that talk to a server or read its files: those of amtool, and Tocsin's own.
 
 import { type Command, defineGroup } from './command.ts'
+import { ack } from './commands/actions/ack.ts'
+import { deadLetter } from './commands/actions/dead-letter.ts'
+import { receiver } from './commands/actions/receiver.ts'
 import { alertAdd } from './commands/alert-add.ts'
 import { alertQuery } from './commands/alert-query.ts'
 import { checkConfig } from './commands/check-config.ts'
@@ -26,6 +29,9 @@ export const commandTree: readonly Command[] = [
     commands: [silenceQuery, silenceAdd, silenceUpdate, silenceExpire, silenceImport],
   }),
   explain,
+  ack,
+  deadLetter,
+  receiver,
   checkConfig,
   test,
   simulate,

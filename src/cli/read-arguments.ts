@@ -1,5 +1,6 @@
 // Parses what several commands accept: matchers, pairs of names and values, and times. Follows amtool, and accepts relative times too.
 
+import { userInfo } from 'node:os'
 import { CommandLineError } from '../app/options/command-line.ts'
 import { readFeatures } from '../app/options/features.ts'
 import { readDuration } from '../app/options/flag-kinds.ts'
@@ -75,5 +76,14 @@ export function orCommandLineError<T>(parse: () => T): T {
     return parse()
   } catch (error) {
     throw new CommandLineError(error instanceof Error ? error.message : String(error))
+  }
+}
+
+/** Returns the name of the user who runs this process. Containers often run as a user without a name, for which amtool sends ''. */
+export function userName(): string {
+  try {
+    return userInfo().username
+  } catch {
+    return ''
   }
 }

@@ -4,10 +4,8 @@ import type { WireExplanation, WireHistory } from '../api/tocsin/schema.ts'
 import type { WireAlert } from '../api/v2/schema.ts'
 import { CommandLineError } from '../app/options/command-line.ts'
 import { formatMatchers, type Matcher } from '../model/matchers/matcher.ts'
+import type { AlertSelection } from './alert-selection.ts'
 import type { ApiClient, Parameters } from './client/api-client.ts'
-
-/** An existing alert, or all alerts that match. */
-export type AlertSelection = { readonly fingerprint: string } | { readonly matchers: readonly Matcher[] }
 
 export interface ExplanationRequest {
   readonly api: ApiClient

@@ -6,6 +6,7 @@ import type { LabelSet } from '../model/labels/label-set.ts'
 import type { FailureReason, IntegrationRef, Notification, NotificationReason } from '../model/notification.ts'
 import type { Silence } from '../model/silence.ts'
 import type { Duration, Instant } from '../model/time/instant.ts'
+import type { ActionEvent } from './action-event.ts'
 import type { DeliveryEvent } from './delivery-event.ts'
 
 export type { IntegrationRef }
@@ -41,6 +42,7 @@ export type TocsinEvent =
   | { readonly type: 'alerts received'; readonly firing: number; readonly resolved: number; readonly apiVersion: 'v2' }
   | { readonly type: 'alert invalid'; readonly apiVersion: 'v2'; readonly reason: string }
   | DeliveryEvent
+  | ActionEvent
   | { readonly type: 'alert limited'; readonly alertname: string }
   | {
       readonly type: 'alert changed'
@@ -72,6 +74,8 @@ export type TocsinEvent =
       readonly alerts: readonly { readonly fingerprint: Fingerprint; readonly by: readonly string[] }[]
       /** The integration that would have sent the duplicate. Set only for the reason `duplicate`: the others apply to all integrations. */
       readonly integration?: IntegrationRef
+      /** True if the duplicate is not repeated at all, because all of its firing alerts are acknowledged. */
+      readonly isAcknowledged?: boolean
       /** True if the duplicate is one of a notification that another member of the cluster has sent. */
       readonly isSentByOther?: boolean
       /** The name of that member. Absent if it is not known, as for an Alertmanager. */
@@ -114,6 +118,8 @@ export type TocsinEvent =
       readonly error: string
       /** The error of the last attempt. */
       readonly lastError: string
+      /** What was to be sent, and why. Present only if the integration has refused it, so that it is not retried. */
+      readonly refused?: { readonly notification: Notification; readonly reason: NotificationReason }
       readonly attempts: number
       /** Returns what the last attempt sent, without secrets. Absent if it sent nothing. */
       readonly payload?: () => string

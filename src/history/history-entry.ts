@@ -13,6 +13,9 @@ export const historyKinds = [
   'alert resolved',
   /** The alert ended because no client resent it. */
   'alert expired',
+  'alert acknowledged',
+  /** An acknowledgement was removed, or its alert has resolved. */
+  'acknowledgement ended',
   'group opened',
   'group closed',
   /** A silence, an inhibition rule or a time interval has suppressed alerts of a notification. */
@@ -25,6 +28,9 @@ export const historyKinds = [
   'notice queued',
   'fallback started',
   'fallback ended',
+  'dead letter resent',
+  'dead letter discarded',
+  'receiver tested',
   /** An attempt has failed, and is retried. */
   'attempt failed',
   /** Tocsin has given up a notification. The next flush of the group tries again. */

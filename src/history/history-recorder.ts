@@ -18,6 +18,7 @@ import {
   type TextPairs,
 } from './history-entry.ts'
 import { type BuildEntry, HistoryQueue, type QueuedEntry } from './history-queue.ts'
+import { recordActions } from './record-actions.ts'
 
 /**
  * For this long, further changes of an alert's annotations only extend the entry of the first one. An annotation that contains a measured value
@@ -87,6 +88,7 @@ export class HistoryRecorder implements AsyncDisposable {
       bus.on('resolved alerts removed', ({ alerts }) => {
         for (const alert of alerts) this.#recordExpiry(alert)
       }),
+      ...recordActions(bus, (kind, fields) => this.#record(kind, fields)),
       bus.on('group opened', ({ groupKey, receiver }) => this.#record('group opened', { groupKey, receiver })),
       bus.on('group closed', ({ groupKey }) => {
         this.#lastOfGroups.delete(groupKey)
@@ -232,13 +234,15 @@ export class HistoryRecorder implements AsyncDisposable {
     notification,
     alerts,
     integration,
+    isAcknowledged,
     isSentByOther,
     sender,
   }: EventOf<'notification stopped'>): void {
     if (reason === 'duplicate') {
       const fingerprints = alerts.map(({ fingerprint }) => fingerprint)
       const by = sender === undefined ? [] : [sender]
-      const details = isSentByOther === true ? { details: { reason: sentByOther, by } } : {}
+      const byOther = isSentByOther === true ? { details: { reason: sentByOther, by } } : {}
+      const details = isAcknowledged === true ? { details: { reason: 'acknowledged', by: [] } } : byOther
       this.#recordFlush(notification, { kind: 'notification unnecessary', integration, fingerprints, ...details })
       return
     }

@@ -90,6 +90,15 @@ export class NotificationLog implements AsyncDisposable {
     await this.#flush()
   }
 
+  /** Keeps an entry from expiring although its notification is not repeated. Without it, the group would seem new. */
+  retain(key: string): void {
+    const entry = this.#entries.get(key)
+    const now = this.#clock.now()
+    if (entry === undefined || entry.expiresAt > now + this.#retention / 2) return
+    this.#entries.set({ ...entry, expiresAt: now + this.#retention })
+    this.#listener(key)
+  }
+
   entries(): Iterable<LogEntry> {
     return this.#entries.values()
   }

@@ -56,6 +56,11 @@ export class RecordCollection<T> {
     return this.#records.size === 0
   }
 
+  /** The number of records, counted as for `isEmpty`. */
+  get size(): number {
+    return this.#records.size
+  }
+
   get(key: string): T | undefined {
     const record = this.#records.get(key)
     return record !== undefined && record.validUntil > this.#options.clock.now() ? record.value : undefined

@@ -69,7 +69,7 @@ describe('the page', () => {
     const texts = (await rows.allInnerTexts()).map((text) => text.replace(/\s+/g, ' '))
     expect(texts).toEqual([
       expect.stringMatching(/^broken webhook failing none \d+ s ago.*ECONNREFUSED/),
-      expect.stringMatching(/^works webhook \d+ s ago none History$/),
+      expect.stringMatching(/^works webhook \d+ s ago none History Test$/),
       expect.stringMatching(/^none no integrations/),
     ])
     expect(opened.complaints).toEqual([])

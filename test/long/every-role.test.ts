@@ -27,6 +27,8 @@ const readable = /^\/(?:groups|identity|receivers|routes|operation|views|history
 function allowedUsers(method: string, { path, known }: (typeof routes)[number]): readonly string[] | 'anyone' {
   const withRole = users.slice(1)
   if (!known.includes(method) || path === '/-/logout') return withRole
+  if (path === `${tocsinRoot}/acknowledgements`) return method === 'GET' ? withRole : ['silencer', 'admin']
+  if (path === `${tocsinRoot}/dead-letters` && method === 'GET') return withRole
   if (path in loginRoutes) return 'anyone'
   if (path.startsWith(tocsinRoot) && !readable.test(path.slice(tocsinRoot.length))) return ['admin']
   if (method === 'GET' || method === 'HEAD') return withRole

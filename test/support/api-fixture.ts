@@ -1,5 +1,6 @@
 // A server with real stores and a minimal engine, for tests of the API alone. Groups are computed from the routes at each request.
 
+import { AcknowledgementStore } from '../../src/acknowledgements/acknowledgement-store.ts'
 import { AlertStore } from '../../src/alerts/alert-store.ts'
 import type { ApiConfig, ApiDeps, ApiOptions, GroupView } from '../../src/api/api-deps.ts'
 import { LiveFeed } from '../../src/api/live/live-feed.ts'
@@ -15,6 +16,7 @@ import type { Alert } from '../../src/model/alert.ts'
 import { LabelSet } from '../../src/model/labels/label-set.ts'
 import { Matcher } from '../../src/model/matchers/matcher.ts'
 import { hour, minute } from '../../src/model/time/instant.ts'
+import { RecordStore } from '../../src/records/record-store.ts'
 import { groupLabelsFor, indexRoutes, matchRoutes, type Route } from '../../src/routing/route.ts'
 import { traceRoutes } from '../../src/routing/trace-routes.ts'
 import { SilenceStore } from '../../src/silences/silence-store.ts'
@@ -73,6 +75,7 @@ export function apiFixture(given: ApiFixtureOptions = {}): ApiFixture {
     retention: 120 * hour,
     mode: options.matcherMode,
   })
+  const records = new RecordStore({ clock, storage })
   const config = given.config ?? fixtureConfig()
   const identities = new Map<string, object>()
   const deps: ApiDeps = {
@@ -89,6 +92,14 @@ export function apiFixture(given: ApiFixtureOptions = {}): ApiFixture {
     parseMatcherTexts: async (input) => parseMatcherTexts(input),
     inhibitedBy: (labels) => inhibitors(labels, alerts),
     explain: (labels) => ({ routes: traceRoutes(config.route, labels), groups: [] }),
+    acknowledgements: new AcknowledgementStore({ clock, bus, records, alerts, announce: async () => {} }),
+    deadLetters: {
+      get: () => undefined,
+      list: () => [],
+      resend: async () => undefined,
+      discard: async () => undefined,
+    },
+    testReceiver: async () => [],
     routePast: async () => undefined,
     inhibitionVersionAt: () => alerts.version,
     metrics: async () => ({

@@ -41,18 +41,24 @@ export interface PageFixtureOptions {
   readonly prefix?: string
   /** The content of the file of --web.views-file. */
   readonly views?: string
+  readonly flags?: readonly string[]
 }
 
-export async function pageFixture({ configuration, prefix, views }: PageFixtureOptions): Promise<PageFixture> {
+export async function pageFixture({
+  configuration,
+  prefix,
+  views,
+  flags = [],
+}: PageFixtureOptions): Promise<PageFixture> {
   await using opened = new AsyncDisposableStack()
   const scratch = opened.use(await scratchDirectory())
   const configFile = await scratch.write('alertmanager.yml', configuration)
-  const flags = views === undefined ? [] : [`--web.views-file=${await scratch.write('views.yml', views)}`]
+  const viewFlags = views === undefined ? [] : [`--web.views-file=${await scratch.write('views.yml', views)}`]
   const router = opened.use(
     await startRouter('tocsin', {
       configFile,
       directory: scratch.path,
-      flags,
+      flags: [...flags, ...viewFlags],
       ...(prefix === undefined ? {} : { prefix }),
     }),
   )

@@ -44,6 +44,8 @@ const requirements: Readonly<Record<string, Readonly<Record<string, Requirement>
   '/api/tocsin/v1/groups': read,
   '/api/tocsin/v1/identity': read,
   '/api/tocsin/v1/receivers': read,
+  '/api/tocsin/v1/acknowledgements': { ...read, POST: 'silence', DELETE: 'silence' },
+  '/api/tocsin/v1/dead-letters': read,
   '/api/tocsin/v1/routes': read,
   '/api/tocsin/v1/operation': read,
   '/api/tocsin/v1/views': read,

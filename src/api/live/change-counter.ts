@@ -12,6 +12,9 @@ const maxSilenceIds = 50
 export const liveEvents = [
   'alert changed',
   'alert removed',
+  'alert acknowledged',
+  'acknowledgement ended',
+  'dead letters changed',
   'silence set',
   'silence expired',
   'silence removed',
@@ -36,6 +39,7 @@ type AlertChange = 'fired' | 'resolved' | 'changed'
 
 export class ChangeCounter {
   #alerts = { fired: 0, resolved: 0, changed: 0 }
+  #actions: Pick<WireChange, 'acknowledgements' | 'deadLetters'> = {}
   #silenceIds = new Set<string>()
   #groups = 0
   #notifications = { sent: 0, failed: 0 }
@@ -53,6 +57,13 @@ export class ChangeCounter {
         this.#alerts[change]++
         return true
       }
+      case 'alert acknowledged':
+      case 'acknowledgement ended':
+        this.#actions = { ...this.#actions, acknowledgements: true }
+        return true
+      case 'dead letters changed':
+        this.#actions = { ...this.#actions, deadLetters: true }
+        return true
       case 'alert removed':
         this.#alerts.resolved++
         return true
@@ -103,6 +114,7 @@ export class ChangeCounter {
   /** Returns the message without its field `now`, and resets all counts. */
   take(): Omit<WireChange, 'now'> {
     const alerts = this.#alerts
+    const actions = this.#actions
     const ids = this.#silenceIds
     const groups = this.#groups
     const notifications = this.#notifications
@@ -110,6 +122,7 @@ export class ChangeCounter {
     const config = this.#config
     const hasClusterChanged = this.#hasClusterChanged
     this.#alerts = { fired: 0, resolved: 0, changed: 0 }
+    this.#actions = {}
     this.#silenceIds = new Set()
     this.#groups = 0
     this.#notifications = { sent: 0, failed: 0 }
@@ -118,6 +131,7 @@ export class ChangeCounter {
     this.#hasClusterChanged = false
     return {
       ...(alerts.fired + alerts.resolved + alerts.changed > 0 ? { alerts } : {}),
+      ...actions,
       ...(ids.size > 0 ? { silences: { count: ids.size, ids: ids.size > maxSilenceIds ? [] : [...ids] } } : {}),
       ...(groups > 0 ? { groups } : {}),
       ...(hasNotifications ? { notifications } : {}),

@@ -8,6 +8,7 @@ import { parseTimestamp } from '../../model/time/timestamp.ts'
 import type { ApiDeps, ExplainedGroup } from '../api-deps.ts'
 import type { Query } from '../query.ts'
 import { errorResponse, type Parsed } from '../response/api-response.ts'
+import { explainActions } from './actions/explain-actions.ts'
 import { explainPast } from './explain-past.ts'
 import { type ExplanationContext, groupSummary, heartbeatSummary } from './explanation-text.ts'
 import { wireEntry } from './history.ts'
@@ -21,6 +22,8 @@ type ExplainDeps = Pick<
   | 'explain'
   | 'routePast'
   | 'alerts'
+  | 'acknowledgements'
+  | 'deadLetters'
   | 'silences'
   | 'history'
   | 'lastResult'
@@ -109,13 +112,19 @@ async function explainSubject(deps: ExplainDeps, { labels, at }: Subject): Promi
   const context: ExplanationContext = { ...deps, file: config?.file, labelsOf: (id) => alerts.get(id)?.labels }
   const explained = groups.map((group) => wireGroup(context, group))
   const isKnown = alerts.get(fingerprint) !== undefined
-  const summaries = [...explained.map(({ summary }) => summary), ...heartbeatSummary(labels, deps.heartbeats())]
+  const { sentences, ...actions } = explainActions(deps, { labels, at: time })
+  const summaries = [
+    ...explained.map(({ summary }) => summary),
+    ...heartbeatSummary(labels, deps.heartbeats()),
+    ...sentences,
+  ]
   return {
     ...common,
     ...(config && { config: { file: config.file, loadedAt: isoTime(config.at) } }),
     summary: [...(isKnown ? [] : ['There is no such alert. If there was one:']), ...summaries].join(' '),
     routes: wireTrace(routes),
     groups: explained,
+    ...actions,
   }
 }
 

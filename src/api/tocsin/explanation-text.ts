@@ -68,7 +68,17 @@ function digestText(name: string, dueAt: Instant): string {
 function integrationSummary(
   { lastResult, awaitedMember }: ExplanationContext,
   { route, groupKey, nextFlush }: ExplainedGroup,
-  { integration, reason, lastNotified, isSentByOther, sender, nextRepeat, nextAttempt, digestAt }: ExplainedIntegration,
+  {
+    integration,
+    reason,
+    lastNotified,
+    isSentByOther,
+    sender,
+    nextRepeat,
+    nextAttempt,
+    digestAt,
+    isAcknowledged,
+  }: ExplainedIntegration,
 ): string {
   const name = `${integration.name}[${integration.index}] of ${route.receiver}`
   if (digestAt !== undefined && reason === undefined) return digestText(name, digestAt)
@@ -85,6 +95,8 @@ function integrationSummary(
   if (reason !== undefined) return `${name} will be notified ${next}: ${reason}.`
   if (lastNotified === undefined) return `${name} has nothing to be notified of.`
   const by = isSentByOther ? ` by ${otherMember(sender)}` : ''
+  if (isAcknowledged)
+    return `${name} was notified at ${isoTime(lastNotified)}${by}. This is not repeated while all firing alerts of the group are acknowledged.`
   const repeat =
     nextRepeat === undefined ? '' : ` If nothing changes, it will be notified again at ${isoTime(nextRepeat)}.`
   return `${name} was notified at ${isoTime(lastNotified)}${by}.${repeat}`

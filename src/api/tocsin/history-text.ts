@@ -1,6 +1,6 @@
 // Says what an entry of the history means, in one sentence. The command line and explanations show these sentences.
 
-import { type StoredEntry, sentByOther } from '../../history/history-entry.ts'
+import { type HistoryDetails, type StoredEntry, sentByOther } from '../../history/history-entry.ts'
 
 /** Returns a sentence in the past tense, such as `webhook[0] of team was notified: first notification.` */
 export function historyText({ kind, receiver, integration, times, details = {} }: StoredEntry): string {
@@ -8,6 +8,7 @@ export function historyText({ kind, receiver, integration, times, details = {} }
   const override = overrideReason === undefined ? '' : `, overriding the silence policy (${overrideReason})`
   const { fallback = '', fallbackFor } = details
   const name = integration === undefined ? receiver : `${integration} of ${receiver}`
+  const someone = author ?? 'Someone'
   const target = fallbackFor === undefined ? name : `${name} (the fallback for ${fallbackFor})`
   const why = error === undefined ? '' : `: ${error}`
   switch (kind) {
@@ -19,6 +20,20 @@ export function historyText({ kind, receiver, integration, times, details = {} }
       return 'The alert resolved.'
     case 'alert expired':
       return 'The alert ended, because no client sent it again.'
+    case 'alert acknowledged':
+      return acknowledgedText(details)
+    case 'acknowledgement ended':
+      return author === undefined
+        ? `The acknowledgement by ${createdBy} ended.`
+        : `${author} removed the acknowledgement by ${createdBy}.`
+    case 'dead letter resent':
+      return `${someone} asked to send a dead letter to ${target} again.`
+    case 'dead letter discarded':
+      return `${someone} discarded a dead letter for ${target}.`
+    case 'receiver tested':
+      return why === ''
+        ? `${someone} tested ${target} successfully.`
+        : `${someone} tested ${target}, which failed${why}`
     case 'group opened':
       return `A group for ${receiver} was opened.`
     case 'group closed':
@@ -26,6 +41,8 @@ export function historyText({ kind, receiver, integration, times, details = {} }
     case 'alerts suppressed':
       return `${receiver} was not notified: ${suppressionText(reason, by)}.`
     case 'notification unnecessary':
+      if (reason === 'acknowledged')
+        return `${target} was not notified again, because all firing alerts were acknowledged.`
       return reason === sentByOther
         ? `${target} was not notified, because ${otherMember(by[0])} had sent the notification.`
         : `${target} was not notified again, because nothing had changed and the repeat interval had not elapsed.`
@@ -57,6 +74,11 @@ export function historyText({ kind, receiver, integration, times, details = {} }
     default:
       return kind satisfies never
   }
+}
+
+/** Says who has acknowledged an alert, until when, and with which note. */
+export function acknowledgedText({ createdBy, comment, endsAt }: HistoryDetails): string {
+  return `${createdBy} acknowledged the alert${endsAt === undefined ? '' : ` until ${endsAt}`}${comment ? `: ${comment}` : '.'}`
 }
 
 /** @param name undefined if it is not known */

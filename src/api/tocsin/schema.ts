@@ -2,9 +2,11 @@
 // may add fields, but never change the meaning of existing fields. Times are in RFC 3339 format.
 
 import type { WireAlert, WireMatcher } from '../v2/schema.ts'
+import type { WireAcknowledgement, WireDeadLetter } from './actions/schema.ts'
 import type { WireHistoryEntry } from './history-schema.ts'
 import type { WireAlertWindow, WireGroupWindow } from './window/window-schema.ts'
 
+export type * from './actions/schema.ts'
 export type * from './history-schema.ts'
 export type * from './views-schema.ts'
 export type * from './window/window-schema.ts'
@@ -295,6 +297,10 @@ export interface WireChange {
     /** The ids of the changed silences; empty when more than 50 silences have changed. */
     readonly ids: readonly string[]
   }
+  /** Present when an acknowledgement was made or has ended early. */
+  readonly acknowledgements?: true
+  /** Present when the dead letters have changed. */
+  readonly deadLetters?: true
   /** How many groups were opened, flushed or closed. */
   readonly groups?: number
   readonly notifications?: { readonly sent: number; readonly failed: number }
@@ -317,6 +323,10 @@ export interface WireExplanation {
   readonly routes?: WireRouteTrace
   /** The groups that the alert belongs to, or would open. For a time in the past, those that it belonged to while it was firing. */
   readonly groups: readonly WireExplainedGroup[]
+  /** Present if the alert is acknowledged. For a time in the past, `history` has this. */
+  readonly acknowledgement?: WireAcknowledgement
+  /** The dead letters that contain the alert. Absent if there are none, and for a time in the past. */
+  readonly deadLetters?: readonly WireDeadLetter[]
   /** How often the alert began to fire in the hour before `at`. Absent if that was less than three times. */
   readonly flapping?: number
   /** What has happened to the alert until the time `at`, newest first. */

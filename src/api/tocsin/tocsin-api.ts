@@ -15,6 +15,7 @@ import { problemResponse } from '../response/api-response.ts'
 import { claimResponse, isAborted, sendApiResponse } from '../response/send-response.ts'
 import { SharedResponses } from '../response/shared-responses.ts'
 import { tocsinRoot, tocsinRoutes } from '../routes.ts'
+import { actionRoutes } from './actions/action-routes.ts'
 import { explain } from './explain.ts'
 import { groupsJson, maxComplete } from './groups.ts'
 import { historyIsOff, historyLines, historyPage, historySummary, parseHistoryQuery, sentPayload } from './history.ts'
@@ -57,6 +58,7 @@ export const tocsinApi: FastifyPluginCallback<{ readonly context: ApiContext }> 
     },
     '/identity': (request, reply) => sendValue(request, reply, wireIdentity(request.caller)),
     '/receivers': (request, reply) => sendValue(request, reply, receiverRecords(deps)),
+    ...actionRoutes(deps),
     '/routes': (request, reply) => sendValue(request, reply, routeTree(deps)),
     '/operation': (request, reply) => sendValue(request, reply, operationOf(deps)),
     '/views': (request, reply) => sendValue(request, reply, deps.views()),

@@ -126,6 +126,10 @@ export const serverFlags = {
     default: '',
     help: 'Path to a file with views of the Alerts page for everyone. It is loaded again when it changes. (Tocsin only)',
   }),
+  'receiver-test.allow': texts({
+    placeholder: 'ADDRESS',
+    help: 'Internal IP address, subnet or host name to which tests of receivers may connect. Repeatable. (Tocsin only)',
+  }),
   'web.ui-path': text({
     default: '',
     hidden: true,

@@ -1,13 +1,12 @@
 // `explain`: says why the receivers of alerts are or are not notified. A running server answers the question.
 
-import { CommandLineError } from '../../app/options/command-line.ts'
 import { text } from '../../app/options/flag-kinds.ts'
-import { type MatcherMode, parseMatchers } from '../../model/matchers/matcher-parser.ts'
+import { readAlertSelection } from '../alert-selection.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { explanationReport } from '../explanation-report.ts'
-import { matcherMode, orCommandLineError, readTime, withAlertName } from '../read-arguments.ts'
-import { type AlertSelection, requestExplanations } from '../request-explanations.ts'
+import { matcherMode, readTime } from '../read-arguments.ts'
+import { requestExplanations } from '../request-explanations.ts'
 
 export const explain = defineCommand({
   name: 'explain',
@@ -25,7 +24,7 @@ If no alert has these labels, the answer says what would happen to such an alert
     }),
   },
   run: async ({ flags, operands, io }) => {
-    const alerts = readSelection(operands, matcherMode(flags))
+    const alerts = readAlertSelection(operands, { mode: matcherMode(flags), command: 'explain' })
     const at = readTime(flags.at)
     await using api = await connect({ flags, io })
     const explanations = await requestExplanations({ api, alerts, at })
@@ -37,14 +36,3 @@ If no alert has these labels, the answer says what would happen to such an alert
     return 0
   },
 })
-
-function readSelection(operands: readonly string[], mode: MatcherMode): AlertSelection {
-  const [first, ...rest] = operands
-  if (first === undefined) {
-    throw new CommandLineError('expected a fingerprint or matchers, such as: tocsin explain alertname=DiskFull')
-  }
-  if (rest.length === 0 && /^[0-9a-f]{16}$/.test(first)) return { fingerprint: first }
-  return {
-    matchers: withAlertName(operands, mode).flatMap((text) => orCommandLineError(() => parseMatchers(text, mode))),
-  }
-}

@@ -1,6 +1,5 @@
 // `silence add`: creates a silence.
 
-import { userInfo } from 'node:os'
 import type { WireMatcher, WirePostableSilence } from '../../api/v2/schema.ts'
 import { CommandLineError } from '../../app/options/command-line.ts'
 import { text, texts, toggle } from '../../app/options/flag-kinds.ts'
@@ -9,7 +8,7 @@ import type { Matcher } from '../../model/matchers/matcher.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { jsonLine } from '../output/output-format.ts'
-import { matcherMode, readMatcher, readPairs, readTime, wireTime, withAlertName } from '../read-arguments.ts'
+import { matcherMode, readMatcher, readPairs, readTime, userName, wireTime, withAlertName } from '../read-arguments.ts'
 import { endOfSilence } from '../silence-period.ts'
 
 export const silenceAdd = defineCommand({
@@ -55,13 +54,4 @@ export const silenceAdd = defineCommand({
 
 function toWire({ name, value, type }: Matcher): WireMatcher {
   return { name, value, isRegex: type.endsWith('~'), isEqual: type.startsWith('=') }
-}
-
-/** Returns the name of the user who runs this process. Containers often run as a user without a name, for which amtool sends ''. */
-function userName(): string {
-  try {
-    return userInfo().username
-  } catch {
-    return ''
-  }
 }

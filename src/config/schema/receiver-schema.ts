@@ -11,6 +11,7 @@ import { LabelSet } from '../../model/labels/label-set.ts'
 import type { DecodeContext } from '../../schema/decode-context.ts'
 import { type Field, type Member, member, optional } from '../../schema/field.ts'
 import { listOrEmpty, mapOf } from '../../schema/fields/collection-fields.ts'
+import { boolean } from '../../schema/fields/number-fields.ts'
 import { camelCase, object } from '../../schema/fields/object.ts'
 import { text } from '../../schema/fields/text-fields.ts'
 import {
@@ -26,6 +27,8 @@ export interface ReceiverConfig extends DeliveryPolicy {
   /** Always includes the label `name`. */
   readonly labels: LabelSet
   readonly integrations: readonly IntegrationConfig[]
+  /** Whether the receiver gets a notice when its alerts are acknowledged. */
+  readonly sendAcknowledged: boolean
 }
 
 /** The integrations by their key, in the order in which Alertmanager prints them. */
@@ -50,6 +53,10 @@ const members = {
   name: member(text, 'Name, by which routes refer to it.', { always: true }),
   labels: member(mapOf(text), 'Labels, by which API clients can select receivers. `name` is always added.'),
   ...deliveryPolicyMembers,
+  send_acknowledged: member(
+    boolean,
+    'Whether to notify when someone acknowledges alerts of this receiver. (Tocsin only)',
+  ),
 }
 
 /**
@@ -169,5 +176,6 @@ export function receiverConfigOf(receiver: DecodedReceiver): ReceiverConfig {
     labels: LabelSet.fromEntries(receiver.labels),
     integrations: found,
     ...deliveryPolicyOf(receiver),
+    sendAcknowledged: receiver.sendAcknowledged === true,
   }
 }

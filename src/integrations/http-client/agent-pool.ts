@@ -17,6 +17,9 @@ interface ProxiedAgent {
   readonly proxy: ProxyServer | undefined
 }
 
+/** Rejects if a request may not go to a host, or through the proxy with this host name. */
+export type CheckRoute = (host: string, proxy: string | undefined) => Promise<void>
+
 export class AgentPool {
   readonly #clock: Clock
   readonly #authorities: SystemAuthorities
@@ -24,6 +27,7 @@ export class AgentPool {
   readonly #http2: boolean
   readonly #lookup: LookupFunction | undefined
   readonly #chooseProxy: ChooseProxy
+  readonly #checkRoute: CheckRoute | undefined
   readonly #proxyConnectHeader: readonly string[]
   readonly #agents = new Map<ProxyServer | undefined, Agent>()
   /** The certificates with which the current agents were opened. */
@@ -38,6 +42,7 @@ export class AgentPool {
     readonly http2: boolean
     readonly lookup: LookupFunction | undefined
     readonly chooseProxy: ChooseProxy
+    readonly checkRoute: CheckRoute | undefined
     /** Headers for CONNECT, as a flat list of names and values. */
     readonly proxyConnectHeader: readonly string[]
   }) {
@@ -46,6 +51,7 @@ export class AgentPool {
     this.#tls = options.tls
     this.#http2 = options.http2
     this.#lookup = options.lookup
+    this.#checkRoute = options.checkRoute
     this.#chooseProxy = options.chooseProxy
     this.#proxyConnectHeader = options.proxyConnectHeader
   }
@@ -56,6 +62,7 @@ export class AgentPool {
    */
   async agentFor(target: Target): Promise<ProxiedAgent> {
     const proxy = this.#chooseProxy(target)
+    if (this.#checkRoute !== undefined) await this.#checkRoute(target.hostname, proxy?.hostname)
     const isEncrypted = target.protocol === 'https:' || proxy?.kind === 'https'
     if (isEncrypted && usesSystemAuthorities(this.#tls)) await this.#authorities.install()
     const material = await readTlsMaterial(this.#tls)

@@ -12,7 +12,7 @@ import { errorMessage } from '../error-message.ts'
 import type { HttpFailure, HttpRequest, HttpRequestOptions, HttpResponse, Network } from '../network.ts'
 import { secretsOfUrl } from '../secrets/find-secrets.ts'
 import { redact, redacted } from '../secrets/redact.ts'
-import { AgentPool } from './agent-pool.ts'
+import { AgentPool, type CheckRoute } from './agent-pool.ts'
 import { HttpClient } from './http-client.ts'
 import { TokenSource } from './oauth2/token-source.ts'
 import { createProxyChooser } from './proxy/proxy.ts'
@@ -23,6 +23,7 @@ export class HttpNetwork implements Network {
   readonly #clock: Clock
   readonly #userAgent: string
   readonly #lookup: LookupFunction | undefined
+  readonly #checkRoute: CheckRoute | undefined
   readonly #environment: Readonly<Record<string, string | undefined>>
   readonly #authorities: SystemAuthorities
   readonly #defaults: HttpClientConfig = initialValues(httpClient.members)
@@ -31,6 +32,7 @@ export class HttpNetwork implements Network {
   /**
    * @param options.version Tocsin's version, for the User-Agent header.
    * @param options.lookup resolves host names. The default is Node's dns.lookup.
+   * @param options.checkRoute is asked before each request, including redirects and requests for tokens.
    * @param options.environment the variables for `proxy_from_environment`, such as HTTP_PROXY. The default is
    *   process.env.
    * @param options.authorities the certificate authorities that are trusted if there is no tls_config. The default is
@@ -40,11 +42,13 @@ export class HttpNetwork implements Network {
     readonly clock: Clock
     readonly version: string
     readonly lookup?: LookupFunction
+    readonly checkRoute?: CheckRoute
     readonly environment?: Readonly<Record<string, string | undefined>>
     readonly authorities?: SystemAuthorities
   }) {
     this.#clock = options.clock
     this.#lookup = options.lookup
+    this.#checkRoute = options.checkRoute
     this.#environment = options.environment ?? process.env
     this.#authorities = options.authorities ?? new SystemAuthorities(this.#environment)
     // Some services expect Alertmanager's name in this header. The comment in parentheses (RFC 9110, 10.1.5) contains
@@ -113,6 +117,7 @@ export class HttpNetwork implements Network {
       tls: options.tlsConfig,
       http2,
       lookup: this.#lookup,
+      checkRoute: this.#checkRoute,
       chooseProxy: createProxyChooser(options, this.#environment),
       proxyConnectHeader: [...options.proxyConnectHeader].flatMap(([name, values]) =>
         values.flatMap((value) => [name, value?.reveal() ?? '']),

@@ -13,9 +13,10 @@ import type { NotificationLog } from '../../notification-log/notification-log.ts
 import { DeliveryLoop, type DeliveryLoopOptions } from './delivery-loop.ts'
 import { digestTime } from './held-update.ts'
 import { findUpdate, notifiedAsFiring, senderOf } from './notification-update.ts'
+import { type Redelivery, redeliver } from './redeliver.ts'
 import { Sender } from './sender.ts'
 
-export interface DeliveriesOptions extends Pick<DeliveryLoopOptions, 'traceStage' | 'hold'> {
+export interface DeliveriesOptions extends Pick<DeliveryLoopOptions, 'traceStage' | 'hold' | 'isAcknowledged'> {
   readonly clock: Clock
   readonly bus: EventBus
   /** Returns a number from 0 up to but not including 1, for the jitter of the back-off. */
@@ -36,6 +37,8 @@ export interface IntegrationPreview {
   readonly lastNotified: Instant | undefined
   /** If the last notification went into a digest: when that digest is due. */
   readonly digestAt?: Instant | undefined
+  /** Whether the notification is not repeated, because all firing alerts of the group are acknowledged. */
+  readonly isAcknowledged: boolean
   /** Whether another member of the cluster sent the last notification. */
   readonly isSentByOther: boolean
   /** The name of that member. Absent if it is not known, as for an Alertmanager. */
@@ -120,9 +123,10 @@ export class Deliveries {
   preview(notification: Notification, group: GroupHandle | undefined): readonly IntegrationPreview[] {
     const senders = this.#senders.get(notification.receiver) ?? []
     const loops = (group && this.#loops.get(group)) ?? []
+    const isAcknowledged = this.#options.isAcknowledged?.(notification) === true
     return senders.map(({ ref: integration, sendResolved }) => {
       const last = this.#options.notificationLog.find(notification.groupKey, integration)
-      const update = findUpdate(notification, { last, sendResolved })
+      const update = findUpdate(notification, { last, sendResolved, isAcknowledged })
       const isSent = update !== undefined && update.alerts.length > 0
       // Without send_resolved, an entry without firing alerts was recorded, but nothing was sent.
       const wasSent = last !== undefined && (sendResolved || last.firing.length > 0)
@@ -131,10 +135,18 @@ export class Deliveries {
         reason: isSent ? update.reason : undefined,
         lastNotified: wasSent ? last.at : undefined,
         digestAt: digestTime(last?.data),
+        isAcknowledged,
         ...senderOf(last),
         nextAttempt: loops.find((loop) => isSameIntegration(loop.integration, integration))?.nextAttempt,
       }
     })
+  }
+
+  /** Makes one attempt outside of the delivery loops. Resolves with the error if it fails. */
+  async redeliver(redelivery: Redelivery): Promise<string | undefined> {
+    const sender = this.#findSender(redelivery.integration)
+    if (sender === undefined) return 'the configuration no longer uses its integration'
+    return redeliver(redelivery, { ...this.#options, sender })
   }
 
   /** How many notifications wait to be sent, or are being sent. */
@@ -187,10 +199,22 @@ export class Deliveries {
     const loops = this.#loops.get(group) ?? []
     const known = loops.find((loop) => isSameIntegration(loop.integration, integration))
     if (known !== undefined) return known
-    const { clock, bus, random, notificationLog: log, turns, traceStage, hold } = this.#options
+    const { clock, bus, random, notificationLog: log, turns, traceStage, hold, isAcknowledged } = this.#options
     const findSender = (): Sender | undefined => this.#findSender(integration)
     const onIdle = (loop: DeliveryLoop): void => this.#forget(group, loop)
-    const loop = new DeliveryLoop({ clock, bus, random, log, integration, findSender, onIdle, turns, traceStage, hold })
+    const loop = new DeliveryLoop({
+      clock,
+      bus,
+      random,
+      log,
+      integration,
+      findSender,
+      onIdle,
+      turns,
+      traceStage,
+      hold,
+      isAcknowledged,
+    })
     this.#loops.set(group, [...loops, loop])
     return loop
   }

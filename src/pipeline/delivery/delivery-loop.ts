@@ -27,7 +27,7 @@
 
 import type { Turns } from '../../cluster/cluster.ts'
 import type { Clock } from '../../event-loop/clock.ts'
-import type { IntegrationRef } from '../../events/event.ts'
+import type { EventOf, IntegrationRef } from '../../events/event.ts'
 import type { EventBus } from '../../events/event-bus.ts'
 import type { AttemptResult } from '../../integrations/integration.ts'
 import type { Delivery, DeliveryData, Notification } from '../../model/notification.ts'
@@ -53,6 +53,8 @@ export interface DeliveryLoopOptions {
   /** Returns a number from 0 up to but not including 1, for the jitter of the back-off. */
   readonly random: () => number
   readonly log: NotificationLog
+  /** Whether all firing alerts of a notification are acknowledged. Absent in simulations. */
+  readonly isAcknowledged?: ((notification: Notification) => boolean) | undefined
   readonly integration: IntegrationRef
   /**
    * Returns the sender of the integration in the current configuration, or undefined if a reload has removed the
@@ -208,11 +210,13 @@ export class DeliveryLoop {
     if (sender === undefined || sender.isClosing) return this.#settle(pending, false)
     const endSpan = this.#options.traceStage?.('duplicate', notification)
     const last = log.find(notification.groupKey, integration)
-    const update = findUpdate(notification, { last, sendResolved: sender.sendResolved })
+    const isAcknowledged = this.#options.isAcknowledged?.(notification) === true
+    const update = findUpdate(notification, { last, sendResolved: sender.sendResolved, isAcknowledged })
     const isOutdated = update !== undefined && isOutdatedBy(last, notification)
     endSpan?.(update === undefined || isOutdated ? notification.alerts.length : 0)
     if (update !== undefined && !isOutdated) return { ...update, pending, sender }
     this.#turn.end(this.#keyOf(pending))
+    if (isAcknowledged) log.retain(this.#keyOf(pending))
     const alerts = notification.alerts.map((alert) => ({ fingerprint: alert.labels.fingerprint, by: [] }))
     bus.emit({
       type: 'notification stopped',
@@ -220,6 +224,7 @@ export class DeliveryLoop {
       notification,
       alerts,
       integration,
+      isAcknowledged,
       ...senderOf(last),
     })
     return this.#settle(pending, !isOutdated)
@@ -267,7 +272,7 @@ export class DeliveryLoop {
     }
     const startedAt = this.#options.clock.now()
     const result = await sender.attempt(delivery, pending.attempts)
-    if (!result.sent) return this.#handleFailure(pending, result, startedAt)
+    if (!result.sent) return this.#handleFailure(update, result, startedAt)
     this.#backoff.reset()
     const { integration, bus } = this.#options
     const { attempts } = pending
@@ -287,14 +292,14 @@ export class DeliveryLoop {
     await this.#record(update, result.data ?? withoutDigest(previous))
   }
 
-  async #handleFailure(pending: PendingNotification, failure: FailedAttempt, startedAt: Instant): Promise<void> {
+  async #handleFailure({ pending, reason }: PendingUpdate, failure: FailedAttempt, startedAt: Instant): Promise<void> {
     pending.lastFailure = failure
     const { turns } = this.#options
     const key = this.#keyOf(pending)
     if (!failure.retry) {
       this.#turn.fail(key, 0)
       this.#backoff.reset()
-      this.#giveUp(pending, ' due to unrecoverable error')
+      this.#giveUp(pending, { notification: pending.notification, reason })
       return
     }
     const isReplaced = this.#latest !== pending
@@ -319,7 +324,11 @@ export class DeliveryLoop {
     const { groupKey, notifyResolvedWhenMuted } = pending.notification
     // The log usually removes an entry after two repeat intervals. With `notify_resolved_when_muted`, the entry may be needed for longer,
     // because alerts can be muted for any length of time. With a repeat interval of 0, the log retains the entry as long as possible.
-    const repeatInterval = notifyResolvedWhenMuted ? 0 : pending.notification.repeatInterval
+    // The same goes for acknowledged alerts.
+    const repeatInterval =
+      notifyResolvedWhenMuted || this.#options.isAcknowledged?.(pending.notification)
+        ? 0
+        : pending.notification.repeatInterval
     const at = clock.now()
     const endSpan = this.#options.traceStage?.('record', pending.notification)
     await log.record({ groupKey, integration, at, firing, resolved, repeatInterval, ...(data && { data }) })
@@ -362,7 +371,7 @@ export class DeliveryLoop {
    * Settles a notification that is not delivered. If there was an attempt, emits `notification failed` with the message
    * of Alertmanager's notify/retry_stage.go.
    */
-  #giveUp(pending: PendingNotification, why = ''): void {
+  #giveUp(pending: PendingNotification, refused?: EventOf<'notification failed'>['refused']): void {
     this.#settle(pending, false)
     const { bus, integration, findSender } = this.#options
     // Failures of an integration that a reload has removed are not reported.
@@ -370,6 +379,7 @@ export class DeliveryLoop {
     const { reason, error, payload } = pending.lastFailure
     const { receiver, name, index } = integration
     const { attempts, notification } = pending
+    const why = refused === undefined ? '' : ' due to unrecoverable error'
     bus.emit({
       type: 'notification failed',
       integration,
@@ -378,6 +388,7 @@ export class DeliveryLoop {
       reason,
       error: `${receiver}/${name}[${index}]: notify retry canceled${why} after ${attempts} attempts: ${error}`,
       lastError: error,
+      ...(refused && { refused }),
       attempts,
       ...(payload && { payload }),
     })

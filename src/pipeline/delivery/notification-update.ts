@@ -44,12 +44,20 @@ export function senderOf(last: LoggedNotification | undefined): {
   return { isSentByOther: true, ...(last.sender !== undefined && { sender: last.sender }) }
 }
 
+interface UpdateContext {
+  readonly last: LoggedNotification | undefined
+  readonly sendResolved: boolean
+  /** Whether all firing alerts are acknowledged. Then only changes are sent. */
+  readonly isAcknowledged?: boolean
+}
+
 /** Returns what an integration has to be notified of, or undefined if it has already been notified of everything. */
 export function findUpdate(
   notification: Notification,
-  { last, sendResolved }: { readonly last: LoggedNotification | undefined; readonly sendResolved: boolean },
+  { last, sendResolved, isAcknowledged }: UpdateContext,
 ): NotificationUpdate | undefined {
-  const { alerts, repeatInterval, now } = notification
+  const { alerts, now } = notification
+  const repeatInterval = isAcknowledged ? Number.POSITIVE_INFINITY : notification.repeatInterval
   const firing = alerts.filter((alert) => !isResolvedAt(alert, now))
   const resolved = firing.length === alerts.length ? [] : alerts.filter((alert) => isResolvedAt(alert, now))
   // Members exchange Alertmanager's hashes. Those of a notice cannot be computed later, because its alerts are not in the alert store.

@@ -4,6 +4,7 @@ import type { ClientRef, EventOf, IntegrationRef } from '../../events/event.ts'
 import type { EventBus } from '../../events/event-bus.ts'
 import type { Silence } from '../../model/silence.ts'
 import { type Instant, second } from '../../model/time/instant.ts'
+import { logActions } from './log-actions.ts'
 import { logDeliveries } from './log-deliveries.ts'
 import type { Logger } from './logger.ts'
 import { Throttle } from './throttle.ts'
@@ -25,6 +26,7 @@ export function logEvents(options: LogListenerOptions): () => void {
     ...logRefusals(options),
     ...logSilences(options),
     ...logAccess(options),
+    ...logActions(options),
     ...logStorage(options),
     ...logCluster(options),
     ...logEventRecorder(options),

@@ -4,6 +4,7 @@
 import type { EventBus } from '../../events/event-bus.ts'
 import type { HeartbeatState } from '../../model/heartbeat.ts'
 import { accessMetrics } from './access-metrics.ts'
+import { type ActionSources, actionMetrics } from './action-metrics.ts'
 import { type AlertSources, alertMetrics } from './alert-metrics.ts'
 import { type ClusterSource, clusterMetrics } from './cluster-metrics.ts'
 import { configMetrics } from './config-metrics.ts'
@@ -20,7 +21,7 @@ import { type StorageSource, storageMetrics } from './storage-metrics.ts'
 export interface MetricsOptions {
   readonly bus: EventBus
   /** The state that gauges read at each scrape. It is not read before the first scrape. */
-  readonly sources: AlertSources & NotificationSource & StateSources & StorageSource
+  readonly sources: ActionSources & AlertSources & NotificationSource & StateSources & StorageSource
   /** Returns the state of the cluster. Undefined when clustering is disabled. */
   readonly cluster: (() => ClusterSource) | undefined
   /** Undefined when the event recorder is disabled. */
@@ -71,6 +72,7 @@ export function createMetrics(options: MetricsOptions): Metrics {
     storageMetrics(bus, sources),
     configMetrics(bus),
     accessMetrics(bus),
+    actionMetrics(bus, sources),
     clusterMetrics(bus, cluster),
     eventRecorderMetrics(bus, options.eventRecorder),
   ]

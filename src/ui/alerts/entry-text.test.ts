@@ -7,6 +7,7 @@ const plain = { createdBy: 'ana', comment: 'known', file: 'a.yml', attempts: 1 }
 const full = {
   ...plain,
   attempts: 3,
+  endsAt: '2026-01-05T12:00:00Z',
   by: ['a', 'b'],
   error: 'refused',
   insteadOf: 'c',
@@ -15,7 +16,15 @@ const full = {
 }
 
 test.each(historyKinds)("in English, the sentence for %s is the server's", (kind) => {
-  for (const reason of ['first notification', sentByOther, 'silenced', 'inhibited', 'muted', 'inactive']) {
+  for (const reason of [
+    'first notification',
+    sentByOther,
+    'acknowledged',
+    'silenced',
+    'inhibited',
+    'muted',
+    'inactive',
+  ]) {
     for (const fields of [plain, full]) {
       const details = { ...fields, reason }
       const entry = { kind, receiver: 'ops', integration: 'email[0]', times: details.attempts }

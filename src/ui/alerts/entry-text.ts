@@ -18,6 +18,7 @@ export function entryText(entry: Omit<WireHistoryEntry, 'id' | 'at' | 'alerts' |
   const { createdBy = '', comment = '', author, overrideReason, file = '' } = entry
   const { fallback = '', fallbackFor } = entry
   const name = integration === undefined ? receiver : t`${integration} of ${receiver}`
+  const someone = author ?? t`Someone`
   const target = fallbackFor === undefined ? name : t`${name} (the fallback for ${fallbackFor})`
   const error = entry.error === undefined ? '' : `: ${entry.error}`
   const override = overrideReason === undefined ? '' : t`, overriding the silence policy (${overrideReason})`
@@ -30,6 +31,20 @@ export function entryText(entry: Omit<WireHistoryEntry, 'id' | 'at' | 'alerts' |
       return t`The alert resolved.`
     case 'alert expired':
       return t`The alert ended, because no client sent it again.`
+    case 'alert acknowledged':
+      return acknowledgedText(entry)
+    case 'acknowledgement ended':
+      return author === undefined
+        ? t`The acknowledgement by ${createdBy} ended.`
+        : t`${author} removed the acknowledgement by ${createdBy}.`
+    case 'dead letter resent':
+      return t`${someone} asked to send a dead letter to ${target} again.`
+    case 'dead letter discarded':
+      return t`${someone} discarded a dead letter for ${target}.`
+    case 'receiver tested':
+      return error === ''
+        ? t`${someone} tested ${target} successfully.`
+        : t`${someone} tested ${target}, which failed${error}`
     case 'group opened':
       return t`A group for ${receiver} was opened.`
     case 'group closed':
@@ -37,6 +52,8 @@ export function entryText(entry: Omit<WireHistoryEntry, 'id' | 'at' | 'alerts' |
     case 'alerts suppressed':
       return t`${receiver} was not notified: ${causeText(reason, by.join(', '))}.`
     case 'notification unnecessary':
+      if (reason === 'acknowledged')
+        return t`${target} was not notified again, because all firing alerts were acknowledged.`
       return reason === 'sent by another member'
         ? t`${target} was not notified, because ${memberText(by[0])} had sent the notification.`
         : t`${target} was not notified again, because nothing had changed and the repeat interval had not elapsed.`
@@ -73,6 +90,13 @@ export function entryText(entry: Omit<WireHistoryEntry, 'id' | 'at' | 'alerts' |
     default:
       return entry.text
   }
+}
+
+function acknowledgedText({ createdBy = '', comment, endsAt }: Partial<WireHistoryEntry>): string {
+  const until = endsAt === undefined ? '' : t` until ${endsAt}`
+  return comment
+    ? t`${createdBy} acknowledged the alert${until}: ${comment}`
+    : t`${createdBy} acknowledged the alert${until}.`
 }
 
 function memberText(name: string | undefined): string {

@@ -3,6 +3,7 @@
 import { queryOptions, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import type {
+  WireDeadLetter,
   WireExplanation,
   WireGroups,
   WireHistorySummary,
@@ -177,6 +178,11 @@ export function useStatus() {
 /** The receivers, with the last success and failure of each integration. */
 export function useReceiverRecords() {
   return useResource<readonly WireReceiverRecord[]>('receiver-records', 'api/tocsin/v1/receivers')
+}
+
+/** The notifications that were refused permanently, newest first. */
+export function useDeadLetters() {
+  return useResource<readonly WireDeadLetter[]>('dead-letters', 'api/tocsin/v1/dead-letters')
 }
 
 export function useRoutes() {

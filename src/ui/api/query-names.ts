@@ -3,6 +3,8 @@
 export const queryNames = [
   'groups',
   'explanations',
+  'acknowledgements',
+  'dead-letters',
   'latest-history',
   'silences',
   'status',

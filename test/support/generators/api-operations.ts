@@ -1,6 +1,7 @@
 // What the OpenAPI document says about each operation. The JSON schemas come from src/api/*/schema.ts.
 
 import type { managementRoutes, tocsinRoutes, v2Routes } from '../../../src/api/routes.ts'
+import { actionOperations } from './action-operations.ts'
 import type { JsonSchema } from './wire-schema.ts'
 
 /** A query parameter. A `flag` is a boolean with the default true; a `repeated` one can be given several times. */
@@ -208,6 +209,7 @@ export const tocsinOperations: Operations<typeof tocsinRoutes> = {
       responses: { 200: { description: 'The receivers', json: listOf('ReceiverRecord') } },
     },
   },
+  ...actionOperations,
   '/routes': {
     GET: {
       summary: 'Get the route tree and the time intervals',

@@ -29,6 +29,7 @@ export function openApiDocument(): string {
       schemas: {
         ...schemasOf('v2/schema.ts'),
         ...schemasOf('tocsin/schema.ts'),
+        ...schemasOf('tocsin/actions/schema.ts'),
         ...schemasOf('tocsin/history-schema.ts'),
         ...schemasOf('tocsin/simulation/schema.ts'),
         ...schemasOf('tocsin/views-schema.ts'),

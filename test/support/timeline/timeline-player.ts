@@ -111,6 +111,8 @@ async function perform(action: Action, { testbed, now, silenceIds }: ActionConte
     await testbed.restart()
   } else if ('crash' in action) {
     await testbed.crash(action.clockSetBy)
+  } else if ('call' in action) {
+    await expectOk(testbed, action.call)
   } else if ('suspend' in action) {
     testbed.suspend(action.suspend)
   } else if ('setClock' in action) {

@@ -15,6 +15,7 @@ interface TextFieldProps {
   readonly isMultiline?: boolean
   readonly isReadOnly?: boolean
   readonly type?: 'text' | 'datetime-local'
+  readonly autoFocus?: boolean
   readonly autoComplete?: string
   readonly placeholder?: string
 }
@@ -30,6 +31,7 @@ export function TextField(props: TextFieldProps) {
       onChange={onChange}
       type={type}
       isReadOnly={props.isReadOnly ?? false}
+      autoFocus={props.autoFocus ?? false}
       autoComplete={autoComplete}
       isInvalid={error !== undefined}
       validationBehavior="aria"

@@ -13,7 +13,9 @@ import { useShortcuts } from '../../components/shortcuts/use-shortcuts.ts'
 import { silenceSearch } from '../../filter/alert-links.ts'
 import { addChip, chipOf } from '../../filter/chip.ts'
 import { matchersForLabelSets } from '../../filter/matchers-for-labels.ts'
+import { useMaySilence } from '../../identity/use-identity.ts'
 import { useAfterPaint } from '../../use-after-paint.ts'
+import { useAcknowledge } from './acknowledge/use-acknowledge.tsx'
 import classes from './alerts-page.module.css'
 import { writeAlertsView } from './alerts-view.ts'
 import { EmptyState } from './empty-state.tsx'
@@ -47,6 +49,8 @@ export function AlertsPage() {
   const selection = useSelection()
   const hasToolbar = useAfterPaint(model.isLoaded || isError)
   const [focusRequests, setFocusRequests] = useState(0)
+  const { acknowledge, dialog } = useAcknowledge()
+  const maySilence = useMaySilence()
   const navigate = useNavigate()
 
   const isPinned = view.open.length > 0 || selection.selected.size > 0
@@ -125,6 +129,7 @@ export function AlertsPage() {
               toggleOpen: (fingerprint) => setOpen([...open.symmetricDifference(new Set([fingerprint]))]),
               toggleSelected: (fingerprint, isRange) => selection.toggle(fingerprint, isRange ? rows : undefined),
               pickLabel,
+              acknowledge,
             }}
             onExpandGroup={expandGroup}
             onSilence={(fingerprint) => {
@@ -151,7 +156,9 @@ export function AlertsPage() {
           variant="primary"
           onClick={() => silence(selection.selected)}
         >{t`Silence ${selection.selected.size}`}</Button>
+        {maySilence && <Button onClick={() => acknowledge([...selection.selected])}>{t`Acknowledge`}</Button>}
       </SelectionBar>
+      {dialog}
     </>
   )
 }

@@ -3,11 +3,15 @@
 import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
+import { useState } from 'react'
 import { integrationName } from '../../alerts/integration-name.ts'
 import { useReceiverRecords } from '../../api/queries.ts'
+import { Button } from '../../components/button/button.tsx'
 import { TextWithLinks } from '../../components/text/safe-link.tsx'
 import { Age } from '../../components/time/times.tsx'
 import { quoteRegexp } from '../../filter/matchers-for-labels.ts'
+import { useIdentity } from '../../identity/use-identity.ts'
+import { ReceiverTestDialog, type TestTarget } from './actions/receiver-test-dialog.tsx'
 import { type ReceiverRow, receiverRows } from './receiver-rows.ts'
 import classes from './receivers-section.module.css'
 
@@ -70,10 +74,23 @@ function Row({ row: { receiver, integration, state } }: { readonly row: Receiver
           </td>
         </>
       )}
-      <td>
+      <td className={classes.actions}>
         <Link to="/history" search={{ receiver: [receiver] }} aria-label={t`History of ${receiver}`}>{t`History`}</Link>
+        {integration !== undefined && <TestButton receiver={receiver} integration={integration} />}
       </td>
     </tr>
+  )
+}
+
+function TestButton({ receiver, integration }: TestTarget) {
+  const [isOpen, setOpen] = useState(false)
+  if (useIdentity()?.role !== 'admin') return null
+  return (
+    <>
+      {' '}
+      <Button variant="text" aria-label={t`Test ${receiver}`} onClick={() => setOpen(true)}>{t`Test`}</Button>
+      {isOpen && <ReceiverTestDialog receiver={receiver} integration={integration} onClose={() => setOpen(false)} />}
+    </>
   )
 }
 

@@ -2,6 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import { PageTitle } from '../../components/frame/page-title.tsx'
+import { DeadLettersSection } from './actions/dead-letters-section.tsx'
 import { ConfigSection } from './config-section.tsx'
 import { DeliveryPoliciesSection } from './delivery-policies-section.tsx'
 import { HeartbeatsSection } from './heartbeats-section.tsx'
@@ -15,6 +16,7 @@ export function StatusPage() {
     <div className={classes.page}>
       <PageTitle isHidden>{t`Status`}</PageTitle>
       <Problems />
+      <DeadLettersSection />
       <ReceiversSection />
       <DeliveryPoliciesSection />
       <HeartbeatsSection />

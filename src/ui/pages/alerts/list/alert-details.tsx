@@ -19,6 +19,7 @@ import { alertSearch, silenceSearch } from '../../../filter/alert-links.ts'
 import { labelOf } from '../../../filter/labels.ts'
 import { matchersForLabels } from '../../../filter/matchers-for-labels.ts'
 import { formatUrlSearch } from '../../../url-search.ts'
+import { AcknowledgementButtons, AcknowledgementNote } from '../acknowledge/acknowledgement.tsx'
 import { StateBadge } from '../state-badge.tsx'
 import type { DisplayGroup } from '../view-model/grouping.ts'
 import classes from './alert-details.module.css'
@@ -39,6 +40,7 @@ export function AlertDetails({ alert, mutedBy, group, styles, onPickLabel }: Ale
   const { data: views } = useSharedViews()
   return (
     <div className={classes.details}>
+      <AcknowledgementNote fingerprint={alert.fingerprint} />
       <Suppression alert={alert} mutedBy={mutedBy} />
       <AlertExplanation fingerprint={alert.fingerprint} />
       <div className={classes.labels}>
@@ -73,6 +75,7 @@ export function AlertDetails({ alert, mutedBy, group, styles, onPickLabel }: Ale
           to="/silences/new"
           search={silenceSearch(matchersForLabels(labels))}
         >{t`Silence`}</Link>
+        <AcknowledgementButtons fingerprint={alert.fingerprint} />
         <CopyButton text={() => JSON.stringify(alert, undefined, 2)}>{t`Copy as JSON`}</CopyButton>
         <CopyButton text={() => permalinkOf(alert)}>{t`Copy link`}</CopyButton>
         {externalLinks(alert, views?.grafanaUrl).map(({ text, href }) => (

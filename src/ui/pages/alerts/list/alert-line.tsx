@@ -2,6 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import { lazy, memo, Suspense, useEffect, useRef } from 'react'
+import type { WireAcknowledgement } from '../../../../api/tocsin/schema.ts'
 import type { Instant } from '../../../../model/time/instant.ts'
 import { labelColor } from '../../../alerts/label-styles.ts'
 import { severityText } from '../../../alerts/severity.ts'
@@ -11,6 +12,8 @@ import { Age, useNow } from '../../../components/time/times.tsx'
 import { silenceHref } from '../../../filter/alert-links.ts'
 import { labelOf, summaryOf } from '../../../filter/labels.ts'
 import { matchersForLabels } from '../../../filter/matchers-for-labels.ts'
+import { AcknowledgedBadge } from '../acknowledge/acknowledgement.tsx'
+import type { Acknowledge } from '../acknowledge/use-acknowledge.tsx'
 import { StateBadge } from '../state-badge.tsx'
 import type { DisplayGroup } from '../view-model/grouping.ts'
 import { type LineLayout, lineLabels } from '../view-model/line-labels.ts'
@@ -28,6 +31,7 @@ export interface AlertLineActions {
   /** @param isRange whether to select all alerts from the last toggled one to this one, because the Shift key is pressed */
   readonly toggleSelected: (fingerprint: string, isRange: boolean) => void
   readonly pickLabel: PickLabel
+  readonly acknowledge: Acknowledge
   readonly onFocus: (rowKey: string) => void
 }
 
@@ -43,11 +47,14 @@ interface AlertLineProps {
   readonly layout: LineLayout
   /** When the alert was added to the list. Undefined if it was in the list from the beginning. */
   readonly addedAt: Instant | undefined
+  readonly acknowledgement: WireAcknowledgement | undefined
+  readonly mayAcknowledge: boolean
   readonly actions: AlertLineActions
 }
 
 export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
-  const { rowKey, line, group, isOpen, isSelected, isFocused, isNarrow, layout, addedAt, actions } = props
+  const { rowKey, line, group, isOpen, isSelected, isFocused, isNarrow, layout, addedAt, acknowledgement, actions } =
+    props
   const { alert, severity, mutedBy } = line.entry
   const { fingerprint, labels } = alert
   const opener = useRef<HTMLButtonElement>(null)
@@ -57,7 +64,12 @@ export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
 
   const name = labelOf(labels, 'alertname')
   const shown = lineLabels(labels, group, layout)
-  const links = { source: safeHref(alert.generatorURL ?? ''), silence: silenceHref(matchersForLabels(labels)) }
+  const isAcknowledgeable = props.mayAcknowledge && acknowledgement === undefined && !line.isRemoved
+  const links = {
+    source: safeHref(alert.generatorURL ?? ''),
+    silence: silenceHref(matchersForLabels(labels)),
+    onAcknowledge: isAcknowledgeable ? () => actions.acknowledge([fingerprint]) : undefined,
+  }
   return (
     <div
       className={classes.alert}
@@ -102,7 +114,12 @@ export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
           )}
           <span className={classes.summary}>{summaryOf(alert.annotations) || (shown.length === 0 && name)}</span>
         </button>
-        <Badges line={line} hasSeverity={group.worst !== severity} addedAt={addedAt} />
+        <Badges
+          line={line}
+          hasSeverity={group.worst !== severity}
+          addedAt={addedAt}
+          acknowledgement={acknowledgement}
+        />
         <span className={classes.age}>
           <Age at={alert.startsAt} />
         </span>
@@ -136,13 +153,14 @@ interface BadgesProps {
   readonly line: StableEntry
   /** Whether to show the severity of the alert. This is necessary when the group has the colour of another severity. */
   readonly hasSeverity: boolean
+  readonly acknowledgement: WireAcknowledgement | undefined
   readonly addedAt: Instant | undefined
 }
 
-function Badges({ line: { entry, isRemoved }, hasSeverity, addedAt }: BadgesProps) {
+function Badges({ line: { entry, isRemoved }, hasSeverity, addedAt, acknowledgement }: BadgesProps) {
   const suppressed = entry.states.filter((state) => state !== 'active')
   const isPlain = !isRemoved && !entry.isRestored && !hasSeverity && suppressed.length === 0 && addedAt === undefined
-  if (isPlain) return <span />
+  if (isPlain && acknowledgement === undefined) return <span />
   return (
     <span className={classes.badges}>
       {addedAt !== undefined && <NewBadge addedAt={addedAt} />}
@@ -153,6 +171,7 @@ function Badges({ line: { entry, isRemoved }, hasSeverity, addedAt }: BadgesProp
           title={t`Read from disk after a restart, and not received again yet`}
         >{t`restored`}</span>
       )}
+      {acknowledgement !== undefined && <AcknowledgedBadge {...acknowledgement} />}
       {hasSeverity && (
         <span className={classes.severity} data-severity={entry.severity}>
           {severityText(entry.alert.labels)}
@@ -170,9 +189,10 @@ function NewBadge({ addedAt }: { readonly addedAt: Instant }) {
   return useNow() - addedAt < newFor && <strong className={classes.new}>{t`new`}</strong>
 }
 
-function Links({ source, silence }: LinksProps) {
+function Links({ source, silence, onAcknowledge }: LinksProps) {
   return (
     <span className={classes.links}>
+      {onAcknowledge !== undefined && <button type="button" onClick={onAcknowledge}>{t`Acknowledge`}</button>}
       {source !== undefined && <a href={source} target="_blank" rel="noopener noreferrer">{t`Source`}</a>}
       <a href={silence}>{t`Silence`}</a>
     </span>

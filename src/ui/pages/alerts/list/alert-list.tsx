@@ -4,8 +4,10 @@ import { t } from '@lingui/core/macro'
 import { useWindowVirtualizer } from '@tanstack/react-virtual'
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useShortcuts } from '../../../components/shortcuts/use-shortcuts.ts'
+import { useMaySilence } from '../../../identity/use-identity.ts'
 import { useMediaQuery } from '../../../use-media-query.ts'
 import { useOverscan } from '../../../use-overscan.ts'
+import { useAcknowledgements } from '../acknowledge/use-acknowledgements.ts'
 import type { LineLayout } from '../view-model/line-labels.ts'
 import type { Row } from '../view-model/rows.ts'
 import type { AdditionTimes } from '../view-model/use-stable-order.ts'
@@ -68,12 +70,20 @@ export function AlertList(props: AlertListProps) {
     const fingerprint = cursor.currentAlert()
     if (fingerprint !== undefined) act(fingerprint)
   }
+  const acknowledgements = useAcknowledgements()
+  const mayAcknowledge = useMaySilence()
+  const acknowledge = (hasDialog: boolean): void => {
+    if (selected.size > 0) actions.acknowledge([...selected], hasDialog)
+    else withCurrent((fingerprint) => actions.acknowledge([fingerprint], hasDialog))
+  }
   useShortcuts([
     { key: 'j', label: t`Next alert`, run: () => cursor.move(1) },
     { key: 'k', label: t`Previous alert`, run: () => cursor.move(-1) },
     { key: 'o', label: t`Show or hide details`, run: () => withCurrent(actions.toggleOpen) },
     { key: 'x', label: t`Select the alert`, run: () => withCurrent((alert) => actions.toggleSelected(alert, false)) },
     { key: 's', label: t`Silence the selection or the alert`, run: () => onSilence(cursor.currentAlert()) },
+    { key: 'a', label: t`Acknowledge the selection or the alert`, run: () => acknowledge(false) },
+    { key: 'A', label: t`Acknowledge with a note`, run: () => acknowledge(true) },
   ])
 
   const stableActions = useStableActions({ ...actions, onFocus: cursor.onFocus })
@@ -104,6 +114,8 @@ export function AlertList(props: AlertListProps) {
                 isNarrow={isNarrow}
                 layout={layout}
                 addedAt={addedAt.get(row.line.entry.alert.fingerprint)}
+                acknowledgement={acknowledgements?.get(row.line.entry.alert.fingerprint)}
+                mayAcknowledge={mayAcknowledge}
                 actions={stableActions}
               />
             )}
@@ -142,6 +154,7 @@ function useStableActions(actions: AlertLineActions): AlertLineActions {
     toggleOpen: (fingerprint) => latest.current.toggleOpen(fingerprint),
     toggleSelected: (fingerprint, isRange) => latest.current.toggleSelected(fingerprint, isRange),
     pickLabel: (name, value, isExcluded) => latest.current.pickLabel(name, value, isExcluded),
+    acknowledge: (fingerprints, hasDialog) => latest.current.acknowledge(fingerprints, hasDialog),
     onFocus: (rowKey) => latest.current.onFocus(rowKey),
   }))
   return stable

@@ -8,12 +8,15 @@ export interface LinksProps {
   readonly source: string | undefined
   /** URL of the form that silences the alert. */
   readonly silence: string
+  /** Undefined if the user cannot acknowledge the alert. */
+  readonly onAcknowledge: (() => void) | undefined
 }
 
-export function LinkMenu({ source, silence }: LinksProps) {
+export function LinkMenu({ source, silence, onAcknowledge }: LinksProps) {
   return (
     <MenuButton label={t`Actions`} button="⋯" variant="icon">
       <MenuItem href={silence}>{t`Silence`}</MenuItem>
+      {onAcknowledge !== undefined && <MenuItem onAction={onAcknowledge}>{t`Acknowledge`}</MenuItem>}
       {source !== undefined && <MenuItem href={source} target="_blank" rel="noopener noreferrer">{t`Source`}</MenuItem>}
     </MenuButton>
   )

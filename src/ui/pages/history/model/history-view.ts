@@ -24,7 +24,14 @@ export const topicNames: Readonly<Record<HistoryTopic, string>> = {
 
 const kindsOfTopic: Readonly<Record<HistoryTopic, readonly HistoryKind[]>> = {
   everything: [],
-  alerts: ['alert firing', 'alert changed', 'alert resolved', 'alert expired'],
+  alerts: [
+    'alert firing',
+    'alert changed',
+    'alert resolved',
+    'alert expired',
+    'alert acknowledged',
+    'acknowledgement ended',
+  ],
   notifications: [
     'notification sent',
     'notification held',
@@ -33,6 +40,9 @@ const kindsOfTopic: Readonly<Record<HistoryTopic, readonly HistoryKind[]>> = {
     'fallback ended',
     'notification unnecessary',
     'alerts suppressed',
+    'dead letter resent',
+    'dead letter discarded',
+    'receiver tested',
     'attempt failed',
     'notification failed',
   ],

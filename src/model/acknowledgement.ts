@@ -1,0 +1,25 @@
+// An acknowledgement says that someone is working on a firing alert. Unlike a silence, it stops only repeated notifications.
+
+import { type Alert, isResolvedAt } from './alert.ts'
+import type { Instant } from './time/instant.ts'
+
+/** The acknowledgement of one episode of one alert. */
+export interface Acknowledgement {
+  readonly createdBy: string
+  readonly comment: string
+  readonly createdAt: Instant
+  /** Undefined if it lasts until the alert resolves. */
+  readonly endsAt: Instant | undefined
+  /** The start that the alert had when it was acknowledged. */
+  readonly alertStartsAt: Instant
+}
+
+/** Whether the acknowledgement applies at `now`: it has not ended, and the alert has neither resolved nor begun to fire again. */
+export function appliesTo(acknowledgement: Acknowledgement, alert: Alert, now: Instant): boolean {
+  const { createdAt, alertStartsAt, endsAt = Number.POSITIVE_INFINITY } = acknowledgement
+  if (endsAt <= now || isResolvedAt(alert, now)) return false
+  // If a client sends an end but no start, the start equals the end, and moves with each resend.
+  if (alert.startsAt.at === alert.endsAt.at) return true
+  // Members of a cluster may have slightly different starts for the same episode.
+  return alert.startsAt.at <= Math.max(createdAt, alertStartsAt)
+}

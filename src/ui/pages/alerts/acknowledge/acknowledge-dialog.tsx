@@ -1,0 +1,65 @@
+// Asks who acknowledges alerts, with which note, and for how long.
+
+import { plural, t } from '@lingui/core/macro'
+import { useMutation } from '@tanstack/react-query'
+import { useState } from 'react'
+import { hour } from '../../../../model/time/instant.ts'
+import { failureText } from '../../../api/failure-text.ts'
+import { Button } from '../../../components/button/button.tsx'
+import { DialogForm } from '../../../components/dialog/dialog-form.tsx'
+import { ChoiceGroup } from '../../../components/field/choice-group.tsx'
+import { FieldError } from '../../../components/field/field-error.tsx'
+import { TextField } from '../../../components/field/text-field.tsx'
+import { useIdentity } from '../../../identity/use-identity.ts'
+import { useServices } from '../../../services.tsx'
+import { useAcknowledgementChanges, useAcknowledgements } from './use-acknowledgements.ts'
+
+interface AcknowledgeDialogProps {
+  readonly fingerprints: readonly string[]
+  /** Why the server has refused an acknowledgement without a note. */
+  readonly refusal?: string
+  readonly onClose: () => void
+}
+
+export function AcknowledgeDialog({ fingerprints, refusal, onClose }: AcknowledgeDialogProps) {
+  const { settings, clock } = useServices()
+  const identityName = useIdentity()?.name
+  const existing = useAcknowledgements()?.get(fingerprints[0] ?? '')
+  const [name, setName] = useState(settings.creator.value)
+  const [comment, setComment] = useState(existing?.comment ?? '')
+  const [duration, setDuration] = useState(existing?.endsAt === undefined ? 'resolved' : 'unchanged')
+  const { mutate, error, isPending } = useMutation({ mutationFn: useAcknowledgementChanges().save, onSuccess: onClose })
+  const createdBy = identityName ?? name.trim()
+  const chosenEnd = (): string | undefined => {
+    if (duration === 'resolved') return undefined
+    return duration === 'unchanged' ? existing?.endsAt : new Date(clock.now() + Number(duration) * hour).toISOString()
+  }
+  const submit = (): void => {
+    const endsAt = chosenEnd()
+    settings.creator.set(createdBy)
+    mutate({ fingerprints, createdBy, comment: comment.trim(), ...(endsAt && { endsAt }) })
+  }
+  const choices = [
+    ...(existing?.endsAt === undefined ? [] : [{ value: 'unchanged', text: t`As before` }]),
+    { value: 'resolved', text: t`Until resolved` },
+    ...[1, 4, 12, 24].map((hours) => ({ value: String(hours), text: t`${hours} h` })),
+  ]
+  return (
+    <DialogForm
+      title={plural(fingerprints.length, { one: 'Acknowledge # alert', other: 'Acknowledge # alerts' })}
+      description={t`A group is not repeated while all of its alerts are acknowledged. New and resolved alerts are still reported.`}
+      submit={
+        <Button type="submit" variant="primary" disabled={isPending || createdBy === ''}>{t`Acknowledge`}</Button>
+      }
+      onSubmit={submit}
+      onClose={onClose}
+    >
+      {identityName === undefined && (
+        <TextField label={t`Your name`} value={name} onChange={setName} autoFocus={name === ''} />
+      )}
+      <TextField label={t`Note`} value={comment} onChange={setComment} autoFocus={createdBy !== ''} />
+      <ChoiceGroup label={t`Duration`} value={duration} onChange={setDuration} choices={choices} />
+      <FieldError text={error === null ? refusal : failureText(error)} />
+    </DialogForm>
+  )
+}

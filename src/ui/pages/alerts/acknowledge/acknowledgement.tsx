@@ -1,0 +1,59 @@
+// Shows who has acknowledged an alert: briefly on its line, and with the note and the actions in its details.
+
+import { t } from '@lingui/core/macro'
+import { Trans } from '@lingui/react/macro'
+import type { WireAcknowledgement } from '../../../../api/tocsin/schema.ts'
+import { Button } from '../../../components/button/button.tsx'
+import { TextWithLinks } from '../../../components/text/safe-link.tsx'
+import { Age, ExactTime } from '../../../components/time/times.tsx'
+import { useMaySilence } from '../../../identity/use-identity.ts'
+import classes from './acknowledgement.module.css'
+import { useAcknowledge } from './use-acknowledge.tsx'
+import { useAcknowledgementChanges, useAcknowledgements } from './use-acknowledgements.ts'
+
+export function AcknowledgedBadge({ createdBy, comment }: WireAcknowledgement) {
+  return (
+    <span className={classes.badge} title={comment}>
+      <span aria-hidden="true">✓ </span>
+      {t`acknowledged by ${createdBy}`}
+    </span>
+  )
+}
+
+export function AcknowledgementNote({ fingerprint }: { readonly fingerprint: string }) {
+  const acknowledgement = useAcknowledgements()?.get(fingerprint)
+  if (acknowledgement === undefined) return null
+  const { createdBy, createdAt, endsAt, comment } = acknowledgement
+  return (
+    <p className={classes.note}>
+      {endsAt === undefined ? (
+        <Trans>
+          Acknowledged by {createdBy} <Age at={createdAt} /> ago, until it resolves.
+        </Trans>
+      ) : (
+        <Trans>
+          Acknowledged by {createdBy} <Age at={createdAt} /> ago, until <ExactTime at={endsAt} />.
+        </Trans>
+      )}{' '}
+      <strong>
+        <TextWithLinks text={comment} />
+      </strong>
+    </p>
+  )
+}
+
+export function AcknowledgementButtons({ fingerprint }: { readonly fingerprint: string }) {
+  const isAcknowledged = useAcknowledgements()?.has(fingerprint) === true
+  const { acknowledge, dialog } = useAcknowledge()
+  const { remove } = useAcknowledgementChanges()
+  if (!useMaySilence()) return null
+  return (
+    <>
+      <Button onClick={() => acknowledge([fingerprint], true)}>
+        {isAcknowledged ? t`Change acknowledgement` : t`Acknowledge with a note`}
+      </Button>
+      {isAcknowledged && <Button onClick={() => remove([fingerprint])}>{t`Remove acknowledgement`}</Button>}
+      {dialog}
+    </>
+  )
+}

@@ -14,6 +14,8 @@ export default defineConfig(({ mode }) => ({
       'better-sqlite3',
       // Loads an optional native library at run time.
       '@platformatic/kafka',
+      // Large, and only loaded with --kubernetes.alertmanager-configs.
+      '@kubernetes/client-node',
       // OpenTelemetry requires it when it sends the first traces. Bundled as well, its classes would exist twice.
       '@grpc/grpc-js',
       // fastify requires these only for features that we do not use: schemas, logging and injected requests.

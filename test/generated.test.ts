@@ -4,7 +4,12 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { cliReference } from './support/generators/cli-reference.ts'
-import { configJsonSchema, testFileJsonSchema, viewsJsonSchema } from './support/generators/config-json-schema.ts'
+import {
+  configJsonSchema,
+  partJsonSchema,
+  testFileJsonSchema,
+  viewsJsonSchema,
+} from './support/generators/config-json-schema.ts'
 import { flagReference } from './support/generators/flag-reference.ts'
 import { openApiDocument } from './support/generators/openapi.ts'
 import { receiverReference } from './support/generators/receiver-reference.ts'
@@ -17,6 +22,7 @@ test.each([
   ['docs/reference/receivers.md', () => receiverReference()],
   ['docs/reference/web-config.gen.md', webConfigReference],
   ['config/alertmanager.schema.json', () => configJsonSchema()],
+  ['config/part.schema.json', partJsonSchema],
   ['config/views.schema.json', viewsJsonSchema],
   ['config/test-file.schema.json', testFileJsonSchema],
 ])('%s', (name, generate) => {

@@ -19,6 +19,22 @@ groups:
           summary: 'Tocsin {{ $labels.instance }} has refused its new configuration'
           description: 'The previous configuration stays in force. The log and `tocsin check-config FILE` list the problems.'
 
+      - alert: TocsinConfigurationPartRefused
+        expr: tocsin_config_part_refused{job="tocsin"} == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: 'Tocsin {{ $labels.instance }} has refused {{ $labels.part }}'
+          description: 'The Status page lists the problems, and says whether an earlier version is in force.'
+
+      - alert: TocsinKubernetesRequestsFailing
+        expr: tocsin_kubernetes_up{job="tocsin"} == 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: 'Tocsin {{ $labels.instance }} may be missing changes of AlertmanagerConfig resources'
+          description: 'The known resources stay in force. The log and the Status page have the reason.'
+
       - alert: TocsinNotificationsFailing
         expr: |
           sum by (instance, integration) (rate(alertmanager_notifications_failed_total{job="tocsin"}[10m]))

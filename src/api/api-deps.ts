@@ -14,6 +14,7 @@ import type { HistoryStore, StoredConfig } from '../history/history-entry.ts'
 import type { IntegrationRecord, NotificationResult } from '../history/last-results.ts'
 import type { OperationalStatus } from '../history/operational-state.ts'
 import type { Alert } from '../model/alert.ts'
+import type { ConfigOrigin } from '../model/config-origin.ts'
 import type { DeliveryPolicy, DeliveryState } from '../model/delivery-policy.ts'
 import type { HeartbeatStates } from '../model/heartbeat.ts'
 import type { Fingerprint } from '../model/labels/fingerprint.ts'
@@ -120,8 +121,8 @@ export interface ExplainedSuppression {
   readonly reason: StopReason
   /** Ids of silences, fingerprints of alerts, or names of time intervals. */
   readonly by: readonly string[]
-  /** The inhibition rule that applies, and the line at which it begins. */
-  readonly rule?: { readonly name: string; readonly line: number } | undefined
+  /** The inhibition rule that applies, and where it is written. */
+  readonly rule?: (ConfigOrigin & { readonly name: string }) | undefined
   /** When time intervals stop muting the group. Undefined if that is more than 8 days ahead. */
   readonly until?: Instant | undefined
 }

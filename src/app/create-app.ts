@@ -16,7 +16,7 @@ import { sharedNotificationLog } from '../cluster/tables/shared-notification-log
 import { sharedRecords } from '../cluster/tables/shared-records.ts'
 import { sharedSilences } from '../cluster/tables/shared-silences.ts'
 import type { Config } from '../config/config.ts'
-import { configLoader } from '../config/load-config.ts'
+import { writeSnapshot } from '../config/parts/part-snapshots.ts'
 import { GroupTimers } from '../dispatch/group-timers.ts'
 import { runWithinBudget } from '../event-loop/chunked.ts'
 import { every, withTimeout } from '../event-loop/clock.ts'
@@ -43,12 +43,13 @@ import { createMetrics } from '../telemetry/metrics/create-metrics.ts'
 import { readBuildInfo } from '../version.ts'
 import type { WorkerJobs } from '../worker.ts'
 import { clusterView, groupViews, latestResult } from './api-sources.ts'
+import { openConfigSources } from './configuration/config-sources.ts'
+import { PastConfigs } from './configuration/past-configs.ts'
 import { createActions } from './create-actions.ts'
 import { Engine } from './engine.ts'
 import { joinCluster } from './join-cluster.ts'
 import { metricSources } from './metric-sources.ts'
 import { type Options, resolveExternalURL } from './options.ts'
-import { PastConfigs } from './past-configs.ts'
 import type { Ports } from './ports.ts'
 import { startTracing } from './start-tracing.ts'
 
@@ -98,7 +99,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
         clock,
         bus,
         store: history,
-        configText: () => engine.config.textWithoutSecrets(),
+        configText: () => writeSnapshot(engine.config),
         hasPayloads: options.history?.hasPayloads === true,
       }),
   )
@@ -208,6 +209,8 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   const tracing = opened.use(
     startTracing({ bus, logger, openTraceExporter: ports.openTraceExporter, config: () => engine.config.tracing }),
   )
+  const { loadConfig, kubernetes } = await openConfigSources(options, { clock, bus, environment })
+  opened.use(kubernetes)
   const engine = new Engine({
     clock,
     bus,
@@ -231,12 +234,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     retention: options.retention,
     startAt: startedAt + options.dispatch.startDelay,
     configFile: options.configFile,
-    loadConfig: configLoader(options.configFile, {
-      mode: matcherMode,
-      retention: options.retention,
-      clock,
-      environment,
-    }),
+    loadConfig,
   })
   const eventRecorder = opened.use(
     options.features.eventRecorder
@@ -276,6 +274,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     }),
   )
   await engine.load()
+  kubernetes?.attach(engine)
 
   const searchable = history && recorder && searchableHistory(history, recorder)
   const pastConfigs = searchable && new PastConfigs(searchable, { mode: matcherMode, environment })
@@ -288,6 +287,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
       mode: matcherMode,
       expandsEnvironment: options.expandsEnvironment,
       config: () => engine.config,
+      snapshot: () => writeSnapshot(engine.config),
       isClustered: () => cluster.members.length > 1,
     }),
   )
@@ -357,6 +357,8 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     close: async () => {
       live.close()
       await listeners?.close()
+      // A load after the stop would start groups again.
+      await kubernetes?.[Symbol.asyncDispose]()
       engine.stop()
       await withTimeout(maxDrainTime, engine.drained(), clock)
       await resources.disposeAsync()

@@ -5,6 +5,8 @@
 import type { AlertStore } from '../alerts/alert-store.ts'
 import type { AlertExplanation } from '../api/api-deps.ts'
 import type { Config } from '../config/config.ts'
+import type { LoadScope } from '../config/load-config.ts'
+import { newlyRefused, statusOf } from '../config/parts/part-snapshots.ts'
 import { Dispatcher } from '../dispatch/dispatcher.ts'
 import type { Group } from '../dispatch/group.ts'
 import type { GroupTimers } from '../dispatch/group-timers.ts'
@@ -68,7 +70,7 @@ export interface EngineOptions
   /** The path of the configuration file, for messages. */
   readonly configFile: string
   /** Loads the configuration file. Throws an Error with all problems of the file. */
-  readonly loadConfig: () => Promise<Config>
+  readonly loadConfig: (scope: LoadScope) => Promise<Config>
 }
 
 /** A configuration with everything that was built from it. */
@@ -95,6 +97,8 @@ export class Engine {
   /** No group is flushed before this time. */
   #startAt: Instant
   #current: Generation | undefined
+  /** The widest scope that the callers who share the next load have asked for. */
+  #nextScope: LoadScope = 'all'
   readonly #shareNextLoad = shareNextRun(() => this.#load())
 
   constructor(options: EngineOptions) {
@@ -115,7 +119,8 @@ export class Engine {
    * Loads the configuration file. If that fails, throws the error of `loadConfig`, and the previous configuration stays
    * in force. Calls during a load share the next one.
    */
-  load(): Promise<void> {
+  load(scope: LoadScope = 'all'): Promise<void> {
+    if (scope === 'all') this.#nextScope = scope
     return this.#shareNextLoad()
   }
 
@@ -261,7 +266,10 @@ export class Engine {
 
   async #load(): Promise<void> {
     const { bus, clock, alerts, slowMatches } = this.#options
-    const next = await this.#prepare()
+    const scope = this.#nextScope
+    this.#nextScope = 'resources'
+    const reported = scope === 'all' ? [] : this.config.parts
+    const next = await this.#prepare(scope)
     const { config, matcherLists } = next
     const labelSets = Array.from(alerts.includingPendingResolves(), ({ labels }) => labels)
     await slowMatches.compute((labels) => matcherLists.findSlowMatcher(labels), labelSets)
@@ -276,18 +284,21 @@ export class Engine {
       ),
       inhibitRules: config.inhibitRules.length,
       warnings: config.warnings.map(summarizeProblem),
+      parts: config.parts.map(statusOf),
+      isPartial: scope === 'resources',
       at: clock.now(),
     })
+    for (const part of newlyRefused(config.parts, reported)) bus.emit({ type: 'config part refused', part })
   }
 
   /**
    * Loads a configuration, and builds everything that belongs to it. Everything that can fail happens here, before
    * anything is replaced.
    */
-  async #prepare(): Promise<Generation> {
+  async #prepare(scope: LoadScope): Promise<Generation> {
     const { bus, clock, configFile, loadConfig } = this.#options
     try {
-      return this.#build(await loadConfig())
+      return this.#build(await loadConfig(scope))
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error)
       bus.emit({ type: 'config refused', file: configFile, error: message, at: clock.now() })

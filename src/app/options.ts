@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import type { GossipOptions } from '../cluster/gossip/gossip-cluster.ts'
 import { type HostPort, splitHostPort } from '../go/host-port.ts'
 import type { HistoryFile } from '../history/history-entry.ts'
+import type { KubernetesOptions } from '../kubernetes/resource-controller.ts'
 import { Regexp } from '../model/matchers/regexp.ts'
 import type { Duration } from '../model/time/instant.ts'
 import { describeBuild, readBuildInfo } from '../version.ts'
@@ -14,6 +15,7 @@ import { CommandLineError, readValues, type Scanned, scanCommandLine } from './o
 import { resolveExternalURL, routePrefix } from './options/external-url.ts'
 import { type Features, readFeatures } from './options/features.ts'
 import { type ServerFlagValues, serverFlags } from './options/flag-table.ts'
+import { readKubernetesOptions } from './options/kubernetes-flags.ts'
 import { type ListenAddress, readListenAddress, systemdSockets } from './options/listen-address.ts'
 import { describeFlags } from './options/usage.ts'
 
@@ -29,6 +31,8 @@ export interface Options {
   readonly configFile: string
   /** Whether to replace `${NAME}` in the configuration by environment variables. */
   readonly expandsEnvironment: boolean
+  /** Undefined if Tocsin reads no AlertmanagerConfig resources. */
+  readonly kubernetes: KubernetesOptions | undefined
   readonly storagePath: string
   readonly storageSync: 'always' | 'interval'
   readonly retention: Duration
@@ -159,6 +163,7 @@ function readOptions(scanned: Scanned, environment: Environment): Options {
   return {
     configFile: flags['config.file'],
     expandsEnvironment: flags['config.expand-env'],
+    kubernetes: readKubernetesOptions(flags),
     storagePath: flags['storage.path'],
     storageSync: flags['storage.sync'],
     retention: flags['data.retention'],

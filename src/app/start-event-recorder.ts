@@ -49,10 +49,10 @@ export function startEventRecorder(options: StartEventRecorderOptions): EventRec
       findInhibitRule: (labels, now) => engine.findInhibitRule(labels, now),
     },
   })
-  bus.on('config loaded', () => {
+  bus.on('config loaded', ({ isPartial }) => {
     const { route, eventRecorder } = engine.config
     matchersOfRoutes = new Map(Array.from(walkRoutes(route), ({ id, matchers }) => [id, matchers]))
-    recorder.setOutputs(openOutputs(eventRecorder, options))
+    if (!isPartial) recorder.setOutputs(openOutputs(eventRecorder, options))
   })
   return recorder
 }

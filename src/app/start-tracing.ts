@@ -20,7 +20,8 @@ export function startTracing({ bus, logger, openTraceExporter, config }: StartTr
   const tracing = new Tracing()
   const onFailure = (error: string): void => logger.warn('Traces could not be sent', { err: error })
   let opened: Promise<void> = Promise.resolve()
-  bus.on('config loaded', () => {
+  bus.on('config loaded', ({ isPartial }) => {
+    if (isPartial) return
     const settings = config()
     const { endpoint } = settings
     opened = opened.then(async () => {

@@ -78,7 +78,7 @@ function print({ name, config, problems }: CheckedFile, io: CliIo): void {
   for (const warning of problems) io.stderr(`${describeProblem(warning)}\n`)
 }
 
-function describe({ inhibitRules, receivers, templates }: Config): string {
+function describe({ inhibitRules, receivers, templates, parts }: Config): string {
   const lines = [
     'Found:',
     ' - global config',
@@ -87,6 +87,7 @@ function describe({ inhibitRules, receivers, templates }: Config): string {
     ` - ${receivers.length} receivers`,
     ` - ${templates.length} templates`,
     ...(templates.length > 0 ? ['  SUCCESS'] : []),
+    ...parts.map(({ source }) => ` - part ${source.name}`),
   ]
   return `${lines.join('\n')}\n`
 }

@@ -1,6 +1,7 @@
 // Formats a response of GET /api/tocsin/v1/explain as text: a summary, the alert's way through the route tree, and its history.
 
 import type { WireExplainedGroup, WireExplanation, WireHistoryEntry, WireRouteTrace } from '../api/tocsin/schema.ts'
+import { formatOrigin } from '../model/config-origin.ts'
 import { LabelSet } from '../model/labels/label-set.ts'
 
 /** How many entries of the history are printed. */
@@ -24,7 +25,7 @@ export function explanationReport(explanation: WireExplanation): string {
 
 /** Lists a route and the routes below it, each with its line in the file and the reason why the alert does or does not belong to it. */
 function routeLines(
-  { line, matchers, receiver, routeId, result, mismatch, routes }: WireRouteTrace,
+  { matchers, receiver, routeId, result, mismatch, routes, ...origin }: WireRouteTrace,
   groups: readonly WireExplainedGroup[],
   depth = 0,
 ): readonly string[] {
@@ -32,7 +33,7 @@ function routeLines(
   const reason = mismatch === undefined ? result : `${result}: ${mismatch}`
   const group = result === 'assigned' ? groups.find((each) => each.routeId === routeId) : undefined
   return [
-    `${indentation}line ${line}: {${matchers.join(', ')}} to ${receiver}: ${reason}`,
+    `${indentation}${formatOrigin(origin)}: {${matchers.join(', ')}} to ${receiver}: ${reason}`,
     ...(group === undefined ? [] : groupLines(group).map((text) => `${indentation}    ${text}`)),
     ...routes.flatMap((route) => routeLines(route, groups, depth + 1)),
   ]
@@ -41,7 +42,7 @@ function routeLines(
 function* groupLinesOf({ labels, nextFlush, suppressions, integrations }: WireExplainedGroup): Generator<string> {
   yield `group ${LabelSet.fromRecord(labels)}${nextFlush === undefined ? '' : `, next flush at ${nextFlush}`}`
   for (const { reason, by, rule, until } of suppressions) {
-    const details = [rule && `rule in line ${rule.line}`, until && `until ${until}`].filter(
+    const details = [rule && `rule in ${formatOrigin(rule)}`, until && `until ${until}`].filter(
       (text) => text !== undefined,
     )
     yield `${reason} by ${[by.join(', '), ...details].join(', ')}`

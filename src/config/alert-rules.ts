@@ -1,17 +1,22 @@
-// The parts of a configuration that decide who is notified of an alert: the route tree, the inhibition rules and the time intervals. The
-// history keeps the text of earlier configurations without their secrets. Only these parts of such a text can be decoded again.
+// The sections of a configuration that decide who is notified of an alert: the route tree, the inhibition rules and the time intervals. The
+// history keeps the text of earlier configurations without their secrets. Only these sections of such a text can be decoded again.
 
 import { dirname } from 'node:path'
 import type { Chunked } from '../event-loop/chunked.ts'
 import type { InhibitRuleConfig } from '../inhibition/rule-schema.ts'
+import type { ConfigOrigin } from '../model/config-origin.ts'
 import type { MatcherMode } from '../model/matchers/matcher-parser.ts'
 import type { TimeInterval } from '../model/time/time-interval.ts'
 import { buildRoute, type Route } from '../routing/route.ts'
 import type { RouteConfig } from '../routing/route-schema.ts'
-import { DecodeContext } from '../schema/decode-context.ts'
+import { DecodeContext, type Decoder } from '../schema/decode-context.ts'
 import { SourceText } from '../schema/source-text.ts'
 import { readYamlChunked } from '../schema/yaml/yaml-reader.ts'
 import { type Environment, EnvironmentVariables } from './environment-variables.ts'
+import { type PartRules, visibleEnvironment } from './parts/part.ts'
+import { mergeRules, rulesOfPart } from './parts/part-rules.ts'
+import { partFile } from './parts/part-schema.ts'
+import { readSnapshot } from './parts/part-snapshots.ts'
 import { type ConfigFile, configFile } from './schema/config-schema.ts'
 
 export interface AlertRules {
@@ -21,10 +26,7 @@ export interface AlertRules {
   readonly timeIntervals: ReadonlyMap<string, readonly TimeInterval[]>
 }
 
-export interface LocatedInhibitRule extends InhibitRuleConfig {
-  /** The line of the configuration file at which the rule begins. */
-  readonly line: number
-}
+export interface LocatedInhibitRule extends InhibitRuleConfig, ConfigOrigin {}
 
 /**
  * Returns the rules of a decoded configuration.
@@ -36,7 +38,7 @@ export function alertRulesOf(
 ): AlertRules {
   return {
     route: buildRoute(route, lineOf),
-    inhibitRules: inhibitRules.map((rule) => ({ ...rule, line: lineOf(rule) })),
+    inhibitRules: inhibitRules.map((rule) => ({ ...rule, line: lineOf(rule), ...rule.origin })),
     timeIntervals: new Map(
       [...muteTimeIntervals, ...timeIntervals].map(({ name, timeIntervals }) => [name, timeIntervals ?? []]),
     ),
@@ -53,25 +55,44 @@ export interface RuleOptions {
 
 const keysOfRules: ReadonlySet<string> = new Set([
   'route',
+  'routes',
   'inhibit_rules',
   'mute_time_intervals',
   'time_intervals',
-] satisfies readonly (keyof typeof configFile.members)[])
+] satisfies readonly (keyof typeof configFile.members | keyof typeof partFile.members)[])
 
 /**
- * Decodes only the rules of a configuration whose secrets may be masked. Returns undefined if this is impossible, for example because a rule
- * contains an environment variable that is no longer set.
+ * Decodes only the rules in the result of `writeSnapshot`. Returns undefined if this is impossible, for example because a rule contains an
+ * environment variable that is no longer set.
  */
-export function* decodeAlertRules(
+export function* decodeAlertRules(snapshot: string, options: RuleOptions): Chunked<AlertRules | undefined> {
+  const { text, parts } = readSnapshot(snapshot)
+  const main = yield* decodeRules(configFile, text, options)
+  const root = main?.decoded.route
+  if (main === undefined || root === undefined) return undefined
+  const rules: PartRules[] = []
+  for (const part of parts) {
+    const environment = visibleEnvironment(part, options.environment)
+    const found = yield* decodeRules(partFile, part.text, { ...options, environment })
+    if (found === undefined) return undefined
+    rules.push(rulesOfPart(part, found.decoded, found.context))
+  }
+  const merged = mergeRules({ ...main.decoded, route: root }, rules)
+  const { route } = merged
+  return alertRulesOf(merged, { route, lineOf: (value) => main.context.lineOf(value === route ? root : value) })
+}
+
+function* decodeRules<T>(
+  schema: Decoder<T>,
   text: string,
   { file, mode, environment }: RuleOptions,
-): Chunked<AlertRules | undefined> {
+): Chunked<{ readonly decoded: T; readonly context: DecodeContext } | undefined> {
   const variables = environment && new EnvironmentVariables(environment)
-  const { root } = yield* readYamlChunked(text, variables?.expand)
-  if (root?.kind !== 'mapping') return undefined
-  const entries = root.entries.filter(({ key }) => key.kind === 'scalar' && keysOfRules.has(key.text))
+  const { root, problems } = yield* readYamlChunked(text, variables?.expand)
+  if (problems.length > 0) return undefined
   const context = new DecodeContext({ source: new SourceText(file, text), mode, directory: dirname(file) })
-  const decoded = context.decodeRoot(configFile, { ...root, entries })
-  if (decoded?.route === undefined || context.diagnostics.problemCount > 0) return undefined
-  return alertRulesOf(decoded, { route: decoded.route, lineOf: (value) => context.lineOf(value) })
+  if (root?.kind !== 'mapping') return { decoded: schema.zero, context }
+  const entries = root.entries.filter(({ key }) => key.kind === 'scalar' && keysOfRules.has(key.text))
+  const decoded = context.decodeRoot(schema, { ...root, entries })
+  return decoded === undefined || context.diagnostics.problemCount > 0 ? undefined : { decoded, context }
 }

@@ -5,6 +5,7 @@ import { type Chunked, runSync } from '../event-loop/chunked.ts'
 import type { EventRecorderConfig } from '../event-recorder/event-recorder-schema.ts'
 import type { HeartbeatConfig, OutboundHeartbeatConfig } from '../heartbeats/heartbeat-schema.ts'
 import type { MatcherMode } from '../model/matchers/matcher-parser.ts'
+import type { RouteConfig } from '../routing/route-schema.ts'
 import { ConfigError, type Problem } from '../schema/config-error.ts'
 import { DecodeContext, type Substitute } from '../schema/decode-context.ts'
 import { SourceText } from '../schema/source-text.ts'
@@ -18,6 +19,7 @@ import { configHash } from './config-hash.ts'
 import { type Environment, EnvironmentVariables } from './environment-variables.ts'
 import { explainErrors } from './mistakes/explain-errors.ts'
 import { createKeyHint } from './mistakes/key-hints.ts'
+import type { PartOutcome } from './parts/part.ts'
 import { receiversInUse } from './receiver-references.ts'
 import { type ConfigFile, configFile } from './schema/config-schema.ts'
 import { defaultGlobalConfig, type GlobalConfig } from './schema/global-schema.ts'
@@ -53,6 +55,8 @@ export interface Config extends AlertRules {
   readonly eventRecorder: EventRecorderConfig
   /** Warnings about what will fail or have no effect. parseConfig finds fewer than loadConfig, because it reads no other files. */
   readonly warnings: readonly Problem[]
+  /** The included files and resources. The other properties contain what is in force of them. parseConfig finds none. */
+  readonly parts: readonly PartOutcome[]
 }
 
 export interface ParseOptions {
@@ -78,7 +82,13 @@ export interface DecodedConfig {
   /** The decoded file. `context` knows the positions of its objects. */
   readonly decoded: ConfigFile
   readonly context: DecodeContext
+  readonly complete: CompleteFile
+  readonly options: ParseOptions
+  readonly variables: EnvironmentVariables | undefined
 }
+
+/** A valid file with the defaults of `global`, and with the keys that its receivers inherit. */
+export type CompleteFile = ConfigFile & { readonly global: GlobalConfig; readonly route: RouteConfig }
 
 /** Like parseConfig, but in chunks, because parsing a thousand routes takes a tenth of a second. */
 export function* decodeConfig(text: string, options: ParseOptions): Chunked<DecodedConfig> {
@@ -97,29 +107,40 @@ export function* decodeConfig(text: string, options: ParseOptions): Chunked<Deco
   })
   const decoded = decodeFile(document, context)
   yield 'long'
-  const complete = decoded && withInherited(decoded, context)
+  const inherited = decoded && withInherited(decoded, context)
   const missing = variables?.missing ?? []
-  if (decoded === undefined || complete === undefined || context.diagnostics.problemCount + missing.length > 0) {
+  if (
+    decoded === undefined ||
+    inherited?.route === undefined ||
+    context.diagnostics.problemCount + missing.length > 0
+  ) {
     explainErrors({ text, isYaml: document.root !== undefined, variables }, context.diagnostics)
     throw new ConfigError(context.diagnostics.problems)
   }
-  const print = (): string => {
-    const yaml = configFile.encode(complete)
-    return writeYaml(variables === undefined ? yaml : variables.maskYaml(yaml))
-  }
+  const complete = { ...inherited, route: inherited.route }
   return {
     config: configOf(complete, {
       file,
       text,
       templateSet,
-      original: once(print),
+      original: once(() => printConfig(complete, [variables])),
       textWithoutSecrets: once(() => source.withoutSecrets()),
       warnings: context.diagnostics.warnings,
       lineOf: (value) => context.lineOf(value),
     }),
     decoded,
     context,
+    complete,
+    options,
+    variables,
   }
+}
+
+/** Prints a configuration as Alertmanager does, without the values of the variables that were expanded in its files. */
+export function printConfig(file: CompleteFile, expanded: readonly (EnvironmentVariables | undefined)[]): string {
+  const yaml = configFile.encode(file)
+  const variables = expanded.filter((each) => each !== undefined)
+  return writeYaml(variables.length === 0 ? yaml : EnvironmentVariables.union(variables).maskYaml(yaml))
 }
 
 function decodeFile({ root, problems }: YamlDocument, context: DecodeContext): ConfigFile | undefined {
@@ -149,7 +170,7 @@ function withInherited(decoded: ConfigFile, context: DecodeContext): ConfigFile 
 }
 
 function configOf(
-  complete: ConfigFile & { readonly global: GlobalConfig },
+  complete: CompleteFile,
   {
     lineOf,
     ...source
@@ -158,9 +179,9 @@ function configOf(
   },
 ): Config {
   const { global, templates, route, tracing, eventRecorder, outboundHeartbeat: outbound } = complete
-  if (route === undefined) throw new Error('a configuration without a route passed the checks')
   return Object.freeze({
     ...source,
+    parts: [],
     hash: configHash(source.text),
     global,
     templates,
@@ -178,7 +199,7 @@ function configOf(
  * Returns a function that calls `make` only once, when its result is first needed. Printing a configuration takes as
  * long as parsing it, and is rarely needed.
  */
-function once(make: () => string): () => string {
+export function once(make: () => string): () => string {
   let made: string | undefined
   return () => {
     made ??= make()

@@ -26,6 +26,13 @@ export class EnvironmentVariables {
     this.#environment = environment
   }
 
+  /** Returns an object that masks the values of several files. */
+  static union(files: readonly EnvironmentVariables[]): EnvironmentVariables {
+    const union = new EnvironmentVariables({})
+    for (const file of files) for (const value of file.#values) union.#values.add(value)
+    return union
+  }
+
   /** One problem for each use of a variable that is not set and has no default. */
   get missing(): readonly Finding[] {
     return this.#missing

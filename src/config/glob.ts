@@ -2,7 +2,7 @@
 // and `\` to escape a character. There is no `**` and no `{a,b}`. Names that start with a dot are matched, too.
 
 import { readdir, stat } from 'node:fs/promises'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 
 /** An invalid pattern. */
 export class GlobError extends Error {
@@ -22,6 +22,15 @@ export async function glob(pattern: string): Promise<readonly string[]> {
   }
   const present = await Promise.all(found.map((path) => exists(path)))
   return found.filter((_, index) => present[index])
+}
+
+/** Whether `glob` would find this path if it existed. */
+export function matchesPattern(path: string, pattern: string): boolean {
+  const names = resolve(path).split('/')
+  const segments = resolve(pattern).split('/')
+  return (
+    names.length === segments.length && segments.every((segment, i) => segmentPattern(segment).test(names[i] ?? ''))
+  )
 }
 
 function hasMagic(segment: string): boolean {

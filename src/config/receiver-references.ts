@@ -22,6 +22,8 @@ function* referencesOfRoute(route: RouteConfig): Generator<ReceiverReference> {
 
 /** Returns the names of the receivers that something refers to, and of their fallbacks. */
 export function receiversInUse(file: ConfigFile): ReadonlySet<string> {
+  // A part may begin to use any receiver of the main file, so all of them have to work.
+  if (file.include.length > 0) return new Set(file.receivers.map(({ name }) => name))
   const fallbacks = new Map(file.receivers.map(({ name, fallback }) => [name, fallback]))
   const names = new Set(Array.from(receiverReferences(file), ({ name }) => name))
   // The loop also visits the names that it adds.

@@ -5,7 +5,7 @@ import { basename } from 'node:path'
 import type { Problem } from '../schema/config-error.ts'
 import { defaultTemplates } from '../template/defaults/default-templates.ts'
 import { TemplateError } from '../template/template-error.ts'
-import { TemplateSet } from '../template/template-set.ts'
+import { type NamedText, TemplateSet } from '../template/template-set.ts'
 import { GlobError, glob } from './glob.ts'
 import { faultyName, templateHint } from './template-hints.ts'
 
@@ -64,8 +64,13 @@ async function addFile(templates: TemplateSet, path: string): Promise<readonly P
       },
     ]
   }
+  return addTemplates(templates, { name: basename(path), text }, path)
+}
+
+/** Adds the templates in the text of the file at `path`. Returns its syntax error, if it has one. */
+export function addTemplates(templates: TemplateSet, { name, text }: NamedText, path: string): readonly Problem[] {
   try {
-    templates.parse(basename(path), text)
+    templates.parse(name, text)
     return []
   } catch (error) {
     if (!(error instanceof TemplateError)) throw error

@@ -182,8 +182,18 @@ export type TocsinEvent =
       /** The integrations of these receivers. */
       readonly integrations: readonly IntegrationRef[]
       readonly inhibitRules: number
+      readonly parts?: readonly PartStatus[]
+      /** True if only resources have changed. The files were not read, so a file that was refused is still invalid. */
+      readonly isPartial?: boolean
       readonly warnings: readonly string[]
       readonly at: Instant
+    }
+  | { readonly type: 'config part refused'; readonly part: PartStatus }
+  | {
+      /** Emitted after the first attempt to read resources, and whenever the problem changes. */
+      readonly type: 'kubernetes state changed'
+      /** Undefined if all requests succeed. */
+      readonly problem: string | undefined
     }
   | { readonly type: 'config refused'; readonly file: string; readonly error: string; readonly at: Instant }
   | {
@@ -305,3 +315,14 @@ export type TocsinEvent =
     }
 
 export type EventOf<T extends TocsinEvent['type']> = Extract<TocsinEvent, { readonly type: T }>
+
+/** An included file, or a resource in Kubernetes. */
+export interface PartStatus {
+  readonly name: string
+  /** Which version of the part is in force. */
+  readonly inForce: 'current' | 'last good' | 'none'
+  /** The matchers to which the part is confined. */
+  readonly matchers: readonly string[]
+  /** Why the current version was refused. */
+  readonly error?: string
+}

@@ -129,6 +129,9 @@ export class HistoryRecorder implements AsyncDisposable {
       ),
       bus.on('silence expired', (event) => this.#record('silence expired', { details: describe(event) })),
       bus.on('config loaded', ({ file, hash }) => this.#configLoaded(file, hash)),
+      bus.on('config part refused', ({ part: { name, error = '' } }) =>
+        this.#record('config refused', { details: { file: name, error: error.slice(0, maxConfigError) } }),
+      ),
       bus.on('config refused', ({ file, error }) =>
         this.#record('config refused', { details: { file, error: error.slice(0, maxConfigError) } }),
       ),

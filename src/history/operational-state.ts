@@ -2,6 +2,7 @@
 // The records come from events and are kept only in memory.
 
 import type { Clock } from '../event-loop/clock.ts'
+import type { PartStatus } from '../events/event.ts'
 import type { EventBus } from '../events/event-bus.ts'
 import type { Duration, Instant } from '../model/time/instant.ts'
 
@@ -33,6 +34,9 @@ export interface OperationalStatus {
   readonly loaded: { readonly at: Instant; readonly file: string; readonly warnings: readonly string[] } | undefined
   /** Undefined unless the last reload failed. */
   readonly refused: RejectedConfig | undefined
+  readonly parts?: readonly PartStatus[]
+  /** Why requests to Kubernetes fail. */
+  readonly kubernetesProblem?: string | undefined
   readonly quarantined: readonly QuarantinedData[]
   /**
    * The last sign that the clocks of this server and of a client differ: a firing alert that had already ended when it arrived. The clocks
@@ -47,8 +51,12 @@ export class OperationalState implements Disposable {
 
   constructor({ clock, bus }: { readonly clock: Clock; readonly bus: EventBus }) {
     this.#unsubscribe = [
-      bus.on('config loaded', ({ at, file, warnings }) => {
-        this.#state = { ...this.#state, loaded: { at, file, warnings }, refused: undefined }
+      bus.on('config loaded', ({ at, file, warnings, parts = [], isPartial }) => {
+        const refused = isPartial ? this.#state.refused : undefined
+        this.#state = { ...this.#state, loaded: { at, file, warnings }, parts, refused }
+      }),
+      bus.on('kubernetes state changed', ({ problem }) => {
+        this.#state = { ...this.#state, kubernetesProblem: problem }
       }),
       bus.on('config refused', ({ at, file, error }) => {
         this.#state = { ...this.#state, refused: { at, file, error } }

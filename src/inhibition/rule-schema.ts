@@ -1,5 +1,6 @@
 // The schema of an inhibition rule in the configuration file. Follows Alertmanager's config/common/inhibitrule.go.
 
+import type { ConfigOrigin } from '../model/config-origin.ts'
 import type { Matcher } from '../model/matchers/matcher.ts'
 import { member } from '../schema/field.ts'
 import { allMatchers, labelNames, matchers, matchMap, matchRegexpMap } from '../schema/fields/label-fields.ts'
@@ -54,6 +55,8 @@ export interface InhibitRuleConfig {
   readonly equal: readonly string[]
   /** The rule as it was written in the file, for printing the configuration. */
   readonly written: WrittenRule
+  /** Absent in the main file. */
+  readonly origin?: ConfigOrigin
 }
 
 /** The fields of a rule that the inhibitor uses. */

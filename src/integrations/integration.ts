@@ -67,6 +67,8 @@ export interface IntegrationConfig<C extends EntryConfig = EntryConfig> {
   readonly sendResolved: boolean
   /** The entry as decoded by the vendor's schema. */
   readonly config: C
+  /** True if its certificates were checked when it was loaded. If they have become unusable since, only its notifications fail. */
+  readonly isChecked?: boolean
 }
 
 export interface Composer {
@@ -131,7 +133,7 @@ export function bindIntegration<C extends EntryConfig, G, M>(
   const { config } = entry
   const { httpConfig: http, timeout } = config
   const permits = definition.mailServer && transport?.permits?.(definition.mailServer(config))
-  network.check?.(http)
+  if (entry.isChecked !== true) network.check?.(http)
   const owner = {}
   const payloads = new PayloadRedactor(config)
   const send = definition.createSend()

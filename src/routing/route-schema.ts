@@ -1,5 +1,6 @@
 // The schema of a route in the configuration file. It corresponds to `Route` in Alertmanager's config/config.go.
 
+import type { ConfigOrigin } from '../model/config-origin.ts'
 import { LabelSet } from '../model/labels/label-set.ts'
 import type { Matcher } from '../model/matchers/matcher.ts'
 import type { Duration } from '../model/time/instant.ts'
@@ -108,6 +109,8 @@ export interface RouteConfig {
   readonly labels: LabelSet
   /** The values as written in the file. The configuration is printed from them. */
   readonly written: WrittenRoute
+  /** Absent in the main file. */
+  readonly origin?: ConfigOrigin
 }
 
 export const routeConfig: Field<RouteConfig> = object<typeof members, RouteConfig>('a route', members, {
@@ -146,7 +149,8 @@ function checkGroupBy(names: readonly string[], report: ReportIssueIn<typeof mem
       `Keep ['${allLabels}'] to group by all labels, or remove it.`,
     )
   }
-  for (const name of new Set(labels.filter((label, i) => labels.indexOf(label) < i))) {
+  const unseen = new Set(labels)
+  for (const name of new Set(labels.filter((label) => !unseen.delete(label)))) {
     report('group_by', `"${name}" is in group_by twice`, 'Keep one of the two.')
   }
 }

@@ -1,5 +1,6 @@
 // The route tree, which assigns alerts to receivers. It is built once for each configuration, and never changes.
 
+import type { ConfigOrigin } from '../model/config-origin.ts'
 import { LabelSet } from '../model/labels/label-set.ts'
 import { compareMatchers, formatMatchers, type Matcher, matchAll } from '../model/matchers/matcher.ts'
 import { MatcherIndex } from '../model/matchers/matcher-index.ts'
@@ -8,11 +9,9 @@ import { hour, minute, second } from '../model/time/instant.ts'
 import type { RouteConfig } from './route-schema.ts'
 
 /** A node of the tree, with the values that it inherits from its parents. */
-export interface Route {
+export interface Route extends ConfigOrigin {
   /** The number of the route in its tree, from 0. Children have lower numbers than their parent. */
   readonly index: number
-  /** The line of the configuration file at which the route begins. */
-  readonly line: number
   /** Unique in the tree. Consists of the matchers of all routes from the root to this one, each with its position among its siblings. */
   readonly id: string
   /**
@@ -99,6 +98,7 @@ export function buildRoute(config: RouteConfig, lineOf: (route: RouteConfig) => 
       ...inherited,
       index: count++,
       line: lineOf(config),
+      ...config.origin,
       id,
       key,
       muteTimeIntervals: config.muteTimeIntervals,

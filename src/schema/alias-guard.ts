@@ -1,13 +1,7 @@
 // Follows YAML aliases safely. An anchor may contain itself, and a few nested aliases may expand to gigabytes.
 
-import type { Diagnostics } from './diagnostics.ts'
+import { DecodingAborted, type Diagnostics } from './diagnostics.ts'
 import type { AliasNode, YamlNode } from './yaml/yaml-node.ts'
-
-/**
- * Thrown to stop the decoding of a file whose aliases expand to too many values. AliasGuard reports the problem before it throws this
- * error.
- */
-export class DecodingAborted extends Error {}
 
 export class AliasGuard {
   readonly #diagnostics: Diagnostics

@@ -5,7 +5,7 @@
 /** A file with an error is not loaded. A file with only warnings is loaded, but something in it will not work as intended. */
 export type Severity = 'error' | 'warning'
 
-/** A mistake in a file. Lines and columns count from 1. Columns count characters. */
+/** A mistake in a file. Lines and columns count from 1. Columns count characters. The line is 0 if the mistake is in no particular one. */
 export interface Problem {
   readonly severity: Severity
   readonly file: string
@@ -74,7 +74,7 @@ export function summarizeProblem(problem: Problem): string {
 }
 
 function placeOf({ file, line, column }: Problem): string {
-  return `${file}:${line}:${column}`
+  return line === 0 ? file : `${file}:${line}:${column}`
 }
 
 const maxLineLength = 160

@@ -2,8 +2,8 @@
 
 import { join } from 'node:path'
 import type { MatcherMode } from '../model/matchers/matcher-parser.ts'
-import { AliasGuard, DecodingAborted } from './alias-guard.ts'
-import { Diagnostics } from './diagnostics.ts'
+import { AliasGuard } from './alias-guard.ts'
+import { DecodingAborted, Diagnostics } from './diagnostics.ts'
 import { nearestName } from './nearest-name.ts'
 import type { SourceText } from './source-text.ts'
 import type { ContentNode, Located, MappingEntry, MappingNode, Range, ScalarNode, YamlNode } from './yaml/yaml-node.ts'
@@ -29,7 +29,7 @@ export interface ObjectOrigin {
 export type KeyHint = (key: string, object: string, known: readonly string[]) => string
 
 /** Returns the node that is decoded in place of `node`. */
-export type Substitute = (node: ContentNode, decoder: Decoder<unknown>) => ContentNode
+export type Substitute = (node: ContentNode, decoder: Decoder<unknown>, diagnostics: Diagnostics) => ContentNode
 
 /** The default KeyHint: suggests the most similar known key, or lists all known keys. */
 function similarKey(key: string, _object: string, known: readonly string[]): string {
@@ -68,10 +68,11 @@ export class DecodeContext {
     keyHint?: KeyHint
     maskMessage?: ((message: string) => string) | undefined
     substitute?: Substitute | undefined
+    maxProblems?: number
   }) {
     this.#substitute = options.substitute
     this.keyHint = options.keyHint ?? similarKey
-    this.diagnostics = new Diagnostics(options.source, options.maskMessage)
+    this.diagnostics = new Diagnostics(options.source, options.maskMessage, options.maxProblems)
     this.mode = options.mode
     this.#directory = options.directory
     this.#aliases = new AliasGuard(this.diagnostics)
@@ -94,7 +95,7 @@ export class DecodeContext {
     this.#aliases.count(node)
     if (node.kind === 'alias')
       return this.#aliases.follow(node, (target) => this.decode(decoder, target)) ?? decoder.zero
-    const content = this.#substitute?.(node, decoder) ?? node
+    const content = this.#substitute?.(node, decoder, this.diagnostics) ?? node
     return isNull(content) ? decoder.zero : decoder.decode(content, this)
   }
 

@@ -13,6 +13,12 @@ export interface Finding extends Located {
   readonly corrected?: string
 }
 
+/**
+ * Thrown to stop the decoding of a file whose aliases expand to too many values, or that has too many problems. The reason has been
+ * reported before.
+ */
+export class DecodingAborted extends Error {}
+
 export class Diagnostics {
   readonly #source: SourceText
   readonly #maskMessage: (message: string) => string
@@ -21,11 +27,20 @@ export class Diagnostics {
    * listed once.
    */
   readonly #found = new Map<string, { range: Range; problem: Problem }>()
+  readonly #maxProblems: number
   #problemCount = 0
   #problemsInScope = 0
 
-  /** @param maskMessage removes secrets from messages and hints */
-  constructor(source: SourceText, maskMessage: (message: string) => string = (message) => message) {
+  /**
+   * @param maskMessage removes secrets from messages and hints
+   * @param maxProblems after this many errors, `report` throws DecodingAborted
+   */
+  constructor(
+    source: SourceText,
+    maskMessage: (message: string) => string = (message) => message,
+    maxProblems = Number.POSITIVE_INFINITY,
+  ) {
+    this.#maxProblems = maxProblems
     this.#source = source
     this.#maskMessage = maskMessage
   }
@@ -59,6 +74,11 @@ export class Diagnostics {
 
   /** Reports a problem at a node. The same problem at the same position is listed once, even if aliases lead to the node several times. */
   report(at: Located | YamlNode, message: string, hint: string): void {
+    if (this.#problemCount >= this.#maxProblems) {
+      const summary = `there are more than ${this.#maxProblems} problems`
+      this.#add('error', { range: at.range, message: summary, hint: 'Correct these to see the others.' })
+      throw new DecodingAborted()
+    }
     this.#problemsInScope++
     const finding = this.#isContinued(at) ? continuedValue : { message, hint }
     if (this.#add('error', { range: at.range, ...finding })) this.#problemCount++
@@ -66,7 +86,7 @@ export class Diagnostics {
 
   /** Adds a warning. The same warning at the same position is listed once. */
   warn(at: Located, message: string, hint: string): void {
-    this.#add('warning', { range: at.range, message, hint })
+    if (this.#found.size < this.#maxProblems) this.#add('warning', { range: at.range, message, hint })
   }
 
   /** Converts a finding to a problem with a line and a column. Does not add it to the collected problems. */
@@ -99,7 +119,7 @@ export class Diagnostics {
 
   /** Returns the number of the line in which a node begins, from 1. */
   lineOf(at: Located): number {
-    return this.#source.position(at.range.start).line
+    return this.#source.lineOf(at.range.start)
   }
 
   /** Returns the position of a whole word inside a node, or undefined. */

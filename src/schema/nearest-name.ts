@@ -1,7 +1,11 @@
 // Finds the known name that is most similar to a misspelled one.
 
+/** Comparing longer names would block the event loop. */
+const maxLength = 100
+
 /** Returns the most similar known name, or undefined if too many letters differ. A longer name may have more differences. */
 export function nearestName(name: string, known: readonly string[]): string | undefined {
+  if (name.length > maxLength) return undefined
   let best: { name: string; edits: number } | undefined
   for (const candidate of known) {
     // Skips names whose length is too different. This also limits the cost of the edit distance, which is the product of both lengths.

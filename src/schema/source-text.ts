@@ -44,6 +44,11 @@ export class SourceText {
     return { line: index + 1, column: [...this.text.slice(start, offset)].length + 1 }
   }
 
+  /** Returns the line of an offset. Unlike `position`, this is fast in very long lines. */
+  lineOf(offset: number): number {
+    return this.#lineIndex(offset) + 1
+  }
+
   /** Masks a part of the text in all lines that `lineAt` returns from now on. */
   mask(range: Range): void {
     this.#secrets.push(range)

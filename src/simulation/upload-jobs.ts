@@ -5,7 +5,7 @@ import type { Clock } from '../event-loop/clock.ts'
 import type { HistoryPage } from '../history/history-entry.ts'
 import { type HistorySource, searchAll } from './replay/history-source.ts'
 import { simulateHistory } from './replay/simulate-history.ts'
-import { checkUpload, decodeUpload } from './uploaded-config.ts'
+import { checkUpload, decodeUpload, withPartsInForce } from './uploaded-config.ts'
 
 /** In characters. */
 const maxResultSize = 2_000_000
@@ -29,7 +29,7 @@ export function uploadJobs(clock: Pick<Clock, 'now'>): SimulationJobs {
           }
         },
       }
-      const { config } = decodeUpload(upload)
+      const config = withPartsInForce(decodeUpload(upload), upload)
       return simulateHistory({
         config,
         history,

@@ -5,10 +5,14 @@ import { routeTree } from '../api/tocsin/route-tree.ts'
 import type { WireConfigCheck, WireConfigProblem } from '../api/tocsin/simulation/schema.ts'
 import type { Upload } from '../api/tocsin/simulation/simulation-workers.ts'
 import { checksOfText, findWarnings } from '../config/checks/config-checks.ts'
-import { type DecodedConfig, decodeConfig } from '../config/config.ts'
+import { type Config, type DecodedConfig, decodeConfig } from '../config/config.ts'
+import { matchesPattern } from '../config/glob.ts'
+import { decodePart } from '../config/parts/decode-part.ts'
+import { mergeParts } from '../config/parts/merge-parts.ts'
+import { readSnapshot } from '../config/parts/part-snapshots.ts'
 import { runSync } from '../event-loop/chunked.ts'
 import type { Instant } from '../model/time/instant.ts'
-import { ConfigError, type Problem } from '../schema/config-error.ts'
+import { ConfigError, type Problem, summarizeProblem } from '../schema/config-error.ts'
 import type { Decoder } from '../schema/decode-context.ts'
 import type { Field } from '../schema/field.ts'
 import { secretMark } from '../schema/secret.ts'
@@ -18,7 +22,7 @@ import { simulatedSecret } from './simulated-integration.ts'
 
 const maxProblems = 200
 
-/** If the configuration has `templates`, it gets those that the server has loaded. Throws a ConfigError with all problems. */
+/** If the configuration has `templates` or `include`, it gets the templates that the server has loaded. Throws a ConfigError with all problems. */
 export function decodeUpload({ text, mode, expandsEnvironment, loaded }: Upload): DecodedConfig {
   const environment = expandsEnvironment ? {} : undefined
   const result = runSync(decodeConfig(text, { file: loaded.file, mode, environment, substitute: replaceSecretMark }))
@@ -33,9 +37,32 @@ export function decodeUpload({ text, mode, expandsEnvironment, loaded }: Upload)
       hint,
     )
   }
-  return config.templates.length === 0
+  return config.templates.length + decoded.include.length === 0
     ? result
     : { ...result, config: { ...config, templateSet: new TemplateSet(loaded.sources) } }
+}
+
+/**
+ * Adds the server's resources, and those of its parts that the upload includes, with the bounds that they have on the server. A part that does
+ * not fit the upload is left out with a warning.
+ */
+export function withPartsInForce(main: DecodedConfig, { snapshot = '' }: Upload): Config {
+  const { decoded, context } = main
+  const included = readSnapshot(snapshot).parts.filter(
+    ({ file }) => file === undefined || decoded.include.some(({ files }) => matchesPattern(file, files)),
+  )
+  const outcomes = included.flatMap((source) => {
+    try {
+      const { part } = runSync(decodePart(source, source.text, main))
+      return { source: { ...source, problems: [] }, part, problems: [] }
+    } catch (error) {
+      if (!(error instanceof ConfigError)) throw error
+      const reasons = error.problems.map(summarizeProblem).join(' ')
+      context.diagnostics.warn(context.positionOf(decoded, 'include'), `${source.name} is left out`, reasons)
+      return []
+    }
+  })
+  return outcomes.length === 0 ? main.config : mergeParts(main, outcomes)
 }
 
 /** Returns the errors of a configuration, or its warnings and routes. */
@@ -51,7 +78,7 @@ export async function checkUpload(upload: Upload, now: Instant): Promise<WireCon
       isForStart: false,
       isExpanded: upload.expandsEnvironment,
     }
-    const routes = routeTree({ config: () => config })
+    const routes = routeTree({ config: () => withPartsInForce(decoded, upload) })
     return {
       problems: wireProblems([...context.diagnostics.warnings, ...(await findWarnings(checked, checksOfText))]),
       routes,

@@ -28,6 +28,7 @@ export const liveEvents = [
   'notification failed',
   'config loaded',
   'config refused',
+  'kubernetes state changed',
   'cluster changed',
   'cluster clocks compared',
   'rows shared',
@@ -98,6 +99,7 @@ export class ChangeCounter {
         return true
       case 'cluster changed':
       case 'cluster clocks compared':
+      case 'kubernetes state changed':
         this.#hasClusterChanged = true
         return true
       case 'config loaded':

@@ -2,6 +2,7 @@
 // that time says how the alert was routed.
 
 import type { HistoryKind, StoredEntry } from '../../history/history-entry.ts'
+import { originOf } from '../../model/config-origin.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { ApiDeps, ExplainedSuppression, PastRouting } from '../api-deps.ts'
@@ -92,7 +93,7 @@ async function explainGroup(
   const common = {
     receiver: route.receiver,
     routeId: route.id,
-    line: route.line,
+    ...originOf(route),
     groupKey,
     labels: groupLabels.toJSON(),
   }

@@ -1,6 +1,7 @@
 // GET /api/tocsin/v1/explain: why receivers are or are not notified of an alert, now, at a later time, or in the past.
 
 import { minFlaps } from '../../history/history-entry.ts'
+import { originOf } from '../../model/config-origin.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { type MatcherMode, parseMatchers } from '../../model/matchers/matcher-parser.ts'
 import { hour, type Instant } from '../../model/time/instant.ts'
@@ -133,7 +134,7 @@ function wireGroup(context: ExplanationContext, group: ExplainedGroup): WireExpl
   return {
     receiver: route.receiver,
     routeId: route.id,
-    line: route.line,
+    ...originOf(route),
     groupKey,
     labels: labels.toJSON(),
     ...(nextFlush !== undefined && { nextFlush: isoTime(nextFlush) }),

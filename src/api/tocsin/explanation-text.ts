@@ -1,5 +1,6 @@
 // Says in sentences why receivers are or are not notified of an alert.
 
+import { formatOrigin } from '../../model/config-origin.ts'
 import { type HeartbeatStates, missingHeartbeatName } from '../../model/heartbeat.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { matchAll } from '../../model/matchers/matcher.ts'
@@ -132,7 +133,8 @@ function detailsText(
   return details.length === 0 ? '' : ` (${details.join('; ')})`
 }
 
-function ruleText({ name, line }: NonNullable<ExplainedSuppression['rule']>, file: string | undefined): string {
-  const place = file === undefined ? `in line ${line}` : `at ${file}:${line}`
+function ruleText({ name, ...origin }: NonNullable<ExplainedSuppression['rule']>, file: string | undefined): string {
+  const place =
+    file === undefined || origin.part !== undefined ? `in ${formatOrigin(origin)}` : `at ${file}:${origin.line}`
   return name === '' ? place : `${name} ${place}`
 }

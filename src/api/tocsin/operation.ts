@@ -10,6 +10,7 @@ export function operationOf(
   deps: Pick<ApiDeps, 'clock' | 'cluster' | 'heartbeats' | 'operation' | 'startedAt'>,
 ): WireOperation {
   const { directory, problem, loaded, refused, quarantined, quarantinedFiles, clockDifference } = deps.operation()
+  const { parts = [], kubernetesProblem } = deps.operation()
   const now = deps.clock.now()
   const cluster = deps.cluster()
   const hasWrongClock = clockDifference !== undefined && clockDifference.at > now - 10 * minute
@@ -20,6 +21,8 @@ export function operationOf(
     config: {
       ...(loaded === undefined ? {} : { loaded: { ...loaded, at: isoTime(loaded.at) } }),
       ...(refused === undefined ? {} : { refused: { ...refused, at: isoTime(refused.at) } }),
+      ...(parts.length > 0 && { parts }),
+      ...(kubernetesProblem !== undefined && { kubernetesProblem }),
     },
     ...wireHeartbeats(deps.heartbeats()),
     ...(cluster && { cluster: wireCluster(cluster) }),

@@ -8,6 +8,7 @@ import type { WireAlertWindow, WireGroupWindow } from './window/window-schema.ts
 
 export type * from './actions/schema.ts'
 export type * from './history-schema.ts'
+export type * from './operation-schema.ts'
 export type * from './views-schema.ts'
 export type * from './window/window-schema.ts'
 
@@ -160,6 +161,8 @@ export interface WireRoute {
   readonly index: number
   /** The line of the configuration file at which the route begins. */
   readonly line: number
+  /** The included file or the resource that contains the route. Absent for the main file. In a resource, `line` is 0. */
+  readonly part?: string
   /** An identifier that is unique in the tree. Groups refer to their route by this id. */
   readonly id: string
   /** The matchers of all routes from the root to this route. The key of each group of this route begins with this text. */
@@ -209,79 +212,6 @@ export interface WireRange {
   readonly end: number
 }
 
-/** The response of GET /api/tocsin/v1/operation: the state of the configuration, the cluster and the storage. */
-export interface WireOperation {
-  /** The server's time. */
-  readonly now: string
-  readonly startedAt: string
-  /**
-   * The minimum difference between the clocks of this server and of a client, in seconds. Present if, in the last ten minutes, a client has
-   * posted alerts that it regards as firing, but that had already ended according to this server's clock.
-   */
-  readonly clockDifference?: number
-  /** The heartbeats that the server expects. Absent if there are none. */
-  readonly heartbeats?: readonly {
-    readonly name: string
-    readonly matchers: readonly string[]
-    /** In milliseconds. */
-    readonly expectEvery: number
-    readonly lastReceived?: string
-    readonly isMissing: boolean
-  }[]
-  /** The heartbeat that the server sends every `interval` milliseconds. `problem` says why the last one has failed or was withheld. */
-  readonly outboundHeartbeat?: { readonly interval: number; readonly lastSent?: string; readonly problem?: string }
-  readonly config: {
-    readonly loaded?: { readonly at: string; readonly file: string; readonly warnings: readonly string[] }
-    /** Present when the last reload failed. `error` has one line for each problem, with its file, line and column. */
-    readonly refused?: { readonly at: string; readonly file: string; readonly error: string }
-  }
-  /** Absent when clustering is disabled. */
-  readonly cluster?: {
-    /** Why notifications may be sent more than once. Absent while all members reach each other. */
-    readonly problem?: string
-    /** Present if the members reach each other through an engine. Its problem is absent while the engine can be used. */
-    readonly engine?: { readonly problem?: string }
-    /** How far the clocks of the other members are ahead of this machine's clock, in seconds. Present when this clock is wrong. */
-    readonly clockOffset?: number
-    readonly members: readonly {
-      readonly name: string
-      readonly address: string
-      /** Present for this server. */
-      readonly isSelf?: true
-      /** When the member joined, as far as this server knows. */
-      readonly since: string
-      /** The version of Tocsin. Absent for an Alertmanager. */
-      readonly version?: string
-      /** How far the member's clock is ahead of this machine's clock, in seconds. */
-      readonly clockOffset?: number
-    }[]
-  }
-  readonly storage: {
-    /** The directory in which the server stores its state. */
-    readonly directory: string
-    /** The reason why writes to disk currently fail; absent when they succeed. */
-    readonly problem?: string
-    /** The damaged files and rows that were quarantined since the server started, with one entry for each file or table. */
-    readonly quarantined: readonly {
-      readonly at: string
-      readonly file: string
-      readonly to: string
-      readonly count: number
-      /** The error that caused the latest quarantine. */
-      readonly error: string
-      /** How many rows of a damaged file were recovered. Absent when only rows were quarantined. */
-      readonly recoveredRows?: number
-      /** Describes the recovered rows that may be outdated, or may have been deleted before the damage. */
-      readonly uncertainRows?: string
-    }[]
-    /**
-     * The quarantined files that are in the directory at the moment, newest first. The server does not use them. `bytes` includes the
-     * write-ahead log of each file.
-     */
-    readonly quarantinedFiles: readonly { readonly path: string; readonly at: string; readonly bytes: number }[]
-  }
-}
-
 /**
  * The data of a `change` event of GET /api/tocsin/v1/live. It summarizes all changes within a quarter of a second. To continue a stream,
  * the client sends the id of the last event as the header Last-Event-ID or the parameter `after`. When the server cannot send all missed
@@ -305,7 +235,7 @@ export interface WireChange {
   readonly groups?: number
   readonly notifications?: { readonly sent: number; readonly failed: number }
   readonly config?: { readonly loaded: true } | { readonly loaded: false; readonly error: string }
-  /** Present when a member has joined or left the cluster, or when a clock has turned out to be wrong. */
+  /** Present when a member has joined or left the cluster, a clock has turned out to be wrong, or requests to Kubernetes fail or recover. */
   readonly cluster?: true
 }
 
@@ -338,6 +268,8 @@ export interface WireRouteTrace {
   readonly routeId: string
   /** The line of the configuration file at which the route begins. */
   readonly line: number
+  /** The included file or the resource that contains the route. Absent for the main file. In a resource, `line` is 0. */
+  readonly part?: string
   readonly matchers: readonly string[]
   /**
    * `assigned`: the alert belongs to this route. `passed on`: the alert belongs to one of the child routes. `no match`: the alert does not
@@ -352,6 +284,8 @@ export interface WireExplainedGroup {
   readonly receiver: string
   readonly routeId: string
   readonly line: number
+  /** The included file or the resource that contains the route. Absent for the main file. In a resource, `line` is 0. */
+  readonly part?: string
   readonly groupKey: string
   readonly labels: Readonly<Record<string, string>>
   /** Absent if there is no such group yet. */
@@ -361,7 +295,7 @@ export interface WireExplainedGroup {
     readonly reason: string
     readonly by: readonly string[]
     /** The inhibition rule that applies. The name is empty if the rule has none. */
-    readonly rule?: { readonly name: string; readonly line: number }
+    readonly rule?: { readonly name: string; readonly line: number; readonly part?: string }
     /** When time intervals stop muting the group. Absent if that is more than 8 days ahead. */
     readonly until?: string
   }[]

@@ -1,5 +1,6 @@
 // The parts of an explanation in the format of Tocsin's own API.
 
+import { originOf } from '../../model/config-origin.ts'
 import type { RouteTrace } from '../../routing/trace-routes.ts'
 import type { ExplainedIntegration, ExplainedSuppression } from '../api-deps.ts'
 import { isoTime } from './iso-time.ts'
@@ -9,7 +10,7 @@ export function wireTrace({ route, result, mismatch, routes }: RouteTrace): Wire
   return {
     receiver: route.receiver,
     routeId: route.id,
-    line: route.line,
+    ...originOf(route),
     matchers: route.matchers.map(String),
     result,
     ...(mismatch !== undefined && { mismatch: String(mismatch) }),
@@ -26,7 +27,7 @@ export function wireSuppression({
   return {
     reason,
     by,
-    ...(rule !== undefined && { rule: { name: rule.name, line: rule.line } }),
+    ...(rule !== undefined && { rule: { name: rule.name, ...originOf(rule) } }),
     ...(until !== undefined && { until: isoTime(until) }),
   }
 }

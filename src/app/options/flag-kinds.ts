@@ -129,7 +129,7 @@ interface Choices<T extends string> {
 export function choice<T extends string>(about: Common & Choices<T>): Flag<T> {
   const read = (given: readonly string[]): T => {
     const word = given[0] ?? ''
-    const found = about.choices.find((one) => one === word.toLowerCase())
+    const found = about.choices.find((one) => one.toLowerCase() === word.toLowerCase())
     if (found === undefined) {
       throw new CommandLineError(`unrecognized ${about.noun} ${word} (one of ${about.choices.join(', ')})`)
     }

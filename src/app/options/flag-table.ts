@@ -3,6 +3,7 @@
 
 import type { FlagValues } from './command-line.ts'
 import { bytes, choice, duration, number, text, texts, toggle } from './flag-kinds.ts'
+import { kubernetesFlags } from './kubernetes-flags.ts'
 
 /** The values of --enable-feature. They are those of Alertmanager's featurecontrol/featurecontrol.go. */
 export const featureNames = [
@@ -220,6 +221,7 @@ export const serverFlags = {
     default: '',
     help: `Comma-separated experimental features to enable: ${featureNames.join(', ')}.`,
   }),
+  ...kubernetesFlags,
   'log.level': choice({
     default: 'info',
     choices: ['debug', 'info', 'warn', 'error'] as const,

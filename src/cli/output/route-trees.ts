@@ -2,7 +2,9 @@
 // whole schema of the configuration.
 
 import type { WireStatus } from '../../api/v2/schema.ts'
-import { parseConfig } from '../../config/config.ts'
+import { decodeConfig } from '../../config/config.ts'
+import { withValidParts } from '../../config/load-config.ts'
+import { runSync } from '../../event-loop/chunked.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { formatMatchers, matchAll } from '../../model/matchers/matcher.ts'
 import { matchRoutes, type Route } from '../../routing/route.ts'
@@ -23,7 +25,9 @@ export async function loadRoutes({
 }: Pick<Invocation, 'flags' | 'io'> & { readonly flags: { readonly 'config.file': string } }): Promise<Route> {
   const file = flags['config.file']
   const text = file === '' ? await requestConfig({ flags, io }) : readConfigText(file, '--config.file')
-  return parseConfig(text, { file: file || flags['alertmanager.url'], mode: matcherMode(flags) }).route
+  const main = runSync(decodeConfig(text, { file: file || flags['alertmanager.url'], mode: matcherMode(flags) }))
+  // The configuration of a server contains its parts already.
+  return (file === '' ? main.config : await withValidParts(main)).route
 }
 
 async function requestConfig(invocation: Pick<Invocation, 'flags' | 'io'>): Promise<string> {

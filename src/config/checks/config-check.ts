@@ -17,6 +17,10 @@ export interface CheckedConfig extends DecodedConfig {
   readonly isForStart: boolean
   /** True if environment variables were expanded. */
   readonly isExpanded: boolean
+  /** The checks end after this many warnings. */
+  readonly maxWarnings?: number
+  /** True for a bounded part, whose authors must not be able to keep a server busy with its checks. */
+  readonly isBounded?: boolean
 }
 
 /** Yields a finding for each mistake that the check detects. The caller reports the findings as errors or as warnings. */

@@ -24,11 +24,18 @@ export const checksOfText: readonly ConfigCheck[] = [
 
 const allChecks: readonly ConfigCheck[] = [...checksOfText, checkFiles, checkTemplatePatterns]
 
+/** The time of these grows much faster than the number of matchers. For bounded parts, only check-config runs them. */
+const slowChecks: readonly ConfigCheck[] = [checkRoutes, checkInhibitRules]
+
 /** Runs checks. Resolves with their findings as warnings, in the order of the checks. */
 export async function findWarnings(checked: CheckedConfig, checks = allChecks): Promise<readonly Problem[]> {
   const warnings: Problem[] = []
   for (const check of checks) {
-    for await (const finding of check(checked)) warnings.push(checked.context.diagnostics.locate('warning', finding))
+    if (checked.isBounded && checked.isForStart && slowChecks.includes(check)) continue
+    for await (const finding of check(checked)) {
+      warnings.push(checked.context.diagnostics.locate('warning', finding))
+      if (warnings.length === checked.maxWarnings) return warnings
+    }
   }
   return warnings
 }

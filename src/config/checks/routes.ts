@@ -10,7 +10,7 @@ import type { CheckedConfig } from './config-check.ts'
 import { contradictoryLabel, imply, onlyValuesOf } from './matcher-sets.ts'
 
 export function* checkRoutes({ config, decoded, context }: CheckedConfig): Generator<Finding> {
-  if (decoded.route !== undefined) yield* checkChildren(config.route, decoded.route, [], context)
+  if (decoded.route !== undefined) yield* checkChildren(config.route, decoded.route, config.route.matchers, context)
 }
 
 /**

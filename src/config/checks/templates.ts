@@ -7,6 +7,7 @@ import type { AlertStatus } from '../../model/alert.ts'
 import type { DecodeContext } from '../../schema/decode-context.ts'
 import type { Finding } from '../../schema/diagnostics.ts'
 import type { Range, ScalarNode } from '../../schema/yaml/yaml-node.ts'
+import { Budget } from '../../template/budget.ts'
 import { templateDataFromJson } from '../../template/data-from-json.ts'
 import { sampleData } from '../../template/sample-data.ts'
 import { TemplateError } from '../../template/template-error.ts'
@@ -37,8 +38,9 @@ export async function* checkTemplates(checked: CheckedConfig): AsyncGenerator<Fi
   for (const node of context.templates) {
     if (valid.has(node.text)) continue
     await nextTurn()
-    const failure = firstFailure(samples, ({ data }) => templateSet.renderText(node.text, data, now))
-    if (failure === undefined) {
+    const budget = checked.isBounded ? Budget.forMainThread() : undefined
+    const failure = firstFailure(samples, ({ data }) => templateSet.renderText(node.text, data, now, budget))
+    if (failure === undefined || budget?.isExceeded) {
       valid.add(node.text)
       continue
     }

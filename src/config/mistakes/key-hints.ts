@@ -18,6 +18,12 @@ const hints: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     external_url: 'Use the flag --web.external-url.',
     silences: 'Silences are created on the web page, with amtool or over the API.',
   },
+  'a part': {
+    include: 'A part cannot include files. Add them to include in the main file.',
+    global: 'Only the main file has this section.',
+    route: 'Use routes, with a list of routes. They become children of the root route of the main file.',
+    mute_time_intervals: 'Use time_intervals.',
+  },
   global: {
     hipchat_api_url: noHipchat,
     hipchat_url: noHipchat,

@@ -11,10 +11,15 @@ import { object } from '../../schema/fields/object.ts'
 import { relativePath } from '../../schema/fields/text-fields.ts'
 import { tracingConfig } from '../../tracing/tracing-schema.ts'
 import { globalConfig } from './global-schema.ts'
+import { includes } from './include-schema.ts'
 import { receiverField } from './receiver-schema.ts'
 import { namedTimeIntervals } from './time-interval-schema.ts'
 
 export const configFile = object('the configuration', {
+  include: member(
+    includes,
+    'Files with further routes, receivers, inhibition rules, time intervals and templates. An invalid file is refused alone. Alertmanager does not have this option.',
+  ),
   global: member(optional(globalConfig), 'Defaults for all receivers.'),
   route: member(optional(routeConfig), 'Root of the route tree.'),
   inhibit_rules: member(listOrEmpty(inhibitRuleConfig), 'Rules that mute alerts while other alerts are firing.'),

@@ -55,7 +55,7 @@ const members = {
   ...deliveryPolicyMembers,
   send_acknowledged: member(
     boolean,
-    'Whether to notify when someone acknowledges alerts of this receiver. (Tocsin only)',
+    'Whether to notify when someone acknowledges alerts of this receiver. Alertmanager does not have this option.',
   ),
 }
 
@@ -103,6 +103,16 @@ function sectionOf(receiver: DecodedReceiver, key: string): readonly unknown[] {
   return (receiver[camelCase(key)] as readonly unknown[] | undefined) ?? []
 }
 
+interface InheritOptions {
+  readonly context: DecodeContext
+  readonly inUse: boolean
+  /** For a bounded part: returns as much of `global` as an entry may inherit. */
+  readonly restrict?: ((entry: EntryConfig) => GlobalConfig) | undefined
+}
+
+const withheldCredentials =
+  'This entry inherits no credentials from global, because it chooses its own server or connection settings.'
+
 /**
  * Returns the receiver with the missing keys of its integrations filled in from `global`. An integration without an http_config inherits
  * the whole `global.http_config`. The `inherit` function of the integration's definition fills in the other keys, and reports required keys
@@ -110,8 +120,8 @@ function sectionOf(receiver: DecodedReceiver, key: string): readonly unknown[] {
  */
 export function inheritGlobals(
   receiver: DecodedReceiver,
-  globals: GlobalConfig,
-  { context, inUse }: { readonly context: DecodeContext; readonly inUse: boolean },
+  allGlobals: GlobalConfig,
+  { context, inUse, restrict }: InheritOptions,
 ): DecodedReceiver {
   const filled: Record<string, unknown> = {}
   for (const [key, definition] of definitions) {
@@ -119,10 +129,12 @@ export function inheritGlobals(
     if (entries.length === 0) continue
     filled[camelCase(key)] = entries.map((entry) => {
       if (entry === undefined) return undefined
+      const globals = restrict?.(entry) ?? allGlobals
+      const note = globals === allGlobals ? '' : ` ${withheldCredentials}`
       const lacksHttp = 'httpConfig' in entry && entry.httpConfig === undefined
       const config = lacksHttp ? { ...entry, httpConfig: globals.httpConfig } : entry
       const report: ReportIssue = (at, message, hint = '') => {
-        if (!mayFollowFromOther(entry, globals, definition, context)) context.reportAt(entry, at, message, hint)
+        if (!mayFollowFromOther(entry, globals, definition, context)) context.reportAt(entry, at, message, hint + note)
       }
       return definition.inherit === undefined ? config : definition.inherit(config, globals, report, inUse)
     })

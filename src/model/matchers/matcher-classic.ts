@@ -1,32 +1,31 @@
 // Parses matchers in Alertmanager's classic syntax (pkg/labels/parse.go). Label names may contain only ASCII letters,
 // digits, `_` and `:`. Quotes and braces are optional.
 
-import { Matcher, type MatchType } from './matcher.ts'
+import { createMatcher, type Matcher, type MatchType } from './matcher.ts'
 import { isSpace } from './matcher-characters.ts'
 import { MatcherSyntaxError } from './matcher-error.ts'
 
 const head = /^[\t\n\f\r ]*([a-zA-Z_:][a-zA-Z0-9_:]*)[\t\n\f\r ]*(=~|=|!=|!~)[\t\n\f\r ]*/
 
 /** Parses matchers separated by commas. The opening brace, the closing brace and a trailing comma are each optional. */
-export function parseClassicMatchers(text: string): readonly Matcher[] {
+export function parseClassicMatchers(text: string, create = createMatcher): readonly Matcher[] {
   const opened = text.startsWith('{') ? text.slice(1) : text
-  return splitAtCommas(opened.endsWith('}') ? opened.slice(0, -1) : opened).map(parseClassicMatcher)
+  return splitAtCommas(opened.endsWith('}') ? opened.slice(0, -1) : opened).map((one) =>
+    parseClassicMatcher(one, create),
+  )
 }
 
 /**
  * Parses one matcher: a name, an operator, and a value with or without double quotes. The value extends to the end of
  * the text, without trailing blanks.
  */
-export function parseClassicMatcher(text: string): Matcher {
+export function parseClassicMatcher(text: string, create = createMatcher): Matcher {
   const found = head.exec(text)
   if (found === null) throw new MatcherSyntaxError(`bad matcher format: ${text}`)
   const [matched, name, type] = found as unknown as [string, string, MatchType]
-  return newMatcher(type, name, unescapeValue(trimEnd(text.slice(matched.length))))
-}
-
-function newMatcher(type: MatchType, name: string, value: string): Matcher {
+  const value = unescapeValue(trimEnd(text.slice(matched.length)))
   try {
-    return new Matcher(type, name, value)
+    return create(type, name, value)
   } catch (error) {
     throw new MatcherSyntaxError((error as Error).message)
   }

@@ -1,6 +1,6 @@
 // Parses matchers in one of three modes. Follows Alertmanager's matcher/compat/parse.go.
 
-import { formatMatchers, type Matcher } from './matcher.ts'
+import { formatMatchers, Matcher, type MatchType } from './matcher.ts'
 import { parseClassicMatcher, parseClassicMatchers } from './matcher-classic.ts'
 import { MatcherSyntaxError } from './matcher-error.ts'
 import { parseUtf8Matcher, parseUtf8Matchers } from './matcher-utf8.ts'
@@ -77,6 +77,21 @@ export function parseMatcher(text: string, mode: MatcherMode, warn?: (warning: M
  */
 export function isValidLabelName(name: string, mode: MatcherMode): boolean {
   return mode === 'classic-mode' ? /^[a-zA-Z_][a-zA-Z0-9_]*$/.test(name) : name !== '' && name.isWellFormed()
+}
+
+/** Returns the regular expressions that `parseMatchers` may compile for a text, in any mode. Does not compile them. */
+export function findRegexps(text: string): readonly string[] {
+  const found = [parseClassicMatchers, parseUtf8Matchers].map((parse) => {
+    const sources: string[] = []
+    const record = (type: MatchType, name: string, value: string): Matcher => {
+      if (type.endsWith('~')) sources.push(value)
+      return Matcher.lazy(type, name, value)
+    }
+    attempt(() => parse(text, record))
+    return sources
+  })
+  const [classic = [], utf8 = []] = found
+  return [...classic, ...utf8.filter((source, i) => source !== classic[i])]
 }
 
 type Attempt = { readonly matchers: readonly Matcher[] } | { readonly error: MatcherSyntaxError }

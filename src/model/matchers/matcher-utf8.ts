@@ -2,19 +2,19 @@
 // reserved characters has to be in double quotes.
 
 import { goUnquote } from '../../go/text/unquote.ts'
-import { Matcher, type MatchType } from './matcher.ts'
+import { createMatcher, type Matcher, type MatchType } from './matcher.ts'
 import { MatcherSyntaxError } from './matcher-error.ts'
 import { MatcherLexer, type Token } from './matcher-lexer.ts'
 
 /** Parses matchers separated by commas, with or without braces. A trailing comma and an empty list are allowed. */
-export function parseUtf8Matchers(text: string): readonly Matcher[] {
+export function parseUtf8Matchers(text: string, create = createMatcher): readonly Matcher[] {
   const lexer = new MatcherLexer(text)
   const matchers: Matcher[] = []
   if (lexer.peek().kind === 'end') return matchers
   const inBraces = lexer.peek().kind === '{'
   if (inBraces) lexer.next()
   if (!['}', 'end'].includes(lexer.peek().kind)) {
-    do matchers.push(readMatcher(lexer))
+    do matchers.push(readMatcher(lexer, create))
     while (skipComma(lexer))
   }
   readEnd(lexer, inBraces)
@@ -30,12 +30,12 @@ export function parseUtf8Matcher(text: string): Matcher {
   return first
 }
 
-function readMatcher(lexer: MatcherLexer): Matcher {
+function readMatcher(lexer: MatcherLexer, create: typeof createMatcher): Matcher {
   const name = unquote(expect(lexer, ['quoted', 'unquoted'], 'expected label name'))
   const operator = expect(lexer, ['=', '!=', '=~', '!~'], "expected an operator such as '=', '!=', '=~' or '!~'")
   const value = unquote(expect(lexer, ['unquoted', 'quoted'], 'expected label value'))
   try {
-    return new Matcher(operator.kind as MatchType, name, value)
+    return create(operator.kind as MatchType, name, value)
   } catch (error) {
     throw new MatcherSyntaxError(`failed to create matcher: ${(error as Error).message}`, operator.end)
   }

@@ -218,3 +218,8 @@ function escapeValue(value: string): string {
   if (!/[\\\n"]/.test(value)) return value
   return value.replaceAll('\\', '\\\\').replaceAll('\n', '\\n').replaceAll('"', '\\"')
 }
+
+/** Creates a matcher, and compiles its regular expression. Parsers take this as a parameter, so that the compilation can be left out. */
+export function createMatcher(type: MatchType, name: string, value: string): Matcher {
+  return new Matcher(type, name, value)
+}

@@ -2,6 +2,7 @@
 // module indents such lines, and maps offsets back to the original text.
 
 import type { YAMLError } from 'yaml'
+import type { Chunked } from '../../event-loop/chunked.ts'
 
 /** The maximum number of characters to parse in all attempts together. Each attempt indents a few lines and parses the whole text again. */
 const maxParsedCharacters = 4_000_000
@@ -20,16 +21,16 @@ export function withoutIndentation(text: string): IndentedText {
 
 /**
  * Indents continued lines until the text has no errors. Returns undefined if indentation does not remove all errors.
- * @param errorsOf parses a text and returns its errors
+ * @param parse parses a text and returns its errors
  */
-export function indentContinuedLines(
+export function* indentContinuedLines(
   text: string,
-  errorsOf: (text: string) => readonly YAMLError[],
-): IndentedText | undefined {
+  parse: (text: string) => Chunked<{ readonly errors: readonly YAMLError[] }>,
+): Chunked<IndentedText | undefined> {
   let current = text
   const insertions: { readonly at: number; readonly width: number }[] = []
   for (let parsed = text.length; parsed <= maxParsedCharacters; parsed += current.length) {
-    const errors = errorsOf(current)
+    const { errors } = yield* parse(current)
     if (errors.length === 0) return { text: current, originalOffset: (offset) => originalOffsetOf(offset, insertions) }
     const starts = linesToIndent(current, errors)
     if (starts.length === 0) return undefined
@@ -38,6 +39,8 @@ export function indentContinuedLines(
       const width = sufficientIndentation(current, start)
       current = current.slice(0, start) + ' '.repeat(width) + current.slice(start)
       insertions.push({ at: start, width })
+      // Each insertion copies the whole text.
+      if (insertions.length % 100 === 0) yield 'long'
     }
   }
   return undefined

@@ -39,10 +39,7 @@ export function* readYamlChunked(text: string, convertValue?: ConvertValue): Chu
   const control = controlCharacter(text)
   if (control !== undefined) return { root: undefined, problems: [control] }
   const document = yield* compose(text)
-  const indented =
-    document.errors.length === 0
-      ? withoutIndentation(text)
-      : indentContinuedLines(text, (changed) => runSync(compose(changed)).errors)
+  const indented = document.errors.length === 0 ? withoutIndentation(text) : yield* indentContinuedLines(text, compose)
   if (indented === undefined) return { root: undefined, problems: syntaxProblems(document.errors, text) }
   const composed = indented.text === text ? document : yield* compose(indented.text)
   yield 'long'

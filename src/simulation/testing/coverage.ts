@@ -13,6 +13,7 @@ export const partKinds = ['route', 'inhibition rule', 'time interval', 'receiver
 export interface CoveredPart {
   readonly kind: (typeof partKinds)[number]
   readonly name: string
+  readonly file: string
   readonly line: number
   /** How often it took effect. */
   hits: number
@@ -36,27 +37,30 @@ export class Coverage {
   readonly #parents = new Map<string, string>()
 
   get files(): readonly FileCoverage[] {
-    return [...this.#parts].map(([{ file }, parts]) => ({
-      file,
-      parts: [...parts.values()].sort((a, b) => a.line - b.line),
-    }))
+    return [...this.#parts.values()]
+      .flatMap((parts) => [...Map.groupBy(parts.values(), ({ file }) => file)])
+      .map(([file, parts]) => ({ file, parts: parts.sort((a, b) => a.line - b.line) }))
   }
 
   /** Adds a configuration, of which nothing is reached yet. */
   add({ config, decoded, context }: DecodedConfig): void {
     const parts = new Map<string, CoveredPart>()
-    const add = (id: string | number, part: Omit<CoveredPart, 'hits'>): void =>
-      void parts.set(`${part.kind} ${id}`, { ...part, hits: 0 })
-    for (const { id, matchers, receiver, line, routes } of walkRoutes(config.route)) {
-      add(id, { kind: 'route', name: `${formatMatchers(matchers)} to ${receiver}`, line })
+    const files = new Map(config.parts.map(({ source }) => [source.name, source.file]))
+    const add = (id: string | number, part: Omit<CoveredPart, 'hits' | 'file'>, included = ''): void =>
+      void parts.set(`${part.kind} ${id}`, { ...part, file: files.get(included) ?? config.file, hits: 0 })
+    for (const { id, matchers, receiver, line, part, routes } of walkRoutes(config.route)) {
+      add(id, { kind: 'route', name: `${formatMatchers(matchers)} to ${receiver}`, line }, part)
       for (const child of routes) this.#parents.set(child.id, id)
     }
-    for (const [index, { name, line }] of config.inhibitRules.entries())
-      add(index, { kind: 'inhibition rule', name: name || String(index + 1), line })
+    for (const [index, { name, line, part }] of config.inhibitRules.entries())
+      add(index, { kind: 'inhibition rule', name: name || String(index + 1), line }, part)
     for (const each of [...decoded.muteTimeIntervals, ...decoded.timeIntervals])
       add(each.name, { kind: 'time interval', name: each.name, line: context.lineOf(each) })
     for (const each of decoded.receivers)
       add(each.name, { kind: 'receiver', name: each.name, line: context.lineOf(each) })
+    for (const { source, part } of config.parts)
+      for (const { kind, name, line } of part?.definitions ?? [])
+        if (kind !== 'template') add(name, { kind, name, line }, source.name)
     this.#parts.set(config, parts)
   }
 

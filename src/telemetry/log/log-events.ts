@@ -43,16 +43,27 @@ const maxErrorLines = 200
 
 function logConfig({ bus, logger }: LogListenerOptions): readonly (() => void)[] {
   let isLoaded = false
+  let lastWarnings = new Set<string>()
   return [
-    bus.on('config loaded', ({ file, receivers, integrations, inhibitRules, warnings }) => {
+    bus.on('config loaded', ({ file, receivers, integrations, inhibitRules, warnings, isPartial }) => {
       isLoaded = true
-      for (const warning of warnings) logger.warn('Configuration warning', { file, warning })
+      for (const warning of warnings)
+        if (!isPartial || !lastWarnings.has(warning)) logger.warn('Configuration warning', { file, warning })
+      lastWarnings = new Set(warnings)
       logger.info('Configuration loaded', {
         file,
         receivers: receivers.length,
         integrations: integrations.length,
         inhibitRules,
       })
+    }),
+    bus.on('config part refused', ({ part: { name, inForce, error } }) => {
+      const consequence = inForce === 'none' ? 'leaving it out' : 'keeping its last good version'
+      logger.error(`Part of the configuration refused, ${consequence}`, { part: name, err: error })
+    }),
+    bus.on('kubernetes state changed', ({ problem }) => {
+      if (problem === undefined) logger.info('Watching AlertmanagerConfig resources')
+      else logger.error('Requests to Kubernetes fail, keeping the known resources', { err: problem })
     }),
     bus.on('config refused', ({ file, error }) => {
       const message = isLoaded ? 'Configuration refused, keeping the previous one' : 'Configuration refused'

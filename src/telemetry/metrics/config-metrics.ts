@@ -1,6 +1,6 @@
-// Alertmanager's metrics about the configuration (config/coordinator.go, app/metrics.go).
+// Alertmanager's metrics about the configuration (config/coordinator.go, app/metrics.go), and Tocsin's about its parts.
 
-import type { EventOf } from '../../events/event.ts'
+import type { EventOf, PartStatus } from '../../events/event.ts'
 import type { EventBus } from '../../events/event-bus.ts'
 import type { MetricGroup } from './exposition.ts'
 import { gauge } from './instruments.ts'
@@ -8,6 +8,9 @@ import { gauge } from './instruments.ts'
 export function configMetrics(bus: EventBus): MetricGroup {
   let current: EventOf<'config loaded'> | undefined
   let isLastReloadSuccessful = false
+  let isKubernetesUp: boolean | undefined
+  const byPart = (holds: (part: PartStatus) => boolean) =>
+    current?.parts?.map((part) => ({ labels: { part: part.name }, value: Number(holds(part)) })) ?? []
   const metrics = [
     gauge({
       name: 'alertmanager_config_hash',
@@ -39,13 +42,31 @@ export function configMetrics(bus: EventBus): MetricGroup {
       help: 'Number of configured inhibition rules.',
       read: () => current?.inhibitRules ?? 0,
     }),
+    gauge({
+      name: 'tocsin_config_part_refused',
+      help: 'Whether the current version of a part of the configuration is invalid.',
+      read: () => byPart(({ error }) => error !== undefined),
+    }),
+    gauge({
+      name: 'tocsin_config_part_in_force',
+      help: 'Whether the current or the last good version of a part of the configuration is in force.',
+      read: () => byPart(({ inForce }) => inForce !== 'none'),
+    }),
+    gauge({
+      name: 'tocsin_kubernetes_up',
+      help: 'Whether the requests for AlertmanagerConfig resources, their secrets and their status succeed.',
+      read: () => (isKubernetesUp === undefined ? [] : Number(isKubernetesUp)),
+    }),
   ]
   return {
     metrics,
     unsubscribe: [
       bus.on('config loaded', (event) => {
         current = event
-        isLastReloadSuccessful = true
+        if (!event.isPartial) isLastReloadSuccessful = true
+      }),
+      bus.on('kubernetes state changed', ({ problem }) => {
+        isKubernetesUp = problem === undefined
       }),
       bus.on('config refused', () => {
         isLastReloadSuccessful = false

@@ -2,6 +2,7 @@
 // decode them. It covers keys and types, but not the checks that involve several keys.
 
 import { viewsFile } from '../../../src/api/page/views-file.ts'
+import { partFile } from '../../../src/config/parts/part-schema.ts'
 import { configFile } from '../../../src/config/schema/config-schema.ts'
 import type { Field, Member, Members, Shape } from '../../../src/schema/field.ts'
 import type { YamlValue } from '../../../src/schema/yaml/yaml-value.ts'
@@ -32,6 +33,11 @@ export function configJsonSchema(
 /** The schema of the file of --web.views-file, in JSON. */
 export function viewsJsonSchema(): string {
   return configJsonSchema(viewsFile, "Views of Tocsin's web page")
+}
+
+/** The schema of the files that `include` names, in JSON. */
+export function partJsonSchema(): string {
+  return configJsonSchema(partFile, "Part of Tocsin's configuration")
 }
 
 /** The schema of the files of `tocsin test`, in JSON. */

@@ -2,7 +2,7 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { configJsonSchema, testFileJsonSchema, viewsJsonSchema } from './config-json-schema.ts'
+import { configJsonSchema, partJsonSchema, testFileJsonSchema, viewsJsonSchema } from './config-json-schema.ts'
 import { receiverReference } from './receiver-reference.ts'
 import { webConfigReference } from './web-config-reference.ts'
 
@@ -13,3 +13,4 @@ writeFileSync(join(project, 'docs/reference/web-config.gen.md'), webConfigRefere
 writeFileSync(join(project, 'config/alertmanager.schema.json'), configJsonSchema())
 writeFileSync(join(project, 'config/views.schema.json'), viewsJsonSchema())
 writeFileSync(join(project, 'config/test-file.schema.json'), testFileJsonSchema())
+writeFileSync(join(project, 'config/part.schema.json'), partJsonSchema())

@@ -31,6 +31,7 @@ export function openApiDocument(): string {
         ...schemasOf('tocsin/schema.ts'),
         ...schemasOf('tocsin/actions/schema.ts'),
         ...schemasOf('tocsin/history-schema.ts'),
+        ...schemasOf('tocsin/operation-schema.ts'),
         ...schemasOf('tocsin/simulation/schema.ts'),
         ...schemasOf('tocsin/views-schema.ts'),
         ...schemasOf('tocsin/window/window-schema.ts'),

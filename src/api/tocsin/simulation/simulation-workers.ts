@@ -38,6 +38,8 @@ export interface Upload {
   readonly expandsEnvironment: boolean
   /** The path of the configuration in force, its patterns of template files, and the templates that it has loaded. */
   readonly loaded: Pick<LoadedConfig, 'file' | 'templates'> & LoadedConfig['templateSet']
+  /** The configuration in force with its parts, and without secrets. */
+  readonly snapshot?: string
 }
 
 /** The jobs of the processes. */
@@ -65,6 +67,7 @@ export interface SimulationWorkersOptions
   extends Pick<ApiDeps, 'clock' | 'alerts' | 'silences' | 'history'>,
     Pick<Upload, 'mode' | 'expandsEnvironment'> {
   readonly config: () => LoadedConfig
+  readonly snapshot: () => string
   readonly isClustered: () => boolean
 }
 
@@ -117,9 +120,15 @@ export class SimulationWorkers implements Simulator, AsyncDisposable {
   }
 
   #upload(text: string): Upload {
-    const { config, mode, expandsEnvironment } = this.#options
+    const { config, mode, expandsEnvironment, snapshot } = this.#options
     const { file, templates, templateSet } = config()
-    return { text, mode, expandsEnvironment, loaded: { file, templates, sources: templateSet.sources } }
+    return {
+      text,
+      mode,
+      expandsEnvironment,
+      snapshot: snapshot(),
+      loaded: { file, templates, sources: templateSet.sources },
+    }
   }
 
   *#currentPages(): Generator<readonly CurrentItem[], undefined> {

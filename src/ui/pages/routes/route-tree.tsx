@@ -6,6 +6,7 @@ import type { Route } from '../../../routing/route.ts'
 import { MatcherChip } from '../../components/labels/matcher-chip.tsx'
 import { quoteRegexp } from '../../filter/matchers-for-labels.ts'
 import { alertCountText } from '../../i18n/terms.ts'
+import { RouteOrigin } from './route-origin.tsx'
 import { type MatchedRoutes, ownOptions } from './route-text.ts'
 import classes from './route-tree.module.css'
 
@@ -53,6 +54,7 @@ function RouteNode({ route, parent, matched, counts }: RouteNodeProps) {
           {isTarget && <span className={classes.target}> {t`notified`}</span>}
         </span>
         <span className={classes.options}>{ownOptions(route, parent).join(' · ')}</span>
+        {route.part !== undefined && <RouteOrigin route={route} />}
         {counts !== undefined && (
           <span className={classes.count}>
             <AlertsLink receiver={route.receiver} count={counts.get(route.id)} />

@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import type { ReactNode } from 'react'
+import type { WireOperation } from '../../../api/tocsin/schema.ts'
 import { useOperation } from '../../api/queries.ts'
 import { ExactTime, ShortTime } from '../../components/time/times.tsx'
 import { clockOffsetText } from './clock-offset-text.ts'
@@ -32,12 +33,10 @@ export function Problems() {
               <code className="mono">POST /-/reload</code>.
             </Trans>
           </p>
-          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: text that scrolls must be reachable with the keyboard */}
-          <pre className={classes.report} tabIndex={0}>
-            {config.refused.error}
-          </pre>
+          <Report text={config.refused.error} />
         </Problem>
       )}
+      <PartProblems config={config} />
       {storage.problem !== undefined && (
         <Problem severity="critical" title={t`Storage is not writable`}>
           <p>
@@ -91,6 +90,40 @@ export function Problems() {
         </Problem>
       ))}
     </>
+  )
+}
+
+function PartProblems({ config: { parts = [], kubernetesProblem } }: Pick<WireOperation, 'config'>) {
+  const rejected = parts.filter(({ error }) => error !== undefined)
+  return (
+    <>
+      {kubernetesProblem !== undefined && (
+        <Problem severity="warning" title={t`Requests to Kubernetes fail`}>
+          <p>{t`The resources that were read before are still in effect.`}</p>
+          <Report text={kubernetesProblem} />
+        </Problem>
+      )}
+      {rejected.map(({ name, inForce, error = '' }) => (
+        <Problem key={name} severity={inForce === 'none' ? 'critical' : 'warning'} title={t`${name} was rejected`}>
+          <p>
+            {inForce === 'none'
+              ? t`No version of it is in effect, so its receivers are not notified.`
+              : t`Its last good version is still in effect.`}{' '}
+            {t`The rest of the configuration is not affected.`}
+          </p>
+          <Report text={error} />
+        </Problem>
+      ))}
+    </>
+  )
+}
+
+function Report({ text }: { readonly text: string }) {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: text that scrolls must be reachable with the keyboard
+    <pre className={classes.report} tabIndex={0}>
+      {text}
+    </pre>
   )
 }
 

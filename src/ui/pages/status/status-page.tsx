@@ -6,6 +6,7 @@ import { DeadLettersSection } from './actions/dead-letters-section.tsx'
 import { ConfigSection } from './config-section.tsx'
 import { DeliveryPoliciesSection } from './delivery-policies-section.tsx'
 import { HeartbeatsSection } from './heartbeats-section.tsx'
+import { PartsSection } from './parts-section.tsx'
 import { Problems } from './problems.tsx'
 import { ReceiversSection } from './receivers-section.tsx'
 import { ServerSection } from './server-section.tsx'
@@ -21,6 +22,7 @@ export function StatusPage() {
       <DeliveryPoliciesSection />
       <HeartbeatsSection />
       <ServerSection />
+      <PartsSection />
       <ConfigSection />
     </div>
   )

@@ -2,6 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import type { WireExplanation, WireRouteTrace } from '../../../../api/tocsin/schema.ts'
+import { formatOrigin } from '../../../../model/config-origin.ts'
 import classes from './explanation-tree.module.css'
 
 export function ExplanationTree({ explanation }: { readonly explanation: WireExplanation }) {
@@ -29,7 +30,7 @@ function RouteLine({ route }: { readonly route: WireRouteTrace }) {
   const { line, matchers, receiver, result, mismatch, routes } = route
   return (
     <li data-result={result}>
-      <span className="quiet">{t`line ${line}`}</span>{' '}
+      <span className="quiet">{route.part === undefined ? t`line ${line}` : formatOrigin(route)}</span>{' '}
       <span className="mono">{matchers.join(', ') || t`all alerts`}</span> → {receiver}:{' '}
       <strong>{resultNames[result]}</strong>
       {mismatch !== undefined && <span className="mono"> {mismatch}</span>}

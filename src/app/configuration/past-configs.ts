@@ -1,12 +1,12 @@
 // Decodes the configurations of earlier times, which the history stores without their secrets.
 
-import type { PastRouting } from '../api/api-deps.ts'
-import { type AlertRules, decodeAlertRules, type RuleOptions } from '../config/alert-rules.ts'
-import { runChunked } from '../event-loop/chunked.ts'
-import type { HistoryStore } from '../history/history-entry.ts'
-import type { LabelSet } from '../model/labels/label-set.ts'
-import type { Instant } from '../model/time/instant.ts'
-import { routePastAlert } from './explain-alert.ts'
+import type { PastRouting } from '../../api/api-deps.ts'
+import { type AlertRules, decodeAlertRules, type RuleOptions } from '../../config/alert-rules.ts'
+import { runChunked } from '../../event-loop/chunked.ts'
+import type { HistoryStore } from '../../history/history-entry.ts'
+import type { LabelSet } from '../../model/labels/label-set.ts'
+import type { Instant } from '../../model/time/instant.ts'
+import { routePastAlert } from '../explain-alert.ts'
 
 export class PastConfigs {
   readonly #history: Pick<HistoryStore, 'configAt'>

@@ -1,0 +1,53 @@
+// The flags with which Tocsin reads AlertmanagerConfig resources.
+
+import type { KubernetesOptions } from '../../kubernetes/resource-controller.ts'
+import { CommandLineError, type FlagValues } from './command-line.ts'
+import { choice, duration, text, texts, toggle } from './flag-kinds.ts'
+
+export const kubernetesFlags = {
+  'kubernetes.alertmanager-configs': toggle({
+    help: "Read the Prometheus Operator's AlertmanagerConfig resources from Kubernetes, each as a part of the configuration. (Tocsin only)",
+  }),
+  'kubernetes.kubeconfig': text({
+    help: 'Path to a kubeconfig file. By default, the service account of the pod is used. (Tocsin only)',
+  }),
+  'kubernetes.namespace': texts({
+    help: 'Read only the resources in this namespace, instead of all. May be repeated. (Tocsin only)',
+  }),
+  'kubernetes.namespace-selector': text({
+    help: 'Read only the resources in namespaces that match this label selector. (Tocsin only)',
+  }),
+  'kubernetes.selector': text({ help: 'Read only the resources that match this label selector. (Tocsin only)' }),
+  'kubernetes.matcher-strategy': choice({
+    default: 'OnNamespace',
+    choices: ['OnNamespace', 'OnNamespaceExceptForAlertmanagerNamespace', 'None'] as const,
+    noun: 'matcher strategy',
+    help: 'Which resources apply only to alerts whose label namespace is their own namespace. (Tocsin only)',
+  }),
+  'kubernetes.name': text({
+    default: 'tocsin',
+    help: 'The name of this installation in the status of resources. The same for all replicas. (Tocsin only)',
+  }),
+  'kubernetes.resync-interval': duration({
+    default: '1m',
+    positive: true,
+    help: 'Interval at which the Secrets and ConfigMaps that resources refer to are read again. (Tocsin only)',
+  }),
+} as const
+
+/** Returns undefined without --kubernetes.alertmanager-configs. Throws a CommandLineError for an invalid namespace. */
+export function readKubernetesOptions(flags: FlagValues<typeof kubernetesFlags>): KubernetesOptions | undefined {
+  if (!flags['kubernetes.alertmanager-configs']) return undefined
+  const invalid = flags['kubernetes.namespace'].find((name) => !/^[a-z\d-]+$/.test(name))
+  if (invalid !== undefined)
+    throw new CommandLineError(`--kubernetes.namespace: "${invalid}" is not a namespace; repeat the flag for several`)
+  return {
+    kubeconfig: flags['kubernetes.kubeconfig'],
+    namespaces: flags['kubernetes.namespace'],
+    namespaceSelector: flags['kubernetes.namespace-selector'],
+    selector: flags['kubernetes.selector'],
+    matcherStrategy: flags['kubernetes.matcher-strategy'],
+    name: flags['kubernetes.name'],
+    resyncInterval: flags['kubernetes.resync-interval'],
+  }
+}

@@ -1,0 +1,84 @@
+// Persists the last good version of each part. Parts contain secrets, so they are not in the databases, where deleted rows linger and which
+// are copied for troubleshooting. Each is a file that only the server's user can read.
+
+import { hash } from 'node:crypto'
+import { mkdir, open, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
+import type { Problem } from '../../schema/config-error.ts'
+import { type PartVersion, problemIn } from './part.ts'
+
+export class LastGoodVersions {
+  readonly #directory: string
+  #versions = new Map<string, PartVersion>()
+  /** The content of each file, by its name. Undefined for a damaged or incomplete file. */
+  readonly #onDisk = new Map<string, PartVersion | undefined>()
+
+  /** Reads the versions in a folder, which need not exist. Ignores damaged files. */
+  static async open(directory: string): Promise<LastGoodVersions> {
+    const opened = new LastGoodVersions(directory)
+    for (const file of await readdir(directory).catch(() => [])) {
+      const version = decode(await readFile(join(directory, file), 'utf8').catch(() => ''))
+      opened.#onDisk.set(file, version)
+      if (version !== undefined && file === digest(version.name)) opened.#versions.set(version.name, version)
+    }
+    return opened
+  }
+
+  private constructor(directory: string) {
+    this.#directory = directory
+  }
+
+  /** The versions by the names of their parts. */
+  get versions(): ReadonlyMap<string, PartVersion> {
+    return this.#versions
+  }
+
+  /** Replaces all versions. If they cannot be written, resolves with a warning. They stay in memory then, and the next call tries again. */
+  async replace(versions: readonly PartVersion[]): Promise<readonly Problem[]> {
+    this.#versions = new Map(
+      versions.map(({ name, text, templates, definitions }) => [name, { name, text, templates, definitions }]),
+    )
+    try {
+      await this.#persist()
+      return []
+    } catch (error) {
+      const message = `cannot save the last good versions of the parts: ${(error as Error).message}`
+      return [{ ...problemIn(this.#directory, message, 'Check the disk, and reload.'), severity: 'warning' }]
+    }
+  }
+
+  async #persist(): Promise<void> {
+    const wanted = new Map([...this.#versions].map(([name, version]) => [digest(name), version]))
+    if (isDeepStrictEqual(wanted, this.#onDisk)) return
+    await mkdir(this.#directory, { recursive: true, mode: 0o700 })
+    for (const file of new Set([...this.#onDisk.keys(), ...wanted.keys()])) {
+      const path = join(this.#directory, file)
+      const version = wanted.get(file)
+      if (version === undefined) {
+        await rm(path, { force: true })
+        this.#onDisk.delete(file)
+      } else if (!isDeepStrictEqual(version, this.#onDisk.get(file))) {
+        await writeFile(`${path}.new`, encode(version), { mode: 0o600, flush: true })
+        await rename(`${path}.new`, path)
+        this.#onDisk.set(file, version)
+      }
+    }
+    await using directory = await open(this.#directory)
+    await directory.sync()
+  }
+}
+
+function encode(version: PartVersion): string {
+  const json = JSON.stringify(version)
+  return `${digest(json)}\n${json}\n`
+}
+
+function decode(content: string): PartVersion | undefined {
+  const [checksum, json = ''] = content.split('\n')
+  return checksum === digest(json) ? JSON.parse(json) : undefined
+}
+
+function digest(text: string): string {
+  return hash('sha256', text)
+}

@@ -78,7 +78,9 @@ export class ExpectedHeartbeat {
   /** Call this with the time at which a member has received a matching alert. */
   received(at: Instant): void {
     this.#unsaved = Math.max(at, this.#unsaved ?? at)
-    if (this.#firingAlert() !== undefined) this.#checkAt(this.#options.clock.now())
+    const saved = this.#options.saved.get(this.config.name)
+    // A rare heartbeat is saved at once, because no other one would make up for its loss in a crash.
+    if (!saved?.isReceipt || at - saved.at >= this.#checkInterval) this.#checkAt(this.#options.clock.now())
   }
 
   /** Keeps the remaining time after the wall clock was changed by `by` milliseconds. */
@@ -94,6 +96,10 @@ export class ExpectedHeartbeat {
     this.#timer?.cancel()
   }
 
+  get #checkInterval(): Duration {
+    return Math.min(this.config.expectEvery / 10, minute)
+  }
+
   #checkAt(at: Instant): void {
     this.#timer?.cancel()
     this.#timer = this.#options.clock.at(at, () => this.#check())
@@ -106,7 +112,7 @@ export class ExpectedHeartbeat {
     const since = this.#awaitedSince()
     const dueAt = since.at + expectEvery
     const firesAt = Math.max(dueAt, this.#startedAt + Math.min(expectEvery, startGracePeriod))
-    const nextCheck = now + Math.min(expectEvery / 10, minute)
+    const nextCheck = now + this.#checkInterval
     this.#checkAt(firesAt > now ? Math.min(firesAt, nextCheck) : nextCheck)
     if (isSettling()) return
     if (since !== saved.get(name)) void saved.set(name, since)

@@ -52,8 +52,6 @@ test.concurrent('a digest, a pending fallback and the last heartbeat survive kil
   const options = { configFile: await scratch.write('a.yml', configuration(sink.url, '1h')), directory: scratch.path }
   await using killed = await startRouter('tocsin', options)
   await post(killed, 'Watchdog')
-  // A reload saves the receipt at once.
-  await killed.post('/-/reload')
   await exhaustLimit(killed, sink)
   await post(killed, 'Held')
   await expect.poll(() => killed.metric('tocsin_notifications_held_total{receiver="chat"}'), patience).toBe(1)

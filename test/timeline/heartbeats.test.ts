@@ -62,6 +62,7 @@ describe('an expected heartbeat', () => {
     ['has an alert that can be silenced', quiet().at('1m', silence('s', 'heartbeat="prometheus"'))],
     ['has an alert that is routed by its labels', quiet(configOf({ labels: { team: 'db' } })), fires('5m10s', '/db')],
     ['keeps its time in a crash', quiet().at('1m', beat).at('3m', crash()), fires('6m10s')],
+    ['is saved as soon as it arrives', quiet().at('1m1s', beat).at('1m2s', crash()), fires('6m11s')],
     ['keeps its time in a reload', quiet().at('1m1s', beat, reload(configOf())), fires('6m11s')],
     ['keeps its time when the clock is set forward', quiet().at('1m', beat).at('2m', setClock(3600)), fires('6m10s')],
     ['keeps its time when the clock is set back', quiet().at('1m', beat).at('2m', setClock(-3600)), fires('6m10s')],

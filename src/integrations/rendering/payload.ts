@@ -100,7 +100,7 @@ function labelSerializer(): (labels: LabelSet) => string {
 }
 
 /** Returns the labels that all sets share. As in Alertmanager, a missing label equals an empty one. */
-function commonTo(sets: readonly LabelSet[]): LabelSet {
+export function commonTo(sets: readonly LabelSet[]): LabelSet {
   const [first, ...others] = sets
   if (first === undefined) return LabelSet.empty
   if (others.length === 0) return first

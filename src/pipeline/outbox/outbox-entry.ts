@@ -1,5 +1,6 @@
 // The entries of the outbox, their format on disk, and the notification that is made of them. The functions are pure.
 
+import { commonTo } from '../../integrations/rendering/payload.ts'
 import type { IntegrationRef } from '../../events/event.ts'
 import { type Alert, compareAlerts, isResolvedAt } from '../../model/alert.ts'
 import { alertNameLabel, LabelSet } from '../../model/labels/label-set.ts'
@@ -94,7 +95,9 @@ function digestSummary(
     description: names.slice(0, maxNames).join(', ') + (names.length > maxNames ? ', …' : ''),
   }
   const path = `/#/history?receiver=${encodeURIComponent(receiver)}`
-  return alertOf({ labels: { alertname: digestName }, annotations, path }, { now: dueAt, externalURL })
+  // Templates may choose a channel or a priority by the common labels, so the summary must have them too.
+  const common = commonTo(alerts.map(({ labels }) => labels)).toJSON()
+  return alertOf({ labels: { ...common, alertname: digestName }, annotations, path }, { now: dueAt, externalURL })
 }
 
 function alertOf(

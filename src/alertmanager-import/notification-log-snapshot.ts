@@ -56,6 +56,14 @@ export function alertHash(labels: LabelSet): bigint {
   return xxhash64(Buffer.concat(parts))
 }
 
+/**
+ * Returns an identity that `encodeLogEntry` passes on without knowing the labels. It is much cheaper than `importedIdentity`, but an
+ * Alertmanager does not recognize the alert by it.
+ */
+export function portableIdentity({ fingerprint }: LabelSet): string {
+  return identityOf(BigInt(`0x${fingerprint}`))
+}
+
 function identityOf(hash: bigint): string {
   return `${prefix}${hash.toString(16)}`
 }

@@ -156,6 +156,8 @@ test('the explanation and the history name the digest', async () => {
 })
 
 test('a digest has the common labels of its alerts', async () => {
-  const requests = await exhausted().at('1m', post(lasting('B', { team: 'db' }), lasting('C', { team: 'db' }))).play()
+  const requests = await exhausted()
+    .at('1m', post(lasting('B', { team: 'db' }), lasting('C', { team: 'db' })))
+    .play()
   expect(requests[1]?.payload.commonLabels).toEqual({ team: 'db' })
 })

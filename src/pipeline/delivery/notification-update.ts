@@ -1,7 +1,7 @@
 // Finds out what an integration has not been notified of yet. Compares a group's notification with the integration's
 // entry in the notification log. The functions are pure.
 
-import { importedIdentity, isImported } from '../../alertmanager-import/notification-log-snapshot.ts'
+import { importedIdentity, isImported, portableIdentity } from '../../alertmanager-import/notification-log-snapshot.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { DeliveryData, Notification, NotificationReason } from '../../model/notification.ts'
@@ -60,10 +60,13 @@ export function findUpdate(
   const repeatInterval = isAcknowledged ? Number.POSITIVE_INFINITY : notification.repeatInterval
   const firing = alerts.filter((alert) => !isResolvedAt(alert, now))
   const resolved = firing.length === alerts.length ? [] : alerts.filter((alert) => isResolvedAt(alert, now))
-  // Members exchange Alertmanager's hashes. Those of a notice cannot be computed later, because its alerts are not in the alert store.
-  const identities = identify(firing, resolved, notification.isNotice ? importedIdentity : fingerprintOf)
+  // The alerts of a notice are not in the alert store, so their labels are unknown when the entry is sent to other members.
+  const identities = identify(firing, resolved, notification.isNotice ? portableIdentity : fingerprintOf)
   // An entry that was imported from Alertmanager identifies alerts by Alertmanager's hashes.
-  const compared = last !== undefined && isImported(last) ? identify(firing, resolved, importedIdentity) : identities
+  const compared =
+    !notification.isNotice && last !== undefined && isImported(last)
+      ? identify(firing, resolved, importedIdentity)
+      : identities
   const reason = notificationReason({ last: last && inOwnTime(last), ...compared, repeatInterval, sendResolved, now })
   if (reason === undefined) return undefined
   return {

@@ -1,7 +1,7 @@
 // The entries of the outbox, their format on disk, and the notification that is made of them. The functions are pure.
 
-import { commonTo } from '../../integrations/rendering/payload.ts'
 import type { IntegrationRef } from '../../events/event.ts'
+import { commonTo } from '../../integrations/rendering/payload.ts'
 import { type Alert, compareAlerts, isResolvedAt } from '../../model/alert.ts'
 import { alertNameLabel, LabelSet } from '../../model/labels/label-set.ts'
 import { digestName, type Notice } from '../../model/notice.ts'
@@ -56,7 +56,7 @@ export function noticeNotification(
   { now, externalURL, flush }: Circumstances & Pick<Notification, 'flush'>,
 ): Notification {
   const { groupKey, receiver, digestOf } = envelope
-  const alerts = queued.toSorted(compareAlerts)
+  const alerts = [...byName(queued).values()].flatMap((named) => named.sort(compareAlerts))
   if (digestOf !== undefined) alerts.unshift(digestSummary(envelope, queued, { now, externalURL }))
   return {
     groupKey,
@@ -77,6 +77,12 @@ export function noticeNotification(
   }
 }
 
+/** Groups alerts by their names, in the order of the names. */
+function byName(alerts: readonly Alert[]): ReadonlyMap<string, Alert[]> {
+  const groups = Map.groupBy(alerts, ({ labels }) => labels.get(alertNameLabel))
+  return new Map([...groups].sort(([one], [other]) => (one < other ? -1 : 1)))
+}
+
 /** The summary of a digest lists at most this many alert names. */
 const maxNames = 20
 
@@ -87,7 +93,7 @@ function digestSummary(
   { now, externalURL }: Circumstances,
 ): Alert {
   const resolved = alerts.filter((alert) => isResolvedAt(alert, now)).length
-  const names = [...Map.groupBy(alerts, ({ labels }) => labels.get(alertNameLabel))]
+  const names = [...byName(alerts)]
     .sort(([, one], [, other]) => other.length - one.length)
     .map(([name, { length }]) => `${name} (${length})`)
   const annotations = {

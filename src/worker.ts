@@ -8,6 +8,7 @@ import { createMatchTexts } from './event-loop/match-texts.ts'
 import { serveJobs } from './event-loop/serve-jobs.ts'
 import { historyJobs } from './history/history-jobs.ts'
 import type { createComposeJob } from './integrations/composing/compose-job.ts'
+import type { ExpansionInput } from './schedules/recurrence/expand-recurrence.ts'
 import { validateLargeMatchers } from './silences/silence-rules.ts'
 
 type ComposeJob = ReturnType<typeof createComposeJob>
@@ -16,6 +17,8 @@ const jobs = {
   ...historyJobs(new SystemClock()),
   comparePassword: ({ password, hash }: PasswordInput) => compare(password, hash),
   composeMessage: composeJob(),
+  expandRecurrence: async (input: ExpansionInput) =>
+    (await import('./schedules/recurrence/expand-recurrence.ts')).expandRecurrence(input),
   matchTexts: createMatchTexts(),
   parseMatcherTexts,
   validateLargeMatchers,

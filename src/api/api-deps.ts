@@ -25,6 +25,7 @@ import type { Duration, Instant } from '../model/time/instant.ts'
 import type { TimeInterval } from '../model/time/time-interval.ts'
 import type { Route } from '../routing/route.ts'
 import type { RouteTrace } from '../routing/trace-routes.ts'
+import type { Schedules } from '../schedules/open-schedules.ts'
 import type { SilenceStore } from '../silences/silence-store.ts'
 import type { HttpObserver } from '../telemetry/metrics/http-metrics.ts'
 import type { LiveFeed } from './live/live-feed.ts'
@@ -45,6 +46,9 @@ export interface ApiDeps extends AlertSources, ManagementDeps, HistorySources {
   readonly deadLetters: Pick<DeadLetterStore, 'get' | 'list' | 'resend' | 'discard'>
   /** Sends a sample alert through a receiver. Resolves with no attempts if it has no such integration. */
   testReceiver(test: WireReceiverTest): Promise<readonly WireTestAttempt[]>
+  readonly schedules: Schedules
+  /** Resolves when the notices of `silence_events` about the last change are on disk, so that a crash cannot lose them. */
+  silenceNoticesWritten?(): Promise<unknown> | undefined
   /** The views of the Alerts page that everyone sees. */
   views(): WireViews
   /** Runs the job `parseMatcherTexts` in a worker thread. */
@@ -63,7 +67,17 @@ export interface AlertSources {
   readonly alerts: Pick<AlertStore, 'put' | 'get' | 'all' | 'size' | 'version' | 'subscribe' | 'isRestored'>
   readonly silences: Pick<
     SilenceStore,
-    'set' | 'expire' | 'get' | 'list' | 'count' | 'silencedBy' | 'versionAt' | 'hasRegexps' | 'computeSlowMatches'
+    | 'set'
+    | 'expire'
+    | 'validate'
+    | 'hasExisted'
+    | 'get'
+    | 'list'
+    | 'count'
+    | 'silencedBy'
+    | 'versionAt'
+    | 'hasRegexps'
+    | 'computeSlowMatches'
   >
   /** Matches slow regular expressions for responses, in a worker thread that does nothing else. */
   readonly slowMatches: SlowMatches

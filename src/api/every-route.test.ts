@@ -42,6 +42,11 @@ const statuses: Readonly<Record<string, readonly number[]>> = {
   '/api/tocsin/v1/history/summary': [404, 405, 405, 405, 405, 405, 200],
   // The status is 400 because the request has neither the parameter `labels` nor `fingerprint`.
   '/api/tocsin/v1/explain': [400, 405, 405, 405, 405, 405, 200],
+  '/api/tocsin/v1/schedules': [200, 405, 415, 405, 405, 405, 200],
+  '/api/tocsin/v1/schedules/occurrences': [200, 405, 405, 405, 405, 405, 200],
+  '/api/tocsin/v1/schedules/preview': [400, 405, 405, 405, 405, 405, 200],
+  '/api/tocsin/v1/schedules/skip': [405, 405, 415, 405, 405, 405, 200],
+  '/api/tocsin/v1/schedule/:id': [404, 405, 405, 404, 405, 405, 200],
   '/api/tocsin/v1/simulation': [405, 405, 415, 405, 405, 405, 200],
   '/api/tocsin/v1/simulation/check': [405, 405, 415, 405, 405, 405, 200],
   '/api/tocsin/v1/simulation/config': [200, 405, 405, 405, 405, 405, 200],
@@ -76,7 +81,7 @@ test.each(Object.entries(protocols))('every route over %s', async (_, { isTls, o
   await using server = await webServer((isTls ? tlsConfig : '') + users)
   using send = open(server.port)
   for (const [route, expected] of Object.entries(statuses)) {
-    const path = route.replace(':silenceID', '00000000-0000-4000-8000-000000000000')
+    const path = route.replace(/:\w+/, '00000000-0000-4000-8000-000000000000')
     for (const [kind, authorization] of Object.entries(credentials)) {
       const found: number[] = []
       for (const method of methods)

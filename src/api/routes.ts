@@ -2,7 +2,7 @@
 
 export type Method = 'GET' | 'HEAD' | 'POST' | 'DELETE'
 
-/** The methods of each path. `:silenceID` matches one path segment. */
+/** The methods of each path. `:silenceID` and `:id` match one path segment. */
 export type RouteTable = Readonly<Record<string, readonly Method[]>>
 
 export const v2Root = '/api/v2'
@@ -34,6 +34,11 @@ export const tocsinRoutes = {
   '/history/payload': ['GET'],
   '/history/summary': ['GET'],
   '/explain': ['GET'],
+  '/schedules': ['GET', 'POST'],
+  '/schedules/occurrences': ['GET'],
+  '/schedules/preview': ['GET'],
+  '/schedules/skip': ['POST'],
+  '/schedule/:id': ['GET', 'DELETE'],
   '/simulation': ['POST'],
   '/simulation/check': ['POST'],
   '/simulation/config': ['GET'],
@@ -69,8 +74,8 @@ export const loginRoutes = {
 /** Returns the methods that a path supports; undefined when no route matches the path. */
 export function findMethods(routes: RouteTable, path: string): readonly Method[] | undefined {
   const parent = path.slice(0, path.lastIndexOf('/') + 1)
-  const pattern = path.length > parent.length ? `${parent}:silenceID` : path
-  for (const candidate of [path, pattern]) {
+  const patterns = path.length > parent.length ? [`${parent}:silenceID`, `${parent}:id`] : []
+  for (const candidate of [path, ...patterns]) {
     if (Object.hasOwn(routes, candidate)) return routes[candidate]
   }
   return undefined

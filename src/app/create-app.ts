@@ -45,8 +45,9 @@ import type { WorkerJobs } from '../worker.ts'
 import { clusterView, groupViews, latestResult } from './api-sources.ts'
 import { openConfigSources } from './configuration/config-sources.ts'
 import { PastConfigs } from './configuration/past-configs.ts'
-import { createActions } from './create-actions.ts'
 import { Engine } from './engine.ts'
+import { automateSilences } from './features/automate-silences.ts'
+import { createActions } from './features/create-actions.ts'
 import { joinCluster } from './join-cluster.ts'
 import { metricSources } from './metric-sources.ts'
 import { type Options, resolveExternalURL } from './options.ts'
@@ -117,6 +118,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     history: recorder && (() => recorder),
     heartbeats: () => heartbeats.states.expected,
     eventRecorder: options.features.eventRecorder ? () => ({ waiting: eventRecorder?.waiting ?? 0 }) : undefined,
+    schedules: () => schedules.store.list().map((schedule) => schedules.runner.problemOf(schedule)),
     sources: metricSources(() => ({ clock, scheduler, engine, storage, silences, notificationLog, ...actions })),
   })
   opened.defer(() => metrics.close())
@@ -276,6 +278,10 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   await engine.load()
   kubernetes?.attach(engine)
 
+  const { schedules, silenceNoticesWritten } = opened.use(
+    automateSilences({ clock, bus, scheduler, records, alerts, silences, slowMatches, engine, cluster, web }, ports),
+  )
+
   const searchable = history && recorder && searchableHistory(history, recorder)
   const pastConfigs = searchable && new PastConfigs(searchable, { mode: matcherMode, environment })
   const simulator = opened.use(
@@ -331,6 +337,8 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     history: searchable,
     simulator,
     live,
+    schedules,
+    silenceNoticesWritten,
     views: () => views.read(),
     build,
     startedAt,

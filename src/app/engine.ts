@@ -39,6 +39,7 @@ import type { RecordStore } from '../records/record-store.ts'
 import type { Route } from '../routing/route.ts'
 import { summarizeProblem } from '../schema/config-error.ts'
 import type { SilenceStore } from '../silences/silence-store.ts'
+import { EndedSilences } from '../silences/upkeep/ended-silences.ts'
 import { explainAlert, hypotheticalAlert } from './explain-alert.ts'
 import { buildReceivers, type ReceiverOptions } from './generation/build-receivers.ts'
 import { matcherListsOf } from './generation/matcher-lists.ts'
@@ -90,6 +91,7 @@ export class Engine {
   readonly #options: EngineOptions
   readonly #unsubscribe: () => void
   readonly #gcTimer: Timer
+  readonly #endedSilences: EndedSilences
   readonly #deliveries: Deliveries
   readonly #fallbacks: Fallbacks
   readonly #outbox: Outbox
@@ -103,6 +105,7 @@ export class Engine {
 
   constructor(options: EngineOptions) {
     this.#options = options
+    this.#endedSilences = new EndedSilences(options)
     this.#startAt = options.startAt
     this.#deliveries = new Deliveries({ ...options, hold: (...update) => this.#rateLimits.hold(...update) })
     this.#fallbacks = new Fallbacks({ ...options, deliveries: this.#deliveries })
@@ -222,6 +225,7 @@ export class Engine {
   stop(): void {
     this.#unsubscribe()
     this.#gcTimer.cancel()
+    this.#endedSilences[Symbol.dispose]()
     this.#fallbacks.stop()
     this.#outbox.stop()
     this.#current?.dispatcher.stop()
@@ -318,6 +322,7 @@ export class Engine {
       inhibitor,
       silences,
       receiverLabels: (receiver) => labels.get(receiver),
+      lastSilenceEnd: (notification) => this.#endedSilences.lastEnd(notification, labels.get(notification.receiver)),
       timeIntervals,
       traceStage: this.#options.traceStage,
       deliveries: this.#fallbacks,
@@ -357,9 +362,10 @@ export class Engine {
   ): Promise<boolean> {
     const rendered = renderRouteLabels(notification)
     const slow = this.#options.silences.computeSlowMatches(notification.alerts.map(({ labels }) => labels))
-    if (slow === undefined && !(rendered instanceof Promise))
+    const ended = this.#endedSilences.computeSlowMatches(notification)
+    if (slow === undefined && ended === undefined && !(rendered instanceof Promise))
       return pipeline.run(this.#withRouteLabels(notification, rendered), group)
-    return Promise.all([rendered, slow]).then(
+    return Promise.all([rendered, slow, ended]).then(
       ([result]) => group.isCurrent(notification) && pipeline.run(this.#withRouteLabels(notification, result), group),
     )
   }
@@ -381,6 +387,7 @@ export class Engine {
     const now = clock.now()
     const replaced = this.#current
     for (const alert of alerts.all()) next.inhibitor.alertChanged(alert, now)
+    this.#endedSilences.setDefault(next.config.silenceDefaults?.renotify ?? false)
     this.#current = next
     this.#deliveries.replaceIntegrations(next.receivers)
     this.#fallbacks.configure(next.config.receivers)

@@ -15,6 +15,7 @@ import type { Network } from '../integrations/network.ts'
 import { restrictedTransports, type Transports } from '../integrations/receiver-test/restricted-transports.ts'
 import { SmtpTransport } from '../integrations/smtp/smtp-transport.ts'
 import { packageFile, workerFile } from '../package-files.ts'
+import type { Expand } from '../schedules/recurrence/recurrence.ts'
 import { openSqliteStorage, type SqliteStorageOptions } from '../storage/sqlite/sqlite-storage.ts'
 import type { Storage } from '../storage/storage.ts'
 import type { LogSink } from '../telemetry/log/logger.ts'
@@ -42,6 +43,8 @@ export interface Ports {
    * keeps tests in virtual time deterministic.
    */
   readonly composerThreads: number
+  /** Computes the occurrences of schedules in tests in virtual time. By default, worker threads do. */
+  readonly expandRecurrence?: Expand
   /** How much memory the process may use, in bytes, as the limit of its container says. Undefined if there is no limit. */
   readonly memoryLimit?: number | undefined
   /** Whether to expose the process_* and nodejs_* metrics. They describe the whole process, not a single server. */

@@ -19,6 +19,7 @@ import { silenceUpdate } from './commands/silence-update.ts'
 import { simulate } from './commands/simulate.ts'
 import { templateRender } from './commands/template-render.ts'
 import { test } from './commands/test.ts'
+import { scheduleCommands } from './schedule/schedule-commands.ts'
 
 /** The commands in the order in which --help lists them. */
 export const commandTree: readonly Command[] = [
@@ -28,6 +29,7 @@ export const commandTree: readonly Command[] = [
     summary: 'List, create, change and expire silences.',
     commands: [silenceQuery, silenceAdd, silenceUpdate, silenceExpire, silenceImport],
   }),
+  scheduleCommands,
   explain,
   ack,
   deadLetter,

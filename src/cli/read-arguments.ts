@@ -1,6 +1,7 @@
 // Parses what several commands accept: matchers, pairs of names and values, and times. Follows amtool, and accepts relative times too.
 
 import { userInfo } from 'node:os'
+import type { WireMatcher } from '../api/v2/schema.ts'
 import { CommandLineError } from '../app/options/command-line.ts'
 import { readFeatures } from '../app/options/features.ts'
 import { readDuration } from '../app/options/flag-kinds.ts'
@@ -34,6 +35,11 @@ function isMatcher(text: string, mode: MatcherMode): boolean {
 
 export function readMatcher(text: string, mode: MatcherMode): Matcher {
   return orCommandLineError(() => parseMatcher(text, mode))
+}
+
+/** Converts a matcher to the format of the API. */
+export function wireMatcher({ name, value, type }: Matcher): WireMatcher {
+  return { name, value, isRegex: type.endsWith('~'), isEqual: type.startsWith('=') }
 }
 
 /**

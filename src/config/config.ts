@@ -11,6 +11,7 @@ import { DecodeContext, type Substitute } from '../schema/decode-context.ts'
 import { SourceText } from '../schema/source-text.ts'
 import { readYamlChunked, type YamlDocument } from '../schema/yaml/yaml-reader.ts'
 import { writeYaml } from '../schema/yaml/yaml-writer.ts'
+import type { UpkeepConfig } from '../silences/upkeep/upkeep-schema.ts'
 import type { TemplateSet } from '../template/template-set.ts'
 import type { TracingConfig } from '../tracing/tracing-schema.ts'
 import { type AlertRules, alertRulesOf } from './alert-rules.ts'
@@ -27,7 +28,7 @@ import { inheritGlobals, normalizeGlobals, type ReceiverConfig, receiverConfigOf
 import { defaultTemplateSet } from './template-files.ts'
 
 /** A valid configuration, which never changes. A reload creates a new one. */
-export interface Config extends AlertRules {
+export interface Config extends AlertRules, UpkeepConfig {
   /** The path as given on the command line. */
   readonly file: string
   /** The file's text. */
@@ -190,6 +191,8 @@ function configOf(
     receiversInUse: receiversInUse(complete),
     heartbeats: complete.heartbeats,
     outboundHeartbeat: outbound && { ...outbound, httpConfig: outbound.httpConfig ?? global.httpConfig },
+    silenceDefaults: complete.silenceDefaults,
+    silenceEvents: complete.silenceEvents,
     tracing,
     eventRecorder,
   })

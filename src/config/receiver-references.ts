@@ -13,6 +13,7 @@ export interface ReceiverReference {
 /** Returns all references to receivers, except for fallbacks. */
 export function* receiverReferences(file: ConfigFile): Generator<ReceiverReference> {
   if (file.route !== undefined) yield* referencesOfRoute(file.route)
+  for (const owner of file.silenceEvents) yield { name: owner.receiver, owner, key: 'receiver' }
 }
 
 function* referencesOfRoute(route: RouteConfig): Generator<ReceiverReference> {

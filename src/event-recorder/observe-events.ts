@@ -51,6 +51,8 @@ const reasons: Readonly<Record<NotificationReason, string>> = {
   'some alerts resolved': 'NOTIFY_REASON_NEW_RESOLVED_ALERTS',
   'all alerts resolved': 'NOTIFY_REASON_ALL_ALERTS_RESOLVED',
   'repeat interval elapsed': 'NOTIFY_REASON_REPEAT_INTERVAL_ELAPSED',
+  // Alertmanager's format has no such reason.
+  'silence ended': 'NOTIFY_REASON_REPEAT_INTERVAL_ELAPSED',
 }
 
 /** Calls `record` for each event. Returns a function that unsubscribes from the bus. */

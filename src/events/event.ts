@@ -29,6 +29,16 @@ export interface Attribution {
   readonly author?: string
   /** The reason that an admin gave for a silence that breaks the silence policy. */
   readonly overrideReason?: string
+  /** Set if Tocsin has expired the silence, because no alert had matched it for this long. */
+  readonly idleFor?: Duration
+}
+
+/** The schedule of an event. */
+export interface ScheduleRef {
+  readonly id: string
+  readonly matchers: readonly string[]
+  readonly createdBy: string
+  readonly comment: string
 }
 
 /** A client of the HTTP server. */
@@ -132,6 +142,16 @@ export type TocsinEvent =
       readonly isReplicated?: boolean
     })
   | (Attribution & { readonly type: 'silence expired'; readonly silence: Silence })
+  | {
+      readonly type: 'schedule changed'
+      readonly change: 'created' | 'changed' | 'deleted' | 'skipped' | 'restored'
+      readonly schedule: ScheduleRef
+      readonly author: string | undefined
+      /** The start of the occurrence that was skipped or restored. */
+      readonly startsAt?: Instant
+    }
+  /** Emitted when a schedule becomes unable to create its silences. */
+  | { readonly type: 'schedule failed'; readonly schedule: ScheduleRef; readonly error: string }
   | { readonly type: 'silence removed'; readonly id: string }
   | {
       /** Emitted after a query of the silences or the notification log. */

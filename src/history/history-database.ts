@@ -338,9 +338,9 @@ function pairsOf({ names, values }: TextPairs): readonly (readonly [string, stri
 
 /** Returns the text by which the full-text search finds an entry. The labels of its alerts have an index of their own. */
 function searchableText(receiver: string | undefined, details: HistoryDetails = {}): string {
-  const { annotations = {}, error, comment, createdBy, author, matchers = [], silence, by = [] } = details
+  const { annotations = {}, error, comment, createdBy, author, matchers = [], silence, schedule, by = [] } = details
   const texts = [receiver, ...Object.values(annotations), error, comment, createdBy, ...matchers, silence, ...by]
-  return [...texts, author].filter((text) => text !== undefined && text !== '').join('\n')
+  return [...texts, author, schedule].filter((text) => text !== undefined && text !== '').join('\n')
 }
 
 function prepareStatements(database: Database.Database) {

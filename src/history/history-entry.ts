@@ -35,6 +35,13 @@ export const historyKinds = [
   'attempt failed',
   /** Tocsin has given up a notification. The next flush of the group tries again. */
   'notification failed',
+  'schedule created',
+  'schedule changed',
+  'schedule deleted',
+  /** One occurrence of a schedule was skipped, or restored. */
+  'schedule skipped',
+  'schedule restored',
+  'schedule failed',
   'silence created',
   'silence changed',
   'silence expired',
@@ -87,6 +94,10 @@ export interface HistoryDetails {
   readonly matchers?: readonly string[]
   readonly createdBy?: string
   readonly comment?: string
+  /** The id of the schedule that the entry is about, or that has created the silence. */
+  readonly schedule?: string
+  /** For how long no alert had matched a silence that expired for this reason, as in `30m`. */
+  readonly idleFor?: string
   /** The authenticated user who has changed the silence, and the reason if an admin has overridden the silence policy. */
   readonly author?: string
   readonly overrideReason?: string

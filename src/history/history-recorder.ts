@@ -19,6 +19,7 @@ import {
 } from './history-entry.ts'
 import { type BuildEntry, HistoryQueue, type QueuedEntry } from './history-queue.ts'
 import { recordActions } from './record-actions.ts'
+import { scheduleDetails, silenceDetails } from './silence-entries.ts'
 
 /**
  * For this long, further changes of an alert's annotations only extend the entry of the first one. An annotation that contains a measured value
@@ -124,10 +125,14 @@ export class HistoryRecorder implements AsyncDisposable {
           payload: this.#payloadText(payload),
         }),
       ),
-      bus.on('silence set', (event) =>
-        this.#record(event.previous ? 'silence changed' : 'silence created', { details: describe(event) }),
+      bus.on('schedule changed', (event) =>
+        this.#record(`schedule ${event.change}`, { details: scheduleDetails(event) }),
       ),
-      bus.on('silence expired', (event) => this.#record('silence expired', { details: describe(event) })),
+      bus.on('schedule failed', (event) => this.#record('schedule failed', { details: scheduleDetails(event) })),
+      bus.on('silence set', (event) =>
+        this.#record(event.previous ? 'silence changed' : 'silence created', { details: silenceDetails(event) }),
+      ),
+      bus.on('silence expired', (event) => this.#record('silence expired', { details: silenceDetails(event) })),
       bus.on('config loaded', ({ file, hash }) => this.#configLoaded(file, hash)),
       bus.on('config part refused', ({ part: { name, error = '' } }) =>
         this.#record('config refused', { details: { file: name, error: error.slice(0, maxConfigError) } }),
@@ -363,19 +368,4 @@ function fieldsOf(integration: IntegrationRef): { readonly receiver: string; rea
 
 function integrationText(integration: IntegrationRef | undefined): string {
   return integration === undefined ? '' : `${integration.name}[${integration.index}]`
-}
-
-function describe(event: EventOf<'silence set' | 'silence expired'>): NonNullable<HistoryEntry['details']> {
-  const { author, overrideReason } = event
-  const { id, matchers, startsAt, endsAt, createdBy, comment } = event.silence
-  return {
-    ...(author !== undefined && { author }),
-    ...(overrideReason !== undefined && { overrideReason }),
-    silence: id,
-    matchers: matchers.map(String),
-    startsAt: startsAt.text,
-    endsAt: endsAt.text,
-    createdBy,
-    comment,
-  }
 }

@@ -14,6 +14,8 @@ export type NotificationReason =
   | 'some alerts resolved'
   | 'all alerts resolved'
   | 'repeat interval elapsed'
+  /** Only Tocsin has this one, for silences with the option `renotify`. */
+  | 'silence ended'
 
 /**
  * Why a notification could not be sent. These are the values of the `reason` label of
@@ -53,6 +55,8 @@ export interface Notification {
   /** If the notice is a digest: the integration whose rate limit has held its alerts back. */
   readonly digestOf?: IntegrationRef
   readonly repeatInterval: Duration
+  /** When a silence with the option `renotify` ended for one of the firing alerts. An earlier notification is repeated. */
+  readonly silenceEndedAt?: Instant
   /** Whether integrations are notified of resolved alerts even if these alerts are suppressed. */
   readonly notifyResolvedWhenMuted: boolean
   readonly muteTimeIntervals: readonly string[]

@@ -8,6 +8,7 @@ import type { Alert } from '../model/alert.ts'
 import type { Fingerprint } from '../model/labels/fingerprint.ts'
 import type { LabelSet } from '../model/labels/label-set.ts'
 import type { Notification } from '../model/notification.ts'
+import type { Instant } from '../model/time/instant.ts'
 import type { SilenceStore } from '../silences/silence-store.ts'
 import type { Deliveries, GroupHandle, IntegrationPreview } from './delivery/deliveries.ts'
 import { addResolved } from './resolved-when-muted.ts'
@@ -23,6 +24,8 @@ export interface PipelineOptions {
   readonly inhibitor: Inhibitor
   readonly silences: Pick<SilenceStore, 'silencedBy'>
   readonly receiverLabels: (receiver: string) => LabelSet | undefined
+  /** See `EndedSilences.lastEnd`. */
+  readonly lastSilenceEnd?: (notification: Notification) => Instant | undefined
   readonly timeIntervals: TimeIntervals
   readonly deliveries: Pick<Deliveries, 'notify' | 'drop' | 'preview' | 'notifiedAsFiring'>
   readonly traceStage?: TraceStage | undefined
@@ -43,10 +46,21 @@ export class Pipeline {
   readonly #observers: Pick<PipelineOptions, 'bus' | 'traceStage'>
   readonly #stages: readonly Stage[]
   readonly #deliveries: PipelineOptions['deliveries']
+  readonly #lastSilenceEnd: PipelineOptions['lastSilenceEnd']
 
-  constructor({ bus, inhibitor, silences, receiverLabels, timeIntervals, deliveries, traceStage }: PipelineOptions) {
+  constructor({
+    bus,
+    inhibitor,
+    silences,
+    receiverLabels,
+    lastSilenceEnd,
+    timeIntervals,
+    deliveries,
+    traceStage,
+  }: PipelineOptions) {
     this.#observers = { bus, traceStage }
     this.#deliveries = deliveries
+    this.#lastSilenceEnd = lastSilenceEnd
     this.#stages = [
       inhibitStage(inhibitor),
       activeTimesStage(timeIntervals),
@@ -63,7 +77,7 @@ export class Pipeline {
   run(notification: Notification, group: GroupHandle): Promise<boolean> {
     const passed = runStages(this.#stages, notification, this.#observers)
     if (notification.notifyResolvedWhenMuted) return this.#runWithResolved(notification, passed?.alerts ?? [], group)
-    if (passed !== undefined) return this.#deliveries.notify(passed, group)
+    if (passed !== undefined) return this.#deliveries.notify(this.#withSilenceEnd(passed), group)
     this.#deliveries.drop(group)
     return Promise.resolve(true)
   }
@@ -82,14 +96,22 @@ export class Pipeline {
       return stopped === undefined ? [] : [{ reason: stage.reason, by: stopped.by }]
     })
     const passed = runStages(this.#stages, notification, { bus: new EventBus() })
-    return { suppressions, integrations: this.#deliveries.preview(passed ?? { ...notification, alerts: [] }, group) }
+    return {
+      suppressions,
+      integrations: this.#deliveries.preview(this.#withSilenceEnd(passed ?? { ...notification, alerts: [] }), group),
+    }
+  }
+
+  #withSilenceEnd(notification: Notification): Notification {
+    const silenceEndedAt = this.#lastSilenceEnd?.(notification)
+    return silenceEndedAt === undefined ? notification : { ...notification, silenceEndedAt }
   }
 
   /** Delivers the alerts that passed the stages, and those that `notify_resolved_when_muted` adds to them. */
   #runWithResolved(notification: Notification, passed: readonly Alert[], group: GroupHandle): Promise<boolean> {
     const known = this.#deliveries.notifiedAsFiring(notification)
     const { alerts, isPostponed } = addResolved(notification, { passed, known })
-    if (alerts.length > 0) return this.#deliveries.notify({ ...notification, alerts }, group)
+    if (alerts.length > 0) return this.#deliveries.notify(this.#withSilenceEnd({ ...notification, alerts }), group)
     this.#deliveries.drop(group)
     return Promise.resolve(!isPostponed)
   }

@@ -8,6 +8,7 @@ import { isValidLabelName, type MatcherMode } from '../model/matchers/matcher-pa
 import { checkRegexpSize, validateRegexp } from '../model/matchers/regexp.ts'
 import { RegexpSyntaxError } from '../model/matchers/regexp-error.ts'
 import { type Silence, silenceState } from '../model/silence.ts'
+import { findInvalidAnnotation } from '../model/silence-annotations.ts'
 import { type Instant, second, type Timestamp, zeroTimestamp } from '../model/time/instant.ts'
 import { timestampOf } from '../model/time/timestamp.ts'
 
@@ -85,6 +86,8 @@ export function validateSilence(
 
   if ('refused' in matchers) return matchers
   const { createdBy, comment, annotations } = input
+  const invalidAnnotation = findInvalidAnnotation(annotations)
+  if (invalidAnnotation !== undefined) return refuse(invalidAnnotation)
   const startsAt = given.at === zeroTimestamp.at ? timestampOf(now) : inUtc(given)
   return { matchers, startsAt, endsAt: inUtc(input.endsAt), createdBy, comment, annotations }
 }

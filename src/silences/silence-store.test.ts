@@ -13,9 +13,10 @@ import { timestampOf } from '../model/time/timestamp.ts'
 import { memoryStorage } from '../storage/memory-storage.ts'
 import { openSqliteStorage } from '../storage/sqlite/sqlite-storage.ts'
 import type { Storage } from '../storage/storage.ts'
+import type { SilenceLimits } from './silence-limits.ts'
 import type { SilenceRow } from './silence-row.ts'
 import { type SilenceInput, validateLargeMatchers } from './silence-rules.ts'
-import { type SilenceLimits, SilenceStore, type SilenceStoreOptions } from './silence-store.ts'
+import { SilenceStore, type SilenceStoreOptions } from './silence-store.ts'
 
 const node1 = LabelSet.fromRecord({ instance: 'node1' })
 

@@ -2,23 +2,26 @@
 // it was written to disk. The rules are in silence-rules.ts, the search is in silence-index.ts.
 
 import { randomUUID } from 'node:crypto'
-import { runWithinBudget } from '../event-loop/chunked.ts'
 import type { Clock } from '../event-loop/clock.ts'
 import { FairScheduler } from '../event-loop/fair-scheduler.ts'
 import type { SlowMatches } from '../event-loop/slow-matches.ts'
+import type { Attribution } from '../events/event.ts'
 import type { EventBus } from '../events/event-bus.ts'
 import type { LabelSet } from '../model/labels/label-set.ts'
 import { Matcher } from '../model/matchers/matcher.ts'
 import type { MatcherMode } from '../model/matchers/matcher-parser.ts'
 import { isLargeRegexp } from '../model/matchers/regexp.ts'
 import { type Silence, type SilenceState, silenceState } from '../model/silence.ts'
+import { withScheduleOf } from '../model/silence-annotations.ts'
 import type { Duration, Instant, Timestamp } from '../model/time/instant.ts'
 import { isLater } from '../model/time/timestamp.ts'
 import type { Storage, Table } from '../storage/storage.ts'
 import { StorageError } from '../storage/storage-error.ts'
 import { ChangeQueue } from './change-queue.ts'
+import { computeSlowMatches } from './compute-slow-matches.ts'
 import type { Admission, SetResult, SilenceRefusal, WriteContext } from './silence-change.ts'
 import { SilenceIndex } from './silence-index.ts'
+import { checkCount, checkSize, type SilenceLimits } from './silence-limits.ts'
 import { decodeSilence, encodeSilence, type SilenceRow, silenceRow, withLatestExpiry } from './silence-row.ts'
 import {
   canUpdate,
@@ -33,17 +36,8 @@ import {
   validateMatchers,
   validateSilence,
 } from './silence-rules.ts'
-import { silenceSize } from './silence-size.ts'
 import { SilenceTombstones } from './silence-tombstones.ts'
 import { sortSilences } from './sort-silences.ts'
-
-/** Limits for silences. Zero or less means no limit. */
-export interface SilenceLimits {
-  /** The maximum number of silences, including expired ones. */
-  readonly maxSilences: number
-  /** The maximum size of a silence in bytes, as silence-size.ts calculates it. */
-  readonly maxSilenceSizeBytes: number
-}
 
 export interface SilenceStoreOptions {
   readonly clock: Clock
@@ -123,6 +117,11 @@ export class SilenceStore {
     return this.#rows.get(id)?.silence
   }
 
+  /** Whether a silence exists, or was ended early and has been deleted since. */
+  hasExisted(id: string): boolean {
+    return this.#rows.has(id) || this.#tombstones.has(id)
+  }
+
   /** Returns all silences in the order in which the API lists them. */
   list(): readonly Silence[] {
     const { clock, bus } = this.#options
@@ -156,11 +155,7 @@ export class SilenceStore {
   /** Makes the results of `silencedBy` complete for these label sets, and fast. Returns undefined if they are already. */
   computeSlowMatches(labelSets: readonly LabelSet[]): Promise<void> | undefined {
     const { slowMatches } = this.#options
-    const index = this.#index
-    const computeRegexps = (): Promise<void> | undefined =>
-      slowMatches?.compute((labels) => index.findSlowMatcher(labels), labelSets)?.then(() => index.slowResultsChanged())
-    if (!index.hasLongLists) return computeRegexps()
-    return runWithinBudget(index.matchLongLists(labelSets), this.#scheduler.startJob()).then(computeRegexps)
+    return computeSlowMatches(this.#index, { labelSets, slowMatches, scheduler: this.#scheduler })
   }
 
   /**
@@ -171,6 +166,19 @@ export class SilenceStore {
   set(input: SilenceInput, admit?: Admission): Promise<SetResult> {
     const id = input.id ?? ''
     return id === '' ? this.#set(input, admit) : this.#pendingChanges.run(id, () => this.#set(input, admit))
+  }
+
+  /** Checks an input like `set`, but saves nothing. */
+  async validate(input: SilenceInput): Promise<SilenceDraft | Refused> {
+    return validateSilence(input, await this.#validateMatchers(input.matchers), this.#options.clock.now())
+  }
+
+  /** Adds a valid silence that has its id already, within the limits. Does nothing if the id has been used. */
+  add(silence: Silence, by: Attribution): Promise<SetResult> {
+    const { id } = silence
+    return this.#pendingChanges.run<SetResult>(id, async () =>
+      this.hasExisted(id) ? { ok: true, id } : this.#create(silence, undefined, { now: this.#options.clock.now(), by }),
+    )
   }
 
   /**
@@ -292,7 +300,7 @@ export class SilenceStore {
     const by = admit === undefined ? {} : await admit({ draft, previous })
     if ('code' in by) return by
     if (previous !== undefined && canUpdate(previous, draft, now)) return this.#update(previous, draft, { now, by })
-    return this.#create(draft, previous, { now, by })
+    return this.#create(createSilence(draft, { id: randomUUID(), now }), previous, { now, by })
   }
 
   async #validateMatchers(matchers: readonly MatcherInput[]): Promise<readonly Matcher[] | Refused> {
@@ -307,22 +315,24 @@ export class SilenceStore {
   async #update(previous: Silence, draft: SilenceDraft, { now, by }: WriteContext): Promise<SetResult> {
     const { id } = previous
     const updatedAt = updateTime(previous, now)
-    const silence: Silence = { ...previous, ...createSilence(draft, { id, now }), updatedAt, startsAt: draft.startsAt }
-    const refusal = this.#checkSize(silence) ?? (await this.#persist([silence]))
+    const silence: Silence = {
+      ...previous,
+      ...createSilence(draft, { id, now }),
+      updatedAt,
+      startsAt: draft.startsAt,
+      annotations: withScheduleOf(previous, draft.annotations),
+    }
+    const refusal = checkSize(silence, this.#options) ?? (await this.#persist([silence]))
     if (refusal !== undefined) return refusal
     this.#options.bus.emit({ type: 'silence set', silence, previous, ...by })
     return { ok: true, id }
   }
 
-  async #create(draft: SilenceDraft, replaced: Silence | undefined, { now, by }: WriteContext): Promise<SetResult> {
+  async #create(silence: Silence, replaced: Silence | undefined, { now, by }: WriteContext): Promise<SetResult> {
     const { limits, bus } = this.#options
     const count = this.#rows.size + this.#pendingCreations
-    if (limits.maxSilences > 0 && count + 1 > limits.maxSilences) {
-      return invalid(`exceeded maximum number of silences: ${count} (limit: ${limits.maxSilences})`)
-    }
-    const silence = createSilence(draft, { id: randomUUID(), now })
-    const tooLarge = this.#checkSize(silence)
-    if (tooLarge !== undefined) return tooLarge
+    const excess = checkCount(count, limits) ?? checkSize(silence, this.#options)
+    if (excess !== undefined) return excess
     const expired = replaced && expireSilence(replaced, now)
     this.#pendingCreations++
     const refusal = await this.#persist(expired === undefined ? [silence] : [expired, silence]).finally(
@@ -332,14 +342,6 @@ export class SilenceStore {
     if (expired !== undefined) bus.emit({ type: 'silence expired', silence: expired, ...by })
     bus.emit({ type: 'silence set', silence, previous: undefined, ...by })
     return { ok: true, id: silence.id }
-  }
-
-  #checkSize(silence: Silence): SilenceRefusal | undefined {
-    const { limits, retention } = this.#options
-    if (limits.maxSilenceSizeBytes <= 0) return undefined
-    const size = silenceSize(silence, retention)
-    if (size <= limits.maxSilenceSizeBytes) return undefined
-    return invalid(`silence exceeded maximum size: ${size} bytes (limit: ${limits.maxSilenceSizeBytes} bytes)`)
   }
 
   /** Writes either all of the silences or none. Makes them visible after the write. */
@@ -386,8 +388,4 @@ export class SilenceStore {
     }
     return [...toWrite.values()]
   }
-}
-
-function invalid(message: string): SilenceRefusal {
-  return { ok: false, code: 'invalid', message }
 }

@@ -17,6 +17,10 @@ export class SilenceTombstones {
     for (const tombstone of this.#table.all()) this.#tombstones.set(tombstone.key, tombstone)
   }
 
+  has(id: string): boolean {
+    return this.#tombstones.has(id)
+  }
+
   /** Adds the tombstones that the deleted rows need, and removes expired ones. Rejects with a StorageError if the write fails. */
   async update(deleted: readonly SilenceRow[], now: Instant): Promise<void> {
     const expired = [...this.#tombstones.values()].filter(({ expiresAt }) => expiresAt <= now).map(({ key }) => key)

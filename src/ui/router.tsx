@@ -90,6 +90,30 @@ const editSilence = createRoute({
   ),
 })
 
+const calendar = createRoute({
+  getParentRoute: () => root,
+  path: '/silences/calendar',
+  component: lazyRouteComponent(() => withRegexps(import('./pages/calendar/calendar-page.tsx')), 'CalendarPage'),
+})
+
+const newSchedule = createRoute({
+  getParentRoute: () => root,
+  path: '/silences/schedules/new',
+  component: lazyRouteComponent(
+    () => withRegexps(import('./pages/schedule-form/schedule-pages.tsx')),
+    'NewSchedulePage',
+  ),
+})
+
+const editSchedule = createRoute({
+  getParentRoute: () => root,
+  path: '/silences/schedules/$scheduleId',
+  component: lazyRouteComponent(
+    () => withRegexps(import('./pages/schedule-form/schedule-pages.tsx')),
+    'EditSchedulePage',
+  ),
+})
+
 const history = createRoute({
   getParentRoute: () => root,
   path: '/history',
@@ -135,6 +159,9 @@ export function createPageRouter() {
       newSilence,
       silence,
       editSilence,
+      calendar,
+      newSchedule,
+      editSchedule,
       history,
       routes,
       simulation,

@@ -30,6 +30,7 @@ function allowedUsers(method: string, { path, known }: (typeof routes)[number]):
   if (path === `${tocsinRoot}/acknowledgements`) return method === 'GET' ? withRole : ['silencer', 'admin']
   if (path === `${tocsinRoot}/dead-letters` && method === 'GET') return withRole
   if (path in loginRoutes) return 'anyone'
+  if (path.startsWith(`${tocsinRoot}/schedule`)) return method === 'GET' ? withRole : ['silencer', 'admin']
   if (path.startsWith(tocsinRoot) && !readable.test(path.slice(tocsinRoot.length))) return ['admin']
   if (method === 'GET' || method === 'HEAD') return withRole
   if (/^\/api\/v\d\/silence/.test(path)) return ['silencer', 'admin']

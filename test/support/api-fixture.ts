@@ -19,6 +19,7 @@ import { hour, minute } from '../../src/model/time/instant.ts'
 import { RecordStore } from '../../src/records/record-store.ts'
 import { groupLabelsFor, indexRoutes, matchRoutes, type Route } from '../../src/routing/route.ts'
 import { traceRoutes } from '../../src/routing/trace-routes.ts'
+import { openSchedules } from '../../src/schedules/open-schedules.ts'
 import { SilenceStore } from '../../src/silences/silence-store.ts'
 import { memoryStorage } from '../../src/storage/memory-storage.ts'
 import type { Storage } from '../../src/storage/storage.ts'
@@ -113,6 +114,14 @@ export function apiFixture(given: ApiFixtureOptions = {}): ApiFixture {
     build: { version: '9.9.9', compatibleWith: '0.34.0', runtime: 'node24.0.0' },
     startedAt: clock.now(),
     history: undefined,
+    schedules: openSchedules({
+      clock,
+      bus,
+      silences,
+      scheduler: new FairScheduler(clock),
+      records: new RecordStore({ clock, storage: memoryStorage() }),
+      admit: async () => ({}),
+    }),
     simulator: {
       configText: () => '',
       check: async () => ({ problems: [] }),

@@ -8,7 +8,7 @@ import { findGrant } from '../../identity/find-grant.ts'
 import type { AuthenticationFailure, Identity } from '../../identity/identity.ts'
 import { networkOf } from '../../identity/network-of.ts'
 import type { Session } from '../../identity/oidc/sessions.ts'
-import { findMissingRole, type Grant } from '../../identity/role.ts'
+import { findMissingRole, unrestricted } from '../../identity/role.ts'
 import { type Duration, second } from '../../model/time/instant.ts'
 import { CrossOriginPolicy } from '../plugins/cross-origin-policy.ts'
 import { errorText } from '../response/text-response.ts'
@@ -18,9 +18,6 @@ import type { AccessDecision, AccessRequest } from './access-request.ts'
 import { Authenticator, type AuthenticatorOptions } from './authenticator.ts'
 import { loginRedirectPage } from './login-pages.ts'
 import { isWrite, requirementOf } from './route-permissions.ts'
-
-/** Without role bindings, whoever gets in may do everything, as in Alertmanager. */
-const everything: Grant = { role: 'admin', bounds: undefined, mayPostAlerts: true }
 
 const maxLimitedClients = 10_000
 
@@ -73,7 +70,7 @@ export class Authorizer {
     const limited = this.#limit(request, client)
     if (limited !== undefined) return limited
 
-    const grant = config.roleBindings.length === 0 ? everything : identity && findGrant(identity, config.roleBindings)
+    const grant = config.roleBindings.length === 0 ? unrestricted : identity && findGrant(identity, config.roleBindings)
     if (grant === undefined)
       return this.#deny(client, { failure: 'missing role', message: `${identity?.name} has no role in role_bindings` })
     const missing = findMissingRole(grant, requirement === 'login' ? 'read' : requirement)

@@ -53,6 +53,11 @@ const requirements: Readonly<Record<string, Readonly<Record<string, Requirement>
   '/api/tocsin/v1/history/payload': read,
   '/api/tocsin/v1/history/summary': read,
   '/api/tocsin/v1/explain': read,
+  '/api/tocsin/v1/schedules': { ...read, POST: 'silence' },
+  '/api/tocsin/v1/schedules/occurrences': read,
+  '/api/tocsin/v1/schedules/preview': read,
+  '/api/tocsin/v1/schedules/skip': { POST: 'silence' },
+  '/api/tocsin/v1/schedule/:id': { ...read, DELETE: 'silence' },
   '/api/tocsin/v1/live': read,
   '/api/tocsin/v1/openapi.json': read,
 } satisfies { readonly [Route in Path]?: Readonly<Record<string, Requirement>> }

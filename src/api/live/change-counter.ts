@@ -15,6 +15,8 @@ export const liveEvents = [
   'alert acknowledged',
   'acknowledgement ended',
   'dead letters changed',
+  'schedule changed',
+  'schedule failed',
   'silence set',
   'silence expired',
   'silence removed',
@@ -42,6 +44,7 @@ export class ChangeCounter {
   #alerts = { fired: 0, resolved: 0, changed: 0 }
   #actions: Pick<WireChange, 'acknowledgements' | 'deadLetters'> = {}
   #silenceIds = new Set<string>()
+  #schedules = 0
   #groups = 0
   #notifications = { sent: 0, failed: 0 }
   #config: WireChange['config']
@@ -67,6 +70,10 @@ export class ChangeCounter {
         return true
       case 'alert removed':
         this.#alerts.resolved++
+        return true
+      case 'schedule changed':
+      case 'schedule failed':
+        this.#schedules++
         return true
       case 'silence set':
       case 'silence expired':
@@ -118,6 +125,7 @@ export class ChangeCounter {
     const alerts = this.#alerts
     const actions = this.#actions
     const ids = this.#silenceIds
+    const schedules = this.#schedules
     const groups = this.#groups
     const notifications = this.#notifications
     const hasNotifications = notifications.sent + notifications.failed > 0 || this.#haveReceiversChanged
@@ -126,6 +134,7 @@ export class ChangeCounter {
     this.#alerts = { fired: 0, resolved: 0, changed: 0 }
     this.#actions = {}
     this.#silenceIds = new Set()
+    this.#schedules = 0
     this.#groups = 0
     this.#notifications = { sent: 0, failed: 0 }
     this.#haveReceiversChanged = false
@@ -135,6 +144,7 @@ export class ChangeCounter {
       ...(alerts.fired + alerts.resolved + alerts.changed > 0 ? { alerts } : {}),
       ...actions,
       ...(ids.size > 0 ? { silences: { count: ids.size, ids: ids.size > maxSilenceIds ? [] : [...ids] } } : {}),
+      ...(schedules > 0 ? { schedules } : {}),
       ...(groups > 0 ? { groups } : {}),
       ...(hasNotifications ? { notifications } : {}),
       ...(config === undefined ? {} : { config }),

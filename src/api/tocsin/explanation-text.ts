@@ -4,6 +4,8 @@ import { formatOrigin } from '../../model/config-origin.ts'
 import { type HeartbeatStates, missingHeartbeatName } from '../../model/heartbeat.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { matchAll } from '../../model/matchers/matcher.ts'
+import type { Silence } from '../../model/silence.ts'
+import { scheduleOf } from '../../model/silence-annotations.ts'
 import { formatDuration } from '../../model/time/duration.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type {
@@ -126,11 +128,17 @@ function detailsText(
 ): string {
   const details = by.flatMap((id) => {
     const silence = reason === 'silenced' ? silences.get(id) : undefined
-    if (silence !== undefined) return [`${silence.createdBy}: ${silence.comment}, until ${silence.endsAt.text}`]
+    if (silence !== undefined) return [silenceText(silence)]
     const source = reason === 'inhibited' ? labelsOf(id) : undefined
     return source === undefined ? [] : [String(source)]
   })
   return details.length === 0 ? '' : ` (${details.join('; ')})`
+}
+
+function silenceText(silence: Silence): string {
+  const schedule = scheduleOf(silence)
+  const origin = schedule === undefined ? '' : `, from the schedule ${schedule}`
+  return `${silence.createdBy}: ${silence.comment}, until ${silence.endsAt.text}${origin}`
 }
 
 function ruleText({ name, ...origin }: NonNullable<ExplainedSuppression['rule']>, file: string | undefined): string {

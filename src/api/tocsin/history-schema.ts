@@ -58,6 +58,10 @@ export interface WireHistoryEntry {
   readonly matchers?: readonly string[]
   readonly createdBy?: string
   readonly comment?: string
+  /** The id of the schedule that the entry is about, or that has created the silence. */
+  readonly schedule?: string
+  /** For how long no alert had matched a silence that expired for this reason, as in `30m`. */
+  readonly idleFor?: string
   /** The authenticated user who has created, changed or expired the silence. */
   readonly author?: string
   /** Why an admin has overridden the silence policy. */

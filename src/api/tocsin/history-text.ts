@@ -5,6 +5,7 @@ import { type HistoryDetails, type StoredEntry, sentByOther } from '../../histor
 /** Returns a sentence in the past tense, such as `webhook[0] of team was notified: first notification.` */
 export function historyText({ kind, receiver, integration, times, details = {} }: StoredEntry): string {
   const { reason, by = [], error, comment, createdBy, file, attempts, insteadOf, author, overrideReason } = details
+  const { schedule, startsAt = '', idleFor, author: actor = 'Someone' } = details
   const override = overrideReason === undefined ? '' : `, overriding the silence policy (${overrideReason})`
   const { fallback = '', fallbackFor } = details
   const name = integration === undefined ? receiver : `${integration} of ${receiver}`
@@ -60,11 +61,26 @@ export function historyText({ kind, receiver, integration, times, details = {} }
       return `${times === 1 ? 'An attempt' : `${times} attempts`} to notify ${target} failed and will be retried${why}`
     case 'notification failed':
       return `${target} could not be notified after ${attempts === 1 ? 'an attempt' : `${attempts} attempts`}${why}`
+    case 'schedule created':
+      return `${createdBy} created a schedule: ${comment}`
+    case 'schedule changed':
+      return `${createdBy} changed a schedule: ${comment}`
+    case 'schedule deleted':
+      return `${actor} deleted a schedule: ${comment}`
+    case 'schedule skipped':
+      return `${actor} skipped the occurrence at ${startsAt}: ${comment}`
+    case 'schedule restored':
+      return `${actor} restored the occurrence at ${startsAt}: ${comment}`
+    case 'schedule failed':
+      return `A schedule of ${createdBy} could not create its silences${why}`
     case 'silence created':
+      if (schedule !== undefined) return `A schedule of ${createdBy} created a silence${override}: ${comment}`
       return `${createdBy} created a silence${override}: ${comment}`
     case 'silence changed':
       return `${createdBy} changed a silence${override}: ${comment}`
     case 'silence expired':
+      if (idleFor !== undefined)
+        return `A silence of ${createdBy} expired, because no alert had matched it for ${idleFor}: ${comment}`
       if (author !== undefined) return `${author} expired a silence of ${createdBy}: ${comment}`
       return `A silence of ${createdBy} expired: ${comment}`
     case 'config loaded':

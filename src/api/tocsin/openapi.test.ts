@@ -13,7 +13,7 @@ test('the document has every path', async () => {
   expect(openapi).toBe('3.1.0')
   const expected = [
     ...Object.keys(v2Routes).map((path) => `/api/v2${path.replace(':silenceID', '{silenceID}')}`),
-    ...Object.keys(tocsinRoutes).map((path) => `/api/tocsin/v1${path}`),
+    ...Object.keys(tocsinRoutes).map((path) => `/api/tocsin/v1${path.replace(':id', '{id}')}`),
   ]
   expect(Object.keys(paths)).toEqual(expect.arrayContaining(expected))
 })

@@ -222,6 +222,8 @@ export interface WireChange {
   readonly now: string
   /** How many alerts fired, resolved, or changed in another way. A resend that only moves the end of an alert is not counted. */
   readonly alerts?: { readonly fired: number; readonly resolved: number; readonly changed: number }
+  /** How many changes of schedules there were. */
+  readonly schedules?: number
   readonly silences?: {
     readonly count: number
     /** The ids of the changed silences; empty when more than 50 silences have changed. */

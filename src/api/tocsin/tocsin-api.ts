@@ -22,6 +22,7 @@ import { historyIsOff, historyLines, historyPage, historySummary, parseHistoryQu
 import { receiverRecords } from './integration-result.ts'
 import { operationOf } from './operation.ts'
 import { routeTree } from './route-tree.ts'
+import { scheduleRoutes } from './schedules/schedule-routes.ts'
 import type { WireEditableConfig } from './simulation/schema.ts'
 import { SimulationHandlers } from './simulation/simulation-handlers.ts'
 import { parseWindow } from './window/window-request.ts'
@@ -82,6 +83,7 @@ export const tocsinApi: FastifyPluginCallback<{ readonly context: ApiContext }> 
       if (explained.ok) sendValue(request, reply, explained.value)
       else sendApiResponse(reply, explained.response)
     },
+    ...scheduleRoutes(deps),
     '/simulation': (request, reply) => simulations.simulate(request, reply),
     '/simulation/check': (request, reply) => simulations.check(request, reply),
     '/simulation/config': (request, reply) =>

@@ -1,14 +1,22 @@
 // `silence add`: creates a silence.
 
-import type { WireMatcher, WirePostableSilence } from '../../api/v2/schema.ts'
+import type { WirePostableSilence } from '../../api/v2/schema.ts'
 import { CommandLineError } from '../../app/options/command-line.ts'
 import { text, texts, toggle } from '../../app/options/flag-kinds.ts'
 import { SystemClock } from '../../event-loop/clock.ts'
-import type { Matcher } from '../../model/matchers/matcher.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { jsonLine } from '../output/output-format.ts'
-import { matcherMode, readMatcher, readPairs, readTime, userName, wireTime, withAlertName } from '../read-arguments.ts'
+import {
+  matcherMode,
+  readMatcher,
+  readPairs,
+  readTime,
+  userName,
+  wireMatcher,
+  wireTime,
+  withAlertName,
+} from '../read-arguments.ts'
 import { endOfSilence } from '../silence-period.ts'
 
 export const silenceAdd = defineCommand({
@@ -36,7 +44,7 @@ export const silenceAdd = defineCommand({
       throw new CommandLineError('a comment is required: add --comment="the reason"')
     }
     const silence: WirePostableSilence = {
-      matchers: matchers.map(toWire),
+      matchers: matchers.map(wireMatcher),
       startsAt,
       endsAt,
       createdBy: flags.author || userName(),
@@ -51,7 +59,3 @@ export const silenceAdd = defineCommand({
     return 0
   },
 })
-
-function toWire({ name, value, type }: Matcher): WireMatcher {
-  return { name, value, isRegex: type.endsWith('~'), isEqual: type.startsWith('=') }
-}

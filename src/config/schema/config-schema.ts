@@ -9,6 +9,7 @@ import { listOrEmpty } from '../../schema/fields/collection-fields.ts'
 import { listOfEntries } from '../../schema/fields/list-of-entries.ts'
 import { object } from '../../schema/fields/object.ts'
 import { relativePath } from '../../schema/fields/text-fields.ts'
+import { silenceDefaults, silenceSubscription } from '../../silences/upkeep/upkeep-schema.ts'
 import { tracingConfig } from '../../tracing/tracing-schema.ts'
 import { globalConfig } from './global-schema.ts'
 import { includes } from './include-schema.ts'
@@ -38,6 +39,14 @@ export const configFile = object('the configuration', {
   outbound_heartbeat: member(
     optional(outboundHeartbeatConfig),
     'A URL that Tocsin requests regularly while it dispatches alerts. Alertmanager does not have this section.',
+  ),
+  silence_defaults: member(
+    optional(silenceDefaults),
+    'Options of the silences that do not set them by annotations. Only in Tocsin.',
+  ),
+  silence_events: member(
+    listOfEntries(silenceSubscription),
+    'Receivers that are notified of what happens to silences. Only in Tocsin.',
   ),
   tracing: member(tracingConfig, 'Export of traces.'),
   event_recorder: member(eventRecorderConfig, 'Recording of events, which needs --enable-feature=event-recorder.'),

@@ -25,6 +25,8 @@ export interface DedupInput {
   readonly resolved: readonly string[]
   readonly repeatInterval: Duration
   readonly sendResolved: boolean
+  /** See Notification. */
+  readonly silenceEndedAt?: Instant | undefined
   readonly now: Instant
 }
 
@@ -38,6 +40,7 @@ export function notificationReason({
   resolved,
   repeatInterval,
   sendResolved,
+  silenceEndedAt,
   now,
 }: DedupInput): NotificationReason | undefined {
   if (last === undefined) return firing.length > 0 ? 'first notification' : undefined
@@ -46,6 +49,7 @@ export function notificationReason({
   // firing any more.
   if (firing.length === 0) return last.firing.length > 0 ? 'all alerts resolved' : undefined
   if (sendResolved && !isSubset(resolved, last.resolved)) return 'some alerts resolved'
+  if (silenceEndedAt !== undefined && last.at < silenceEndedAt) return 'silence ended'
   return last.at < now - repeatInterval ? 'repeat interval elapsed' : undefined
 }
 

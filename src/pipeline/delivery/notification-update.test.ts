@@ -54,3 +54,14 @@ test('the log learns of all alerts; what the integration stored is handed back, 
     previous: undefined,
   })
 })
+
+test('the end of a silence repeats a notification, unless its alerts are acknowledged', () => {
+  const { notification } = deliveryOf([one])
+  const { alerts, now } = notification
+  const last = { at: now - 2, firing: alerts.map(({ labels }) => labels.fingerprint), resolved: [] }
+  const reasons = [false, true].map(
+    (isAcknowledged) =>
+      findUpdate({ ...notification, silenceEndedAt: now - 1 }, { last, sendResolved: false, isAcknowledged })?.reason,
+  )
+  expect(reasons).toEqual(['silence ended', undefined])
+})

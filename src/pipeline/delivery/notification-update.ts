@@ -67,7 +67,14 @@ export function findUpdate(
     !notification.isNotice && last !== undefined && isImported(last)
       ? identify(firing, resolved, importedIdentity)
       : identities
-  const reason = notificationReason({ last: last && inOwnTime(last), ...compared, repeatInterval, sendResolved, now })
+  const reason = notificationReason({
+    last: last && inOwnTime(last),
+    ...compared,
+    silenceEndedAt: isAcknowledged ? undefined : notification.silenceEndedAt,
+    repeatInterval,
+    sendResolved,
+    now,
+  })
   if (reason === undefined) return undefined
   return {
     reason,

@@ -6,6 +6,7 @@ import type { Silence } from '../../model/silence.ts'
 import { type Instant, second } from '../../model/time/instant.ts'
 import { logActions } from './log-actions.ts'
 import { logDeliveries } from './log-deliveries.ts'
+import { logSchedules } from './log-schedules.ts'
 import type { Logger } from './logger.ts'
 import { Throttle } from './throttle.ts'
 
@@ -24,6 +25,7 @@ export function logEvents(options: LogListenerOptions): () => void {
     ...logNotifications(options),
     ...logDeliveries(options),
     ...logRefusals(options),
+    ...logSchedules(options),
     ...logSilences(options),
     ...logAccess(options),
     ...logActions(options),

@@ -4,14 +4,15 @@
 import type { EventBus } from '../../events/event-bus.ts'
 import type { HeartbeatState } from '../../model/heartbeat.ts'
 import { accessMetrics } from './access-metrics.ts'
-import { type ActionSources, actionMetrics } from './action-metrics.ts'
 import { type AlertSources, alertMetrics } from './alert-metrics.ts'
 import { type ClusterSource, clusterMetrics } from './cluster-metrics.ts'
 import { configMetrics } from './config-metrics.ts'
 import { deliveryMetrics } from './delivery-metrics.ts'
-import { eventRecorderMetrics } from './event-recorder-metrics.ts'
 import { formatMetrics, type Metric } from './exposition.ts'
-import { type HistorySource, historyMetrics } from './history-metrics.ts'
+import { type ActionSources, actionMetrics } from './features/action-metrics.ts'
+import { eventRecorderMetrics } from './features/event-recorder-metrics.ts'
+import { type HistorySource, historyMetrics } from './features/history-metrics.ts'
+import { type ScheduleSource, scheduleMetrics } from './features/schedule-metrics.ts'
 import { type HttpObserver, httpMetrics } from './http-metrics.ts'
 import { gauge } from './instruments.ts'
 import { type NotificationSource, notificationMetrics } from './notification-metrics.ts'
@@ -29,6 +30,7 @@ export interface MetricsOptions {
   /** Undefined when the history is off. */
   readonly history?: (() => HistorySource) | undefined
   readonly heartbeats?: () => readonly HeartbeatState[]
+  readonly schedules?: ScheduleSource
   readonly features: {
     readonly receiverNameInMetrics: boolean
     readonly alertNamesInMetrics: boolean
@@ -67,6 +69,7 @@ export function createMetrics(options: MetricsOptions): Metrics {
     }),
     notificationMetrics({ bus, sources, receiverName: features.receiverNameInMetrics }),
     deliveryMetrics(bus, options.heartbeats),
+    scheduleMetrics(bus, options.schedules),
     silenceMetrics(bus, sources),
     notificationLogMetrics(bus, sources),
     storageMetrics(bus, sources),

@@ -9,6 +9,7 @@ const reasons = new Map([
   ['new alerts added', t`new alerts added`],
   ['some alerts resolved', t`some alerts resolved`],
   ['all alerts resolved', t`all alerts resolved`],
+  ['silence ended', t`silence ended`],
   ['repeat interval elapsed', t`repeat interval elapsed`],
 ])
 
@@ -21,6 +22,7 @@ export function entryText(entry: Omit<WireHistoryEntry, 'id' | 'at' | 'alerts' |
   const someone = author ?? t`Someone`
   const target = fallbackFor === undefined ? name : t`${name} (the fallback for ${fallbackFor})`
   const error = entry.error === undefined ? '' : `: ${entry.error}`
+  const { schedule, startsAt = '', idleFor, author: actor = t`Someone` } = entry
   const override = overrideReason === undefined ? '' : t`, overriding the silence policy (${overrideReason})`
   switch (entry.kind) {
     case 'alert firing':
@@ -75,11 +77,26 @@ export function entryText(entry: Omit<WireHistoryEntry, 'id' | 'at' | 'alerts' |
       return t`${plural(times, { one: 'An attempt', other: '# attempts' })} to notify ${target} failed and will be retried${error}`
     case 'notification failed':
       return t`${target} could not be notified after ${plural(attempts, { one: 'an attempt', other: '# attempts' })}${error}`
+    case 'schedule created':
+      return t`${createdBy} created a schedule: ${comment}`
+    case 'schedule changed':
+      return t`${createdBy} changed a schedule: ${comment}`
+    case 'schedule deleted':
+      return t`${actor} deleted a schedule: ${comment}`
+    case 'schedule skipped':
+      return t`${actor} skipped the occurrence at ${startsAt}: ${comment}`
+    case 'schedule restored':
+      return t`${actor} restored the occurrence at ${startsAt}: ${comment}`
+    case 'schedule failed':
+      return t`A schedule of ${createdBy} could not create its silences${error}`
     case 'silence created':
+      if (schedule !== undefined) return t`A schedule of ${createdBy} created a silence${override}: ${comment}`
       return t`${createdBy} created a silence${override}: ${comment}`
     case 'silence changed':
       return t`${createdBy} changed a silence${override}: ${comment}`
     case 'silence expired':
+      if (idleFor !== undefined)
+        return t`A silence of ${createdBy} expired, because no alert had matched it for ${idleFor}: ${comment}`
       return author === undefined
         ? t`A silence of ${createdBy} expired: ${comment}`
         : t`${author} expired a silence of ${createdBy}: ${comment}`

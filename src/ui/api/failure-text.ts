@@ -39,6 +39,7 @@ function refusalText(error: ApiError): string {
   const reason = /^(?:Forbidden: |(?=you may only))(.+)/.exec(message)?.[1]
   if (status === 403 && reason !== undefined) return t`Permission denied: ${reason}.`
   if (status === 403) return t`Permission denied by the server or the proxy in front of it.`
+  if (message === 'schedule not found') return t`This schedule no longer exists.`
   if (status === 404) return t`This silence no longer exists: its retention time has passed. Create a new one.`
   if (status === 429) return t`The server is overloaded. Try again in a moment.`
   if (status >= 500)

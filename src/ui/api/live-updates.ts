@@ -140,6 +140,7 @@ export class LiveUpdates {
     if (change.alerts ?? change.silences ?? change.groups ?? change.notifications ?? change.config)
       outdated.push('groups', 'explanations', 'latest-history')
     if (change.silences !== undefined) outdated.push('silences')
+    if (change.silences ?? change.schedules) outdated.push('schedules')
     if (change.notifications !== undefined) outdated.push('receiver-records')
     if (change.config !== undefined) outdated.push('status', 'receiver-records', 'routes', 'operation')
     if (change.cluster !== undefined) outdated.push('status', 'operation')

@@ -6,6 +6,7 @@ export const queryNames = [
   'acknowledgements',
   'dead-letters',
   'latest-history',
+  'schedules',
   'silences',
   'status',
   'receiver-records',

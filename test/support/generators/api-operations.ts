@@ -2,6 +2,7 @@
 
 import type { managementRoutes, tocsinRoutes, v2Routes } from '../../../src/api/routes.ts'
 import { actionOperations } from './action-operations.ts'
+import { scheduleOperations } from './schedule-operations.ts'
 import type { JsonSchema } from './wire-schema.ts'
 
 /** A query parameter. A `flag` is a boolean with the default true; a `repeated` one can be given several times. */
@@ -316,6 +317,7 @@ export const tocsinOperations: Operations<typeof tocsinRoutes> = {
       responses: { 200: { description: 'The views', json: ref('Views') } },
     },
   },
+  ...scheduleOperations,
   '/simulation': {
     POST: {
       summary: 'Replay the history with another configuration. Nothing is sent. Close the connection to cancel',

@@ -32,6 +32,7 @@ export function openApiDocument(): string {
         ...schemasOf('tocsin/actions/schema.ts'),
         ...schemasOf('tocsin/history-schema.ts'),
         ...schemasOf('tocsin/operation-schema.ts'),
+        ...schemasOf('tocsin/schedules/schema.ts'),
         ...schemasOf('tocsin/simulation/schema.ts'),
         ...schemasOf('tocsin/views-schema.ts'),
         ...schemasOf('tocsin/window/window-schema.ts'),
@@ -52,7 +53,7 @@ type Paths = Readonly<Record<string, Readonly<Record<string, Operation>>>>
 function pathsOf(operations: Paths, base: string): JsonSchema {
   const paths: Record<string, JsonSchema> = {}
   for (const [path, methods] of Object.entries(operations)) {
-    const shown = base + path.replace(':silenceID', '{silenceID}')
+    const shown = base + path.replace(/:(\w+)/, '{$1}')
     paths[shown] = Object.fromEntries(
       Object.entries(methods).map(([method, operation]) => [method.toLowerCase(), operationObject(operation, shown)]),
     )
@@ -61,9 +62,12 @@ function pathsOf(operations: Paths, base: string): JsonSchema {
 }
 
 function operationObject({ summary, parameters = [], body, responses }: Operation, path: string): JsonSchema {
-  const inPath = path.includes('{silenceID}')
-    ? [{ name: 'silenceID', in: 'path', required: true, schema: { type: 'string', format: 'uuid' } }]
-    : []
+  const inPath = Array.from(path.matchAll(/\{(\w+)\}/g), ([, name]) => ({
+    name,
+    in: 'path',
+    required: true,
+    schema: { type: 'string', format: 'uuid' },
+  }))
   const inQuery = parameters.map(({ name, kind, description }) => ({
     name,
     in: 'query',

@@ -122,8 +122,9 @@ class SchemaReader {
       const name = this.next()
       if (!this.skip('?')) required.push(name)
       this.expect(':')
-      const format = timeProperties.has(name) ? { format: 'date-time' } : {}
-      properties[name] = described({ ...this.#type(), ...format }, description)
+      const type = this.#type()
+      const format = timeProperties.has(name) && type.$ref === undefined ? { format: 'date-time' } : {}
+      properties[name] = described({ ...type, ...format }, description)
       if (!this.skip(';')) this.skip(',')
     }
     return { type: 'object', ...(required.length > 0 ? { required } : {}), properties }

@@ -6,6 +6,7 @@ import type { Ports } from '../../../src/app/ports.ts'
 import type { Clock } from '../../../src/event-loop/clock.ts'
 import type { HistoryStore } from '../../../src/history/history-entry.ts'
 import type { Duration, Instant } from '../../../src/model/time/instant.ts'
+import { expandRecurrence } from '../../../src/schedules/recurrence/expand-recurrence.ts'
 import { memoryStorage } from '../../../src/storage/memory-storage.ts'
 import type { Storage } from '../../../src/storage/storage.ts'
 import { openClusterOfOne } from '../cluster/cluster-of-one.ts'
@@ -158,6 +159,7 @@ class VirtualTestbed implements Testbed {
       logSink: { write: () => {} },
       mail: { send: async () => ({ sent: true }) },
       composerThreads: 0,
+      expandRecurrence: async (input) => expandRecurrence(input),
       processMetrics: false,
       pageDirectory: undefined,
     })

@@ -1,9 +1,9 @@
 // Decides whether a caller may save or expire a silence: by the bounds of the caller's role, and by the silence policy.
 
 import type { TimeBudget } from '../../../event-loop/time-budget.ts'
-import type { Caller } from '../../../identity/caller.ts'
 import { implies } from '../../../identity/silences/implies.ts'
 import { type AlertCounts, findViolations } from '../../../identity/silences/silence-policy.ts'
+import type { SilenceRights } from '../../../identity/silences/silence-rights.ts'
 import { isResolvedAt } from '../../../model/alert.ts'
 import { formatMatchers, type Matcher, matchAll } from '../../../model/matchers/matcher.ts'
 import { overrideAnnotation, policyRefusal } from '../../../model/policy-override.ts'
@@ -11,8 +11,11 @@ import type { Admission, SilenceChange, SilenceRefusal } from '../../../silences
 import type { SilenceDraft, SilenceInput } from '../../../silences/silence-rules.ts'
 import type { ApiDeps } from '../../api-deps.ts'
 
+/** What is needed to count the alerts that a silence matches. */
+export type AdmissionDeps = Pick<ApiDeps, 'clock' | 'scheduler' | 'alerts' | 'slowMatches'>
+
 /** Replaces what a client must not choose: the creator, and a reason for overriding the policy unless it is an admin. */
-export function attributeTo(caller: Caller, input: SilenceInput): SilenceInput {
+export function attributeTo(caller: SilenceRights, input: SilenceInput): SilenceInput {
   return {
     ...input,
     createdBy: caller.identity?.name ?? input.createdBy,
@@ -21,7 +24,7 @@ export function attributeTo(caller: Caller, input: SilenceInput): SilenceInput {
 }
 
 /** Returns the check that the silence store runs before it makes a change for this caller. */
-export function admissionFor(caller: Caller, deps: ApiDeps, isAborted: () => boolean): Admission {
+export function admissionFor(caller: SilenceRights, deps: AdmissionDeps, isAborted?: () => boolean): Admission {
   return async (change) => {
     const outside = checkBounds(caller, change)
     if (outside !== undefined) return outside
@@ -39,11 +42,14 @@ export function admissionFor(caller: Caller, deps: ApiDeps, isAborted: () => boo
   }
 }
 
-function mayOverride({ identity, grant }: Caller): boolean {
+function mayOverride({ identity, grant }: SilenceRights): boolean {
   return identity !== undefined && grant.role === 'admin'
 }
 
-function checkBounds({ grant: { bounds } }: Caller, { draft, previous }: SilenceChange): SilenceRefusal | undefined {
+function checkBounds(
+  { grant: { bounds } }: SilenceRights,
+  { draft, previous }: SilenceChange,
+): SilenceRefusal | undefined {
   if (bounds === undefined) return undefined
   const isWithin = ({ matchers, extension }: SilenceDraft): boolean =>
     [matchers, ...(extension?.alternatives ?? [])].every((set) => bounds.some((bound) => implies(set, bound)))
@@ -60,7 +66,11 @@ function checkBounds({ grant: { bounds } }: Caller, { draft, previous }: Silence
   return undefined
 }
 
-async function countAlerts(matchers: readonly Matcher[], deps: ApiDeps, budget: TimeBudget): Promise<AlertCounts> {
+async function countAlerts(
+  matchers: readonly Matcher[],
+  deps: AdmissionDeps,
+  budget: TimeBudget,
+): Promise<AlertCounts> {
   const now = deps.clock.now()
   const counts = { matched: 0, firing: 0 }
   for (const alert of [...deps.alerts.all()]) {

@@ -53,8 +53,9 @@ export function getSilence(deps: ApiDeps, { silenceID }: ApiRequest): ApiRespons
 export async function deleteSilence(deps: ApiDeps, { silenceID, caller, isAborted }: ApiRequest): Promise<ApiResponse> {
   if (!isUuid(silenceID)) return notUuid(silenceID)
   const result = await deps.silences.expire(silenceID, caller && admissionFor(caller, deps, isAborted))
+  await deps.silenceNoticesWritten?.()
   if (result === 'ok') return emptyResponse
-  return result.code === 'not found' ? { status: 404 } : errorResponse(statusOf(result.code), result.message)
+  return result.code === 'not found' ? { status: 404 } : refusalResponse(result)
 }
 
 /**
@@ -69,8 +70,14 @@ export async function postSilence(deps: ApiDeps, runner: StepRunner, request: Ap
   const { caller, isAborted } = request
   const input = caller === undefined ? silence.value : attributeTo(caller, silence.value)
   const result = await deps.silences.set(input, caller && admissionFor(caller, deps, isAborted))
+  await deps.silenceNoticesWritten?.()
   if (result.ok) return jsonResponse({ silenceID: result.id })
-  return errorResponse(statusOf(result.code), result.message)
+  return refusalResponse(result)
+}
+
+/** The response to a change that was refused. */
+export function refusalResponse({ code, message }: SilenceRefusal): ApiResponse {
+  return errorResponse(statusOf(code), message)
 }
 
 function statusOf(code: SilenceRefusal['code']): 400 | 403 | 404 | 500 {

@@ -14,7 +14,7 @@ interface TextFieldProps {
   readonly error?: string | undefined
   readonly isMultiline?: boolean
   readonly isReadOnly?: boolean
-  readonly type?: 'text' | 'datetime-local'
+  readonly type?: 'text' | 'datetime-local' | 'date' | 'time'
   readonly autoFocus?: boolean
   readonly autoComplete?: string
   readonly placeholder?: string

@@ -14,10 +14,10 @@ import { RoleNotice } from '../../identity/role-notice.tsx'
 import { useIdentity, useMaySilence } from '../../identity/use-identity.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
-import { AnnotationsField } from './annotations-field.tsx'
 import { postableFromDraft, validateDraft } from './draft.ts'
 import { durationText } from './duration-choice.ts'
 import { DurationField, StartField } from './duration-field.tsx'
+import { DescriptionFields } from './fields/description-fields.tsx'
 import { MatchersField } from './matchers-field.tsx'
 import { previewText, previewWarning, submitText } from './preview.ts'
 import { PreviewPanel } from './preview-panel.tsx'
@@ -115,26 +115,7 @@ export function SilenceForm({ draftState, replaced, beforeSave, children }: Sile
         {replaced?.status.state !== 'active' && (
           <StartField start={draft.start} onChange={(start) => change({ start })} error={errors.start} />
         )}
-        <TextField
-          label={t`Creator`}
-          value={draft.creator}
-          onChange={(creator) => change({ creator })}
-          error={errors.creator}
-          autoComplete="username"
-          isReadOnly={isIdentified}
-        />
-        <TextField
-          label={t`Comment`}
-          value={draft.comment}
-          onChange={(comment) => change({ comment })}
-          error={errors.comment}
-          isMultiline
-        />
-        <AnnotationsField
-          annotations={draft.annotations}
-          onChange={(annotations) => change({ annotations })}
-          error={errors.annotations}
-        />
+        <DescriptionFields draft={draft} errors={errors} onChange={change} />
         {failure !== undefined && (
           <p className={classes.failure} role="alert">
             {failure}

@@ -71,6 +71,7 @@ export function SilencesToolbar({ view, counts, creators, onChange, searchRef }:
         onChange={(order) => onChange({ order })}
         options={silenceOrders.map((order) => ({ value: order, text: orderText[order] }))}
       />
+      <Link to="/silences/calendar" className={buttonClass()}>{t`Calendar`}</Link>
       <Link to="/silences/new" className={buttonClass('primary')}>{t`New silence`}</Link>
     </search>
   )

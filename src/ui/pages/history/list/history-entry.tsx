@@ -121,6 +121,13 @@ function Subject({ entry, isOpen, onToggle, onPickLabel }: HistoryEntryProps) {
       </Link>
     )
   }
+  if (entry.schedule !== undefined) {
+    return (
+      <Link className={classes.link} to="/silences/calendar">
+        {matchers.join(', ')}
+      </Link>
+    )
+  }
   if (alerts.length === 0) {
     return groupKey === undefined ? null : (
       <Link className={classes.link} to="/history" search={{ group_key: [groupKey] }}>

@@ -47,7 +47,17 @@ const kindsOfTopic: Readonly<Record<HistoryTopic, readonly HistoryKind[]>> = {
     'notification failed',
   ],
   failures: ['attempt failed', 'notification failed', 'config refused'],
-  silences: ['silence created', 'silence changed', 'silence expired'],
+  silences: [
+    'silence created',
+    'silence changed',
+    'silence expired',
+    'schedule created',
+    'schedule changed',
+    'schedule deleted',
+    'schedule skipped',
+    'schedule restored',
+    'schedule failed',
+  ],
   configuration: ['config loaded', 'config refused'],
 }
 

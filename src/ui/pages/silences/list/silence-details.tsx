@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import { Fragment } from 'react'
 import { formatMatchers, type Matcher } from '../../../../model/matchers/matcher.ts'
+import { silenceAnnotations } from '../../../../model/silence-annotations.ts'
 import { Button, buttonClass } from '../../../components/button/button.tsx'
 import { CopyButton } from '../../../components/button/copy-button.tsx'
 import { Fact, FactList } from '../../../components/fact-list/fact-list.tsx'
@@ -64,7 +65,13 @@ export function SilenceDetails({ item, state, count, actions }: SilenceDetailsPr
         )}
         {Object.entries(silence.annotations ?? {}).map(([name, text]) => (
           <Fact key={name} name={name}>
-            <TextWithLinks text={text} />
+            {name === silenceAnnotations.schedule ? (
+              <Link to="/silences/schedules/$scheduleId" params={{ scheduleId: text }}>
+                {text}
+              </Link>
+            ) : (
+              <TextWithLinks text={text} />
+            )}
           </Fact>
         ))}
         <Fact name="ID">

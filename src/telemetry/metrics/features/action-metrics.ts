@@ -1,8 +1,8 @@
 // The metrics about acknowledgements, dead letters and tests of receivers. Alertmanager has no equivalent.
 
-import type { EventBus } from '../../events/event-bus.ts'
-import type { MetricGroup } from './exposition.ts'
-import { Counter, gauge } from './instruments.ts'
+import type { EventBus } from '../../../events/event-bus.ts'
+import type { MetricGroup } from '../exposition.ts'
+import { Counter, gauge } from '../instruments.ts'
 
 /** The current numbers, which are the same at all members of a cluster. */
 export interface ActionSources {

@@ -1,7 +1,7 @@
 // Metrics about the history. Alertmanager has no equivalent.
 
-import type { Metric } from './exposition.ts'
-import { gauge, readCounter } from './instruments.ts'
+import type { Metric } from '../exposition.ts'
+import { gauge, readCounter } from '../instruments.ts'
 
 /** The numbers that HistoryRecorder counts. */
 export interface HistorySource {

@@ -1,8 +1,8 @@
 // Alertmanager's metrics about the event recorder (eventrecorder/metrics.go).
 
-import type { EventBus } from '../../events/event-bus.ts'
-import type { MetricGroup } from './exposition.ts'
-import { Counter, gauge } from './instruments.ts'
+import type { EventBus } from '../../../events/event-bus.ts'
+import type { MetricGroup } from '../exposition.ts'
+import { Counter, gauge } from '../instruments.ts'
 
 /** @param source undefined when the event recorder is disabled; there are no metrics then, as in Alertmanager */
 export function eventRecorderMetrics(

@@ -1,0 +1,39 @@
+// What the history records about silences and schedules.
+
+import type { EventOf } from '../events/event.ts'
+import { scheduleOf } from '../model/silence-annotations.ts'
+import { formatDuration } from '../model/time/duration.ts'
+import { timestampOf } from '../model/time/timestamp.ts'
+import type { HistoryDetails } from './history-entry.ts'
+
+/** Returns the details of an entry about a silence. */
+export function silenceDetails(event: EventOf<'silence set' | 'silence expired'>): HistoryDetails {
+  const { author, overrideReason, idleFor } = event
+  const { id, matchers, startsAt, endsAt, createdBy, comment } = event.silence
+  const schedule = scheduleOf(event.silence)
+  return {
+    ...(author !== undefined && { author }),
+    ...(overrideReason !== undefined && { overrideReason }),
+    ...(idleFor !== undefined && { idleFor: formatDuration(idleFor) }),
+    ...(schedule !== undefined && { schedule }),
+    silence: id,
+    matchers: matchers.map(String),
+    startsAt: startsAt.text,
+    endsAt: endsAt.text,
+    createdBy,
+    comment,
+  }
+}
+
+/** Returns the details of an entry about a schedule. */
+export function scheduleDetails(event: EventOf<'schedule changed' | 'schedule failed'>): HistoryDetails {
+  const { id: schedule, ...fields } = event.schedule
+  if (event.type === 'schedule failed') return { schedule, ...fields, error: event.error }
+  const { author, startsAt } = event
+  return {
+    schedule,
+    ...fields,
+    ...(author !== undefined && { author }),
+    ...(startsAt !== undefined && { startsAt: timestampOf(startsAt).text }),
+  }
+}

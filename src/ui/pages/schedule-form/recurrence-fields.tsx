@@ -1,0 +1,53 @@
+// The fields that the form of a schedule has in place of the start and the end of a silence.
+
+import { t } from '@lingui/core/macro'
+import type { WireRecurrence } from '../../../api/tocsin/schedules/schema.ts'
+import { TextField } from '../../components/field/text-field.tsx'
+import { choiceOf, type RuleChoice, ruleOf } from './rule-choice.ts'
+import { RuleField } from './rule-field.tsx'
+import classes from './schedule-form.module.css'
+
+type TextName = 'duration' | 'timeZone' | 'start' | 'until' | 'exceptions'
+
+/** The content of the fields. */
+export type RecurrenceDraft = Readonly<Record<TextName, string>> & { readonly rule: RuleChoice }
+
+/** Returns the content of the fields for a recurrence. */
+export function recurrenceDraftOf(recurrence: WireRecurrence): RecurrenceDraft {
+  const { duration, timeZone = 'UTC', start = '', until = '', exceptions = [] } = recurrence
+  return { rule: choiceOf(recurrence), duration, timeZone, start, until, exceptions: exceptions.join(', ') }
+}
+
+/** Returns undefined while the rule is incomplete. The server checks the rest. */
+export function recurrenceOf({ rule: choice, exceptions, ...texts }: RecurrenceDraft): WireRecurrence | undefined {
+  const rule = ruleOf(choice)
+  return rule && { ...rule, ...texts, exceptions: exceptions.split(/[\s,，]+/).filter((text) => text !== '') }
+}
+
+interface RecurrenceFieldsProps {
+  readonly draft: RecurrenceDraft
+  readonly onChange: (draft: RecurrenceDraft) => void
+}
+
+export function RecurrenceFields({ draft, onChange }: RecurrenceFieldsProps) {
+  const bind = (name: TextName) => ({
+    value: draft[name],
+    onChange: (text: string) => onChange({ ...draft, [name]: text }),
+  })
+  // The API also accepts times, which a date input cannot show.
+  const typeOf = (name: TextName) => (draft[name].includes('T') ? 'text' : 'date')
+  return (
+    <>
+      <RuleField choice={draft.rule} onChange={(rule) => onChange({ ...draft, rule })} />
+      <div className={classes.pair}>
+        <TextField label={t`Duration`} placeholder="2h30m" {...bind('duration')} />
+        <TextField label={t`Time zone of the schedule`} placeholder="UTC" {...bind('timeZone')} />
+      </div>
+      <div className={classes.pair}>
+        <TextField label={t`First day (optional)`} type={typeOf('start')} {...bind('start')} />
+        <TextField label={t`Last day (optional)`} type={typeOf('until')} {...bind('until')} />
+      </div>
+      <TextField label={t`Except on (optional)`} placeholder="YYYY-MM-DD, YYYY-MM-DD" {...bind('exceptions')} />
+    </>
+  )
+}

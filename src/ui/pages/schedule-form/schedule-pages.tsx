@@ -1,0 +1,65 @@
+// The pages that create and edit a schedule.
+
+import { t } from '@lingui/core/macro'
+import { Link, useParams, useSearch } from '@tanstack/react-router'
+import type { WireSchedule } from '../../../api/tocsin/schedules/schema.ts'
+import { useSchedules } from '../../api/schedule-queries.ts'
+import { FieldError } from '../../components/field/field-error.tsx'
+import { PageTitle } from '../../components/frame/page-title.tsx'
+import { chipOf } from '../../filter/chip.ts'
+import { useServices } from '../../services.tsx'
+import { fromWireMatcher } from '../../silences/wire-silence.ts'
+import type { SearchParams } from '../../url-search.ts'
+import { draftFromUrl, type SilenceDraft } from '../silence-form/draft.ts'
+import { ScheduleForm } from './schedule-form.tsx'
+
+/** The URL can fill in the form, as it can for a silence. */
+export function NewSchedulePage() {
+  const params = useSearch({ strict: false }) as SearchParams // parseUrlSearch returns SearchParams
+  const { settings } = useServices()
+  const timeZone = settings.timeZone.value === 'UTC' ? 'UTC' : new Intl.DateTimeFormat().resolvedOptions().timeZone
+  return (
+    <>
+      <PageTitle>{t`New schedule`}</PageTitle>
+      <ScheduleForm
+        id=""
+        initialSilence={draftFromUrl(params, settings.creator.value)}
+        initialRecurrence={{ duration: '2h', timeZone }}
+      />
+    </>
+  )
+}
+
+export function EditSchedulePage() {
+  const { scheduleId } = useParams({ from: '/silences/schedules/$scheduleId' })
+  const { data, error } = useSchedules()
+  const schedule = data?.find(({ id }) => id === scheduleId)
+  return (
+    <>
+      <PageTitle>{t`Edit schedule`}</PageTitle>
+      <FieldError text={error?.message} />
+      {schedule && (
+        <ScheduleForm
+          key={scheduleId}
+          id={scheduleId}
+          initialSilence={draftOf(schedule)}
+          initialRecurrence={schedule}
+        />
+      )}
+      {data && !schedule && (
+        <p>
+          {t`This schedule no longer exists.`} <Link to="/silences/calendar">{t`Calendar`}</Link>
+        </p>
+      )}
+    </>
+  )
+}
+
+function draftOf({ matchers, createdBy, comment, annotations = {} }: WireSchedule): SilenceDraft {
+  return {
+    ...draftFromUrl({}, createdBy),
+    chips: matchers.map((matcher) => chipOf(fromWireMatcher(matcher))),
+    comment,
+    annotations: Object.entries(annotations).map(([name, text], row) => ({ row, name, text })),
+  }
+}

@@ -1,0 +1,77 @@
+/// <reference lib="dom" />
+// The calendar, the form of a schedule, and the options of a silence, in Chromium against the built server.
+
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { backup, schedulesPath } from '../schedules/schedule-timeline.ts'
+import { accessibilityFaults, type PageFixture, pageFixture } from '../support/page-fixture.ts'
+
+let fixture: PageFixture
+
+beforeAll(async () => {
+  fixture = await pageFixture({ configuration: 'route: { receiver: ops }\nreceivers: [{ name: ops }]' })
+  await fixture.fire({ labels: { alertname: 'Lag', team: 'db' } })
+})
+
+afterAll(() => fixture?.[Symbol.asyncDispose]())
+
+test('creates a schedule after its preview, skips an occurrence, edits, deletes and restores it', async () => {
+  await using opened = await fixture.open('/silences', { timezoneId: 'Asia/Tokyo' })
+  const { page } = opened
+  const click = (role: 'button' | 'link', name: string) => page.getByRole(role, { name, exact: true }).first().click()
+  await click('link', 'Calendar')
+  await click('link', 'New schedule')
+  await page.getByRole('combobox', { name: 'Matchers' }).fill('team="db"')
+  await page.keyboard.press('Enter')
+  await page.keyboard.press('Escape')
+  const preview = page.getByRole('region', { name: 'Next occurrences' })
+  await page.getByLabel('Duration').fill('7d')
+  await preview.getByText('would silence all the time').waitFor()
+  await page.getByLabel('Duration').fill('90m')
+  await page.getByLabel('Wed').check()
+  await expect.poll(() => preview.getByText(/^Wed .* 22:00 – 23:30$/).count()).toBe(5)
+  await page.getByLabel('Creator').fill('ada')
+  await page.getByLabel('Comment').fill('Vacuum')
+  expect(await accessibilityFaults(page)).toEqual([])
+  await click('button', 'Save schedule')
+
+  await click('button', 'Next week')
+  await expect.poll(() => page.getByText('22:00 – 23:30', { exact: true }).count()).toBe(2)
+  await click('button', 'Skip this one')
+  await page.getByRole('button', { name: 'Restore' }).waitFor()
+  expect(await accessibilityFaults(page)).toEqual([])
+
+  await click('link', 'Edit')
+  await page.getByLabel('Duration').fill('1h')
+  await click('button', 'Save schedule')
+  await click('button', 'Delete')
+  await page.getByText('There are no schedules').waitFor()
+  await click('button', 'Undo')
+  await expect
+    .poll(() => fixture.router.get(schedulesPath))
+    .toMatchObject([
+      { cron: '0 22 * * WED,SAT', timeZone: 'Asia/Tokyo', duration: '1h', exceptions: [expect.any(String)] },
+    ])
+})
+
+test('shows what others create at once, and fits a phone', async () => {
+  await using opened = await fixture.open('/silences/calendar', { viewport: { width: 360, height: 700 } })
+  const { page } = opened
+  await page.getByRole('heading', { name: 'Schedules' }).waitFor()
+  await fixture.router.post(schedulesPath, { ...backup, cron: '@daily', comment: 'long'.repeat(50) })
+  await page.getByText('@daily').waitFor()
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360)
+  expect(opened.complaints).toEqual([])
+})
+
+test('the options of a silence become annotations', async () => {
+  await using opened = await fixture.open('/silences/new?filter={alertname="Lag"}&comment=known&createdBy=ada')
+  const { page } = opened
+  await page.getByText('Expiry and reminders').click()
+  await page.getByLabel('Expire when no alert').selectOption('15m')
+  await page.getByLabel('Notify again').selectOption('yes')
+  expect(await accessibilityFaults(page)).toEqual([])
+  await page.locator('button[type=submit]').click()
+  await expect
+    .poll(() => fixture.router.get('/api/v2/silences?filter=alertname="Lag"'))
+    .toMatchObject([{ annotations: { tocsin_expire_when_idle: '15m', tocsin_renotify: 'true' } }])
+})

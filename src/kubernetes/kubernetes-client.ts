@@ -87,6 +87,8 @@ class KubernetesClient implements KubernetesApi {
     const options: RequestOptions =
       patch === undefined ? {} : { method: 'PATCH', headers: { 'Content-Type': 'application/apply-patch+yaml' } }
     await this.#config.applyToHTTPSOptions(options)
+    // The library creates an agent for each request, which costs a TLS handshake. The default agent reuses connections.
+    if (!this.#config.getCurrentCluster()?.proxyUrl) options.agent = undefined
     const send = this.#server.startsWith('https:') ? requestHttps : requestHttp
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
       const request = send(this.#server + path, { ...options, signal: this.#closed.signal }, resolve)

@@ -1,10 +1,12 @@
 // Tocsin with a real API server of Kubernetes, and only the permissions in config/kubernetes: AlertmanagerConfig resources, and logins of
 // service accounts. TOCSIN_TEST_CRD may name the operator's own definition of the resources. The tests of resources build on each other.
 
+import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import type { WireOperation } from '../../src/api/tocsin/schema.ts'
 import { apiVersion, resourcesPath } from '../../src/kubernetes/kubernetes-api.ts'
+import { openKubernetesClient } from '../../src/kubernetes/kubernetes-client.ts'
 import type { ResourceStatus } from '../../src/kubernetes/status-writer.ts'
 import {
   type ApiServer,
@@ -13,6 +15,7 @@ import {
   pathOf,
   startApiServer,
 } from '../support/kubernetes/api-server.ts'
+import { ManualClock } from '../support/manual-clock.ts'
 import { type AlertRouter, startRouter } from '../support/processes/alert-router.ts'
 import { type ScratchDirectory, scratchDirectory } from '../support/scratch-directory.ts'
 import { openWebhookSink, type WebhookSink } from '../support/servers/webhook-sink.ts'
@@ -217,6 +220,13 @@ receivers: [{ name: main, webhook_configs: [{ url: '${sink.url}main' }] }]`
         `--kubernetes.matcher-strategy=${strategy}`,
       )
       expect((await state(other)).parts).toMatchObject([{ matchers: [] }, { matchers }])
+    })
+
+    test('an API server with an untrusted certificate is not used', async () => {
+      const kubeconfig = await readFile(`${scratch.path}/kubeconfig`, 'utf8')
+      const file = await scratch.write('untrusted', kubeconfig.replace(/certificate-authority: \S+/, ''))
+      using api = await openKubernetesClient(file, new ManualClock())
+      await expect(api.get(resourcesPath())).rejects.toThrow(/certificate/)
     })
 
     test('shows no secret, and ends on SIGTERM', async () => {

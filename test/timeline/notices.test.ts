@@ -18,6 +18,8 @@ interface Case {
   /** Times are in minutes. */
   readonly notices: readonly (Partial<Notice> & { readonly at?: number })[]
   readonly refusesUntil?: Readonly<Record<string, number>>
+  /** When someone sends the first refused notification again. */
+  readonly resentAt?: number
   readonly expected: readonly string[]
 }
 
@@ -30,10 +32,17 @@ test.each<Case>([
     expected: ['0 a', '1 a', '2 b'],
   },
   { name: 'is sent again after a refusal', notices: [{}], refusesUntil: { a: 7 }, expected: ['10 a'] },
+  {
+    name: 'that was resent by hand is not retried',
+    notices: [{}],
+    refusesUntil: { a: 1 },
+    resentAt: 2,
+    expected: ['2 a'],
+  },
   { name: 'goes to the fallback', notices: [{ receiver: 'b' }], refusesUntil: { b: 7 }, expected: ['2 a', '10 b'] },
   { name: 'is dropped after the retention', notices: [{}], refusesUntil: { a: 8000 }, expected: ['7200 expired'] },
   { name: 'for an unknown receiver is dropped', notices: [{ receiver: 'c' }], expected: ['5 unknown receiver'] },
-])('a notice $name', async ({ notices, refusesUntil = {}, expected }) => {
+])('a notice $name', async ({ notices, refusesUntil = {}, resentAt, expected }) => {
   const start = Date.UTC(2026, 0, 5)
   const { bus, clock, engine } = await SimulatedServer.start({
     config: parseConfig(text, { file: 'alertmanager.yml', mode: 'fallback' }),
@@ -45,6 +54,10 @@ test.each<Case>([
   const note = (what: string) => lines.push(`${(clock.now() - start) / minute} ${what}`)
   bus.on('notification sent', ({ integration }) => note(integration.receiver))
   bus.on('notice dropped', ({ reason }) => note(reason))
+  bus.on('notification failed', ({ integration, refused }) => {
+    if (refused && resentAt)
+      clock.at(start + resentAt * minute, () => void engine.redeliver({ integration, ...refused }))
+  })
   for (const { at = 0, ...notice } of notices) {
     await clock.advanceTo(start + at * minute)
     await engine.sendNotice({ id: '1', receiver: 'a', labels: { alertname: 'Reminder' }, annotations: {}, ...notice })

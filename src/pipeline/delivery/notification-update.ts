@@ -60,8 +60,7 @@ export function findUpdate(
   const repeatInterval = isAcknowledged ? Number.POSITIVE_INFINITY : notification.repeatInterval
   const firing = alerts.filter((alert) => !isResolvedAt(alert, now))
   const resolved = firing.length === alerts.length ? [] : alerts.filter((alert) => isResolvedAt(alert, now))
-  // The alerts of a notice are not in the alert store, so their labels are unknown when the entry is sent to other members.
-  const identities = identify(firing, resolved, notification.isNotice ? portableIdentity : fingerprintOf)
+  const identities = identify(firing, resolved, loggedIdentity(notification))
   // An entry that was imported from Alertmanager identifies alerts by Alertmanager's hashes.
   const compared =
     !notification.isNotice && last !== undefined && isImported(last)
@@ -110,6 +109,12 @@ export function isOutdatedBy(last: LoggedNotification | undefined, { alerts, now
   const known = new Set([...last.firing, ...last.resolved])
   const identityOf = isImported(last) ? importedIdentity : fingerprintOf
   return alerts.every(({ labels }) => known.has(identityOf(labels)))
+}
+
+/** Returns how the notification log identifies the alerts of a notification. */
+export function loggedIdentity({ isNotice }: Notification): (labels: LabelSet) => string {
+  // The alerts of a notice are not in the alert store, so their labels are unknown when the entry is sent to other members.
+  return isNotice ? portableIdentity : fingerprintOf
 }
 
 function identify(

@@ -10,6 +10,7 @@ import type { Delivery, Notification, NotificationReason } from '../../model/not
 import { entryKey } from '../../notification-log/log-entry.ts'
 import type { NotificationLog } from '../../notification-log/notification-log.ts'
 import { withoutDigest } from './held-update.ts'
+import { loggedIdentity } from './notification-update.ts'
 import type { Sender } from './sender.ts'
 
 /** An earlier notification, and where to send it. */
@@ -47,12 +48,14 @@ export async function redeliver(
     if (!result.sent) return result.error
     data = result.data ?? data
   }
+  const identityOf = loggedIdentity(notification)
+  const identitiesOf = (some: readonly Alert[]): readonly string[] => some.map(({ labels }) => identityOf(labels))
   await notificationLog.record({
     groupKey,
     integration,
     at: clock.now(),
-    firing: fingerprintsOf(firing),
-    resolved: fingerprintsOf(notification.alerts.filter((alert) => isResolvedAt(alert, now))),
+    firing: identitiesOf(firing),
+    resolved: identitiesOf(notification.alerts.filter((alert) => isResolvedAt(alert, now))),
     repeatInterval,
     ...(data && { data }),
   })
@@ -81,8 +84,4 @@ async function attempt(delivery: Delivery, { clock, bus, sender }: RedeliveryCon
     refused: { notification, reason },
   })
   return result
-}
-
-function fingerprintsOf(alerts: readonly Alert[]): readonly string[] {
-  return alerts.map(({ labels }) => labels.fingerprint)
 }

@@ -1,7 +1,7 @@
 // Tests of the verdicts on targets, and of merged results.
 
 import { describe, expect, test } from 'vitest'
-import { type BenchResult, type MeasureResult, merged, verdictsOn, worstLoopDelay } from './result.ts'
+import { type BenchResult, loopDelayVerdict, type MeasureResult, merged, verdictsOn } from './result.ts'
 import type { Target } from './scenario.ts'
 
 interface Case {
@@ -60,7 +60,15 @@ test('of what was measured twice, the later result counts, in the place of the f
   ])
   expect(all.growth).toEqual([])
   expect(all.form).toBe('short')
-  expect(worstLoopDelay(all)).toEqual({ name: 'b', delay: 70 })
+})
+
+test.each([
+  ['ingest', [1, 20, 90], { target: '20 ms', met: true }],
+  ['ingest', [21], { target: '20 ms', met: false }],
+  ['ingest-cold', [21], { target: '50 ms', met: true }],
+  ['ready', [], undefined],
+])('judges the event loop in %s with delays of %j ms', (name, delays, verdict) => {
+  expect(result(name, delays).scenarios.map(loopDelayVerdict)).toEqual([verdict])
 })
 
 function measure({

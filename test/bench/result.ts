@@ -88,18 +88,14 @@ function withLater<T extends { readonly name: string }>(earlier: readonly T[], l
   return [...kept, ...later.filter(({ name }) => !known.has(name))]
 }
 
-/** The scenario with the highest delay of the event loop, by the median of its rounds' 99th percentiles, in milliseconds. */
-export function worstLoopDelay({
-  scenarios,
-}: BenchResult): { readonly name: string; readonly delay: number } | undefined {
-  const delays = scenarios
-    .filter(({ loopDelays }) => loopDelays.length > 0)
-    .map(({ name, loopDelays }) => ({ name, delay: median(loopDelays) }))
-  return delays.sort((a, b) => b.delay - a.delay)[0]
+/** Whether the median of a scenario's `loopDelays` reaches its target. Undefined if the delay was not measured. */
+export function loopDelayVerdict({ name, loopDelays }: ScenarioResult): Verdict | undefined {
+  const limit = /-cold$|^hostile|^after-restart|^memory/.test(name) ? maxLoopDelay.cold : maxLoopDelay.warm
+  return loopDelays.length === 0 ? undefined : { target: `${limit} ms`, met: median(loopDelays) <= limit }
 }
 
-/** The target for that delay, in milliseconds. */
-export const maxLoopDelay = 50
+/** The targets for the delay of the event loop, in milliseconds: without a warm-up, and after one. */
+const maxLoopDelay = { cold: 50, warm: 20 }
 
 /** A target in words, and whether it was met: undefined if there was nothing to compare with. */
 export interface Verdict {

@@ -7,7 +7,7 @@ export type Target =
   /** This many times better than Alertmanager: on a warm server, and on a cold one. */
   | { readonly kind: 'times'; readonly factor: number; readonly cold?: number }
   /** An upper bound for Tocsin's own value. */
-  | { readonly kind: 'at most'; readonly value: number }
+  | { readonly kind: 'at most'; readonly value: number; readonly isWarmOnly?: boolean }
   /** As good as another of Tocsin's measures in the same scenario, within a tolerance: the fraction `slack`, or the value `within`. */
   | { readonly kind: 'as good as'; readonly key: string; readonly slack: number; readonly within?: number }
 
@@ -15,12 +15,14 @@ export type Unit =
   | 'alerts/s'
   | 'notifications/s'
   | 'silences/s'
+  | 'µs'
   | 'ms'
   | 's'
   | 'kB'
   | 'MB'
   | '%'
   | 'tasks'
+  | 'requests'
   | 'MiB'
   | 'alerts'
 
@@ -80,7 +82,7 @@ export interface ScenarioSource<Size, Prepared> {
   readonly sizes: Readonly<Record<Form, Size>>
   /** What differs in the sizes on a cold server: there is no warm-up. Without this, the scenario is measured only once. */
   readonly cold?: Partial<Size>
-  readonly mostRounds?: number
+  readonly maxRounds?: number
   measures(size: Size): readonly Measure[]
   /** Starts servers and prepares requests. This is not measured. */
   prepare(stage: Stage, size: Size): Promise<Prepared>
@@ -102,11 +104,11 @@ export function defineScenario<Size, Prepared>(source: ScenarioSource<Size, Prep
 }
 
 function scenarioOf<Size, Prepared>(source: ScenarioSource<Size, Prepared>): Scenario {
-  const { name, title, sizes, mostRounds } = source
+  const { name, title, sizes, maxRounds } = source
   return {
     name,
     title,
-    ...(mostRounds === undefined ? {} : { maxRounds: mostRounds }),
+    ...(maxRounds === undefined ? {} : { maxRounds }),
     measures: (form) => source.measures(sizes[form]),
     async round(stage) {
       const size = sizes[stage.form]
@@ -126,6 +128,7 @@ function coldMeasure({ title, targets = [], cpu, ...measure }: Measure): Measure
     ...measure,
     title: `${title}, cold`,
     targets: targets.flatMap((target): readonly Target[] => {
+      if (target.kind === 'at most' && target.isWarmOnly) return []
       if (target.kind !== 'times') return [target]
       return target.cold === undefined ? [] : [{ kind: 'times', factor: target.cold }]
     }),

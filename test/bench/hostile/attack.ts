@@ -38,7 +38,7 @@ export function attackScenario(attack: Attack): Scenario {
     name: `hostile-${attack.name}`,
     title: attack.title,
     sizes: { full: undefined, short: undefined },
-    mostRounds: 1,
+    maxRounds: 1,
     measures: () => [
       {
         key: 'health',
@@ -48,6 +48,7 @@ export function attackScenario(attack: Attack): Scenario {
         targets: [{ kind: 'at most', value: 100 }],
       },
       { key: 'post', title: 'worst time of a POST', unit: 'ms', better: 'less' },
+      { key: 'refused', title: 'refused requests of other clients', unit: 'requests', better: 'less' },
       { key: 'seconds', title: `until the attack has ended, at most ${maxTime} s`, unit: 's', better: 'less' },
       { key: 'cpu', title: 'CPU time', unit: 's', better: 'less' },
       {
@@ -81,8 +82,10 @@ export function attackScenario(attack: Attack): Scenario {
           seconds = (monotonic() - begun) / 1000
         },
       )
-      if (refused > 0) throw new Error(`${refused} requests of other clients were refused`)
+      // Alertmanager refuses health checks when its limit of concurrent GETs is reached. That is a result, and no fault of the measurement.
+      if (refused > 0 && server.kind === 'tocsin') throw new Error(`${refused} requests of other clients were refused`)
       return {
+        refused: { value: refused },
         health: { value: worst.health },
         post: { value: worst.post },
         seconds: { value: seconds },

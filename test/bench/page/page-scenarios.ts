@@ -25,7 +25,7 @@ export const pageInBrowser = defineScenario<Crowd, CrowdedServer | undefined>({
   name: 'page-browser',
   title: 'The Alerts page in Chromium with an empty cache: 100,000 alerts in 5,000 groups, and 10,000 silences',
   sizes: crowds,
-  mostRounds: 1,
+  maxRounds: 1,
   measures: () => [
     { key: 'cold', title: 'first row, first visit after the start of server and browser', unit: 'ms', better: 'less' },
     atMost('row', 'first row, median of the next three visits', [600, 'ms']),
@@ -118,7 +118,7 @@ export const pageViewers = defineScenario<Crowd, CrowdedServer | undefined>({
   title:
     'Resending 100,000 alerts, one in twenty of them changed, while 100 clients make the requests of an open Alerts page',
   sizes: crowds,
-  mostRounds: 1,
+  maxRounds: 1,
   measures: () => [
     { key: 'alone', title: 'without open pages', unit: 'alerts/s', better: 'more' },
     {

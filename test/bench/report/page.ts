@@ -2,9 +2,10 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type BenchResult, type Circumstances, maxLoopDelay, worstLoopDelay } from '../result.ts'
+import { type BenchResult, type Circumstances, loopDelayVerdict } from '../result.ts'
 import type { Floor } from '../studies/floors.ts'
-import { cpuTime, figure, mebibytes } from './figures.ts'
+import { cpuTime, figure, mebibytes, medianAndRange } from './figures.ts'
+import { flameGraph } from './flame-graph.ts'
 import { plotSvg } from './plot.ts'
 import { growthPlot, soakPlot } from './plots.ts'
 import { profileChart } from './profile-chart.ts'
@@ -23,11 +24,14 @@ export function writePage(result: BenchResult): void {
   }))
   const soak =
     result.soak === undefined ? [] : [{ name: 'soak', title: 'The soak', svg: plotSvg(soakPlot(result.soak)) }]
-  const profiles = (result.profiles ?? []).map((profile) => ({
-    name: `profile-${profile.name}`,
-    title: profile.title,
-    svg: profileChart(profile),
-  }))
+  const profiles = (result.profiles ?? []).flatMap((profile) => [
+    { name: `profile-${profile.name}`, title: `${profile.title}: CPU time by part`, svg: profileChart(profile) },
+    ...profile.phases.map(({ name, root }) => ({
+      name: `flame-${name}`,
+      title: `Flame graph of ${name}`,
+      svg: flameGraph(name, root),
+    })),
+  ])
   const chart = chartRows(result.scenarios.flatMap(({ measures }) => measures))
   const ratios = chart.length === 0 ? [] : [{ name: 'ratios', svg: ratioChart(chart) }]
   for (const { name, svg } of [...ratios, ...images, ...soak, ...profiles])
@@ -103,19 +107,21 @@ ${lines.map((line) => `| ${line} |`).join('\n')}${faults.map((fault) => `\n\nFai
     .join('\n\n')
 }
 
-function loopAndMemory(result: BenchResult): string {
-  const worst = worstLoopDelay(result)
-  const lines = result.scenarios.map(({ name, loopDelays, peakMemory: { tocsin, alertmanager } }) => {
-    const delays = loopDelays.length === 0 ? '–' : loopDelays.map(figure).join(', ')
-    return `| ${name} | ${delays} | ${mebibytes(tocsin)} | ${mebibytes(alertmanager)} |`
+function loopAndMemory({ scenarios }: BenchResult): string {
+  const lines = scenarios.flatMap((scenario) => {
+    const { name, loopDelays, peakMemory } = scenario
+    const verdict = loopDelayVerdict(scenario)
+    if (verdict === undefined) return []
+    const peaks = [peakMemory.tocsin, peakMemory.alertmanager].map(mebibytes)
+    return `| ${[name, medianAndRange(loopDelays), verdict.target, verdict.met ? 'yes' : 'NO', ...peaks].join(' | ')} |`
   })
   return `## Event loop delay and memory
 
-The 99th percentile of the delay of Tocsin's event loop in each round, in milliseconds. The target is ${maxLoopDelay} ms${worst === undefined ? '' : `; the highest median is ${figure(worst.delay)} ms, in ${worst.name}`}.
+The 99th percentile of the delay of Tocsin's event loop, in milliseconds: how late a timer runs that is due every 10 ms.
 Peak RSS is the highest resident memory of all processes of a server, in MiB.
 
-| Scenario | Event loop, p99 in ms | Peak RSS of Tocsin | Peak RSS of Alertmanager |
-| --- | --- | --- | --- |
+| Scenario | Event loop, p99 in ms | Target | Met | Peak RSS of Tocsin | Peak RSS of Alertmanager |
+| --- | --- | --- | --- | --- | --- |
 ${lines.join('\n')}`
 }
 
@@ -135,14 +141,14 @@ function soakSection({ minutes, notifications, faults }: NonNullable<BenchResult
       : `Not all of them stopped growing: ${faults.join('; ')}.`
   return `## Soak
 
-${minutes} minutes with 5,000 alerts that are resent every five seconds. 50 of them resolve every second, and as many begin. One webhook refuses
+${minutes} minutes with 20,000 alerts that are resent every two seconds. 100 of them resolve every second, and as many begin. One webhook refuses
 every connection, the other received ${notifications.toLocaleString('en')} notifications. All retention periods were a sixth of the run. ${verdict}
 
 ![Heap, resident memory and files over time](images/soak.svg)`
 }
 
 function profileSection(images: readonly { readonly name: string; readonly title: string }[]): string {
-  const pictures = images.map(({ name, title }) => `![${title}: CPU time by part](images/${name}.svg)`)
+  const pictures = images.map(({ name, title }) => `![${title}](images/${name}.svg)`)
   return `## CPU time by part of the program
 
 Each scenario ran once more under V8's profiler, which slows everything down a little. A file below \`src\` includes the built-in functions

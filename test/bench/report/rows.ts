@@ -30,7 +30,7 @@ function rowOf(scenario: string, measure: MeasureResult, all: readonly MeasureRe
     scenario,
     what: title,
     tocsin: `${medianAndRange(ours.values)} ${unit}`,
-    alertmanager: `${medianAndRange(theirs.values)} ${unit}`,
+    alertmanager: theirs.values.length === 0 ? '–' : `${medianAndRange(theirs.values)} ${unit}`,
     ratio: ratio(ratioOf(measure)),
     tocsinCpu: cpuTime(ours, cpu?.per),
     alertmanagerCpu: cpuTime(theirs, cpu?.per),

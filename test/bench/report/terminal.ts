@@ -1,8 +1,8 @@
 // Formats a result for the terminal.
 
-import { type BenchResult, faultsOf, maxLoopDelay, worstLoopDelay } from '../result.ts'
+import { type BenchResult, faultsOf, loopDelayVerdict } from '../result.ts'
 import type { ProfileResult } from '../studies/profile.ts'
-import { cpuTime, figure, mebibytes } from './figures.ts'
+import { cpuTime, figure, mebibytes, medianAndRange } from './figures.ts'
 import { type Row, rowsOf } from './rows.ts'
 
 const columns: Readonly<Record<keyof Row, string>> = {
@@ -29,12 +29,11 @@ export function terminalTable(result: BenchResult): string {
       .join('  ')
       .trimEnd(),
   )
-  const worst = worstLoopDelay(result)
-  if (worst !== undefined) {
-    const met = worst.delay <= maxLoopDelay ? 'met' : 'NOT met'
-    lines.push(
-      `event loop of Tocsin: p99 of its delay at most ${figure(worst.delay)} ms, in ${worst.name}; target ${maxLoopDelay} ms: ${met}`,
-    )
+  for (const scenario of result.scenarios) {
+    const verdict = loopDelayVerdict(scenario)
+    if (verdict?.met !== false) continue
+    const delays = medianAndRange(scenario.loopDelays)
+    lines.push(`${scenario.name}: the p99 of the event loop's delay is ${delays} ms; the target is ${verdict.target}`)
   }
   const peaks = result.scenarios.map(
     ({ name, peakMemory: { tocsin, alertmanager } }) => `${name} ${mebibytes(tocsin)} / ${mebibytes(alertmanager)}`,

@@ -3,10 +3,12 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { send } from '../load/load.ts'
 import { alertBatches } from '../load/prometheus-alerts.ts'
+import { mainThreadFigure, mainThreadMeasure } from '../main-thread.ts'
 import { defineScenario } from '../scenario.ts'
 import { monotonic } from '../stage/monotonic.ts'
 import type { Server } from '../stage/server.ts'
 import type { Sink } from '../stage/sink.ts'
+import type { Stage } from '../stage/stage.ts'
 
 interface Size {
   readonly groups: number
@@ -16,6 +18,7 @@ interface Size {
 }
 
 interface Prepared {
+  readonly stage: Stage
   readonly server: Server
   readonly sink: Sink
 }
@@ -34,6 +37,7 @@ export const continuousFlushes = defineScenario<Size, Prepared>({
       targets: [{ kind: 'times', factor: 3, cold: 1.2 }],
       cpu: { per: 'notification' },
     },
+    mainThreadMeasure('rate', 'notifications', 100),
   ],
   async prepare(stage, { groups, warmUp }) {
     const sink = await stage.sink()
@@ -45,16 +49,21 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url}/team', send_reso
     })
     await send({ port: server.port, requests: alertBatches({ count: groups, batchSize: 250 }), connections: 1 })
     await sleep(warmUp * 1000)
-    return { server, sink }
+    return { stage, server, sink }
   },
-  async run({ server, sink }, { seconds }) {
+  async run({ stage, server, sink }, { seconds }) {
     const from = monotonic()
     const before = server.cpu()
-    await sleep(seconds * 1000)
+    const mainBefore = server.mainThreadCpu()
+    await stage.phase('sent', () => sleep(seconds * 1000))
+    const main = server.mainThreadCpu() - mainBefore
     const cpu = server.cpu() - before
     const to = monotonic()
     const arrived = (await sink.arrivals()).filter(({ at }) => at >= from && at < to).length
-    return { rate: { value: (arrived * 1000) / (to - from), cpu: cpu / arrived } }
+    return {
+      rate: { value: (arrived * 1000) / (to - from), cpu: cpu / arrived },
+      ...mainThreadFigure(server, 'rate', main / arrived),
+    }
   },
   async check({ sink }, { groups }) {
     await sink.reached({ path: '/team', groups }, 60)

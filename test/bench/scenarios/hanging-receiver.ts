@@ -42,7 +42,10 @@ export const hangingReceiver = defineScenario<Size, readonly Prepared[]>({
       title: "a receiver's p99 while the other hangs",
       unit: 'ms',
       better: 'less',
-      targets: [{ kind: 'as good as', key: 'without', slack: 0.2, within: 2 }],
+      targets: [
+        { kind: 'times', factor: 3, cold: 1.5 },
+        { kind: 'as good as', key: 'without', slack: 0.2, within: 2 },
+      ],
     },
   ],
   async prepare(stage, { warmUp, seconds }) {

@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { send } from '../load/load.ts'
 import { alertBatches } from '../load/prometheus-alerts.ts'
+import { mainThreadFigure, mainThreadMeasure } from '../main-thread.ts'
 import { defineScenario, expectCount, type Scenario } from '../scenario.ts'
 import type { Server } from '../stage/server.ts'
 import type { Stage } from '../stage/stage.ts'
@@ -15,11 +16,6 @@ interface Size {
   readonly warmUp: number
   /** How often all alerts are resent. */
   readonly resends: number
-  /**
-   * Tocsin's CPU time counts until this many seconds after the last response, since it compacts its journal every ten seconds.
-   * Alertmanager does not defer work.
-   */
-  readonly putOff: number
 }
 
 interface Prepared {
@@ -28,6 +24,9 @@ interface Prepared {
   readonly fresh: readonly Buffer[]
   readonly again: readonly Buffer[]
 }
+
+/** Tocsin writes resends and its history up to a second later, and that work counts too. These loads are too small for a compaction. */
+const writeDelay = 1000
 
 /** One group for each alertname, and no notifications. */
 const configuration = `
@@ -42,8 +41,8 @@ export function ingest(batchSize: number): Scenario {
     name: `ingest-${batchSize}`,
     title: `Receiving alerts, ${batchSize} per request, over 4 connections`,
     sizes: {
-      full: { alerts: isSingle ? 20_000 : 60_000, warmUp: isSingle ? 20_000 : 60_000, resends: 2, putOff: 11 },
-      short: { alerts: 5_000, warmUp: 8_000, resends: 1, putOff: 1 },
+      full: { alerts: isSingle ? 20_000 : 60_000, warmUp: isSingle ? 20_000 : 60_000, resends: 2 },
+      short: { alerts: 5_000, warmUp: 8_000, resends: 1 },
     },
     cold: { alerts: isSingle ? 3_000 : 10_000, warmUp: 0, resends: 1 },
     measures: () => [
@@ -70,6 +69,8 @@ export function ingest(batchSize: number): Scenario {
         targets: isSingle ? [] : [{ kind: 'times', factor: 5, cold: 3 }],
         cpu: isSingle ? { per: 'alert' } : { per: 'alert', target: { kind: 'times', factor: 8 } },
       },
+      mainThreadMeasure('new', `new alerts, ${batchSize} per request`, isSingle ? undefined : 25),
+      mainThreadMeasure('resent', `resent alerts, ${batchSize} per request`, isSingle ? undefined : 12),
     ],
     async prepare(stage, { alerts, warmUp, resends }) {
       const server = await stage.start({ configuration })
@@ -85,25 +86,29 @@ export function ingest(batchSize: number): Scenario {
         again: Array.from({ length: resends }, (_, pass) => batches(0, alerts, (pass + 1) * 15_000)).flat(),
       }
     },
-    async run({ stage, server, fresh, again }, { alerts, resends, putOff }) {
-      const first = await measured(fresh)
-      const second = await measured(again)
+    async run({ stage, server, fresh, again }, { alerts, resends }) {
+      const first = await measured('new', fresh)
+      const second = await measured('resent', again)
       return {
         new: { value: alerts / first.seconds, cpu: first.cpu / alerts },
         p99: { value: percentile(first.latencies, 0.99) },
         resent: { value: (alerts * resends) / second.seconds, cpu: second.cpu / (alerts * resends) },
+        ...mainThreadFigure(server, 'new', first.main / alerts),
+        ...mainThreadFigure(server, 'resent', second.main / (alerts * resends)),
       }
 
-      async function measured(requests: readonly Buffer[]) {
+      async function measured(phase: string, requests: readonly Buffer[]) {
         const before = server.cpu()
-        const { seconds, latencies } = await send({ port: server.port, requests })
+        const mainBefore = server.mainThreadCpu()
+        const { seconds, latencies } = await stage.phase(phase, () => send({ port: server.port, requests }))
+        const main = server.mainThreadCpu() - mainBefore
         const sent = server.cpu()
         await stage.endMeasuring()
         // Only Tocsin's metrics were read since the last answer, and it counts all alerts for them.
         const goesOn = server.cpu()
+        if (server.kind === 'tocsin') await sleep(writeDelay)
         await server.settled()
-        if (server.kind === 'tocsin') await sleep(putOff * 1000)
-        return { seconds, latencies, cpu: sent - before + server.cpu() - goesOn }
+        return { seconds, latencies, main, cpu: sent - before + server.cpu() - goesOn }
       }
     },
     async check({ server }, { alerts, warmUp }) {

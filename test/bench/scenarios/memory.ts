@@ -17,9 +17,8 @@ export const memory = defineScenario<Size, Server>({
   name: 'memory',
   title: 'Resident memory of all processes, with alerts that were just received',
   sizes: { full: { steps: [100_000, 300_000] }, short: { steps: [10_000] } },
-  mostRounds: 2,
   measures: ({ steps }) => [
-    { key: 'empty', title: 'RSS, empty', unit: 'MiB', better: 'less', targets: [{ kind: 'at most', value: 80 }] },
+    { key: 'empty', title: 'RSS, empty', unit: 'MiB', better: 'less', targets: [{ kind: 'at most', value: 60 }] },
     ...steps.flatMap((alerts) => {
       const named = `${alerts.toLocaleString('en')} alerts`
       return [

@@ -84,7 +84,7 @@ export const silencesNotified = defineScenario<Size, Prepared & { readonly sink:
     short: { alerts: 2_000, warmUp: 500, silences: 500, matching: 100 },
   },
   cold: { warmUp: 0 },
-  mostRounds: 2,
+  maxRounds: 1,
   measures: ({ alerts, silences }) => [
     {
       key: 'notified',

@@ -25,6 +25,9 @@ export interface StageOptions {
   readonly idleShare?: number
 }
 
+/** Node.js reports the time between two runs of a timer with this interval, in milliseconds. The delay is what exceeds the interval. */
+const samplingInterval = 10
+
 export class Stage implements AsyncDisposable {
   readonly kind: RouterKind
   readonly form: Form
@@ -32,6 +35,8 @@ export class Stage implements AsyncDisposable {
   readonly #idleShare: ServerOptions['idleShare']
   /** The 99th percentiles of the delay of Tocsin's event loop in milliseconds, for each server and measured period. */
   readonly loopDelays: number[] = []
+  /** The periods that get a flame graph when the scenario is profiled, by their names. */
+  readonly phases = new Map<string, Span>()
   readonly #closing = new AsyncDisposableStack()
   readonly #servers: Server[] = []
   #folder: string | undefined
@@ -104,6 +109,14 @@ export class Stage implements AsyncDisposable {
     this.loopDelays.push(...(await this.#loopDelay()))
   }
 
+  /** Runs `work`, and adds its period to `phases`. */
+  async phase<T>(name: string, work: () => Promise<T>): Promise<T> {
+    const from = microseconds()
+    const result = await work()
+    this.phases.set(name, { from, to: microseconds() })
+    return result
+  }
+
   /** Records the start of a process that the scenario started itself, and its CPU time in seconds until it was ready. */
   recordStart(): { ready(cpu: number): void } {
     const from = microseconds()
@@ -151,7 +164,7 @@ export class Stage implements AsyncDisposable {
     const delays: number[] = []
     for (const server of this.#servers) {
       const seconds = await server.metric('nodejs_eventloop_lag_p99_seconds').catch(() => undefined)
-      if (seconds !== undefined && Number.isFinite(seconds)) delays.push(seconds * 1000)
+      if (seconds !== undefined && Number.isFinite(seconds)) delays.push(Math.max(0, seconds * 1000 - samplingInterval))
     }
     return delays
   }

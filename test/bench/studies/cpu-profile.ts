@@ -35,41 +35,68 @@ export interface Span {
   readonly to: number
 }
 
+const nativeCode = 'the kernel and other native code'
+
 /** V8's names for work outside of any file. */
 const byFunction: ReadonlyMap<string, string> = new Map([
   ['(garbage collector)', 'garbage collection in the main thread'],
-  ['(program)', 'the kernel and other native code'],
+  ['(program)', nativeCode],
 ])
 
 /** The modules of Node.js that read, compile and link modules. */
 const loader = /^node:internal\/(?:modules|bootstrap|process\/pre_execution)\b/
 
-/** Microseconds of CPU time by part: a file below src, an npm package, or Node.js. Native functions count for their caller. */
-export function workByPart(
-  { nodes, samples, timeDeltas, startTime }: CpuProfile,
-  spans: readonly Span[],
-): Map<string, number> {
-  const sources = new Sources()
-  const parts = new Map<number, string | undefined>()
-  const visit = (node: ProfileNode, callers: string | undefined): void => {
-    const part = byFunction.get(node.callFrame.functionName) ?? sources.partOf(node.callFrame) ?? callers
-    parts.set(node.id, node.callFrame.functionName === '(idle)' ? undefined : part)
-    for (const child of node.children ?? []) visit(byId.get(child) as ProfileNode, part)
-  }
-  const byId = new Map(nodes.map((node) => [node.id, node]))
-  const [root] = nodes
-  if (root !== undefined) visit(root, undefined)
+/** A function in a profile, with the functions that it has called. */
+export interface Call {
+  readonly name: string
+  /** A file below src, an npm package, or Node.js. Native functions belong to the part of their caller. */
+  readonly part: string
+  /** Microseconds in the function itself. */
+  readonly self: number
+  /** Microseconds in the function and in those that it has called. */
+  readonly total: number
+  readonly calls: readonly Call[]
+}
 
+/** Returns all calls that took time within the spans, without the time in which the thread was idle. */
+export function callTree(profile: CpuProfile, spans: readonly Span[]): Call {
+  const sources = new Sources()
+  const times = selfTimes(profile, spans)
+  const byId = new Map(profile.nodes.map((node) => [node.id, node]))
+  const visit = ({ id, callFrame, children = [] }: ProfileNode, callersPart: string): Call => {
+    const name = callFrame.functionName
+    const part = byFunction.get(name) ?? sources.partOf(callFrame) ?? callersPart
+    const calls = children.map((child) => visit(byId.get(child) as ProfileNode, part)).filter(({ total }) => total > 0)
+    const self = name === '(idle)' ? 0 : (times.get(id) ?? 0)
+    return { name, part, self, total: calls.reduce((sum, { total }) => sum + total, self), calls }
+  }
+  return visit(profile.nodes[0] as ProfileNode, nativeCode) // every profile begins with its root
+}
+
+/** Microseconds of CPU time by part. */
+export function workByPart(profile: CpuProfile, spans: readonly Span[]): Map<string, number> {
   const work = new Map<string, number>()
+  const all = [callTree(profile, spans)]
+  for (const { part, self, calls } of all) {
+    if (self > 0) work.set(part, (work.get(part) ?? 0) + self)
+    all.push(...calls)
+  }
+  return work
+}
+
+/** Microseconds within the spans, by the id of the node that was running. */
+function selfTimes(
+  { samples, timeDeltas, startTime }: CpuProfile,
+  spans: readonly Span[],
+): ReadonlyMap<number, number> {
+  const times = new Map<number, number>()
   let at = startTime
   for (const [index, id] of samples.entries()) {
     const took = timeDeltas[index] ?? 0
     at += took
-    const part = parts.get(id)
-    if (part === undefined || !spans.some(({ from, to }) => at >= from && at <= to)) continue
-    work.set(part, (work.get(part) ?? 0) + took)
+    if (spans.some(({ from, to }) => at >= from && at <= to)) times.set(id, (times.get(id) ?? 0) + took)
   }
-  return work
+  return times
 }
 
 /** Finds the source file of a bundled function in the bundle's source map. */

@@ -10,11 +10,13 @@ import { startProcess } from '../../support/processes/child-process.ts'
 import { freePort } from '../../support/processes/free-port.ts'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
 import { Connection } from '../load/connection.ts'
-import { send } from '../load/load.ts'
+import { type Load, send } from '../load/load.ts'
 import { alertBatches } from '../load/prometheus-alerts.ts'
-import { getRequest } from '../load/request.ts'
+import { getRequest, postRequest } from '../load/request.ts'
+import { silenceRequests } from '../load/silence-requests.ts'
 import type { RunOptions } from '../rounds.ts'
 import type { CpuMeasure, Figure, Form, Unit } from '../scenario.ts'
+import { routesConfiguration } from '../scenarios/routes.ts'
 import { monotonic } from '../stage/monotonic.ts'
 import { CpuMeter, memory } from '../stage/process-figures.ts'
 import type { BareMode } from '../stage/processes/bare-server.ts'
@@ -53,7 +55,7 @@ export async function measureFloors({ form, programs, progress, interrupted }: R
   if (node === undefined) throw new Error('it is Tocsin of which the floors are measured')
   const size = sizes[form]
   const floors: Floor[] = []
-  const studies = [bareStart, bareRows, bareIngest, bareAnswer, bareNotification]
+  const studies = [bareStart, bareRows, bareIngest, bareAnswer, bareNotification, bareSending, bareSilences, bareReload]
   for (const study of studies) {
     interrupted.throwIfAborted()
     floors.push(...(await study(node, size)))
@@ -124,25 +126,80 @@ function fillRows(path: string, rows: number): void {
 
 async function bareIngest(node: string, { alerts }: Size): Promise<readonly Floor[]> {
   const floors: Floor[] = []
-  for (const batchSize of [64, 256]) {
-    for (const mode of ['read', 'parse'] as const) {
-      await using server = await bareServer(node, mode)
-      const { port } = server
-      await send({ port, requests: alertBatches({ count: alerts, batchSize }) })
-      const requests = alertBatches({ from: alerts, count: alerts, batchSize })
-      const before = server.cpu()
-      const { seconds } = await send({ port, requests })
-      floors.push({
-        title: `${batchSize} alerts per request: ${mode === 'read' ? 'read only' : 'read, and parsed with JSON.parse'}`,
-        scenario: `ingest-${batchSize}`,
-        unit: 'alerts/s',
-        value: alerts / seconds,
-        cpu: (server.cpu() - before) / alerts,
-        cpuPer: 'alert',
-      })
+  for (const [batchSize, mode, work] of [
+    [64, 'read', 'read'],
+    [64, 'parse', 'read and parsed'],
+    [64, 'keep', 'parsed, kept by fingerprint, appended to a file'],
+    [1, 'keep', 'parsed, kept by fingerprint, appended to a file'],
+  ] as const) {
+    await using folder = await scratchDirectory()
+    await using server = await bareServer(node, mode, join(folder.path, 'alerts'))
+    const count = batchSize === 1 ? alerts / 4 : alerts
+    const cold = { count: Math.round(count / 6), batchSize }
+    const warm = { from: count, count, batchSize }
+    const passes = { 'new, cold': cold, 'resent, cold': cold, new: warm, resent: warm }
+    for (const [pass, batches] of Object.entries(passes)) {
+      const rate = await rateOf(server, { requests: alertBatches(batches), units: batches.count })
+      if (mode !== 'keep' && pass !== 'new') continue
+      const title = `${batchSize} per request, ${pass}: ${work}`
+      floors.push({ title, scenario: `ingest-${batchSize}`, unit: 'alerts/s', cpuPer: 'alert', ...rate })
     }
   }
   return floors
+}
+
+async function bareSilences(node: string, { rows }: Size): Promise<readonly Floor[]> {
+  await using folder = await scratchDirectory()
+  await using server = await bareServer(node, 'persist', join(folder.path, 'silences'))
+  const floors: Floor[] = []
+  for (const [pass, units] of Object.entries({ cold: rows / 10, warm: rows })) {
+    const requests = silenceRequests({ count: units, matching: 0 })
+    const rate = await rateOf(server, { requests, units, connections: 8 })
+    const title = `a request that is parsed, appended to a file and synced, ${pass}`
+    floors.push({ title, scenario: 'silences-made', unit: 'silences/s', cpuPer: 'silence', ...rate })
+  }
+  return floors
+}
+
+async function bareReload(node: string): Promise<readonly Floor[]> {
+  await using server = await bareServer(node, 'parse YAML')
+  const requests = Array.from({ length: 20 }, () => postRequest('/', routesConfiguration(1000)))
+  const { latencies } = await send({ port: server.port, requests, connections: 1 })
+  const title = 'parsing the text of 1,000 routes with the yaml package'
+  return [{ title, scenario: 'reload', unit: 'ms', value: median(latencies.slice(10)) }]
+}
+
+async function bareSending(node: string): Promise<readonly Floor[]> {
+  await using sink = await openSink()
+  await using server = await bareServer(node, 'repeat', `${sink.url}/team`)
+  await send({ port: server.port, requests: alertBatches({ count: 2, batchSize: 2 }) }) // as long as a notification of one alert
+  await sleep(2000)
+  const from = monotonic()
+  const before = server.cpu()
+  await sleep(2000)
+  const cpu = server.cpu() - before
+  const to = monotonic()
+  const arrived = (await sink.arrivals()).filter(({ at }) => at >= from && at < to).length
+  return [
+    {
+      title: 'POSTs of a prepared body with undici, over 64 connections',
+      scenario: 'continuous-flushes',
+      unit: 'notifications/s',
+      value: (arrived * 1000) / (to - from),
+      cpu: cpu / arrived,
+      cpuPer: 'notification',
+    },
+  ]
+}
+
+/** Sends requests that contain this many units of work. Returns the units per second, and the CPU time for each. */
+async function rateOf(
+  server: BareServer,
+  { units, ...load }: Omit<Load, 'port'> & { readonly units: number },
+): Promise<Figure> {
+  const before = server.cpu()
+  const { seconds } = await send({ port: server.port, ...load })
+  return { value: units / seconds, cpu: (server.cpu() - before) / units }
 }
 
 async function bareAnswer(node: string, { listed }: Size): Promise<readonly Floor[]> {
@@ -168,7 +225,7 @@ async function bareAnswer(node: string, { listed }: Size): Promise<readonly Floo
 
 async function bareNotification(node: string, { notifications }: Size): Promise<readonly Floor[]> {
   await using sink = await openSink()
-  await using server = await bareServer(node, 'send on', `${sink.url}/team`)
+  await using server = await bareServer(node, 'forward', `${sink.url}/team`)
   using connection = await Connection.open(server.port)
   const sent: number[] = []
   for (const request of alertBatches({ count: 2 * notifications, batchSize: 1 })) {

@@ -47,22 +47,31 @@ route: { receiver: none, group_by: [alertname], group_wait: 1h }
 receivers: [{ name: none }]
 `
 
+/** A million alerts are thus in 50,000 groups. */
+const alertsPerGroup = 20
+
 const alerts: Study = {
   plots: [
     { name: 'alerts-new', title: 'Receiving a new alert', amount: 'alerts in the server', per: 'alert' },
     { name: 'alerts-resent', title: 'Receiving a resent alert', amount: 'alerts in the server', per: 'alert' },
   ],
-  amounts: { full: [10_000, 100_000, 300_000], short: [3_000, 10_000] },
+  amounts: { full: [10_000, 100_000, 300_000, 1_000_000], short: [3_000, 10_000] },
   async costs(stage, amounts) {
-    const server = await stage.start({ configuration: quiet })
+    const server = await stage.start({ configuration: quiet.replace('[alertname]', '[service]') })
+    const labels = (index: number) => ({ service: `service-${Math.floor(index / alertsPerGroup)}` })
     const startsAt = Date.now()
     const fresh = new Map<number, number>()
     const resent = new Map<number, number>()
-    const taken = async (from: number, count: number, later = 0): Promise<number> => {
+    const post = async (from: number, count: number, later = 0): Promise<void> => {
       const endsAt = startsAt + 3_600_000 + later
-      const requests = alertBatches({ from, count, batchSize: 256, startsAt, endsAt })
-      const before = server.cpu()
+      const requests = alertBatches({ from, count, batchSize: 256, startsAt, endsAt, labels })
       await send({ port: server.port, requests })
+    }
+    const taken = async (from: number, count: number, later = 0): Promise<number> => {
+      await server.settled()
+      const before = server.cpu()
+      await post(from, count, later)
+      await sleep(1000) // Tocsin writes resends and its history a second later
       await server.settled()
       return ((server.cpu() - before) / count) * 1e6
     }
@@ -73,7 +82,7 @@ const alerts: Study = {
       const measured = Math.min(10_000, amount - there)
       while (there < amount - measured) {
         const part = Math.min(20_000, amount - measured - there)
-        await taken(there, part)
+        await post(there, part)
         there += part
       }
       fresh.set(amount, await taken(there, measured))

@@ -7,7 +7,7 @@ import { scratchDirectory } from '../../support/scratch-directory.ts'
 import type { RunOptions } from '../rounds.ts'
 import type { Scenario } from '../scenario.ts'
 import { Stage } from '../stage/stage.ts'
-import { type CpuProfile, workByPart } from './cpu-profile.ts'
+import { type Call, type CpuProfile, callTree, workByPart } from './cpu-profile.ts'
 
 /** The sampling interval in microseconds. */
 const interval = 500
@@ -16,7 +16,7 @@ const interval = 500
 const idleShare = 0.15
 
 /** The name of the part for CPU time outside of the main thread. */
-const otherThreads = 'other threads: garbage collector, compiler, profiler'
+const otherThreads = 'other threads: history, garbage collector, compiler'
 
 /** CPU time by part while a scenario was measured. */
 export interface ProfileResult {
@@ -24,6 +24,8 @@ export interface ProfileResult {
   readonly title: string
   /** Seconds of CPU time, in descending order. */
   readonly parts: readonly { readonly part: string; readonly seconds: number }[]
+  /** The calls of the main thread in each phase of the scenario. */
+  readonly phases: readonly { readonly name: string; readonly root: Call }[]
   readonly faults: readonly string[]
 }
 
@@ -45,8 +47,8 @@ export async function profileScenario(
   await stage.stop()
 
   const work = new Map<string, number>()
-  for (const file of readdirSync(folder.path)) {
-    const profile = JSON.parse(readFileSync(join(folder.path, file), 'utf8')) as CpuProfile
+  const profiles = mainThreadProfiles(folder.path)
+  for (const profile of profiles) {
     for (const [part, took] of workByPart(profile, stage.periods)) {
       work.set(part, (work.get(part) ?? 0) + took / 1e6)
     }
@@ -55,5 +57,15 @@ export async function profileScenario(
   work.set(otherThreads, Math.max(0, stage.cpuTime - inMainThread))
   const parts = [...work].map(([part, seconds]) => ({ part, seconds })).sort((a, b) => b.seconds - a.seconds)
   progress(`${name}: profiled, ${stage.cpuTime.toFixed(2)} s of CPU time`)
-  return { name, title, parts, faults: faults.map((fault) => `${name}, profiled: ${fault}`) }
+  const phases = [...stage.phases].flatMap(([phase, span]) =>
+    profiles.map((profile) => ({ name: `${name}-${phase}`, root: callTree(profile, [span]) })),
+  )
+  return { name, title, parts, phases, faults: faults.map((fault) => `${name}, profiled: ${fault}`) }
+}
+
+/** Node.js names each profile `CPU.date.time.process.thread.number.cpuprofile`. The main thread is thread 0. */
+function mainThreadProfiles(folder: string): readonly CpuProfile[] {
+  return readdirSync(folder)
+    .filter((file) => file.split('.')[4] === '0')
+    .map((file) => JSON.parse(readFileSync(join(folder, file), 'utf8')) as CpuProfile)
 }

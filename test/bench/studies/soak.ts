@@ -1,4 +1,4 @@
-// Runs a server for half an hour with 1,000 alerts a second, of which some resolve and others begin, and with a dead webhook.
+// Runs a server for a long time with 10,000 alerts a second, of which some resolve and others begin, and with a dead webhook.
 // The load is constant, so the heap, the memory and the files must not keep growing.
 
 import { readdirSync, statSync } from 'node:fs'
@@ -27,11 +27,12 @@ export interface SoakResult {
   readonly faults: readonly string[]
 }
 
-const alive = 5_000
-const alertsPerSecond = 1_000
-const batchSize = 50
+const alive = 20_000
+/** About half of the rate at which Tocsin can receive new alerts on two cores. */
+const alertsPerSecond = 10_000
+const batchSize = 64
 /** The number of alerts that resolve each second. As many begin. */
-const replacedPerSecond = 50
+const replacedPerSecond = 100
 const sampleSeconds = 5
 
 /** All retention periods are a sixth of the run, so data expires many times before the end. */
@@ -42,13 +43,14 @@ export async function soak(
   const kept = Math.max(20, Math.round((minutes * 60) / 6))
   const sink = await stage.sink()
   const configuration = `
-route: { receiver: team, group_by: [alertname], group_wait: 1s, group_interval: 10s, repeat_interval: ${Math.round(kept / 2)}s }
+route: { receiver: team, group_by: [alertname], group_wait: 1s, group_interval: 1m, repeat_interval: ${Math.round(kept / 2)}s }
 receivers:
   - name: team
     webhook_configs: [{ url: '${sink.url}/team' }, { url: 'http://127.0.0.1:9/dead' }]
 `
   const flags = [
     `--data.retention=${kept}s`,
+    `--history.retention=${kept}s`,
     `--data.maintenance-interval=${Math.round(kept / 3)}s`,
     `--alerts.gc-interval=${Math.round(kept / 3)}s`,
   ]
@@ -78,7 +80,7 @@ receivers:
   return { minutes, alertsPerSecond, notifications, samples, faults: faults.filter((fault) => fault !== undefined) }
 }
 
-/** Sends each firing alert every five seconds, and each resolved alert once more. */
+/** Sends each firing alert every two seconds, and each resolved alert once more. */
 function requestsOf(second: number, startsAt: number): readonly Buffer[] {
   const now = Date.now()
   const first = second * replacedPerSecond

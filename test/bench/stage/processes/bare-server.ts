@@ -1,31 +1,93 @@
-// A plain HTTP server of Node.js, as a lower bound for Tocsin. It reads each request and responds. By its mode, it also parses the
-// body, forwards it, or responds with a body of a given size.
+// A plain HTTP server of Node.js, as a lower bound for Tocsin. It reads each request, does one step of Tocsin's work, and responds.
 
-import { Agent, createServer, request } from 'node:http'
+import { fdatasync, openSync, writeSync } from 'node:fs'
+import { createServer } from 'node:http'
+import { promisify } from 'node:util'
+import { Pool } from 'undici'
+import { parse as parseYaml } from 'yaml'
+import { shareNextRun } from '../../../../src/event-loop/share-next-run.ts'
+import { fingerprintOf } from '../../../../src/model/labels/fingerprint.ts'
+
+/** Handles the body of a request. If the result is a Buffer, it becomes the body of the response. */
+type Step = (body: Buffer) => unknown
+
+/** As many as Tocsin has for one integration. */
+const connections = 64
+
+const modes = {
+  read: (): Step => () => {},
+  parse: (): Step => (body) => JSON.parse(body.toString()),
+  'parse YAML': (): Step => (body) => parseYaml(body.toString()),
+
+  /** Keeps alerts by their fingerprints, and appends requests with new alerts to a file. */
+  keep(path: string): Step {
+    const file = openSync(path, 'a')
+    const alerts = new Map<string, unknown>()
+    return (body) => {
+      const known = alerts.size
+      for (const alert of JSON.parse(body.toString()) as readonly { labels: Record<string, string> }[]) {
+        const fingerprint = fingerprintOf(Object.keys(alert.labels), Object.values(alert.labels))
+        if (!alerts.has(fingerprint)) alerts.set(fingerprint, alert)
+      }
+      if (alerts.size > known) writeSync(file, body)
+    }
+  },
+
+  /** Appends the request to a file, and waits for the disk together with other requests. */
+  persist(path: string): Step {
+    const file = openSync(path, 'a')
+    const sync = shareNextRun(() => promisify(fdatasync)(file))
+    return (body) => {
+      writeSync(file, JSON.stringify(JSON.parse(body.toString())))
+      return sync()
+    }
+  },
+
+  answer(size: string): Step {
+    const page = Buffer.alloc(Number(size), 'a')
+    return () => page
+  },
+
+  forward: postTo,
+
+  /** Forwards the request again and again over all connections, until the process ends. */
+  repeat(url: string): Step {
+    const post = postTo(url)
+    return (body) => {
+      const again = (): void => void post(body).then(again)
+      for (let connection = 0; connection < connections; connection++) again()
+    }
+  },
+}
 
 /** What the server does with a request, apart from reading it. */
-export type BareMode = 'read' | 'parse' | 'send on' | 'answer'
+export type BareMode = keyof typeof modes
 
 if (import.meta.main) {
   const [port, mode, detail] = process.argv.slice(2) as [string, BareMode, string]
-  serve(Number(port), mode, detail)
+  serve(Number(port), modes[mode](detail))
 }
 
-/** @param detail the URL to forward to, or the size of the response */
-function serve(port: number, mode: BareMode, detail: string): void {
-  const agent = new Agent({ keepAlive: true })
-  const page = mode === 'answer' ? Buffer.alloc(Number(detail), 'a') : undefined
-  const server = createServer((incoming, answer) => {
+function serve(port: number, step: Step): void {
+  const server = createServer((request, response) => {
     const chunks: Buffer[] = []
-    incoming.on('data', (chunk: Buffer) => chunks.push(chunk))
-    incoming.on('end', () => {
-      const body = Buffer.concat(chunks)
-      if (mode === 'parse') JSON.parse(body.toString())
-      answer.end(page)
-      if (mode !== 'send on') return
-      const headers = { 'content-type': 'application/json', 'content-length': body.length }
-      request(detail, { method: 'POST', agent, headers }, (reply) => reply.resume()).end(body)
+    request.on('data', (chunk: Buffer) => chunks.push(chunk))
+    request.on('end', async () => {
+      const result = await step(Buffer.concat(chunks))
+      response.end(Buffer.isBuffer(result) ? result : undefined)
     })
   })
   server.listen(port, '127.0.0.1', () => process.stdout.write('listening\n'))
+}
+
+function postTo(url: string): (body: Buffer) => Promise<unknown> {
+  const { origin, pathname: path } = new URL(url)
+  const pool = new Pool(origin)
+  return (body) =>
+    new Promise((resolve, reject) => {
+      pool.dispatch(
+        { method: 'POST', path, body },
+        { onRequestStart() {}, onResponseEnd: resolve, onResponseError: (_, error) => reject(error) },
+      )
+    })
 }

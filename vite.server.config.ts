@@ -2,11 +2,14 @@
 // With `--mode worker` it builds what worker threads run, which shares no file with the main thread: each of them loads only what it needs.
 // The format is CommonJS, because an ES module that imports from `node:` makes Node.js initialize all of the module's exports, such as fetch.
 
+import { fileURLToPath } from 'node:url'
 import { defineConfig, type Plugin } from 'vite'
 
 export default defineConfig(({ mode }) => ({
   publicDir: false,
   plugins: [markAsCommonJs(), loadOnFirstUse(['node:https', 'node:http2']), escapeNonAscii()],
+  // The build of the yaml package for Node.js reads an environment variable for each token, and prints the token if the variable is set.
+  resolve: { alias: { yaml: fileURLToPath(new URL('node_modules/yaml/browser/index.js', import.meta.url)) } },
   ssr: {
     noExternal: true,
     external: [
@@ -43,7 +46,7 @@ export default defineConfig(({ mode }) => ({
         entryFileNames: '[name].js',
         // The chunks of the builds must not replace each other.
         chunkFileNames: isWorker(mode) ? `${mode}-[name].js` : '[name].js',
-        codeSplitting: !isWorker(mode) && { groups: chunks },
+        codeSplitting: isWorker(mode) ? mode === 'worker' : { groups: chunks },
         // Comments would only make the file larger, which every start reads.
         comments: { legal: true, annotation: false, jsdoc: false },
       },

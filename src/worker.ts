@@ -1,38 +1,33 @@
 // The entry point of worker threads. Worker threads run jobs that would block the event loop of the main thread for long.
 
-import { compare } from 'bcryptjs'
-import { parseMatcherTexts } from './api/v2/parse-matcher-texts.ts'
 import type { PasswordInput } from './api/web/password-queue.ts'
 import { SystemClock } from './event-loop/clock.ts'
-import { createMatchTexts } from './event-loop/match-texts.ts'
 import { serveJobs } from './event-loop/serve-jobs.ts'
 import { historyJobs } from './history/history-jobs.ts'
-import type { createComposeJob } from './integrations/composing/compose-job.ts'
-import type { ExpansionInput } from './schedules/recurrence/expand-recurrence.ts'
-import { validateLargeMatchers } from './silences/silence-rules.ts'
-
-type ComposeJob = ReturnType<typeof createComposeJob>
 
 const jobs = {
   ...historyJobs(new SystemClock()),
-  comparePassword: ({ password, hash }: PasswordInput) => compare(password, hash),
-  composeMessage: composeJob(),
-  expandRecurrence: async (input: ExpansionInput) =>
-    (await import('./schedules/recurrence/expand-recurrence.ts')).expandRecurrence(input),
-  matchTexts: createMatchTexts(),
-  parseMatcherTexts,
-  validateLargeMatchers,
+  comparePassword: async ({ password, hash }: PasswordInput) => (await import('bcryptjs')).compare(password, hash),
+  composeMessage: onDemand(async () => (await import('./integrations/composing/compose-job.ts')).createComposeJob()),
+  expandRecurrence: onDemand(
+    async () => (await import('./schedules/recurrence/expand-recurrence.ts')).expandRecurrence,
+  ),
+  matchTexts: onDemand(async () => (await import('./event-loop/match-texts.ts')).createMatchTexts()),
+  parseMatcherTexts: onDemand(async () => (await import('./api/v2/parse-matcher-texts.ts')).parseMatcherTexts),
+  validateLargeMatchers: onDemand(async () => (await import('./silences/silence-rules.ts')).validateLargeMatchers),
 }
 
 export type WorkerJobs = typeof jobs
 
 serveJobs(jobs)
 
-/** The integrations are loaded when the thread composes its first message, because most worker threads never compose one. */
-function composeJob(): ComposeJob {
-  let loaded: Promise<ComposeJob> | undefined
-  return async (...parameters) => {
-    loaded ??= import('./integrations/composing/compose-job.ts').then((module) => module.createComposeJob())
-    return (await loaded)(...parameters)
+/** Loads a job when it first runs. Each thread runs only one kind of job, and starts sooner without the code of the others. */
+function onDemand<P extends readonly unknown[], R>(
+  load: () => Promise<(...parameters: P) => R>,
+): (...parameters: P) => Promise<Awaited<R>> {
+  let loaded: ReturnType<typeof load> | undefined
+  return async (...parameters): Promise<Awaited<R>> => {
+    loaded ??= load()
+    return await (await loaded)(...parameters)
   }
 }

@@ -59,12 +59,15 @@ describe('a thread', () => {
     expect(await pool.run('double', 3)).toBe(6)
   })
 
-  test('is replaced when its job takes too long', async () => {
+  test.each([
+    [5000, { maxTime: 5000 }],
+    [600_000, {}],
+  ])('is replaced after %d ms when its job has the options %j', async (limit, options) => {
     await using pool = openPool()
-    const endless = pool.run('loop', undefined, { maxTime: 5000 })
+    const endless = pool.run('loop', undefined, options)
     const next = pool.run('double', 2)
-    const failure = expect(endless).rejects.toThrow('the job took longer than 5000 ms')
-    await pool.clock.advance(5000)
+    const failure = expect(endless).rejects.toThrow(`the job took longer than ${limit} ms`)
+    await pool.clock.advance(limit)
     await failure
     expect(await next).toBe(4)
   })

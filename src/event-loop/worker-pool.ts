@@ -2,9 +2,12 @@
 // an attacker may have caused, therefore does not delay the others.
 
 import { Worker } from 'node:worker_threads'
-import type { Duration } from '../model/time/instant.ts'
+import { type Duration, minute } from '../model/time/instant.ts'
 import type { Clock, Timer } from './clock.ts'
 import { type CallBack, cloneableError, type FromWorker, type Jobs, type ToWorker } from './worker-protocol.ts'
+
+/** A thread that has not finished its job after this time is taken to hang, unless the job has a limit of its own. */
+const hangTime: Duration = 10 * minute
 
 /** The thread ended before it finished the job. It ran out of memory, crashed, or was terminated after `maxTime`. */
 export class WorkerEndedError extends Error {
@@ -44,7 +47,7 @@ export interface WorkerPoolOptions {
 export interface JobOptions {
   /** Cancels the job. The pool terminates the thread of a running job, because a computation cannot be interrupted otherwise. */
   readonly signal?: AbortSignal
-  /** The maximum run time of the job, without the time that it waits for a thread. After this time, the job fails. Default: unlimited. */
+  /** The maximum run time of the job, without the time that it waits for a thread. After this time, the job fails. Default: ten minutes. */
   readonly maxTime?: Duration
   /**
    * Whether the job needs much memory. The pool runs only one such job at a time, though other jobs beside it, and then ends its thread to
@@ -173,14 +176,13 @@ export class WorkerPool<J extends Jobs> implements AsyncDisposable {
 
   #start(thread: Thread, task: Task): void {
     const { clock } = this.#options
-    const { maxTime } = task.options
+    const { maxTime = hangTime } = task.options
     thread.timer?.cancel()
     thread.task = task
     thread.worker.ref()
-    if (maxTime !== undefined)
-      thread.timer = clock.at(clock.now() + maxTime, () => {
-        void this.#end(thread, new WorkerEndedError(`the job took longer than ${maxTime} ms`))
-      })
+    thread.timer = clock.at(clock.now() + maxTime, () => {
+      void this.#end(thread, new WorkerEndedError(`the job took longer than ${maxTime} ms`))
+    })
     try {
       this.#send(thread, { type: 'run', id: ++this.#lastId, job: task.job, input: task.input }, task.options.transfer)
     } catch (error) {

@@ -1,9 +1,9 @@
 // Batches that are in the history's file, but not in its tables yet. Indexing an entry takes longer than receiving an alert, and appending it to
 // the backlog takes a small fraction of that. A busy server therefore only appends, and indexes later (history-thread.ts).
 
-import { deserialize } from 'node:v8'
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
 import type Database from 'better-sqlite3'
+import { decodeBatch } from './batch-format.ts'
 import type { BacklogSize, HistoryBatch, SerializedBatch } from './history-entry.ts'
 
 /** The table of the backlog. */
@@ -61,10 +61,10 @@ export class HistoryBacklog {
   }
 }
 
-/** Returns undefined if the bytes are damaged, or if a newer Node.js has written them in a format that this one does not know. */
+/** Returns undefined if the bytes cannot be read. */
 function decode(bytes: Buffer): HistoryBatch | undefined {
   try {
-    return deserialize(brotliDecompressSync(bytes))
+    return decodeBatch(brotliDecompressSync(bytes))
   } catch {
     return undefined
   }

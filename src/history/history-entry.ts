@@ -149,7 +149,7 @@ export interface HistoryBatch {
   readonly repetitions: readonly HistoryRepetition[]
 }
 
-/** A batch in the format of `serialize` from `node:v8`, which the backlog stores without reading it. */
+/** A batch in the format of `encodeBatch`, which the backlog stores without reading it. */
 export interface SerializedBatch {
   readonly bytes: Uint8Array<ArrayBuffer>
   /** The number of its entries and repetitions. */

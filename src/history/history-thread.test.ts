@@ -1,6 +1,7 @@
 // The history in a real worker thread.
 
 import { readdirSync, writeFileSync } from 'node:fs'
+import { Worker } from 'node:worker_threads'
 import { expect, test } from 'vitest'
 import { ManualClock } from '../../test/support/manual-clock.ts'
 import { scratchDirectory } from '../../test/support/scratch-directory.ts'
@@ -14,9 +15,14 @@ const firstEntry = { entries: [{ id: 1, at: 5, kind: 'config loaded' }], repetit
 
 function open(
   path: string,
-  { clock = new ManualClock(0), utilization = (): number => 1, maxSize = 1e9 } = {},
+  { clock = new ManualClock(0), utilization = (): number => 1, maxSize = 1e9, workers = [] as Worker[] } = {},
 ): HistoryThread {
-  const pool = new WorkerPool<never>({ clock, file: workerFile })
+  const startWorker = (file: URL): Worker => {
+    const worker = new Worker(file)
+    workers.push(worker)
+    return worker
+  }
+  const pool = new WorkerPool<never>({ clock, file: workerFile, startWorker })
   return new HistoryThread({ pool, file: { path, retention: 1e13, maxSize }, clock, utilization })
 }
 
@@ -94,4 +100,26 @@ test('a file that is no database is moved away, and a new history begins', async
   await history.write(firstEntry)
   expect(await history.search({ limit: 5 })).toMatchObject({ entries: [{ id: 1 }] })
   expect(readdirSync(scratch.path).some((name) => name.startsWith('history.db.corrupt-'))).toBe(true)
+})
+
+test('a thread that was killed is replaced, and each entry is stored once', async () => {
+  await using scratch = await scratchDirectory()
+  const workers: Worker[] = []
+  await using history = open(`${scratch.path}/history.db`, { workers })
+  await history.write(storm(1))
+  const interrupted = history.write(storm(201)).catch(() => undefined)
+  await workers[0]?.terminate()
+  await interrupted
+  await history.write(storm(201))
+  expect((await history.search({ limit: 500 })).entries).toHaveLength(400)
+  expect(workers).toHaveLength(2)
+})
+
+test('the thread ends when it has indexed a large backlog, and the next one finds the entries', async () => {
+  await using scratch = await scratchDirectory()
+  const workers: Worker[] = []
+  await using history = open(`${scratch.path}/history.db`, { workers })
+  await history.write({ ...storm(1), repetitions: Array(20_000).fill({ id: 1, until: 2, times: 2 }) })
+  expect((await history.search({ limit: 500 })).entries).toHaveLength(200)
+  expect(workers).toHaveLength(2)
 })

@@ -3,10 +3,10 @@
 // Large batches are only appended to the backlog at first (history-backlog.ts). They are indexed when the server is no longer busy, when the
 // backlog is full, or when someone reads the history. A storm of alerts thus has the processor to itself.
 
-import { serialize } from 'node:v8'
 import type { Clock, Timer } from '../event-loop/clock.ts'
 import type { WorkerPool } from '../event-loop/worker-pool.ts'
 import type { Duration, Instant } from '../model/time/instant.ts'
+import { encodeBatch } from './batch-format.ts'
 import type {
   BacklogSize,
   HistoryBatch,
@@ -27,6 +27,9 @@ const minDeferredEntries = 100
 
 /** The backlog is full with this many entries. Indexing them takes some seconds, for which the next search has to wait. */
 const maxBacklogEntries = 100_000
+
+/** Indexing a backlog of this many entries leaves the thread with tens of megabytes, so it is ended afterwards. */
+const largeBacklogEntries = 20_000
 
 /** The backlog is also full if it takes this share of the history's maximum size. */
 const maxBacklogShare = 0.1
@@ -52,6 +55,8 @@ export class HistoryThread implements HistoryStore {
   readonly #clock: Clock
   readonly #utilization: () => number
   #backlog: BacklogSize = { batches: 0, entries: 0, bytes: 0 }
+  /** Whether the backlog has been large since it was last empty. */
+  #wasBacklogLarge = false
   /** Defined while the backlog waits to be indexed in the background, or is being indexed. */
   #timer: Timer | undefined
   /** Why indexing has failed. The next write rejects with this error, so that it is reported. */
@@ -83,7 +88,7 @@ export class HistoryThread implements HistoryStore {
     if (entries < minDeferredEntries && this.#backlog.batches === 0) {
       return this.#remember(await this.#pool.run('writeHistory', { file, batch }))
     }
-    const serialized = { bytes: serialize(batch), entries, lastId: batch.entries.at(-1)?.id ?? 0 }
+    const serialized = { bytes: encodeBatch(batch), entries, lastId: batch.entries.at(-1)?.id ?? 0 }
     const transfer = [serialized.bytes.buffer]
     const status = this.#remember(await this.#pool.run('appendHistory', { file, batch: serialized }, { transfer }))
     this.#indexLater()
@@ -117,6 +122,8 @@ export class HistoryThread implements HistoryStore {
 
   #remember(status: HistoryFileStatus): HistoryStatus {
     this.#backlog = status.backlog
+    this.#wasBacklogLarge =
+      status.backlog.batches > 0 && (this.#wasBacklogLarge || status.backlog.entries >= largeBacklogEntries)
     return status
   }
 
@@ -144,7 +151,10 @@ export class HistoryThread implements HistoryStore {
   /** Indexes one batch after the other. Never rejects. */
   async #indexWhile(continues: () => boolean): Promise<void> {
     try {
-      while (this.#backlog.batches > 0 && continues()) this.#remember(await this.#pool.run('indexHistory', this.#file))
+      while (this.#backlog.batches > 0 && continues()) {
+        const isLarge = this.#wasBacklogLarge && this.#backlog.batches === 1
+        this.#remember(await this.#pool.run('indexHistory', this.#file, { isLarge }))
+      }
     } catch (error) {
       this.#failure = error
     }

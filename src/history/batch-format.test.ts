@@ -1,0 +1,39 @@
+import { serialize } from 'node:v8'
+import { expect, test } from 'vitest'
+import { decodeBatch, encodeBatch } from './batch-format.ts'
+import type { HistoryBatch, HistoryEntry } from './history-entry.ts'
+
+const names = ['alertname', 'pod']
+
+function firing(id: number, values: readonly string[], summary?: string): HistoryEntry {
+  return {
+    id,
+    at: 0,
+    kind: 'alert firing',
+    alerts: [{ fingerprint: `${id}`, labels: { names: values.length === 2 ? names : ['alertname'], values } }],
+    details: { startsAt: '2026-01-05T00:00:00Z' },
+    annotations: summary === undefined ? { names: [], values: [] } : { names: ['summary'], values: [summary] },
+  }
+}
+
+const batch: HistoryBatch = {
+  entries: [
+    firing(1, ['Down', 'a'], ''),
+    firing(2, ['Down', 'b'], ''),
+    { id: 3, at: 1, kind: 'notification sent', payload: '{"é":1}' },
+    firing(4, ['Down'], 'b'),
+    firing(5, ['Down']),
+    firing(6, ['Down', 'b'], 'slow'),
+  ],
+  repetitions: [{ id: 3, until: 9, times: 2 }],
+}
+
+test('a batch is the same after encoding and decoding, and repeated values are stored once', () => {
+  const bytes = encodeBatch(batch)
+  expect(decodeBatch(bytes)).toStrictEqual(batch)
+  expect(Buffer.from(bytes).toString('latin1').match(/Down/g)).toHaveLength(1)
+})
+
+test('a batch with whole entries, as earlier versions wrote it, is read too', () => {
+  expect(decodeBatch(serialize(batch))).toStrictEqual(batch)
+})

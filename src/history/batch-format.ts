@@ -1,0 +1,76 @@
+// The bytes of a batch in the backlog. The main thread produces them for every new alert of a storm. V8's serializer takes its time for each
+// object and each text, so such an entry becomes a single array, without the values that the previous alert has too.
+
+import { deserialize, serialize } from 'node:v8'
+import type { Fingerprint } from '../model/labels/fingerprint.ts'
+import type { Instant } from '../model/time/instant.ts'
+import type { HistoryBatch, HistoryEntry, HistoryKind, TextPairs } from './history-entry.ts'
+
+/** An entry about a firing alert. The values are those of the labels, and then those of the annotations. */
+type AlertRow = readonly [
+  id: number,
+  at: Instant,
+  kind: HistoryKind,
+  fingerprint: Fingerprint,
+  startsAt: string,
+  labelNames: readonly string[],
+  annotationNames: readonly string[],
+  ...values: string[],
+]
+
+type Row = readonly unknown[]
+
+interface StoredBatch extends Pick<HistoryBatch, 'repetitions'> {
+  /** An array is an AlertRow with null wherever the previous one has the same value. */
+  readonly entries: readonly (HistoryEntry | unknown[])[]
+}
+
+export function encodeBatch({ entries, repetitions }: HistoryBatch): Uint8Array<ArrayBuffer> {
+  let previous: Row = []
+  const stored = entries.map((entry) => {
+    const row = rowOf(entry)
+    if (row === undefined) return entry
+    // With `map`, V8 would treat the result as a sparse array, and serialize each value together with its index.
+    const changed: unknown[] = []
+    for (let i = 0; i < row.length; i++) changed.push(row[i] === previous[i] ? null : row[i])
+    previous = row
+    return changed
+  })
+  return serialize({ entries: stored, repetitions })
+}
+
+/** Throws if the bytes are damaged, or if a newer Node.js has written them in a format that this one does not know. */
+export function decodeBatch(bytes: Uint8Array): HistoryBatch {
+  const { entries: stored, repetitions }: StoredBatch = deserialize(bytes)
+  let previous: Row = []
+  const entries = stored.map((entry) => {
+    if (!Array.isArray(entry)) return entry
+    previous = entry.map((value, i) => value ?? previous[i])
+    return entryOf(previous as AlertRow)
+  })
+  return { entries, repetitions }
+}
+
+/** Returns the AlertRow of an entry about receiving a firing alert, and undefined for all others, which have no annotations. */
+function rowOf({ id, at, kind, alerts, details, annotations }: HistoryEntry): Row | undefined {
+  const alert = alerts?.[0]
+  if (annotations === undefined || alert?.labels === undefined || details?.startsAt === undefined) return undefined
+  const { fingerprint, labels } = alert
+  const head: Row = [id, at, kind, fingerprint, details.startsAt, labels.names, annotations.names] satisfies AlertRow
+  return head.concat(labels.values, annotations.values)
+}
+
+function entryOf([
+  id,
+  at,
+  kind,
+  fingerprint,
+  startsAt,
+  labelNames,
+  annotationNames,
+  ...values
+]: AlertRow): HistoryEntry {
+  const labels: TextPairs = { names: labelNames, values: values.slice(0, labelNames.length) }
+  const annotations: TextPairs = { names: annotationNames, values: values.slice(labelNames.length) }
+  return { id, at, kind, alerts: [{ fingerprint, labels }], details: { startsAt }, annotations }
+}

@@ -2,9 +2,10 @@
 // format uses arrays instead of objects. Alerts are written in segments of many alerts. A segment stores only once what
 // its alerts have in common: label names, times, and values that are equal to those of the previous alert.
 
+import { compareUtf8 } from '../go/text/compare-utf8.ts'
 import type { Alert } from '../model/alert.ts'
 import type { Fingerprint } from '../model/labels/fingerprint.ts'
-import type { LabelSet } from '../model/labels/label-set.ts'
+import { LabelSet } from '../model/labels/label-set.ts'
 import { LabelSetParser } from '../model/labels/label-set-parser.ts'
 import type { Timestamp } from '../model/time/instant.ts'
 import { parseTimestamp } from '../model/time/timestamp.ts'
@@ -86,20 +87,21 @@ function encode({ rows, patches, deleted }: Segment<Alert>): StoredSegment {
 }
 
 /**
- * Encodes resent alerts, with one entry for each pair of `endsAt` and `updatedAt`. Alerts that were resent together
+ * Encodes resent alerts, with one entry for each run of equal `endsAt` and `updatedAt`. Alerts that were resent together
  * usually have the same times.
  */
 function encodePatches(patches: readonly Patch<Alert>[], times: Dictionary<string>): readonly StoredPatch[] {
-  const byTimes = new Map<string, [endsAt: number, updatedAt: number, fingerprints: string]>()
+  const stored: [...StoredPatch][] = []
   for (const { key, fields } of patches) {
     const { endsAt, updatedAt } = fields
     if (endsAt === undefined || updatedAt === undefined) throw new TypeError('a patch of an alert needs both times')
-    const pair = `${endsAt.text} ${updatedAt.text}`
-    const stored = byTimes.get(pair)
-    if (stored === undefined) byTimes.set(pair, [times.indexOf(endsAt.text), times.indexOf(updatedAt.text), key])
-    else stored[2] += key
+    const end = times.indexOf(endsAt.text)
+    const update = times.indexOf(updatedAt.text)
+    const last = stored.at(-1)
+    if (last?.[0] === end && last[1] === update) last[2] += key
+    else stored.push([end, update, key])
   }
-  return [...byTimes.values()]
+  return stored
 }
 
 /**
@@ -138,13 +140,13 @@ class Dictionary<T> {
  */
 class SegmentDecoder {
   readonly segment: Segment<Alert> | undefined
-  readonly #stored: StoredSegment
+  readonly #names: readonly (readonly string[] | undefined)[]
   readonly #times: readonly (Timestamp | undefined)[]
   readonly #parser: LabelSetParser
   #previous: Alert | undefined
 
   constructor(stored: StoredSegment, parser: LabelSetParser) {
-    this.#stored = stored
+    this.#names = stored.n.map((names) => (areSortedNames(names) ? parser.internNames(names) : undefined))
     this.#parser = parser
     this.#times = stored.t.map(parseTimestamp)
     const rows = stored.v.map((alert) => this.#alert(alert))
@@ -169,11 +171,10 @@ class SegmentDecoder {
   }
 
   #labels(namesIndex: number, stored: readonly StoredText[], previous: LabelSet | undefined): LabelSet | undefined {
-    const names = this.#stored.n[namesIndex]
-    const values = stored.map((value, i) => (value === 0 ? valueIn(previous, names?.[i]) : value))
-    if (names?.length !== values.length || ![...names, ...values].every(isText)) return undefined
-    const labels = this.#parser.parse(Object.fromEntries(names.map((name, i) => [name, values[i]])), 'keep')
-    return labels && this.#parser.intern(labels)
+    const names = this.#names[namesIndex]
+    const values = stored.map((value, i) => (value === 0 ? previous?.values[i] : value))
+    if (names?.length !== values.length || !values.every(isText)) return undefined
+    return this.#parser.intern(LabelSet.fromSorted(names, values))
   }
 
   #patches([end, update, fingerprints]: StoredPatch): readonly (Patch<Alert> | undefined)[] {
@@ -185,8 +186,8 @@ class SegmentDecoder {
   }
 }
 
-function valueIn(labels: LabelSet | undefined, name: string | undefined): string | undefined {
-  return name !== undefined && labels?.has(name) ? labels.get(name) : undefined
+function areSortedNames(names: readonly string[]): boolean {
+  return names.every((name, i) => isText(name) && (i === 0 || compareUtf8(names[i - 1] as string, name) < 0))
 }
 
 function fingerprintsIn(joined: string): readonly Fingerprint[] {

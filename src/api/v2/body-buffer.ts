@@ -45,7 +45,9 @@ export class BodyBuffer {
 
   /** Returns the body. It is valid until `free` is called. */
   bytes(): Buffer {
-    return this.#whole?.subarray(0, this.#size) ?? Buffer.concat(this.#parts)
+    if (this.#whole !== undefined) return this.#whole.subarray(0, this.#size)
+    const [first, second] = this.#parts
+    return first !== undefined && second === undefined ? first : Buffer.concat(this.#parts)
   }
 
   /** Returns the memory of a large body to the system immediately, instead of waiting for the garbage collector. */

@@ -12,39 +12,46 @@ const separator = 0xff
 /** FNV's 64-bit prime is 2^40 + 0x1b3. This is its lower part. */
 const lowPrime = 0x1b3
 
-/**
- * Returns the fingerprint of label names and their values. Both arrays must be sorted by name. The function runs for
- * every received alert, so it has to be fast: it stores the 64-bit hash as four 16-bit numbers, because 32-bit numbers
- * do not fit V8's small integers, and BigInt takes ten times as long.
- */
+/** The hash that is being computed: its low and its high 32 bits. Every received alert is hashed, and a BigInt would take longer. */
+const hash = new Int32Array(2)
+
+/** Returns the fingerprint of label names and their values. Both arrays must be sorted by name. */
 export function fingerprintOf(names: readonly string[], values: readonly string[]): Fingerprint {
-  let h0 = 0x2325
-  let h1 = 0x8422
-  let h2 = 0x9ce4
-  let h3 = 0xcbf2
-  for (let i = 0; i < 2 * names.length; i++) {
-    let text = ((i & 1) === 0 ? names[i >> 1] : values[i >> 1]) as string
-    let isBytes = false
-    for (let at = 0; at <= text.length; at++) {
-      let byte = at === text.length ? separator : text.charCodeAt(at)
-      if (byte >= 0x80 && at < text.length && !isBytes) {
-        // All characters before `at` are ASCII, so `at` is also the offset in the UTF-8 bytes.
-        text = utf8Bytes(text)
-        isBytes = true
-        byte = text.charCodeAt(at)
-      }
-      const low = h0 ^ byte
-      const p0 = low * lowPrime
-      const p1 = h1 * lowPrime + (p0 >>> 16)
-      const p2 = h2 * lowPrime + (low << 8) + (p1 >>> 16)
-      const p3 = h3 * lowPrime + (h1 << 8) + (p2 >>> 16)
-      h0 = p0 & 0xffff
-      h1 = p1 & 0xffff
-      h2 = p2 & 0xffff
-      h3 = p3 & 0xffff
-    }
+  hash[0] = 0x84222325
+  hash[1] = 0xcbf29ce4
+  for (let i = 0; i < names.length; i++) {
+    addText(names[i] as string)
+    addText(values[i] as string)
   }
-  return hex(h3, h2, h1, h0)
+  return hex(hash[1] >>> 16, hash[1] & 0xffff, hash[0] >>> 16, hash[0] & 0xffff)
+}
+
+/** Adds the UTF-8 bytes of a text and the separator to the hash. Most texts are ASCII, whose characters are their bytes. */
+function addText(text: string): void {
+  if (!addCharacters(text, 0x7f)) addCharacters(utf8Bytes(text), 0xff)
+}
+
+/** Adds each character as a byte, and then the separator. If a character is above `max`, returns false and adds nothing. */
+function addCharacters(text: string, max: 0x7f | 0xff): boolean {
+  let low = hash[0] as number
+  let high = hash[1] as number
+  let allBits = 0
+  for (let at = 0, { length } = text; at < length; at++) {
+    const byte = text.charCodeAt(at)
+    allBits |= byte
+    high = highOfProduct(high, low ^ byte)
+    low = Math.imul(low ^ byte, lowPrime)
+  }
+  if (allBits > max) return false
+  hash[1] = highOfProduct(high, low ^ separator)
+  hash[0] = Math.imul(low ^ separator, lowPrime)
+  return true
+}
+
+/** Multiplies a 64-bit number by the prime, and returns the high 32 bits of the 64-bit result. */
+function highOfProduct(high: number, low: number): number {
+  const carry = (Math.imul(low >>> 16, lowPrime) + (Math.imul(low & 0xffff, lowPrime) >>> 16)) >>> 16
+  return (Math.imul(high, lowPrime) + (low << 8) + carry) | 0
 }
 
 /** Returns a string with one character for each UTF-8 byte of a text. */

@@ -96,6 +96,14 @@ export class LabelSetParser {
     return labels.withInternedValues((value, column) => (interners[column] as StringInterner).intern(value))
   }
 
+  /** Returns an equal list of names, which other label sets share. `names` must be sorted and unique. */
+  internNames(names: readonly string[]): readonly string[] {
+    if (names.length > maxCachedLabels) return names
+    const node = names.reduce((parent, name) => this.#childOf(parent, name), this.#root)
+    node.layout ??= layoutOf(names)
+    return node.layout.names
+  }
+
   #createInterners(names: readonly string[]): readonly StringInterner[] {
     const interners = names.map(() => new StringInterner(() => this.#countInternedValue()))
     this.#interners.set(names, interners)

@@ -49,6 +49,11 @@ export class LabelSet {
     return this.#names.length
   }
 
+  /** The number of characters in all names and values. */
+  get textLength(): number {
+    return this.#names.reduce((sum, name, i) => sum + name.length + (this.#values[i] as string).length, 0)
+  }
+
   /** The names in byte order. */
   get names(): readonly string[] {
     return this.#names
@@ -105,8 +110,7 @@ export class LabelSet {
    * labels has the same value in both sets. A missing label has the value ''.
    */
   valueKey(names: readonly string[]): string {
-    const [only = '', ...others] = names
-    if (others.length === 0) return this.get(only)
+    if (names.length <= 1) return this.get(names[0] ?? '')
     let key = ''
     for (const name of names) {
       const value = this.get(name)

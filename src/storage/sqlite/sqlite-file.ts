@@ -37,6 +37,8 @@ export interface SqliteFileOptions {
 interface Connection {
   readonly database: Database.Database
   readonly inode: number
+  /** Writes changes in one transaction. */
+  readonly commit: (changes: readonly Change[]) => void
   /** Whether each commit waits for the disk. Only used if the file is one whose commits do so at first. */
   waitsForDisk: boolean
   /** The file descriptor with which `sync` writes the write-ahead log to the disk. */
@@ -62,7 +64,6 @@ export class SqliteFile {
   readonly path: string
   readonly #options: SqliteFileOptions
   readonly #tables = new Set<string>()
-  readonly #statements = new Map<string, Database.Statement<unknown[]>>()
   #connection: Connection | undefined
   #problem: StorageError | undefined
   #isClosed = false
@@ -202,9 +203,7 @@ export class SqliteFile {
       database.pragma(`synchronous = ${waitsForDisk ? 'FULL' : 'NORMAL'}`)
       connection.waitsForDisk = waitsForDisk
     }
-    database.transaction(() => {
-      for (const change of changes) this.#apply(database, change)
-    })()
+    connection.commit(changes)
   }
 
   /** Returns the connection. Opens a new one if there is none, or if the file was moved or replaced. */
@@ -223,11 +222,10 @@ export class SqliteFile {
       for (const name of this.#tables) this.#prepareTable(database, name)
     }
     const database = openDatabase({ ...this.#options, lockTimeout, prepare })
-    return { database, inode: inodeOf(this.path), waitsForDisk: true }
+    return { database, inode: inodeOf(this.path), commit: prepareCommit(database), waitsForDisk: true }
   }
 
   #disconnect(): void {
-    this.#statements.clear()
     this.#connection?.database.close()
     if (this.#connection?.log !== undefined) closeSync(this.#connection.log)
     this.#connection = undefined
@@ -264,25 +262,28 @@ export class SqliteFile {
     recovery.restored(name)
   }
 
-  #apply(database: Database.Database, { table, key, row }: Change): void {
-    if (row === undefined) this.#statement(database, `DELETE FROM ${table} WHERE key = ?`).run(key)
-    else this.#statement(database, upsertInto(table)).run(...columnsOf(table, row))
-  }
-
-  #statement(database: Database.Database, sql: string): Database.Statement<unknown[]> {
-    const known = this.#statements.get(sql)
-    if (known !== undefined) return known
-    const prepared = database.prepare<unknown[]>(sql)
-    this.#statements.set(sql, prepared)
-    return prepared
-  }
-
   #fail(thrown: unknown, tables: readonly string[]): StorageError {
     const error = storageErrorOf(thrown, this.path)
     this.#problem = error
     this.#options.bus.emit({ type: 'storage failed', file: this.path, tables, error: error.message })
     return error
   }
+}
+
+/** Returns a function that writes changes in one transaction. It prepares the statements of each table once. */
+function prepareCommit(database: Database.Database): Connection['commit'] {
+  const byTable = new Map<string, Readonly<Record<'upsert' | 'remove', Database.Statement<unknown[]>>>>()
+  return database.transaction((changes: readonly Change[]) => {
+    for (const { table, key, row } of changes) {
+      const statements = byTable.get(table) ?? {
+        upsert: database.prepare(upsertInto(table)),
+        remove: database.prepare(`DELETE FROM ${table} WHERE key = ?`),
+      }
+      byTable.set(table, statements)
+      if (row === undefined) statements.remove.run(key)
+      else statements.upsert.run(...columnsOf(table, row))
+    }
+  })
 }
 
 /**

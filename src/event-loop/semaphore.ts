@@ -41,6 +41,8 @@ export class Semaphore {
     if (next !== undefined) {
       this.#first = next.next
       if (this.#first === undefined) this.#last = undefined
+      // Otherwise, one waiter in the old generation of the heap would keep all later ones alive until the next full collection.
+      next.next = undefined
       next.admit()
       return
     }

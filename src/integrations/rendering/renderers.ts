@@ -50,8 +50,7 @@ export function budgetFor(alerts: readonly Alert[]): Budget {
 export function sizeOfAlerts(alerts: readonly Alert[], enough: number = Number.POSITIVE_INFINITY): number {
   let size = 0
   for (const { labels, annotations } of alerts) {
-    for (const { names, values } of [labels, annotations])
-      for (const texts of [names, values]) for (const text of texts) size += text.length
+    size += labels.textLength + annotations.textLength
     if (size > enough) break
   }
   return size

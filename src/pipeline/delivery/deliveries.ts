@@ -56,7 +56,8 @@ export type GroupHandle = object
  */
 export class Deliveries {
   readonly #options: DeliveriesOptions
-  readonly #loops = new Map<GroupHandle, readonly DeliveryLoop[]>()
+  /** The lists are changed in place, so that the garbage collector frees ended loops early: see docs/HAZARDS.md. */
+  readonly #loops = new Map<GroupHandle, DeliveryLoop[]>()
   /** The integrations of the current configuration, by receiver. */
   #senders: ReadonlyMap<string, readonly Sender[]> = new Map()
   /** Integrations of earlier configurations that still have attempts under way. */
@@ -215,14 +216,15 @@ export class Deliveries {
       hold,
       isAcknowledged,
     })
-    this.#loops.set(group, [...loops, loop])
+    loops.push(loop)
+    this.#loops.set(group, loops)
     return loop
   }
 
   #forget(group: GroupHandle, loop: DeliveryLoop): void {
-    const others = (this.#loops.get(group) ?? []).filter((other) => other !== loop)
-    if (others.length === 0) this.#loops.delete(group)
-    else this.#loops.set(group, others)
+    const loops = this.#loops.get(group) ?? []
+    if (loops.includes(loop)) loops.splice(loops.indexOf(loop), 1)
+    if (loops.length === 0) this.#loops.delete(group)
   }
 
   #findSender(integration: IntegrationRef): Sender | undefined {

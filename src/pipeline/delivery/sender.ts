@@ -45,8 +45,8 @@ export class Sender {
   readonly #clock: Clock
   readonly #bus: EventBus
   readonly #permits: Semaphore
-  /** The attempts under way. */
-  readonly #underWay = new Map<AbortController, Promise<AttemptResult>>()
+  /** The attempts under way. A Map would keep ended attempts in memory for longer: see docs/HAZARDS.md. */
+  readonly #underWay: { readonly abort: AbortController; readonly result: Promise<AttemptResult> }[] = []
   #isClosing = false
 
   constructor({ integration, ref, clock, bus }: SenderOptions) {
@@ -86,10 +86,10 @@ export class Sender {
   async attempt(delivery: Delivery, attempt: number): Promise<AttemptResult> {
     const startedAt = this.#clock.now()
     const abort = new AbortController()
-    const sending = this.#send(delivery, abort)
-    this.#underWay.set(abort, sending)
-    const result = await sending
-    this.#underWay.delete(abort)
+    const sending = { abort, result: this.#send(delivery, abort) }
+    this.#underWay.push(sending)
+    const result = await sending.result
+    this.#underWay.splice(this.#underWay.indexOf(sending), 1)
     this.#emitAttempted({ delivery, result, attempt, startedAt })
     return result
   }
@@ -97,13 +97,13 @@ export class Sender {
   /** Allows no new attempts. Resolves when the attempts under way are finished and the integration is closed. */
   async drain(): Promise<void> {
     this.#isClosing = true
-    await Promise.all(this.#underWay.values())
+    await Promise.all(this.#underWay.map(({ result }) => result))
     await this.#integration.close()
   }
 
   /** Like `drain`, but aborts the attempts under way. They fail with the reason `contextCanceled`. */
   close(): Promise<void> {
-    for (const abort of this.#underWay.keys()) abort.abort(new DOMException('the pipeline was closed', 'AbortError'))
+    for (const { abort } of this.#underWay) abort.abort(new DOMException('the pipeline was closed', 'AbortError'))
     return this.drain()
   }
 
@@ -132,7 +132,7 @@ export class Sender {
       hasPermit = false
     }
     let timer = this.#clock.at(startedAt + slowAfter, () => {
-      if (this.#underWay.size < maxUnderWay) releasePermit()
+      if (this.#underWay.length < maxUnderWay) releasePermit()
       // If the integration has a timeout, it ends the attempt itself.
       if (this.#integration.timeout !== undefined) return
       timer = this.#clock.at(startedAt + timeLimit(notification, startedAt), () =>

@@ -79,7 +79,14 @@ test('one key acknowledges an alert once the name is known, and others see it', 
   expect(await accessibilityFaults(page)).toEqual([])
   expect(await accessibilityFaults(phone.page)).toEqual([])
 
+  await using wall = await fixture.open('/wall')
+  await wall.page.getByText('DiskFull').waitFor()
+  expect(await wall.page.getByText('✓ Ada').count()).toBe(0)
+  await page.getByRole('button', { name: 'Acknowledge', exact: true }).click()
+  await wall.page.getByText('✓ Ada').waitFor()
+  expect(await accessibilityFaults(wall.page)).toEqual([])
+
   await page.getByRole('button', { name: 'Remove acknowledgement' }).click()
-  await badges.nth(1).waitFor({ state: 'detached' })
+  await wall.page.getByText('✓ Ada').waitFor({ state: 'detached' })
   expect(opened.complaints).toEqual([])
 })

@@ -137,6 +137,14 @@ describe.each([alone, ...clusters])('cluster: $name', ({ openSite }) => {
     }
   })
 
+  it('passes on a record that has reached only one member', async () => {
+    const site = openSite()
+    const members = await openAll(site)
+    await members[0].records.merge(Buffer.from('{"key":"key","version":1,"text":"record"}\n'))
+    await site.clock.advance(minute + patience)
+    for (const { records } of members) expect(records.texts).toEqual(['key: record'])
+  })
+
   it('keeps records apart from alerts with the same key', async () => {
     const site = openSite()
     const members = await openAll(site)

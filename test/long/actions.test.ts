@@ -40,7 +40,7 @@ test.each(['peers', 'an engine'])('they survive kill -9, and are shared through 
   await output(killed, 'dead-letter').toMatch(/a\/webhook\[0\] +Lost .*403/)
   // From now on, only the dead letter remembers the notification.
   await killed.post('/api/v2/alerts', [{ labels: { alertname: 'Lost' }, endsAt: new Date().toISOString() }])
-  expect(await run(killed, 'ack Disk --author=ada -c cleaning -d 2h')).toMatchObject({ code: 0, stderr: '' })
+  expect(await run(killed, 'ack --author=ada Disk -c cleaning -d 2h')).toMatchObject({ code: 0, stderr: '' })
   killed.process.signal('SIGKILL')
   await killed.process.exited
 

@@ -7,6 +7,7 @@ import { useNow } from '../../components/time/times.tsx'
 import { summaryOf } from '../../filter/labels.ts'
 import { formatNumber } from '../../i18n/formats.ts'
 import { severityNames } from '../../i18n/terms.ts'
+import { useAcknowledgements } from '../alerts/acknowledge/use-acknowledgements.ts'
 import { type DisplayGroup, titleLabels } from '../alerts/view-model/grouping.ts'
 import { lineLabels } from '../alerts/view-model/line-labels.ts'
 import classes from './wall-line.module.css'
@@ -17,18 +18,29 @@ const newFor: Duration = 5 * minute
 export function WallLine({ group }: { readonly group: DisplayGroup }) {
   const { entries, worst, title } = group
   const now = useNow()
+  const acknowledgements = useAcknowledgements()
   const [first] = entries
   if (first === undefined) return null
   const count = entries.length + group.more
   const names = entries.length === 1 ? lineLabels(first.alert.labels, group).map(({ value }) => value) : []
   const newest = Math.max(...entries.map(({ startsAt }) => startsAt))
+  const people = [...new Set(entries.map(({ alert }) => acknowledgements?.get(alert.fingerprint)?.createdBy))]
+  const isAcknowledged = group.more === 0 && !people.includes(undefined)
+  const createdBy = people.join(', ')
   return (
     <li className={classes.line} data-severity={worst} title={severityNames[worst]}>
       <span className={classes.title}>
         {count > 1 && <span className="figures">{formatNumber(count)} × </span>}
         <bdi>{titleText(title)}</bdi> <span className={classes.names}>{names.join(' ')}</span>
       </span>
-      <span className={classes.summary}>{summaryOf(first.alert.annotations)}</span>
+      <span className={classes.summary}>
+        {isAcknowledged && (
+          <span className={classes.acknowledged} title={t`acknowledged by ${createdBy}`}>
+            ✓ {createdBy}{' '}
+          </span>
+        )}
+        {summaryOf(first.alert.annotations)}
+      </span>
       {now - newest < newFor ? <strong className={classes.new}>{t`new`}</strong> : <span />}
       <span className={classes.age}>{formatAgeInWords(now - newest)}</span>
     </li>

@@ -424,7 +424,9 @@ const failing: readonly Row[] = [
     { ...to(), receivers: [webhook('a', {}, { path: '/other' })] },
     { '0s': [down({ answers: 400 }, '/other'), fire('A')] },
     '1m',
-    { A: `a ${sent}. webhook[1] of a could not be notified: unexpected status code 400. The next attempt is at 5m30s` },
+    {
+      A: `a ${sent}. webhook[1] of a could not be notified: unexpected status code 400. The next attempt is at 5m30s. What webhook[1] of a refused is kept as the dead letter 964113841dec3c49`,
+    },
   ],
   [
     'a refusal, and a reload that repairs the receiver',
@@ -445,7 +447,9 @@ const failing: readonly Row[] = [
     to(),
     { '0s': [down({ answers: 400 }), fire('A')] },
     '1m',
-    { A: 'a could not be notified: unexpected status code 400. The next attempt is at 5m30s' },
+    {
+      A: 'a could not be notified: unexpected status code 400. The next attempt is at 5m30s. What a refused is kept as the dead letter 9824c024cd128a21',
+    },
   ],
   [
     'a closed connection',
@@ -473,7 +477,9 @@ const failing: readonly Row[] = [
     to(team('db', { continue: true }), { receiver: 'all' }),
     { '0s': [down({ answers: 400 }, '/db'), fire('A db')] },
     '1m',
-    { 'A db': `db could not be notified: unexpected status code 400. The next attempt is at 5m30s. all ${sent}` },
+    {
+      'A db': `db could not be notified: unexpected status code 400. The next attempt is at 5m30s. all ${sent}. What db refused is kept as the dead letter bcbd901be9fafd14`,
+    },
   ],
   [
     'a receiver that is down, and a silence',

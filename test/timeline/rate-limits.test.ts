@@ -124,6 +124,25 @@ test.each<[string, Timeline, ...string[]]>([
     first,
     digest('15m', 'B'),
   ],
+  [
+    'a late digest does not resolve an alert that fires again',
+    holding()
+      .at('3m', post(resolved('B')))
+      .at('9m', receiver('/a', { answers: 403 }))
+      .at('11m', receiver('/a', { answers: 200 }), post(lasting('B'))),
+    first,
+    '11m30s /a first notification: B',
+    digest('15m', 'B'),
+  ],
+  [
+    'nor does the digest of a limit that was removed',
+    holding()
+      .at('3m', post(resolved('B')))
+      .at('5m', reload(config({ route })), post(lasting('B'))),
+    first,
+    '5m30s /a first notification: B',
+    digest('10m', 'B'),
+  ],
   ['being held is no reason for a fallback', holding(configOf({ fallback: 'b' })), first, digest('10m', 'B')],
   [
     'a digest that fails goes to the fallback',

@@ -5,6 +5,7 @@ import { hash } from 'node:crypto'
 import type { Clock } from '../../event-loop/clock.ts'
 import type { IntegrationRef } from '../../events/event.ts'
 import type { EventBus } from '../../events/event-bus.ts'
+import type { Alert } from '../../model/alert.ts'
 import type { DeliveryPolicy, DeliveryState, RateLimit } from '../../model/delivery-policy.ts'
 import type { DeliveryData, Notification } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
@@ -19,7 +20,7 @@ export interface RateLimitsOptions {
   readonly clock: Clock
   readonly bus: EventBus
   readonly records: RecordStore
-  readonly outbox: Pick<Outbox, 'add' | 'has' | 'notices'>
+  readonly outbox: Pick<Outbox, 'add' | 'digestsOf'>
 }
 
 /** A notification that counts towards the limit of a window. The group key of a window's digest identifies the window. */
@@ -53,22 +54,15 @@ export class RateLimits {
     integration: IntegrationRef,
   ): Promise<DeliveryData> | undefined {
     const { alerts, reason, lastNotified } = update
+    if (alerts.length === 0 || notification.digestOf !== undefined) return undefined
+    this.#updateDigests(integration, alerts)
     const limit = this.#limits.get(integration.receiver)
-    if (limit === undefined || alerts.length === 0 || notification.digestOf !== undefined) return undefined
+    if (limit === undefined) return undefined
     const { clock, bus, outbox } = this.#options
     const envelope = digestEnvelope(integration, (Math.floor(clock.now() / limit.per) + 1) * limit.per)
     // A pager closes an incident only for a notification with the key of the group that has opened it.
-    if (
-      (hasOwnMessage(update) && reason === 'all alerts resolved') ||
-      this.#admit(`${notification.groupKey} ${lastNotified}`, envelope, limit)
-    ) {
-      // The digest arrives later, so it must not have older versions of these alerts.
-      void outbox.add(
-        envelope,
-        alerts.filter((alert) => outbox.has({ envelope, alert })),
-      )
-      return undefined
-    }
+    if (hasOwnMessage(update) && reason === 'all alerts resolved') return undefined
+    if (this.#admit(`${notification.groupKey} ${lastNotified}`, envelope, limit)) return undefined
     bus.emit({
       type: 'notification held',
       integration,
@@ -82,11 +76,24 @@ export class RateLimits {
 
   /** Returns what waits for the digests of a receiver. If it has several, the number is that of the largest one. */
   digestOf(receiver: string): DeliveryState['digest'] {
-    const digests = [...this.#options.outbox.notices].filter(({ envelope }) => envelope.digestOf?.receiver === receiver)
+    const digests = [...this.#options.outbox.digestsOf(receiver)]
     if (digests.length === 0) return undefined
     return {
       alerts: Math.max(...digests.map(({ alerts }) => alerts.size)),
       dueAt: Math.min(...digests.map(({ envelope }) => envelope.dueAt)),
+    }
+  }
+
+  /** A digest that arrives after a notification must not contradict it. It may be from an earlier window, or from a limit that is gone. */
+  #updateDigests({ receiver, name, index }: IntegrationRef, alerts: readonly Alert[]): void {
+    const { outbox } = this.#options
+    for (const { envelope, alerts: held } of outbox.digestsOf(receiver)) {
+      if (envelope.digestOf?.name !== name || envelope.digestOf.index !== index) continue
+      const changed = alerts.filter(({ labels, endsAt }) => {
+        const earlier = held.get(labels.fingerprint)
+        return earlier !== undefined && earlier.endsAt.at !== endsAt.at
+      })
+      void outbox.add(envelope, changed)
     }
   }
 

@@ -52,6 +52,8 @@ export class Outbox {
   readonly #entries: RecordCollection<OutboxEntry>
   /** The entries by their group keys. */
   readonly #notices = new Map<string, ScheduledNotice>()
+  /** Those notices that are digests, by their receivers. */
+  readonly #digests = new Map<string, Set<QueuedNotice>>()
   /** Undefined before `start` and after `stop`. */
   #receivers: ReadonlySet<string> | undefined
 
@@ -65,8 +67,9 @@ export class Outbox {
     })
   }
 
-  get notices(): Iterable<QueuedNotice> {
-    return this.#notices.values()
+  /** Returns the digests of a receiver that are not delivered yet. */
+  digestsOf(receiver: string): Iterable<QueuedNotice> {
+    return this.#digests.get(receiver) ?? []
   }
 
   /** Begins to deliver to these receivers. A reload calls this again: it may have repaired a receiver, so what is due is retried at once. */
@@ -100,16 +103,13 @@ export class Outbox {
     )
   }
 
-  /** Whether a notice contains any version of an alert. */
-  has(entry: OutboxEntry): boolean {
-    return this.#entries.get(keyOf(entry)) !== undefined
-  }
-
   #added({ envelope, alert }: OutboxEntry): void {
     let notice = this.#notices.get(envelope.groupKey)
     if (notice === undefined) {
       notice = { envelope, alerts: new Map(), flushes: 0 }
       this.#notices.set(envelope.groupKey, notice)
+      if (envelope.digestOf !== undefined)
+        this.#digests.set(envelope.receiver, (this.#digests.get(envelope.receiver) ?? new Set()).add(notice))
       this.#schedule(notice, envelope.dueAt)
     }
     notice.alerts.set(alert.labels.fingerprint, alert)
@@ -120,6 +120,8 @@ export class Outbox {
     notice?.alerts.delete(alert.labels.fingerprint)
     if (notice?.alerts.size !== 0) return
     this.#notices.delete(envelope.groupKey)
+    const digests = this.#digests.get(envelope.receiver)
+    if (digests?.delete(notice) && digests.size === 0) this.#digests.delete(envelope.receiver)
     this.#release(notice)
   }
 

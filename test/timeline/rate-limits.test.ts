@@ -180,3 +180,11 @@ test('a digest has the common labels of its alerts', async () => {
     .play()
   expect(requests[1]?.payload.commonLabels).toEqual({ team: 'db' })
 })
+
+test('notices with the same labels are all in the digest', async () => {
+  const requests = await exhausted(`${configOf()}silence_events: [{ receiver: a }]`)
+    .at('1m', silence('one', 'team=~"db.+"'), silence('other', 'team=~"web.+"'))
+    .play()
+  const notices = requests[1]?.payload.alerts.slice(1)
+  expect(notices?.map(({ annotations }) => annotations.matchers).sort()).toEqual(['{team=~"db.+"}', '{team=~"web.+"}'])
+})

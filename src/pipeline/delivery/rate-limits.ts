@@ -7,6 +7,7 @@ import type { IntegrationRef } from '../../events/event.ts'
 import type { EventBus } from '../../events/event-bus.ts'
 import type { Alert } from '../../model/alert.ts'
 import type { DeliveryPolicy, DeliveryState, RateLimit } from '../../model/delivery-policy.ts'
+import { LabelSet } from '../../model/labels/label-set.ts'
 import type { DeliveryData, Notification } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { RecordCollection } from '../../records/record-collection.ts'
@@ -71,7 +72,8 @@ export class RateLimits {
       reason,
       until: envelope.dueAt,
     })
-    return outbox.add(envelope, alerts).then(() => withDigest(update, envelope.dueAt))
+    const held = notification.isNotice ? alerts.map((alert) => withNoticeLabel(alert, notification)) : alerts
+    return outbox.add(envelope, held).then(() => withDigest(update, envelope.dueAt))
   }
 
   /** Returns what waits for the digests of a receiver. If it has several, the number is that of the largest one. */
@@ -116,6 +118,12 @@ export class RateLimits {
     for (const [key, { end }] of this.#windows) if (end <= now) this.#windows.delete(key)
     this.#windows.set(groupKey, { end: dueAt, count: 1 })
   }
+}
+
+/** Different notices may have the same labels, and would then replace each other in a digest. */
+function withNoticeLabel(alert: Alert, { groupKey }: Notification): Alert {
+  const id = hash('sha256', groupKey).slice(0, 16)
+  return { ...alert, labels: LabelSet.fromEntries([...alert.labels, ['tocsin_notice', id]]) }
 }
 
 function decodeCounted(json: unknown): CountedNotification | undefined {

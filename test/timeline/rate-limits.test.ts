@@ -166,6 +166,18 @@ test('no alert of a storm is lost', async () => {
   })
 })
 
+test('a large digest is split, and has each alert once, in its last state', async () => {
+  const storm = Array.from({ length: 2100 }, (_, index) => lasting('Down', { instance: `${index}` }))
+  const requests = await exhausted()
+    .at('1m', post(...storm))
+    .at('2m', crash(), post(...storm.map(({ labels }) => resolved({ labels }))))
+    .play()
+  const messages = requests.slice(1).map(({ payload }) => payload.alerts.slice(1))
+  expect(messages.map(({ length }) => length).sort()).toEqual([100, 1000, 1000])
+  const ended = messages.flat().filter(({ status }) => status === 'resolved')
+  expect(new Set(ended.map(({ labels }) => labels.instance)).size).toBe(2100)
+})
+
 test('the explanation and the history name the digest', async () => {
   const { summary, history } = await holding().until('2m').explains('labels=alertname="B"')
   expect(summary).toContain(

@@ -76,13 +76,15 @@ export class RateLimits {
     return outbox.add(envelope, held).then(() => withDigest(update, envelope.dueAt))
   }
 
-  /** Returns what waits for the digests of a receiver. If it has several, the number is that of the largest one. */
+  /** Returns what waits for the digests of a receiver. The number is that of the integration with the most alerts. */
   digestOf(receiver: string): DeliveryState['digest'] {
     const digests = [...this.#options.outbox.digestsOf(receiver)]
     if (digests.length === 0) return undefined
+    const byIntegration = Map.groupBy(digests, ({ envelope: { digestOf } }) => `${digestOf?.name}[${digestOf?.index}]`)
+    const counts = Array.from(byIntegration.values(), (own) => own.reduce((sum, { alerts }) => sum + alerts.size, 0))
     return {
-      alerts: Math.max(...digests.map(({ alerts }) => alerts.size)),
-      dueAt: Math.min(...digests.map(({ envelope }) => envelope.dueAt)),
+      alerts: Math.max(...counts),
+      dueAt: digests.reduce((first, { envelope }) => Math.min(first, envelope.dueAt), Number.POSITIVE_INFINITY),
     }
   }
 

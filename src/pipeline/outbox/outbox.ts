@@ -22,6 +22,9 @@ import {
 /** How many records are changed before the outbox waits for the disk, which lets the event loop serve others. */
 const batchSize = 200
 
+/** A digest with more alerts is split into several notices, because each one is sorted and compared in one turn of the event loop. */
+const maxAlerts = 1000
+
 export interface OutboxOptions {
   readonly clock: Clock
   readonly bus: EventBus
@@ -98,9 +101,20 @@ export class Outbox {
   /** Adds alerts to a notice, or replaces their earlier versions. Resolves when they are on disk, or the write has failed. */
   add(envelope: Envelope, alerts: readonly Alert[]): Promise<void> {
     const expiresAt = envelope.dueAt + this.#options.retention
-    return inBatches(alerts, (alert) =>
-      this.#entries.set(keyOf({ envelope, alert }), { envelope, alert }, { expiresAt }),
-    )
+    return inBatches(alerts, (alert) => {
+      const entry = { envelope: this.#findRoom(envelope, alert), alert }
+      return this.#entries.set(keyOf(entry), entry, { expiresAt })
+    })
+  }
+
+  /** Returns the envelope of the first notice of a digest that has the alert already, or is not full. */
+  #findRoom(envelope: Envelope, { labels }: Alert): Envelope {
+    for (let number = 1; ; number++) {
+      const groupKey = number === 1 ? envelope.groupKey : `${envelope.groupKey}:${number}`
+      const notice = this.#notices.get(groupKey)
+      if (notice === undefined) return { ...envelope, groupKey }
+      if (notice.alerts.size < maxAlerts || notice.alerts.has(labels.fingerprint)) return notice.envelope
+    }
   }
 
   #added({ envelope, alert }: OutboxEntry): void {

@@ -132,7 +132,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   const storage = opened.use(
     await ports.openStorage({ directory: options.storagePath, sync: options.storageSync, bus, clock }),
   )
-  const records = new RecordStore({ clock, storage })
+  const records = opened.use(new RecordStore({ clock, storage }))
   const { matcherMode } = options.features
   // Clients can send regular expressions that take long to match. Separate worker threads match them, so that they do not
   // delay notifications.

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { replicate } from '../../test/support/cluster/replicate-records.ts'
 import { ManualClock } from '../../test/support/manual-clock.ts'
 import { faultyStorage } from '../../test/support/storage/faulty-storage.ts'
-import { day, hour } from '../model/time/instant.ts'
+import { day, hour, second } from '../model/time/instant.ts'
 import { memoryStorage } from '../storage/memory-storage.ts'
 import { RecordStore } from './record-store.ts'
 
@@ -28,13 +28,14 @@ describe('RecordStore', () => {
     expect([a.notes.isEmpty, open(a).store.rows.size]).toEqual([true, 0])
   })
 
-  it('reports a full disk, and writes the change later', async () => {
+  it.each(['within a second', 'at the shutdown'])('reports a full disk, and writes the change %s', async (when) => {
     const { storage, disk } = faultyStorage()
     const a = open({ storage })
     disk.isFull = true
     expect(await a.notes.set('x', 'text')).toMatchObject({ code: 'full' })
+    await a.clock.advance(5 * second)
     disk.isFull = false
-    await a.store.gc()
+    await (when === 'at the shutdown' ? a.store[Symbol.asyncDispose]() : a.clock.advance(second))
     expect(open(a).notes.get('x')).toBe('text')
   })
 

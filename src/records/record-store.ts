@@ -1,20 +1,29 @@
 // Persists the small objects that Alertmanager does not have, and that the Tocsins of a cluster share. Of two versions of a record, the later one
 // wins. The store also keeps and passes on the rows of collections that this instance has not opened.
 
-import type { Clock } from '../event-loop/clock.ts'
+import type { Clock, Timer } from '../event-loop/clock.ts'
+import { type Duration, second } from '../model/time/instant.ts'
 import type { Storage, Table } from '../storage/storage.ts'
 import { StorageError } from '../storage/storage-error.ts'
 import { RecordCollection, type RecordContent, type RecordFormat, type RecordWrite } from './record-collection.ts'
 import { nextRow, parseRow, type RecordRow, versionOf } from './record-row.ts'
 
+/** The time after which failed writes are retried. It is short, because the notification log relies on the outbox being on disk. */
+const retryInterval: Duration = second
+
+/** As many rows as one commit writes. */
+const batchSize = 500
+
 /** All collections of records, in one table. */
-export class RecordStore {
+export class RecordStore implements AsyncDisposable {
   readonly #clock: Clock
   readonly #table: Table<RecordRow>
   readonly #rows = new Map<string, RecordRow>()
   readonly #collections = new Map<string, Pick<RecordCollection<unknown>, 'apply'>>()
-  /** The keys of rows whose write has failed. */
+  /** The keys of rows whose write has failed, or that still have to be removed from the disk. */
   readonly #unwritten = new Set<string>()
+  #retry: Timer | undefined
+  #isClosed = false
   #listener: (keys: readonly string[]) => void = () => undefined
 
   /** Loads the rows from the storage. */
@@ -63,11 +72,32 @@ export class RecordStore {
   /** Removes what has expired, and repeats the writes that have failed. */
   async gc(): Promise<void> {
     const now = this.#clock.now()
-    const ended = [...this.#rows.values()].filter(({ validUntil }) => validUntil <= now)
-    for (const row of ended) this.#apply(row, false)
-    const expired = ended.filter(({ expiresAt }) => expiresAt <= now).map(({ key }) => key)
-    for (const key of expired) this.#rows.delete(key)
-    await this.#persist([...expired, ...this.#unwritten])
+    for (const row of this.#rows.values()) {
+      if (row.validUntil > now) continue
+      if (row.json !== '') this.#apply(row, false)
+      if (row.expiresAt > now) continue
+      this.#rows.delete(row.key)
+      this.#unwritten.add(row.key)
+    }
+    await this.#catchUp()
+  }
+
+  /** Repeats the writes that have failed for the last time. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#isClosed = true
+    await this.#catchUp()
+  }
+
+  /** Writes one batch at a time, until all rows are on disk or a write fails. */
+  async #catchUp(): Promise<void> {
+    this.#retry?.cancel()
+    this.#retry = undefined
+    while (this.#unwritten.size > 0) {
+      const batch: string[] = []
+      for (const key of this.#unwritten) if (batch.push(key) === batchSize) break
+      const error = await this.#persist(batch)
+      if (error !== undefined) return
+    }
   }
 
   #write(key: string, content: RecordContent): RecordWrite {
@@ -107,6 +137,7 @@ export class RecordStore {
     } catch (error) {
       if (!(error instanceof StorageError)) throw error
       for (const key of keys) this.#unwritten.add(key)
+      if (!this.#isClosed) this.#retry ??= this.#clock.at(this.#clock.now() + retryInterval, () => void this.#catchUp())
       return error
     }
   }

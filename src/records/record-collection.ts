@@ -1,7 +1,7 @@
 // The records of one kind, decoded. `RecordStore.collection` creates a collection, and persists and shares its changes.
 
 import type { Clock } from '../event-loop/clock.ts'
-import type { Instant } from '../model/time/instant.ts'
+import type { Duration, Instant } from '../model/time/instant.ts'
 import type { StorageError } from '../storage/storage-error.ts'
 import type { RecordRow } from './record-row.ts'
 
@@ -11,6 +11,8 @@ const never: Instant = Date.UTC(9999, 0)
 export interface RecordFormat<T> {
   /** Must not contain a slash. */
   readonly name: string
+  /** How long a deletion is remembered at most, if the default of `nextRow` would take too much memory. */
+  readonly tombstoneAge?: Duration
   /** Parses the output of `encode`, from the disk or from another member. If it throws or returns undefined, the record counts as absent. */
   decode(json: unknown): T | undefined
   /** Returns a value that JSON can represent. By default, this is the record itself. */

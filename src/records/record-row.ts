@@ -16,15 +16,21 @@ export interface RecordRow extends Row {
   readonly validUntil: Instant
 }
 
+interface Circumstances {
+  readonly previous: RecordRow | undefined
+  readonly now: Instant
+  readonly tombstoneAge?: Duration | undefined
+}
+
 /** Returns the row that replaces `previous`. It is newer even if the clock that dated `previous` is ahead. */
 export function nextRow(
   content: Pick<RecordRow, 'key' | 'json' | 'validUntil'>,
-  { previous, now }: { readonly previous: RecordRow | undefined; readonly now: Instant },
+  { previous, now, tombstoneAge = maxTombstoneAge }: Circumstances,
 ): RecordRow {
   return {
     ...content,
     updatedAt: Math.max(Math.floor(now), (previous?.updatedAt ?? 0) + 1),
-    expiresAt: Math.max(content.validUntil, Math.min(previous?.expiresAt ?? 0, now + maxTombstoneAge)),
+    expiresAt: Math.max(content.validUntil, Math.min(previous?.expiresAt ?? 0, now + tombstoneAge)),
   }
 }
 

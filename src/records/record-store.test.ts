@@ -70,6 +70,15 @@ describe('RecordStore', () => {
     expect(a.notes.values()).toEqual([])
   })
 
+  it('forgets a deletion after the time that its collection has chosen', async () => {
+    const { store, clock } = open()
+    const numbers = store.collection({ name: 'numbers', decode: Number, tombstoneAge: hour })
+    await Promise.all([numbers.set('kept', 1), numbers.set('deleted', 2), numbers.delete('deleted')])
+    await clock.advance(hour)
+    await store.gc()
+    expect([...store.rows.keys()]).toEqual(['numbers/kept'])
+  })
+
   it('passes on the records of a collection that it does not know', async () => {
     const [a, b, c] = [open(), open(), open()]
     await a.store.collection({ name: 'newer', decode: Number }).set('x', 1)

@@ -49,7 +49,8 @@ export class RecordStore implements AsyncDisposable {
   collection<T>(format: RecordFormat<T>): RecordCollection<T> {
     if (this.#collections.has(format.name)) throw new Error(`the collection ${format.name} is open already`)
     const prefix = `${format.name}/`
-    const write = (key: string, content: RecordContent): RecordWrite => this.#write(prefix + key, content)
+    const write = (key: string, content: RecordContent): RecordWrite =>
+      this.#write(prefix + key, content, format.tombstoneAge)
     const collection = new RecordCollection({ clock: this.#clock, format, write })
     this.#collections.set(format.name, collection)
     for (const row of this.#rows.values()) if (row.key.startsWith(prefix)) this.#apply(row, false)
@@ -100,8 +101,9 @@ export class RecordStore implements AsyncDisposable {
     }
   }
 
-  #write(key: string, content: RecordContent): RecordWrite {
-    this.#apply(nextRow({ key, ...content }, { previous: this.#rows.get(key), now: this.#clock.now() }), false)
+  #write(key: string, content: RecordContent, tombstoneAge: Duration | undefined): RecordWrite {
+    const previous = this.#rows.get(key)
+    this.#apply(nextRow({ key, ...content }, { previous, now: this.#clock.now(), tombstoneAge }), false)
     this.#listener([key])
     return this.#persist([key])
   }

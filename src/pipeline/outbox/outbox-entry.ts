@@ -6,7 +6,7 @@ import { type Alert, compareAlerts, isResolvedAt } from '../../model/alert.ts'
 import { alertNameLabel, LabelSet } from '../../model/labels/label-set.ts'
 import { digestName, type Notice } from '../../model/notice.ts'
 import type { Notification } from '../../model/notification.ts'
-import { type Duration, type Instant, minute, zeroTimestamp } from '../../model/time/instant.ts'
+import { type Duration, hour, type Instant, minute, zeroTimestamp } from '../../model/time/instant.ts'
 import { parseTimestamp, timestampOf } from '../../model/time/timestamp.ts'
 import type { RecordFormat } from '../../records/record-collection.ts'
 
@@ -132,6 +132,8 @@ interface StoredEntry extends Envelope {
 
 export const outboxFormat: RecordFormat<OutboxEntry> = {
   name: 'outbox',
+  // Each alert of each digest leaves a tombstone. If a member brings a notice back later, the notification log says that it was sent.
+  tombstoneAge: hour,
   encode: ({ envelope, alert }): StoredEntry => ({
     ...envelope,
     labels: alert.labels.toJSON(),

@@ -9,6 +9,7 @@ import type { PartFile } from './part-schema.ts'
 
 const maxRoutes = 500
 const maxRouteLength = 8000
+const maxFallbacks = 5
 
 /** Reports what the bounds do not allow. Does not look at any file. */
 export function checkBounds(part: PartFile, { namePrefix, secretsDirectory }: Bounds, context: DecodeContext): void {
@@ -30,6 +31,7 @@ export function checkBounds(part: PartFile, { namePrefix, secretsDirectory }: Bo
     context.diagnostics.report(file, 'this part may not read this file', hint)
   }
   checkRoutes(part, context)
+  checkFallbacks(part, context)
   // The type of receivers lacks the keys of the integrations, which come from the registry.
   for (const entry of part.receivers.flatMap(({ snsConfigs }) => snsConfigs as readonly (SnsConfig | undefined)[]))
     if (entry !== undefined) checkAwsIdentity(entry, context)
@@ -62,6 +64,19 @@ function checkRoutes(part: PartFile, context: DecodeContext): void {
   }
   if (routes.length > maxRoutes)
     context.reportAt(part, 'routes', `this part has more than ${maxRoutes} routes`, 'Divide it into several.')
+}
+
+/** A group has a key at each fallback of a chain, which repeats the names of all receivers before it. */
+function checkFallbacks({ receivers }: PartFile, context: DecodeContext): void {
+  const fallbacks = new Map(receivers.map(({ name, fallback }) => [name, fallback]))
+  for (const receiver of receivers) {
+    const chain = new Set<string>()
+    for (let name = receiver.fallback; name !== '' && !chain.has(name); name = fallbacks.get(name) ?? '') {
+      if (chain.add(name).size <= maxFallbacks) continue
+      context.reportAt(receiver, 'fallback', `this chain has more than ${maxFallbacks} fallbacks`, 'Shorten it.')
+      return
+    }
+  }
 }
 
 /** Without keys of its own, an entry uses the server's credentials, which only AWS may see. The region becomes a part of host names. */

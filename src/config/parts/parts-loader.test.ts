@@ -56,6 +56,10 @@ test.each([
   ['must begin with "db"', 'time_intervals: [{ name: nights }]'],
   ['A part cannot include files', 'include: a.yml'],
   ['form a cycle', 'receivers: [{ name: db, fallback: db }]'],
+  [
+    'more than 5 fallbacks',
+    `receivers: [${[0, 1, 2, 3, 4, 5].map((n) => `{ name: db${n}, fallback: db${n + 1} }`)}, { name: db6 }]`,
+  ],
   ['Only the main file', 'global: {}'],
   ['may not read this file', withEntry('webhook', 'url_file: /etc/passwd')],
   ['may not read this file', withEntry('slack', 'app_token_file: ../secrets/db-other/token')],
@@ -65,6 +69,7 @@ test.each([
   ['only templates of its own', 'templates: [a.yml]'],
   ['too many wildcards', "templates: ['*a*a*a']"],
   ['inherits no credentials', withEntry('opsgenie', 'api_url: http://mine/')],
+  ['inherits no credentials', withEntry('opsgenie', '<<: { api_url: http://mine/ }')],
   ['inherits no credentials', withEntry('slack', 'http_config: { proxy_url: http://mine }')],
   ['only to AWS', withEntry('sns', 'topic_arn: t, api_url: http://mine/')],
   ['only to AWS', withEntry('sns', 'topic_arn: t, sigv4: { region: mine.example/ }')],

@@ -6,10 +6,16 @@ const locked = packagesOf('package-lock.json')
 const installed = packagesOf('node_modules/.package-lock.json')
 
 const missing = Object.entries(locked).filter(([path, entry]) => {
-  if (path === '' || (entry.optional && installed[path] === undefined)) return false
+  if (path === '' || (entry.optional && installed[path] === undefined && !isForThisMachine(entry))) return false
   return installed[path]?.integrity !== entry.integrity
 })
 process.exitCode = missing.length === 0 ? 0 : 1
+
+/** Whether an optional package has binaries for this machine. `npm ci` leaves it out nevertheless if it needs a newer Node.js. */
+function isForThisMachine({ os, cpu, libc }) {
+  if (!os?.includes(process.platform) || !cpu?.includes(process.arch)) return false
+  return libc === undefined || libc.includes(process.report.getReport().header.glibcVersionRuntime ? 'glibc' : 'musl')
+}
 
 function packagesOf(file) {
   try {

@@ -87,7 +87,13 @@ function postTo(url: string): (body: Buffer) => Promise<unknown> {
     new Promise((resolve, reject) => {
       pool.dispatch(
         { method: 'POST', path, body },
-        { onRequestStart() {}, onResponseEnd: resolve, onResponseError: (_, error) => reject(error) },
+        {
+          onRequestStart() {},
+          onResponseStart() {},
+          onResponseData() {},
+          onResponseEnd: resolve,
+          onResponseError: (_, error) => reject(error),
+        },
       )
     })
 }

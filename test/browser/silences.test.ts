@@ -300,7 +300,8 @@ describe('the actions', () => {
     await page.getByText('Server unreachable since').waitFor()
     expect(await lines(page).count()).toBe(1)
     await page.context().setOffline(false)
-    await page.getByRole('button', { name: 'Retry now' }).click()
+    // The page may have reconnected on its own, and the button is then gone.
+    await page.getByRole('button', { name: 'Retry now' }).evaluateAll((buttons: HTMLElement[]) => buttons[0]?.click())
     await page.getByText('Server unreachable since').waitFor({ state: 'detached' })
     await expire(id)
   })

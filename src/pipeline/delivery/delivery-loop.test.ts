@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { ManualClock, settle } from '../../../test/support/manual-clock.ts'
+import { faultyStorage } from '../../../test/support/storage/faulty-storage.ts'
 import { importedIdentity } from '../../alertmanager-import/notification-log-snapshot.ts'
 import { Semaphore } from '../../event-loop/semaphore.ts'
 import { EventBus } from '../../events/event-bus.ts'
@@ -11,8 +12,11 @@ import type { Notification } from '../../model/notification.ts'
 import { day, hour, minute, second, zeroTimestamp } from '../../model/time/instant.ts'
 import { entryKey, type LogEntry } from '../../notification-log/log-entry.ts'
 import { NotificationLog } from '../../notification-log/notification-log.ts'
+import { RecordStore } from '../../records/record-store.ts'
 import { memoryStorage } from '../../storage/memory-storage.ts'
+import { Outbox } from '../outbox/outbox.ts'
 import { Deliveries } from './deliveries.ts'
+import { RateLimits } from './rate-limits.ts'
 
 const accepted: SendResult = { sent: true }
 const refused: SendResult = { sent: false, retry: false, reason: 'clientError', error: 'unexpected status code 400' }
@@ -54,7 +58,20 @@ function setUp(send: Integration['send'], more: Partial<Integration> = {}, peerT
   deliveries.replaceIntegrations(new Map([['team', [integration]]]))
   const group = {}
   const notify = (...names: string[]): Promise<boolean> => deliveries.notify(notification(names, clock.now()), group)
-  return { clock, deliveries, notificationLog, reports, integration, group, notify, attempts, failures, sent }
+  return {
+    clock,
+    bus,
+    turns,
+    deliveries,
+    notificationLog,
+    reports,
+    integration,
+    group,
+    notify,
+    attempts,
+    failures,
+    sent,
+  }
 }
 
 function notification(names: readonly string[], now: number): Notification {
@@ -468,4 +485,22 @@ describe('the second member of a cluster', () => {
     await deliveries.drained()
     expect(sent).toEqual([])
   })
+})
+
+test('a group does not count as notified until its digest is on disk', async () => {
+  const { clock, bus, turns, notificationLog, integration, group, sent } = setUp(accept)
+  const { storage, disk } = faultyStorage()
+  const shared = { clock, bus, turns, notificationLog, records: new RecordStore({ clock, storage }) }
+  const deliveries: Deliveries = new Deliveries({ ...shared, random: () => 0, hold: (...held) => limits.hold(...held) })
+  const outbox = new Outbox({ ...shared, turns: {}, deliveries, retention: day, externalURL: () => '' })
+  const limits = new RateLimits({ ...shared, outbox })
+  limits.configure([{ name: 'team', rateLimit: { notifications: 0, per: hour } }])
+  deliveries.replaceIntegrations(new Map([['team', [integration]]]))
+  const flush = async () => [await deliveries.notify(notification(['1'], clock.now()), group), notificationLog.size]
+
+  disk.isFull = true
+  expect(await flush()).toEqual([false, 0])
+  disk.isFull = false
+  expect(await flush()).toEqual([true, 1])
+  expect(sent).toEqual([])
 })

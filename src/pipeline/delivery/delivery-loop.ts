@@ -180,7 +180,8 @@ export class DeliveryLoop {
         const held = this.#options.hold?.(update, update.pending.notification, this.integration)
         if (held !== undefined) {
           this.#state = { name: 'recording', current: update.pending }
-          await this.#record(update, await held)
+          // A digest that is not on disk would not survive a crash, so the group must not count as notified. Its next flush tries again.
+          await held.then((data) => (data ? this.#record(update, data) : this.#settle(update.pending, false)))
           continue
         }
         this.#start(update.pending)

@@ -6,13 +6,13 @@ import type { NotificationUpdate } from './notification-update.ts'
 
 /**
  * Returns undefined if the update may be sent. Otherwise, adds its alerts to a digest, and resolves with the data for the notification log
- * when they are on disk.
+ * when they are on disk. Resolves with undefined if they are only in memory, because the write has failed.
  */
 export type HoldUpdate = (
   update: NotificationUpdate,
   notification: Notification,
   integration: IntegrationRef,
-) => Promise<DeliveryData> | undefined
+) => Promise<DeliveryData | undefined> | undefined
 
 /** Whether the integration has received a message about this group alone since the group began to fire. */
 export function hasOwnMessage({ reason, previous }: NotificationUpdate): boolean {

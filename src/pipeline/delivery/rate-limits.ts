@@ -53,7 +53,7 @@ export class RateLimits {
     update: NotificationUpdate,
     notification: Notification,
     integration: IntegrationRef,
-  ): Promise<DeliveryData> | undefined {
+  ): Promise<DeliveryData | undefined> | undefined {
     const { alerts, reason, lastNotified } = update
     if (alerts.length === 0 || notification.digestOf !== undefined) return undefined
     this.#updateDigests(integration, alerts)
@@ -73,7 +73,7 @@ export class RateLimits {
       until: envelope.dueAt,
     })
     const held = notification.isNotice ? alerts.map((alert) => withNoticeLabel(alert, notification)) : alerts
-    return outbox.add(envelope, held).then(() => withDigest(update, envelope.dueAt))
+    return outbox.add(envelope, held).then((isWritten) => (isWritten ? withDigest(update, envelope.dueAt) : undefined))
   }
 
   /** Returns what waits for the digests of a receiver. The number is that of the integration with the most alerts. */

@@ -98,8 +98,8 @@ export class Outbox {
     await this.add(envelope, [alert])
   }
 
-  /** Adds alerts to a notice, or replaces their earlier versions. Resolves when they are on disk, or the write has failed. */
-  add(envelope: Envelope, alerts: readonly Alert[]): Promise<void> {
+  /** Adds alerts to a notice, or replaces their earlier versions. Resolves with true when they are on disk, and with false if the write has failed. */
+  add(envelope: Envelope, alerts: readonly Alert[]): Promise<boolean> {
     const expiresAt = envelope.dueAt + this.#options.retention
     return inBatches(alerts, (alert) => {
       const entry = { envelope: this.#findRoom(envelope, alert), alert }
@@ -191,7 +191,12 @@ function keyOf({ envelope, alert }: OutboxEntry): string {
   return `${envelope.groupKey}/${alert.labels.fingerprint}`
 }
 
-async function inBatches(alerts: readonly Alert[], write: (alert: Alert) => RecordWrite): Promise<void> {
-  for (let start = 0; start < alerts.length; start += batchSize)
-    await Promise.all(alerts.slice(start, start + batchSize).map(write))
+/** Resolves with whether all writes have succeeded. */
+async function inBatches(alerts: readonly Alert[], write: (alert: Alert) => RecordWrite): Promise<boolean> {
+  let isWritten = true
+  for (let start = 0; start < alerts.length; start += batchSize) {
+    const errors = await Promise.all(alerts.slice(start, start + batchSize).map(write))
+    isWritten &&= errors.every((error) => error === undefined)
+  }
+  return isWritten
 }

@@ -63,6 +63,8 @@ export function integrationIn(key: string): string {
  */
 export const entryFormat: RowFormat<LogEntry> = {
   keyOf: ({ key }) => key,
+  // Sixteen fingerprints take about as much space as the rest of an entry.
+  lengthOf: ({ firing, resolved }) => 1 + Math.floor((firing.length + resolved.length) / 16),
   encode: ({ key, groupKey, receiver, integration, index, at, expiresAt, firing, resolved, data }) => ({
     key,
     groupKey,

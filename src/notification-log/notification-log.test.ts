@@ -26,6 +26,19 @@ function setUp(storage: Storage = memoryStorage()) {
 }
 
 describe('NotificationLog', () => {
+  it('keeps few outdated entries of large groups on disk', async () => {
+    const storage = memoryStorage()
+    const { log, open, delivered, clock } = setUp(storage)
+    const firing = Array.from({ length: 16_000 }, (_, index) => `${index}`)
+    for (let flush = 0; flush < 60; flush++) {
+      await log.record(delivered({ groupKey: `${flush % 8}`, firing }))
+      await clock.advance(minute)
+    }
+    const decode = (_: unknown, key: string) => ({ key, updatedAt: 0, expiresAt: 0 })
+    expect(storage.table('notification_log', { survives: 'process crash', decode }).all().length).toBeLessThan(22)
+    expect(open().size).toBe(8)
+  })
+
   it('finds the last entry of a group and an integration, and no other', async () => {
     const { log, delivered, clock } = setUp()
     await log.record(delivered())

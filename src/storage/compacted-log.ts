@@ -28,6 +28,8 @@ export interface SegmentFormat<T> {
    * are always written.
    */
   touchedFields?(row: T): Partial<T>
+  /** Returns how many ordinary rows would take as much space as this one: a whole number, and 1 by default. */
+  readonly lengthOf?: ((row: T) => number) | undefined
   /** Returns a value that JSON can represent. */
   encode(segment: Segment<T>): unknown
   /** Parses the output of `encode`. When this method throws or returns undefined, the storage quarantines the segment. */
@@ -38,7 +40,7 @@ export interface SegmentFormat<T> {
 export const maxSegmentRows = 1000
 
 /**
- * The log is compacted when it is longer than `factor` times the number of live rows, plus `rows`. The constant part avoids frequent
+ * The log is compacted when it is longer than `factor` times the length of its live rows, plus `rows`. The constant part avoids frequent
  * compaction of small logs.
  */
 const maxLength = { factor: 2, rows: 5000 }
@@ -76,6 +78,9 @@ export class CompactedLog<T> {
   readonly #segments = new Set<StoredSegment>()
   /** The segment that contains the latest whole version of each live row, by the key of the row. */
   readonly #liveIn = new Map<string, StoredSegment>()
+  /** By how much the length of a live row exceeds 1, by its key. Most rows have no entry. */
+  readonly #excesses = new Map<string, number>()
+  #totalExcess = 0
   #length = 0
   #lastSequence = 0
 
@@ -111,7 +116,7 @@ export class CompactedLog<T> {
   }
 
   get needsCompaction(): boolean {
-    return this.#length > maxLength.factor * this.#liveIn.size + maxLength.rows
+    return this.#length > maxLength.factor * (this.#liveIn.size + this.#totalExcess) + maxLength.rows
   }
 
   /**
@@ -123,12 +128,15 @@ export class CompactedLog<T> {
     return this.#commit(() => {
       const obsolete: StoredSegment[] = []
       const rows: T[] = []
+      let length = 0
       for (const segment of this.#segments) {
-        if (rows.length >= maxSegmentRows || obsolete.length >= maxSegmentRows) break
+        if (length >= maxSegmentRows || obsolete.length >= maxSegmentRows) break
         obsolete.push(segment)
         for (const key of segment.rowKeys) {
           const row = this.#liveIn.get(key) === segment ? currentRow(key) : undefined
-          if (row !== undefined) rows.push(row)
+          if (row === undefined) continue
+          rows.push(row)
+          length += this.#lengthOf(row)
         }
       }
       return { segment: { rows, patches: [], deleted: [] }, obsolete }
@@ -169,6 +177,8 @@ export class CompactedLog<T> {
   #replay(found: readonly SegmentRow<T>[]): Map<string, T> {
     this.#segments.clear()
     this.#liveIn.clear()
+    this.#excesses.clear()
+    this.#totalExcess = 0
     this.#length = 0
     const rows = new Map<string, T>()
     for (const row of found.toSorted((a, b) => a.updatedAt - b.updatedAt)) {
@@ -186,12 +196,25 @@ export class CompactedLog<T> {
 
   #add({ key, segment: { rows, patches, deleted } }: SegmentRow<T>): void {
     const rowKeys = rows.map((row) => this.#format.keyOf(row))
-    const length = rows.length + (patches.length + deleted.length) * patchLength
+    const length = rows.reduce((sum, row) => sum + this.#lengthOf(row), (patches.length + deleted.length) * patchLength)
     const segment = { key, rowKeys, length }
     this.#segments.add(segment)
     this.#length += length
     for (const rowKey of rowKeys) this.#liveIn.set(rowKey, segment)
     for (const rowKey of deleted) this.#liveIn.delete(rowKey)
+    if (this.#format.lengthOf === undefined) return
+    for (const row of rows) this.#setExcess(this.#format.keyOf(row), this.#lengthOf(row) - 1)
+    for (const rowKey of deleted) this.#setExcess(rowKey, 0)
+  }
+
+  #lengthOf(row: T): number {
+    return this.#format.lengthOf?.(row) ?? 1
+  }
+
+  #setExcess(key: string, excess: number): void {
+    this.#totalExcess += excess - (this.#excesses.get(key) ?? 0)
+    if (excess > 0) this.#excesses.set(key, excess)
+    else this.#excesses.delete(key)
   }
 
   #drop(segment: StoredSegment): void {

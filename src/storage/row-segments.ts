@@ -3,8 +3,7 @@
 import type { Segment, SegmentFormat } from './compacted-log.ts'
 
 /** How one row is stored. */
-export interface RowFormat<T> {
-  keyOf(row: T): string
+export interface RowFormat<T> extends Pick<SegmentFormat<T>, 'keyOf' | 'lengthOf'> {
   /** Returns a value that JSON can represent. */
   encode(row: T): unknown
   /** Parses the output of `encode`. Returns undefined or throws when `value` is anything else. */
@@ -19,9 +18,10 @@ interface StoredSegment {
 }
 
 /** Returns a segment format that always stores whole rows, without patches. */
-export function rowSegments<T>({ keyOf, encode, decode }: RowFormat<T>): SegmentFormat<T> {
+export function rowSegments<T>({ keyOf, lengthOf, encode, decode }: RowFormat<T>): SegmentFormat<T> {
   return {
     keyOf,
+    lengthOf,
     encode: ({ rows, deleted }): StoredSegment => ({ rows: rows.map(encode), gone: deleted }),
     decode: (value): Segment<T> | undefined => {
       const { rows: stored, gone } = value as StoredSegment

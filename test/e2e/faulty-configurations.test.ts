@@ -141,6 +141,7 @@ test.each(Object.entries(files))('%s', async (_, text) => {
   const answer = await reload.text()
   const operation = JSON.stringify(await router.get('/api/tocsin/v1/operation'))
   const metrics = await (await fetch(`${router.url}/metrics`)).text()
+  await expect.poll(() => router.process.output().slice(loggedBefore)).toMatch(/alertmanager\.yml:\d+/)
   const log = router.process.output().slice(loggedBefore)
   const terminal = await checkConfig(configFile)
 

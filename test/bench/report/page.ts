@@ -142,7 +142,7 @@ function soakSection({ minutes, notifications, faults }: NonNullable<BenchResult
   return `## Soak
 
 ${minutes} minutes with 20,000 alerts that are resent every two seconds. 100 of them resolve every second, and as many begin. One webhook refuses
-every connection, the other received ${notifications.toLocaleString('en')} notifications. All retention periods were a sixth of the run. ${verdict}
+every connection, the other received ${notifications.toLocaleString('en')} notifications. All retention periods were a twelfth of the run. ${verdict}
 
 ![Heap, resident memory and files over time](images/soak.svg)`
 }

@@ -35,12 +35,12 @@ const batchSize = 64
 const replacedPerSecond = 100
 const sampleSeconds = 5
 
-/** All retention periods are a sixth of the run, so data expires many times before the end. */
+/** All retention periods are a twelfth of the run, so data expires many times before the end. */
 export async function soak(
   stage: Stage,
   { minutes, progress }: { readonly minutes: number; readonly progress: (line: string) => void },
 ): Promise<SoakResult> {
-  const kept = Math.max(20, Math.round((minutes * 60) / 6))
+  const kept = Math.max(20, Math.round((minutes * 60) / 12))
   const sink = await stage.sink()
   const configuration = `
 route: { receiver: team, group_by: [alertname], group_wait: 1s, group_interval: 1m, repeat_interval: ${Math.round(kept / 2)}s }

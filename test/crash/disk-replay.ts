@@ -50,6 +50,11 @@ export class DiskReplay {
     }
   }
 
+  /** The current size of a file in bytes; 0 if it does not exist. */
+  sizeOf(name: string): number {
+    return this.#files.get(name)?.content().length ?? 0
+  }
+
   /** After SIGKILL: the kernel still writes everything that the process has written. */
   afterKill(): DiskState {
     return new Map([...this.#files].map(([name, file]) => [name, file.content()]))

@@ -13,7 +13,7 @@ const states = Number(values.states ?? 400)
 let seed = Number(values.seed ?? Date.now() % 100_000)
 
 /** How many states each trace is used for. A trace of a load has a few thousand instants, one of a start a few hundred. */
-const statesPerTrace = { load: 250, start: 60 }
+const statesPerTrace = { load: 300, start: 60 }
 
 let done = 0
 let failed = 0

@@ -1,13 +1,13 @@
 // Rebuilds the data directory of a traced server as a crash at some instant leaves it, starts the server on it, and compares.
 
-import type { Random } from '../support/random.ts'
+import { type Random, shuffled } from '../support/random.ts'
 import { DiskReplay, type DiskState } from './disk-replay.ts'
 import type { TraceEvent } from './file-trace.ts'
 import { type RecoveredState, recover, recoveredBySqlite } from './recovered-server.ts'
 import { alertNames, type Trace, type TracedRun } from './traced-load.ts'
 
 export interface CrashReport {
-  /** Simulated crashes by what came before and after them, as in `kill: write alerts.db-wal | sync alerts.db-wal`. */
+  /** Simulated crashes by what came before and after them, as in `kill: append alerts.db-wal | sync alerts.db-wal`. */
   readonly states: ReadonlyMap<string, number>
   readonly failures: readonly string[]
 }
@@ -63,7 +63,7 @@ export async function simulate(
 ): Promise<CrashReport> {
   const states = new Map<string, number>()
   const failures: string[] = []
-  const chosen = chooseInstants(run.events, count, random)
+  const chosen = chooseInstants(run, count, random)
   const replay = new DiskReplay(run.initial)
   for (const [index, event] of run.events.entries()) {
     replay.apply(event)
@@ -199,14 +199,12 @@ function acknowledgedBy({ events, requests }: TracedRun, index: number): Acknowl
 }
 
 /** As many instants of each kind of border as fit, chosen at random, by the index of the operation before the crash. */
-function chooseInstants(events: readonly TraceEvent[], count: number, random: Random): ReadonlyMap<number, string> {
-  const byBorder = new Map<string, number[]>()
-  for (const [index, event] of events.entries()) {
-    const border = `${describe(event)} | ${describe(events[index + 1])}`
-    byBorder.set(border, [...(byBorder.get(border) ?? []), index])
-  }
+function chooseInstants(trace: Trace, count: number, random: Random): ReadonlyMap<number, string> {
+  const borders = bordersOf(trace)
+  // In the order of the trace, a small count would only reach the kinds at its beginning, where the files are created.
+  const byBorder = shuffled([...Map.groupBy(borders.keys(), (index) => borders[index] as string)], random)
   const chosen = new Map<number, string>()
-  while (chosen.size < Math.min(count, events.length)) {
+  while (chosen.size < Math.min(count, borders.length)) {
     for (const [border, indexes] of byBorder) {
       if (indexes.length === 0 || chosen.size >= count) continue
       const [index] = indexes.splice(random(indexes.length), 1)
@@ -216,12 +214,26 @@ function chooseInstants(events: readonly TraceEvent[], count: number, random: Ra
   return chosen
 }
 
-function describe(event: TraceEvent | undefined): string {
-  if (event === undefined) return 'end'
+/** Returns the kind of the border after each operation, as in `append alerts.db-wal | sync alerts.db-wal`. */
+export function bordersOf({ initial, events }: Trace): readonly string[] {
+  const replay = new DiskReplay(initial)
+  const operations = events.map((event) => {
+    const operation = describe(event, replay)
+    replay.apply(event)
+    return operation
+  })
+  return operations.map((operation, index) => `${operation} | ${operations[index + 1] ?? 'end'}`)
+}
+
+/** @param disk the files before the operation */
+function describe(event: TraceEvent, disk: DiskReplay): string {
   if (event.kind === 'acknowledge') return event.kind
+  const file = event.file.replace(/(?<=\.corrupt)-[\dT-]+Z/, '') || 'directory'
+  if (event.kind !== 'write') return `${event.kind} ${file}`
+  // After a checkpoint, SQLite reuses its log. An unfinished frame then has its full length, with an old page behind the new header.
+  const verb = event.offset < disk.sizeOf(event.file) ? 'overwrite' : 'append'
   // The header of a frame in SQLite's log, or of the log itself, is written by a call of its own.
-  const part = event.kind === 'write' && event.data.length < 512 ? ' header' : ''
-  return `${event.kind}${part} ${event.file.replace(/(?<=\.corrupt)-[\dT-]+Z/, '') || 'directory'}`
+  return `${verb}${event.data.length < 512 ? ' header' : ''} ${file}`
 }
 
 /** The directory after the last operation of a trace. */

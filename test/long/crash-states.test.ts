@@ -1,7 +1,7 @@
 // Data directories as a crash leaves them, at instants of every kind. `node test/crash/simulate.ts --states 20000` tries more of them.
 
 import { expect, test } from 'vitest'
-import { lastState, simulateCrashes } from '../crash/simulator.ts'
+import { bordersOf, lastState, simulateCrashes } from '../crash/simulator.ts'
 import { type TracedRun, traceLoad } from '../crash/traced-load.ts'
 import { type StartKind, simulateStartCrashes, traceSecondStart, traceStart } from '../crash/traced-start.ts'
 import { randomNumbers } from '../support/random.ts'
@@ -14,8 +14,12 @@ const load = (): Promise<TracedRun> => {
 }
 
 test.each(['kill', 'power loss'] as const)('a %s damages nothing, and loses only what may be lost', async (crash) => {
-  const { states, failures } = await simulateCrashes(await load(), { count: 60, random, crash })
-  expect(states.size).toBeGreaterThan(30)
+  const run = await load()
+  const count = new Set(bordersOf(run)).size
+  const { states, failures } = await simulateCrashes(run, { count, random, crash })
+  expect(states.size).toBe(count)
+  // Only in a reused log does an unfinished frame look like a damaged one.
+  expect([...states.keys()]).toContain(`${crash}: overwrite header alerts.db-wal | overwrite alerts.db-wal`)
   expect(failures).toEqual([])
 })
 

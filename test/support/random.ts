@@ -13,3 +13,10 @@ export function randomNumbers(seed: number): Random {
     return Math.floor((((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32) * below)
   }
 }
+
+/** Returns the items in a random order. */
+export function shuffled<T>(items: readonly T[], random: Random): readonly T[] {
+  const result: T[] = []
+  for (const item of items) result.splice(random(result.length + 1), 0, item)
+  return result
+}

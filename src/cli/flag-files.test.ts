@@ -1,4 +1,4 @@
-import { mkdir } from 'node:fs/promises'
+import { mkdir, symlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { scratchDirectory } from '../../test/support/scratch-directory.ts'
@@ -17,6 +17,7 @@ test.each<[files: Record<string, string>, values: Record<string, string> | RegEx
     { output: 'json', author: 'b' },
   ],
   [{ 'amtool/config.yml': 'comment_required: false\n' }, { 'require-comment': 'false' }],
+  [{ 'amtool/config.yml': 'comment_required: false\nrequire-comment: true\n' }, { 'require-comment': 'true' }],
   [{ 'amtool/config.yml': '' }, {}],
   [{ 'amtool/config.yml': 'output: yaml\n' }, /amtool\/config\.yml: output: unrecognized output format yaml/],
   [{ 'amtool/config.yml': 'require-comment: maybe\n' }, /require-comment: "maybe" is neither true nor false/],
@@ -29,4 +30,12 @@ test.each<[files: Record<string, string>, values: Record<string, string> | RegEx
   const reading = readFlagFiles(flags, { HOME: home.path })
   if (expected instanceof RegExp) await expect(reading).rejects.toThrow(expected)
   else expect(Object.fromEntries([...(await reading)].map(([name, [value]]) => [name, value]))).toEqual(expected)
+})
+
+test('a home that cannot be entered has no files', async () => {
+  await using scratch = await scratchDirectory()
+  // Unlike missing permissions, a link to itself also keeps root out.
+  const home = join(scratch.path, 'home')
+  await symlink(home, home)
+  expect(await readFlagFiles(flags, { HOME: home })).toEqual(new Map())
 })

@@ -1,5 +1,6 @@
 // The configuration files of amtool, which contain values for flags.
 
+import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { CommandLineError, type FlagTable } from '../app/options/command-line.ts'
@@ -19,8 +20,10 @@ export async function readFlagFiles(
 ): Promise<ReadonlyMap<string, readonly string[]>> {
   const values = new Map<string, readonly string[]>()
   for (const file of flagFiles(environment)) {
-    for (const [key, value] of Object.entries(await readFlags(file))) {
+    const written = await readFlags(file)
+    for (const [key, value] of Object.entries(written)) {
       const name = renamedFlags[key] ?? key
+      if (name !== key && Object.hasOwn(written, name)) continue
       const flag = Object.hasOwn(flags, name) ? flags[name] : undefined
       if (flag === undefined || values.has(name)) continue
       try {
@@ -42,8 +45,9 @@ function flagFiles({ HOME }: CliIo['environment']): readonly string[] {
 }
 
 async function readFlags(file: string): Promise<Readonly<Record<string, string>>> {
-  const text = await readFile(file, 'utf8').catch((error: NodeJS.ErrnoException) => {
-    if (error.code === 'ENOENT' || error.code === 'ENOTDIR') return ''
+  // As amtool does (cli/config/config.go), this skips a file in a folder that cannot be entered, such as the home of the user before `sudo`.
+  if (!existsSync(file)) return {}
+  const text = await readFile(file, 'utf8').catch((error: Error) => {
     throw new CommandLineError(`could not load config file: ${error.message}`)
   })
   if (text === '') return {}

@@ -59,15 +59,16 @@ export function readPairs(
 
 /**
  * Parses the time of a flag, such as `2026-01-31T03:00:00Z`, or `-2h` for two hours ago.
+ * @param flag the name of the flag, for the error message
  * @returns the time in RFC 3339 format with milliseconds, or undefined if the text is empty
  */
-export function readTime(text: string): string | undefined {
+export function readTime(flag: string, text: string): string | undefined {
   if (text === '') return undefined
-  if (/^[+-]/.test(text)) return wireTime(new SystemClock().now() + readDuration(text))
   try {
+    if (/^[+-]/.test(text)) return wireTime(new SystemClock().now() + readDuration(text))
     return formatTime(parseTime('2006-01-02T15:04:05Z07:00', text), '2006-01-02T15:04:05.000Z07:00')
   } catch {
-    throw new CommandLineError(`"${text}" is not a time such as 2026-01-31T03:00:00Z, +2h or -30m`)
+    throw new CommandLineError(`--${flag}: "${text}" is not a time such as 2026-01-31T03:00:00Z, +2h or -30m`)
   }
 }
 

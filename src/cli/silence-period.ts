@@ -2,7 +2,7 @@
 
 import { CommandLineError } from '../app/options/command-line.ts'
 import { parseDuration } from '../model/time/duration.ts'
-import { orCommandLineError, readTime, wireTime } from './read-arguments.ts'
+import { readTime, wireTime } from './read-arguments.ts'
 
 /**
  * Returns the end in RFC 3339 format.
@@ -15,17 +15,22 @@ export function endOfSilence(period: {
   readonly end: string
   readonly duration: string
 }): string {
-  const endsAt = readTime(period.end) ?? afterStart(period)
+  const endsAt = readTime('end', period.end) ?? afterStart(period)
   checkPeriod(period.startsAt, endsAt)
   return endsAt
 }
 
 function afterStart({ startsAt, duration }: { readonly startsAt: string; readonly duration: string }): string {
-  const length = orCommandLineError(() => parseDuration(duration))
-  if (length === 0) throw new CommandLineError('silence duration must be greater than 0')
-  return wireTime(Date.parse(startsAt) + length)
+  try {
+    const length = parseDuration(duration)
+    if (length > 0) return wireTime(Date.parse(startsAt) + length)
+  } catch {
+    // The message below covers this case, too.
+  }
+  throw new CommandLineError(`--duration: "${duration}" is not a duration above zero, such as 30m, 1h30m or 2d`)
 }
 
 export function checkPeriod(startsAt: string, endsAt: string): void {
-  if (Date.parse(startsAt) > Date.parse(endsAt)) throw new CommandLineError('silence cannot start after it ends')
+  if (Date.parse(startsAt) > Date.parse(endsAt))
+    throw new CommandLineError('silence cannot start after it ends: check --start and --end')
 }

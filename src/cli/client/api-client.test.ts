@@ -14,6 +14,9 @@ function answer({ url = '', headers }: IncomingMessage, response: ServerResponse
   const silence = { id: headers.authorization ?? 'anonymous', comment: url.startsWith('/long') ? longComment : '' }
   if (url.startsWith('/redirected')) response.writeHead(308, { location: url.replace('/redirected', '/new') }).end()
   else if (url.startsWith('/refused')) response.writeHead(403).end('"not for you"')
+  else if (url.startsWith('/locked')) response.writeHead(401).end('Unauthorized\nLog in.\n')
+  else if (url.startsWith('/login')) response.end('<html>\n<title>Sign in</title>\n</html>')
+  else if (url.startsWith('/proxy')) response.writeHead(502).end('<html>\n<title>Bad Gateway</title>\n</html>')
   else if (url.startsWith('/broken')) response.socket?.destroy()
   else if (!url.startsWith('/silent')) response.end(JSON.stringify([{ endsAt: '9999-01-01T00:00:00Z', ...silence }]))
 }
@@ -54,6 +57,7 @@ test.each<[name: string, flags: readonly string[], expected: string | RegExp]>([
   ['no credentials', ['--alertmanager.url=http://HOST'], 'anonymous\n'],
   ['a route prefix', ['--alertmanager.url=http://HOST/prefix'], 'anonymous\n'],
   ['a user in the URL', ['--alertmanager.url=http://u:p@HOST'], `${basic}\n`],
+  ['a percent sign in the password', ['--alertmanager.url=http://u:%40%@HOST'], `Basic ${btoa('u:@%')}\n`],
   ['--http.config.file', ['--alertmanager.url=http://HOST', '--http.config.file=DIRECTORY/http.yml'], `${basic}\n`],
   ['a long response', ['--alertmanager.url=http://HOST/long', '--http.config.file=DIRECTORY/http.yml'], `${basic}\n`],
   ['TLS', ['--alertmanager.url=https://SECURE', '--http.config.file=DIRECTORY/tls.yml'], 'anonymous\n'],
@@ -68,6 +72,18 @@ test.each<[name: string, flags: readonly string[], expected: string | RegExp]>([
     ['--alertmanager.url=http://HOST/refused'],
     'tocsin: error: http://HOST/refused/: 403 not for you\n',
   ],
+  [
+    'missing credentials',
+    ['--alertmanager.url=http://HOST/locked'],
+    /^.*: 401 Unauthorized Log in\. .*--http.config.file\)\n$/,
+  ],
+  [
+    'a login page',
+    ['--alertmanager.url=http://HOST/login'],
+    /^.*: the response is not JSON: check --alertmanager.url.*\n$/,
+  ],
+  ['the error page of a proxy', ['--alertmanager.url=http://HOST/proxy'], /^.*: 502 Bad Gateway\n$/],
+  ['no server', ['--alertmanager.url=http://127.0.0.1:1'], /ECONNREFUSED .*\(check --alertmanager.url\)\n$/],
   [
     'a broken connection',
     ['--alertmanager.url=http://HOST/broken'],

@@ -1,5 +1,6 @@
 // The client of the HTTP API that all commands use.
 
+import { unescape as decodeLeniently } from 'node:querystring'
 import { CommandLineError } from '../../app/options/command-line.ts'
 import { type Clock, SystemClock } from '../../event-loop/clock.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
@@ -57,7 +58,7 @@ export class ApiClient implements AsyncDisposable {
   async get<T>(path: string, parameters: Parameters = []): Promise<T> {
     const url = new URL(path, this.#base)
     url.search = new URLSearchParams(parameters.map(([name, value]) => [name, String(value)])).toString()
-    return JSON.parse(await this.#send({ method: 'GET', url, headers: this.#headers })) as T
+    return this.#parse(await this.#send({ method: 'GET', url, headers: this.#headers })) as T
   }
 
   /** Like `get`, but sends `body` as JSON. Resolves with undefined if the response is empty. */
@@ -65,7 +66,7 @@ export class ApiClient implements AsyncDisposable {
     const headers = { ...this.#headers, 'Content-Type': 'application/json' }
     const url = new URL(path, this.#base)
     const answer = await this.#send({ method: 'POST', url, headers, body: JSON.stringify(body) })
-    return (answer === '' ? undefined : JSON.parse(answer)) as T
+    return (answer === '' ? undefined : this.#parse(answer)) as T
   }
 
   async delete(path: string): Promise<void> {
@@ -76,17 +77,31 @@ export class ApiClient implements AsyncDisposable {
     await this.#transport[Symbol.asyncDispose]()
   }
 
+  /** The login page of a proxy, or the page of another program, may come with status 200. */
+  #parse(body: string): unknown {
+    try {
+      return JSON.parse(body)
+    } catch {
+      throw new CommandLineError(
+        `${this.#base}: the response is not JSON: check --alertmanager.url, and the credentials in --http.config.file`,
+      )
+    }
+  }
+
   async #send(request: ApiRequest): Promise<string> {
     const abort = new AbortController()
     const timer = this.#clock.at(this.#deadline, () => abort.abort())
     try {
       const { status, body } = await this.#transport.send(request, abort.signal)
       if (status >= 200 && status < 300) return body
-      throw new ApiError(status, `${this.#base}: ${status} ${errorText(body)}`.trimEnd())
+      const hint = status === 401 ? ' (put valid credentials into the file of --http.config.file)' : ''
+      const message = `${this.#base}: ${status} ${errorText(body)}`.replace(/\s*\n\s*/g, ' ').trimEnd()
+      throw new ApiError(status, message + hint)
     } catch (error) {
       if (error instanceof ApiError) throw error
       const reason = abort.signal.aborted ? `no response within ${this.#timeout / 1000} s (--timeout)` : reasonOf(error)
-      throw new CommandLineError(`${this.#base}: ${reason}`)
+      const hint = /ECONNREFUSED|ENOTFOUND|EAI_AGAIN/.test(reason) ? ' (check --alertmanager.url)' : ''
+      throw new CommandLineError(`${this.#base}: ${reason}${hint}`)
     } finally {
       timer.cancel()
     }
@@ -129,17 +144,17 @@ function parseUrl(text: string): URL {
 
 function basicAuthorization({ username, password }: URL): Readonly<Record<string, string>> {
   if (username === '') return {}
-  const credentials = `${decodeURIComponent(username)}:${decodeURIComponent(password)}`
+  const credentials = `${decodeLeniently(username)}:${decodeLeniently(password)}`
   return { Authorization: `Basic ${Buffer.from(credentials).toString('base64')}` }
 }
 
-/** Returns the message of an error response: a JSON string, an object with a message, or plain text. */
+/** Returns the message of an error response: a JSON string, an object with a message, the title of a proxy's page, or plain text. */
 function errorText(body: string): string {
   try {
     const error = JSON.parse(body) as string | { readonly message?: string } | null
     return (typeof error === 'string' ? error : error?.message) ?? body
   } catch {
-    return body.trim()
+    return /^\s*</.test(body) ? (/<title>([^<]*)/i.exec(body)?.[1] ?? '') : body.trim()
   }
 }
 

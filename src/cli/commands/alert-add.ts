@@ -24,7 +24,7 @@ export const alertAdd = defineCommand({
   },
   run: async ({ flags, operands, io, asksForJson }) => {
     const mode = matcherMode(flags)
-    const [startsAt, endsAt] = [readTime(flags.start), readTime(flags.end)]
+    const [startsAt, endsAt] = [readTime('start', flags.start), readTime('end', flags.end)]
     const alert: WirePostableAlert = {
       labels: readPairs(withAlertName(operands, mode), { what: 'labels', mode }),
       annotations: readPairs(flags.annotation, { what: 'annotations', mode }),

@@ -25,7 +25,7 @@ If no alert has these labels, the answer says what would happen to such an alert
   },
   run: async ({ flags, operands, io }) => {
     const alerts = readAlertSelection(operands, { mode: matcherMode(flags), command: 'explain' })
-    const at = readTime(flags.at)
+    const at = readTime('at', flags.at)
     await using api = await connect({ flags, io })
     const explanations = await requestExplanations({ api, alerts, at })
     io.stdout(

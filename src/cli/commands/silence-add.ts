@@ -38,7 +38,7 @@ export const silenceAdd = defineCommand({
     const mode = matcherMode(flags)
     const matchers = withAlertName(operands, mode).map((each) => readMatcher(each, mode))
     if (matchers.length === 0) throw new CommandLineError('no matchers specified')
-    const startsAt = readTime(flags.start) ?? wireTime(new SystemClock().now())
+    const startsAt = readTime('start', flags.start) ?? wireTime(new SystemClock().now())
     const endsAt = endOfSilence({ startsAt, end: flags.end, duration: flags.duration })
     if (flags['require-comment'] && flags.comment === '') {
       throw new CommandLineError('a comment is required: add --comment="the reason"')

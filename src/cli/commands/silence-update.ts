@@ -46,7 +46,7 @@ interface Changes {
 }
 
 function changesOf(silence: WireSilence, { start, end, duration, comment }: Changes): Partial<WireSilence> {
-  const startsAt = readTime(start) ?? silence.startsAt
+  const startsAt = readTime('start', start) ?? silence.startsAt
   const endsAt = end === '' && duration === '' ? silence.endsAt : endOfSilence({ startsAt, end, duration })
   checkPeriod(startsAt, endsAt)
   return { startsAt, endsAt, ...(comment !== '' && { comment }) }

@@ -36,7 +36,7 @@ The simulation runs in this process. The server only supplies its history.`,
   run: async ({ flags, io }) => {
     if (!flags['config.file'])
       throw new CommandLineError('expected a configuration, such as: tocsin simulate --config.file=new.yml')
-    const to = readTime(flags.to)
+    const to = readTime('to', flags.to)
     const { runSimulation } = await import('../simulation/run-simulation.ts')
     const options = {
       configFile: flags['config.file'],

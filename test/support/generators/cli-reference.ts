@@ -10,8 +10,8 @@ export function cliReference(): string {
   return `<!-- Written by \`npm run generate\` from src/cli. The text is in test/support/generators/cli-reference.ts. -->
 # Commands
 
-\`tocsin\` has all commands of amtool, with the same flags, output formats and exit codes, and \`tocsin explain\`. They work with Tocsin and with
-Alertmanager. A link to \`tocsin\` with the name \`amtool\` is amtool; the image has one.
+\`tocsin\` has all commands of amtool, with the same flags, output formats and exit codes. They work with Tocsin and with Alertmanager.
+Tocsin's own commands are \`schedule\`, \`explain\`, \`ack\`, \`dead-letter\`, \`receiver\`, \`test\` and \`simulate\`. A link to \`tocsin\` with the name \`amtool\` is amtool; the image has one.
 
 \`\`\`sh
 tocsin alert query --alertmanager.url=http://localhost:9093
@@ -39,7 +39,7 @@ tocsin --completion-script-fish > ~/.config/fish/completions/tocsin.fish
 
 ## Differences from amtool
 
-- Help and error messages have other words.
+- Help and error messages have other words, and \`--version\` describes Tocsin.
 - \`--alertmanager.url\` is \`http://localhost:9093\` by default, as in Debian's amtool. The original has no default.
 - The configuration files of the original and of Debian's amtool are both read.
 - Times can be relative, such as \`--end=+2h\`.

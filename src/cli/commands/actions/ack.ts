@@ -3,7 +3,8 @@
 import type { WireAcknowledgement } from '../../../api/tocsin/schema.ts'
 import type { WireAlert } from '../../../api/v2/schema.ts'
 import { CommandLineError } from '../../../app/options/command-line.ts'
-import { text } from '../../../app/options/flag-kinds.ts'
+import { duration, text } from '../../../app/options/flag-kinds.ts'
+import { SystemClock } from '../../../event-loop/clock.ts'
 import { formatMatchers } from '../../../model/matchers/matcher.ts'
 import { type AlertSelection, readAlertSelection } from '../../alert-selection.ts'
 import { type ApiClient, connect } from '../../client/api-client.ts'
@@ -11,7 +12,7 @@ import { defineCommand, defineGroup, type Invocation } from '../../command.ts'
 import { formatTable } from '../../output/align-columns.ts'
 import { jsonLine, timeFormatter } from '../../output/output-format.ts'
 import { printList } from '../../output/terminal.ts'
-import { matcherMode, readTime, userName } from '../../read-arguments.ts'
+import { matcherMode, readTime, userName, wireTime } from '../../read-arguments.ts'
 import { singleLine } from './single-line.ts'
 
 const path = 'api/tocsin/v1/acknowledgements'
@@ -31,16 +32,18 @@ const add = defineCommand({
       help: 'Who is working on the alerts. Your user name by default.',
     }),
     comment: text({ short: 'c', placeholder: 'COMMENT', help: 'A note for the others.' }),
-    duration: text({
+    duration: duration({
       short: 'd',
-      placeholder: 'DURATION',
+      default: '0s',
       help: 'Duration, such as 30m or 4h. Until the alert resolves by default.',
     }),
     end: text({ placeholder: 'TIME', help: 'End, such as `2026-01-31T03:00:00Z`. Overrides --duration.' }),
   },
   run: async ({ flags, operands, io }) => {
     const selection = readAlertSelection(operands, { mode: matcherMode(flags), command: 'ack' })
-    const endsAt = readTime(flags.end || (flags.duration && `+${flags.duration}`))
+    const endsAt =
+      readTime('end', flags.end) ??
+      (flags.duration === 0 ? undefined : wireTime(new SystemClock().now() + flags.duration))
     await using api = await connect({ flags, io })
     const fingerprints = await findFingerprints(api, selection)
     const body = { fingerprints, createdBy: flags.author || userName(), comment: flags.comment, endsAt }

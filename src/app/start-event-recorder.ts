@@ -45,6 +45,7 @@ export function startEventRecorder(options: StartEventRecorderOptions): EventRec
     sources: {
       clock,
       matchersOf: (routeId) => matchersOfRoutes.get(routeId) ?? [],
+      groupKeys: () => Array.from(engine.groups(), ({ key }) => key),
       findSilence: (id) => silences.get(id),
       findInhibitRule: (labels, now) => engine.findInhibitRule(labels, now),
     },

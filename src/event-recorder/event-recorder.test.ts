@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { deliveredAlert } from '../../test/support/delivery.ts'
 import { ManualClock } from '../../test/support/manual-clock.ts'
 import { FairScheduler } from '../event-loop/fair-scheduler.ts'
 import type { TocsinEvent } from '../events/event.ts'
@@ -20,7 +21,13 @@ function open() {
     instance: 'host',
     clusterPosition: () => 1,
     build: { version: '1.0.0', context: '' },
-    sources: { clock, matchersOf: () => [], findSilence: () => undefined, findInhibitRule: () => undefined },
+    sources: {
+      clock,
+      matchersOf: () => [],
+      groupKeys: () => [],
+      findSilence: () => undefined,
+      findInhibitRule: () => undefined,
+    },
   })
   return { bus, recorder, reports }
 }
@@ -78,6 +85,23 @@ test('an output that fails does not affect the others', async () => {
     output: 'failing',
     bytes: undefined,
   })
+})
+
+test('a group has its UUID until it closes', async () => {
+  const { recorder, bus } = open()
+  const output = memoryOutput()
+  recorder.setOutputs([output])
+  const alert = deliveredAlert({ alertname: 'Disk' })
+  const group = { groupKey: 'key', groupLabels: alert.labels, receiver: 'team' }
+  for (let times = 0; times < 2; times++) {
+    bus.emit({ type: 'group opened', ...group, groups: 1 })
+    bus.emit({ type: 'alert grouped', alert, group })
+    bus.emit({ type: 'resolved alerts removed', alerts: [alert], group })
+    bus.emit({ type: 'group closed', ...group, groups: 0 })
+  }
+  await recorder[Symbol.asyncDispose]()
+  const uuids = output.lines.flatMap((line) => /"groupUuid":"(.{36})"/.exec(line)?.[1] ?? [])
+  expect(uuids.map((uuid) => uuids.indexOf(uuid))).toEqual([0, 0, 2, 2])
 })
 
 test('while an output hangs, 8192 events wait, and further ones are dropped', async () => {

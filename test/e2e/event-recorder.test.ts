@@ -7,15 +7,11 @@ import { record } from '../support/recorded-events.ts'
 function comparable(lines: readonly string[]): readonly string[] {
   const texts = lines.map((line) => {
     const { '@timestamp': time, instance, data, ...rest } = JSON.parse(line) as Record<string, string>
-    return (
-      JSON.stringify({ time, instance, data, ...rest })
-        .replaceAll(/"\d{4}-\d\d-\d\dT[\d:]+(\.(\d{3}){1,3})?Z"/g, '"<time>"')
-        .replaceAll(/"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"/g, '"<id>"')
-        .replaceAll(/"flushId":"\d+"/g, '"flushId":"<number>"')
-        .replace(/"version":".*?","buildContext":".*?"/, '<version>')
-        // Tocsin's groups have no UUID.
-        .replaceAll(',"groupUuid":"<id>"', '')
-    )
+    return JSON.stringify({ time, instance, data, ...rest })
+      .replaceAll(/"\d{4}-\d\d-\d\dT[\d:]+(\.(\d{3}){1,3})?Z"/g, '"<time>"')
+      .replaceAll(/"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"/g, '"<id>"')
+      .replaceAll(/"flushId":"\d+"/g, '"flushId":"<number>"')
+      .replace(/"version":".*?","buildContext":".*?"/, '<version>')
   })
   return [...new Set(texts)].sort()
 }

@@ -73,6 +73,14 @@ test('routing belongs to its own request, even if it has waited for a later turn
   ])
 })
 
+test('an enormous path is shortened', async () => {
+  const tracing = new Tracing()
+  const exporter = recordingExporter()
+  await tracing.use(exporter)
+  tracing.traceRequest({ method: 'GET', url: '/'.repeat(1_000_000), headers: {} }, () => {})
+  expect(exporter.lines).toEqual([`+ GET ${'/'.repeat(512)}`])
+})
+
 test('without an exporter, everything runs and nothing is traced', async () => {
   const tracing = new Tracing()
   const exporter = recordingExporter()

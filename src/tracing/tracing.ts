@@ -17,6 +17,9 @@ const stageSpans = {
   record: 'notify.SetNotifiesStage.Exec',
 } as const
 
+/** In characters. A client needs no credentials to have a path of a megabyte traced, and thousands of spans may wait for the collector. */
+const maxPathLength = 512
+
 /** Creates the spans. While there is no exporter, it does nothing. */
 export class Tracing {
   #exporter: TraceExporter | undefined
@@ -38,7 +41,9 @@ export class Tracing {
       handle()
       return undefined
     }
-    const [path = ''] = url.split('?', 1)
+    const [wholePath = ''] = url.split('?', 1)
+    // A slice would keep the whole URL in memory, so the text is copied.
+    const path = Buffer.from(wholePath.slice(0, maxPathLength)).toString()
     const span = this.#exporter.start(`${method} ${path}`, {
       kind: 'server',
       attributes: { 'http.request.method': method, 'url.path': path },

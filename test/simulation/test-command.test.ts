@@ -3,6 +3,7 @@
 import { globSync, mkdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { parse } from 'yaml'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 import { runInFolder } from './run-in-folder.ts'
 
@@ -76,4 +77,25 @@ ${second}    until: 1h
     expect_nothing_else: true
 `)
   }
+})
+
+test('--record gives each test its own copy of shared expectations', async () => {
+  await using scratch = await scratchDirectory()
+  const file = await scratch.write(
+    'test.yml',
+    `config_file: ${teams}
+tests:
+  - alerts: [{ labels: { alertname: Disk, team: db } }]
+    expect: [&mail { receiver: email, contains: [Load] }]
+    expect_none: &neither [{ receiver: email }, { receiver: chat }]
+  - alerts: [{ labels: { alertname: Load } }]
+    expect: [*mail]
+    expect_none: *neither
+`,
+  )
+  expect((await runInFolder(here, ['test', '--record', file])).code).toBe(0)
+  expect(parse(readFileSync(file, 'utf8')).tests).toMatchObject([
+    { expect: [{ receiver: 'pager' }], expect_none: [{ receiver: 'email' }, { receiver: 'chat' }] },
+    { expect: [{ receiver: 'email', contains: ['Load'] }], expect_none: [{ receiver: 'chat' }] },
+  ])
 })

@@ -1,6 +1,6 @@
 // Rewrites a test file so that it expects what its tests have sent. Comments, and expectations that are met, stay.
 
-import { type Document, isMap, isSeq, parseDocument, Scalar, type YAMLMap } from 'yaml'
+import { type Document, isMap, isPair, isSeq, type Node, parseDocument, Scalar, visit, type YAMLMap } from 'yaml'
 import { formatDuration } from '../../model/time/duration.ts'
 import type { TestResult } from './run-config-test.ts'
 import type { TestNotification } from './test-notification.ts'
@@ -12,11 +12,23 @@ import type { TestNotification } from './test-notification.ts'
 export function recordExpectations(text: string, results: readonly TestResult[]): string {
   // With this schema all values are texts, so a label such as `1.10` is written as it was read.
   const document = parseDocument(text, { schema: 'failsafe' })
+  expandSharedExpectations(document)
   for (const [index, result] of results.entries()) {
     const node = document.getIn(['tests', index])
     if (isMap(node) && result.stopped === undefined) recordTest(document, node, result)
   }
   return document.toString({ lineWidth: 0 })
+}
+
+/** Replaces aliases in expectations by copies, because what one test meets, another may not. */
+function expandSharedExpectations(document: Document): void {
+  visit(document, {
+    Alias(_, alias, ancestors) {
+      if (!ancestors.some((each) => isPair(each) && /^expect(?:_none)?$/.test(String(each.key)))) return undefined
+      const copy = alias.resolve(document)?.clone() as Node // The file was decoded, so each alias has its anchor.
+      return Object.assign(copy, { anchor: undefined })
+    },
+  })
 }
 
 function recordTest(document: Document, node: YAMLMap, { test, notifications, met, failures }: TestResult): void {

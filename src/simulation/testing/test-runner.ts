@@ -2,6 +2,7 @@
 
 import { writeFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
+import { CommandLineError } from '../../app/options/command-line.ts'
 import type { Config, ParseOptions } from '../../config/config.ts'
 import { loadWithoutCredentials } from '../../config/load-config.ts'
 import { ConfigError } from '../../schema/config-error.ts'
@@ -43,7 +44,9 @@ export class TestRunner {
       let text = readConfigText(file, 'the path')
       if (this.#options.isRecording) {
         text = recordExpectations(text, await this.#runTests({ file, text }, 'record'))
-        await writeFile(file, text)
+        await writeFile(file, text).catch((error: Error) => {
+          throw new CommandLineError(`--record cannot write the test file: ${error.message}`)
+        })
       }
       return { file, results: await this.#runTests({ file, text }, 'verify') }
     } catch (error) {

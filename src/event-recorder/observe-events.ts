@@ -1,7 +1,6 @@
 // Selects the events of the bus that Alertmanager's event recorder has, and describes them as its messages (notify/event.go and
 // eventrecorder/events.go).
 
-import { randomUUID } from 'node:crypto'
 import type { EventOf, GroupRef } from '../events/event.ts'
 import type { EventBus } from '../events/event-bus.ts'
 import type { InhibitRuleConfig } from '../inhibition/rule-schema.ts'
@@ -34,8 +33,6 @@ export interface EventSources {
   readonly clock: { now(): Instant }
   /** Returns the matchers of a route of the configuration in force. */
   matchersOf(routeId: string): readonly Matcher[]
-  /** Returns the keys of all open groups. */
-  groupKeys(): Iterable<string>
   findSilence(id: string): Silence | undefined
   /** Returns the rule by which an alert with these labels is inhibited at `now`, if there is one. */
   findInhibitRule(labels: LabelSet, now: Instant): InhibitRuleConfig | undefined
@@ -46,11 +43,6 @@ export interface RecordedEvent {
   readonly type: string
   /** Returns the field `data` of the event. This function is called later, because describing an event takes long. */
   readonly describe: () => Message
-}
-
-interface RecordedGroup extends GroupRef {
-  /** Undefined for notices and for the notifications of fallbacks, which belong to no open group. */
-  readonly uuid: string | undefined
 }
 
 const reasons: Readonly<Record<NotificationReason, string>> = {
@@ -71,41 +63,22 @@ export function observeEvents(
 ): () => void {
   const { clock } = sources
   const suppressed = new SuppressedAlerts()
-  /** A group that closes and opens again has the same key, but another UUID. */
-  const uuids = new Map<string, string>()
-  const identify = ({ groupKey, groupLabels, receiver }: GroupRef): RecordedGroup => ({
-    groupKey,
-    groupLabels,
-    receiver,
-    uuid: uuids.get(groupKey),
-  })
-  const forget = (groupKey: string): void => {
-    uuids.delete(groupKey)
-    suppressed.forget(groupKey)
-  }
   const unsubscribe = [
-    bus.on('group opened', ({ groupKey }) => uuids.set(groupKey, randomUUID())),
-    bus.on('group closed', ({ groupKey }) => forget(groupKey)),
-    // A reload drops the groups that no route leads to any more, without closing them.
-    bus.on('config loaded', () => {
-      const open = new Set(sources.groupKeys())
-      for (const groupKey of uuids.keys()) if (!open.has(groupKey)) forget(groupKey)
-    }),
     bus.on('alert changed', ({ alert, previous }) => {
       if (previous !== undefined) return
       const now = clock.now()
       record({ type: 'alert_created', describe: () => ({ alertCreated: { alert: alertMessage(alert, now) } }) })
     }),
-    bus.on('alert grouped', (event) => {
-      const [alert, group, now] = [event.alert, identify(event.group), clock.now()]
+    bus.on('alert grouped', ({ alert, group }) => {
+      const now = clock.now()
       record({
         type: 'alert_grouped',
         describe: () => ({ alertGrouped: { alert: groupedAlertMessage(alert, now), groupInfo: groupMessage(group) } }),
       })
     }),
-    bus.on('resolved alerts removed', (event) => {
-      const [group, now] = [identify(event.group), clock.now()]
-      for (const alert of event.alerts) {
+    bus.on('resolved alerts removed', ({ alerts, group }) => {
+      const now = clock.now()
+      for (const alert of alerts) {
         const describe = (): Message => ({
           alertResolved: { alert: groupedAlertMessage(alert, now), groupInfo: groupMessage(group) },
         })
@@ -113,6 +86,7 @@ export function observeEvents(
       }
     }),
     bus.on('group flushed', ({ notification }) => suppressed.forget(notification.groupKey)),
+    bus.on('group closed', ({ groupKey }) => suppressed.forget(groupKey)),
     bus.on('notification stopped', (event) => {
       if (event.reason !== 'silenced' && event.reason !== 'inhibited') return
       suppressed.add(event)
@@ -122,8 +96,7 @@ export function observeEvents(
       const { notification } = event
       const muted = suppressed.of(notification.groupKey)
       const matchers = sources.matchersOf(notification.routeId)
-      const context = { group: identify(notification), muted, matchers }
-      const describe = (): Message => ({ notification: notificationMessage(event, context) })
+      const describe = (): Message => ({ notification: notificationMessage(event, { muted, matchers }) })
       record({ type: 'notification', describe })
     }),
     bus.on('silence set', ({ silence, previous, isReplicated }) => {
@@ -196,11 +169,7 @@ function* suppressionsIn(
 
 function notificationMessage(
   { notification, alerts, reason, integration }: EventOf<'notification sent'>,
-  {
-    group,
-    muted,
-    matchers,
-  }: { readonly group: RecordedGroup; readonly muted: readonly LabelSet[]; readonly matchers: readonly Matcher[] },
+  { muted, matchers }: { readonly muted: readonly LabelSet[]; readonly matchers: readonly Matcher[] },
 ): Message {
   const { now, repeatInterval, flush } = notification
   const isResolved = (alert: (typeof alerts)[number]): boolean => isResolvedAt(alert, now)
@@ -209,7 +178,7 @@ function notificationMessage(
     firingAlerts: notification.alerts.filter((alert) => !isResolved(alert)).map(({ labels }) => alertReference(labels)),
     resolvedAlerts: notification.alerts.filter(isResolved).map(({ labels }) => alertReference(labels)),
     mutedAlerts: muted.map(alertReference),
-    groupInfo: groupMessage(group, matchers),
+    groupInfo: { ...groupMessage(notification), ...message({ matchers: matchers.map(matcherMessage) }) },
     repeatInterval: durationText(repeatInterval),
     reason: reasons[reason],
     flushId: integerText(flush),
@@ -217,16 +186,11 @@ function notificationMessage(
   })
 }
 
-function groupMessage(
-  { groupKey, groupLabels, receiver, uuid }: RecordedGroup,
-  matchers: readonly Matcher[] = [],
-): Message {
+function groupMessage({ groupKey, groupLabels, receiver }: GroupRef): Message {
   return message({
     groupKey,
     groupLabels: labelSetMessage(groupLabels),
     groupId: groupHash(groupKey),
     receiverName: receiver,
-    matchers: matchers.map(matcherMessage),
-    groupUuid: uuid,
   })
 }

@@ -1,5 +1,6 @@
 // The parts of the server that make decisions, in virtual time: hours pass in milliseconds. It opens no ports and no files, and sends nothing.
 
+import { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import { AlertStore } from '../alerts/alert-store.ts'
 import { groupSummary } from '../api/tocsin/explanation-text.ts'
 import { Engine } from '../app/engine.ts'
@@ -41,6 +42,7 @@ export interface SimulatedAlert {
 }
 
 export interface SimulatedSilence extends Pick<Silence, 'id' | 'matchers' | 'createdBy' | 'comment'> {
+  readonly annotations?: LabelSet
   readonly startsAt: Instant
   readonly endsAt: Instant
 }
@@ -56,6 +58,7 @@ export class SimulatedServer {
   readonly #retention = defaultOf('data.retention')
   readonly #alerts: AlertStore
   readonly #silences: SilenceStore
+  readonly #acknowledgements: AcknowledgementStore
   readonly #lastResults: LastResults
   #config: Config
   #silenceChanges = 0
@@ -87,13 +90,21 @@ export class SimulatedServer {
       perAlertnameLimit: 0,
     })
     this.#silences = new SilenceStore({ ...shared, limits: { maxSilences: 0, maxSilenceSizeBytes: 0 } })
+    const records = new RecordStore(shared)
+    this.#acknowledgements = new AcknowledgementStore({
+      ...shared,
+      records,
+      alerts: this.#alerts,
+      announce: async () => {},
+    })
     this.#lastResults = new LastResults(shared)
     this.engine = new Engine({
       ...shared,
       // Random delays always have their average length, so that every run has the same result.
       random: () => 0.5,
       buildIntegration: (entry, context) => simulatedIntegration(entry, context, services),
-      records: new RecordStore(shared),
+      records,
+      isAcknowledged: (notification) => this.#acknowledgements.covers(notification),
       runComposeJob: undefined,
       alerts: this.#alerts,
       silences: this.#silences,
@@ -124,7 +135,17 @@ export class SimulatedServer {
     // The store keeps the version that was updated last, and there may be several in one millisecond.
     const updatedAt = timestampOf(++this.#silenceChanges)
     const times = { startsAt: timestampOf(startsAt), endsAt: timestampOf(endsAt), updatedAt }
-    await this.#silences.merge([silenceRow({ ...fields, ...times, annotations: LabelSet.empty }, this.#retention)])
+    await this.#silences.merge([silenceRow({ annotations: LabelSet.empty, ...fields, ...times }, this.#retention)])
+  }
+
+  /** Acknowledges an alert until a time, which may be `never`. Does nothing if there is no such alert. */
+  async acknowledge(labels: LabelSet, endsAt: Instant): Promise<void> {
+    const alert = this.#alerts.get(labels.fingerprint)
+    if (alert !== undefined) await this.#acknowledgements.acknowledge([alert], { createdBy: '', comment: '', endsAt })
+  }
+
+  async endAcknowledgement(labels: LabelSet): Promise<void> {
+    await this.#acknowledgements.end(labels.fingerprint)
   }
 
   async reload(config: Config): Promise<void> {

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import type { WireSimulation } from '../../src/api/tocsin/simulation/schema.ts'
+import { ack, unack } from '../actions/action-words.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 import { scenarioConfig, scenarioEnd, scenarioSteps } from '../support/timeline/random-scenario.ts'
 import type { TimelineCase } from '../support/timeline/timeline-case.ts'
@@ -73,6 +74,49 @@ describe('under its own configuration, nothing differs from the history', () => 
     const own = config({ route: { routes: [{ matchers: ['alertname=~"ü.*"'], receiver: 'b' }] } })
     const { history } = await record({ config: own, steps: [at(0, post('ü\u2028'))], until: 5 })
     expect(await resultOf(history, own)).toMatchObject(same(1))
+  })
+
+  test('of acknowledged alerts, even if they were acknowledged days before the replay', async () => {
+    const own = config({ route: { ...defaultTimings, group_by: ['alertname'], group_interval: '35m' } })
+    const hours = 3600
+    const steps = [
+      at(7, post(...['A', 'B', 'C', 'D'].map(lasting))),
+      at(60, ack('A B C'), ack('D', { endsAt: '2026-01-07T20:00:00Z' })),
+      at(10 * hours, unack('C')),
+      at(60 * hours, unack('A'), post(resolved('B'))),
+      at(62 * hours, post(lasting('B'))),
+      at(63 * hours, ack('C')),
+    ]
+    const { history, received } = await record({ config: own, steps, until: 72 * hours })
+    expect(await resultOf(history, own, '--last=4d')).toMatchObject(same(received))
+    const { total } = await resultOf(history, own, '--last=1d')
+    expect(total).toMatchObject({ simulated: total.sent, added: 0, removed: 0 })
+  })
+
+  test('of a silence that has its alerts sent again', async () => {
+    const own = config({ route: defaultTimings })
+    const body = {
+      matchers: [{ name: 'alertname', value: 'A', isRegex: false }],
+      startsAt: '2026-01-05T12:01:00Z',
+      endsAt: '2026-01-05T12:30:00Z',
+      createdBy: 'ada',
+      comment: 'c',
+      annotations: { tocsin_renotify: 'true' },
+    }
+    const steps = [at(0, post(lasting('A'))), at(60, { call: { method: 'POST', path: '/api/v2/silences', body } })]
+    const { history } = await record({ config: own, steps, until: 3600 })
+    expect(await resultOf(history, own)).toMatchObject(same(2))
+  })
+
+  test('of a receiver with a rate limit', async () => {
+    const limited = { ...webhook('a'), rate_limit: { notifications: 2, per: '10m' } }
+    const own = config({ route: { ...defaultTimings, group_by: ['alertname'] }, receivers: [limited] })
+    const steps = [
+      ...['A', 'B', 'C', 'D', 'E'].map((name, index) => at(10 * index, post(lasting(name)))),
+      at(590, post(resolved('E'))),
+    ]
+    const { history, received } = await record({ config: own, steps, until: 3600 })
+    expect(await resultOf(history, own)).toMatchObject(same(received))
   })
 
   test('of alerts and silences that began days before the replay', async () => {

@@ -53,7 +53,7 @@ export interface DeliveryLoopOptions {
   /** Returns a number from 0 up to but not including 1, for the jitter of the back-off. */
   readonly random: () => number
   readonly log: NotificationLog
-  /** Whether all firing alerts of a notification are acknowledged. Absent in simulations. */
+  /** Whether all firing alerts of a notification are acknowledged. */
   readonly isAcknowledged?: ((notification: Notification) => boolean) | undefined
   readonly integration: IntegrationRef
   /**

@@ -1,4 +1,4 @@
-// Reads what a replay needs of the history: all entries since its start, and the alerts and silences that existed then.
+// Reads what a replay needs of the history: all entries since its start, and the alerts, silences and acknowledgements that existed then.
 
 import type { WireHistoryEntry } from '../../api/tocsin/schema.ts'
 import type { CurrentItem } from '../../api/tocsin/simulation/simulation-workers.ts'
@@ -7,10 +7,14 @@ import { LabelSet } from '../../model/labels/label-set.ts'
 import { parseMatcher } from '../../model/matchers/matcher-parser.ts'
 import { digestName, isNoticeKey } from '../../model/notice.ts'
 import type { Instant } from '../../model/time/instant.ts'
-import type { SimulatedSilence } from '../simulated-server.ts'
+import { never, type SimulatedSilence } from '../simulated-server.ts'
 import { type HistorySource, UnusableHistoryError } from './history-source.ts'
 
-const inputKinds: readonly HistoryKind[] = [
+const acknowledgementKinds: readonly HistoryKind[] = ['alert acknowledged', 'acknowledgement ended']
+
+/** The kinds of the entries about what has happened to the server, as opposed to what the server has done. */
+export const inputKinds: readonly HistoryKind[] = [
+  ...acknowledgementKinds,
   'alert firing',
   'alert resolved',
   'alert expired',
@@ -44,7 +48,7 @@ export interface ReplayEntry {
 export interface ReplayEntries {
   /** When the replay starts. Later than requested if the history is shorter. */
   readonly start: Instant
-  /** An entry for each alert that was firing at the start, and for each silence that had not ended. */
+  /** An entry for each alert that was firing at the start, and for each silence and acknowledgement that had not ended. */
   readonly initial: readonly ReplayEntry[]
   /** In the order in which they happened. */
   readonly entries: readonly ReplayEntry[]
@@ -73,8 +77,7 @@ export async function readEntries(
   for await (const entry of history.entries({ kinds: inputKinds, from: 0, to: from - 1 })) {
     onEntry()
     oldest = Date.parse(entry.at)
-    const lasts = entry.silence === undefined ? entry.kind === 'alert firing' : Date.parse(entry.endsAt ?? '') > from
-    if (lasts && !known.has(subjectOf(entry))) initial.push(compact(entry, labelSets))
+    if (lastsBeyond(entry, from) && !known.has(subjectOf(entry))) initial.push(compact(entry, labelSets))
     known.add(subjectOf(entry))
   }
   if (oldest > to) throw new UnusableHistoryError('the history has no entries in this time range')
@@ -96,10 +99,21 @@ export async function readEntries(
   return { start: Math.max(from, oldest), initial: [...initial, ...inferAlerts(entries, known)], entries }
 }
 
+function lastsBeyond(entry: WireHistoryEntry, time: Instant): boolean {
+  if (entry.silence === undefined && entry.kind !== 'alert acknowledged') return entry.kind === 'alert firing'
+  return endOf(entry) > time
+}
+
+/** An acknowledgement without an end lasts until its alert resolves. */
+function endOf({ kind, at, endsAt }: Pick<WireHistoryEntry, 'kind' | 'at' | 'endsAt'>): Instant {
+  return kind === 'alert acknowledged' && endsAt === undefined ? never : Date.parse(endsAt ?? at)
+}
+
 /** Yields the alerts that were in a notification although the history has no earlier entry about them. They are older than the history. */
 function* inferAlerts(entries: readonly ReplayEntry[], known: ReadonlySet<string>): Generator<ReplayEntry> {
   const seen = new Set<LabelSet>()
   for (const entry of entries) {
+    if (acknowledgementKinds.includes(entry.kind)) continue
     if (entry.alerts.some((labels) => labels.get('alertname') === digestName)) continue
     for (const labels of entry.alerts) {
       if (
@@ -114,16 +128,18 @@ function* inferAlerts(entries: readonly ReplayEntry[], known: ReadonlySet<string
   }
 }
 
-function subjectOf({ silence, alerts }: CurrentItem): string {
-  return silence ?? alerts[0]?.fingerprint ?? ''
+function subjectOf({ kind, silence, alerts }: CurrentItem & { readonly kind?: HistoryKind }): string {
+  const subject = silence ?? alerts[0]?.fingerprint ?? ''
+  return kind !== undefined && acknowledgementKinds.includes(kind) ? `acknowledgement of ${subject}` : subject
 }
 
 function compact(
   entry: Omit<WireHistoryEntry, 'id' | 'text' | 'alertCount'>,
   labelSets: Map<string, LabelSet>,
 ): ReplayEntry {
-  const { kind, at, took = 0, annotations, silence: id, receiver = '', integration = '', reason, hash } = entry
-  const [startsAt, endsAt] = [Date.parse(entry.startsAt ?? at), Date.parse(entry.endsAt ?? at)]
+  const { kind, at, took = 0, silence: id, receiver = '', integration = '', reason, hash } = entry
+  const [startsAt, endsAt] = [Date.parse(entry.startsAt ?? at), endOf(entry)]
+  const annotations = entry.annotations === undefined ? LabelSet.empty : LabelSet.fromRecord(entry.annotations)
   const alerts = entry.alerts.map(({ fingerprint, labels }) => {
     const shared = labelSets.get(fingerprint) ?? LabelSet.fromRecord(labels)
     if (shared.size > 0) labelSets.set(fingerprint, shared)
@@ -134,11 +150,13 @@ function compact(
     at: Date.parse(at) - took,
     // The history lacks the labels of an alert that it has never seen arrive.
     alerts: alerts.filter(({ size }) => size > 0),
-    annotations: annotations === undefined ? LabelSet.empty : LabelSet.fromRecord(annotations),
+    annotations,
     startsAt,
     endsAt,
     silence:
-      id === undefined ? undefined : { id, matchers: matchersOf(entry), startsAt, endsAt, createdBy: '', comment: '' },
+      id === undefined
+        ? undefined
+        : { id, matchers: matchersOf(entry), annotations, startsAt, endsAt, createdBy: '', comment: '' },
     receiver,
     integration,
     reason,

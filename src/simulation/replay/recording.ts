@@ -22,6 +22,8 @@ export interface Episode extends Omit<SimulatedAlert, 'endsAt'> {
 export type ReplayEvent = { readonly at: Instant } & (
   | { readonly episode: Episode; readonly endsAt: Instant }
   | { readonly silence: SimulatedSilence }
+  | { readonly acknowledged: LabelSet; readonly endsAt: Instant }
+  | { readonly noLongerAcknowledged: LabelSet }
 )
 
 /** A notification that was sent, or would have been. */
@@ -45,7 +47,12 @@ export interface Recording {
 /** @param groups which groups the simulated configuration forms, and until when the arrival of their alerts may be postponed */
 export function recordingOf({ start, initial, entries }: ReplayEntries, groups: GroupAlignment): Recording {
   const builder = new RecordingBuilder(start)
-  for (const entry of initial) builder.addInitial(entry)
+  const { acknowledgements = [], others = [] } = Object.groupBy(initial, ({ kind }) =>
+    kind === 'alert acknowledged' ? 'acknowledgements' : 'others',
+  )
+  for (const entry of others) builder.addInitial(entry)
+  // An acknowledgement needs its alert, so these come last.
+  for (const entry of acknowledgements) builder.add({ ...entry, at: start })
   for (const entry of entries) builder.add(entry)
   return builder.finish(groups)
 }
@@ -75,6 +82,8 @@ class RecordingBuilder {
     if (silence !== undefined)
       this.#setSilence(silence, kind === 'silence created' || this.#silences.has(silence.id) ? at : this.#start)
     else if (kind === 'notification sent') this.#addSent(entry)
+    else if (kind === 'alert acknowledged' || kind === 'acknowledgement ended')
+      for (const labels of entry.alerts) this.#changeAcknowledgement(labels, entry)
     else if (kind === 'alert firing') for (const labels of entry.alerts) this.#fire(labels, entry)
     else if (kind === 'alert resolved' || kind === 'alert expired')
       for (const labels of entry.alerts) this.#end(labels, entry)
@@ -89,6 +98,13 @@ class RecordingBuilder {
   #setSilence(silence: SimulatedSilence, at: Instant): void {
     this.#silences.add(silence.id)
     this.#events.push(() => ({ at, silence }))
+  }
+
+  #changeAcknowledgement(labels: LabelSet, { kind, at, endsAt }: ReplayEntry): void {
+    const episode = this.#latest.get(labels)
+    if (episode === undefined) return
+    const change = kind === 'alert acknowledged' ? { acknowledged: labels, endsAt } : { noLongerAcknowledged: labels }
+    this.#events.push(() => ({ at: Math.max(at, episode.at), ...change }))
   }
 
   #open(labels: LabelSet, { at, startsAt, annotations }: ReplayEntry): Episode {

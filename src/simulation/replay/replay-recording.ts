@@ -3,7 +3,7 @@
 import type { WireComposeFailure, WireSimulation } from '../../api/tocsin/simulation/schema.ts'
 import type { Config } from '../../config/config.ts'
 import { isResolvedAt } from '../../model/alert.ts'
-import type { LabelSet } from '../../model/labels/label-set.ts'
+import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
 import { integrationId, type SimulatedAttempt } from '../simulated-integration.ts'
 import { SimulatedServer } from '../simulated-server.ts'
@@ -66,8 +66,12 @@ export async function replayRecording(
     if (shouldStop()) break
     if ('silence' in event) {
       await server.setSilence(event.silence)
+    } else if ('acknowledged' in event) {
+      await server.acknowledge(event.acknowledged, event.endsAt)
+    } else if ('noLongerAcknowledged' in event) {
+      await server.endAcknowledgement(event.noLongerAcknowledged)
     } else {
-      results.episodes.set(event.episode.labels, event.episode)
+      results.episodes.set(event.episode.labels.fingerprint, event.episode)
       await server.postAlert({ ...event.episode, endsAt: event.endsAt })
     }
   }
@@ -81,8 +85,8 @@ export async function replayRecording(
 }
 
 class ReplayResults {
-  /** The latest episode of each alert that the server has received. */
-  readonly episodes = new Map<LabelSet, Episode>()
+  /** The latest episode of each alert that the server has received. A digest has copies of the labels, so the keys are fingerprints. */
+  readonly episodes = new Map<Fingerprint, Episode>()
   readonly simulated: ComparedNotification[] = []
   readonly failures = new Map<SimulatedAttempt['integration'], WireComposeFailure>()
   attempts = 0
@@ -100,10 +104,15 @@ class ReplayResults {
       this.failures.set(entry, { ...known, count: known.count + 1 })
     }
     if (error !== undefined) return
-    const episodes = (areResolved: boolean): readonly Episode[] =>
-      delivery.alerts
-        .filter((alert) => isResolvedAt(alert, at) === areResolved)
-        .flatMap(({ labels }) => this.episodes.get(labels) ?? [])
-    this.simulated.push({ at, receiver, integration, firing: episodes(false), resolved: episodes(true) })
+    const [firing, resolved]: [Episode[], Episode[]] = [[], []]
+    for (const alert of delivery.alerts) {
+      const episode = this.episodes.get(alert.labels.fingerprint)
+      if (episode === undefined) continue
+      // A digest has alerts as they were when they were held, but the history only shows which of them had ended when it was sent.
+      const hasEnded = delivery.notification.digestOf === undefined ? isResolvedAt(alert, at) : episode.endedAt < at
+      if (hasEnded) resolved.push(episode)
+      else firing.push(episode)
+    }
+    this.simulated.push({ at, receiver, integration, firing, resolved })
   }
 }

@@ -7,7 +7,7 @@ import type { Clock } from '../../event-loop/clock.ts'
 import { type Duration, hour, type Instant } from '../../model/time/instant.ts'
 import { compareWithHistory, tolerance } from './compare-with-history.ts'
 import type { HistorySource } from './history-source.ts'
-import { type ReplayEntry, readEntries } from './read-entries.ts'
+import { inputKinds, type ReplayEntry, readEntries } from './read-entries.ts'
 import { recordingOf } from './recording.ts'
 import { replayRecording } from './replay-recording.ts'
 
@@ -66,7 +66,7 @@ export async function simulateHistory({
     from: isoTime(from),
     to: isoTime(to),
     ...(stopped && { stopped }),
-    events: compared.filter(({ kind }) => /^(?:alert|silence) /.test(kind)).length,
+    events: compared.filter(({ kind }) => inputKinds.includes(kind)).length,
     ...compareWithHistory({ sent, simulated }, { from, to }),
     failures,
     caveats: [

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { deliveredAlert } from '../../test/support/delivery.ts'
+import { deliveredAlert, deliveryOf } from '../../test/support/delivery.ts'
 import { ManualClock } from '../../test/support/manual-clock.ts'
 import { FairScheduler } from '../event-loop/fair-scheduler.ts'
 import type { TocsinEvent } from '../events/event.ts'
@@ -91,13 +91,16 @@ test('a group has its UUID until it closes', async () => {
   const { recorder, bus } = open()
   const output = memoryOutput()
   recorder.setOutputs([output])
-  const alert = deliveredAlert({ alertname: 'Disk' })
-  const group = { groupKey: 'key', groupLabels: alert.labels, receiver: 'team' }
+  const { notification, alerts, reason } = deliveryOf([deliveredAlert({ alertname: 'Disk' })])
+  const { groupKey, receiver } = notification
+  const integration = { receiver, name: 'webhook', index: 0 }
+  // The recorder needs no further fields of this event.
+  const sent = { type: 'notification sent', notification, alerts, reason, integration } as TocsinEvent
   for (let times = 0; times < 2; times++) {
-    bus.emit({ type: 'group opened', ...group, groups: 1 })
-    bus.emit({ type: 'alert grouped', alert, group })
-    bus.emit({ type: 'resolved alerts removed', alerts: [alert], group })
-    bus.emit({ type: 'group closed', ...group, groups: 0 })
+    bus.emit({ type: 'group opened', groupKey, receiver, groups: 1 })
+    bus.emit(sent)
+    bus.emit(sent)
+    bus.emit({ type: 'group closed', groupKey, groups: 0 })
   }
   await recorder[Symbol.asyncDispose]()
   const uuids = output.lines.flatMap((line) => /"groupUuid":"(.{36})"/.exec(line)?.[1] ?? [])

@@ -1,6 +1,7 @@
 // Selects the events of the bus that Alertmanager's event recorder has, and describes them as its messages (notify/event.go and
 // eventrecorder/events.go).
 
+import { randomUUID } from 'node:crypto'
 import type { EventOf, GroupRef } from '../events/event.ts'
 import type { EventBus } from '../events/event-bus.ts'
 import type { InhibitRuleConfig } from '../inhibition/rule-schema.ts'
@@ -33,6 +34,8 @@ export interface EventSources {
   readonly clock: { now(): Instant }
   /** Returns the matchers of a route of the configuration in force. */
   matchersOf(routeId: string): readonly Matcher[]
+  /** Returns the keys of all open groups. */
+  groupKeys(): Iterable<string>
   findSilence(id: string): Silence | undefined
   /** Returns the rule by which an alert with these labels is inhibited at `now`, if there is one. */
   findInhibitRule(labels: LabelSet, now: Instant): InhibitRuleConfig | undefined
@@ -63,6 +66,12 @@ export function observeEvents(
 ): () => void {
   const { clock } = sources
   const suppressed = new SuppressedAlerts()
+  /** A group that closes and opens again has the same key, but another UUID. As in Alertmanager, only notifications have it. */
+  const uuids = new Map<string, string>()
+  const forget = (groupKey: string): void => {
+    uuids.delete(groupKey)
+    suppressed.forget(groupKey)
+  }
   const unsubscribe = [
     bus.on('alert changed', ({ alert, previous }) => {
       if (previous !== undefined) return
@@ -86,7 +95,13 @@ export function observeEvents(
       }
     }),
     bus.on('group flushed', ({ notification }) => suppressed.forget(notification.groupKey)),
-    bus.on('group closed', ({ groupKey }) => suppressed.forget(groupKey)),
+    bus.on('group opened', ({ groupKey }) => uuids.set(groupKey, randomUUID())),
+    bus.on('group closed', ({ groupKey }) => forget(groupKey)),
+    // A reload drops the groups that no route leads to any more, without closing them.
+    bus.on('config loaded', () => {
+      const open = new Set(sources.groupKeys())
+      for (const groupKey of uuids.keys()) if (!open.has(groupKey)) forget(groupKey)
+    }),
     bus.on('notification stopped', (event) => {
       if (event.reason !== 'silenced' && event.reason !== 'inhibited') return
       suppressed.add(event)
@@ -96,7 +111,8 @@ export function observeEvents(
       const { notification } = event
       const muted = suppressed.of(notification.groupKey)
       const matchers = sources.matchersOf(notification.routeId)
-      const describe = (): Message => ({ notification: notificationMessage(event, { muted, matchers }) })
+      const groupUuid = uuids.get(notification.groupKey)
+      const describe = (): Message => ({ notification: notificationMessage(event, { muted, matchers, groupUuid }) })
       record({ type: 'notification', describe })
     }),
     bus.on('silence set', ({ silence, previous, isReplicated }) => {
@@ -167,9 +183,16 @@ function* suppressionsIn(
   }
 }
 
+interface NotifiedGroup {
+  readonly muted: readonly LabelSet[]
+  readonly matchers: readonly Matcher[]
+  /** Undefined for notices and for the notifications of fallbacks, which belong to no open group. */
+  readonly groupUuid: string | undefined
+}
+
 function notificationMessage(
   { notification, alerts, reason, integration }: EventOf<'notification sent'>,
-  { muted, matchers }: { readonly muted: readonly LabelSet[]; readonly matchers: readonly Matcher[] },
+  { muted, matchers, groupUuid }: NotifiedGroup,
 ): Message {
   const { now, repeatInterval, flush } = notification
   const isResolved = (alert: (typeof alerts)[number]): boolean => isResolvedAt(alert, now)
@@ -178,7 +201,7 @@ function notificationMessage(
     firingAlerts: notification.alerts.filter((alert) => !isResolved(alert)).map(({ labels }) => alertReference(labels)),
     resolvedAlerts: notification.alerts.filter(isResolved).map(({ labels }) => alertReference(labels)),
     mutedAlerts: muted.map(alertReference),
-    groupInfo: { ...groupMessage(notification), ...message({ matchers: matchers.map(matcherMessage) }) },
+    groupInfo: { ...groupMessage(notification), ...message({ matchers: matchers.map(matcherMessage), groupUuid }) },
     repeatInterval: durationText(repeatInterval),
     reason: reasons[reason],
     flushId: integerText(flush),

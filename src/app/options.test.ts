@@ -16,6 +16,10 @@ function options(argv: readonly string[], changes: Partial<Environment> = {}): O
   return parsed.options
 }
 
+test.each(['--history.retention=0', '--history.max-size=0'])('%s turns the history off', (flag) => {
+  expect(options([flag]).history).toBeUndefined()
+})
+
 test('the defaults are those of Alertmanager', () => {
   expect(options([])).toMatchObject({
     configFile: 'alertmanager.yml',

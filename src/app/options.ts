@@ -194,7 +194,7 @@ function readOptions(scanned: Scanned, environment: Environment): Options {
 
 function readHistoryOptions(flags: ServerFlagValues): Options['history'] {
   const retention = flags['history.retention']
-  if (retention <= 0) return undefined
+  if (retention <= 0 || flags['history.max-size'] <= 0) return undefined
   return {
     path: join(flags['storage.path'], 'history.db'),
     retention,

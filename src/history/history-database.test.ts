@@ -32,7 +32,7 @@ const story: readonly Omit<HistoryEntry, 'id' | 'at'>[] = [
     details: { reason: 'first notification' },
   },
   { kind: 'attempt failed', receiver: 'other', integration: 'email[0]', details: { error: 'connection refused' } },
-  { kind: 'silence created', details: { createdBy: 'Ada', comment: 'maintenance of the database' } },
+  { kind: 'silence created', details: { createdBy: 'Ada', comment: 'maintenance of the database 更换数据库磁盘' } },
 ]
 
 function open(options: Partial<HistoryDatabaseOptions> = {}): HistoryDatabase {
@@ -69,6 +69,10 @@ test.each<[string, Partial<HistoryQuery>, number[]]>([
   ['text in errors', { text: 'REFUSED' }, [5]],
   ['text in comments', { text: 'database' }, [6]],
   ['text with syntax of SQLite', { text: '"disk" OR * NEAR(' }, []],
+  ['a word within a Chinese sentence', { text: '磁盘' }, [6]],
+  ['Chinese characters in another order', { text: '盘磁' }, []],
+  ['NUL in a text', { text: 'connection\0refused' }, [5]],
+  ['NUL in a matcher', { matchers: [{ type: '=', name: 'instance', value: 'db\0' }] }, []],
   ['text without words', { text: ' - ' }, [6, 5, 4, 3, 2, 1]],
   ['text and a matcher', { text: 'free', matchers: [{ type: '!=', name: 'alertname', value: '' }] }, [4, 1]],
   ['kinds', { kinds: ['group opened', 'attempt failed'] }, [5, 3]],
@@ -157,6 +161,13 @@ test('entries that ended before the retention are deleted, with everything that 
   expect(database.search({ text: 'disk', limit: 10 }).entries).toEqual([])
 })
 
+test('entries leave at the end of the retention even if nothing is written', () => {
+  const clock = new ManualClock(at(10))
+  using database = withStory({ clock, retention: at(50) })
+  clock.step(at(100))
+  expect(database.search({ limit: 10 }).entries).toEqual([])
+})
+
 test('payloads are stored with their entries, and deleted with them', () => {
   const clock = new ManualClock(0)
   using database = open({ clock, retention: at(50) })
@@ -208,6 +219,20 @@ test('the oldest entries are deleted when the data exceed the maximum size', () 
   const sizes = Array.from({ length: 4 }, write)
   expect(Math.max(...sizes)).toBeLessThan(3 * mebibyte)
   expect(database.search({ limit: 1 }).entries).toMatchObject([{ id }])
+})
+
+test('a small history that is full keeps its newest entries', () => {
+  using database = open({ maxSize: mebibyte / 2 })
+  for (let first = 1; first < 4000; first += 100) {
+    const entries = Array.from({ length: 100 }, (_, index) => first + index).map((id) => ({
+      id,
+      at: at(id),
+      kind: 'alert firing' as const,
+      alerts: [alert({ alertname: `Alert ${id}` })],
+    }))
+    expect(database.write({ entries, repetitions: [] }).size).toBeLessThan(0.6 * mebibyte)
+    expect(database.search({ limit: 300 }).entries.length).toBeGreaterThanOrEqual(Math.min(first, 300))
+  }
 })
 
 test('entries are kept when the file is opened again; a file of a newer version is refused and not changed', async () => {

@@ -21,6 +21,7 @@ import type {
   StoredConfig,
   TextPairs,
 } from './history-entry.ts'
+import { indexText } from './index-text.ts'
 import { searchHistory } from './search-history.ts'
 import { summarizeHistory } from './summarize-history.ts'
 
@@ -92,6 +93,9 @@ const payloadBlockLength = 65_536
 
 /** The maximum number of entries that are deleted at once. A batch never adds more entries than this, so deletion keeps up. */
 const deletedAtOnce = 5000
+
+/** The share of its maximum size that a full history is reduced to, so that not every write has to delete. */
+const shareAfterDeletion = 0.9
 
 export class HistoryDatabase implements Disposable {
   readonly #database: Database.Database
@@ -220,6 +224,8 @@ export class HistoryDatabase implements Disposable {
   #indexForReader(): void {
     try {
       this.#indexBacklog()
+      // A quiet server writes nothing, so its old entries would stay.
+      this.#database.transaction(() => this.#deleteExpired())()
     } catch {
       // The disk may be full. The earlier entries can still be read, and the next write reports the problem.
     }
@@ -233,9 +239,23 @@ export class HistoryDatabase implements Disposable {
     for (const entry of added) this.#insert(entry)
     this.#insertPayloads(added)
     for (const { id, until, times } of repetitions) statements.repeat.run(until, times, id)
+    this.#deleteExpired()
+    this.#deleteExcess()
+  }
+
+  #deleteExpired(): void {
     const deleteBefore = this.#clock.now() - this.#retention
-    this.#delete(statements.endedBefore.all(deleteBefore, deleteBefore, deletedAtOnce))
-    if (this.status.size > this.#maxSize) this.#delete(statements.oldest.all(deletedAtOnce))
+    this.#delete(this.#statements.endedBefore.all(deleteBefore, deleteBefore, deletedAtOnce))
+  }
+
+  /** Deletes a share of the entries that corresponds to the excess. A fixed number would empty a small history completely. */
+  #deleteExcess(): void {
+    const { size } = this.status
+    if (size <= this.#maxSize) return
+    const { firstId, lastId, oldest } = this.#statements
+    const entries = (lastId.get() ?? 0) - (firstId.get() ?? 0)
+    const excess = Math.ceil(entries * (1 - (shareAfterDeletion * this.#maxSize) / size))
+    this.#delete(oldest.all(Math.min(excess, deletedAtOnce)))
   }
 
   #insert(entry: HistoryEntry): void {
@@ -259,7 +279,7 @@ export class HistoryDatabase implements Disposable {
       )
       isIndexed ||= isNew
     }
-    if (!isIndexed) insertEntryText.run(id, text)
+    if (!isIndexed) insertEntryText.run(id, indexText(text))
     if (kind === 'config loaded') this.#insertConfig(entry)
   }
 
@@ -307,7 +327,7 @@ export class HistoryDatabase implements Disposable {
     const json = labels === undefined ? '' : JSON.stringify(Object.fromEntries(pairs))
     const id = knownId ?? insertAlert.run(fingerprint, json).lastInsertRowid
     if (knownId !== undefined) setAlertLabels.run(json, id)
-    if (labels !== undefined) insertAlertText.run(id, [...pairs.flat(), text].join('\n'))
+    if (labels !== undefined) insertAlertText.run(id, indexText([...pairs.flat(), text].join('\n')))
     return id
   }
 
@@ -347,6 +367,7 @@ function prepareStatements(database: Database.Database) {
   const prepare = <P extends unknown[], R = unknown>(sql: string) => database.prepare<P, R>(sql)
   return {
     lastId: prepare<[], number | null>('SELECT max(id) FROM entries').pluck() as Database.Statement<[], number | null>,
+    firstId: prepare<[], number | null>('SELECT min(id) FROM entries').pluck() as Database.Statement<[], number | null>,
     insertEntry: prepare('INSERT INTO entries VALUES (?, ?, ?, 1, ?, ?, ?, ?, ?, ?)'),
     insertEntryAlert: prepare('INSERT OR IGNORE INTO entry_alerts VALUES (?, ?, ?)'),
     insertEntryText: prepare('INSERT INTO entry_text (rowid, text) VALUES (?, ?)'),

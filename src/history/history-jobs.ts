@@ -1,5 +1,6 @@
 // The jobs of the worker thread that writes and searches the history.
 
+import { existsSync } from 'node:fs'
 import type { Clock } from '../event-loop/clock.ts'
 import type { Instant } from '../model/time/instant.ts'
 import { quarantineFile } from '../storage/recovery/quarantine-file.ts'
@@ -18,16 +19,18 @@ import type {
 
 /**
  * Returns the jobs. The first job opens the history's file, which stays open until the thread ends. If a job finds that the file is
- * damaged, it quarantines the file and fails, and the next job creates a new file.
+ * damaged, it quarantines the file and fails, and the next job creates a new file. So does the next job after someone has deleted the file.
  */
 export function historyJobs(clock: Pick<Clock, 'now'>) {
   let opened: { readonly path: string; readonly database: HistoryDatabase } | undefined
 
   async function open(file: HistoryFile): Promise<HistoryDatabase> {
-    if (opened?.path === file.path) return opened.database
+    // Entries in a deleted file would still take space on the disk, and all of them would be lost at the next start.
+    if (opened?.path === file.path && (file.path === ':memory:' || existsSync(file.path))) return opened.database
     // SQLite is only loaded when it is needed, because most worker threads run other jobs.
     const { HistoryDatabase } = await import('./history-database.ts')
     opened?.database[Symbol.dispose]()
+    opened = undefined
     opened = { path: file.path, database: new HistoryDatabase({ ...file, clock }) }
     return opened.database
   }

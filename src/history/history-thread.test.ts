@@ -1,6 +1,6 @@
 // The history in a real worker thread.
 
-import { readdirSync, writeFileSync } from 'node:fs'
+import { readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { Worker } from 'node:worker_threads'
 import { expect, test } from 'vitest'
 import { ManualClock } from '../../test/support/manual-clock.ts'
@@ -100,6 +100,19 @@ test('a file that is no database is moved away, and a new history begins', async
   await history.write(firstEntry)
   expect(await history.search({ limit: 5 })).toMatchObject({ entries: [{ id: 1 }] })
   expect(readdirSync(scratch.path).some((name) => name.startsWith('history.db.corrupt-'))).toBe(true)
+})
+
+test('a file that is deleted while it is open is replaced by a new one', async () => {
+  await using scratch = await scratchDirectory()
+  const path = `${scratch.path}/history.db`
+  {
+    await using history = open(path)
+    await history.write(firstEntry)
+    rmSync(path)
+    await history.write({ entries: [{ id: 2, at: 6, kind: 'config loaded' }], repetitions: [] })
+  }
+  await using history = open(path)
+  expect((await history.search({ limit: 5 })).entries).toMatchObject([{ id: 2 }])
 })
 
 test('a thread that was killed is replaced, and each entry is stored once', async () => {

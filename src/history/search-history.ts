@@ -15,6 +15,7 @@ import {
   maxEntrySpan,
   type StoredEntry,
 } from './history-entry.ts'
+import { indexText } from './index-text.ts'
 
 /** The maximum number of alerts that a result contains for each entry. */
 const maxAlertsPerEntry = 20
@@ -277,7 +278,7 @@ function hasWords(text: string): boolean {
 }
 
 function quoted(text: string): string {
-  return `"${text.replaceAll('"', '""')}"`
+  return `"${indexText(text).replaceAll('"', '""')}"`
 }
 
 /** Reads the entries step by step until the page is full or the time limit is reached. */

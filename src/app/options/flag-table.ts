@@ -47,7 +47,7 @@ export const serverFlags = {
   }),
   'history.max-size': bytes({
     default: '1GiB',
-    help: 'Maximum size of the history on disk. When it is reached, the oldest entries are deleted. (Tocsin only)',
+    help: 'Maximum size of the history on disk. When it is reached, the oldest entries are deleted. No history if zero. (Tocsin only)',
   }),
   'history.payloads': choice({
     default: 'true',

@@ -114,6 +114,8 @@ export interface ExplainedGroup {
   readonly labels: LabelSet
   /** Undefined if the group does not exist. */
   readonly nextFlush: Instant | undefined
+  /** Whether the alert has ended, and stays in the group until its receiver is notified. */
+  readonly hasEnded: boolean
   /** Everything that suppresses the alert. */
   readonly suppressions: readonly ExplainedSuppression[]
   /** The integrations of the receiver. */
@@ -166,6 +168,8 @@ export interface PastRouting {
   readonly routes: RouteTrace
   /** The groups to which the alert belonged while it was firing. */
   readonly groups: readonly Pick<ExplainedGroup, 'route' | 'groupKey' | 'labels'>[]
+  /** The names of the receivers that had no integrations. */
+  readonly emptyReceivers: ReadonlySet<string>
   /** Adds to a suppression of that time which inhibition rule applied, or until when the time intervals muted the group. */
   locate(
     suppression: ExplainedSuppression,

@@ -7,6 +7,7 @@ import fastify, {
   type FastifyReply,
   type FastifyRequest,
 } from 'fastify'
+import { UnreadableHistoryError } from '../history/searchable-history.ts'
 import type { ApiDeps } from './api-deps.ts'
 import { managementRoutes } from './management-routes.ts'
 import { PageFiles } from './page/page-files.ts'
@@ -90,6 +91,6 @@ function sendError(error: FastifyError, _request: FastifyRequest, reply: Fastify
   if (reply.responder === 'timeout') return
   reply.responder = 'handler'
   const status = error.statusCode ?? 500
-  const message = status < 500 ? error.message : 'internal server error'
+  const message = status < 500 || error instanceof UnreadableHistoryError ? error.message : 'internal server error'
   writeApiResponse(reply, problemResponse(status, message))
 }

@@ -6,7 +6,7 @@ import type { AlertRules } from '../config/alert-rules.ts'
 import type { Dispatcher } from '../dispatch/dispatcher.ts'
 import { groupKeyFor, notificationOf } from '../dispatch/group.ts'
 import { Inhibitor } from '../inhibition/inhibitor.ts'
-import type { Alert } from '../model/alert.ts'
+import { type Alert, isResolvedAt } from '../model/alert.ts'
 import { LabelSet } from '../model/labels/label-set.ts'
 import { hour, type Instant } from '../model/time/instant.ts'
 import { timestampOf } from '../model/time/timestamp.ts'
@@ -54,15 +54,18 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
   const group = dispatcher.findGroup(route, alert.labels)
   const labels = group?.labels ?? groupLabelsFor(route, alert.labels)
   const groupKey = group?.key ?? groupKeyFor(route, labels)
+  const alerts = [...(group?.alerts ?? [])]
   // The group keeps a resolved alert until its receiver is notified, even if the alert store has removed the alert.
-  const isInGroup = group?.has(fingerprint) === true
+  const member = alerts.find((each) => each.labels.fingerprint === fingerprint)
+  // An alert that has ended and left its group is explained as if it fired again.
+  const added = isResolvedAt(alert, now) ? hypotheticalAlert(alert.labels, now) : alert
   const notification = notificationOf(route, {
     groupKey,
     groupLabels: labels,
     now,
     untilNextFlush: route.groupInterval,
     flush: 0,
-    alerts: [...(group?.alerts ?? []), ...(isInGroup ? [] : [alert])],
+    alerts: member === undefined ? [...alerts, added] : alerts,
   })
   const { suppressions, integrations } = pipeline.preview(notification, { fingerprint, group })
   const nextFlush = group?.nextFlush
@@ -71,6 +74,7 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
     groupKey,
     labels,
     nextFlush,
+    hasEnded: member !== undefined && isResolvedAt(member, now),
     suppressions: suppressions.map((suppression) =>
       locateSuppression(suppression, { ...sources, labels: alert.labels, route }),
     ),
@@ -112,7 +116,7 @@ interface LocationSources extends Pick<ExplanationSources, 'rules' | 'inhibitor'
 export function routePastAlert(
   labels: LabelSet,
   { rules, now }: Pick<ExplanationSources, 'rules' | 'now'>,
-): Omit<PastRouting, 'config'> {
+): Omit<PastRouting, 'config' | 'emptyReceivers'> {
   return {
     routes: traceRoutes(rules.route, labels),
     groups: matchRoutes(rules.route, labels).map((route) => {

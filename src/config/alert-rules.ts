@@ -11,6 +11,7 @@ import { buildRoute, type Route } from '../routing/route.ts'
 import type { RouteConfig } from '../routing/route-schema.ts'
 import { DecodeContext, type Decoder } from '../schema/decode-context.ts'
 import { SourceText } from '../schema/source-text.ts'
+import { isMergeKey, type YamlNode } from '../schema/yaml/yaml-node.ts'
 import { readYamlChunked } from '../schema/yaml/yaml-reader.ts'
 import { type Environment, EnvironmentVariables } from './environment-variables.ts'
 import { type PartRules, visibleEnvironment } from './parts/part.ts'
@@ -45,6 +46,12 @@ export function alertRulesOf(
   }
 }
 
+/** The rules of an earlier configuration. */
+export interface PastRules extends AlertRules {
+  /** The names of the receivers that have no integrations. */
+  readonly emptyReceivers: ReadonlySet<string>
+}
+
 export interface RuleOptions {
   /** The path of the file, for resolving relative paths in it. */
   readonly file: string
@@ -65,34 +72,62 @@ const keysOfRules: ReadonlySet<string> = new Set([
  * Decodes only the rules in the result of `writeSnapshot`. Returns undefined if this is impossible, for example because a rule contains an
  * environment variable that is no longer set.
  */
-export function* decodeAlertRules(snapshot: string, options: RuleOptions): Chunked<AlertRules | undefined> {
+export function* decodeAlertRules(snapshot: string, options: RuleOptions): Chunked<PastRules | undefined> {
   const { text, parts } = readSnapshot(snapshot)
   const main = yield* decodeRules(configFile, text, options)
   const root = main?.decoded.route
   if (main === undefined || root === undefined) return undefined
   const rules: PartRules[] = []
+  const emptyReceivers = [main.emptyReceivers]
   for (const part of parts) {
     const environment = visibleEnvironment(part, options.environment)
     const found = yield* decodeRules(partFile, part.text, { ...options, environment })
     if (found === undefined) return undefined
     rules.push(rulesOfPart(part, found.decoded, found.context))
+    emptyReceivers.push(found.emptyReceivers)
   }
   const merged = mergeRules({ ...main.decoded, route: root }, rules)
   const { route } = merged
-  return alertRulesOf(merged, { route, lineOf: (value) => main.context.lineOf(value === route ? root : value) })
+  const lineOf = (value: object): number => main.context.lineOf(value === route ? root : value)
+  return { ...alertRulesOf(merged, { route, lineOf }), emptyReceivers: new Set(emptyReceivers.flat()) }
+}
+
+interface DecodedRules<T> {
+  readonly decoded: T
+  readonly context: DecodeContext
+  readonly emptyReceivers: readonly string[]
 }
 
 function* decodeRules<T>(
   schema: Decoder<T>,
   text: string,
   { file, mode, environment }: RuleOptions,
-): Chunked<{ readonly decoded: T; readonly context: DecodeContext } | undefined> {
+): Chunked<DecodedRules<T> | undefined> {
   const variables = environment && new EnvironmentVariables(environment)
   const { root, problems } = yield* readYamlChunked(text, variables?.expand)
   if (problems.length > 0) return undefined
   const context = new DecodeContext({ source: new SourceText(file, text), mode, directory: dirname(file) })
-  if (root?.kind !== 'mapping') return { decoded: schema.zero, context }
+  if (root?.kind !== 'mapping') return { decoded: schema.zero, context, emptyReceivers: [] }
   const entries = root.entries.filter(({ key }) => key.kind === 'scalar' && keysOfRules.has(key.text))
   const decoded = context.decodeRoot(schema, { ...root, entries })
-  return decoded === undefined || context.diagnostics.problemCount > 0 ? undefined : { decoded, context }
+  if (decoded === undefined || context.diagnostics.problemCount > 0) return undefined
+  return { decoded, context, emptyReceivers: emptyReceiversOf(root) }
+}
+
+/** Finds the receivers that list no integrations. It looks at the YAML, because receivers cannot be decoded without their secrets. */
+function emptyReceiversOf(root: YamlNode): readonly string[] {
+  const receivers = valueAt(root, 'receivers')
+  if (receivers?.kind !== 'sequence') return []
+  const mayAddIntegrations = (key: YamlNode): boolean =>
+    key.kind !== 'scalar' || key.text.endsWith('_configs') || isMergeKey(key)
+  return receivers.items.flatMap((receiver) => {
+    const name = valueAt(receiver, 'name')
+    const isEmpty = receiver.kind === 'mapping' && !receiver.entries.some(({ key }) => mayAddIntegrations(key))
+    return isEmpty && name?.kind === 'scalar' ? [name.text] : []
+  })
+}
+
+function valueAt(node: YamlNode, name: string): YamlNode | undefined {
+  if (node.kind !== 'mapping') return undefined
+  return node.entries.find(({ key }) => key.kind === 'scalar' && key.text === name)?.value
 }

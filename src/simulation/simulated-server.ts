@@ -2,7 +2,7 @@
 
 import { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import { AlertStore } from '../alerts/alert-store.ts'
-import { groupSummary } from '../api/tocsin/explanation-text.ts'
+import { type ExplanationContext, wireGroup } from '../api/tocsin/wire-explanation.ts'
 import { Engine } from '../app/engine.ts'
 import { serverFlags } from '../app/options/flag-table.ts'
 import { clusterOfOne } from '../cluster/cluster-of-one.ts'
@@ -14,6 +14,7 @@ import { afterMicrotasks } from '../event-loop/next-turn.ts'
 import { SlowMatches } from '../event-loop/slow-matches.ts'
 import { EventBus } from '../events/event-bus.ts'
 import { LastResults } from '../history/last-results.ts'
+import { isResolvedAt } from '../model/alert.ts'
 import { LabelSet } from '../model/labels/label-set.ts'
 import type { Silence } from '../model/silence.ts'
 import { type Duration, hour, type Instant } from '../model/time/instant.ts'
@@ -155,16 +156,21 @@ export class SimulatedServer {
 
   /** Says why receivers are or are not notified of an alert at the current time of the simulation. Empty if there is no such alert. */
   explain(labels: LabelSet): string {
-    if (this.#alerts.find(labels.fingerprint) === undefined) return ''
-    const context: Parameters<typeof groupSummary>[0] = {
+    const alert = this.#alerts.find(labels.fingerprint)
+    if (alert === undefined) return ''
+    const context: ExplanationContext = {
       file: this.#config.file,
       silences: this.#silences,
       labelsOf: (fingerprint) => this.#alerts.get(fingerprint)?.labels,
       lastResult: (groupKey, integration) => this.#lastResults.find(groupKey, integration),
       awaitedMember: () => undefined,
     }
-    const { groups } = this.engine.explain(labels, this.clock.now())
-    return groups.map((group) => groupSummary(context, group)).join(' ')
+    const now = this.clock.now()
+    // What would happen if a resolved alert fired again is of no interest here.
+    const groups = this.engine
+      .explain(labels, now)
+      .groups.filter(({ hasEnded, suppressions }) => !isResolvedAt(alert, now) || hasEnded || suppressions.length > 0)
+    return groups.map((group) => wireGroup(context, group).summary).join(' ')
   }
 }
 

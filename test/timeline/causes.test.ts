@@ -77,6 +77,12 @@ type Row = readonly [name: string, parts: ConfigParts, steps: Steps, until: stri
 
 const sent = 'was notified at 30s. Repeats at 4h5m30s'
 const first = 'will be notified at 30s: first notification'
+const notifiedFirst = '30s: a was notified: first notification'
+const notFlushed = 'The alert was firing, and its group had not been flushed yet'
+
+/** The explanation of an alert that has ended: when, what happened while it was firing, and what follows. */
+const ended = (time: string, before: string, after: string): string =>
+  `The alert ended at ${time}. Before that: ${before}. ${after}`
 
 const routing: readonly Row[] = [
   ['the root route', to(), { '0s': fire('A') }, '10s', { A: `a ${first}` }],
@@ -162,7 +168,10 @@ const inhibition: readonly Row[] = [
     inhibit('B>A'),
     { '0s': fire('A', 'B'), '1m': resolve('B') },
     '2m',
-    { A: 'a will be notified at 5m30s: new alerts added', B: 'a will be notified at 5m30s: new alerts added' },
+    {
+      A: 'a will be notified at 5m30s: new alerts added',
+      B: ended('1m', notifiedFirst, 'Now: a will be notified at 5m30s: new alerts added'),
+    },
   ],
   [
     'the source comes later',
@@ -376,28 +385,58 @@ const repeating: readonly Row[] = [
     to(),
     { '0s': fire('A', 'B'), '1m': resolve('B') },
     '2m',
-    { A: 'a will be notified at 5m30s: some alerts resolved', B: 'a will be notified at 5m30s: some alerts resolved' },
+    {
+      A: 'a will be notified at 5m30s: some alerts resolved',
+      B: ended('1m', notifiedFirst, 'Now: a will be notified at 5m30s: some alerts resolved'),
+    },
   ],
   [
     'all have resolved',
     to(),
     { '0s': fire('A'), '1m': resolve('A') },
     '2m',
-    { A: 'a will be notified at 5m30s: all alerts resolved' },
+    { A: ended('1m', notifiedFirst, 'Now: a will be notified at 5m30s: all alerts resolved') },
   ],
   [
     'resolved before the first flush',
     to(),
     { '0s': fire('A'), '10s': resolve('A') },
     '20s',
-    { A: 'a has nothing to be notified of' },
+    { A: ended('10s', notFlushed, 'Now: a has nothing to be notified of') },
   ],
   [
     'without send_resolved',
     { ...to(), receivers: [webhook('a', { send_resolved: false })] },
     { '0s': fire('A'), '1m': resolve('A') },
     '2m',
-    { A: `a ${sent}` },
+    { A: ended('1m', notifiedFirst, 'Now: a has nothing to be notified of') },
+  ],
+  [
+    'an alert that came and went between two flushes',
+    { ...to(), receivers: [webhook('a', { send_resolved: false })] },
+    { '0s': fire('A'), '1m': fire('B'), '2m': resolve('B') },
+    '6m',
+    { A: `a ${sent}`, B: ended('2m', notFlushed, 'If it fired again: a will be notified at 10m30s: new alerts added') },
+  ],
+  [
+    'an alert that was silenced, and has long left the store',
+    to(),
+    { '0s': [silence('s', 'alertname="A"'), fire('A')], '2m': resolve('A') },
+    '2h',
+    {
+      A: ended(
+        '2m',
+        '30s to 5m30s: a was not notified: silenced by s, until 1h',
+        'If it fired again: a will be notified after group_wait: first notification',
+      ),
+    },
+  ],
+  [
+    'an alert that has expired',
+    to(),
+    { '0s': post(alert('A', { startsAt: 'now', endsAt: '+2m' })) },
+    '3m',
+    { A: ended('2m', notifiedFirst, 'Now: a will be notified at 5m30s: all alerts resolved') },
   ],
   ['after a restart', to(), { '0s': fire('A'), '1m': restart() }, '2m', { A: `a ${sent}` }],
   [
@@ -516,7 +555,21 @@ test.each([
   for (const [name, cause] of Object.entries(causes)) {
     const [, suppression] = / is not notified: (.*)/.exec(cause) ?? []
     if (suppression !== undefined) expect(earlier[name]).toContain(`was not notified: ${suppression}`)
+    for (const [, receiver, time] of cause.matchAll(/(\w+) was notified at ([\w.]*\w)/g))
+      expect(earlier[name]).toContain(`${time}: ${receiver} was notified`)
+    for (const [failure] of cause.matchAll(/unexpected status code \d+|EOF/g)) expect(earlier[name]).toContain(failure)
+    if (cause.includes('has no integrations')) expect(earlier[name]).toContain('had no integrations')
   }
+})
+
+test('the many failures of one integration do not hide that another one was notified', async () => {
+  const parts = { ...to(), receivers: [webhook('a', {}, { path: '/other' })] }
+  await using testbed = await openVirtualTestbed({ config: config(parts), hasHistory: true })
+  const steps = [at(0, down({ answers: 400 }, '/other'), fire('A'))]
+  await playTimeline({ steps, until: secondsOf('11h') }, testbed)
+  const { A } = await causesOf(testbed, steps, secondsOf('10h'))
+  expect(A).toContain('8h10m30s: a was notified: repeat interval elapsed')
+  expect(A).toContain('9h55m30s: webhook[1] of a could not be notified after an attempt: unexpected status code 400')
 })
 
 test('replica: another member of the cluster has notified', async () => {

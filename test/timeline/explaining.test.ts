@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import type { WireExplainedGroup, WireExplanation, WireGroup, WireGroups } from '../../src/api/tocsin/schema.ts'
+import { discardedHistory } from '../support/storage/history.ts'
 import { scenarioConfig, scenarioEnd, scenarioSteps } from '../support/timeline/random-scenario.ts'
 import { timeline } from '../support/timeline/timeline.ts'
 import { TimelinePlayer } from '../support/timeline/timeline-player.ts'
@@ -74,7 +75,7 @@ describe('the explanation says', () => {
       'c is not notified: inhibited by the alert d2c2efc389db2050 ({alertname="B"}) through the rule at alertmanager.yml:2.',
     )
     expect(groups[0]?.suppressions).toEqual([
-      { reason: 'inhibited', by: ['d2c2efc389db2050'], rule: { name: '', line: 2 } },
+      { reason: 'inhibited', by: ['d2c2efc389db2050'], sources: [{ alertname: 'B' }], rule: { name: '', line: 2 } },
       { reason: 'muted', by: ['office'], until: '2026-01-05T17:00:00.000Z' },
     ])
     expect(trace?.routes.map(({ receiver, result, mismatch }) => [receiver, result, mismatch])).toEqual([
@@ -129,10 +130,11 @@ test.each(seeds)('explanations agree with what happens, before and after each fl
       group.suppressions.length > 0
         ? [`${group.receiver} was not notified: ${group.suppressions[0]?.reason} by`]
         : reasons.map((reason) => (reason === undefined ? 'was not notified again' : `was notified: ${reason}`))
-    expect(past?.summary, `${alert} at ${flush}`).toMatch(new RegExp(outcomes.join('|')))
     // An entry of the history also covers later flushes with the same outcome.
-    const [from = '', to = from] = past?.summary.match(/\d{4}-\S+?Z/g) ?? []
-    expect(from <= flush && flush <= (past?.summary.startsWith(`${from} to`) ? to : from), past?.summary).toBe(true)
+    const sentences = [...(past?.summary.matchAll(/(\d{4}-\S+?Z)(?: to (\S+?Z))?: ([^.]*)/g) ?? [])]
+    const ofFlush = sentences.filter(([, from = '', to = from]) => from <= flush && flush <= to).map(([text]) => text)
+    for (const outcome of outcomes)
+      expect(ofFlush.join(' '), `${alert} at ${flush}: ${past?.summary}`).toContain(outcome)
   }
 
   const steps = scenarioSteps(seed).map(({ at, actions }, i, all) => ({
@@ -163,7 +165,10 @@ test.each([
   ],
   ['12:20:00', /^2026-01-05T12:15:30\.000Z: webhook\[0\] of a was notified: first notification\.$/],
   ['12:40:00', /: webhook\[0\] of a was not notified again, because nothing had changed/],
-  ['13:30:00', /^The alert was not firing\. It had ended at 2026-01-05T13:00:00\.000Z\.$/],
+  [
+    '13:30:00',
+    /^The alert was not firing\. It had ended at 2026-01-05T13:00:00\.000Z\. Before that: \S+12:15:30\.000Z: .* was notified: first/,
+  ],
 ])('the explanation for %s, two hours later', async (time, expected) => {
   const { summary } = await firing
     .at('0s', silence('upgrade', 'alertname="A"', { until: '+12m' }))
@@ -171,6 +176,18 @@ test.each([
     .until('2h')
     .explains(`${A}&at=2026-01-05T${time}Z`)
   expect(summary).toMatch(expected)
+})
+
+test.each([
+  ['now, if its file cannot be read', [], '', 200, 'will be notified after group_wait'],
+  ['the past, if its file cannot be read', [], '&at=2026-01-05T11:00:00Z', 500, 'the history cannot be read'],
+  ['the past, if it is off', ['--history.retention=0'], '&at=2026-01-05T11:00:00Z', 404, 'the history is off'],
+])('without the history: %s', async (_, flags, query, status, text) => {
+  const search = () => Promise.reject(new Error('written by a newer version'))
+  const history = { ...discardedHistory({ path: '', retention: 1, maxSize: 1 }), search }
+  await using testbed = await openVirtualTestbed({ config: usual, flags, history })
+  const response = await testbed.call({ method: 'GET', path: `/api/tocsin/v1/explain?${A}${query}` })
+  expect(response).toMatchObject({ status, body: expect.stringContaining(text) })
 })
 
 test('the explanation for an earlier time follows the configuration of that time', async () => {

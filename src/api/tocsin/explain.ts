@@ -1,21 +1,21 @@
 // GET /api/tocsin/v1/explain: why receivers are or are not notified of an alert, now, at a later time, or in the past.
 
 import { minFlaps } from '../../history/history-entry.ts'
-import { originOf } from '../../model/config-origin.ts'
+import { isResolvedAt } from '../../model/alert.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { type MatcherMode, parseMatchers } from '../../model/matchers/matcher-parser.ts'
 import { hour, type Instant } from '../../model/time/instant.ts'
 import { parseTimestamp } from '../../model/time/timestamp.ts'
-import type { ApiDeps, ExplainedGroup } from '../api-deps.ts'
+import type { ApiDeps } from '../api-deps.ts'
 import type { Query } from '../query.ts'
 import { errorResponse, type Parsed } from '../response/api-response.ts'
 import { explainActions } from './actions/explain-actions.ts'
-import { explainPast } from './explain-past.ts'
-import { type ExplanationContext, groupSummary, heartbeatSummary } from './explanation-text.ts'
-import { wireEntry } from './history.ts'
+import { endingSummary, explainPast } from './explain-past.ts'
+import { heartbeatSummary } from './explanation-text.ts'
+import { historyIsOff, wireEntry } from './history.ts'
 import { isoTime } from './iso-time.ts'
 import type { WireExplainedGroup, WireExplanation } from './schema.ts'
-import { wireIntegration, wireSuppression, wireTrace } from './wire-explanation.ts'
+import { type ExplanationContext, wireGroup, wireTrace } from './wire-explanation.ts'
 
 type ExplainDeps = Pick<
   ApiDeps,
@@ -54,6 +54,8 @@ async function parseSubject(deps: ExplainDeps, query: Query): Promise<Parsed<Sub
   const at = query.last('at')
   const time = at === undefined ? undefined : parseTimestamp(at)
   if (at !== undefined && time === undefined) return refused('at must be a time such as 2026-01-31T12:00:00Z')
+  if (time !== undefined && time.at < deps.clock.now() && deps.history === undefined)
+    return { ok: false, response: historyIsOff }
   const text = query.last('labels')
   const fingerprint = query.last('fingerprint')
   if ((text === undefined) === (fingerprint === undefined))
@@ -92,54 +94,60 @@ function refused(message: string): Parsed<never> {
 }
 
 async function explainSubject(deps: ExplainDeps, { labels, at }: Subject): Promise<WireExplanation> {
-  const { clock, history, alerts, silences } = deps
-  const now = clock.now()
+  const now = deps.clock.now()
   const time = at ?? now
   const { fingerprint } = labels
-  const { entries = [] } = (await history?.search({ fingerprint, to: time, limit: maxEntries })) ?? {}
+  const entries = (await optional(deps.history?.search({ fingerprint, to: time, limit: maxEntries })))?.entries ?? []
   const flaps = entries.filter(({ kind, at }) => kind === 'alert firing' && at > time - hour).length
-  const common = {
+  return {
     at: isoTime(time),
     fingerprint,
     labels: labels.toJSON(),
     ...(flaps >= minFlaps && { flapping: flaps }),
     history: entries.map(wireEntry),
+    ...(time < now ? await explainPast(deps, { labels, at: time }) : await explainPresent(deps, { labels, at: time })),
   }
-  if (time < now) return { ...common, ...(await explainPast(deps, { labels, at: time, entries })) }
+}
+
+/** Explains what happens now, or at a later time. */
+async function explainPresent(
+  deps: ExplainDeps,
+  { labels, at }: { readonly labels: LabelSet; readonly at: Instant },
+): Promise<Omit<WireExplanation, 'at' | 'fingerprint' | 'labels' | 'history'>> {
+  const { alerts, silences, clock } = deps
+  const alert = alerts.get(labels.fingerprint)
+  const isFiring = alert !== undefined && !isResolvedAt(alert, clock.now())
+  const ending = isFiring ? undefined : await optional(endingSummary(deps, { labels, at, endsAt: alert?.endsAt.at }))
   await deps.computeSlowMatches([labels])
   await silences.computeSlowMatches([labels])
-  const { routes, groups } = deps.explain(labels, time)
+  const explained = deps.explain(labels, at)
   const config = deps.operation().loaded
   const context: ExplanationContext = { ...deps, file: config?.file, labelsOf: (id) => alerts.get(id)?.labels }
-  const explained = groups.map((group) => wireGroup(context, group))
-  const isKnown = alerts.get(fingerprint) !== undefined
-  const { sentences, ...actions } = explainActions(deps, { labels, at: time })
+  const groups = explained.groups.map((group) => wireGroup(context, group))
+  const { sentences, ...actions } = explainActions(deps, { labels, at })
   const summaries = [
-    ...explained.map(({ summary }) => summary),
+    ...(isFiring ? groups.map(({ summary }) => summary) : notFiringSummary(ending, groups)),
     ...heartbeatSummary(labels, deps.heartbeats()),
     ...sentences,
   ]
   return {
-    ...common,
     ...(config && { config: { file: config.file, loadedAt: isoTime(config.at) } }),
-    summary: [...(isKnown ? [] : ['There is no such alert. If there was one:']), ...summaries].join(' '),
-    routes: wireTrace(routes),
-    groups: explained,
+    summary: summaries.join(' '),
+    routes: wireTrace(explained.routes),
+    groups,
     ...actions,
   }
 }
 
-function wireGroup(context: ExplanationContext, group: ExplainedGroup): WireExplainedGroup {
-  const { route, groupKey, labels, nextFlush, suppressions, integrations } = group
-  return {
-    receiver: route.receiver,
-    routeId: route.id,
-    ...originOf(route),
-    groupKey,
-    labels: labels.toJSON(),
-    ...(nextFlush !== undefined && { nextFlush: isoTime(nextFlush) }),
-    suppressions: suppressions.map(wireSuppression),
-    integrations: integrations.map((each) => wireIntegration(each, context.awaitedMember(groupKey, each.integration))),
-    summary: groupSummary(context, group),
-  }
+/** @param ending says when the alert ended, and what happened before. Undefined if that is unknown. */
+function notFiringSummary(ending: string | undefined, groups: readonly WireExplainedGroup[]): readonly string[] {
+  const holding = groups.filter(({ hasEnded }) => hasEnded)
+  if (holding.length > 0) return [ending ?? 'The alert has ended.', 'Now:', ...holding.map(({ summary }) => summary)]
+  const premise = ending === undefined ? 'There is no such alert. If there was one:' : `${ending} If it fired again:`
+  return [premise, ...groups.map(({ summary }) => summary)]
+}
+
+/** The present can be explained without the history. If its file cannot be used, the next write reports the problem. */
+async function optional<T>(fromHistory: Promise<T> | undefined): Promise<T | undefined> {
+  return fromHistory?.catch(() => undefined)
 }

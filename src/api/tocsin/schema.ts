@@ -292,10 +292,21 @@ export interface WireExplainedGroup {
   readonly labels: Readonly<Record<string, string>>
   /** Absent if there is no such group yet. */
   readonly nextFlush?: string
+  /** Present if the alert has ended, and stays in the group until its receiver is notified. */
+  readonly hasEnded?: boolean
   /** Everything that suppresses the alert. `by` lists ids of silences, fingerprints of alerts, or names of time intervals. */
   readonly suppressions: readonly {
     readonly reason: string
     readonly by: readonly string[]
+    /** The silences in `by` that still exist. `schedule` is the id of the schedule that has created one. */
+    readonly silences?: readonly {
+      readonly createdBy: string
+      readonly comment: string
+      readonly endsAt: string
+      readonly schedule?: string
+    }[]
+    /** The labels of the inhibiting alerts, as far as they are known. */
+    readonly sources?: readonly Readonly<Record<string, string>>[]
     /** The inhibition rule that applies. The name is empty if the rule has none. */
     readonly rule?: { readonly name: string; readonly line: number; readonly part?: string }
     /** When time intervals stop muting the group. Absent if that is more than 8 days ahead. */
@@ -309,6 +320,12 @@ export interface WireExplainedGroup {
     readonly lastNotified?: string
     /** If the last notification went into a digest: when that digest is due. */
     readonly digestAt?: string
+    /** Why the last attempt failed. Absent if it succeeded. */
+    readonly error?: string
+    /** Present if the notification is not repeated, because all firing alerts of the group are acknowledged. */
+    readonly isAcknowledged?: boolean
+    /** Present if another member of the cluster sent the last notification. */
+    readonly isSentByOther?: boolean
     /** The member of the cluster that sent the last notification. Absent if this instance sent it, or if the member is not known. */
     readonly sender?: string
     /** The member of the cluster whose turn it is to notify. Present while this instance waits for it. */
@@ -317,6 +334,19 @@ export interface WireExplainedGroup {
     readonly nextRepeat?: string
     /** When a failed attempt is retried. */
     readonly nextAttempt?: string
+  }[]
+  /** The receiver's fallback, followed by the fallbacks of that fallback. Absent if it has none. */
+  readonly fallbacks?: readonly {
+    readonly receiver: string
+    /** When it is notified at the latest. Absent if it is not about to stand in. */
+    readonly dueAt?: string
+    readonly integrations: readonly {
+      readonly name: string
+      readonly index: number
+      readonly lastNotified?: string
+      readonly digestAt?: string
+      readonly error?: string
+    }[]
   }[]
   /** Says in a few sentences whether the group's receiver is notified of the alert, and why. */
   readonly summary: string

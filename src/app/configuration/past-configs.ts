@@ -1,7 +1,7 @@
 // Decodes the configurations of earlier times, which the history stores without their secrets.
 
 import type { PastRouting } from '../../api/api-deps.ts'
-import { type AlertRules, decodeAlertRules, type RuleOptions } from '../../config/alert-rules.ts'
+import { decodeAlertRules, type PastRules, type RuleOptions } from '../../config/alert-rules.ts'
 import { runChunked } from '../../event-loop/chunked.ts'
 import type { HistoryStore } from '../../history/history-entry.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
@@ -12,7 +12,7 @@ export class PastConfigs {
   readonly #history: Pick<HistoryStore, 'configAt'>
   readonly #options: Omit<RuleOptions, 'file'>
   /** The last decoded configuration. Explanations for the same time need it again. */
-  #last: { readonly hash: number; readonly rules: AlertRules | undefined } | undefined
+  #last: { readonly hash: number; readonly rules: PastRules | undefined } | undefined
 
   constructor(history: Pick<HistoryStore, 'configAt'>, options: Omit<RuleOptions, 'file'>) {
     this.#history = history
@@ -28,6 +28,6 @@ export class PastConfigs {
       this.#last = { hash, rules: await runChunked(decodeAlertRules(text, { ...this.#options, file })) }
     }
     const { rules } = this.#last
-    return rules && { config, ...routePastAlert(labels, { rules, now: at }) }
+    return rules && { config, emptyReceivers: rules.emptyReceivers, ...routePastAlert(labels, { rules, now: at }) }
   }
 }

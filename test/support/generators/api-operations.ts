@@ -296,7 +296,11 @@ export const tocsinOperations: Operations<typeof tocsinRoutes> = {
             'Another time than now. What happens later is computed; what happened earlier is in the history.',
         },
       ],
-      responses: { 200: { description: 'The explanation', json: ref('Explanation') }, 400: invalidParameter },
+      responses: {
+        200: { description: 'The explanation', json: ref('Explanation') },
+        400: invalidParameter,
+        404: { description: 'The time is in the past, and the history is off', json: message },
+      },
     },
   },
   '/operation': {

@@ -28,6 +28,8 @@ export interface TestbedOptions extends Pick<TimelineCase, 'config' | 'flags'> {
   readonly start?: Instant
   /** Whether the server has a history. By default it has none, which is faster. */
   readonly hasHistory?: boolean
+  /** A history of the test's own, instead of the real one. */
+  readonly history?: HistoryStore
   /** Opens the cluster of the server. By default it has none. */
   readonly openCluster?: Ports['openCluster']
 }
@@ -65,7 +67,7 @@ class VirtualTestbed implements Testbed {
     this.#setting = setting
     this.#directory = directory
     this.#clock = new ManualClock(this.start)
-    if (setting.hasHistory === true) this.#history = memoryHistory(this.#clock)
+    this.#history = setting.hasHistory === true ? memoryHistory(this.#clock) : setting.history
   }
 
   async open(): Promise<void> {

@@ -3,10 +3,12 @@
 import type { WireExplainedGroup, WireExplanation, WireHistoryEntry, WireRouteTrace } from '../api/tocsin/schema.ts'
 import { formatOrigin } from '../model/config-origin.ts'
 import { LabelSet } from '../model/labels/label-set.ts'
+import { singleLine } from './commands/actions/single-line.ts'
 
 /** How many entries of the history are printed. */
 const maxEntries = 15
 
+/** Comments, names and errors come from outside, so no control character of theirs reaches the terminal. */
 export function explanationReport(explanation: WireExplanation): string {
   const { at, fingerprint, labels, summary, flapping, config, routes, groups, history } = explanation
   return [
@@ -20,7 +22,11 @@ export function explanationReport(explanation: WireExplanation): string {
       : ['', `Routes (${config?.file}, loaded at ${config?.loadedAt}):`, ...routeLines(routes, groups)]),
     ...(history.length === 0 ? [] : ['', 'History, newest first:', ...history.slice(0, maxEntries).map(entryLine)]),
     '',
-  ].join('\n')
+  ]
+    .map((line) =>
+      line.replace(/^( *)(.*)$/s, (_, indentation: string, text: string) => indentation + singleLine(text)),
+    )
+    .join('\n')
 }
 
 /** Lists a route and the routes below it, each with its line in the file and the reason why the alert does or does not belong to it. */

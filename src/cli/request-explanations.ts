@@ -5,7 +5,7 @@ import type { WireAlert } from '../api/v2/schema.ts'
 import { CommandLineError } from '../app/options/command-line.ts'
 import { formatMatchers, type Matcher } from '../model/matchers/matcher.ts'
 import type { AlertSelection } from './alert-selection.ts'
-import type { ApiClient, Parameters } from './client/api-client.ts'
+import { type ApiClient, ApiError, type Parameters } from './client/api-client.ts'
 
 export interface ExplanationRequest {
   readonly api: ApiClient
@@ -16,6 +16,9 @@ export interface ExplanationRequest {
 
 /** How many alerts are explained at most. */
 const maxAlerts = 20
+
+/** How many alerts that have ended are explained at most, if none that matches is firing. */
+const maxEndedAlerts = 5
 
 /** Returns an explanation for each alert. Throws a CommandLineError if the server refuses a request, or cannot be reached. */
 export async function requestExplanations({
@@ -34,13 +37,18 @@ export async function requestExplanations({
   }
   if (fingerprints.length > 0)
     return Promise.all(fingerprints.map((fingerprint) => explain(['fingerprint', fingerprint])))
+  // People mostly ask after an incident, when its alerts have ended.
+  const lately = at === undefined ? await findInHistory(api, matchers, []).catch(withoutHistory) : []
+  const ended = await Promise.all(lately.slice(0, maxEndedAlerts).map((each) => explain(['fingerprint', each])))
   const other = matchers.find(({ type }) => type !== '=')
-  if (other !== undefined) {
-    throw new CommandLineError(
-      `no alert matches ${formatMatchers(matchers)}. To find out what would happen to one, use = instead of ${other}`,
-    )
+  if (other === undefined) {
+    const invented = await explain(['labels', formatMatchers(matchers)])
+    return ended.some(({ fingerprint }) => fingerprint === invented.fingerprint) ? ended : [...ended, invented]
   }
-  return [await explain(['labels', formatMatchers(matchers)])]
+  if (ended.length > 0) return ended
+  throw new CommandLineError(
+    `no alert matches ${formatMatchers(matchers)}. To find out what would happen to one, use = instead of ${other}`,
+  )
 }
 
 /** Returns the fingerprints of the alerts that match now, or that began to fire before `at`. */
@@ -49,17 +57,32 @@ async function findAlerts(
   matchers: readonly Matcher[],
   at: string | undefined,
 ): Promise<readonly string[]> {
-  const filter = matchers.map((matcher) => ['filter', String(matcher)] as const)
-  const found =
-    at === undefined
-      ? await api.get<readonly WireAlert[]>('api/v2/alerts', filter)
-      : (
-          await api.get<WireHistory>('api/tocsin/v1/history', [
-            ...filter,
-            ['kind', 'alert firing'],
-            ['to', at],
-            ['limit', '1000'],
-          ])
-        ).entries.flatMap(({ alerts }) => alerts)
-  return [...new Set(found.map(({ fingerprint }) => fingerprint))]
+  if (at !== undefined) return findInHistory(api, matchers, [['to', at]])
+  const alerts = await api.get<readonly WireAlert[]>('api/v2/alerts', filterOf(matchers))
+  return alerts.map(({ fingerprint }) => fingerprint)
+}
+
+/** Returns the fingerprints of the matching alerts that have fired, the latest first. */
+async function findInHistory(
+  api: ApiClient,
+  matchers: readonly Matcher[],
+  range: Parameters,
+): Promise<readonly string[]> {
+  const { entries } = await api.get<WireHistory>('api/tocsin/v1/history', [
+    ...filterOf(matchers),
+    ...range,
+    ['kind', 'alert firing'],
+    ['limit', '1000'],
+  ])
+  return [...new Set(entries.flatMap(({ alerts }) => alerts.map(({ fingerprint }) => fingerprint)))]
+}
+
+/** A server whose history is off, or cannot be read, still explains the present. */
+function withoutHistory(error: unknown): readonly string[] {
+  if (error instanceof ApiError) return []
+  throw error
+}
+
+function filterOf(matchers: readonly Matcher[]): Parameters {
+  return matchers.map((matcher) => ['filter', String(matcher)])
 }

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { runCli } from '../../src/cli/run-cli.ts'
 import { playTimeline, type Testbed } from '../support/timeline/timeline-player.ts'
 import { openVirtualTestbed } from '../support/timeline/timeline-virtual.ts'
-import { alert, at, config, defaultTimings, post } from '../support/timeline/timeline-words.ts'
+import { alert, at, config, defaultTimings, post, silence } from '../support/timeline/timeline-words.ts'
 
 const lasting = { startsAt: 'now', endsAt: '+60d' }
 const routes = [
@@ -25,7 +25,9 @@ beforeAll(async () => {
   const yaml = config({ inhibit_rules, route: { ...defaultTimings, routes } })
   testbed = stack.use(await openVirtualTestbed({ config: yaml, hasHistory: true }))
   const [down, slow] = ['Down', 'Slow'].map((name) => alert(name, { labels: { team: 'db' }, ...lasting }))
-  await playTimeline({ steps: [at(0, post(down ?? '', slow ?? ''))], until: 3600 }, testbed)
+  const brief = alert('Brief', { labels: { team: 'web' }, startsAt: 'now', endsAt: '+2m' })
+  const hostile = [silence('clear\x1b[2J', 'alertname="Quiet"', { until: '+2h' }), post(alert('Quiet', lasting))]
+  await playTimeline({ steps: [at(0, post(down ?? '', slow ?? '', brief), ...hostile)], until: 3600 }, testbed)
   const server = createServer(async (request, response) => {
     const { status, body } = await testbed.call({ method: 'GET', path: request.url ?? '' })
     response.writeHead(status).end(body)
@@ -79,6 +81,12 @@ test.each<[string, readonly string[], RegExp]>([
     ['Other', 'team=web'],
     /There is no such alert. If there was one: webhook\[0\] of web will/,
   ],
+  [
+    'an alert that has ended',
+    ['Brief'],
+    /The alert ended at \S+12:02:00.000Z. Before that: \S+: webhook\[0\] of web was notified[\s\S]*If there was one/,
+  ],
+  ['control characters in a comment', ['Quiet'], /timeline: clear \[2J, until/],
   ['no alert matches', ['team=~x.*'], /no alert matches {team=~"x.*"}/],
   ['an earlier time', ['Down', '--at=2026-01-05T12:01:00Z'], /webhook\[0\] of db was notified: first notification/],
   ['an invalid time', ['Down', '--at=yesterday'], /"yesterday" is not a time such as 2026-/],

@@ -14,7 +14,7 @@ export const explain = defineCommand({
   details: `  tocsin explain 6bc9f93b02613edd          the alert with this fingerprint
   tocsin explain DiskFull instance=~db-.*  alerts with this name and these labels
 
-If no alert has these labels, the answer says what would happen to such an alert.`,
+If no such alert is firing, the answer is about the last five that have ended, and says what would happen to a new one.`,
   operandName: 'fingerprint or matchers',
   maxOperands: Number.POSITIVE_INFINITY,
   flags: {

@@ -2,6 +2,7 @@
 // Desktop notifications of the web page, in Chromium against the built server. The browser's notifications are replaced by a list.
 
 import { expect, test } from 'vitest'
+import { createSilences } from '../support/generators/night.ts'
 import { pageFixture, seriousFaults } from '../support/page-fixture.ts'
 
 const configuration = `
@@ -21,13 +22,16 @@ test('notifies once of new alerts that match the filter and are severe enough', 
   await page.getByText('live', { exact: true }).waitFor()
   await page.evaluate(() => {
     const shown: string[] = []
+    const tags = new Set<string>()
     class FakeNotification {
       static readonly permission = 'granted'
       static async requestPermission(): Promise<string> {
         return 'granted'
       }
-      constructor(title: string) {
-        shown.push(title)
+      constructor(title: string, { tag }: { tag: string }) {
+        // Browsers do not announce a notification whose tag is in use.
+        if (!tags.has(tag)) shown.push(title)
+        tags.add(tag)
       }
     }
     Object.assign(window, { shown, Notification: FakeNotification })
@@ -38,7 +42,9 @@ test('notifies once of new alerts that match the filter and are severe enough', 
   await page.getByLabel('Severity').selectOption('critical and warning')
   expect(await seriousFaults(page)).toEqual([])
   await page.getByRole('button', { name: 'Close' }).click()
+  await createSilences(fixture)
   await fixture.fire(
+    { labels: { alertname: 'BackupFailed', team: 'db', severity: 'critical' } }, // silenced
     { labels: { alertname: 'Quiet', team: 'db', severity: 'info' } },
     { labels: { alertname: 'Elsewhere', team: 'web', severity: 'critical' } },
     { labels: { alertname: 'Lag', team: 'db', severity: 'warning' } },

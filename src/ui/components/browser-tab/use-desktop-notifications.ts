@@ -43,7 +43,9 @@ function notifyDesktop(first: WireAlert, count: number): void {
   const name = labelOf(first.labels, 'alertname') || t`An alert`
   const title = count === 1 ? t`${name} is firing` : t`${name} and ${count - 1} more are firing`
   try {
-    const notification = new Notification(title, { body: summaryOf(first.annotations), tag: 'tocsin' })
+    // A notification replaces an earlier one with the same tag, and does so silently. Only those of other tabs about this alert should.
+    const tag = `${first.fingerprint} ${first.startsAt}`
+    const notification = new Notification(title, { body: summaryOf(first.annotations), tag })
     notification.onclick = () => {
       window.focus()
       notification.close()

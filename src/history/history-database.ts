@@ -5,7 +5,7 @@ import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import Database from 'better-sqlite3'
 import type { Clock } from '../event-loop/clock.ts'
 import type { Duration, Instant } from '../model/time/instant.ts'
-import { backlogTable, HistoryBacklog } from './history-backlog.ts'
+import { HistoryBacklog } from './history-backlog.ts'
 import type {
   HistoryAlert,
   HistoryBatch,
@@ -22,6 +22,7 @@ import type {
   TextPairs,
 } from './history-entry.ts'
 import { indexText } from './index-text.ts'
+import { migrations } from './migrations.ts'
 import { searchHistory } from './search-history.ts'
 import { summarizeHistory } from './summarize-history.ts'
 
@@ -33,60 +34,6 @@ export interface HistoryDatabaseOptions extends HistoryFile {
 export class NewerHistoryError extends Error {
   override readonly name = 'NewerHistoryError'
 }
-
-// Times are milliseconds since 1970, with fractions. `alert_text` and `entry_text` are full-text indexes of `alerts` and `entries`. A row
-// of an index has the same rowid as the row that it indexes, and does not store the text itself. `entry_alerts` also has the time of each
-// entry, so that the entries of an alert can be read in order of time.
-const firstSchema = `
-  CREATE TABLE alerts (id INTEGER PRIMARY KEY, fingerprint TEXT NOT NULL UNIQUE, labels TEXT NOT NULL) STRICT;
-  CREATE TABLE group_keys (id INTEGER PRIMARY KEY, text TEXT NOT NULL UNIQUE) STRICT;
-  CREATE TABLE entries (
-    id INTEGER PRIMARY KEY,
-    at REAL NOT NULL,
-    until REAL NOT NULL,
-    times INTEGER NOT NULL,
-    kind TEXT NOT NULL,
-    group_key INTEGER,
-    receiver TEXT,
-    integration TEXT,
-    alert_count INTEGER NOT NULL,
-    details TEXT
-  ) STRICT;
-  CREATE INDEX entries_by_time ON entries (at, id);
-  CREATE INDEX entries_by_group ON entries (group_key, at, id) WHERE group_key IS NOT NULL;
-  CREATE TABLE entry_alerts (
-    alert INTEGER NOT NULL, at REAL NOT NULL, entry INTEGER NOT NULL, PRIMARY KEY (alert, at, entry)
-  ) STRICT, WITHOUT ROWID;
-  CREATE INDEX entry_alerts_by_entry ON entry_alerts (entry);
-  CREATE VIRTUAL TABLE alert_text USING fts5 (text, content = '', contentless_delete = 1);
-  CREATE VIRTUAL TABLE entry_text USING fts5 (text, content = '', contentless_delete = 1);
-`
-
-/** Each text is stored once, however often it is loaded. */
-const configTables = `
-  CREATE TABLE config_texts (hash INTEGER PRIMARY KEY, text TEXT NOT NULL) STRICT;
-  CREATE TABLE config_loads (at REAL PRIMARY KEY, hash INTEGER NOT NULL, file TEXT NOT NULL) STRICT;
-`
-
-/** What was sent to integrations, compressed. */
-const payloadTable = 'CREATE TABLE payloads (entry INTEGER PRIMARY KEY, payload BLOB NOT NULL) STRICT;'
-
-/**
- * Compresses several payloads together in a block, since most of them are alike. `payloads` says where in the text of its block the payload of
- * an entry is. Existing payloads become blocks of their own.
- */
-const payloadBlocks = `
-  ALTER TABLE payloads RENAME TO payload_blocks;
-  ALTER TABLE payload_blocks RENAME COLUMN entry TO id;
-  ALTER TABLE payload_blocks RENAME COLUMN payload TO text;
-  CREATE TABLE payloads (
-    entry INTEGER PRIMARY KEY, block INTEGER NOT NULL, start INTEGER NOT NULL, length INTEGER NOT NULL
-  ) STRICT;
-  INSERT INTO payloads SELECT id, id, 0, 1000000000 FROM payload_blocks;
-`
-
-/** The statements that lead from each version of the tables to the next one. A new file goes through all of them. */
-const migrations: readonly string[] = [firstSchema, configTables, payloadTable, payloadBlocks, backlogTable]
 
 /** How long the text of a block gets, in characters. Larger blocks are hardly smaller on disk, and take longer to read. */
 const payloadBlockLength = 65_536

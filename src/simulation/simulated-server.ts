@@ -2,6 +2,7 @@
 
 import { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import { AlertStore } from '../alerts/alert-store.ts'
+import type { ExplainedGroup } from '../api/api-deps.ts'
 import { type ExplanationContext, wireGroup } from '../api/tocsin/wire-explanation.ts'
 import { Engine } from '../app/engine.ts'
 import { serverFlags } from '../app/options/flag-table.ts'
@@ -166,11 +167,13 @@ export class SimulatedServer {
       awaitedMember: () => undefined,
     }
     const now = this.clock.now()
-    // What would happen if a resolved alert fired again is of no interest here.
-    const groups = this.engine
-      .explain(labels, now)
-      .groups.filter(({ hasEnded, suppressions }) => !isResolvedAt(alert, now) || hasEnded || suppressions.length > 0)
-    return groups.map((group) => wireGroup(context, group).summary).join(' ')
+    const summaryOf = (group: ExplainedGroup): string => {
+      if (group.hasEnded || !isResolvedAt(alert, now)) return wireGroup(context, group).summary
+      // The alert has left this group. What would be sent if it fired again is of no interest here.
+      const integrations = group.integrations.map((integration) => ({ ...integration, reason: undefined }))
+      return wireGroup(context, { ...group, integrations }).summary
+    }
+    return this.engine.explain(labels, now).groups.map(summaryOf).join(' ')
   }
 }
 

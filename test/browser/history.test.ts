@@ -115,7 +115,7 @@ describe('the list', () => {
       if (cursor === null) await route.fulfill({ json: { entries: [], next: '9999999999999-1' } })
       else await route.continue()
     })
-    await page.getByRole('link', { name: 'History' }).click()
+    await page.getByRole('navigation').getByRole('link', { name: 'History' }).click()
     await entry(page, 'Many').waitFor()
     expect(requests).toBeLessThan(5)
     const oldest = page.getByText(/^The configuration .* was loaded/)
@@ -206,9 +206,13 @@ describe('the search', () => {
   })
 })
 
-test('an alert, a silence and a receiver lead to their history', async () => {
+test('a group, an alert, a silence and a receiver lead to their history', async () => {
   await using opened = await fixture.open('/alerts?filter={alertname="Lag"}')
   const { page } = opened
+  await page.getByTitle('History of this group').click()
+  await entry(page, 'A group for broken was opened').waitFor()
+  expect(await entries(page).filter({ hasText: 'of ops' }).count()).toBe(0)
+  await page.goBack()
   await page.getByRole('button', { name: '47 s behind' }).click()
   await page.getByText('Way through the routes').click()
   await page.getByText('team="db" → broken: assigned').waitFor()

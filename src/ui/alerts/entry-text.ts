@@ -60,7 +60,7 @@ export function entryText(entry: Omit<WireHistoryEntry, 'id' | 'at' | 'alerts' |
         ? t`${target} was not notified, because ${memberText(by[0])} had sent the notification.`
         : t`${target} was not notified again, because nothing had changed and the repeat interval had not elapsed.`
     case 'notification sent': {
-      const sent = t`${target} was notified: ${reasons.get(reason) ?? reason}.`
+      const sent = t`${target} was notified: ${reasonText(reason)}.`
       return insteadOf === undefined
         ? sent
         : t`${sent} It was the turn of ${memberText(insteadOf)}, which had not notified.`
@@ -116,11 +116,18 @@ function acknowledgedText({ createdBy = '', comment, endsAt }: Partial<WireHisto
     : t`${createdBy} acknowledged the alert${until}.`
 }
 
-function memberText(name: string | undefined): string {
+/** Translates the reason of a notification. */
+export function reasonText(reason: string): string {
+  return reasons.get(reason) ?? reason
+}
+
+/** @param name undefined if it is not known */
+export function memberText(name: string | undefined): string {
   return name === undefined ? t`another member of the cluster` : t`the member ${name} of the cluster`
 }
 
-function causeText(reason: string, causes: string): string {
+/** Says what suppresses an alert. `causes` lists the silences, alerts or time intervals. */
+export function causeText(reason: string, causes: string): string {
   if (reason === 'silenced') return t`silenced by ${causes}`
   if (reason === 'inhibited') return t`inhibited by the alert ${causes}`
   if (reason === 'muted') return t`muted by the time interval ${causes}`

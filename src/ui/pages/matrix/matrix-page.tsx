@@ -56,6 +56,9 @@ export function MatrixPage() {
           onChange={(columns) => change({ columns })}
           options={namesOf(model.vocabulary, columns)}
         />
+        {matrix.moreColumns > 0 && (
+          <span className="quiet">{t`Only the first ${matrix.columns.length} of ${matrix.columns.length + matrix.moreColumns} columns are shown.`}</span>
+        )}
       </div>
       {model.isLoaded && model.alerts.length === 0 && <p>{t`No matching alerts`}</p>}
       {model.alerts.length > 0 && <MatrixTable matrix={matrix} labels={{ rows, columns }} view={view} />}

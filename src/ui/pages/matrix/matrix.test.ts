@@ -19,3 +19,11 @@ test('counts alerts by two labels, the most severe first', () => {
   expect(columns.map(({ value, count }) => `${value} ${count}`)).toEqual(['Down 1', 'Disk 2', 'Load 2'])
   expect([cell('a', 'Disk'), cell('b', 'Disk')]).toEqual([{ count: 2, worst: 'warning' }, undefined])
 })
+
+test('leaves out the columns after the first 200, but not the most severe one', () => {
+  const alerts = Array.from({ length: 250 }, (_, index) => ({
+    labels: { instance: `host-${index}`, severity: index === 249 ? 'critical' : 'info' },
+  })) as unknown as readonly WireAlert[] // the function reads nothing else
+  const { columns, moreColumns } = toMatrix(alerts, { rows: 'job', columns: 'instance' })
+  expect([columns.length, moreColumns, columns[0]?.value]).toEqual([200, 50, 'host-249'])
+})

@@ -19,9 +19,14 @@ export interface Matrix {
   /** The rows and columns are sorted by their worst severity, then by their number of alerts. */
   readonly rows: readonly MatrixLine[]
   readonly columns: readonly MatrixLine[]
+  /** The number of further columns, which are left out. */
+  readonly moreColumns: number
   /** Returns undefined when no alert has both values. */
   readonly cell: (row: string, column: string) => MatrixCell | undefined
 }
+
+/** Each row renders a cell for each column, so a label with thousands of values would freeze the page. */
+const maxColumns = 200
 
 export function toMatrix(
   alerts: readonly WireAlert[],
@@ -43,7 +48,12 @@ export function toMatrix(
     count(columns, column, severity)
     count(ofRow, column, severity)
   }
-  return { rows: sorted(rows), columns: sorted(columns), cell: (row, column) => cells.get(row)?.get(column) }
+  return {
+    rows: sorted(rows),
+    columns: sorted(columns).slice(0, maxColumns),
+    moreColumns: Math.max(0, columns.size - maxColumns),
+    cell: (row, column) => cells.get(row)?.get(column),
+  }
 }
 
 function count(cells: Map<string, MatrixCell>, value: string, severity: Severity): void {

@@ -5,6 +5,7 @@ import { Trans } from '@lingui/react/macro'
 import { useMemo } from 'react'
 import type { LabelSet } from '../../../model/labels/label-set.ts'
 import type { Instant } from '../../../model/time/instant.ts'
+import { groupTexts } from '../../alerts/group-text.ts'
 import { useHypotheticalExplanation } from '../../api/queries.ts'
 import { formatShortTime } from '../../components/time/format-time.ts'
 import { TextWithTimes } from '../../components/time/text-with-times.tsx'
@@ -67,7 +68,7 @@ function Suppression({ labels, routeId }: { readonly labels: LabelSet; readonly 
   return (
     <span className={`${classes.options} ${classes.muting}`}>
       <Trans>
-        At the moment, <TextWithTimes text={group.summary} />
+        At the moment, <TextWithTimes text={groupTexts(group, data?.config?.file).join(' ')} />
       </Trans>
     </span>
   )

@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
 import { entryText } from '../../../alerts/entry-text.ts'
+import { groupTexts } from '../../../alerts/group-text.ts'
 import { useExplanation } from '../../../api/queries.ts'
 import { TextWithTimes } from '../../../components/time/text-with-times.tsx'
 import { ShortTime } from '../../../components/time/times.tsx'
@@ -19,10 +20,14 @@ export function AlertExplanation({ fingerprint }: { readonly fingerprint: string
   // The section has a minimum height even when it is empty, so the details below it move less when the response arrives.
   return (
     <section className={classes.explanation} aria-label={t`Notifications`}>
-      {data?.groups.map(({ groupKey, receiver, summary }) => (
-        <p key={`${receiver} ${groupKey}`} lang="en" className={classes.summary}>
-          <TextWithTimes text={summary} />
-        </p>
+      {data?.groups.map((group) => (
+        <div key={`${group.receiver} ${group.groupKey}`}>
+          {groupTexts(group, data.config?.file).map((text) => (
+            <p key={text} className={classes.summary}>
+              <TextWithTimes text={text} />
+            </p>
+          ))}
+        </div>
       ))}
       {data?.flapping !== undefined && (
         <p className={classes.summary}>

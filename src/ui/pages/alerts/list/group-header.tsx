@@ -11,6 +11,7 @@ import type { PickLabel } from '../../../components/labels/label-button.tsx'
 import { Age, Countdown, ShortTime } from '../../../components/time/times.tsx'
 import { formatNumber } from '../../../i18n/formats.ts'
 import { severityNames } from '../../../i18n/terms.ts'
+import { formatUrlSearch } from '../../../url-search.ts'
 import { StateBadge } from '../state-badge.tsx'
 import { additionalLabels, type DisplayGroup, titleLabels } from '../view-model/grouping.ts'
 import type { LineLayout } from '../view-model/line-labels.ts'
@@ -51,7 +52,17 @@ export const GroupHeader = memo(function GroupHeader({ group, layout, onPickLabe
         <span aria-hidden="true">→ </span>
         <span className="visually-hidden">{t`Receivers:`} </span>
         {receivers.join(', ')}
-        {routed !== undefined && <span className="quiet"> ({integrationsText(routed.integrations)})</span>}
+        {routed !== undefined && (
+          <span className="quiet">
+            {` (${integrationsText(routed.integrations)}) · `}
+            {/* A plain link renders faster than the router's, which matters while the list scrolls. */}
+            <a
+              className="quiet"
+              href={`#/history${formatUrlSearch({ group_key: [routed.groupKey] })}`}
+              title={t`History of this group`}
+            >{t`history`}</a>
+          </span>
+        )}
       </span>
       {routed !== undefined && <NotificationStatus group={routed} />}
       {routed?.integrations.map((integration) => (

@@ -5,18 +5,43 @@
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { backup, schedulesPath } from '../schedules/schedule-timeline.ts'
 import { createSilences, nightAlerts, nightConfiguration } from '../support/generators/night.ts'
 import { accessibilityFaults, type PageFixture, pageFixture } from '../support/page-fixture.ts'
-import { openWebhookSink } from '../support/servers/webhook-sink.ts'
+import { recordingServer } from '../support/servers/recording-server.ts'
 
 const resources = new AsyncDisposableStack()
 let fixture: PageFixture
 
+/** Adds what has sections of its own on the pages: a receiver that refuses, with a fallback and a rate limit, and a missing heartbeat. */
+function configuration(url: string): string {
+  const night = nightConfiguration(url).replace(
+    '  routes:\n',
+    '  routes:\n    - { matchers: [team="shop"], receiver: team-shop }\n',
+  )
+  return `${night}
+  - name: team-shop
+    webhook_configs: [{ url: '${url}/gone' }]
+    fallback: team-ops
+    fallback_after: 1s
+    rate_limit: { notifications: 10, per: 1h }
+heartbeats: [{ name: backup, matchers: [alertname=BackupDone], expect_every: 1s }]
+`
+}
+
 beforeAll(async () => {
-  const sink = resources.use(await openWebhookSink())
-  fixture = resources.use(await pageFixture({ configuration: nightConfiguration(sink.url) }))
+  const service = await recordingServer(({ url }, response) => response.writeHead(url === '/gone' ? 410 : 200).end())
+  resources.defer(() => service.close())
+  fixture = resources.use(
+    await pageFixture({ configuration: configuration(service.url), flags: ['--receiver-test.allow=127.0.0.1'] }),
+  )
+  const { router } = fixture
   await fixture.fire(...nightAlerts)
   await createSilences(fixture)
+  await router.post(schedulesPath, { ...backup, cron: '@daily' })
+  const alerts = (await router.get('/api/v2/alerts?filter=instance="db-7"')) as readonly { fingerprint: string }[]
+  const fingerprints = alerts.map(({ fingerprint }) => fingerprint)
+  await router.post('/api/tocsin/v1/acknowledgements', { fingerprints, createdBy: 'ana', comment: 'On it' })
 })
 
 afterAll(() => resources.disposeAsync())
@@ -40,6 +65,12 @@ async function goOffline(page: Page): Promise<void> {
   await page.evaluate(() => dispatchEvent(new Event('offline')))
 }
 
+async function removeAlerts(page: Page): Promise<void> {
+  const json = { ...((await fixture.router.get('/api/tocsin/v1/groups')) as object), groups: [], alerts: [] }
+  await page.route('**/api/tocsin/v1/groups?*', (route) => route.fulfill({ json }))
+  await page.reload()
+}
+
 const states: readonly State[] = [
   {
     name: 'alerts',
@@ -48,6 +79,7 @@ const states: readonly State[] = [
     shows: '[data-selection-bar]',
   },
   { name: 'no-match', url: '/alerts?filter={a="b"}&filter=wrong', shows: '[data-invalid=true]' },
+  { name: 'all-quiet', url: '/alerts', act: removeAlerts, shows: 'main pre' },
   { name: 'menu', url: '/alerts', clicks: [viewsMenu], shows: '[role=menu]' },
   { name: 'views', url: '/alerts', clicks: [viewsMenu, '[role=menuitem] >> nth=-1'], shows: '[role=dialog] form' },
   {
@@ -62,6 +94,13 @@ const states: readonly State[] = [
     clicks: [opener],
     act: (page) => page.keyboard.press('Control+k'),
     shows: '[role=menuitem]',
+  },
+  {
+    name: 'acknowledge',
+    url: '/alerts?filter={instance="db-7"}',
+    clicks: [opener],
+    act: (page) => page.keyboard.press('Shift+A'),
+    shows: '[role=dialog] form',
   },
   {
     name: 'offline',
@@ -83,13 +122,37 @@ const states: readonly State[] = [
   {
     name: 'silence-form',
     url: '/silences/new?filter={cluster="eu-1"}',
-    clicks: ['[type=submit]'],
+    clicks: ['form summary', '[type=submit]'],
     shows: '[aria-invalid=true]',
   },
-  { name: 'history', url: '/history', shows: '[data-kind]' },
-  { name: 'routes', url: '/routes?filter={team="db"}', shows: '[data-match=target]' },
-  { name: 'simulation', url: '/simulation', shows: '.cm-line' },
-  { name: 'status', url: '/status', shows: 'pre' },
+  {
+    name: 'edit-silence',
+    url: '/silences',
+    clicks: ['[data-silence]', 'a[href$="/edit"]'],
+    shows: '[type=submit]',
+  },
+  { name: 'calendar', url: '/silences/calendar', clicks: ['article summary'], shows: 'article li' },
+  {
+    name: 'schedule-form',
+    url: '/silences/calendar',
+    clicks: ['article a[href*=schedules]'],
+    shows: 'main section li',
+  },
+  {
+    name: 'history',
+    url: '/history?show=notifications&receiver=team-ops',
+    clicks: ['[data-kind="notification sent"] [aria-expanded]'],
+    shows: '[data-kind] pre',
+  },
+  { name: 'routes', url: '/routes?filter={team="db",alertname="BackupFailed"}', shows: '[role=status] time' },
+  { name: 'simulation', url: '/simulation', clicks: ['main button[class*=primary]'], shows: 'main table' },
+  { name: 'status', url: '/status', shows: '#dead-letters' },
+  {
+    name: 'receiver-test',
+    url: '/status',
+    clicks: ['main table button', '[role=dialog] [type=submit]'],
+    shows: '[role=dialog] [aria-live] strong',
+  },
   { name: 'not-found', url: '/nowhere', shows: 'h1' },
 ]
 
@@ -113,8 +176,8 @@ describe.each(['en', 'zh-CN'])('in %s', (locale) => {
       for (const colorScheme of ['dark', 'light'] as const) {
         await page.emulateMedia({ colorScheme })
         expect.soft(await accessibilityFaults(page), colorScheme).toEqual([])
+        await screenshot(page, `${name}-${locale}-${colorScheme}`)
       }
-      await screenshot(page, `${name}-${locale}`)
       await page.setViewportSize({ width: 320, height: 640 })
       await expect
         .poll(() => page.evaluate(() => document.documentElement.scrollWidth), { timeout: 5000 })
@@ -171,6 +234,13 @@ test('at a zoom of 400 %, the header leaves the window to the alerts, and they c
   await screenshot(page, 'zoom')
   await page.getByRole('link', { name: 'Silence', exact: true }).click()
   await page.getByRole('button', { name: 'Silence 1 alert' }).click({ trial: true })
+})
+
+test('on a phone, the labels of a line are not cut off', async () => {
+  await using opened = await fixture.open('/alerts?filter={instance="db-9"}', { viewport: { width: 320, height: 640 } })
+  const labels = opened.page.locator(`${opener} [title]`)
+  await labels.first().waitFor()
+  expect(await labels.evaluateAll((all) => all.filter((each) => each.scrollWidth > each.clientWidth).length)).toBe(0)
 })
 
 test('with forced colours, the current page and the current choice stand out', async () => {

@@ -87,6 +87,21 @@ test('warns when the connection is lost, or the data is older than a minute', as
   await warning.waitFor()
 })
 
+test('keeps the screen on, also after the browser has released the lock', async () => {
+  await using opened = await fixture.open('/status', wide)
+  const { page } = opened
+  const requests = await page.evaluateHandle(() => {
+    const requests: string[] = []
+    const request = async (type: string) => ({ release() {}, count: requests.push(type) })
+    Object.defineProperty(navigator, 'wakeLock', { value: { request } })
+    location.hash = '/wall'
+    return requests
+  })
+  await expect.poll(() => requests.jsonValue()).toEqual(['screen'])
+  await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')))
+  expect(await requests.jsonValue()).toEqual(['screen', 'screen'])
+})
+
 test('loads again after an error in the page', async () => {
   await using opened = await fixture.open('/wall', wide)
   const { page } = opened

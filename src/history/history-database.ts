@@ -21,9 +21,8 @@ import type {
   StoredConfig,
   TextPairs,
 } from './history-entry.ts'
-import { indexText } from './index-text.ts'
 import { migrations } from './migrations.ts'
-import { searchHistory } from './search-history.ts'
+import { indexText, searchHistory } from './search-history.ts'
 import { summarizeHistory } from './summarize-history.ts'
 
 export interface HistoryDatabaseOptions extends HistoryFile {

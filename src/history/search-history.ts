@@ -15,7 +15,6 @@ import {
   maxEntrySpan,
   type StoredEntry,
 } from './history-entry.ts'
-import { indexText } from './index-text.ts'
 
 /** The maximum number of alerts that a result contains for each entry. */
 const maxAlertsPerEntry = 20
@@ -275,6 +274,14 @@ function wordQuery(text = ''): string | undefined {
 /** Whether SQLite's tokenizer finds a word in a text. Only letters and digits are parts of words. */
 function hasWords(text: string): boolean {
   return /[\p{L}\p{N}]/u.test(text)
+}
+
+/**
+ * Returns a text in which SQLite finds the words. Chinese and Japanese have no spaces, so a whole sentence would be one word; each of their
+ * characters becomes a word instead. NUL would end the text. Both what is indexed and what is searched for need this.
+ */
+export function indexText(text: string): string {
+  return text.replaceAll('\0', ' ').replace(/[\u3040-\u30ff\u3400-\u9fff]/g, ' $& ')
 }
 
 function quoted(text: string): string {

@@ -315,6 +315,17 @@ test('a crashed instance is no longer a problem once its host name has another a
   expect([namesOf(a), a.cluster.problem]).toEqual(['a new b', undefined])
 })
 
+test('a crashed instance is no longer a problem once it is back at another address', async () => {
+  const instances = new Instances()
+  const [a] = await instances.startAll('a', 'b')
+  instances.network.crash('10.0.0.2')
+  await instances.clock.advance(20 * second)
+  instances.hosts.set('elsewhere', ['10.0.0.3'])
+  await instances.start('elsewhere', { peerName: 'b' })
+  await instances.clock.advance(5 * second)
+  expect([namesOf(a), a.cluster.problem]).toEqual(['a b', undefined])
+})
+
 test('two instances with the same name say so', async () => {
   const instances = new Instances()
   const [a] = await instances.startAll('a')

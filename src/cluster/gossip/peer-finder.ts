@@ -39,10 +39,15 @@ const startRetryInterval: Duration = 250
  */
 const pingInterval: Duration = 500
 
+interface PeerAddress extends MemberAddress {
+  /** The name of the member at this address, if it is known. */
+  readonly name?: string | undefined
+}
+
 /** A member that cannot be reached. */
-interface LostPeer extends MemberAddress {
+interface LostPeer extends PeerAddress {
   readonly since: Instant
-  /** True if the member is known not to run there any more: it has left, or its host name has another address now. */
+  /** True if the member is known not to run there any more: it has left, or it or its host name has another address now. */
   readonly isGone: boolean
 }
 
@@ -80,13 +85,16 @@ export class PeerFinder {
     return [...this.#lost.values()].filter(({ isGone }) => !isGone).length
   }
 
-  memberJoined(address: MemberAddress): void {
-    this.#lost.delete(addressText(address))
+  memberJoined(member: PeerAddress): void {
+    this.#lost.delete(addressText(member))
+    for (const [address, lost] of this.#lost) {
+      if (lost.name !== undefined && lost.name === member.name) this.#lost.set(address, { ...lost, isGone: true })
+    }
   }
 
   /** @param isGone true if the member has announced that it leaves */
-  memberLeft({ ip, port }: MemberAddress, isGone = false): void {
-    this.#lost.set(addressText({ ip, port }), { ip, port, isGone, since: this.#options.clock.now() })
+  memberLeft({ ip, port, name }: PeerAddress, isGone = false): void {
+    this.#lost.set(addressText({ ip, port }), { ip, port, name, isGone, since: this.#options.clock.now() })
   }
 
   /** Joins all peers. If a peer cannot be found or does not answer yet, tries again for `startPatience`. */

@@ -71,6 +71,28 @@ test('a member refutes that it is suspect or dead', () => {
   expect(statusOf('a')).toBe('alive')
 })
 
+test('an accusation with the greatest incarnation does not make it overflow', () => {
+  const { table, broadcasts } = setUp()
+  table.suspect({ name: 'a', incarnation: 2 ** 32 - 1, from: 'b' })
+  table.leave()
+  expect(broadcasts).toEqual(['alive a 4294967295', 'dead a 4294967295'])
+})
+
+test.each([
+  { order: ['restart', 'suspicion'], ip: '10.0.1.1' },
+  { order: ['suspicion', 'restart'], ip: '10.0.1.1' },
+  { order: ['restart'], ip: infoOf('b').ip },
+  { order: ['restart', 'a minute', 'suspicion'], ip: infoOf('b').ip },
+])('after $order, a name that another address has claimed belongs to $ip', async ({ order, ip }) => {
+  const { clock, table } = setUp(['b'])
+  for (const step of order) {
+    if (step === 'restart') table.alive(infoOf('b', { ip: '10.0.1.1', incarnation: 9 }))
+    else if (step === 'suspicion') table.suspect({ name: 'b', incarnation: 1, from: 'a' })
+    else await clock.advance(60 * second)
+  }
+  expect(table.participants().map((member) => member.ip)).toEqual([infoOf('a').ip, ip])
+})
+
 test('a member that has restarted under its name corrects the old address', () => {
   const { table, broadcasts } = setUp()
   table.alive(infoOf('a'))

@@ -4,6 +4,9 @@
 // - A member that does not answer becomes suspect. Later it is declared dead: the more members suspect it, the sooner.
 // - A member that is accused raises its incarnation and says that it is alive. That refutes the accusation everywhere.
 // - A member that leaves declares itself dead, and is not suspected any more.
+//
+// In addition, a member that restarts under its name at another address takes over as soon as the former address is suspect. memberlist waits
+// for the next exchange of the state, and until then, the member would notify on its own.
 
 import type { Clock, Timer } from '../../event-loop/clock.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
@@ -15,6 +18,7 @@ import {
   type MemberInfo,
   type MemberStatus,
 } from './message.ts'
+import { maxInteger } from './msgpack.ts'
 
 /** A member of the cluster, with the status that this instance has recorded for it. */
 export interface Member extends KnownMember {
@@ -74,6 +78,8 @@ export class MemberTable {
   readonly #options: MemberTableOptions
   readonly #members = new Map<string, Member>()
   readonly #suspicions = new Map<string, Suspicion>()
+  /** For members with a conflict, the newer process that has claimed the name. */
+  readonly #successors = new Map<string, { readonly info: MemberInfo; readonly seenAt: Instant }>()
   #hasLeft = false
 
   constructor(options: MemberTableOptions) {
@@ -119,7 +125,7 @@ export class MemberTable {
     const known = this.#members.get(info.name)
     if (known === undefined && this.#members.size >= maxMembers) return
     if (known !== undefined && (known.ip !== info.ip || known.port !== info.port) && !isGone(known)) {
-      this.#options.onEvent({ type: 'conflict', member: known, other: info })
+      this.#conflict(known, info)
       return
     }
     const hasMoved = known !== undefined && (known.ip !== info.ip || known.port !== info.port)
@@ -146,6 +152,10 @@ export class MemberTable {
       this.#refute(incarnation)
       return
     }
+    if (this.#successorOf(name) !== undefined) {
+      this.dead(accusation)
+      return
+    }
     this.#broadcast(name, encodeAccusation('suspect', accusation))
     this.#set({ ...known, incarnation }, 'suspect')
     this.#startSuspicion(name, from)
@@ -165,6 +175,9 @@ export class MemberTable {
     this.#broadcast(name, encodeAccusation('dead', accusation))
     const member = this.#set({ ...known, incarnation }, name === from ? 'left' : 'dead')
     this.#options.onEvent({ type: 'left', member })
+    const successor = this.#successorOf(name)
+    this.#successors.delete(name)
+    if (successor !== undefined) this.alive(successor)
   }
 
   /** Merges the list of members that another member has sent. Members that are dead in that list only become suspect here. */
@@ -198,6 +211,20 @@ export class MemberTable {
     for (const name of [...this.#suspicions.keys()]) this.#endSuspicion(name)
   }
 
+  /** Handles a message that a member is alive at another address than the known one. */
+  #conflict(known: Member, info: MemberInfo): void {
+    const { name, incarnation, status } = known
+    const isNewer = info.incarnation > incarnation
+    if (isNewer) this.#successors.set(name, { info, seenAt: this.#options.clock.now() })
+    if (isNewer && status === 'suspect') this.dead({ name, incarnation, from: this.self.name })
+    else this.#options.onEvent({ type: 'conflict', member: known, other: info })
+  }
+
+  #successorOf(name: string): MemberInfo | undefined {
+    const successor = this.#successors.get(name)
+    return successor && this.#options.clock.now() - successor.seenAt <= deadMemory ? successor.info : undefined
+  }
+
   /**
    * Handles a message that this member is alive. The message may describe an earlier process with the same name. In that case, the
    * other members have to learn the current address.
@@ -218,7 +245,8 @@ export class MemberTable {
   }
 
   #refute(accused: number): void {
-    this.#set({ ...this.self, incarnation: Math.max(this.self.incarnation, accused) + 1 }, 'alive')
+    const incarnation = Math.min(Math.max(this.self.incarnation, accused) + 1, maxInteger)
+    this.#set({ ...this.self, incarnation }, 'alive')
     this.announce()
   }
 

@@ -29,6 +29,8 @@ test('absent fields have the zero values of their types', () => {
 test.each<[what: string, read: (fields: MessageFields) => unknown, error: string]>([
   ['a text instead of a number', (fields) => fields.number('text'), 'text is not a whole number'],
   ['a negative number', (fields) => fields.number('negative'), 'negative is not a whole number'],
+  ['a number of more than 32 bits', (fields) => fields.number('huge'), 'huge is too large'],
+  ['a port of more than 16 bits', (fields) => fields.address('ip', 'large'), '70000 is not a port'],
   ['a number instead of a text', (fields) => fields.text('negative'), 'negative is not a text'],
   ['an address of three bytes', (fields) => fields.address('text', 'port'), 'an IP address of 3 bytes'],
 ])('%s is refused', (_, read, error) => {
@@ -37,6 +39,9 @@ test.each<[what: string, read: (fields: MessageFields) => unknown, error: string
       ['text', Buffer.from('abc')],
       ['negative', -1],
       ['port', 1],
+      ['ip', Buffer.of(10, 0, 0, 1)],
+      ['large', 70_000],
+      ['huge', 2 ** 32],
     ]),
   )
   expect(() => read(fields)).toThrow(error)

@@ -2,7 +2,7 @@
 // followed by a map in MessagePack. The names of the fields are those of the protocol.
 
 import { isIPv4 } from 'node:net'
-import { encodeMsgpack, type MsgpackField, type MsgpackMap, MsgpackReader } from './msgpack.ts'
+import { encodeMsgpack, type MsgpackField, type MsgpackMap, MsgpackReader, maxInteger } from './msgpack.ts'
 
 export const messageType = {
   ping: 0,
@@ -145,8 +145,8 @@ export class MessageFields {
   number(name: string): number {
     const value = this.#fields.get(name)
     if (value === undefined || value === null) return 0
-    if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < 0)
-      throw new ProtocolError(`${name} is not a whole number`)
+    if (typeof value !== 'number' || value < 0) throw new ProtocolError(`${name} is not a whole number`)
+    if (value > maxInteger) throw new ProtocolError(`${name} is too large`)
     return value
   }
 
@@ -169,6 +169,7 @@ export class MessageFields {
   address(ip: string, port: string): MemberAddress | undefined {
     const bytes = this.bytes(ip)
     const number = this.number(port)
+    if (number > 65_535) throw new ProtocolError(`${number} is not a port`)
     return bytes.length === 0 || number === 0 ? undefined : { ip: decodeIp(bytes), port: number }
   }
 }

@@ -26,6 +26,9 @@ export class IncompleteError extends MsgpackError {
   }
 }
 
+/** The greatest number that can be encoded. The numbers in memberlist's messages have 32 bits. */
+export const maxInteger = 2 ** 32 - 1
+
 /** The maximum number of fields in a message. memberlist uses at most eight, but a newer version may add some. */
 const maxFields = 64
 
@@ -43,7 +46,7 @@ function encodeField(value: MsgpackField): Buffer {
   return encodeBytes(typeof value === 'string' ? Buffer.from(value) : value)
 }
 
-/** @param value a whole number from 0 to 2^32 - 1 */
+/** @param value a whole number from 0 to `maxInteger` */
 function encodeInteger(value: number): Buffer {
   if (value < 0x80) return Buffer.of(value)
   const encoded = Buffer.alloc(5)

@@ -54,7 +54,10 @@ export async function openTransport(
   packets.on('error', () => undefined)
   return {
     address: { ip, port: listening },
-    send: (packet, to) => packets.send(packet, to.port, to.ip, () => undefined),
+    send(packet, to) {
+      // A packet may claim to come from port 0, for which Node.js throws an error.
+      if (to.port !== 0) packets.send(packet, to.port, to.ip, () => undefined)
+    },
     connect: (to, signal) => connect(to, signal),
     [Symbol.asyncDispose]: () => close(server, packets),
   }

@@ -102,7 +102,21 @@ test('a connection without TLS is reported', async () => {
     .on('error', () => undefined)
     .write('not TLS at all, but long enough')
   await refused
-  expect(a.problems).toHaveLength(1)
+  expect(a.problems).toEqual([
+    'the TLS handshake failed (wrong version number); check --cluster.tls-config of all members',
+  ])
+})
+
+test('a client that never begins its handshake does not delay the shutdown', async () => {
+  const [a, b] = [await open('member'), await open('member')]
+  await using _ = b.transport
+  const closed = once(openTcp(a.transport.address.port, '127.0.0.1').resume(), 'close')
+  // Connections are accepted in their order.
+  await connect(b.transport, a.transport.address)
+  const start = performance.now()
+  await a.transport[Symbol.asyncDispose]()
+  await closed
+  expect(performance.now() - start).toBeLessThan(5000)
 })
 
 test.each([

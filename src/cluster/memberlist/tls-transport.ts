@@ -5,7 +5,7 @@
 // one record if an earlier write has not finished. Each write therefore waits for the previous one.
 
 import { once } from 'node:events'
-import type { AddressInfo } from 'node:net'
+import type { AddressInfo, Socket } from 'node:net'
 import { type ConnectionOptions, connect, createServer, type SecureContextOptions, type TLSSocket } from 'node:tls'
 import { ProtobufMessage } from '../../alertmanager-import/delimited-protobuf.ts'
 import { bytesField, numberField } from '../../alertmanager-import/protobuf-writer.ts'
@@ -52,8 +52,8 @@ export async function openTlsTransport(
   handlers: TransportHandlers,
   tls: TransportTls,
 ): Promise<Transport> {
-  const sockets = new Set<TLSSocket>()
-  const track = (socket: TLSSocket): void => {
+  const sockets = new Set<Socket>()
+  const track = (socket: Socket): void => {
     sockets.add(socket)
     socket.on('error', () => undefined)
     socket.once('close', () => sockets.delete(socket))
@@ -63,17 +63,24 @@ export async function openTlsTransport(
     requestCert: tls.requestsCertificate,
     // Node.js lets every client connect, whatever its certificate. `acceptsClient` then decides which connections are used.
     rejectUnauthorized: false,
+    // Clients without a certificate must not occupy the connections for long.
+    handshakeTimeout: connectTimeout,
   })
   server.maxConnections = maxConnections
   // This listener must run before the server's own, which starts the handshake.
-  server.prependListener('connection', () => {
+  server.prependListener('connection', (socket: Socket) => {
+    // The server cannot close while a client has not finished its handshake.
+    track(socket)
     try {
       server.setSecureContext(tls.serverOptions())
     } catch {
       // The certificate files may be unusable while they are being renewed. The previous certificate is used until then.
     }
   })
-  server.on('tlsClientError', (error, socket) => handlers.onInvalid?.(addressOf(socket), error))
+  server.on('tlsClientError', (error, socket) => {
+    if (server.listening) handlers.onInvalid?.(addressOf(socket), handshakeError(error))
+    socket.destroy()
+  })
   server.on('secureConnection', (socket) => {
     track(socket)
     const from = addressOf(socket)
@@ -117,6 +124,11 @@ export async function openTlsTransport(
       await closed
     },
   }
+}
+
+/** The message of OpenSSL has codes and the path of its source file. Its `reason` has only the cause. */
+function handshakeError({ reason, message }: Error & { readonly reason?: string }): Error {
+  return new Error(`the TLS handshake failed (${reason ?? message}); check --cluster.tls-config of all members`)
 }
 
 interface PacketConnection {

@@ -116,6 +116,7 @@ test('systemd sockets replace the addresses', () => {
 
 test.each([
   [['--web.systemd-socket'], '--web.systemd-socket: no socket activation file descriptors found'],
+  [[`--cluster.label=${'x'.repeat(256)}`], '--cluster.label: the label is longer than 255 bytes'],
   [['--config.file='], '--config.file must not be empty'],
   [['--data.retention=0s'], '--data.retention: must be more than zero'],
   [['--alerts.gc-interval=-1m'], '--alerts.gc-interval: must be more than zero'],

@@ -279,7 +279,7 @@ function readClusterOptions(flags: ServerFlagValues, peerName: string): ClusterO
     allowPublicAddress: flags['cluster.allow-insecure-public-advertise-address-discovery'],
     peerName,
     peers: flags['cluster.peer'].map((peer) => withFlagName('cluster.peer', () => readHostPort(peer))),
-    label: flags['cluster.label'],
+    label: withFlagName('cluster.label', () => readLabel(flags['cluster.label'])),
     peerTimeout: flags['cluster.peer-timeout'],
     gossipInterval: flags['cluster.gossip-interval'],
     pushPullInterval: flags['cluster.pushpull-interval'],
@@ -301,6 +301,12 @@ function readEngineOptions(
   const [url, configFile] = [flags['cluster.engine'], flags['cluster.engine-config']]
   if (url === '' && configFile === '') return undefined
   return { url, configFile, ...ids, label: flags['cluster.label'], peerTimeout: flags['cluster.peer-timeout'] }
+}
+
+/** Throws a CommandLineError when the label does not fit into a message, which has one byte for its length. */
+function readLabel(label: string): string {
+  if (Buffer.byteLength(label) > 255) throw new CommandLineError('the label is longer than 255 bytes')
+  return label
 }
 
 /** Throws a CommandLineError when the text is no `host:port`. */

@@ -1,7 +1,13 @@
 // Reads --cluster.engine and the file of --cluster.engine-config: how the members of a cluster reach their engine, Redis or Valkey.
 
 import { readFile } from 'node:fs/promises'
-import { connectToRedis, type RedisConnection, type RedisCredentials } from '../cluster/redis/redis-connection.ts'
+import { isIP } from 'node:net'
+import {
+  connectToRedis,
+  type RedisAddress,
+  type RedisConnection,
+  type RedisCredentials,
+} from '../cluster/redis/redis-connection.ts'
 import { parseRedisUrl } from '../cluster/redis/redis-url.ts'
 import { checkTls, readTlsMaterial, tlsConnectOptions } from '../integrations/http-client/tls.ts'
 import { decodeText, readConfigText } from '../schema/decode-text.ts'
@@ -55,6 +61,7 @@ export function openClusterEngine({ url, configFile, label }: ClusterEngineOptio
   checkTls(config.tlsConfig)
   checkLogin(config)
   if (config.sentinel !== undefined) checkLogin(config.sentinel)
+  const serverName = serverNameOf(address, config.tlsConfig?.serverName ?? '')
   return {
     // The braces keep all keys on the same node of a Redis Cluster.
     prefix: `{${config.prefix}${label === '' ? '' : `:${label}`}}`,
@@ -65,10 +72,19 @@ export function openClusterEngine({ url, configFile, label }: ClusterEngineOptio
         sentinelCredentials: config.sentinel === undefined ? {} : await readLogin(config.sentinel),
         tls:
           usesTls || config.tlsConfig !== undefined
-            ? tlsConnectOptions(config.tlsConfig, await readTlsMaterial(config.tlsConfig))
+            ? { ...tlsConnectOptions(config.tlsConfig, await readTlsMaterial(config.tlsConfig)), ...serverName }
             : undefined,
       }),
   }
+}
+
+/**
+ * Returns the name that is sent in the TLS handshake, and that the certificate must have. Hosted servers often choose their certificate by it,
+ * and Node.js sends none by default. Sentinels and the nodes of a Redis Cluster refer to other hosts, so only a configured name applies to them.
+ */
+function serverNameOf({ kind, hosts: [first] }: RedisAddress, configured: string): { readonly servername?: string } {
+  const name = configured || (kind === 'server' ? (first?.host ?? '') : '')
+  return name === '' || isIP(name) !== 0 ? {} : { servername: name }
 }
 
 /** Throws an Error that names the flag or the file, but not the URL, which may contain a password. */

@@ -1,15 +1,18 @@
 // What a member of a cluster says when a real Redis or Valkey cannot be its engine, and that it notifies nevertheless.
 
+import { once } from 'node:events'
+import { readFile } from 'node:fs/promises'
+import type { AddressInfo } from 'node:net'
+import { createServer } from 'node:tls'
 import { expect, test } from 'vitest'
 import { nextTurn } from '../../src/event-loop/next-turn.ts'
 import { openEngineMember } from '../support/cluster/engine-member.ts'
 import { engines, type RedisServer, startRedisServer } from '../support/processes/redis-server.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
+import { createCertificate } from '../support/servers/certificates.ts'
 
-/** The rights that docs/guides/cluster-engine.md lists. */
-const rights =
-  '+eval +evalsha +time +get +set +del +hget +hset +hdel +hmget +hexists +hgetall +hscan +xadd +xread +xrevrange +client|setname'
-const addUser = ['ACL', 'SETUSER', 'me', 'on', '>secret', '~{tocsin*', 'resetchannels', '-@all', ...rights.split(' ')]
+const guide = await readFile(new URL('../../docs/guides/cluster-engine.md', import.meta.url), 'utf8')
+const addUser = (/^ACL SETUSER .*$/m.exec(guide)?.[0] ?? '').replace('PASSWORD', 'secret').split(' ')
 
 interface Fault {
   readonly name: string
@@ -26,7 +29,7 @@ const faults: readonly Fault[] = [
   {
     name: 'a user with exactly the documented rights',
     commands: [addUser],
-    url: (port) => `redis://me:secret@127.0.0.1:${port}`,
+    url: (port) => `redis://tocsin:secret@127.0.0.1:${port}/3`,
   },
   {
     name: 'data that is not from a Tocsin',
@@ -52,8 +55,30 @@ const faults: readonly Fault[] = [
   {
     name: 'a missing right',
     commands: [[...addUser, '-xread']],
-    url: (port) => `redis://me:secret@127.0.0.1:${port}`,
+    url: (port) => `redis://tocsin:secret@127.0.0.1:${port}`,
     problem: 'the user lacks a right',
+  },
+  {
+    name: 'a database that does not exist',
+    url: (port) => `redis://127.0.0.1:${port}/99`,
+    problem: 'it has no database with the number in the URL',
+  },
+  {
+    name: 'a server that quotes the password',
+    flags: ['--rename-command', 'AUTH', ''],
+    url: (port) => `redis://:secret@127.0.0.1:${port}`,
+    problem: 'it accepts no login',
+  },
+  {
+    name: 'a wrong password for a Redis Cluster',
+    flags: ['--cluster-enabled', 'yes', '--requirepass', 'other'],
+    url: (port) => `redis+cluster://:secret@127.0.0.1:${port}`,
+    problem: 'it rejects the username or the password',
+  },
+  {
+    name: 'a server that is not a node of a Redis Cluster',
+    url: (port) => `redis+cluster://127.0.0.1:${port}`,
+    problem: 'the server belongs to no Redis Cluster',
   },
   { name: 'a replica', commands: [['REPLICAOF', '127.0.0.1', '1']], problem: 'the server is a replica' },
   { name: 'a full memory', commands: [['CONFIG', 'SET', 'maxmemory', '1']], problem: 'its memory is full' },
@@ -89,6 +114,51 @@ test.concurrent.each(cases)('$engine: $name', async ({ engine, flags, commands =
   expect(cluster.problem === undefined).toBe(problem === undefined)
   // Ends when the member may notify.
   while (!((await cluster.turns.take('key')) ?? true)) expect(cluster.state).toBe('ready')
+})
+
+test('a row that could not be written is a problem until it was written', async () => {
+  await using scratch = await scratchDirectory()
+  await using server = await startRedisServer(scratch)
+  const rows = '{tocsin}:rows:notification log'
+  await server.command('SET', rows, 'x')
+  await using member = openEngineMember('a', `redis://127.0.0.1:${server.port}`)
+  member.log.set('key', 'text')
+  await member.connected
+  await server.command('DEL', rows)
+  await expect.poll(() => server.command('HLEN', rows)).toBe('1')
+  await expect.poll(() => member.problems).toEqual([expect.stringContaining('data of another program'), undefined])
+})
+
+test('a row that the server has evicted is written again', async () => {
+  await using scratch = await scratchDirectory()
+  await using server = await startRedisServer(scratch)
+  const [url, rows] = [`redis://127.0.0.1:${server.port}`, '{tocsin}:rows:notification log']
+  await using a = openEngineMember('a', url)
+  a.log.set('key', 'text')
+  await a.connected
+  await server.command('DEL', rows)
+  await using b = openEngineMember('b', url)
+  await b.connected
+  // After an interruption, the members compare all rows at once instead of within a minute.
+  await server.command('CLIENT', 'KILL', 'TYPE', 'normal')
+  await expect.poll(() => b.log.texts).toEqual(['key: text'])
+})
+
+test.each([
+  { host: 'localhost', serverName: '', expected: 'localhost' },
+  { host: '127.0.0.1', serverName: 'cache.example', expected: 'cache.example' },
+])('with TLS, a member asks $host for the certificate of $expected', async ({ host, serverName, expected }) => {
+  await using scratch = await scratchDirectory()
+  const { cert, key } = createCertificate({ name: 'cache', for: [expected] })
+  await using server = createServer({ cert, key }, (socket) => socket.end()).listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  const config = await scratch.write(
+    'engine.yml',
+    JSON.stringify({ tls_config: { ca: cert, server_name: serverName } }),
+  )
+  await using _ = openEngineMember('a', `rediss://${host}:${(server.address() as AddressInfo).port}`, config)
+  const [socket] = await once(server, 'secureConnection')
+  expect(socket.servername).toBe(expected)
 })
 
 test('a member that was busy for three seconds goes on with the engine', async () => {

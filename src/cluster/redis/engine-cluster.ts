@@ -250,10 +250,14 @@ class EngineCluster implements Cluster {
   /** Uses the connection until the engine fails. Then closes it and rejects. Never resolves. */
   async #serve(connection: RedisConnection): Promise<void> {
     const failed = Promise.withResolvers<never>()
-    this.#disconnect = failed.reject
+    const ended = new AbortController()
+    this.#disconnect = (error) => {
+      ended.abort(error)
+      failed.reject(error)
+    }
     const database = new RedisDatabase(connection, this.#options.prefix)
     try {
-      await Promise.race([failed.promise, this.#exchange(database)])
+      await Promise.race([failed.promise, this.#exchange(database, ended.signal)])
     } finally {
       this.#database = undefined
       for (const table of this.#tables) table.disconnect()
@@ -262,13 +266,17 @@ class EngineCluster implements Cluster {
     }
   }
 
-  async #exchange(database: RedisDatabase): Promise<void> {
+  async #exchange(database: RedisDatabase, ended: AbortSignal): Promise<void> {
     this.#members.connected()
     await database.checkRights()
     const { isNew, lastEntry } = await this.#members.keepAlive(database)
     // Only now does this member know how its clock differs from the engine's, which the others need to check theirs.
     await this.#members.keepAlive(database)
-    for (const table of this.#tables) await table.connect(database, this.#disconnect)
+    for (const table of this.#tables) {
+      await table.connect(database, this.#disconnect)
+      // A write that fails ends the connection, but does not make `connect` reject.
+      ended.throwIfAborted()
+    }
     this.#database = database
     if (isNew && this.#wasConnected) this.#restore()
     this.#wasConnected = true

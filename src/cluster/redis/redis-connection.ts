@@ -109,7 +109,6 @@ async function open({ address, credentials, sentinelCredentials, tls }: RedisCon
     ...(tls && { tls }),
     // In version 3 of the protocol, replies have other types.
     protocol: 2 as const,
-    db: address.database,
     commandTimeout: timeout,
     connectTimeout: timeout,
     connectionName: 'tocsin',
@@ -146,14 +145,23 @@ async function open({ address, credentials, sentinelCredentials, tls }: RedisCon
         })
   let problem: Error | undefined
   // `connect` rejects with a general error. The reason is in an event that comes before.
-  client.on('error', (error: Error) => {
-    problem ??= error
-  })
+  for (const event of ['error', 'node error']) {
+    client.on(event, (error: Error) => {
+      problem ??= error
+    })
+  }
   try {
     await client.connect()
+    // With its option `db`, ioredis would stay in database 0 if the server refuses this command.
+    if (address.database !== 0) await client.call('SELECT', address.database)
   } catch (error) {
     client.disconnect()
-    throw problem ?? error
+    throw causeOf(problem ?? error)
   }
   return client
+}
+
+/** If no node of a Redis Cluster can be used, the error is always the same. It has the reason in a property. */
+function causeOf(error: unknown): unknown {
+  return (error as { readonly lastNodeError?: unknown }).lastNodeError ?? error
 }

@@ -110,7 +110,8 @@ export class RedisDatabase {
 
   /** Returns the bytes of those rows that exist. */
   async read(kind: Kind, keys: readonly string[]): Promise<readonly Uint8Array[]> {
-    const rows = (await this.#connection.run(readRows, this.#keys(`rows:${kind}`), keys)) as readonly (Buffer | null)[]
+    const hashes = this.#keys(`versions:${kind}`, `rows:${kind}`)
+    const rows = (await this.#connection.run(readRows, hashes, keys)) as readonly (Buffer | null)[]
     return rows.filter((row) => row !== null)
   }
 

@@ -64,17 +64,28 @@ export const writeRows = `
 local written = 0
 for i = 2, #ARGV, 3 do
   if redis.call('HGET', KEYS[1], ARGV[i]) ~= ARGV[i + 1] then
-    redis.call('HSET', KEYS[1], ARGV[i], ARGV[i + 1])
     redis.call('HSET', KEYS[2], ARGV[i], ARGV[i + 2])
     redis.call('XADD', KEYS[3], 'MAXLEN', '~', 100000, '*', 'kind', ARGV[1], 'key', ARGV[i], 'version', ARGV[i + 1])
+    -- The version comes last, because an error does not undo the earlier commands, and a row that has its version is not written again.
+    redis.call('HSET', KEYS[1], ARGV[i], ARGV[i + 1])
     written = written + 1
   end
 end
 return written
 `
 
-/** Returns the bytes of rows. Keys: the rows. Values: the keys of the rows. */
-export const readRows = `return redis.call('HMGET', KEYS[1], unpack(ARGV))`
+/**
+ * Returns the bytes of rows. If the server has evicted a row, deletes its version, so that the members write the row again.
+ *
+ * Keys: the versions, the rows. Values: the keys of the rows.
+ */
+export const readRows = `
+local rows = redis.call('HMGET', KEYS[2], unpack(ARGV))
+for i = 1, #ARGV do
+  if not rows[i] then redis.call('HDEL', KEYS[1], ARGV[i]) end
+end
+return rows
+`
 
 /**
  * Returns a part of the keys and versions of all rows: the cursor of the next part, which is 0 at the end, and a list. A row may be in two

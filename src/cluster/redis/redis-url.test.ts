@@ -37,7 +37,7 @@ test.each([
   ['redis://:secret@', 'the URL has no host'],
   ['redis://:secret@cache:65536', '"65536" is not a port'],
   ['redis://:secret@a,b', 'the URL has several hosts: use redis+sentinel: or redis+cluster:'],
-  ['redis://:secret@a/main', '"main" is not the number of a database'],
+  ['redis://a/me:secret', 'the path is not the number of a database'],
   ['redis+cluster://:secret@a/1', 'a Redis Cluster has only database 0'],
   ['redis+sentinel://:secret@a', 'the URL must end with the name of the primary: redis+sentinel://HOST:PORT/NAME'],
   [

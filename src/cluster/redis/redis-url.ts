@@ -47,7 +47,7 @@ function pathIn(path: string, kind: RedisAddress['kind']): Pick<RedisAddress, 'p
   if (kind === 'sentinels' && primaryName === '')
     throw new Error('the URL must end with the name of the primary: redis+sentinel://HOST:PORT/NAME')
   const database = parts.join('/')
-  if (!/^\d*$/.test(database)) throw new Error(`"${database}" is not the number of a database`)
+  if (!/^\d*$/.test(database)) throw new Error('the path is not the number of a database')
   if (kind === 'nodes' && Number(database) > 0) throw new Error('a Redis Cluster has only database 0')
   return { primaryName, database: Number(database) }
 }

@@ -3,7 +3,7 @@
 
 import type { LabelSet } from '../model/labels/label-set.ts'
 import type { DeliveryData } from '../model/notification.ts'
-import type { Instant } from '../model/time/instant.ts'
+import { type Instant, isInstant } from '../model/time/instant.ts'
 import { timestampOf } from '../model/time/timestamp.ts'
 import { entryKey, entryVersion, type LogEntry } from '../notification-log/log-entry.ts'
 import { type ProtobufMessage, readDelimited } from './delimited-protobuf.ts'
@@ -107,7 +107,7 @@ export function logEntryIn(message: ProtobufMessage): LogEntry | undefined {
   const groupKey = entry.text(1)
   const recipient = { receiver: receiver.text(1), name: receiver.text(2), index: receiver.number(3) }
   const at = instantIn(entry.message(5))
-  if (groupKey === '' || recipient.name === '' || at <= 0) return undefined
+  if (groupKey === '' || recipient.name === '' || at <= 0 || !isInstant(at)) return undefined
   const data = Object.fromEntries(
     entry.messages(8).map((pair) => [pair.text(1), dataValue(pair.message(2))] as const),
   ) satisfies DeliveryData

@@ -1,7 +1,7 @@
 // Damaged packets, streams and rows of other members. Each must be ignored or reported, and none may hold up the event loop.
 // FUZZ_SECONDS is the duration of each test (2 by default), FUZZ_SEED selects the damage. A million inputs of each kind:
 //
-//   FUZZ_INPUTS=1000000 FUZZ_SECONDS=100000 npx vitest run src/cluster/fuzz.test.ts
+//   FUZZ_INPUTS=1000000 npx vitest run src/cluster/fuzz.test.ts
 
 import { duplexPair } from 'node:stream'
 import { afterEach, expect, test } from 'vitest'
@@ -14,17 +14,28 @@ import { FairScheduler } from '../event-loop/fair-scheduler.ts'
 import { EventBus } from '../events/event-bus.ts'
 import { LabelSet } from '../model/labels/label-set.ts'
 import { Matcher } from '../model/matchers/matcher.ts'
-import { day, hour, minute } from '../model/time/instant.ts'
+import { day, hour, minute, second } from '../model/time/instant.ts'
 import { timestampOf } from '../model/time/timestamp.ts'
 import { NotificationLog } from '../notification-log/notification-log.ts'
+import { RecordStore } from '../records/record-store.ts'
+import { ScheduleStore } from '../schedules/schedule-store.ts'
+import { decodeSilence, encodeSilence } from '../silences/silence-row.ts'
 import { SilenceStore } from '../silences/silence-store.ts'
 import { memoryStorage } from '../storage/memory-storage.ts'
 import { tocsinMetadata } from './gossip/tocsin-messages.ts'
-import { encodeAlive, encodeMessage, messageType, protocolVersions } from './memberlist/message.ts'
+import {
+  encodeAccusation,
+  encodeAlive,
+  encodeIndirectPing,
+  encodeMessage,
+  messageType,
+  protocolVersions,
+} from './memberlist/message.ts'
 import { frameOf } from './memberlist/stream-reader.ts'
 import type { TransportHandlers } from './memberlist/transport.ts'
 import { SharedAlerts } from './tables/shared-alerts.ts'
 import { sharedNotificationLog } from './tables/shared-notification-log.ts'
+import { sharedRecords } from './tables/shared-records.ts'
 import { sharedSilences } from './tables/shared-silences.ts'
 
 const seconds = Number(process.env.FUZZ_SECONDS ?? 2)
@@ -45,32 +56,39 @@ function damage(original: Uint8Array, random: Random): Buffer {
   return bytes
 }
 
+/** A new member that receives inputs. */
+interface Target {
+  /** May return a promise for the end of the work. */
+  readonly use: (input: Buffer) => unknown
+  /** Does what comes later and depends on the inputs, such as gossip about a member that one of them has added. */
+  readonly finish: () => Promise<void>
+}
+
 /**
  * Calls `use` with damaged inputs. Fails if one of them takes too long.
- * @param open returns the function that receives the inputs, for a new member
  */
-async function fuzz(originals: readonly Uint8Array[], open: () => Promise<(input: Buffer) => unknown>): Promise<void> {
+async function fuzz(originals: readonly Uint8Array[], open: () => Promise<Target>): Promise<void> {
   const random = randomNumbers(seed)
   const end = inputs === Number.POSITIVE_INFINITY ? performance.now() + seconds * 1000 : Number.POSITIVE_INFINITY
-  let use = await open()
+  let target = await open()
   for (let count = 0; count < inputs && performance.now() < end; count++) {
-    if (count % inputsPerMember === inputsPerMember - 1) use = await open()
+    if (count % inputsPerMember === inputsPerMember - 1) target = await target.finish().then(open)
     const input = damage(originals[random(originals.length)] as Uint8Array, random)
     // A garbage collection may happen during one attempt, but not during each of them.
     let pause = Number.POSITIVE_INFINITY
     for (let attempt = 0; attempt < 3 && pause > maxPause; attempt++) {
       const start = process.threadCpuUsage()
-      const result = use(input)
+      await target.use(input)
       const { user, system } = process.threadCpuUsage(start)
       pause = (user + system) / 1000
-      await result
     }
     if (pause > maxPause) throw new Error(`took ${pause} ms: ${input.toString('base64')}`)
   }
+  await target.finish()
 }
 
-/** The time limit of a test. Opening members takes time, too. */
-const timeout = seconds * 2000 + 60_000
+/** The time limit of a test, or 0 for none. Opening members takes time, too. */
+const timeout = Number.isFinite(inputs) ? 0 : seconds * 2000 + 60_000
 
 /** Errors that members have reported although they are bugs. */
 const bugs: string[] = []
@@ -78,7 +96,7 @@ const bugs: string[] = []
 afterEach(() => expect(bugs).toEqual([]))
 
 /** Opens a member, and returns the functions that receive what others send to it. */
-async function openMember(): Promise<TransportHandlers> {
+async function openMember(): Promise<TransportHandlers & Pick<Target, 'finish'>> {
   const peers = new VirtualPeers()
   let handlers: TransportHandlers | undefined
   const opener = peers.network.opener.bind(peers.network)
@@ -91,8 +109,12 @@ async function openMember(): Promise<TransportHandlers> {
   })
   // The member reports every error in a message. These are errors in the program.
   bus.on('gossip invalid', ({ error }) => bugs.push(...(/TypeError|Cannot read|is not a function/.exec(error) ?? [])))
-  await peers.open('a', { tables: stateTables().tables, bus })
-  return handlers as TransportHandlers
+  const cluster = await peers.open('a', { tables: stateTables().tables, bus })
+  const finish = async (): Promise<void> => {
+    await peers.clock.advance(second)
+    await Promise.all([cluster[Symbol.asyncDispose](), peers.clock.advance(5 * second)])
+  }
+  return { ...(handlers as TransportHandlers), finish }
 }
 
 /** A part of the state that Tocsins send each other, as the body of a packet. */
@@ -104,7 +126,13 @@ function userMessage(part: string, data: unknown): Buffer {
 
 const report = { key: 'a', member: 'b', logVersion: 0, failures: 1, retryAfter: 2 }
 
+const other = { ...from, name: 'b', incarnation: 1000, meta: Buffer.from(tocsinMetadata), versions: protocolVersions }
+
 const packets = [
+  encodeAlive(other),
+  encodeAccusation('suspect', { name: 'a', incarnation: 2 ** 32 - 1, from: 'b' }),
+  encodeAccusation('dead', { name: 'b', incarnation: 1000, from: 'c' }),
+  encodeIndirectPing({ sequence: 1000, target: 'b', address: from, wantsNack: true, replyTo: from }, 'c'),
   recordedPing,
   // The first five bytes of a recorded packet are its checksum. Without it, damage reaches the inner parts.
   recordedPing.subarray(5),
@@ -118,22 +146,22 @@ const packets = [
 
 test('packets', { timeout }, async () => {
   await fuzz(packets, async () => {
-    const { onPacket } = await openMember()
-    return (packet) => onPacket(packet, from)
+    const { onPacket, finish } = await openMember()
+    return { use: (packet) => onPacket(packet, from), finish }
   })
 })
 
 /** A persistent connection of another Tocsin. */
 const persistent = Buffer.concat([
   encodeMessage(messageType.persistent, { Node: 'a' }),
-  encodeAlive({ ...from, name: 'b', incarnation: 1, meta: Buffer.from(tocsinMetadata), versions: protocolVersions }),
+  encodeAlive(other),
   ...packets.filter(([type]) => type === messageType.user).map((packet) => frameOf(packet.subarray(1))),
 ])
 
 test('streams', { timeout }, async () => {
   await fuzz([recordedPushPull, persistent, recordedSilencePacket.subarray(5)], async () => {
-    const { onConnection } = await openMember()
-    return (stream) => {
+    const { onConnection, finish } = await openMember()
+    const use = (stream: Buffer): Promise<unknown> => {
       const [here, there] = duplexPair()
       const closed = new Promise((resolve) => there.once('close', resolve))
       there.on('error', () => undefined).resume()
@@ -141,6 +169,7 @@ test('streams', { timeout }, async () => {
       there.end(stream)
       return closed
     }
+    return { use, finish }
   })
 })
 
@@ -151,17 +180,20 @@ function stateTables() {
   const silences = new SilenceStore({ ...context, limits: { maxSilences: 0, maxSilenceSizeBytes: 0 } })
   const notificationLog = new NotificationLog(context)
   const alerts = new AlertStore({ ...context, gcInterval: minute, perAlertnameLimit: 0 })
+  const records = new RecordStore(context)
+  const schedules = new ScheduleStore({ ...context, records })
   const scheduler = new FairScheduler(clock)
   const tables = [
     sharedSilences({ silences, scheduler, onProblem: () => undefined }),
     sharedNotificationLog({ notificationLog, scheduler, labelsOf: () => LabelSet.empty }),
     new SharedAlerts({ ...context, alerts, scheduler }),
+    sharedRecords(records, scheduler),
   ]
-  return { clock, silences, notificationLog, alerts, tables }
+  return { clock, silences, notificationLog, alerts, schedules, tables }
 }
 
 async function originalRows(): Promise<readonly { readonly table: number; readonly bytes: Uint8Array }[]> {
-  const { clock, silences, notificationLog, alerts, tables } = stateTables()
+  const { clock, silences, notificationLog, alerts, schedules, tables } = stateTables()
   const labels = LabelSet.fromRecord({ alertname: 'Disk', instance: 'a:9100' })
   const time = timestampOf(clock.now())
   const endsAt = timestampOf(clock.now() + hour)
@@ -180,6 +212,9 @@ async function originalRows(): Promise<readonly { readonly table: number; readon
   await notificationLog.record({ ...entry, data: { id: '7', count: 1.5 } })
   const times = { startsAt: time, endsAt, updatedAt: time }
   await alerts.put([{ labels, annotations: labels, ...times, generatorURL: 'http://a', timeout: false }])
+  const recurrence = { cron: '@daily', timeZone: 'UTC', duration: hour, exceptions: [] }
+  const about = { createdBy: 'me', comment: 'why', annotations: {}, updatedAt: clock.now() }
+  await schedules.set({ id: 'a', matchers: [{ type: '=', name: 'os', value: 'windows' }], recurrence, ...about })
   return tables.flatMap((table, index) =>
     [...table.keys()].map((key) => ({ table: index, bytes: table.find(key)?.bytes ?? new Uint8Array() })),
   )
@@ -187,18 +222,24 @@ async function originalRows(): Promise<readonly { readonly table: number; readon
 
 test('rows', { timeout }, async () => {
   const originals = await originalRows()
-  expect(originals).toHaveLength(3)
+  expect(originals).toHaveLength(4)
   // The first byte says which table receives the row.
   await fuzz(
     originals.map(({ table, bytes }) => Buffer.concat([Buffer.of(table), bytes])),
     async () => {
-      const { tables } = stateTables()
-      return (row) =>
+      const { tables, silences } = stateTables()
+      const use = (row: Buffer): unknown =>
         tables[(row[0] ?? 0) % tables.length]?.merge(row.subarray(1)).catch((error: unknown) => {
           // Errors of these types are expected for damaged rows. Others, such as a TypeError, are bugs.
           const { name } = error as Error
           if (!['Error', 'RangeError', 'SyntaxError'].includes(name)) throw error
         })
+      // What a member has accepted, it must be able to pass on, and to read from its disk.
+      const finish = async (): Promise<void> => {
+        for (const table of tables) for (const key of table.keys()) expect(table.find(key)?.bytes).toBeDefined()
+        for (const row of silences.rows.values()) expect(decodeSilence(encodeSilence(row))).toBeDefined()
+      }
+      return { use, finish }
     },
   )
 })

@@ -5,7 +5,7 @@ import type { IntegrationRef } from '../events/event.ts'
 import { type Alert, compareAlerts, isResolvedAt } from '../model/alert.ts'
 import { LabelSet } from '../model/labels/label-set.ts'
 import type { Notification, NotificationReason } from '../model/notification.ts'
-import type { Instant } from '../model/time/instant.ts'
+import { type Instant, isInstant } from '../model/time/instant.ts'
 import { entryKey } from '../notification-log/log-entry.ts'
 
 /** How many characters the labels, annotations and links in one dead letter may have. All members keep it in memory. */
@@ -68,7 +68,7 @@ export function decodeDeadLetter(json: unknown): DeadLetter | undefined {
     notification.now,
     ...notification.alerts.flatMap(({ startsAt, endsAt }) => [startsAt.at, endsAt.at]),
   ]
-  if (!texts.every((text) => typeof text === 'string') || !times.every(Number.isFinite)) return undefined
+  if (!texts.every((text) => typeof text === 'string') || !times.every(isInstant)) return undefined
   return {
     ...letter,
     notification: {

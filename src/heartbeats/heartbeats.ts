@@ -6,7 +6,7 @@ import { type HeartbeatStates, missingHeartbeatName } from '../model/heartbeat.t
 import { alertNameLabel } from '../model/labels/label-set.ts'
 import { matchAll } from '../model/matchers/matcher.ts'
 import { MatcherIndex } from '../model/matchers/matcher-index.ts'
-import type { Instant } from '../model/time/instant.ts'
+import { type Instant, isInstant } from '../model/time/instant.ts'
 import type { RecordCollection } from '../records/record-collection.ts'
 import type { RecordStore } from '../records/record-store.ts'
 import {
@@ -107,5 +107,5 @@ function isAboutHeartbeat({ labels }: Alert): boolean {
 
 function decodeAwaitedSince(json: unknown): AwaitedSince | undefined {
   const { at, isReceipt } = json as Record<string, unknown> // For null, this throws, and the record is ignored.
-  return typeof at === 'number' ? { at, isReceipt: isReceipt === true } : undefined
+  return isInstant(at) ? { at, isReceipt: isReceipt === true } : undefined
 }

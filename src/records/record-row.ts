@@ -2,7 +2,7 @@
 
 import { hash } from 'node:crypto'
 import { isJsonObject } from '../go/json-object.ts'
-import { type Duration, hour, type Instant } from '../model/time/instant.ts'
+import { type Duration, hour, type Instant, isInstant } from '../model/time/instant.ts'
 import type { Row } from '../storage/storage.ts'
 
 /** How long a row outlives its record at most. A member that was down for longer can bring an earlier version back. */
@@ -46,8 +46,4 @@ export function parseRow(value: unknown): RecordRow | undefined {
   if (typeof key !== 'string' || typeof json !== 'string') return undefined
   if (!isInstant(updatedAt) || !isInstant(validUntil) || !isInstant(expiresAt)) return undefined
   return { key, json, updatedAt, validUntil, expiresAt }
-}
-
-function isInstant(value: unknown): value is Instant {
-  return typeof value === 'number' && Math.abs(value) < Number.MAX_SAFE_INTEGER
 }

@@ -4,7 +4,7 @@
 import type { ScheduleRef } from '../events/event.ts'
 import type { Identity } from '../identity/identity.ts'
 import { isMatchType, Matcher } from '../model/matchers/matcher.ts'
-import type { Instant } from '../model/time/instant.ts'
+import { type Instant, isInstant } from '../model/time/instant.ts'
 import type { MatcherInput } from '../silences/silence-rules.ts'
 import type { Recurrence } from './recurrence/recurrence.ts'
 
@@ -52,10 +52,10 @@ export function decodeSchedule(json: unknown): Schedule | undefined {
   // The fields are checked below, and the rule is checked whenever it is expanded.
   const schedule = json as Schedule
   const { id, matchers, recurrence, createdBy, comment, annotations, updatedAt } = schedule
-  const texts = [id, createdBy, comment, ...Object.values(annotations)]
+  const texts = [id, createdBy, comment, recurrence.timeZone, ...recurrence.exceptions, ...Object.values(annotations)]
   const isValid =
     [...texts, ...matchers.flatMap(({ name, value }) => [name, value])].every((text) => typeof text === 'string') &&
-    [updatedAt, recurrence.duration].every(Number.isFinite) &&
+    [updatedAt, updatedAt + recurrence.duration].every(isInstant) &&
     matchers.length > 0 &&
     matchers.every(({ type }) => isMatchType(type))
   return isValid ? schedule : undefined
@@ -65,6 +65,6 @@ export function decodeSchedule(json: unknown): Schedule | undefined {
 export function decodeSkip(json: unknown): Skip | undefined {
   // The fields are checked below.
   const skip = json as Skip
-  const hasTimes = [skip.startsAt, skip.updatedAt].every(Number.isFinite)
+  const hasTimes = [skip.startsAt, skip.updatedAt].every(isInstant)
   return hasTimes && typeof skip.scheduleId === 'string' && typeof skip.isSkipped === 'boolean' ? skip : undefined
 }

@@ -6,6 +6,7 @@ import { EventBus } from '../../events/event-bus.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { hour } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
+import { decodeSilence, encodeSilence } from '../../silences/silence-row.ts'
 import { SilenceStore } from '../../silences/silence-store.ts'
 import { memoryStorage } from '../../storage/memory-storage.ts'
 import type { SharedTable } from '../cluster.ts'
@@ -29,7 +30,7 @@ function open(clock: ManualClock): { readonly silences: SilenceStore; readonly t
 }
 
 /** A silence with every field of Alertmanager's format (silence/silencepb/silence.proto), and one of a later version. */
-function silenceOf(now: number): Buffer {
+function silenceOf(now: number, { endsAt = now + hour, updatedAt = now } = {}): Buffer {
   const time = (field: number, at: number, nanoseconds = 7): Buffer =>
     messageField(field, [numberField(1, Math.floor(at / 1000)), numberField(2, nanoseconds)])
   const matcher = (field: number, name: string, value: string): Buffer =>
@@ -38,8 +39,8 @@ function silenceOf(now: number): Buffer {
     bytesField(1, id),
     matcher(2, 'alertname', 'A'),
     time(3, now),
-    time(4, now + hour),
-    time(5, now),
+    time(4, endsAt),
+    time(5, updatedAt),
     bytesField(8, 'ana'),
     bytesField(9, 'moving'),
     messageField(10, [bytesField(1, 'ticket'), bytesField(2, 'OPS-1')]),
@@ -79,4 +80,18 @@ test('a silence of a newer Alertmanager is passed on as it is, also after a chan
   const other = open(clock)
   await other.table.merge(table.find(id)?.bytes ?? Buffer.of())
   expect(other.silences.get(id)).toMatchObject({ endsAt: timestampOf(clock.now()), extension })
+})
+
+test('a silence that ends after the year 9999 in UTC can be read from the disk again', async () => {
+  const clock = new ManualClock()
+  const { silences, table } = open(clock)
+  await table.merge(silenceOf(clock.now(), { endsAt: Date.parse('9999-12-31T23:59:59-05:00') }))
+  const [stored] = [...silences.rows.values()].map((row) => decodeSilence(encodeSilence(row)))
+  expect(stored?.silence.endsAt.text).toMatch(/^9999-12-31T23:59:59/)
+})
+
+test('a silence that no change could replace is refused', async () => {
+  const clock = new ManualClock()
+  const received = silenceOf(clock.now(), { updatedAt: 2 ** 52 })
+  await expect(open(clock).table.merge(received)).rejects.toThrow('the time of its last change is invalid')
 })

@@ -7,6 +7,11 @@
  */
 export type Instant = number
 
+/** Whether a value from the disk or the network is a time that a Date can represent. Formatting any other number throws an error. */
+export function isInstant(value: unknown): value is Instant {
+  return typeof value === 'number' && Math.abs(value) <= 8.64e15
+}
+
 /** A length of time in milliseconds. */
 export type Duration = number
 

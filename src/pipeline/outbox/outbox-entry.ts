@@ -6,7 +6,7 @@ import { type Alert, compareAlerts, isResolvedAt } from '../../model/alert.ts'
 import { alertNameLabel, LabelSet } from '../../model/labels/label-set.ts'
 import { digestName, type Notice } from '../../model/notice.ts'
 import type { Notification } from '../../model/notification.ts'
-import { type Duration, hour, type Instant, minute, zeroTimestamp } from '../../model/time/instant.ts'
+import { type Duration, hour, type Instant, isInstant, minute, zeroTimestamp } from '../../model/time/instant.ts'
 import { parseTimestamp, timestampOf } from '../../model/time/timestamp.ts'
 import type { RecordFormat } from '../../records/record-collection.ts'
 
@@ -148,8 +148,7 @@ export const outboxFormat: RecordFormat<OutboxEntry> = {
     const texts = [groupKey, receiver, url, ...Object.values(labels), ...Object.values(annotations)]
     const startsAt = parseTimestamp(stored.startsAt)
     const endsAt = parseTimestamp(stored.endsAt)
-    if (!startsAt || !endsAt || !Number.isFinite(dueAt) || texts.some((text) => typeof text !== 'string'))
-      return undefined
+    if (!startsAt || !endsAt || !isInstant(dueAt) || texts.some((text) => typeof text !== 'string')) return undefined
     return {
       envelope: { groupKey, receiver, dueAt, digestOf: digestOf ?? undefined },
       alert: {

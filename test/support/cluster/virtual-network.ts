@@ -30,6 +30,8 @@ export class VirtualNetwork {
       return {
         address,
         send: (packet, to) => {
+          // As a socket of Node.js does.
+          if (to.port > 65_535) throw new RangeError(`${to.port} is not a port`)
           this.#clock.at(this.#clock.now() + latency, () => {
             if (!this.losesPackets && this.#isReachable(address, to))
               this.#members.get(to.ip)?.onPacket(packet, address)

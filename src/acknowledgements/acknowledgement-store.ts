@@ -8,7 +8,7 @@ import { type Acknowledgement, appliesTo } from '../model/acknowledgement.ts'
 import { type Alert, isResolvedAt } from '../model/alert.ts'
 import type { Fingerprint } from '../model/labels/fingerprint.ts'
 import type { Notification } from '../model/notification.ts'
-import type { Instant } from '../model/time/instant.ts'
+import { type Instant, isInstant } from '../model/time/instant.ts'
 import type { RecordCollection, RecordWrite } from '../records/record-collection.ts'
 import type { RecordStore } from '../records/record-store.ts'
 
@@ -20,6 +20,8 @@ interface AcknowledgementStoreOptions {
   readonly bus: EventBus
   readonly records: RecordStore
   readonly alerts: Pick<AlertStore, 'get' | 'subscribe'>
+  /** Returns a promise while this instance catches up with the other members of its cluster. */
+  readonly settling: () => Promise<void> | undefined
   /** Notifies receivers of alerts that were acknowledged at this instance. Never rejects. */
   readonly announce: (alerts: readonly Alert[], input: AcknowledgementInput) => Promise<void>
 }
@@ -93,12 +95,17 @@ export class AcknowledgementStore {
 
   /** Ends the acknowledgements of alerts that no longer exist, which a crash can leave behind. */
   gc(): void {
+    if (this.#options.settling() !== undefined) return
     for (const [fingerprint] of this.#records.entries())
       if (this.#options.alerts.get(fingerprint) === undefined) void this.end(fingerprint)
   }
 
   #endIfOutdated(fingerprint: Fingerprint): void {
-    if (this.#records.get(fingerprint) !== undefined && this.find(fingerprint) === undefined) void this.end(fingerprint)
+    if (this.#records.get(fingerprint) === undefined || this.find(fingerprint) !== undefined) return
+    // A member that still catches up may take the alert for a new episode, and would end the acknowledgement for the whole cluster.
+    const settling = this.#options.settling()
+    if (settling === undefined) void this.end(fingerprint)
+    else void settling.then(() => this.#endIfOutdated(fingerprint))
   }
 }
 
@@ -106,6 +113,6 @@ function decode(json: unknown): Acknowledgement | undefined {
   if (!isJsonObject(json)) return undefined
   const { createdBy, comment, createdAt, endsAt, alertStartsAt } = json
   if (typeof createdBy !== 'string' || typeof comment !== 'string') return undefined
-  if (typeof createdAt !== 'number' || typeof alertStartsAt !== 'number') return undefined
-  return { createdBy, comment, createdAt, alertStartsAt, endsAt: typeof endsAt === 'number' ? endsAt : undefined }
+  if (!isInstant(createdAt) || !isInstant(alertStartsAt)) return undefined
+  return { createdBy, comment, createdAt, alertStartsAt, endsAt: isInstant(endsAt) ? endsAt : undefined }
 }

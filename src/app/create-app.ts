@@ -174,7 +174,12 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   const alerts = opened.use(new AlertStore({ clock, bus, storage, ...options.alerts }))
   const groupTimers = opened.use(new GroupTimers({ clock, storage }))
   const stores = { clock, bus, records, alerts, notificationLog }
-  const actions = createActions(options, ports, { ...stores, engine: () => engine, externalURL: () => externalURL })
+  const actions = createActions(options, ports, {
+    ...stores,
+    settling: () => cluster.turns.settling?.(),
+    engine: () => engine,
+    externalURL: () => externalURL,
+  })
   const labelsOf = (fingerprint: string): LabelSet | undefined => alerts.find(fingerprint)?.labels
   const onInvalidConfig = (error: unknown): void =>
     logger.error('The web configuration file is invalid', { err: error })

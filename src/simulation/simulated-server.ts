@@ -96,6 +96,7 @@ export class SimulatedServer {
     this.#acknowledgements = new AcknowledgementStore({
       ...shared,
       records,
+      settling: () => undefined,
       alerts: this.#alerts,
       announce: async () => {},
     })

@@ -93,7 +93,14 @@ export function apiFixture(given: ApiFixtureOptions = {}): ApiFixture {
     parseMatcherTexts: async (input) => parseMatcherTexts(input),
     inhibitedBy: (labels) => inhibitors(labels, alerts),
     explain: (labels) => ({ routes: traceRoutes(config.route, labels), groups: [] }),
-    acknowledgements: new AcknowledgementStore({ clock, bus, records, alerts, announce: async () => {} }),
+    acknowledgements: new AcknowledgementStore({
+      clock,
+      bus,
+      records,
+      alerts,
+      settling: () => undefined,
+      announce: async () => {},
+    }),
     deadLetters: {
       get: () => undefined,
       list: () => [],

@@ -23,6 +23,8 @@ interface ActionContext {
   readonly records: RecordStore
   readonly alerts: AlertStore
   readonly notificationLog: NotificationLog
+  /** See `Turns.settling`. */
+  readonly settling: () => Promise<void> | undefined
   /** The engine is created later, because it needs the acknowledgements. */
   readonly engine: () => Engine
   readonly externalURL: () => string

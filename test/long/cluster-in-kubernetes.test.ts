@@ -36,9 +36,10 @@ const installations: readonly Installation[] = [
   },
 ]
 
-test.skipIf(!hasNamespaces()).each(installations)(
+test.for(installations)(
   'three instances find each other with the flags of $name',
-  async ({ podName, flags }) => {
+  async ({ podName, flags }, { skip }) => {
+    skip(!hasNamespaces(), 'network namespaces need root and iproute2')
     using _ = createNamespaces(podName)
     await using scratch = await scratchDirectory()
     await using stack = new AsyncDisposableStack()

@@ -3,7 +3,7 @@
 import { LabelSet } from '../model/labels/label-set.ts'
 import { Matcher, type MatchType } from '../model/matchers/matcher.ts'
 import type { Silence, SilenceExtension } from '../model/silence.ts'
-import type { Instant, Timestamp } from '../model/time/instant.ts'
+import { type Instant, lastTimestamp, type Timestamp } from '../model/time/instant.ts'
 import { parseTimestamp, timestampOf } from '../model/time/timestamp.ts'
 import type { SilenceRow } from '../silences/silence-row.ts'
 import { type ProtobufMessage, readDelimited } from './delimited-protobuf.ts'
@@ -23,9 +23,6 @@ export interface SilenceSnapshot {
 
 /** The last field of a silence that Tocsin knows. */
 const lastField = 12
-
-/** The last time that can be stored and listed in UTC, because years have four digits. */
-const lastTime: Instant = Date.UTC(9999, 11, 31, 23, 59, 59)
 
 export function readSilenceSnapshot(bytes: Uint8Array): SilenceSnapshot {
   const { found, gaps } = readDelimited(bytes, silenceIn)
@@ -76,7 +73,7 @@ function rowOf(message: ProtobufMessage, expiresAt: Instant): SilenceRow {
   const [matchers = matchersIn(message, 2), ...alternatives] = matcherSetsIn(message, 11)
   if (![matchers, ...alternatives].every(({ length }) => length > 0)) throw new Error('it has no matchers')
   // No change could be later, so the silence could never be expired.
-  if (instantIn(message.message(5)) >= lastTime) throw new Error('the time of its last change is invalid')
+  if (instantIn(message.message(5)) >= lastTimestamp.at) throw new Error('the time of its last change is invalid')
   // Alertmanager before version 0.6 stored the author and the text of the comment together, in field 7.
   const comment = message.message(7)
   const annotations = message.messages(10).map((pair) => [pair.text(1), pair.text(2)] as const)
@@ -145,8 +142,8 @@ function matcherFields(field: number, matchers: readonly Matcher[]): readonly Bu
  * is newer.
  */
 function timestampIn(message: ProtobufMessage | undefined): Timestamp {
-  // With a zone offset, the API accepts an end that is some hours later.
-  const at = Math.min(instantIn(message), lastTime)
+  // With a zone offset, Alertmanager accepts an end that is some hours later.
+  const at = Math.min(instantIn(message), lastTimestamp.at)
   const seconds = timestampOf(Math.floor(at / 1000) * 1000).text.slice(0, -1)
   return parseTimestamp(`${seconds}.${`${message?.number(2) ?? 0}`.padStart(9, '0')}Z`) ?? timestampOf(at)
 }

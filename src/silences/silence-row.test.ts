@@ -5,6 +5,7 @@ import type { Silence } from '../model/silence.ts'
 import { hour } from '../model/time/instant.ts'
 import { timestampOf } from '../model/time/timestamp.ts'
 import { decodeSilence, encodeSilence, silenceRow } from './silence-row.ts'
+import { type SilenceDraft, validateSilence } from './silence-rules.ts'
 
 const silence: Silence = {
   id: '6f0f9e0e-92f6-4a9d-9a55-3d3f1f0b7c11',
@@ -36,6 +37,14 @@ test('a stored silence is decoded as it was', () => {
   expect(matchers.map(String)).toEqual(['team="db"', 'pod!~"db-[0-9]+"'])
   expect(matchers[1]?.matches('db-7')).toBe(false)
   expect(annotations.toJSON()).toEqual({ ticket: 'OPS-1' })
+})
+
+test('a silence that ends with the year 9999 in a western zone can be decoded', () => {
+  const text = '9999-12-31T23:59:59-05:00'
+  const input = { ...silence, endsAt: { at: Date.parse(text), text } }
+  const draft = validateSilence(input, silence.matchers, 0) as SilenceDraft
+  const row = decodeSilence(encodeSilence(silenceRow({ ...silence, ...draft }, hour)))
+  expect(row?.silence.endsAt.text).toBe('9999-12-31T23:59:59Z')
 })
 
 test.each([

@@ -9,7 +9,7 @@ import { checkRegexpSize, validateRegexp } from '../model/matchers/regexp.ts'
 import { RegexpSyntaxError } from '../model/matchers/regexp-error.ts'
 import { type Silence, silenceState } from '../model/silence.ts'
 import { findInvalidAnnotation } from '../model/silence-annotations.ts'
-import { type Instant, second, type Timestamp, zeroTimestamp } from '../model/time/instant.ts'
+import { type Instant, lastTimestamp, second, type Timestamp, zeroTimestamp } from '../model/time/instant.ts'
 import { timestampOf } from '../model/time/timestamp.ts'
 
 /** A matcher as a client sends it, before validation. A `Matcher` is a valid MatcherInput, too. */
@@ -189,6 +189,7 @@ function wholeSecond(timestamp: Timestamp): number {
  */
 function inUtc(timestamp: Timestamp): Timestamp {
   if (timestamp.text.endsWith('Z')) return timestamp
+  if (timestamp.at > lastTimestamp.at) return lastTimestamp
   const [fraction = ''] = /\.\d+/.exec(timestamp.text) ?? []
   const whole = timestampOf(Math.floor(timestamp.at / second) * second).text
   return { at: timestamp.at, text: whole.replace('Z', `${fraction}Z`) }

@@ -33,3 +33,6 @@ export interface Timestamp {
 
 /** Go's zero time. In notifications, Alertmanager prints it as the end of a firing alert. */
 export const zeroTimestamp: Timestamp = { at: -62_135_596_800_000, text: '0001-01-01T00:00:00Z' }
+
+/** The last whole second whose year has four digits in UTC. The text of a later time could not be parsed again. */
+export const lastTimestamp: Timestamp = { at: 253_402_300_799_000, text: '9999-12-31T23:59:59Z' }

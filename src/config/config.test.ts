@@ -95,6 +95,20 @@ test('prints the keys that are new in 0.34 in the order of its structs', () => {
   )
 })
 
+test("prints Tocsin's own keys as comments, so that amtool can read the configuration", () => {
+  const plain = 'route: {receiver: a, routes: [{}]}\nreceivers: [{name: a}, {name: b}]\n'
+  const printed = parse(`route: {receiver: a, routes: [{notify_resolved_when_muted: true}]}
+receivers:
+  - {name: a, fallback: b, fallback_after: 1m, send_acknowledged: true, rate_limit: {notifications: 1, per: 1m}}
+  - {name: b}
+heartbeats: [{name: h, matchers: [a=b], expect_every: 1m, annotations: {summary: "one\\ntwo\\Lthree"}}]
+outbound_heartbeat: {url: "http://x.example"}
+silence_defaults: {renotify: true}
+silence_events: [{receiver: b}]`).original()
+  expect(printed).toContain('\n  # fallback: b\n  # fallback_after: 1m\n  # rate_limit:\n  #   notifications: 1\n')
+  expect(printed.replace(/^ *#.*\n/gm, '')).toBe(parse(plain).original())
+})
+
 describe('an invalid configuration', () => {
   test('is reported with all problems, in the order of the file', () => {
     const { problems } = refusal(`global: {resolve_timeot: 5m}

@@ -69,6 +69,7 @@ const membersAfterRoutes = {
   notify_resolved_when_muted: member(
     optional(boolean),
     'Whether to notify that alerts have resolved even if they are silenced, inhibited or muted. Concerns alerts that were notified as firing. Inherited; false by default. Alertmanager does not have this option.',
+    { isExtension: true },
   ),
   labels: member(
     withTemplates(mapOf(text, { key: checkLabelName })),

@@ -73,6 +73,8 @@ export interface Member<T> {
   readonly flow: boolean
   /** Marks the key as deprecated, and says what to use instead, such as `use time_intervals`. A configuration that uses the key gets a warning. */
   readonly deprecated?: string
+  /** True for a key that only Tocsin has. It is printed as a comment, because amtool refuses a configuration with unknown keys. */
+  readonly isExtension?: boolean
 }
 
 export type Members = { readonly [key: string]: Member<unknown> }
@@ -84,10 +86,10 @@ export type Members = { readonly [key: string]: Member<unknown> }
 export function member<T>(
   field: Field<T>,
   documentation: string,
-  options: { initial?: T; always?: boolean; flow?: boolean; deprecated?: string } = {},
+  options: { initial?: T; always?: boolean; flow?: boolean; deprecated?: string; isExtension?: boolean } = {},
 ): Member<T> {
-  const { initial = field.zero, always = false, flow = false, deprecated } = options
-  return { field, documentation, initial, always, flow, ...(deprecated === undefined ? {} : { deprecated }) }
+  const { initial = field.zero, always = false, flow = false, ...marks } = options
+  return { field, documentation, initial, always, flow, ...marks }
 }
 
 /** Makes the value of a field undefined when its key is absent or null, like a pointer in Alertmanager's structs. */

@@ -35,18 +35,22 @@ export const configFile = object('the configuration', {
   heartbeats: member(
     listOfEntries(heartbeatConfig),
     'Alerts that must arrive regularly. Tocsin fires an alert while one does not. Alertmanager does not have this section.',
+    { isExtension: true },
   ),
   outbound_heartbeat: member(
     optional(outboundHeartbeatConfig),
     'A URL that Tocsin requests regularly while it dispatches alerts. Alertmanager does not have this section.',
+    { isExtension: true },
   ),
   silence_defaults: member(
     optional(silenceDefaults),
     'Options of the silences that do not set them by annotations. Only in Tocsin.',
+    { isExtension: true },
   ),
   silence_events: member(
     listOfEntries(silenceSubscription),
     'Receivers that are notified of what happens to silences. Only in Tocsin.',
+    { isExtension: true },
   ),
   tracing: member(tracingConfig, 'Export of traces.'),
   event_recorder: member(eventRecorderConfig, 'Recording of events, which needs --enable-feature=event-recorder.'),

@@ -28,14 +28,17 @@ export const deliveryPolicyMembers = {
   fallback: member(
     text,
     'The receiver that is notified while an integration of this one fails. Alertmanager does not have this option.',
+    { isExtension: true },
   ),
   fallback_after: member(
     optional(duration),
     'How long a notification may remain undelivered before it goes to `fallback`. 2m by default; at least 1s.',
+    { isExtension: true },
   ),
   rate_limit: member(
     optional(rateLimit),
     'Limits the number of notifications. The alerts of further ones are sent together in a digest. Alertmanager does not have this option.',
+    { isExtension: true },
   ),
 }
 

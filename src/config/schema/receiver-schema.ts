@@ -56,6 +56,7 @@ const members = {
   send_acknowledged: member(
     boolean,
     'Whether to notify when someone acknowledges alerts of this receiver. Alertmanager does not have this option.',
+    { isExtension: true },
   ),
 }
 

@@ -127,7 +127,7 @@ class ObjectField<M extends Members, T> implements Field<T> {
     for (const [key, { member, property }] of this.#properties) {
       const item = decoded[property]
       if (!member.always && member.field.isZero(item)) continue
-      entries.push({ key, value: member.field.encode(item), flow: member.flow })
+      entries.push({ key, value: member.field.encode(item), flow: member.flow, isExtension: member.isExtension })
     }
     return { kind: 'struct', entries }
   }

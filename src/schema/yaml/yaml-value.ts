@@ -14,6 +14,8 @@ export interface StructEntry {
   readonly key: string
   readonly value: YamlValue
   readonly flow: boolean
+  /** True for a key that only Tocsin has. It is commented out, and a mapping in flow style leaves it out. */
+  readonly isExtension?: boolean | undefined
 }
 
 export interface MapEntry {

@@ -5,7 +5,7 @@
 import { compareMapKeys } from './key-order.ts'
 import { chooseStyle, escapeCharacter, isSimpleKey, isStringWithoutQuotes, needsEscape } from './text-style.ts'
 import { analyzeText, isBreak } from './text-traits.ts'
-import type { YamlValue } from './yaml-value.ts'
+import type { MapEntry, StructEntry, YamlValue } from './yaml-value.ts'
 
 const indentStep = 2
 const foldAfter = 80
@@ -22,6 +22,8 @@ interface Position {
   readonly inMapping: boolean
   readonly asKey: boolean
 }
+
+type Entry = MapEntry & Partial<Pick<StructEntry, 'flow' | 'isExtension'>>
 
 class YamlWriter {
   #out = ''
@@ -57,7 +59,7 @@ class YamlWriter {
         this.#list(value.items, position)
         break
       case 'struct':
-        this.#mapping(value.entries.map(({ key, value, flow }) => ({ key: { kind: 'text', text: key }, value, flow })))
+        this.#mapping(value.entries.map((entry) => ({ ...entry, key: { kind: 'text', text: entry.key } })))
         break
       case 'map':
         this.#mapping(value.entries.toSorted((a, b) => compareMapKeys(a.key, b.key)))
@@ -82,8 +84,8 @@ class YamlWriter {
     this.#indent = outer
   }
 
-  #mapping(entries: readonly { key: YamlValue; value: YamlValue; flow?: boolean }[]): void {
-    const writeEntry = (entry: { key: YamlValue; value: YamlValue; flow?: boolean }): void => {
+  #mapping(entries: readonly Entry[]): void {
+    const writeEntry = (entry: Entry): void => {
       const simple = isSimpleKey(entry.key)
       if (!simple) this.#indicator('?', { before: true, isIndention: this.#flowDepth === 0 })
       this.value(entry.key, { inMapping: true, asKey: simple })
@@ -93,17 +95,31 @@ class YamlWriter {
       if (entry.flow !== undefined) this.#nextInFlow = entry.flow
       this.value(entry.value, { inMapping: true, asKey: false })
     }
-    if (this.#consumeFlowFlag() || entries.length === 0) {
-      this.#inFlow('{', '}', entries, writeEntry)
+    const effective = entries.filter(({ isExtension }) => !isExtension)
+    if (this.#consumeFlowFlag() || effective.length === 0) {
+      this.#inFlow('{', '}', effective, writeEntry)
       return
     }
     const outer = this.#indent
     this.#increaseIndent({ flow: false, stay: false })
-    for (const entry of entries) {
+    for (const [i, entry] of entries.entries()) {
+      if (entry.isExtension) {
+        if (!entries[i - 1]?.isExtension) this.#comment('In force, but unknown to Alertmanager:')
+        this.#comment(writeYaml({ kind: 'map', entries: [{ key: entry.key, value: entry.value }] }))
+        continue
+      }
       this.#writeIndent()
       writeEntry(entry)
     }
     this.#indent = outer
+  }
+
+  /** For yaml.v2, each of these characters ends a comment. */
+  #comment(text: string): void {
+    for (const line of text.trimEnd().split(/[\n\r\x85\u2028\u2029]/)) {
+      this.#writeIndent()
+      this.#indicator(`# ${line}`, { before: true })
+    }
   }
 
   /** Returns whether to print a collection in flow style. Sets `#nextInFlow` back to false. */

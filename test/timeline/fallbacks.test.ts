@@ -34,6 +34,8 @@ const outage = (text = configOf(), does: Behaviour = refuses) =>
     .until('20m')
 const recovered = (text = configOf()) => outage(text).at('4m', receiver('/a', works))
 const chain = configOf({ b: { fallback: 'c', fallback_after: '1m' } })
+/** A resolves before its fallback is due. */
+const brief = outage(configOf({ route: { group_interval: '1m' } })).at('1m', post(resolved('A')))
 const toFallback = '2m30s /b first notification: A'
 const toReceiver = '5m30s /a first notification: A'
 
@@ -118,6 +120,18 @@ test.each<[string, Timeline, ...string[]]>([
     toReceiver,
     '9m30s /b first notification: B',
   ],
+  [
+    'alerts that resolve undelivered do not restart the wait',
+    brief.at('2m', crash()).at('3m', post(lasting('B'))),
+    '3m40s /b first notification: B',
+  ],
+  [
+    'unless the receiver accepts something in between',
+    brief.at('2m', receiver('/a', works), post(lasting('B'))).at('3m', receiver('/a', refuses), post(lasting('C'))),
+    '2m30s /a first notification: B',
+    '5m30s /b first notification: C',
+  ],
+  ['or an hour passes', brief.at('2h', post(lasting('B'))).until('3h'), '2h2m30s /b first notification: B'],
   [
     'a flush that is silenced ends the wait',
     outage(configOf({ a: { fallback_after: '8m' } })).at('1m', silence('s', 'alertname="A"')),

@@ -16,6 +16,9 @@ import { annotate, redirect } from './fallback-notification.ts'
 /** How long a receiver has for each notification, even if its fallback already stands in. It may have recovered. */
 const gracePeriod: Duration = 10 * second
 
+/** How long a receiver counts as failing after alerts have resolved that it never accepted, unless it accepts others. */
+const failureMemory: Duration = hour
+
 export interface FallbacksOptions {
   readonly clock: Clock
   readonly bus: EventBus
@@ -37,6 +40,8 @@ interface Undelivered {
   notification: Notification
   /** When the first of the undelivered notifications was flushed. */
   since: Instant
+  /** Whether an earlier one of the undelivered notifications had firing alerts. */
+  wasFiring: boolean
   timer: Timer | undefined
 }
 
@@ -53,6 +58,8 @@ export class Fallbacks {
   readonly #undelivered = new Map<GroupHandle, Undelivered>()
   /** The values of `Undelivered.since` by `fallbackKey`, so that restarts do not postpone a fallback. */
   readonly #saved: RecordCollection<Instant>
+  /** Since when each receiver has failed groups that no longer wait. Otherwise, short alerts would never reach a fallback. */
+  readonly #failingSince: RecordCollection<Instant>
   /** The handle under which a group is delivered to the fallback. The fallback of a fallback treats it as a group again. */
   readonly #redirected = new Map<GroupHandle, { readonly groupKey: string }>()
   readonly #outages = new Map<string, Outage>()
@@ -60,10 +67,9 @@ export class Fallbacks {
 
   constructor(options: FallbacksOptions) {
     this.#options = options
-    this.#saved = options.records.collection({
-      name: 'undelivered',
-      decode: (json) => (typeof json === 'number' ? json : undefined),
-    })
+    const decode = (json: unknown) => (typeof json === 'number' ? json : undefined)
+    this.#saved = options.records.collection({ name: 'undelivered', decode })
+    this.#failingSince = options.records.collection({ name: 'failing receivers', decode })
     options.clock.onStep((by) => {
       for (const undelivered of this.#undelivered.values()) undelivered.since += by
     })
@@ -143,10 +149,16 @@ export class Fallbacks {
     const now = clock.now()
     const undelivered = this.#undelivered.get(group) ?? {
       notification,
-      since: Math.min(now, this.#saved.get(fallbackKey(notification)) ?? now),
+      since: Math.min(
+        now,
+        this.#saved.get(fallbackKey(notification)) ?? now,
+        this.#failingSince.get(notification.receiver) ?? now,
+      ),
+      wasFiring: false,
       timer: undefined,
     }
     this.#undelivered.set(group, undelivered)
+    undelivered.wasFiring ||= undelivered.notification !== notification && isFiring(undelivered.notification)
     undelivered.notification = notification
     undelivered.timer ??= clock.at(now + Math.min(gracePeriod, after), () => this.#check(undelivered, group))
     return undelivered
@@ -181,10 +193,24 @@ export class Fallbacks {
   async #delivered(notification: Notification, group: GroupHandle): Promise<boolean> {
     const undelivered = this.#undelivered.get(group)
     if (undelivered === undefined) return !this.#fallbacks.has(notification.receiver)
+    this.#updateFailingSince(notification, undelivered)
     // A slow receiver may always be one flush behind, which is no failure.
     if (undelivered.notification !== notification) undelivered.since = this.#options.clock.now()
     else this.drop(group)
     return this.#sendResolved(notification, group)
+  }
+
+  /** A notification also counts as delivered if its alerts have resolved before the receiver has heard of them. That is no recovery. */
+  #updateFailingSince(notification: Notification, { since, wasFiring }: Undelivered): void {
+    const { receiver } = notification
+    const known = this.#failingSince.get(receiver)
+    const hasEnded = wasFiring && !isFiring(notification)
+    if (known === undefined && !hasEnded) return
+    const first = known ?? since
+    const hasAccepted = this.preview(notification, undefined).some(({ lastNotified = 0 }) => lastNotified >= first)
+    if (hasAccepted) void this.#failingSince.delete(receiver)
+    else if (hasEnded)
+      void this.#failingSince.set(receiver, first, { expiresAt: this.#options.clock.now() + failureMemory })
   }
 
   /** Notifies the fallbacks that alerts have resolved which they know as firing. Their incidents would stay open otherwise. */
@@ -231,4 +257,8 @@ export class Fallbacks {
     this.#outages.delete(receiver)
     this.#options.bus.emit({ type: 'fallback ended', receiver, fallback: outage.fallback })
   }
+}
+
+function isFiring({ alerts, now }: Notification): boolean {
+  return alerts.some((alert) => !isResolvedAt(alert, now))
 }

@@ -185,6 +185,7 @@ test.each<[object, string]>([
   [{ cron: '* * * * * *' }, 'five fields'],
   [{ cron: '2030-01-01T00:00:00' }, 'five fields'],
   [{ cron: '0 25 * * *' }, 'hour'],
+  [{ rrule: 'FREQ=WEEKLY;BYDAY=2TU' }, 'use INTERVAL=2'],
   [{ rrule: 'FREQ=WEEKLY;BYDAYS=SA' }, 'no part BYDAYS'],
   [{ rrule: 'FREQ=DAILY;BYHOUR=24' }, 'invalid value in BYHOUR=24'],
   [{ rrule: 'FREQ=DAILY;INTERVAL=0' }, 'invalid value in INTERVAL=0'],

@@ -42,14 +42,19 @@ const checks = new Map<string, Check>([
 /** Throws an Error that names the first part that RFC 5545 does not allow. @param rule in upper case */
 export function checkRruleSyntax(rule: string): void {
   if (rule.includes('DTSTART')) throw new Error('rrule cannot have a DTSTART: use start and timeZone')
-  const seen = new Set<string>()
+  const seen = new Map<string, string>()
   for (const part of rule.split(';').filter((part) => part !== '')) {
     const [name = '', ...value] = part.split('=')
     const check = checks.get(name)
     if (check === undefined) throw new Error(`rrule has no part ${name}: use ${[...checks.keys()].join(', ')}`)
     if (!check(value.join('='))) throw new Error(`rrule has an invalid value in ${part}`)
     if (seen.has(name)) throw new Error(`rrule has ${name} twice: separate several values by commas`)
-    seen.add(name)
+    seen.set(name, value.join('='))
   }
   if (!seen.has('FREQ')) throw new Error('rrule needs FREQ, as in FREQ=WEEKLY;BYDAY=SA;BYHOUR=22')
+  // The library would read WEEKLY with 2TU as every Tuesday.
+  if (/\d/.test(seen.get('BYDAY') ?? '') && !/MONTHLY|YEARLY/.test(seen.get('FREQ') ?? ''))
+    throw new Error(
+      'rrule can have a number in BYDAY only if FREQ is MONTHLY or YEARLY: for every second week, use INTERVAL=2',
+    )
 }

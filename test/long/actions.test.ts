@@ -12,6 +12,18 @@ const run = ({ url }: AlertRouter, line: string) => runCommand([...line.split(' 
 const output = (router: AlertRouter, line: string) =>
   expect.poll(async () => (await run(router, line)).stdout, { timeout: 15_000 })
 
+test('ack and ack remove take more alerts than one request does', async () => {
+  await using scratch = await scratchDirectory()
+  const configFile = await scratch.write('alertmanager.yml', 'route: {receiver: a}\nreceivers: [{name: a}]')
+  await using router = await startRouter('tocsin', { configFile, directory: scratch.path })
+  const alerts = Array.from({ length: 600 }, (_, index) => ({ labels: { alertname: 'Down', instance: `${index}` } }))
+  await router.post('/api/v2/alerts', alerts)
+  expect(await run(router, 'ack Down')).toMatchObject({ code: 0, stderr: '' })
+  expect(await router.metric('tocsin_alerts_acknowledged')).toBe(600)
+  expect(await run(router, 'ack remove Down')).toMatchObject({ code: 0, stderr: '' })
+  expect(await router.metric('tocsin_alerts_acknowledged')).toBe(0)
+})
+
 test.each(['peers', 'an engine'])('they survive kill -9, and are shared through %s', async (kind) => {
   await using scratch = await scratchDirectory()
   await using redis = kind === 'peers' ? undefined : await startRedisServer(scratch)

@@ -17,6 +17,9 @@ import { singleLine } from './single-line.ts'
 
 const path = 'api/tocsin/v1/acknowledgements'
 
+/** The number of alerts in one request. The server limits it, and proxies limit the length of URLs. */
+const batchSize = 200
+
 const selectsAlerts = { operandName: 'fingerprint or matchers', maxOperands: Number.POSITIVE_INFINITY }
 
 const add = defineCommand({
@@ -45,9 +48,11 @@ const add = defineCommand({
       readTime('end', flags.end) ??
       (flags.duration === 0 ? undefined : wireTime(new SystemClock().now() + flags.duration))
     await using api = await connect({ flags, io })
-    const fingerprints = await findFingerprints(api, selection)
-    const body = { fingerprints, createdBy: flags.author || userName(), comment: flags.comment, endsAt }
-    print(await api.post(path, body), { flags, io })
+    const fields = { createdBy: flags.author || userName(), comment: flags.comment, endsAt }
+    const made: WireAcknowledgement[] = []
+    for (const fingerprints of inBatches(await findFingerprints(api, selection)))
+      made.push(...(await api.post<readonly WireAcknowledgement[]>(path, { fingerprints, ...fields })))
+    print(made, { flags, io })
     return 0
   },
 })
@@ -71,8 +76,8 @@ const remove = defineCommand({
   run: async ({ flags, operands, io }) => {
     const selection = readAlertSelection(operands, { mode: matcherMode(flags), command: 'ack remove' })
     await using api = await connect({ flags, io })
-    const fingerprints = await findFingerprints(api, selection)
-    await api.delete(`${path}?${new URLSearchParams(fingerprints.map((each) => ['fingerprint', each]))}`)
+    for (const fingerprints of inBatches(await findFingerprints(api, selection)))
+      await api.delete(`${path}?${new URLSearchParams(fingerprints.map((each) => ['fingerprint', each]))}`)
     return 0
   },
 })
@@ -85,6 +90,11 @@ async function findFingerprints(api: ApiClient, selection: AlertSelection): Prom
   const alerts = await api.get<readonly WireAlert[]>('api/v2/alerts', filter)
   if (alerts.length === 0) throw new CommandLineError(`no firing alert matches ${formatMatchers(selection.matchers)}`)
   return alerts.map(({ fingerprint }) => fingerprint)
+}
+
+function* inBatches(fingerprints: readonly string[]): Generator<readonly string[]> {
+  for (let start = 0; start < fingerprints.length; start += batchSize)
+    yield fingerprints.slice(start, start + batchSize)
 }
 
 function print(

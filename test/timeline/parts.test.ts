@@ -145,3 +145,13 @@ test('explanations name the part, now and in the past, and the history has the r
       expect(JSON.stringify(await get(testbed, 'history'))).toContain('db.yml was refused')
     },
   ))
+
+test('explanations say that a part was refused, unless the alert is outside of its bounds', () =>
+  play({ main: bounded(), 'web.yml': '[' }, [broken], async (testbed) => {
+    const summaryFor = async (name: string) =>
+      (await get<WireExplanation>(testbed, `explain?labels=team="${name}"`)).summary
+    expect(await summaryFor('db')).toMatch(
+      /db.yml was refused, so its last good version.*web.yml was refused, so nothing/,
+    )
+    expect(await summaryFor('web')).not.toContain('db.yml')
+  }))

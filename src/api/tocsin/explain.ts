@@ -11,7 +11,7 @@ import type { Query } from '../query.ts'
 import { errorResponse, type Parsed } from '../response/api-response.ts'
 import { explainActions } from './actions/explain-actions.ts'
 import { endingSummary, explainPast } from './explain-past.ts'
-import { heartbeatSummary } from './explanation-text.ts'
+import { heartbeatSummary, refusedPartsSummary } from './explanation-text.ts'
 import { historyIsOff, wireEntry } from './history.ts'
 import { isoTime } from './iso-time.ts'
 import type { WireExplainedGroup, WireExplanation } from './schema.ts'
@@ -121,7 +121,7 @@ async function explainPresent(
   await deps.computeSlowMatches([labels])
   await silences.computeSlowMatches([labels])
   const explained = deps.explain(labels, at)
-  const config = deps.operation().loaded
+  const { loaded: config, parts = [] } = deps.operation()
   const context: ExplanationContext = { ...deps, file: config?.file, labelsOf: (id) => alerts.get(id)?.labels }
   const groups = explained.groups.map((group) => wireGroup(context, group))
   const { sentences, ...actions } = explainActions(deps, { labels, at })
@@ -129,6 +129,7 @@ async function explainPresent(
     ...(isFiring ? groups.map(({ summary }) => summary) : notFiringSummary(ending, groups)),
     ...heartbeatSummary(labels, deps.heartbeats()),
     ...sentences,
+    ...refusedPartsSummary(labels, parts),
   ]
   return {
     ...(config && { config: { file: config.file, loadedAt: isoTime(config.at) } }),

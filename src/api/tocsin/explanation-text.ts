@@ -1,9 +1,11 @@
 // Says in sentences why receivers are or are not notified of an alert.
 
+import type { PartStatus } from '../../events/event.ts'
 import { formatOrigin } from '../../model/config-origin.ts'
 import { type HeartbeatStates, missingHeartbeatName } from '../../model/heartbeat.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { matchAll } from '../../model/matchers/matcher.ts'
+import { parseMatcher } from '../../model/matchers/matcher-parser.ts'
 import { formatDuration } from '../../model/time/duration.ts'
 import { otherMember, suppressionText } from './history-text.ts'
 import { isoTime } from './iso-time.ts'
@@ -11,6 +13,9 @@ import type { WireExplainedGroup } from './schema.ts'
 
 type GroupFacts = Omit<WireExplainedGroup, 'summary'>
 type Suppression = GroupFacts['suppressions'][number]
+
+/** How many refused parts of the configuration an explanation names. */
+const maxParts = 5
 
 /**
  * Says whether the receiver of a group is notified, and why.
@@ -52,6 +57,18 @@ export function heartbeatSummary(labels: LabelSet, { expected }: HeartbeatStates
       const last = lastReceived === undefined ? 'has never arrived' : `last arrived at ${isoTime(lastReceived)}`
       return `${role} the heartbeat ${name}, which is expected every ${formatDuration(expectEvery)} and ${last}.`
     })
+}
+
+/** Names the refused parts of the configuration whose bounds include the alert. Their authors may expect other routes. */
+export function refusedPartsSummary(labels: LabelSet, parts: readonly PartStatus[]): readonly string[] {
+  const parse = (text: string) => parseMatcher(text, 'fallback')
+  return parts
+    .filter(({ error, matchers }) => error !== undefined && matchAll(matchers.map(parse), labels))
+    .slice(0, maxParts)
+    .map(
+      ({ name, inForce }) =>
+        `The part ${name} was refused, so ${inForce === 'none' ? 'nothing of it' : 'its last good version'} is in force.`,
+    )
 }
 
 function digestText(target: string, dueAt: string): string {

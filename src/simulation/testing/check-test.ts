@@ -2,6 +2,7 @@
 
 import type { Config } from '../../config/config.ts'
 import { alertNameLabel, LabelSet } from '../../model/labels/label-set.ts'
+import { digestName } from '../../model/notice.ts'
 import { formatDuration } from '../../model/time/duration.ts'
 import type { Duration } from '../../model/time/instant.ts'
 import { nearestName } from '../../schema/nearest-name.ts'
@@ -35,6 +36,7 @@ export function* checkExpectations(test: ConfigTest, configs: readonly Config[])
     ]
   const alerts = alertsOf(test)
   const names = new Set(alerts.map(({ labels }) => labels.get(alertNameLabel)))
+  if (configs.some(({ receivers }) => receivers.some(({ rateLimit }) => rateLimit))) names.add(digestName)
   for (const expectation of [...expect, ...expectNone]) {
     yield* checkReceiver(expectation, configs)
     for (const name of expectation.alerts.filter((each) => !names.has(each)))

@@ -16,24 +16,27 @@ function firing(id: number, values: readonly string[], summary?: string): Histor
   }
 }
 
+const payloads = Buffer.from('{"é":1}')
+
 const batch: HistoryBatch = {
   entries: [
     firing(1, ['Down', 'a'], ''),
     firing(2, ['Down', 'b'], ''),
-    { id: 3, at: 1, kind: 'notification sent', payload: '{"é":1}' },
+    { id: 3, at: 1, kind: 'notification sent', payloadSize: 8 },
     firing(4, ['Down'], 'b'),
     firing(5, ['Down']),
     firing(6, ['Down', 'b'], 'slow'),
   ],
   repetitions: [{ id: 3, until: 9, times: 2 }],
+  payloads,
 }
 
 test('a batch is the same after encoding and decoding, and repeated values are stored once', () => {
   const bytes = encodeBatch(batch)
-  expect(decodeBatch(bytes)).toStrictEqual(batch)
+  expect(decodeBatch(Buffer.concat([bytes, payloads]))).toStrictEqual(batch)
   expect(Buffer.from(bytes).toString('latin1').match(/Down/g)).toHaveLength(1)
 })
 
 test('a batch with whole entries, as earlier versions wrote it, is read too', () => {
-  expect(decodeBatch(serialize(batch))).toStrictEqual(batch)
+  expect(decodeBatch(Buffer.concat([serialize({ ...batch, payloads: undefined }), payloads]))).toStrictEqual(batch)
 })

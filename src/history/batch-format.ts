@@ -1,7 +1,7 @@
 // The bytes of a batch in the backlog. The main thread produces them for every new alert of a storm. V8's serializer takes its time for each
 // object and each text, so such an entry becomes a single array, without the values that the previous alert has too.
 
-import { deserialize, serialize } from 'node:v8'
+import { DefaultDeserializer, serialize } from 'node:v8'
 import type { Fingerprint } from '../model/labels/fingerprint.ts'
 import type { Instant } from '../model/time/instant.ts'
 import type { HistoryBatch, HistoryEntry, HistoryKind, TextPairs } from './history-entry.ts'
@@ -25,6 +25,7 @@ interface StoredBatch extends Pick<HistoryBatch, 'repetitions'> {
   readonly entries: readonly (HistoryEntry | unknown[])[]
 }
 
+/** Returns the bytes of a batch without its payloads. The history's thread appends these, because copying them takes long. */
 export function encodeBatch({ entries, repetitions }: HistoryBatch): Uint8Array<ArrayBuffer> {
   let previous: Row = []
   const stored = entries.map((entry) => {
@@ -39,16 +40,22 @@ export function encodeBatch({ entries, repetitions }: HistoryBatch): Uint8Array<
   return serialize({ entries: stored, repetitions })
 }
 
-/** Throws if the bytes are damaged, or if a newer Node.js has written them in a format that this one does not know. */
+/**
+ * Reads the result of `encodeBatch`, followed by the payloads. Throws if the bytes are damaged, or if a newer Node.js has written them in a
+ * format that this one does not know.
+ */
 export function decodeBatch(bytes: Uint8Array): HistoryBatch {
-  const { entries: stored, repetitions }: StoredBatch = deserialize(bytes)
+  const reader = new DefaultDeserializer(bytes)
+  reader.readHeader()
+  const { entries: stored, repetitions }: StoredBatch = reader.readValue()
   let previous: Row = []
   const entries = stored.map((entry) => {
     if (!Array.isArray(entry)) return entry
     previous = entry.map((value, i) => value ?? previous[i])
     return entryOf(previous as AlertRow)
   })
-  return { entries, repetitions }
+  const payloads = reader.readRawBytes(entries.reduce((sum, { payloadSize = 0 }) => sum + payloadSize, 0))
+  return { entries, repetitions, payloads }
 }
 
 /** Returns the AlertRow of an entry about receiving a firing alert, and undefined for all others, which have no annotations. */

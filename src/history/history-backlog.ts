@@ -33,10 +33,16 @@ export class HistoryBacklog {
     return this.#database.prepare<[], number | null>('SELECT max(last_entry) FROM backlog').pluck().get() ?? 0
   }
 
-  append({ bytes, entries, lastId }: SerializedBatch): void {
+  append({ bytes, payloads = new Uint8Array(), entries, lastId }: SerializedBatch): void {
+    const whole = new Uint8Array(bytes.length + payloads.length)
+    whole.set(bytes)
+    whole.set(payloads, bytes.length)
+    const compressed = brotliCompressSync(whole, compression)
+    // Frees the memory at once. This thread allocates so little else that dozens of megabytes would wait for its garbage collector.
+    whole.buffer.transfer(0)
     this.#database
       .prepare('INSERT INTO backlog (last_entry, entries, batch) VALUES (?, ?, ?)')
-      .run(lastId, entries, brotliCompressSync(bytes, compression))
+      .run(lastId, entries, compressed)
   }
 
   /**

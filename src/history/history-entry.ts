@@ -122,8 +122,8 @@ export interface HistoryEntry {
   readonly annotations?: TextPairs
   /** The text of the loaded configuration, without its secrets. Undefined if an earlier entry has the same text. */
   readonly configText?: string
-  /** What was sent to an integration, without secrets. Empty or undefined if it is not recorded. */
-  readonly payload?: string
+  /** How many bytes of its batch's `payloads` belong to it. 0 or undefined if no payload is recorded. */
+  readonly payloadSize?: number
 }
 
 /**
@@ -147,10 +147,12 @@ export interface HistoryRepetition {
 export interface HistoryBatch {
   readonly entries: readonly HistoryEntry[]
   readonly repetitions: readonly HistoryRepetition[]
+  /** What the entries say was sent to integrations, without secrets: one payload after the other, in UTF-8. Valid only during the write. */
+  readonly payloads?: Uint8Array | undefined
 }
 
 /** A batch in the format of `encodeBatch`, which the backlog stores without reading it. */
-export interface SerializedBatch {
+export interface SerializedBatch extends Pick<HistoryBatch, 'payloads'> {
   readonly bytes: Uint8Array<ArrayBuffer>
   /** The number of its entries and repetitions. */
   readonly entries: number
@@ -220,7 +222,7 @@ export interface HistoryPosition {
 }
 
 /** An entry as it is stored. */
-export interface StoredEntry extends Omit<HistoryEntry, 'alerts' | 'annotations' | 'configText' | 'payload'> {
+export interface StoredEntry extends Omit<HistoryEntry, 'alerts' | 'annotations' | 'configText' | 'payloadSize'> {
   /** The time of the last repetition. Equal to `at` if there was none. */
   readonly until: Instant
   readonly times: number

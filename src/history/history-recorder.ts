@@ -17,7 +17,7 @@ import {
   sentByOther,
   type TextPairs,
 } from './history-entry.ts'
-import { type BuildEntry, HistoryQueue, type QueuedEntry } from './history-queue.ts'
+import { type BuildEntry, HistoryQueue, type QueuedEntry } from './queue/history-queue.ts'
 import { recordActions } from './record-actions.ts'
 import { scheduleDetails, silenceDetails } from './silence-entries.ts'
 
@@ -117,13 +117,16 @@ export class HistoryRecorder implements AsyncDisposable {
       bus.on('notification attempted', (event) => this.#attempted(event)),
       bus.on('notification sent', (event) => this.#sent(event)),
       bus.on('notification failed', ({ integration, groupKey, alerts, reason, lastError, attempts, payload }) =>
-        this.#record('notification failed', {
-          groupKey,
-          alerts: referencesTo(alerts),
-          ...fieldsOf(integration),
-          details: { reason, error: lastError, attempts },
-          payload: this.#payloadText(payload),
-        }),
+        this.#recordWithPayload(
+          'notification failed',
+          {
+            groupKey,
+            alerts: referencesTo(alerts),
+            ...fieldsOf(integration),
+            details: { reason, error: lastError, attempts },
+          },
+          payload,
+        ),
       ),
       bus.on('schedule changed', (event) =>
         this.#record(`schedule ${event.change}`, { details: scheduleDetails(event) }),
@@ -169,23 +172,29 @@ export class HistoryRecorder implements AsyncDisposable {
     await this.#queue[Symbol.asyncDispose]()
   }
 
-  /** Returns the empty text if the payload is not recorded. */
-  #payloadText(payload: (() => string) | undefined): string {
-    return payload !== undefined && this.#options.hasPayloads && this.#queue.acceptsPayloads ? payload() : ''
+  /** Adds an entry about a notification, with what was sent if payloads are recorded. */
+  #recordWithPayload(kind: HistoryKind, fields: EntryFields, payload: (() => string) | undefined): void {
+    this.#count(kind)
+    const text = this.#options.hasPayloads ? payload?.() : undefined
+    this.#queue.add(
+      this.#options.clock.now(),
+      (id, at, payloadSize) => ({ id, at, kind, payloadSize, ...fields }),
+      text,
+    )
   }
 
   #sent(event: EventOf<'notification sent'>): void {
     const { notification, reason, attempts, took, insteadOf } = event
     const { fallbackFor, isNotice } = notification
     const details = insteadOf === undefined ? { reason, attempts, took } : { reason, attempts, took, insteadOf }
-    this.#record('notification sent', {
+    const fields = {
       groupKey: notification.groupKey,
       receiver: event.integration.receiver,
       integration: integrationText(event.integration),
       alerts: isNotice ? event.alerts.map(withLabels) : referencesTo(event.alerts),
       details: fallbackFor === undefined ? details : { ...details, fallbackFor },
-      payload: this.#payloadText(event.payload),
-    })
+    }
+    this.#recordWithPayload('notification sent', fields, event.payload)
   }
 
   #configLoaded(file: string, hash: number): void {
@@ -330,7 +339,7 @@ export class HistoryRecorder implements AsyncDisposable {
   #record(kind: HistoryKind, fields: EntryFields & { readonly at?: Instant }): QueuedEntry | undefined {
     this.#count(kind)
     const build: BuildEntry = (id, at) => ({ id, at, kind, ...fields })
-    return this.#queue.add(fields.at ?? this.#options.clock.now(), build, fields.payload?.length)
+    return this.#queue.add(fields.at ?? this.#options.clock.now(), build)
   }
 
   #count(kind: HistoryKind): void {

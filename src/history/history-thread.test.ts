@@ -10,6 +10,7 @@ import { workerFile } from '../package-files.ts'
 import { HistoryDatabase } from './history-database.ts'
 import type { HistoryBatch } from './history-entry.ts'
 import { HistoryThread } from './history-thread.ts'
+import { PayloadQueue } from './queue/payload-queue.ts'
 
 const firstEntry = { entries: [{ id: 1, at: 5, kind: 'config loaded' }], repetitions: [] } as const
 
@@ -42,6 +43,18 @@ test('large batches are indexed when the server is no longer busy', async () => 
   utilization = 0.1
   await clock.advance(100)
   expect(await history.status()).toMatchObject({ lastId: 200, backlog: { entries: 0 } })
+})
+
+test('payloads pass through the backlog, each to its entry', async () => {
+  await using history = open(':memory:')
+  const queue = new PayloadQueue(10_000)
+  const entries = storm(1).entries.map((entry) => ({
+    ...entry,
+    payloadSize: entry.id % 2 === 0 ? queue.push(`é${entry.id}`) : 0,
+  }))
+  await history.write({ entries, repetitions: [], payloads: queue.peek(queue.size) })
+  await history.search({ limit: 1 })
+  expect(await Promise.all([1, 2, 200].map((id) => history.payloadOf(id)))).toEqual([undefined, 'é2', 'é200'])
 })
 
 test('a full backlog is indexed although the server is busy', async () => {

@@ -88,7 +88,12 @@ export class HistoryThread implements HistoryStore {
     if (entries < minDeferredEntries && this.#backlog.batches === 0) {
       return this.#remember(await this.#pool.run('writeHistory', { file, batch }))
     }
-    const serialized = { bytes: encodeBatch(batch), entries, lastId: batch.entries.at(-1)?.id ?? 0 }
+    const serialized = {
+      bytes: encodeBatch(batch),
+      payloads: batch.payloads,
+      entries,
+      lastId: batch.entries.at(-1)?.id ?? 0,
+    }
     const transfer = [serialized.bytes.buffer]
     const status = this.#remember(await this.#pool.run('appendHistory', { file, batch: serialized }, { transfer }))
     this.#indexLater()

@@ -1,10 +1,11 @@
 // Collects new entries of the history in memory, and writes them in batches. Alerts and notifications never wait for it. If entries cannot be
 // written fast enough, some are dropped.
 
-import type { Clock, Timer } from '../event-loop/clock.ts'
-import type { EventBus } from '../events/event-bus.ts'
-import { type Duration, type Instant, second } from '../model/time/instant.ts'
-import type { HistoryEntry, HistoryStore } from './history-entry.ts'
+import type { Clock, Timer } from '../../event-loop/clock.ts'
+import type { EventBus } from '../../events/event-bus.ts'
+import { type Duration, type Instant, second } from '../../model/time/instant.ts'
+import type { HistoryEntry, HistoryStore } from '../history-entry.ts'
+import { PayloadQueue } from './payload-queue.ts'
 
 /** How long an entry waits at most before it is written. */
 const writeDelay: Duration = second
@@ -21,17 +22,17 @@ const maxBatchAlerts = 10_000
 /** How many entries can wait. Further entries are dropped. Writing begins without delay at half of this number. */
 const maxPending = 50_000
 
-/** Writing begins without delay when the payloads that wait have this many characters, so that their memory is soon free again. */
+/** Writing begins without delay when the payloads that wait have this many bytes, so that their memory is soon free again. */
 const batchPayloads = 1024 * 1024
 
-/** How many characters the payloads that wait can have together. Further entries have no payload. */
-const maxPendingPayloads = 32 * batchPayloads
+/** How many bytes the payloads that wait can have together. Further entries have no payload. */
+const maxPendingPayloads = 16 * batchPayloads
 
 /**
  * Returns an entry. The queue calls this function only when it writes the entry, because a function that refers to an alert takes much less
  * memory than the entry about it.
  */
-export type BuildEntry = (id: number, at: Instant) => HistoryEntry
+export type BuildEntry = (id: number, at: Instant, payloadSize: number) => HistoryEntry
 
 /** An entry that was added to the queue. `repeat` can extend it, before and after it is written. */
 export interface QueuedEntry {
@@ -50,11 +51,11 @@ export interface HistoryQueueOptions {
 
 export class HistoryQueue implements AsyncDisposable {
   readonly #options: HistoryQueueOptions
-  readonly #pending: { readonly at: Instant; readonly build: BuildEntry }[] = []
+  readonly #pending: { readonly at: Instant; readonly build: BuildEntry; readonly payloadSize: number }[] = []
   /** The entries that were extended since the last write. */
   readonly #repeated = new Set<QueuedEntry>()
-  /** The length of all payloads that wait to be written, in characters. */
-  #pendingPayloads = 0
+  /** The payloads of the pending entries. */
+  readonly #payloads = new PayloadQueue(maxPendingPayloads)
   #written = 0
   #dropped = 0
   #size = 0
@@ -78,26 +79,20 @@ export class HistoryQueue implements AsyncDisposable {
     return this.#size
   }
 
-  /** False while the payloads that wait already need too much memory. */
-  get acceptsPayloads(): boolean {
-    return this.#pendingPayloads <= maxPendingPayloads
-  }
-
   /**
    * Adds an entry. If too many entries are waiting, drops the new one and returns undefined.
-   * @param payloadLength the length of the entry's payload, in characters
+   * @param payload what was sent to an integration
    */
-  add(at: Instant, build: BuildEntry, payloadLength = 0): QueuedEntry | undefined {
+  add(at: Instant, build: BuildEntry, payload?: string): QueuedEntry | undefined {
     if (this.#pending.length >= maxPending) {
       this.#dropped++
       this.#options.bus.emit({ type: 'history entry dropped' })
       return undefined
     }
     const position = this.#written + this.#pending.length
-    this.#pending.push({ at, build })
-    this.#pendingPayloads += payloadLength
+    this.#pending.push({ at, build, payloadSize: payload === undefined ? 0 : this.#payloads.push(payload) })
     this.#schedule(writeDelay)
-    const isUrgent = this.#pending.length >= maxPending / 2 || this.#pendingPayloads >= batchPayloads
+    const isUrgent = this.#pending.length >= maxPending / 2 || this.#payloads.size >= batchPayloads
     if (isUrgent && !this.#hasFailed && this.#writing === undefined) void this.flush()
     return { position, at, until: at, times: 1 }
   }
@@ -167,20 +162,20 @@ export class HistoryQueue implements AsyncDisposable {
     const entries: HistoryEntry[] = []
     let alerts = 0
     let payloads = 0
-    for (const { at, build } of this.#pending.slice(0, Math.min(maxBatch, end - this.#written))) {
-      const entry = build(firstId + this.#written + entries.length, at)
+    for (const { at, build, payloadSize } of this.#pending.slice(0, Math.min(maxBatch, end - this.#written))) {
+      const entry = build(firstId + this.#written + entries.length, at, payloadSize)
       entries.push(entry)
       alerts += entry.alerts?.length ?? 0
-      payloads += entry.payload?.length ?? 0
+      payloads += payloadSize
       if (alerts >= maxBatchAlerts || payloads >= 2 * batchPayloads) break
     }
     const repetitions = repeated
       .slice(0, this.#written + entries.length === end ? maxBatch : 0)
       .map(({ position, until, times }) => ({ id: firstId + position, until, times }))
-    this.#size = (await store.write({ entries, repetitions })).size
+    this.#size = (await store.write({ entries, repetitions, payloads: this.#payloads.peek(payloads) })).size
     this.#pending.splice(0, entries.length)
     this.#written += entries.length
-    this.#pendingPayloads -= payloads
+    this.#payloads.drop(payloads)
     return repetitions.length
   }
 }

@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
 import { openBrowser } from '../../support/processes/browser.ts'
 import { send } from '../load/load.ts'
+import { mainThreadFigure, mainThreadMeasure } from '../main-thread.ts'
 import { defineScenario, type Figures, type Measure, type Unit } from '../scenario.ts'
 import type { Stage } from '../stage/stage.ts'
 import { median } from '../statistics.ts'
@@ -128,6 +129,12 @@ export const pageViewers = defineScenario<Crowd, CrowdedServer | undefined>({
       better: 'more',
       targets: [{ kind: 'as good as', key: 'alone', slack: 0.1 }],
     },
+    // The clients share the cores with the server, and their thread with the load, so the rates include their work. These figures do not.
+    mainThreadMeasure('alone', 'without open pages', undefined),
+    {
+      ...mainThreadMeasure('watched', `with ${viewerCount} open pages`, undefined),
+      targets: [{ kind: 'as good as', key: 'alone-main', slack: 0.1 }],
+    },
   ],
   // Alertmanager's page does not update itself, so there is nothing to compare.
   prepare: async (stage, crowd) => (stage.kind === 'tocsin' ? crowdedServer(stage, crowd) : undefined),
@@ -140,23 +147,30 @@ async function ingestRates({ server, url, alerts }: CrowdedServer, { seconds }: 
     index % 20 === 0 ? { ...alert, annotations: { summary: 'Worse' } } : alert,
   )
   const passes = [inBatches(changed), inBatches(alerts)]
-  const rate = async (viewers: number, duration = seconds): Promise<number> => {
+  const measure = async (viewers: number, duration = seconds): Promise<{ rate: number; main: number }> => {
     const close = await openViewers(url, viewers)
+    const mainBefore = server.mainThreadCpu()
     let [sent, elapsed] = [0, 0]
     for (; elapsed < duration; sent += alerts.length) {
       elapsed += (await send({ port: server.port, requests: passes.reverse()[0] ?? [] })).seconds
     }
+    const main = (server.mainThreadCpu() - mainBefore) / sent
     const updates = await close()
     if (updates < viewers) throw new Error(`${viewers} pages were updated only ${updates} times`)
-    return sent / elapsed
+    return { rate: sent / elapsed, main }
   }
-  await rate(1, seconds / 3)
+  await measure(1, seconds / 3)
   // This order cancels a drift of the machine's speed.
   const [before, first, second, after] = [
-    await rate(0),
-    await rate(viewerCount),
-    await rate(viewerCount),
-    await rate(0),
+    await measure(0),
+    await measure(viewerCount),
+    await measure(viewerCount),
+    await measure(0),
   ]
-  return { alone: { value: (before + after) / 2 }, watched: { value: (first + second) / 2 } }
+  return {
+    alone: { value: (before.rate + after.rate) / 2 },
+    watched: { value: (first.rate + second.rate) / 2 },
+    ...mainThreadFigure(server, 'alone', (before.main + after.main) / 2),
+    ...mainThreadFigure(server, 'watched', (first.main + second.main) / 2),
+  }
 }

@@ -1,9 +1,17 @@
 // Three Tocsins notify as one, although a receiver is slow and one of them is killed.
 
 import { expect, test } from 'vitest'
+import type { ListedGroup } from '../support/crash/notification-checker.ts'
+import type { AlertRouter } from '../support/processes/alert-router.ts'
 import { startTocsinCluster } from '../support/processes/tocsin-cluster.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 import { openWebhookSink } from '../support/servers/webhook-sink.ts'
+
+/** Returns the number of groups that have been notified, as far as this member knows. */
+async function groupsNotified(router: AlertRouter): Promise<number> {
+  const { groups } = (await router.get('/api/tocsin/v1/groups')) as { readonly groups: readonly ListedGroup[] }
+  return groups.filter(({ integrations: [webhook] }) => webhook?.last !== undefined).length
+}
 
 test('every group is notified once', async () => {
   await using scratch = await scratchDirectory()
@@ -40,6 +48,8 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url}' }] }]
 
   await post('Storm', 500)
   await expect.poll(() => arrived('Storm'), { timeout: 15_000 }).toEqual(groups('Storm', 500))
+  // A member that is killed between the receiver's response and sharing its log entry causes a repeat, which is allowed.
+  for (const router of routers) await expect.poll(() => groupsNotified(router)).toBe(520)
 
   await post('Killed', 20)
   routers[0].process.signal('SIGKILL')

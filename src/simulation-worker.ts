@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs'
 import { constants, setPriority } from 'node:os'
 import { SystemClock } from './event-loop/clock.ts'
-import { serveJobs } from './event-loop/serve-jobs.ts'
+import { serveJobs } from './event-loop/workers/serve-jobs.ts'
 import { uploadJobs } from './simulation/upload-jobs.ts'
 
 try {

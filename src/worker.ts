@@ -2,7 +2,7 @@
 
 import type { PasswordInput } from './api/web/password-queue.ts'
 import { SystemClock } from './event-loop/clock.ts'
-import { serveJobs } from './event-loop/serve-jobs.ts'
+import { serveJobs } from './event-loop/workers/serve-jobs.ts'
 import { historyJobs } from './history/history-jobs.ts'
 
 const jobs = {

@@ -4,7 +4,7 @@
 // backlog is full, or when someone reads the history. A storm of alerts thus has the processor to itself.
 
 import type { Clock, Timer } from '../event-loop/clock.ts'
-import type { WorkerPool } from '../event-loop/worker-pool.ts'
+import type { WorkerPool } from '../event-loop/workers/worker-pool.ts'
 import type { Duration, Instant } from '../model/time/instant.ts'
 import { encodeBatch } from './batch-format.ts'
 import type {

@@ -1,6 +1,6 @@
 // Composes messages in a worker thread.
 
-import type { CallBack, MoveBuffer } from '../../event-loop/worker-protocol.ts'
+import type { CallBack, MoveBuffer } from '../../event-loop/workers/worker-protocol.ts'
 import type { Alert } from '../../model/alert.ts'
 import { TemplateSet } from '../../template/template-set.ts'
 import { IntegrationError, type RequestInput } from '../contract.ts'

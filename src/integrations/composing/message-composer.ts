@@ -2,7 +2,7 @@
 // event loop, so a worker thread does it.
 
 import { randomUUID } from 'node:crypto'
-import { type JobOptions, WorkerEndedError } from '../../event-loop/worker-pool.ts'
+import { type JobOptions, WorkerEndedError } from '../../event-loop/workers/worker-pool.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Delivery, Notification } from '../../model/notification.ts'
 import { type Duration, minute } from '../../model/time/instant.ts'

@@ -1,7 +1,7 @@
 // Expands recurrences in a worker thread, which is terminated when a rule takes too much time or memory.
 
 import type { Clock } from '../../event-loop/clock.ts'
-import { WorkerBusyError, WorkerPool } from '../../event-loop/worker-pool.ts'
+import { WorkerBusyError, WorkerPool } from '../../event-loop/workers/worker-pool.ts'
 import { second } from '../../model/time/instant.ts'
 import { workerFile } from '../../package-files.ts'
 import type { Expand } from './recurrence.ts'

@@ -2,7 +2,7 @@
 
 import { PassThrough } from 'node:stream'
 import type { FastifyReply, FastifyRequest } from 'fastify'
-import { WorkerBusyError, WorkerEndedError } from '../../../event-loop/worker-pool.ts'
+import { WorkerBusyError, WorkerEndedError } from '../../../event-loop/workers/worker-pool.ts'
 import { day } from '../../../model/time/instant.ts'
 import { parseTimestamp } from '../../../model/time/timestamp.ts'
 import type { ApiDeps } from '../../api-deps.ts'

@@ -1,8 +1,8 @@
 // Checks and simulates uploaded configurations in child processes, with limits for their time and memory. A configuration can be as expensive as
 // its author wants, so the server only supplies the history. The processes run src/simulation-worker.ts.
 
-import { WorkerPool, type WorkerPoolOptions } from '../../../event-loop/worker-pool.ts'
-import type { CallBack } from '../../../event-loop/worker-protocol.ts'
+import { WorkerPool, type WorkerPoolOptions } from '../../../event-loop/workers/worker-pool.ts'
+import type { CallBack } from '../../../event-loop/workers/worker-protocol.ts'
 import type { HistoryQuery } from '../../../history/history-entry.ts'
 import { isResolvedAt } from '../../../model/alert.ts'
 import type { MatcherMode } from '../../../model/matchers/matcher-parser.ts'

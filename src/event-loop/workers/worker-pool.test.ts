@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { ManualClock } from '../../test/support/manual-clock.ts'
-import type { TestJobs } from '../../test/support/workers/worker-jobs.ts'
+import { ManualClock } from '../../../test/support/manual-clock.ts'
+import type { TestJobs } from '../../../test/support/workers/worker-jobs.ts'
 import { WorkerBusyError, WorkerEndedError, WorkerPool, type WorkerPoolOptions } from './worker-pool.ts'
 
-const file = new URL('../../test/support/workers/worker-jobs.ts', import.meta.url)
+const file = new URL('../../../test/support/workers/worker-jobs.ts', import.meta.url)
 
 function openPool(options: Partial<WorkerPoolOptions> = {}) {
   const clock = new ManualClock()

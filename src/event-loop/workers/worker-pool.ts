@@ -2,8 +2,8 @@
 // an attacker may have caused, therefore does not delay the others.
 
 import { Worker } from 'node:worker_threads'
-import { type Duration, minute } from '../model/time/instant.ts'
-import type { Clock, Timer } from './clock.ts'
+import { type Duration, minute } from '../../model/time/instant.ts'
+import type { Clock, Timer } from '../clock.ts'
 import { type CallBack, cloneableError, type FromWorker, type Jobs, type ToWorker } from './worker-protocol.ts'
 
 /** A thread that has not finished its job after this time is taken to hang, unless the job has a limit of its own. */

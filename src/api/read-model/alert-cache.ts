@@ -31,6 +31,7 @@ export class AlertCache implements Disposable {
   #seenVersion = -1
   #refreshing: Promise<void> | undefined
   #deletions = 0
+  #isDisposed = false
   readonly #unsubscribe: readonly (() => void)[]
 
   constructor(sources: Pick<AlertSources, 'alerts' | 'bus' | 'scheduler'>) {
@@ -63,6 +64,8 @@ export class AlertCache implements Disposable {
         this.#refreshing = undefined
       })
       await this.#refreshing
+      // A disposed cache no longer learns which alerts have changed, so it would never catch up with a busy store.
+      if (this.#isDisposed) return
     }
   }
 
@@ -84,6 +87,7 @@ export class AlertCache implements Disposable {
 
   /** Stops listening to the store. Responses that are in progress can still use the cache. */
   [Symbol.dispose](): void {
+    this.#isDisposed = true
     for (const unsubscribe of this.#unsubscribe) unsubscribe()
   }
 

@@ -12,8 +12,6 @@ export interface RenderContext {
   readonly now: Instant
   /** The names of the time intervals that mute all alerts of the chunk, as a JSON array. */
   readonly mutedBy: string
-  /** False if there is not enough memory to keep the JSON for the next response. */
-  readonly cachesJson: boolean
   /** Serializes one alert. A chunk must always be rendered with the same order of receivers, because its cache does not check the order. */
   readonly render: (alert: CachedAlert) => RenderedAlert
 }
@@ -94,10 +92,8 @@ export class AlertChunk {
   #renderedFor(context: RenderContext): RenderedChunk {
     const rendered = this.#rendered
     if (rendered !== undefined && this.#isCurrent(rendered, context)) return rendered
-    const current = this.#render(context)
-    this.#rendered = context.cachesJson ? current : undefined
-    if (!context.cachesJson) for (const alert of current.alerts) alert.evictJson()
-    return current
+    this.#rendered = this.#render(context)
+    return this.#rendered
   }
 
   #isCurrent(rendered: RenderedChunk, { versions, mutedBy, now }: RenderContext): boolean {

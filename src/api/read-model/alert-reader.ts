@@ -5,23 +5,20 @@ import type { Alert } from '../../model/alert.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { GroupView } from '../api-deps.ts'
-import type { AlertCache } from './alert-cache.ts'
 import type { AlertChunk, RenderContext } from './alert-chunk.ts'
 import type { AlertClassifier, Classify } from './alert-classifier.ts'
 import type { AlertEvaluator } from './alert-evaluator.ts'
+import type { AlertLists } from './alert-lists.ts'
 import { type AlertSerializer, receiversJson, statusJson, stringsJson } from './alert-serializer.ts'
 import { type CachedAlert, hasEndedBefore, type InputVersions, type Suppression } from './cached-alert.ts'
-import type { CachedGroup, ChunksByGroup } from './chunks-by-group.ts'
+import type { ListedGroup } from './chunks-by-group.ts'
 
 /** The caches that all responses share. */
 export interface ReadModelCaches {
-  readonly alerts: AlertCache
-  readonly groups: ChunksByGroup
+  readonly lists: AlertLists
   readonly classifier: AlertClassifier
   readonly evaluator: AlertEvaluator
   readonly serializer: AlertSerializer
-  /** Whether there is enough memory to keep the JSON of all alerts. */
-  readonly cachesJson: () => boolean
 }
 
 export class AlertReader {
@@ -36,18 +33,18 @@ export class AlertReader {
   }
 
   /** Returns chunks in the order of GET /alerts. They contain all matching alerts, and possibly others. */
-  chunksWith(matchers: readonly Matcher[], budget: TimeBudget): Promise<readonly AlertChunk[]> {
-    return this.#caches.alerts.chunksWith(matchers, budget)
+  chunksWith(matchers: readonly Matcher[], budget: TimeBudget): Promise<Iterable<AlertChunk>> {
+    return this.#caches.lists.chunksWith(matchers, budget)
   }
 
   /** The groups in the order of GET /alerts/groups. */
-  sortGroups(groups: readonly GroupView[], budget: TimeBudget): Promise<readonly CachedGroup[]> {
-    return this.#caches.groups.sort(groups, budget)
+  sortGroups(groups: readonly GroupView[], budget: TimeBudget): Promise<readonly ListedGroup[]> {
+    return this.#caches.lists.sortGroups(groups, budget)
   }
 
   /** Returns the cached alert for an alert of a group; undefined when the alert has ended and is no longer listed. */
   find(alert: Alert): CachedAlert | undefined {
-    return hasEndedBefore(alert, this.now) ? undefined : this.#caches.alerts.find(alert)
+    return hasEndedBefore(alert, this.now) ? undefined : this.#caches.lists.find(alert)
   }
 
   /** Returns a function that classifies the alerts of a group, without bringing them into the cache. */
@@ -88,13 +85,12 @@ export class AlertReader {
    * @param mutedBy the time intervals that mute all alerts of the chunks
    */
   renderContext(order: 'by route' | 'by name', mutedBy: readonly string[] = []): RenderContext {
-    const { evaluator, serializer, cachesJson } = this.#caches
+    const { evaluator, serializer } = this.#caches
     const mutedByJson = stringsJson(mutedBy)
     return {
       versions: this.#versions,
       now: this.now,
       mutedBy: mutedByJson,
-      cachesJson: cachesJson(),
       render: (cached) => {
         const { json, sortedJson } = evaluator.receivers(cached, this.#versions)
         return cached.render(serializer, order === 'by route' ? json : sortedJson, this.#status(cached, mutedByJson))

@@ -92,11 +92,6 @@ export class CachedAlert {
       this.#rendered = serializer.render(this.#alert, receivers, status)
     return this.#rendered
   }
-
-  /** Frees the cached result of `render`. */
-  evictJson(): void {
-    this.#rendered = undefined
-  }
 }
 
 /** Compares alerts by their order in notifications, which is also their order in the groups of the API. */

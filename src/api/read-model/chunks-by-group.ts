@@ -11,29 +11,36 @@ import type { AlertCache } from './alert-cache.ts'
 import { AlertChunk } from './alert-chunk.ts'
 import { type CachedAlert, compareCachedAlerts } from './cached-alert.ts'
 
-/** The current state of a group, with its cached chunks. */
-export interface CachedGroup {
+/** The current state of a group, with the source of its chunks. */
+export interface ListedGroup {
   readonly group: GroupView
   readonly chunks: GroupChunks
+}
+
+export interface GroupChunks {
+  /** Returns the current alerts of the group, in the order of notifications. */
+  of(group: GroupView, budget: TimeBudget): Promise<Iterable<AlertChunk>>
+  /** Returns the result of `groupFooter` as bytes. */
+  footer(group: GroupView): Buffer
 }
 
 export class ChunksByGroup {
   readonly #alerts: AlertCache
   /** The groups of the last response, in the order of that response. */
-  #groups: readonly CachedGroup[] = []
+  #groups: readonly ListedGroup[] = []
 
   constructor(alerts: AlertCache) {
     this.#alerts = alerts
   }
 
   /** Returns the groups sorted by labels, then by receiver. Behaves like Groups in Alertmanager's dispatch/dispatch.go. */
-  async sort(groups: readonly GroupView[], budget: TimeBudget): Promise<readonly CachedGroup[]> {
+  async sort(groups: readonly GroupView[], budget: TimeBudget): Promise<readonly ListedGroup[]> {
     const open = new Map<object, GroupView>()
     for (const group of groups) {
       if (budget.countItem()) await budget.yield()
       open.set(group.identity, group)
     }
-    const known: CachedGroup[] = []
+    const known: ListedGroup[] = []
     for (const { group: previous, chunks } of this.#groups) {
       if (budget.countItem()) await budget.yield()
       const group = open.get(previous.identity)
@@ -42,10 +49,10 @@ export class ChunksByGroup {
       known.push({ group, chunks })
       open.delete(group.identity)
     }
-    const added: CachedGroup[] = []
+    const added: ListedGroup[] = []
     for (const group of open.values()) {
       if (budget.countItem()) await budget.yield()
-      added.push({ group, chunks: new GroupChunks(this.#alerts) })
+      added.push({ group, chunks: new CachedGroupChunks(this.#alerts) })
     }
     this.#groups = await mergeWithinBudget(known, await sortWithinBudget(added, compareGroups, budget), {
       compare: compareGroups,
@@ -55,12 +62,12 @@ export class ChunksByGroup {
   }
 }
 
-function compareGroups({ group: a }: CachedGroup, { group: b }: CachedGroup): number {
+/** Compares groups for their order in GET /alerts/groups. */
+export function compareGroups({ group: a }: ListedGroup, { group: b }: ListedGroup): number {
   return a.labels.compare(b.labels) || compareUtf8(a.receiver, b.receiver)
 }
 
-/** The chunks of one group, with its alerts in the order of notifications. */
-export class GroupChunks {
+class CachedGroupChunks implements GroupChunks {
   readonly #alerts: AlertCache
   #sorted: readonly CachedAlert[] = []
   #chunks: readonly AlertChunk[] = []
@@ -73,16 +80,13 @@ export class GroupChunks {
     this.#alerts = alerts
   }
 
-  get all(): readonly AlertChunk[] {
+  async of(group: GroupView, budget: TimeBudget): Promise<readonly AlertChunk[]> {
+    const isCurrent = this.#groupVersion === group.version && this.#deletions === this.#alerts.deletions
+    if (!isCurrent) await this.#refresh(group, budget)
     return this.#chunks
   }
 
-  /** True when the chunks contain exactly the current alerts of the group. */
-  isCurrent(group: GroupView): boolean {
-    return this.#groupVersion === group.version && this.#deletions === this.#alerts.deletions
-  }
-
-  async refresh(group: GroupView, budget: TimeBudget): Promise<void> {
+  async #refresh(group: GroupView, budget: TimeBudget): Promise<void> {
     const { version } = group
     const { deletions } = this.#alerts
     const present = new Set<CachedAlert>()
@@ -98,7 +102,6 @@ export class GroupChunks {
     this.#deletions = deletions
   }
 
-  /** Returns the result of `groupFooter` as bytes. */
   footer(group: GroupView): Buffer {
     if (!this.#footer?.routeLabels.equals(group.routeLabels)) {
       this.#footer = { routeLabels: group.routeLabels, bytes: Buffer.from(groupFooter(group)) }

@@ -1,13 +1,13 @@
-// Compares responses from warm caches with those of a server that has cached nothing, and has no memory for a cache of JSON.
+// Compares responses from warm caches with those of a server that has no memory for caches.
 
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { type ApiFixture, apiFixture } from '../../../test/support/api-fixture.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { randomNumbers } from '../../../test/support/random.ts'
 import { hour, minute } from '../../model/time/instant.ts'
 import { ReadModel } from './read-model.ts'
 
-const filters = ['', '?silenced=false', `?filter=${encodeURIComponent('team=~"db|web"')}`]
+const filters = ['', '?silenced=false', '?filter=team%3Ddb', `?filter=${encodeURIComponent('team=~"db|web"')}`]
 
 async function expectSameResponses({ server, newServer }: ApiFixture, cause: string): Promise<void> {
   const coldServer = newServer({ memoryLimit: 1 })
@@ -73,6 +73,33 @@ test('cached responses are the same as new ones after any change', async () => {
   }
 })
 
+test('the caches are dropped when the alerts have become too many for the memory', async () => {
+  const { server, deps } = apiFixture({ deps: { memoryLimit: 20_000 } })
+  const add = (alertname: string) =>
+    server.inject({ method: 'POST', url: '/api/v2/alerts', payload: [{ labels: { alertname } }] })
+  const listed = async () => (await server.inject('/api/v2/alerts')).json().length
+  await add('one')
+  await add('two')
+  expect([await listed(), deps.bus.hasListeners('alert removed')]).toEqual([2, true])
+  await add('three')
+  expect([await listed(), deps.bus.hasListeners('alert removed')]).toEqual([3, false])
+})
+
+test('a response that waits for evicted caches is answered although alerts keep arriving', async () => {
+  const { server, deps, alerts } = apiFixture()
+  await server.inject({ method: 'POST', url: '/api/v2/alerts', payload: [{ labels: { alertname: 'one' } }] })
+  const readModel = new ReadModel(deps)
+  const stored = [...alerts.all()]
+  // The store changes during each of the first hundred passes over it.
+  const all = vi.spyOn(alerts, 'all').mockImplementation(() => {
+    readModel[Symbol.dispose]()
+    if (all.mock.calls.length < 100) void alerts.put(stored)
+    return stored
+  })
+  await readModel.open([], deps.scheduler.startJob())
+  expect(all).toHaveBeenCalledOnce()
+})
+
 test('the caches are evicted five minutes after the last read', async () => {
   const clock = new ManualClock()
   const { deps } = apiFixture({ clock })
@@ -109,8 +136,8 @@ test('a response that is being made can still be finished when the caches are ev
   const groups = await reader.sortGroups(await deps.groups(budget), budget)
   const names = new Set<string>()
   for (const { group, chunks } of groups) {
-    await chunks.refresh(group, deps.scheduler.startJob())
-    for (const chunk of chunks.all) for (const { alert } of chunk.alerts) names.add(alert.labels.get('alertname'))
+    for (const chunk of await chunks.of(group, budget))
+      for (const { alert } of chunk.alerts) names.add(alert.labels.get('alertname'))
   }
   expect([...names].sort()).toEqual(['one', 'three', 'two'])
 })

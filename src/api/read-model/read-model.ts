@@ -8,12 +8,11 @@ import { LabelSet } from '../../model/labels/label-set.ts'
 import { type Matcher, tryMatchAll } from '../../model/matchers/matcher.ts'
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
 import type { AlertSources } from '../api-deps.ts'
-import { AlertCache } from './alert-cache.ts'
 import { AlertClassifier } from './alert-classifier.ts'
 import { AlertEvaluator } from './alert-evaluator.ts'
+import { cachedLists, uncachedLists } from './alert-lists.ts'
 import { AlertReader, type ReadModelCaches } from './alert-reader.ts'
 import { AlertSerializer } from './alert-serializer.ts'
-import { ChunksByGroup } from './chunks-by-group.ts'
 
 /**
  * The caches are evicted after this time without a read, because they can take as much memory as the alerts. Polling clients read more
@@ -22,7 +21,7 @@ import { ChunksByGroup } from './chunks-by-group.ts'
 const idleTimeout: Duration = 5 * minute
 
 /**
- * The JSON of alerts is cached only if the memory limit has this many bytes for each alert. An alert and its JSON take about a third of that.
+ * Alerts are cached only if the memory limit has this many bytes for each alert. An alert and its JSON take about a third of that.
  * Responses are slower without the cache, but a single request cannot double the memory and get the process killed.
  */
 const minMemoryPerAlert = 8192
@@ -30,6 +29,7 @@ const minMemoryPerAlert = 8192
 export class ReadModel implements Disposable {
   readonly #sources: AlertSources
   #caches: ReadModelCaches | undefined
+  #isMemoryShort = false
   #lastRead: Instant = 0
   #evictionTimer: Timer | undefined
 
@@ -45,7 +45,7 @@ export class ReadModel implements Disposable {
   async open(filter: readonly Matcher[], budget: TimeBudget): Promise<AlertReader> {
     const caches = this.#touchCaches()
     await this.#computeSlowMatches(filter, budget)
-    await caches.alerts.refresh()
+    await caches.lists.refresh()
     return new AlertReader(caches, this.#sources.clock.now())
   }
 
@@ -85,8 +85,12 @@ export class ReadModel implements Disposable {
   }
 
   #touchCaches(): ReadModelCaches {
-    this.#lastRead = this.#sources.clock.now()
-    this.#caches ??= createCaches(this.#sources)
+    const { clock, alerts, memoryLimit = Number.POSITIVE_INFINITY } = this.#sources
+    const isMemoryShort = alerts.size * minMemoryPerAlert > memoryLimit
+    if (isMemoryShort !== this.#isMemoryShort) this.#evict()
+    this.#isMemoryShort = isMemoryShort
+    this.#lastRead = clock.now()
+    this.#caches ??= createCaches(this.#sources, isMemoryShort)
     this.#evictionTimer ??= this.#evictAt(this.#lastRead + idleTimeout)
     return this.#caches
   }
@@ -103,19 +107,16 @@ export class ReadModel implements Disposable {
   #evict(): void {
     this.#evictionTimer?.cancel()
     this.#evictionTimer = undefined
-    this.#caches?.alerts[Symbol.dispose]()
+    this.#caches?.lists[Symbol.dispose]()
     this.#caches = undefined
   }
 }
 
-function createCaches(sources: AlertSources): ReadModelCaches {
-  const alerts = new AlertCache(sources)
+function createCaches(sources: AlertSources, isMemoryShort: boolean): ReadModelCaches {
   return {
-    alerts,
-    groups: new ChunksByGroup(alerts),
+    lists: isMemoryShort ? uncachedLists(sources) : cachedLists(sources),
     classifier: new AlertClassifier(sources),
     evaluator: new AlertEvaluator(sources),
     serializer: new AlertSerializer(),
-    cachesJson: () => sources.alerts.size * minMemoryPerAlert <= (sources.memoryLimit ?? Number.POSITIVE_INFINITY),
   }
 }

@@ -3,6 +3,7 @@
 import type { TimeBudget } from '../../event-loop/time-budget.ts'
 import { compareUtf8 } from '../../go/text/compare-utf8.ts'
 import { type Alert, compareAlerts } from '../../model/alert.ts'
+import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { ApiContext } from '../api-context.ts'
 import type { ApiDeps, GroupView } from '../api-deps.ts'
@@ -62,7 +63,8 @@ async function windowJson(
     canRepeat: canBeInSeveralGroups(deps.config().route),
   })
   const integrations = integrationsByReceiver(deps)
-  const alerts = [...new Set(groups.flatMap((group) => group.alerts).flatMap((alert) => reader.find(alert) ?? []))]
+  const unique = new Map(groups.flatMap((group) => group.alerts).map((alert) => [alert.labels.fingerprint, alert]))
+  const alerts = [...unique.values()].flatMap((alert) => reader.find(alert) ?? [])
   const isUnfiltered =
     window.filter.matchers.length === 0 && counts.receivers.every((name) => window.receivers.matches(name))
   const lastEnded = isUnfiltered && counts.matching === 0 ? lastEnd(deps) : undefined
@@ -91,8 +93,8 @@ interface GroupsInput {
 }
 
 function* groupsTexts({ deps, reader, cursor, groups, withAlerts }: GroupsInput): Generator<string> {
-  /** Maps every alert that has not ended to the receivers of its groups. */
-  const receivers = new Map<CachedAlert, string[]>()
+  /** Every alert that has not ended, with the receivers of its groups. */
+  const found = new Map<Fingerprint, { readonly cached: CachedAlert; readonly receivers: string[] }>()
   const integrations = integrationsByReceiver(deps)
   let checked = 0
   let separator = `{"now":"${isoTime(reader.now)}","cursor":${JSON.stringify(cursor)},"activeSilences":${deps.silences.count('active')},"groups":[`
@@ -104,9 +106,9 @@ function* groupsTexts({ deps, reader, cursor, groups, withAlerts }: GroupsInput)
       if (++checked % alertsPerBudgetCheck === 0) yield ''
       const cached = reader.find(alert)
       if (cached === undefined) continue
-      const known = receivers.get(cached)
-      if (known === undefined) receivers.set(cached, [group.receiver])
-      else if (!known.includes(group.receiver)) known.push(group.receiver)
+      const known = found.get(alert.labels.fingerprint)
+      if (known === undefined) found.set(alert.labels.fingerprint, { cached, receivers: [group.receiver] })
+      else if (!known.receivers.includes(group.receiver)) known.receivers.push(group.receiver)
       listed.push(cached.alert)
       count(reader.suppression(cached), counts)
     }
@@ -115,14 +117,12 @@ function* groupsTexts({ deps, reader, cursor, groups, withAlerts }: GroupsInput)
     separator = ','
   }
   if (separator !== ',') yield separator
-  const lastEnded = receivers.size === 0 ? lastEnd(deps) : undefined
+  const lastEnded = found.size === 0 ? lastEnd(deps) : undefined
   yield lastEnded === undefined ? '],"alerts":[' : `],"lastEnded":"${isoTime(lastEnded)}","alerts":[`
-  yield* commaSeparated(withAlerts ? [...receivers] : [], ([cached, names]) =>
-    reader.toJson(cached, names.length > 1 ? names.sort(compareUtf8) : names),
+  yield* commaSeparated(withAlerts ? [...found.values()] : [], ({ cached, receivers }) =>
+    reader.toJson(cached, receivers.sort(compareUtf8)),
   )
-  const restored = Array.from(receivers.keys(), ({ alert }) => alert.labels.fingerprint).filter((fingerprint) =>
-    deps.alerts.isRestored(fingerprint),
-  )
+  const restored = [...found.keys()].filter((fingerprint) => deps.alerts.isRestored(fingerprint))
   yield `],"restored":${JSON.stringify(restored)}}\n`
 }
 

@@ -3,12 +3,13 @@
 import { sortWithinBudget } from '../../../event-loop/sort-within-budget.ts'
 import type { TimeBudget } from '../../../event-loop/time-budget.ts'
 import { compareUtf8 } from '../../../go/text/compare-utf8.ts'
+import type { Fingerprint } from '../../../model/labels/fingerprint.ts'
 import { tryMatchAll } from '../../../model/matchers/matcher.ts'
 import type { ApiContext } from '../../api-context.ts'
 import type { GroupView } from '../../api-deps.ts'
 import type { AlertReader } from '../../read-model/alert-reader.ts'
 import { type CachedAlert, compareCachedAlerts } from '../../read-model/cached-alert.ts'
-import { type CachedGroup, groupFooter } from '../../read-model/chunks-by-group.ts'
+import { groupFooter, type ListedGroup } from '../../read-model/chunks-by-group.ts'
 import type { ApiResponse } from '../../response/api-response.ts'
 import { ChunkBuffer } from '../../response/chunk-buffer.ts'
 import { bufferIfSingleChunk, commaSeparated, joinWithinBudget } from '../../response/json-stream.ts'
@@ -37,7 +38,7 @@ export async function listAlertGroups({ deps, readModel }: ApiContext, request: 
   const found = await findMatching(candidates, { filter, reader, budget })
   const listed = listsMuted ? found.groups : found.groups.filter(({ group }) => !isMuted(group))
   const texts = groupTexts(listed, ({ mutedBy }, cached) =>
-    reader.toJson(cached, found.receivers.get(cached) ?? [], mutedBy),
+    reader.toJson(cached, found.receivers.get(cached.alert.labels.fingerprint) ?? [], mutedBy),
   )
   return { status: 200, body: await bufferIfSingleChunk(joinWithinBudget(texts, budget)) }
 }
@@ -50,7 +51,7 @@ const groupHeader = Buffer.from(',{"alerts":[')
 
 /** Yields the JSON of the groups with all of their alerts, assembled from cached chunks. */
 async function* allAlerts(
-  groups: readonly CachedGroup[],
+  groups: readonly ListedGroup[],
   reader: AlertReader,
   budget: TimeBudget,
 ): AsyncGenerator<Buffer, void> {
@@ -58,10 +59,9 @@ async function* allAlerts(
   buffer.add(Buffer.from('['))
   let isFirstGroup = true
   for (const { group, chunks } of groups) {
-    if (!chunks.isCurrent(group)) await chunks.refresh(group, budget)
     const context = reader.renderContext('by name', group.mutedBy)
     let isEmpty = true
-    for (const chunk of chunks.all) {
+    for (const chunk of await chunks.of(group, budget)) {
       await reader.serialize(chunk, context, budget)
       const json = chunk.toJson(context)
       if (json.length > 0) {
@@ -87,7 +87,7 @@ interface MatchingGroup {
 interface MatchingGroups {
   readonly groups: readonly MatchingGroup[]
   /** For each alert, the sorted receivers of the groups in which the alert was found. */
-  readonly receivers: ReadonlyMap<CachedAlert, readonly string[]>
+  readonly receivers: ReadonlyMap<Fingerprint, readonly string[]>
 }
 
 async function findMatching(
@@ -98,7 +98,7 @@ async function findMatching(
     budget,
   }: { readonly filter: AlertFilter; readonly reader: AlertReader; readonly budget: TimeBudget },
 ): Promise<MatchingGroups> {
-  const receivers = new Map<CachedAlert, string[]>()
+  const receivers = new Map<Fingerprint, string[]>()
   const groups: MatchingGroup[] = []
   for (const group of candidates) {
     const matching: CachedAlert[] = []
@@ -107,8 +107,8 @@ async function findMatching(
       if (tryMatchAll(filter.matchers, alert.labels) !== true) continue
       const cached = reader.find(alert)
       if (cached === undefined || !listsSuppression(filter, reader.suppression(cached))) continue
-      const known = receivers.get(cached)
-      if (known === undefined) receivers.set(cached, [group.receiver])
+      const known = receivers.get(alert.labels.fingerprint)
+      if (known === undefined) receivers.set(alert.labels.fingerprint, [group.receiver])
       else known.push(group.receiver)
       matching.push(cached)
     }

@@ -42,7 +42,7 @@ export async function listAlerts({ deps, readModel }: ApiContext, request: ApiRe
 
 /** @param toJson serializes the listed alerts of a chunk, with a comma before each alert */
 async function* alertList(
-  chunks: readonly AlertChunk[],
+  chunks: Iterable<AlertChunk>,
   toJson: (chunk: AlertChunk) => Promise<Buffer>,
   budget: TimeBudget,
 ): AsyncGenerator<Buffer> {

@@ -6,6 +6,7 @@ import { ConfigError } from '../schema/config-error.ts'
 import { descriptorWriter, LogOutput } from '../telemetry/log/log-output.ts'
 import { Logger } from '../telemetry/log/logger.ts'
 import { type App, createApp } from './create-app.ts'
+import { adaptToMemoryLimit } from './memory-limit.ts'
 import type { Options } from './options.ts'
 import { systemPorts } from './ports.ts'
 import { RestartPolicy } from './restart-policy.ts'
@@ -23,6 +24,7 @@ const maxLogDrainTime: Duration = second
  * is 1 if the start failed and 0 otherwise.
  */
 export async function serve(options: Options): Promise<number> {
+  adaptToMemoryLimit(process.constrainedMemory())
   const clock = new SystemClock()
   const output = logOutput(clock)
   const logger = new Logger({ ...options.log, clock, sink: output })

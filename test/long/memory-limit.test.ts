@@ -5,6 +5,7 @@ import { bodyAttacks } from '../bench/hostile/bodies.ts'
 import { send } from '../bench/load/load.ts'
 import { alertBatches } from '../bench/load/prometheus-alerts.ts'
 import { startServer } from '../bench/stage/server.ts'
+import { alertsListed, groupsListed } from '../bench/work-done.ts'
 import { serverCommand } from '../support/processes/alert-router.ts'
 import { createMemoryLimit } from '../support/processes/memory-limit.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
@@ -22,7 +23,7 @@ receivers:
 `
 
 // The limit in config/kubernetes/tocsin.yaml is twice as high.
-test('an email about 5,000 alerts, hostile request bodies and 60,000 more alerts fit into 256 MiB', async ({
+test('an email about 5,000 alerts, hostile request bodies and 100,000 alerts that are listed fit into 256 MiB', async ({
   skip,
 }) => {
   using limit = createMemoryLimit(256)
@@ -39,11 +40,11 @@ test('an email about 5,000 alerts, hostile request bodies and 60,000 more alerts
   await send({ port, requests: alertBatches({ count: 5000, batchSize: 256, labels: () => ({ cluster: 'one' }) }) })
   await mail.received()
   for (const { name, run } of bodyAttacks) if (!omitted.includes(name)) await run(server)
-  const requests = alertBatches({ from: 5000, count: 60_000, batchSize: 64 })
+  const requests = alertBatches({ from: 5000, count: 95_000, batchSize: 64 })
   await send({ port, requests: [...requests, ...requests] })
-  // The history indexes the alerts afterwards. Listing them all does not always fit: see docs/guides/security.md.
+  // Meanwhile, the history indexes the alerts.
+  expect(await alertsListed(server, '?filter=job%3Dkube-state-metrics')).toBe(100_000)
+  expect((await groupsListed(server)).alerts).toBe(100_000)
   await server.settled()
-  const counts = ['active', 'unprocessed'].map((state) => server.metric(`alertmanager_alerts{state="${state}"}`))
-  const [active = 0, unprocessed = 0] = await Promise.all(counts)
-  expect(active + unprocessed).toBeGreaterThanOrEqual(65_000)
+  expect((await server.get('/-/ready')).status).toBe(200)
 })

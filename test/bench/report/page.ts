@@ -60,7 +60,7 @@ same requests. Each round has a new process and a new data directory. Both serve
 Tocsin persists every alert before it responds; Alertmanager keeps alerts only in memory.${form === 'short' ? ' **These figures come from a short run with small sizes, so they cannot be compared with the targets.**' : ''}
 
 ${machine(circumstances)}
-${isMerged ? '\nThis page combines several runs; the table describes the first one. Scenarios were measured again, with both servers, after changes that affect them.\n' : ''}
+${isMerged ? '\nThis page combines several runs; the table describes the first one. Each row has the figures of both servers from the same run.\n' : ''}
 How to read the tables:
 
 - Each figure is ${rounds === 1 ? 'from a single round.' : `the median of up to ${rounds} rounds, followed by the lowest and the highest value.`}
@@ -164,7 +164,7 @@ function floorsSection(floors: readonly Floor[]): string {
   )
   return `## Lower bounds
 
-What Node.js or a library needs for the same work without any code of Tocsin, under the same load. Tocsin cannot get below these figures.
+What Node.js or a library needs for the same work without any code of Tocsin, under the same load (\`test/bench/stage/processes/bare-server.ts\`).
 The difference to the figures above is Tocsin's own work, and the disk's.
 
 | Scenario | Work | | CPU |

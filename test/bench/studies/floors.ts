@@ -17,12 +17,13 @@ import { silenceRequests } from '../load/silence-requests.ts'
 import type { RunOptions } from '../rounds.ts'
 import type { CpuMeasure, Figure, Form, Unit } from '../scenario.ts'
 import { routesConfiguration } from '../scenarios/routes.ts'
-import { monotonic } from '../stage/monotonic.ts'
+import { monotonic, sleepUntil } from '../stage/monotonic.ts'
+import { withPollers } from '../stage/pollers.ts'
 import { CpuMeter, memory } from '../stage/process-figures.ts'
 import type { BareMode } from '../stage/processes/bare-server.ts'
 import { announced, readyTime } from '../stage/ready-time.ts'
 import { openSink } from '../stage/sink.ts'
-import { median } from '../statistics.ts'
+import { median, percentile } from '../statistics.ts'
 
 /** One line of the table. */
 export interface Floor extends Figure {
@@ -39,11 +40,14 @@ interface Size {
   readonly listed: number
   readonly notifications: number
   readonly rows: number
+  readonly kept: number
+  /** How long a steady load lasts. */
+  readonly seconds: number
 }
 
 const sizes: Readonly<Record<Form, Size>> = {
-  full: { starts: 5, alerts: 60_000, listed: 10_000, notifications: 300, rows: 10_000 },
-  short: { starts: 2, alerts: 5_000, listed: 1_000, notifications: 30, rows: 1_000 },
+  full: { starts: 5, alerts: 60_000, listed: 10_000, notifications: 300, rows: 10_000, kept: 100_000, seconds: 6 },
+  short: { starts: 2, alerts: 5_000, listed: 1_000, notifications: 30, rows: 1_000, kept: 10_000, seconds: 1 },
 }
 
 const project = join(import.meta.dirname, '../../..')
@@ -55,7 +59,19 @@ export async function measureFloors({ form, programs, progress, interrupted }: R
   if (node === undefined) throw new Error('it is Tocsin of which the floors are measured')
   const size = sizes[form]
   const floors: Floor[] = []
-  const studies = [bareStart, bareRows, bareIngest, bareAnswer, bareNotification, bareSending, bareSilences, bareReload]
+  const studies = [
+    bareStart,
+    bareMemory,
+    bareRows,
+    bareIngest,
+    bareAnswer,
+    barePolling,
+    bareNotification,
+    bareGroupWait,
+    bareSending,
+    bareSilences,
+    bareReload,
+  ]
   for (const study of studies) {
     interrupted.throwIfAborted()
     floors.push(...(await study(node, size)))
@@ -79,6 +95,14 @@ async function bareStart(node: string, { starts }: Size): Promise<readonly Floor
     { title: 'an HTTP server of Node.js: ready', scenario: 'ready', unit: 'ms', value: median(times) },
     { title: 'an HTTP server of Node.js: RSS', scenario: 'memory', unit: 'MiB', value: median(resident) },
   ]
+}
+
+async function bareMemory(node: string, { kept }: Size): Promise<readonly Floor[]> {
+  await using folder = await scratchDirectory()
+  await using server = await bareServer(node, 'keep', join(folder.path, 'alerts'))
+  await send({ port: server.port, requests: alertBatches({ count: kept, batchSize: 256 }) })
+  const title = `${count(kept)} alerts, kept as JSON.parse returns them: RSS`
+  return [{ title, scenario: 'memory', unit: 'MiB', value: server.resident() / 2 ** 20 }]
 }
 
 async function bareRows(node: string, { starts, rows }: Size): Promise<readonly Floor[]> {
@@ -172,6 +196,7 @@ async function bareReload(node: string): Promise<readonly Floor[]> {
 async function bareSending(node: string): Promise<readonly Floor[]> {
   await using sink = await openSink()
   await using server = await bareServer(node, 'repeat', `${sink.url}/team`)
+  const begun = monotonic()
   await send({ port: server.port, requests: alertBatches({ count: 2, batchSize: 2 }) }) // as long as a notification of one alert
   await sleep(2000)
   const from = monotonic()
@@ -179,8 +204,24 @@ async function bareSending(node: string): Promise<readonly Floor[]> {
   await sleep(2000)
   const cpu = server.cpu() - before
   const to = monotonic()
-  const arrived = (await sink.arrivals()).filter(({ at }) => at >= from && at < to).length
+  const arrivals = await sink.arrivals()
+  const arrived = arrivals.filter(({ at }) => at >= from && at < to).length
+  const p50Since = (start: number): number =>
+    median(
+      arrivals
+        .filter(({ at }) => at >= start)
+        .slice(0, 5000)
+        .map(({ at }) => at - start),
+    )
   return [
+    ...Object.entries({ cold: begun, warm: from }).map(
+      ([pass, start]): Floor => ({
+        title: `5,000 POSTs of a prepared body with undici, ${pass}: p50`,
+        scenario: 'notifications-due',
+        unit: 'ms',
+        value: p50Since(start),
+      }),
+    ),
     {
       title: 'POSTs of a prepared body with undici, over 64 connections',
       scenario: 'continuous-flushes',
@@ -223,6 +264,55 @@ async function bareAnswer(node: string, { listed }: Size): Promise<readonly Floo
   ]
 }
 
+async function barePolling(node: string, { listed, seconds }: Size): Promise<readonly Floor[]> {
+  await using folder = await scratchDirectory()
+  await using server = await bareServer(node, 'keep', join(folder.path, 'alerts'))
+  const { port } = server
+  const batches = alertBatches({ count: listed, batchSize: 64 })
+  await send({ port, requests: batches })
+  using connection = await Connection.open(port)
+  const first = await connection.request(getRequest('/'))
+  const perSecond = 100
+  const requests = Array.from({ length: seconds * perSecond }, (_, i) => batches[i % batches.length] as Buffer)
+  const { result } = await withPollers({ port, path: '/', clients: 4 }, () => send({ port, requests, perSecond }))
+  return [
+    {
+      title: `${count(listed)} alerts, serialized with one call of JSON.stringify, cold`,
+      scenario: 'reads-10k',
+      unit: 'ms',
+      value: first.milliseconds,
+    },
+    {
+      title: 'POSTs that are parsed and looked up, while 4 clients poll a prepared response: p99',
+      scenario: 'paced',
+      unit: 'ms',
+      value: percentile(result.latencies, 0.99),
+    },
+  ]
+}
+
+async function bareGroupWait(node: string, { seconds }: Size): Promise<readonly Floor[]> {
+  await using sink = await openSink()
+  await using server = await bareServer(node, 'forward later', `${sink.url}/team`)
+  using connection = await Connection.open(server.port)
+  const begun = monotonic()
+  const due: number[] = []
+  for (const request of alertBatches({ count: 40 * seconds, batchSize: 2 })) {
+    await sleepUntil(begun + 50 * due.length)
+    await connection.request(request)
+    due.push(monotonic() + 1000)
+  }
+  await sleep(1200)
+  const late = (await sink.arrivals()).map(({ at }, index) => at - (due[Math.floor(index / 10)] ?? Number.NaN))
+  const passes = { cold: late.slice(0, late.length / 3), warm: late.slice(late.length / 3) }
+  return Object.entries(passes).map(([pass, times]) => ({
+    title: `ten timers that each POST a prepared body, ${pass}: from their time to the arrival, p99`,
+    scenario: 'hanging-receiver',
+    unit: 'ms',
+    value: percentile(times, 0.99),
+  }))
+}
+
 async function bareNotification(node: string, { notifications }: Size): Promise<readonly Floor[]> {
   await using sink = await openSink()
   await using server = await bareServer(node, 'forward', `${sink.url}/team`)
@@ -248,6 +338,8 @@ async function bareNotification(node: string, { notifications }: Size): Promise<
 interface BareServer extends AsyncDisposable {
   readonly port: number
   cpu(): number
+  /** In bytes. */
+  resident(): number
 }
 
 async function bareServer(node: string, mode: BareMode, detail = ''): Promise<BareServer> {
@@ -256,5 +348,10 @@ async function bareServer(node: string, mode: BareMode, detail = ''): Promise<Ba
   const child = startProcess([node, program, `${port}`, mode, detail])
   await child.printed(/^listening$/m)
   const meter = new CpuMeter(child.pid)
-  return { port, cpu: () => meter.seconds(), [Symbol.asyncDispose]: () => child[Symbol.asyncDispose]() }
+  return {
+    port,
+    cpu: () => meter.seconds(),
+    resident: () => memory(child.pid).resident,
+    [Symbol.asyncDispose]: () => child[Symbol.asyncDispose](),
+  }
 }

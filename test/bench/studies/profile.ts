@@ -10,13 +10,13 @@ import { Stage } from '../stage/stage.ts'
 import { type Call, type CpuProfile, callTree, workByPart } from './cpu-profile.ts'
 
 /** The sampling interval in microseconds. */
-const interval = 500
+const interval = 1000
 
-/** The share of a core that an idle server uses while it is profiled. */
-const idleShare = 0.15
+/** The share of a core that an idle server uses while it is profiled. Each of its worker threads is sampled too. */
+const idleShare = 0.4
 
 /** The name of the part for CPU time outside of the main thread. */
-const otherThreads = 'other threads: history, garbage collector, compiler'
+const otherThreads = 'other threads: history, sending, V8, profiler'
 
 /** CPU time by part while a scenario was measured. */
 export interface ProfileResult {

@@ -19,17 +19,25 @@ const modes = {
   parse: (): Step => (body) => JSON.parse(body.toString()),
   'parse YAML': (): Step => (body) => parseYaml(body.toString()),
 
-  /** Keeps alerts by their fingerprints, and appends requests with new alerts to a file. */
+  /**
+   * Keeps alerts by their fingerprints, and appends requests with new alerts to a file. A request without a body lists the alerts, which are
+   * serialized only once.
+   */
   keep(path: string): Step {
     const file = openSync(path, 'a')
     const alerts = new Map<string, unknown>()
+    let list: Buffer | undefined
     return (body) => {
+      if (body.length === 0) {
+        list ??= Buffer.from(JSON.stringify([...alerts.values()]))
+        return list
+      }
       const known = alerts.size
       for (const alert of JSON.parse(body.toString()) as readonly { labels: Record<string, string> }[]) {
         const fingerprint = fingerprintOf(Object.keys(alert.labels), Object.values(alert.labels))
         if (!alerts.has(fingerprint)) alerts.set(fingerprint, alert)
       }
-      if (alerts.size > known) writeSync(file, body)
+      return alerts.size > known && writeSync(file, body)
     }
   },
 
@@ -49,6 +57,14 @@ const modes = {
   },
 
   forward: postTo,
+
+  /** Forwards the request a second later, as if it were ten groups with this group_wait. */
+  'forward later'(url: string): Step {
+    const post = postTo(url)
+    return (body) => {
+      for (let group = 0; group < 10; group++) setTimeout(() => post(body), 1000)
+    }
+  },
 
   /** Forwards the request again and again over all connections, until the process ends. */
   repeat(url: string): Step {

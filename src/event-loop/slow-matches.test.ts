@@ -111,3 +111,15 @@ test('an expression that ends the worker thread matches nothing', async () => {
   for (const matcher of matchers) await matches.computeList([matcher], [labels])
   expect(matchers.map((matcher) => tryMatchAll([matcher], labels))).toEqual([false, false])
 })
+
+test('a job is repeated if its worker thread dies', async () => {
+  const matchTexts = createMatchTexts()
+  let jobs = 0
+  const matches = new SlowMatches(async (input) =>
+    ++jobs === 1 ? Promise.reject(new Error('killed')) : matchTexts(input),
+  )
+  const matcher = new Matcher('=~', 'text', slowExpression)
+  const [labels] = longTexts(1) as [LabelSet]
+  await matches.computeList([matcher], [labels])
+  expect(tryMatchAll([matcher], labels)).toBe(true)
+})

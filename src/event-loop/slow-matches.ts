@@ -80,11 +80,13 @@ export class SlowMatches {
 
   async #run(matcher: Matcher, batch: readonly LabelSet[]): Promise<void> {
     const { type, name, value } = matcher
+    const match = () => this.#matchTexts({ type, value, texts: batch.map((labels) => labels.get(name)) })
     try {
-      const results = await this.#matchTexts({ type, value, texts: batch.map((labels) => labels.get(name)) })
+      // A thread may end for a reason that has nothing to do with this job.
+      const results = await match().catch(match)
       for (const [index, labels] of batch.entries()) matcher.setResult(labels, results[index] === true)
     } catch {
-      // The worker thread has ended unexpectedly. Trying again could end it again, so the matcher matches nothing, like an invalid one.
+      // The job has ended two threads, and would end the next one too. So the matcher matches nothing, like an invalid one.
       for (const labels of batch) matcher.setResult(labels, false)
     }
   }

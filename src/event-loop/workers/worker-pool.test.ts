@@ -131,4 +131,5 @@ test('closing ends everything', async () => {
   const results = Promise.allSettled([pool.run('loop', undefined), pool.run('double', 1)])
   await pool[Symbol.asyncDispose]()
   expect((await results).map(({ status }) => status)).toEqual(['rejected', 'rejected'])
+  await expect(pool.run('double', 1)).rejects.toThrow('the worker pool is closed')
 })

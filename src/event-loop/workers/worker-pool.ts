@@ -1,7 +1,7 @@
 // Runs jobs that would block the event loop in worker threads. Each kind of work has a pool of its own. Expensive work of one kind, which
 // an attacker may have caused, therefore does not delay the others.
 
-import { Worker } from 'node:worker_threads'
+import { type Transferable, Worker } from 'node:worker_threads'
 import { type Duration, minute } from '../../model/time/instant.ts'
 import type { Clock, Timer } from '../clock.ts'
 import { type CallBack, cloneableError, type FromWorker, type Jobs, type ToWorker } from './worker-protocol.ts'
@@ -21,7 +21,7 @@ export class WorkerBusyError extends Error {
 
 /** What the pool needs of a Worker. Its events are `message`, `error` and `exit`. */
 export interface PoolWorker extends NodeJS.EventEmitter, Pick<Worker, 'ref' | 'unref'> {
-  postMessage(message: ToWorker, transfer: readonly ArrayBuffer[]): void
+  postMessage(message: ToWorker, transfer: readonly Transferable[]): void
   terminate(): unknown
 }
 
@@ -54,8 +54,8 @@ export interface JobOptions {
    * free the memory. Default: false.
    */
   readonly isLarge?: boolean
-  /** Buffers of the input that are moved to the thread instead of copied. The caller must not use them afterwards. */
-  readonly transfer?: readonly ArrayBuffer[]
+  /** Buffers and ports of the input that are moved to the thread instead of copied. The caller must not use them afterwards. */
+  readonly transfer?: readonly Transferable[]
   /** Called when the job calls its `callBack` parameter. The job receives the result. */
   readonly onCall?: CallBack
 }
@@ -85,6 +85,7 @@ export class WorkerPool<J extends Jobs> implements AsyncDisposable {
   readonly #threads = new Set<Thread>()
   readonly #waiting = new Set<Task>()
   #lastId = 0
+  #isClosed = false
 
   constructor(options: WorkerPoolOptions) {
     this.#options = options
@@ -103,6 +104,7 @@ export class WorkerPool<J extends Jobs> implements AsyncDisposable {
     const { maxWaiting = Number.POSITIVE_INFINITY } = this.#options
     return new Promise((resolve, reject) => {
       if (signal?.aborted === true) return reject(signal.reason)
+      if (this.#isClosed) return reject(new WorkerEndedError('the worker pool is closed'))
       const onAbort = (): void => this.#abort(task, signal?.reason)
       const settled = (): void => signal?.removeEventListener('abort', onAbort)
       const task: Task = {
@@ -126,8 +128,9 @@ export class WorkerPool<J extends Jobs> implements AsyncDisposable {
     })
   }
 
-  /** Terminates all threads. All running and waiting jobs reject. */
+  /** Terminates all threads. All running, waiting and later jobs reject. */
   async [Symbol.asyncDispose](): Promise<void> {
+    this.#isClosed = true
     for (const task of this.#waiting) task.reject(new WorkerEndedError('the worker pool is closed'))
     this.#waiting.clear()
     await Promise.all(
@@ -222,7 +225,7 @@ export class WorkerPool<J extends Jobs> implements AsyncDisposable {
     }
   }
 
-  #send(thread: Thread, message: ToWorker, transfer: readonly ArrayBuffer[] = []): void {
+  #send(thread: Thread, message: ToWorker, transfer: readonly Transferable[] = []): void {
     if (this.#threads.has(thread)) thread.worker.postMessage(message, transfer)
   }
 

@@ -1,12 +1,16 @@
-// The entry point of worker threads. Worker threads run jobs that would block the event loop of the main thread for long.
+// The entry point of worker threads. Worker threads run jobs that would block the event loop of the main thread for long, and take
+// work from a busy main thread.
 
 import type { PasswordInput } from './api/web/password-queue.ts'
 import { SystemClock } from './event-loop/clock.ts'
 import { serveJobs } from './event-loop/workers/serve-jobs.ts'
 import { historyJobs } from './history/history-jobs.ts'
+import type { SendJobInput } from './integrations/sending/send-protocol.ts'
+
+const clock = new SystemClock()
 
 const jobs = {
-  ...historyJobs(new SystemClock()),
+  ...historyJobs(clock),
   comparePassword: async ({ password, hash }: PasswordInput) => (await import('bcryptjs')).compare(password, hash),
   composeMessage: onDemand(async () => (await import('./integrations/composing/compose-job.ts')).createComposeJob()),
   expandRecurrence: onDemand(
@@ -14,6 +18,11 @@ const jobs = {
   ),
   matchTexts: onDemand(async () => (await import('./event-loop/match-texts.ts')).createMatchTexts()),
   parseMatcherTexts: onDemand(async () => (await import('./api/v2/parse-matcher-texts.ts')).parseMatcherTexts),
+  async sendRequests(input: SendJobInput) {
+    const { HostResolver } = await import('./dns/host-resolver.ts')
+    const { sendRequests } = await import('./integrations/sending/send-job.ts')
+    await sendRequests(input, { clock, lookup: new HostResolver({ clock }).lookup })
+  },
   validateLargeMatchers: onDemand(async () => (await import('./silences/silence-rules.ts')).validateLargeMatchers),
 }
 

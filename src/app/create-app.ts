@@ -15,7 +15,6 @@ import { SharedAlerts } from '../cluster/tables/shared-alerts.ts'
 import { sharedNotificationLog } from '../cluster/tables/shared-notification-log.ts'
 import { sharedRecords } from '../cluster/tables/shared-records.ts'
 import { sharedSilences } from '../cluster/tables/shared-silences.ts'
-import type { Config } from '../config/config.ts'
 import { writeSnapshot } from '../config/parts/part-snapshots.ts'
 import { GroupTimers } from '../dispatch/group-timers.ts'
 import { runWithinBudget } from '../event-loop/chunked.ts'
@@ -53,6 +52,7 @@ import { metricSources } from './metric-sources.ts'
 import { type Options, resolveExternalURL } from './options.ts'
 import type { Ports } from './ports.ts'
 import { startTracing } from './start-tracing.ts'
+import { openThreadedNetwork, prepareToSend } from './transports.ts'
 
 /** How long a shutdown waits for notifications that are being sent. Alertmanager does not wait. */
 const maxDrainTime: Duration = 5 * second
@@ -170,6 +170,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
 
   const environment = options.expandsEnvironment ? process.env : undefined
   const composers = opened.use(new WorkerPool<WorkerJobs>({ clock, file: workerFile, threads: ports.composerThreads }))
+  const transports = { network: opened.use(openThreadedNetwork(ports, logger)) ?? network, mail }
   let externalURL = options.web.externalURL
   const alerts = opened.use(new AlertStore({ clock, bus, storage, ...options.alerts }))
   const groupTimers = opened.use(new GroupTimers({ clock, storage }))
@@ -223,7 +224,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     bus,
     random,
     // A spread would copy the current value of the getter `externalURL`.
-    buildIntegration: (entry, context) => buildIntegration(entry, Object.assign(context, { network, mail })),
+    buildIntegration: (entry, context) => buildIntegration(entry, Object.assign(context, transports)),
     runComposeJob: ports.composerThreads > 0 ? (input, job) => composers.run('composeMessage', input, job) : undefined,
     alerts,
     silences,
@@ -377,17 +378,6 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
       await resources.disposeAsync()
     },
   }
-}
-
-/**
- * Loads the client code that the configured integrations need. This happens after the server has started to listen, so it does not delay
- * the start. The code is not loaded at the first notification, because an update of the installed package may have replaced its files by
- * then.
- */
-function prepareToSend({ receivers, outboundHeartbeat }: Config, { network, mail }: Ports): void {
-  const names = new Set(receivers.flatMap(({ integrations }) => integrations.map(({ name }) => name)))
-  if (names.delete('email')) void mail.prepare?.()
-  if (names.size > 0 || outboundHeartbeat !== undefined) void network.prepare?.()
 }
 
 /**

@@ -1,10 +1,12 @@
 // The connections of the server to the outside world. Tests replace these connections, and no other part of the server.
 
+import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { GossipClusterOptions } from '../cluster/gossip/gossip-cluster.ts'
 import { HostResolver } from '../dns/host-resolver.ts'
 import { type Clock, utilizationMeter } from '../event-loop/clock.ts'
+import { LoadDetector } from '../event-loop/workers/load-detector.ts'
 import { WorkerPool } from '../event-loop/workers/worker-pool.ts'
 import type { HistoryFile, HistoryStore } from '../history/history-entry.ts'
 import { HistoryThread } from '../history/history-thread.ts'
@@ -13,6 +15,7 @@ import { SystemAuthorities, usesSystemAuthorities } from '../integrations/http-c
 import type { MailTransport } from '../integrations/mail.ts'
 import type { Network } from '../integrations/network.ts'
 import { restrictedTransports, type Transports } from '../integrations/receiver-test/restricted-transports.ts'
+import { ThreadedNetwork } from '../integrations/sending/threaded-network.ts'
 import { SmtpTransport } from '../integrations/smtp/smtp-transport.ts'
 import { packageFile, workerFile } from '../package-files.ts'
 import type { Expand } from '../schedules/recurrence/recurrence.ts'
@@ -22,10 +25,16 @@ import type { LogSink } from '../telemetry/log/logger.ts'
 import type { TraceExporter } from '../tracing/span.ts'
 import type { TracingConfig } from '../tracing/tracing-schema.ts'
 import { readBuildInfo } from '../version.ts'
+import { isMemoryTight } from './memory-limit.ts'
 
 export interface Ports {
   readonly clock: Clock
   readonly network: Network
+  /**
+   * Returns a network for notifications, which sends from a worker thread under high load. Undefined if the process has no core or no memory to
+   * spare; `network` then sends them.
+   */
+  readonly openThreadedNetwork?: ((onFailure: (error: string) => void) => Network & AsyncDisposable) | undefined
   readonly mail: MailTransport
   /** Returns the clients for one test of a receiver. Absent if `network` and `mail` make no real connections. */
   readonly openRestrictedTransports?: (allowed: readonly string[]) => Transports
@@ -58,9 +67,21 @@ export function systemPorts({ clock, logSink }: { clock: Clock; logSink: LogSink
   const { lookup } = new HostResolver({ clock })
   const authorities = new SystemAuthorities(process.env)
   const { version, compatibleWith } = readBuildInfo()
+  const network = new HttpNetwork({ clock, lookup, authorities, version })
+  const memoryLimit = process.constrainedMemory() || undefined
+  const openThreadedNetwork: Ports['openThreadedNetwork'] = (onFailure) =>
+    new ThreadedNetwork({
+      clock,
+      version,
+      local: network,
+      pool: new WorkerPool({ clock, file: workerFile }),
+      load: new LoadDetector({ clock, utilization: utilizationMeter() }),
+      onFailure,
+    })
   return {
     clock,
-    network: new HttpNetwork({ clock, lookup, authorities, version }),
+    network,
+    openThreadedNetwork: availableParallelism() > 1 && !isMemoryTight(memoryLimit) ? openThreadedNetwork : undefined,
     mail: new SmtpTransport({ clock, lookup, authorities }),
     openRestrictedTransports: (allowed) => restrictedTransports(allowed, { clock, lookup, authorities, version }),
     openStorage: openSqliteStorage,
@@ -80,7 +101,7 @@ export function systemPorts({ clock, logSink }: { clock: Clock; logSink: LogSink
     random: Math.random,
     logSink,
     composerThreads: 2,
-    memoryLimit: process.constrainedMemory() || undefined,
+    memoryLimit,
     processMetrics: true,
     pageDirectory: fileURLToPath(packageFile('dist/ui')),
   }

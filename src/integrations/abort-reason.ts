@@ -16,6 +16,7 @@ export function abortMessage(signal: AbortSignal): string {
   return isTimeout(signal) ? 'context deadline exceeded' : 'context canceled'
 }
 
-function isTimeout(signal: AbortSignal): boolean {
+/** True if the signal was aborted because a time limit has passed. */
+export function isTimeout(signal: AbortSignal): boolean {
   return signal.reason instanceof Error && signal.reason.name === 'TimeoutError'
 }

@@ -3,6 +3,7 @@
 import type { CallBack, MoveBuffer } from '../../event-loop/workers/worker-protocol.ts'
 import type { Alert } from '../../model/alert.ts'
 import { TemplateSet } from '../../template/template-set.ts'
+import { fromCloneableConfig } from '../cloneable-config.ts'
 import { IntegrationError, type RequestInput } from '../contract.ts'
 import type { IntegrationConfig } from '../integration.ts'
 import { integrations } from '../registry.ts'
@@ -10,7 +11,6 @@ import { renderRouteLabels } from '../rendering/render-route-labels.ts'
 import { budgetFor, type CreateRenderers, rendererFactory } from '../rendering/renderers.ts'
 import { AttemptSecrets } from '../secrets/attempt-secrets.ts'
 import { type CloneableAlert, fromCloneableAlert, fromCloneableDelivery, toLists } from './cloneable-delivery.ts'
-import { fromCloneableEntry } from './cloneable-entry.ts'
 import type {
   CloneableConfiguration,
   CloneableRouteLabels,
@@ -44,7 +44,7 @@ export function createComposeJob(): (
       latest = {
         id: input.configuration,
         templates,
-        entries: entries.map(fromCloneableEntry),
+        entries: entries.map(fromCloneableConfig),
         createRenderers: rendererFactory(templates),
       }
     }

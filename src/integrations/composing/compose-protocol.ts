@@ -3,10 +3,11 @@
 import type { FailureReason } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { NamedText } from '../../template/template-set.ts'
+import type { CloneableConfig } from '../cloneable-config.ts'
 import type { RequestInput } from '../contract.ts'
+import type { IntegrationConfig } from '../integration.ts'
 import type { RenderedRouteLabels } from '../rendering/render-route-labels.ts'
 import type { CloneableDelivery, LabelLists } from './cloneable-delivery.ts'
-import type { CloneableEntry } from './cloneable-entry.ts'
 
 export interface ComposeInput {
   /** Identifies the configuration. A worker thread that does not have this configuration asks for it. */
@@ -47,5 +48,5 @@ export type ComposeRequest =
 /** Everything that messages depend on, except the notifications. */
 export interface CloneableConfiguration {
   readonly templates: readonly NamedText[]
-  readonly entries: readonly CloneableEntry[]
+  readonly entries: readonly CloneableConfig<IntegrationConfig>[]
 }

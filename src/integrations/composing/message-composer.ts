@@ -9,6 +9,7 @@ import { type Duration, minute } from '../../model/time/instant.ts'
 import { Budget } from '../../template/budget.ts'
 import type { TemplateSet } from '../../template/template-set.ts'
 import { abortReason } from '../abort-reason.ts'
+import { toCloneableConfig } from '../cloneable-config.ts'
 import { type IntegrationDefinition, IntegrationError, type RequestInput } from '../contract.ts'
 import type { Composer, IntegrationConfig } from '../integration.ts'
 import {
@@ -19,7 +20,6 @@ import {
 } from '../rendering/render-route-labels.ts'
 import { sizeOfAlerts } from '../rendering/renderers.ts'
 import { fromLists, toCloneableAlert, toCloneableDelivery } from './cloneable-delivery.ts'
-import { toCloneableEntry } from './cloneable-entry.ts'
 import type { ComposeInput, ComposeOutput, ComposeRequest } from './compose-protocol.ts'
 
 /**
@@ -153,7 +153,7 @@ export class MessageComposer implements Composer {
       const request = call as ComposeRequest
       switch (request.want) {
         case 'configuration':
-          return { templates: templates.sources, entries: entries.map(toCloneableEntry) }
+          return { templates: templates.sources, entries: entries.map(toCloneableConfig) }
         case 'alerts':
           return alerts.slice(request.from, request.from + alertsPerTurn).map(toCloneableAlert)
         case 'file':

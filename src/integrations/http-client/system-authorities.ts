@@ -31,7 +31,7 @@ export class SystemAuthorities {
   }
 
   /**
-   * Makes the system's authorities the default of this process. Further calls only wait for the first one. Call this
+   * Makes the system's authorities the default of this thread. Further calls only wait for the first one. Call this
    * method before each connection that uses the default authorities. It takes several milliseconds, so it is not called
    * at the start of the program.
    */

@@ -1,21 +1,22 @@
-// Converts a configured entry into a value that structuredClone can copy, and back.
+// Converts a part of the configuration into a value that structuredClone can copy, and back.
 
-import { Secret } from '../../schema/secret.ts'
-import type { IntegrationConfig } from '../integration.ts'
+import { Secret } from '../schema/secret.ts'
 
-/** An entry in which a `String` object replaces each Secret. structuredClone can copy a `String` object, but not a Secret. */
-export type CloneableEntry = IntegrationConfig & { readonly isCloneable: true }
-
-export function toCloneableEntry(entry: IntegrationConfig): CloneableEntry {
-  const convert = (value: unknown): unknown =>
-    value instanceof Secret ? new String(value.reveal()) : mapMembers(value, convert)
-  return { ...(convert(entry) as IntegrationConfig), isCloneable: true }
+/** A value of the type T in which a `String` object replaces each Secret. structuredClone can copy a `String` object, but not a Secret. */
+export interface CloneableConfig<T> {
+  readonly converted: T
 }
 
-export function fromCloneableEntry({ isCloneable: _, ...entry }: CloneableEntry): IntegrationConfig {
+export function toCloneableConfig<T>(config: T): CloneableConfig<T> {
+  const convert = (value: unknown): unknown =>
+    value instanceof Secret ? new String(value.reveal()) : mapMembers(value, convert)
+  return { converted: convert(config) as T }
+}
+
+export function fromCloneableConfig<T>({ converted }: CloneableConfig<T>): T {
   const convert = (value: unknown): unknown =>
     value instanceof String ? new Secret(value.toString()) : mapMembers(value, convert)
-  return convert(entry) as IntegrationConfig
+  return convert(converted) as T
 }
 
 /** Returns a copy of a list, map or object with converted members. Returns other values unchanged. */

@@ -1,0 +1,17 @@
+import { MessageChannel } from 'node:worker_threads'
+import { expect, test, vi } from 'vitest'
+import { BatchedPort } from './batched-port.ts'
+
+test('the messages of a turn arrive in order, in batches of at most eight', async () => {
+  const { port1, port2 } = new MessageChannel()
+  const sizes: number[] = []
+  const received: number[] = []
+  port2.on('message', (batch: readonly unknown[]) => sizes.push(batch.length))
+  new BatchedPort<never, number>(port2, (message) => received.push(message))
+  const port = new BatchedPort<number, never>(port1, () => {})
+  const sent = Array.from({ length: 19 }, (_, i) => i)
+  for (const message of sent) port.send(message)
+  await vi.waitFor(() => expect(received).toEqual(sent))
+  expect(sizes).toEqual([8, 8, 3])
+  port.close()
+})

@@ -4,7 +4,7 @@
 import { type Duration, type Instant, minute, second } from '../../model/time/instant.ts'
 import type { Clock } from '../clock.ts'
 
-/** The load is evaluated for periods of at least this length. Shorter bursts are over before a thread has started. */
+/** The load is evaluated for periods of at least this length. A shorter burst ends before a thread has started. */
 const period: Duration = 500
 
 /** The main thread is the bottleneck if its event loop is in use for more than this share of a period. */

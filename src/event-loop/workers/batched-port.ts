@@ -14,9 +14,12 @@ export class BatchedPort<Sent, Received> {
 
   constructor(port: MessagePort, receive: (message: Received) => void) {
     this.#port = port
-    port.on('message', (batch: readonly Received[]) => {
-      for (const message of batch) receive(message)
-    })
+    // Node.js delivers up to a thousand batches without a pause if they keep arriving. A slow listener would therefore delay timers and requests.
+    port.on('message', (batch: readonly Received[]) =>
+      runInNextTurn(() => {
+        for (const message of batch) receive(message)
+      }),
+    )
   }
 
   send(message: Sent): void {

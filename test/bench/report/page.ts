@@ -60,7 +60,7 @@ same requests. Each round has a new process and a new data directory. Both serve
 Tocsin persists every alert before it responds; Alertmanager keeps alerts only in memory.${form === 'short' ? ' **These figures come from a short run with small sizes, so they cannot be compared with the targets.**' : ''}
 
 ${machine(circumstances)}
-${isMerged ? '\nThis page combines several runs; the table describes the first one. Each row has the figures of both servers from the same run.\n' : ''}
+${isMerged ? '\nThis page combines several runs; the table describes the first one. Each row has the figures of both servers from the same run. On a virtual machine, the load of its host changes all times by a factor of up to two, and the ratios too.\n' : ''}
 How to read the tables:
 
 - Each figure is ${rounds === 1 ? 'from a single round.' : `the median of up to ${rounds} rounds, followed by the lowest and the highest value.`}
@@ -165,7 +165,7 @@ function floorsSection(floors: readonly Floor[]): string {
   return `## Lower bounds
 
 What Node.js or a library needs for the same work without any code of Tocsin, under the same load (\`test/bench/stage/processes/bare-server.ts\`).
-The difference to the figures above is Tocsin's own work, and the disk's.
+They are from a single round. Where one is worse than Tocsin's figure, the machine was slower at that time, or the plain program makes more garbage.
 
 | Scenario | Work | | CPU |
 | --- | --- | --- | --- |
@@ -175,27 +175,32 @@ ${lines.join('\n')}`
 /** This text has no figures, so it stays true when the tables change. */
 const reasons = `## Why some targets are not met
 
+Many targets lie beyond what Node.js reaches without any code of Tocsin: compare them with the lower bounds below.
+[Speed experiments](architecture/speed-experiments.md) lists what was tried.
+
 - **New alerts**: for each alert, Tocsin parses JSON, computes a fingerprint, interns the labels, writes a row with a checksum, and updates
-  four indexes: the store's, the group's, and two of the journal. No source file takes more than an eighth of the CPU time. Two fifths are
-  spent in other threads: garbage collection of long-lived data, the compiler, and the profiler itself. Alertmanager writes nothing to
+  four indexes: the store's, the group's, and two of the journal. No source file takes more than an eighth of the time. Alertmanager writes nothing to
   disk.
+- **The CPU time of new alerts** is mostly that of the history, whose thread indexes each of them for searches once the server is no longer busy.
+  \`--history.retention=0\` saves about two thirds.
 - **Resent alerts**: a third of the time is JSON parsing and fingerprints. The rest is spread over many parts, as with new alerts.
 - **Alerts through routes** cost as much as new alerts.
+- **One alert in a request, and silences**: HTTP in Node.js takes a third to a half of the time. Each response also waits for a commit, and that of a
+  silence for the disk.
 - **The p99 of POSTs**: one thread makes all decisions. A request waits for earlier requests, for up to two milliseconds of a long
   response, and now and then for the garbage collector.
-- **The first GET after new alerts** serializes each of them for the first time, so no cache can help.
-- **One notification** needs two HTTP exchanges over loopback, as in the lower bounds below, and the decisions between them. The commit to disk
-  comes after the notification was sent.
-- **5,000 groups due at once** are notified one after the other. Three tenths of the CPU time are HTTP in Node.js and undici, and as much
-  again is garbage collection and compilation.
-- **Sustained notifications, and the CPU time of many silences and of many inhibition rules** are close to their targets, and reach them in
-  some runs.
-- **Ready**: three fifths of an empty start are spent on loading Node.js, fastify and SQLite, whose code runs for the first time. Each of
-  10,000 silences is read, verified by its checksum and parsed; they are indexed afterwards. A seventh of the main thread's time is garbage collection, since
-  all of this data is long-lived.
-- **Reload**: each route is parsed, decoded, checked and indexed again, even if only another line has changed. Most of this code has not run
-  often enough for V8 to compile it. A quarter of the time is garbage collection.
-- **Memory**: an empty Node.js process takes more than half of it.`
+- **The first GET after new alerts** serializes each of them for the first time, so no cache can help. Later ones spend about half of their time on
+  writing to the socket.
+- **One notification** needs two HTTP exchanges over loopback, and the decisions between them. The commit to disk comes after the notification was sent.
+- **Many notifications**: the main thread flushes, composes and commits, and a second one sends. That one shares its core with the webhook, the
+  garbage collector and the compiler. It starts only after half a second of load, so a cold server gains little from it.
+- **Beside a receiver that hangs**, the other one is about as fast as without it. The lower bound shows how late timers and first connections are in any case.
+- **Ready**: most of an empty start is spent on loading Node.js, fastify and SQLite, whose code runs for the first time. Each of
+  10,000 silences is read, verified by its checksum and parsed; they are indexed afterwards.
+- **Reload**: each route is parsed, decoded, checked and indexed again, even if only another line has changed. The yaml package and the collection of
+  its objects take half of the time, and the package alone takes longer than Alertmanager's whole reload.
+- **Memory**: an empty Node.js process takes more than half of an empty server. An alert takes about 0.8 kB, and the heap may be 40 % larger than its content.
+- **The delay of the event loop** is longest where both cores are busy, and in a reload.`
 
 const repeat = `## Run the benchmark
 

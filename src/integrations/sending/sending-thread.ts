@@ -1,7 +1,7 @@
 // The main thread's side of one sending thread, from its start to its end. Notices when the thread dies or hangs.
 
 import { MessageChannel } from 'node:worker_threads'
-import type { Clock, Timer } from '../../event-loop/clock.ts'
+import { type Clock, type Timer, withTimeout } from '../../event-loop/clock.ts'
 import { BatchedPort } from '../../event-loop/workers/batched-port.ts'
 import type { WorkerPool } from '../../event-loop/workers/worker-pool.ts'
 import { type Duration, second } from '../../model/time/instant.ts'
@@ -27,7 +27,7 @@ export interface SendingThreadOptions {
   readonly version: string
   /** A pool with no other jobs. */
   readonly pool: WorkerPool<SendJobs>
-  /** Called after each ping while no request is under way. The thread ends if the result is false. */
+  /** Called before each ping while no request is under way. The thread ends if the result is false. */
   readonly isNeeded: () => boolean
   /** Called when the thread has ended. `failure` is undefined if that was intended. */
   readonly onEnd: (failure: string | undefined) => void
@@ -66,19 +66,24 @@ export class SendingThread {
   request(request: HttpRequest, { owner, http, signal }: HttpRequestOptions): Promise<HttpResponse | HttpFailure> {
     const ownerId = this.#owners.get(owner) ?? this.#open(owner, http)
     const id = ++this.#lastId
-    const abort = (): void => {
+    const { promise: outcome, resolve } = Promise.withResolvers<HttpResponse | HttpFailure>()
+    const abort = async (): Promise<void> => {
       // The thread answers an aborted request too, because it may already have the status of the response.
       this.#port.send({ type: 'abort', request: id, isTimeout: isTimeout(signal) })
-      this.#limitWait({ id, outcome: { error: abortMessage(signal) } })
+      await withTimeout(
+        maxReplyTime,
+        outcome.then(() => {}),
+        this.#options.clock,
+      )
+      this.#settle({ id, outcome: { error: abortMessage(signal) } })
     }
     this.#port.send({ type: 'request', id, owner: ownerId, request })
     signal.addEventListener('abort', abort)
-    return new Promise((resolve) =>
-      this.#pending.set(id, (outcome) => {
-        signal.removeEventListener('abort', abort)
-        resolve(outcome ?? { error: 'the thread that sent the request has ended' })
-      }),
-    )
+    this.#pending.set(id, (reply) => {
+      signal.removeEventListener('abort', abort)
+      resolve(reply ?? { error: 'the thread that sent the request has ended' })
+    })
+    return outcome
   }
 
   /** Like Network.release, but waits only for `maxReplyTime`. */
@@ -88,10 +93,8 @@ export class SendingThread {
     this.#owners.delete(owner)
     const id = ++this.#lastId
     this.#port.send({ type: 'release', id, owner: ownerId })
-    await new Promise((resolve) => {
-      this.#pending.set(id, resolve)
-      this.#limitWait({ id })
-    })
+    const released = new Promise<void>((resolve) => this.#pending.set(id, () => resolve()))
+    await withTimeout(maxReplyTime, released, this.#options.clock)
   }
 
   /** Terminates the thread. Requests under way fail. */
@@ -106,23 +109,13 @@ export class SendingThread {
     return id
   }
 
-  /** Settles a command with `substitute` unless the thread replies in time. */
-  #limitWait(substitute: Reply): void {
-    const { clock } = this.#options
-    const resolve = this.#pending.get(substitute.id)
-    const timer = clock.at(clock.now() + maxReplyTime, () => this.#settle(substitute))
-    this.#pending.set(substitute.id, (outcome) => {
-      timer.cancel()
-      resolve?.(outcome)
-    })
-  }
-
   #receive(reply: Reply): void {
     if (this.#state === 'starting') this.#state = 'ready'
     this.#unansweredPings = 0
     this.#settle(reply)
   }
 
+  /** Does nothing if the command is already settled. */
   #settle({ id, outcome }: Reply): void {
     this.#pending.get(id)?.(outcome)
     this.#pending.delete(id)

@@ -1,19 +1,19 @@
 // Trades speed for memory when the container of the process has a low memory limit.
 
-/** In bytes. */
-const minAmpleMemory = 512 * 2 ** 20
+/** In bytes. A limit below this one counts as low. */
+const minOrdinaryLimit = 512 * 2 ** 20
 
 /** @param limit in bytes; 0 or undefined if there is none */
-export function isMemoryTight(limit: number | undefined): boolean {
-  return limit !== undefined && limit > 0 && limit < minAmpleMemory
+export function isLowMemoryLimit(limit: number | undefined): boolean {
+  return limit !== undefined && limit > 0 && limit < minOrdinaryLimit
 }
 
 /**
- * Makes V8 collect garbage earlier if memory is tight. V8 would let the heap grow to the whole limit, so the kernel would kill the process
+ * Makes V8 collect garbage earlier if the memory limit is low. V8 would let the heap grow to the whole limit, so the kernel would kill the process
  * first. Must be called before the first worker thread starts. See docs/HAZARDS.md.
  */
 export function adaptToMemoryLimit(limit: number): void {
-  if (!isMemoryTight(limit)) return
+  if (!isLowMemoryLimit(limit)) return
   const { setFlagsFromString } = process.getBuiltinModule('node:v8')
   setFlagsFromString('--heap-growing-percent=10')
   // This affects only worker threads that start later.

@@ -25,7 +25,7 @@ import type { LogSink } from '../telemetry/log/logger.ts'
 import type { TraceExporter } from '../tracing/span.ts'
 import type { TracingConfig } from '../tracing/tracing-schema.ts'
 import { readBuildInfo } from '../version.ts'
-import { isMemoryTight } from './memory-limit.ts'
+import { isLowMemoryLimit } from './memory-limit.ts'
 
 export interface Ports {
   readonly clock: Clock
@@ -81,7 +81,7 @@ export function systemPorts({ clock, logSink }: { clock: Clock; logSink: LogSink
   return {
     clock,
     network,
-    openThreadedNetwork: availableParallelism() > 1 && !isMemoryTight(memoryLimit) ? openThreadedNetwork : undefined,
+    openThreadedNetwork: availableParallelism() > 1 && !isLowMemoryLimit(memoryLimit) ? openThreadedNetwork : undefined,
     mail: new SmtpTransport({ clock, lookup, authorities }),
     openRestrictedTransports: (allowed) => restrictedTransports(allowed, { clock, lookup, authorities, version }),
     openStorage: openSqliteStorage,

@@ -42,7 +42,10 @@ export class AlertReader {
     return this.#caches.lists.sortGroups(groups, budget)
   }
 
-  /** Returns the cached alert for an alert of a group; undefined when the alert has ended and is no longer listed. */
+  /**
+   * Returns the cached alert for an alert of a group; undefined when the alert has ended and is no longer listed. Each call may return a new object, so
+   * compare the results by their fingerprints.
+   */
   find(alert: Alert): CachedAlert | undefined {
     return hasEndedBefore(alert, this.now) ? undefined : this.#caches.lists.find(alert)
   }

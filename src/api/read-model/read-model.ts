@@ -29,7 +29,7 @@ const minMemoryPerAlert = 8192
 export class ReadModel implements Disposable {
   readonly #sources: AlertSources
   #caches: ReadModelCaches | undefined
-  #isMemoryShort = false
+  #cachesAlerts = true
   #lastRead: Instant = 0
   #evictionTimer: Timer | undefined
 
@@ -86,11 +86,11 @@ export class ReadModel implements Disposable {
 
   #touchCaches(): ReadModelCaches {
     const { clock, alerts, memoryLimit = Number.POSITIVE_INFINITY } = this.#sources
-    const isMemoryShort = alerts.size * minMemoryPerAlert > memoryLimit
-    if (isMemoryShort !== this.#isMemoryShort) this.#evict()
-    this.#isMemoryShort = isMemoryShort
+    const cachesAlerts = alerts.size * minMemoryPerAlert <= memoryLimit
+    if (cachesAlerts !== this.#cachesAlerts) this.#evict()
+    this.#cachesAlerts = cachesAlerts
     this.#lastRead = clock.now()
-    this.#caches ??= createCaches(this.#sources, isMemoryShort)
+    this.#caches ??= createCaches(this.#sources, cachesAlerts)
     this.#evictionTimer ??= this.#evictAt(this.#lastRead + idleTimeout)
     return this.#caches
   }
@@ -112,9 +112,9 @@ export class ReadModel implements Disposable {
   }
 }
 
-function createCaches(sources: AlertSources, isMemoryShort: boolean): ReadModelCaches {
+function createCaches(sources: AlertSources, cachesAlerts: boolean): ReadModelCaches {
   return {
-    lists: isMemoryShort ? uncachedLists(sources) : cachedLists(sources),
+    lists: cachesAlerts ? cachedLists(sources) : uncachedLists(sources),
     classifier: new AlertClassifier(sources),
     evaluator: new AlertEvaluator(sources),
     serializer: new AlertSerializer(),

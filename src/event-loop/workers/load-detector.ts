@@ -13,7 +13,7 @@ const maxUtilization = 0.7
 /** With fewer tasks in a second, the main thread is busy with something else. */
 const minRate = 500
 
-/** How long the load counts as high after the last period with many tasks. The code of a new thread is slow until V8 has optimized it. */
+/** How long the load counts as high after the last period with many tasks. Keeping a thread is cheaper than starting and warming up a new one. */
 const holdTime: Duration = minute
 
 export interface LoadDetectorOptions {

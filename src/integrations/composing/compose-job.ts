@@ -12,8 +12,8 @@ import { budgetFor, type CreateRenderers, rendererFactory } from '../rendering/r
 import { AttemptSecrets } from '../secrets/attempt-secrets.ts'
 import { type CloneableAlert, fromCloneableAlert, fromCloneableDelivery, toLists } from './cloneable-delivery.ts'
 import type {
-  CloneableConfiguration,
   CloneableRouteLabels,
+  ComposeConfiguration,
   ComposeInput,
   ComposeOutput,
   ComposeRequest,
@@ -39,7 +39,7 @@ export function createComposeJob(): (
   return async (input, callBack, move) => {
     const ask = <T>(request: ComposeRequest): Promise<T> => callBack(request) as Promise<T>
     if (latest?.id !== input.configuration) {
-      const { templates: sources, entries } = await ask<CloneableConfiguration>({ want: 'configuration' })
+      const { templates: sources, entries } = await ask<ComposeConfiguration>({ want: 'configuration' })
       const templates = new TemplateSet(sources)
       latest = {
         id: input.configuration,

@@ -34,7 +34,7 @@ export type CloneableRouteLabels = Omit<RenderedRouteLabels, 'labels'> & { reado
 
 /**
  * A request of the worker thread. The answers are:
- * - a CloneableConfiguration
+ * - a ComposeConfiguration
  * - a list of CloneableAlert that begins with the alert at the position `from`. It has only some of the alerts, so that
  *   copying them does not block the event loop of the main thread
  * - the result of RequestInput.readFile. The main thread reads the file, because it must know the file's secrets to remove
@@ -46,7 +46,7 @@ export type ComposeRequest =
   | { readonly want: 'file'; readonly parameters: Parameters<RequestInput<unknown>['readFile']> }
 
 /** Everything that messages depend on, except the notifications. */
-export interface CloneableConfiguration {
+export interface ComposeConfiguration {
   readonly templates: readonly NamedText[]
   readonly entries: readonly CloneableConfig<IntegrationConfig>[]
 }

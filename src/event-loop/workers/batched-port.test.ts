@@ -15,3 +15,14 @@ test('the messages of a turn arrive in order, in batches of at most eight', asyn
   expect(sizes).toEqual([8, 8, 3])
   port.close()
 })
+
+test('the listener runs outside of the loop in which Node.js delivers messages', async () => {
+  const { port1, port2 } = new MessageChannel()
+  const order: string[] = []
+  new BatchedPort<never, string>(port2, (message) => order.push(message))
+  port2.on('message', () => order.push('delivered'))
+  port1.postMessage(['first'])
+  port1.postMessage(['second'])
+  await vi.waitFor(() => expect(order).toEqual(['delivered', 'delivered', 'first', 'second']))
+  port1.close()
+})

@@ -165,7 +165,7 @@ function floorsSection(floors: readonly Floor[]): string {
   return `## Lower bounds
 
 What Node.js or a library needs for the same work without any code of Tocsin, under the same load (\`test/bench/stage/processes/bare-server.ts\`).
-They are from a single round. Where one is worse than Tocsin's figure, the machine was slower at that time, or the plain program makes more garbage.
+They are from a single round. They are not measured at the same time as Tocsin, and the programs are not tuned, so some may be worse than Tocsin's figures.
 
 | Scenario | Work | | CPU |
 | --- | --- | --- | --- |
@@ -175,7 +175,7 @@ ${lines.join('\n')}`
 /** This text has no figures, so it stays true when the tables change. */
 const reasons = `## Why some targets are not met
 
-Many targets lie beyond what Node.js reaches without any code of Tocsin: compare them with the lower bounds below.
+The lower bounds below show roughly what Node.js reaches without any code of Tocsin.
 [Speed experiments](architecture/speed-experiments.md) lists what was tried.
 
 - **New alerts**: for each alert, Tocsin parses JSON, computes a fingerprint, interns the labels, writes a row with a checksum, and updates

@@ -109,7 +109,7 @@ export class AlertStore implements AsyncDisposable {
       }
       if (this.#pendingResolves.size > 0) this.#pendingResolves.delete(fingerprint)
       const isConfirmedAfterRestart = this.#restored.size > 0 && this.#restored.delete(fingerprint)
-      if (hasListeners) this.#bus.emit({ type: 'alert changed', alert, previous, isConfirmedAfterRestart })
+      if (hasListeners) this.#bus.emit({ type: 'alert changed', alert, previous, now, isConfirmedAfterRestart })
     }
     if (stored.length === 0) return
     this.#version++

@@ -73,9 +73,8 @@ export function observeEvents(
     suppressed.forget(groupKey)
   }
   const unsubscribe = [
-    bus.on('alert changed', ({ alert, previous }) => {
+    bus.on('alert changed', ({ alert, previous, now }) => {
       if (previous !== undefined) return
-      const now = clock.now()
       record({ type: 'alert_created', describe: () => ({ alertCreated: { alert: alertMessage(alert, now) } }) })
     }),
     bus.on('alert grouped', ({ alert, group }) => {

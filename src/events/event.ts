@@ -58,6 +58,8 @@ export type TocsinEvent =
       readonly type: 'alert changed'
       readonly alert: Alert
       readonly previous: Alert | undefined
+      /** When the store merged the two. Listeners use this time, because reading the clock for each alert would slow down a storm. */
+      readonly now: Instant
       /** True if the alert was restored from disk when Tocsin started, and is now received for the first time since then. */
       readonly isConfirmedAfterRestart?: boolean
     }

@@ -7,7 +7,7 @@ import type { Instant } from '../model/time/instant.ts'
 import type { HistoryBatch, HistoryEntry, HistoryKind, TextPairs } from './history-entry.ts'
 
 /** An entry about a firing alert. The values are those of the labels, and then those of the annotations. */
-type AlertRow = readonly [
+type AlertRow = [
   id: number,
   at: Instant,
   kind: HistoryKind,
@@ -18,8 +18,6 @@ type AlertRow = readonly [
   ...values: string[],
 ]
 
-type Row = readonly unknown[]
-
 interface StoredBatch extends Pick<HistoryBatch, 'repetitions'> {
   /** An array is an AlertRow with null wherever the previous one has the same value. */
   readonly entries: readonly (HistoryEntry | unknown[])[]
@@ -27,15 +25,17 @@ interface StoredBatch extends Pick<HistoryBatch, 'repetitions'> {
 
 /** Returns the bytes of a batch without its payloads. The history's thread appends these, because copying them takes long. */
 export function encodeBatch({ entries, repetitions }: HistoryBatch): Uint8Array<ArrayBuffer> {
-  let previous: Row = []
+  const previous: unknown[] = []
   const stored = entries.map((entry) => {
-    const row = rowOf(entry)
+    const row: unknown[] | undefined = rowOf(entry)
     if (row === undefined) return entry
-    // With `map`, V8 would treat the result as a sparse array, and serialize each value together with its index.
-    const changed: unknown[] = []
-    for (let i = 0; i < row.length; i++) changed.push(row[i] === previous[i] ? null : row[i])
-    previous = row
-    return changed
+    for (let i = 0; i < row.length; i++) {
+      if (row[i] === previous[i]) row[i] = null
+      else previous[i] = row[i]
+    }
+    // `previous` must not keep values beyond this row, because the decoder will not have them.
+    if (previous.length > row.length) previous.length = row.length
+    return row
   })
   return serialize({ entries: stored, repetitions })
 }
@@ -48,7 +48,7 @@ export function decodeBatch(bytes: Uint8Array): HistoryBatch {
   const reader = new DefaultDeserializer(bytes)
   reader.readHeader()
   const { entries: stored, repetitions }: StoredBatch = reader.readValue()
-  let previous: Row = []
+  let previous: readonly unknown[] = []
   const entries = stored.map((entry) => {
     if (!Array.isArray(entry)) return entry
     previous = entry.map((value, i) => value ?? previous[i])
@@ -59,12 +59,21 @@ export function decodeBatch(bytes: Uint8Array): HistoryBatch {
 }
 
 /** Returns the AlertRow of an entry about receiving a firing alert, and undefined for all others, which have no annotations. */
-function rowOf({ id, at, kind, alerts, details, annotations }: HistoryEntry): Row | undefined {
+function rowOf({ id, at, kind, alerts, details, annotations }: HistoryEntry): AlertRow | undefined {
   const alert = alerts?.[0]
   if (annotations === undefined || alert?.labels === undefined || details?.startsAt === undefined) return undefined
   const { fingerprint, labels } = alert
-  const head: Row = [id, at, kind, fingerprint, details.startsAt, labels.names, annotations.names] satisfies AlertRow
-  return head.concat(labels.values, annotations.values)
+  return [
+    id,
+    at,
+    kind,
+    fingerprint,
+    details.startsAt,
+    labels.names,
+    annotations.names,
+    ...labels.values,
+    ...annotations.values,
+  ]
 }
 
 function entryOf([

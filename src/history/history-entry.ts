@@ -126,6 +126,9 @@ export interface HistoryEntry {
   readonly payloadSize?: number
 }
 
+/** What an entry says about its event. The queue adds the other fields. */
+export type EntryFields = Omit<HistoryEntry, 'id' | 'at' | 'kind' | 'payloadSize'>
+
 /**
  * The longest time that one entry covers. If something repeats for longer, a new entry begins. A search for a time range therefore only has
  * to look this far before the start of the range.

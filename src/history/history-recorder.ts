@@ -5,19 +5,18 @@ import type { EventOf, IntegrationRef } from '../events/event.ts'
 import type { EventBus } from '../events/event-bus.ts'
 import { type Alert, isResolvedAt } from '../model/alert.ts'
 import type { Fingerprint } from '../model/labels/fingerprint.ts'
-import type { LabelSet } from '../model/labels/label-set.ts'
 import type { Notification } from '../model/notification.ts'
 import { type Duration, hour, type Instant } from '../model/time/instant.ts'
 import {
+  type EntryFields,
   type HistoryAlert,
-  type HistoryEntry,
   type HistoryKind,
   type HistoryStore,
   maxEntrySpan,
   sentByOther,
-  type TextPairs,
 } from './history-entry.ts'
-import { type BuildEntry, HistoryQueue, type QueuedEntry } from './queue/history-queue.ts'
+import { HistoryQueue, type QueuedEntry } from './queue/history-queue.ts'
+import { textPairsOf, withLabels } from './queue/pending-entry.ts'
 import { recordActions } from './record-actions.ts'
 import { scheduleDetails, silenceDetails } from './silence-entries.ts'
 
@@ -39,8 +38,6 @@ export interface HistoryRecorderOptions {
   /** Whether to record what is sent to the integrations. */
   readonly hasPayloads: boolean
 }
-
-type EntryFields = Omit<HistoryEntry, 'id' | 'at' | 'kind'>
 
 /**
  * An entry about a group. It is a repetition of the last entry with the same subject if both have the same content, and their positions are
@@ -73,7 +70,6 @@ export class HistoryRecorder implements AsyncDisposable {
   readonly #lastOfGroups = new Map<string, Map<string, LastEntry>>()
   /** The alerts whose expiry is recorded. An alert can leave several groups, and the store. */
   readonly #expired = new WeakSet<Alert>()
-  readonly #recorded = new Map<HistoryKind, number>()
   #lastConfigHash: number | undefined
 
   constructor(options: HistoryRecorderOptions) {
@@ -81,7 +77,7 @@ export class HistoryRecorder implements AsyncDisposable {
     this.#queue = new HistoryQueue(options)
     const { bus } = options
     this.#unsubscribe = [
-      bus.on('alert changed', ({ alert, previous }) => this.#alertChanged(alert, previous)),
+      bus.on('alert changed', (event) => this.#alertChanged(event)),
       bus.on('alert removed', ({ alert }) => {
         this.#lastChanges.delete(alert.labels.fingerprint)
         this.#recordExpiry(alert)
@@ -148,7 +144,7 @@ export class HistoryRecorder implements AsyncDisposable {
 
   /** The number of entries of each kind since the start, including dropped ones. */
   get recorded(): ReadonlyMap<HistoryKind, number> {
-    return this.#recorded
+    return this.#queue.added
   }
 
   /** The number of entries that were dropped since the start. */
@@ -174,13 +170,8 @@ export class HistoryRecorder implements AsyncDisposable {
 
   /** Adds an entry about a notification, with what was sent if payloads are recorded. */
   #recordWithPayload(kind: HistoryKind, fields: EntryFields, payload: (() => string) | undefined): void {
-    this.#count(kind)
-    const text = this.#options.hasPayloads ? payload?.() : undefined
-    this.#queue.add(
-      this.#options.clock.now(),
-      (id, at, payloadSize) => ({ id, at, kind, payloadSize, ...fields }),
-      text,
-    )
+    const { clock, hasPayloads } = this.#options
+    this.#queue.add(clock.now(), kind, fields, hasPayloads ? payload?.() : undefined)
   }
 
   #sent(event: EventOf<'notification sent'>): void {
@@ -205,14 +196,12 @@ export class HistoryRecorder implements AsyncDisposable {
   }
 
   /** Records an alert that has started firing, has resolved, or has other annotations. Alerts that are only resent are not recorded. */
-  #alertChanged(alert: Alert, previous: Alert | undefined): void {
-    const { clock } = this.#options
-    const now = clock.now()
+  #alertChanged({ alert, previous, now }: EventOf<'alert changed'>): void {
     const isResolved = isResolvedAt(alert, now)
     if (previous !== undefined && isResolvedAt(previous, now)) this.#recordExpiry(previous)
     if (previous === undefined || isResolvedAt(previous, now) !== isResolved) {
       if (previous !== undefined) this.#lastChanges.delete(alert.labels.fingerprint)
-      this.#recordAlert(isResolved ? 'alert resolved' : 'alert firing', alert, now)
+      this.#queue.add(now, isResolved ? 'alert resolved' : 'alert firing', alert)
     } else if (!isResolved && !previous.annotations.equals(alert.annotations)) {
       this.#annotationsChanged(alert, now)
     }
@@ -225,13 +214,8 @@ export class HistoryRecorder implements AsyncDisposable {
       this.#queue.repeat(last, now)
       return
     }
-    const entry = this.#recordAlert('alert changed', alert, now)
+    const entry = this.#queue.add(now, 'alert changed', alert)
     if (entry !== undefined) this.#lastChanges.set(fingerprint, entry)
-  }
-
-  #recordAlert(kind: HistoryKind, alert: Alert, now: Instant): QueuedEntry | undefined {
-    this.#count(kind)
-    return this.#queue.add(now, entryAbout(alert, kind))
   }
 
   /** Records an alert that has ended although no client has resolved it. No event marks that moment, so the entry is added later. */
@@ -239,8 +223,7 @@ export class HistoryRecorder implements AsyncDisposable {
     const { labels, startsAt, endsAt, updatedAt } = alert
     if (endsAt.at <= updatedAt.at || this.#expired.has(alert)) return
     this.#expired.add(alert)
-    this.#record('alert expired', {
-      at: endsAt.at,
+    this.#queue.add(endsAt.at, 'alert expired', {
       alerts: [{ fingerprint: labels.fingerprint }],
       details: { startsAt: startsAt.text, endsAt: endsAt.text },
     })
@@ -336,34 +319,9 @@ export class HistoryRecorder implements AsyncDisposable {
   }
 
   /** Adds an entry. Returns undefined if it was dropped. */
-  #record(kind: HistoryKind, fields: EntryFields & { readonly at?: Instant }): QueuedEntry | undefined {
-    this.#count(kind)
-    const build: BuildEntry = (id, at) => ({ id, at, kind, ...fields })
-    return this.#queue.add(fields.at ?? this.#options.clock.now(), build)
+  #record(kind: HistoryKind, fields: EntryFields): QueuedEntry | undefined {
+    return this.#queue.add(this.#options.clock.now(), kind, fields)
   }
-
-  #count(kind: HistoryKind): void {
-    this.#recorded.set(kind, (this.#recorded.get(kind) ?? 0) + 1)
-  }
-}
-
-function entryAbout(alert: Alert, kind: HistoryKind): BuildEntry {
-  return (id, at) => {
-    const { labels, annotations, startsAt, endsAt } = alert
-    const alerts = [{ fingerprint: labels.fingerprint, labels: textPairsOf(labels) }]
-    return kind === 'alert resolved'
-      ? { id, at, kind, alerts, details: { startsAt: startsAt.text, endsAt: endsAt.text } }
-      : { id, at, kind, alerts, details: { startsAt: startsAt.text }, annotations: textPairsOf(annotations) }
-  }
-}
-
-/** For the alerts of notices, which no earlier entry may have. */
-function withLabels({ labels }: Alert): HistoryAlert {
-  return { fingerprint: labels.fingerprint, labels: textPairsOf(labels) }
-}
-
-function textPairsOf({ names, values }: LabelSet): TextPairs {
-  return { names, values }
 }
 
 /** Identifies alerts in an entry. Their labels are in earlier entries. */

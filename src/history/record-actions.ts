@@ -3,12 +3,12 @@
 import type { IntegrationRef } from '../events/event.ts'
 import type { EventBus } from '../events/event-bus.ts'
 import { timestampOf } from '../model/time/timestamp.ts'
-import type { HistoryEntry, HistoryKind } from './history-entry.ts'
+import type { EntryFields, HistoryKind } from './history-entry.ts'
 
 /** Calls `record` for each such event. Returns the functions that stop this. */
 export function recordActions(
   bus: EventBus,
-  record: (kind: HistoryKind, fields: Omit<HistoryEntry, 'id' | 'at' | 'kind'>) => void,
+  record: (kind: HistoryKind, fields: EntryFields) => void,
 ): readonly (() => void)[] {
   const target = ({ receiver, name, index }: IntegrationRef) => ({ receiver, integration: `${name}[${index}]` })
   return [

@@ -23,7 +23,8 @@ function setUp() {
       timeout: false,
     }
   }
-  const change = (alert: Alert, previous?: Alert): void => bus.emit({ type: 'alert changed', alert, previous })
+  const change = (alert: Alert, previous?: Alert): void =>
+    bus.emit({ type: 'alert changed', alert, previous, now: clock.now() })
   return { clock, bus, feed, alertOf, change }
 }
 
@@ -76,7 +77,7 @@ test('the first resend of a restored alert is a change: it confirms the alert', 
   const { clock, bus, feed, alertOf } = setUp()
   const read = reading(feed.connect(undefined))
   const alert = alertOf('a')
-  bus.emit({ type: 'alert changed', alert, previous: alert, isConfirmedAfterRestart: true })
+  bus.emit({ type: 'alert changed', alert, previous: alert, now: 0, isConfirmedAfterRestart: true })
   await clock.advance(second)
   expect((await read()).at(-1)).toMatchObject(['change', { alerts: { fired: 0, resolved: 0, changed: 1 } }])
 })

@@ -4,8 +4,9 @@
 import type { Clock, Timer } from '../../event-loop/clock.ts'
 import type { EventBus } from '../../events/event-bus.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
-import type { HistoryEntry, HistoryStore } from '../history-entry.ts'
+import type { HistoryEntry, HistoryKind, HistoryStore } from '../history-entry.ts'
 import { PayloadQueue } from './payload-queue.ts'
+import { type EntryContent, type PendingEntry, toHistoryEntry } from './pending-entry.ts'
 
 /** How long an entry waits at most before it is written. */
 const writeDelay: Duration = second
@@ -28,12 +29,6 @@ const batchPayloads = 1024 * 1024
 /** How many bytes the payloads that wait can have together. Further entries have no payload. */
 const maxPendingPayloads = 16 * batchPayloads
 
-/**
- * Returns an entry. The queue calls this function only when it writes the entry, because a function that refers to an alert takes much less
- * memory than the entry about it.
- */
-export type BuildEntry = (id: number, at: Instant, payloadSize: number) => HistoryEntry
-
 /** An entry that was added to the queue. `repeat` can extend it, before and after it is written. */
 export interface QueuedEntry {
   /** How many entries were added before it. */
@@ -51,11 +46,12 @@ export interface HistoryQueueOptions {
 
 export class HistoryQueue implements AsyncDisposable {
   readonly #options: HistoryQueueOptions
-  readonly #pending: { readonly at: Instant; readonly build: BuildEntry; readonly payloadSize: number }[] = []
+  readonly #pending: PendingEntry[] = []
   /** The entries that were extended since the last write. */
   readonly #repeated = new Set<QueuedEntry>()
   /** The payloads of the pending entries. */
   readonly #payloads = new PayloadQueue(maxPendingPayloads)
+  readonly #added = new Map<HistoryKind, number>()
   #written = 0
   #dropped = 0
   #size = 0
@@ -67,6 +63,11 @@ export class HistoryQueue implements AsyncDisposable {
 
   constructor(options: HistoryQueueOptions) {
     this.#options = options
+  }
+
+  /** The number of entries of each kind since the start, including dropped ones. */
+  get added(): ReadonlyMap<HistoryKind, number> {
+    return this.#added
   }
 
   /** The number of entries that were dropped since the start. */
@@ -83,14 +84,15 @@ export class HistoryQueue implements AsyncDisposable {
    * Adds an entry. If too many entries are waiting, drops the new one and returns undefined.
    * @param payload what was sent to an integration
    */
-  add(at: Instant, build: BuildEntry, payload?: string): QueuedEntry | undefined {
+  add(at: Instant, kind: HistoryKind, content: EntryContent, payload?: string): QueuedEntry | undefined {
+    this.#added.set(kind, (this.#added.get(kind) ?? 0) + 1)
     if (this.#pending.length >= maxPending) {
       this.#dropped++
       this.#options.bus.emit({ type: 'history entry dropped' })
       return undefined
     }
     const position = this.#written + this.#pending.length
-    this.#pending.push({ at, build, payloadSize: payload === undefined ? 0 : this.#payloads.push(payload) })
+    this.#pending.push({ at, kind, content, payloadSize: payload === undefined ? 0 : this.#payloads.push(payload) })
     this.#schedule(writeDelay)
     const isUrgent = this.#pending.length >= maxPending / 2 || this.#payloads.size >= batchPayloads
     if (isUrgent && !this.#hasFailed && this.#writing === undefined) void this.flush()
@@ -162,11 +164,11 @@ export class HistoryQueue implements AsyncDisposable {
     const entries: HistoryEntry[] = []
     let alerts = 0
     let payloads = 0
-    for (const { at, build, payloadSize } of this.#pending.slice(0, Math.min(maxBatch, end - this.#written))) {
-      const entry = build(firstId + this.#written + entries.length, at, payloadSize)
+    for (const pending of this.#pending.slice(0, Math.min(maxBatch, end - this.#written))) {
+      const entry = toHistoryEntry(pending, firstId + this.#written + entries.length)
       entries.push(entry)
       alerts += entry.alerts?.length ?? 0
-      payloads += payloadSize
+      payloads += pending.payloadSize
       if (alerts >= maxBatchAlerts || payloads >= 2 * batchPayloads) break
     }
     const repetitions = repeated

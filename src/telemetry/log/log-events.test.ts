@@ -225,7 +225,7 @@ test.each<[what: string, events: readonly TocsinEvent[], lines: readonly string[
   [
     'the life of an alert, at debug',
     [
-      { type: 'alert changed', alert, previous: undefined },
+      { type: 'alert changed', alert, previous: undefined, now: 0 },
       { type: 'group opened', groupKey: '{}:{}', receiver: 'team', groups: 1 },
       { type: 'group flushed', notification },
       {

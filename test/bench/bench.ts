@@ -17,6 +17,8 @@
 //   npm run bench -- --alertmanager PATH --tocsin dist/main.js
 //   npm run bench -- --only tocsin --flag=--storage.sync=always ingest      Tocsin with other flags
 //   npm run bench -- --only tocsin --memory-limit 256 ingest hostile        Tocsin in a cgroup of 256 MiB; needs root
+//   npm run bench -- --baseline ../old/dist/main.js --rounds 20 ingest      Tocsin against another build, with confidence intervals
+//   npm run bench -- --baseline-flag=--history.retention=0 ingest           Tocsin against itself with other flags
 //
 // Exits with 1 if a server did not complete the measured work, or if memory or files kept growing.
 
@@ -25,13 +27,14 @@ import { parseArgs } from 'node:util'
 import { createMemoryLimit } from '../support/processes/memory-limit.ts'
 import { circumstances } from './circumstances.ts'
 import { attacks } from './hostile/attacks.ts'
-import { programs } from './programs.ts'
+import { programs, tocsinProgram } from './programs.ts'
 import { writePage } from './report/page.ts'
 import { terminalTable } from './report/terminal.ts'
 import { type BenchResult, faultsOf, merged, type ScenarioResult } from './result.ts'
 import { runScenario } from './rounds.ts'
 import { scenarios } from './scenario-list.ts'
 import { Stage } from './stage/stage.ts'
+import { comparePairs, comparisonLines } from './studies/comparison.ts'
 import { measureFloors } from './studies/floors.ts'
 import { measureGrowth } from './studies/growth.ts'
 import { type ProfileResult, profileScenario } from './studies/profile.ts'
@@ -51,6 +54,8 @@ const { values, positionals } = parseArgs({
     tocsin: { type: 'string' },
     flag: { type: 'string', multiple: true },
     alertmanager: { type: 'string' },
+    baseline: { type: 'string' },
+    'baseline-flag': { type: 'string', multiple: true },
   },
 })
 
@@ -60,15 +65,44 @@ const otherStudies = ['growth', 'floors', 'soak', 'profile']
 const interruption = new AbortController()
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => interruption.abort(new Error(signal)))
 
-const result = values.from === undefined ? await measured().catch(fail) : inOrder(merged(values.from.map(readResult)))
-keep(result)
-process.stdout.write(terminalTable(result))
-if (values.write) writePage(result)
-if (faultsOf(result).length > 0) process.exitCode = 1
+const form = values.short ? 'short' : 'full'
+const rounds = values.rounds === undefined ? undefined : Number(values.rounds)
+const progress = (line: string): void => console.error(line)
+
+const hasBaseline = values.baseline !== undefined || values['baseline-flag'] !== undefined
+const faults = await (hasBaseline ? compareWithBaseline() : compareWithAlertmanager()).catch(fail)
+if (faults.length > 0) process.exitCode = 1
+
+/** Prints the result, and returns the faults. */
+async function compareWithAlertmanager(): Promise<readonly string[]> {
+  const result = values.from === undefined ? await measured() : inOrder(merged(values.from.map(readResult)))
+  keep(result)
+  process.stdout.write(terminalTable(result))
+  if (values.write) writePage(result)
+  return faultsOf(result)
+}
+
+/** Prints the result of each scenario as soon as it is known, and returns the faults. */
+async function compareWithBaseline(): Promise<readonly string[]> {
+  const unsupported = (['json', 'write', 'from', 'memory-limit'] as const).find((name) => values[name])
+  if (unsupported !== undefined) throw new Error(`--${unsupported} cannot be combined with a baseline`)
+  const { tocsin, flag = [], 'baseline-flag': baselineFlags = [] } = values
+  const options = {
+    baseline: tocsinProgram({ tocsin: values.baseline ?? tocsin, flag: [...flag, ...baselineFlags] }),
+    candidate: tocsinProgram({ tocsin, flag }),
+    rounds: rounds ?? 10,
+    interrupted: interruption.signal,
+  }
+  const faults: string[] = []
+  for (const scenario of chosenScenarios()) {
+    const pairs = await comparePairs(scenario, { ...options, form, progress })
+    console.log([`${scenario.name}, ${pairs.length} pairs of rounds:`, ...comparisonLines(pairs)].join('\n  '))
+    faults.push(...pairs.flatMap(({ baseline, candidate }) => [...baseline.faults, ...candidate.faults]))
+  }
+  return faults
+}
 
 async function measured(): Promise<BenchResult> {
-  const form = values.short ? 'short' : 'full'
-  const rounds = values.rounds === undefined ? undefined : Number(values.rounds)
   const onlyProfiles = positionals.includes('profile')
   const ofTocsinAlone =
     onlyProfiles || (positionals.length > 0 && positionals.every((name) => name === 'soak' || name === 'floors'))
@@ -77,7 +111,6 @@ async function measured(): Promise<BenchResult> {
   if (mebibytes !== undefined && memoryLimit === undefined)
     throw new Error('--memory-limit: no cgroup can be created. Run this as root on Linux')
   const commands = programs({ ...values, memoryLimit, ...(ofTocsinAlone && { only: 'tocsin' }) })
-  const progress = (line: string): void => console.error(line)
   const where = await circumstances(commands)
   if (where.load > 0.5) progress(`the machine is busy (load average ${where.load}): these figures are no measure`)
 

@@ -22,20 +22,18 @@ export interface ProgramOptions {
 }
 
 /** In the order in which they are measured. @throws if an Alertmanager is needed and none is found */
-export function programs({
-  tocsin,
-  flag = [],
-  alertmanager,
-  memoryLimit,
-  only,
-}: ProgramOptions): ReadonlyMap<RouterKind, readonly string[]> {
+export function programs(options: ProgramOptions): ReadonlyMap<RouterKind, readonly string[]> {
+  const { alertmanager, only } = options
   const found = new Map<RouterKind, readonly string[]>()
-  if (only !== 'alertmanager') {
-    const main = resolve(tocsin ?? join(project, 'dist/main.js'))
-    found.set('tocsin', [...(memoryLimit?.prefix ?? []), ...tocsinCommand(main), ...flag])
-  }
+  if (only !== 'alertmanager') found.set('tocsin', tocsinProgram(options))
   if (only !== 'tocsin') found.set('alertmanager', alertmanagerCommand(resolve(alertmanager ?? findAlertmanager())))
   return found
+}
+
+/** The command that starts Tocsin. */
+export function tocsinProgram({ tocsin, flag = [], memoryLimit }: ProgramOptions): readonly string[] {
+  const main = resolve(tocsin ?? join(project, 'dist/main.js'))
+  return [...(memoryLimit?.prefix ?? []), ...tocsinCommand(main), ...flag]
 }
 
 function findAlertmanager(): string {

@@ -1,7 +1,7 @@
 // What is made of the figures of several rounds.
 
 import { describe, expect, test } from 'vitest'
-import { median, percentile } from './statistics.ts'
+import { meanRatio, median, percentile } from './statistics.ts'
 
 describe('median', () => {
   test.each([
@@ -12,6 +12,19 @@ describe('median', () => {
     [[], Number.NaN],
   ])('of %j is %d', (values, expected) => {
     expect(median(values)).toBe(expected)
+  })
+})
+
+describe('meanRatio', () => {
+  test('a doubling and a halving cancel out, and two values have no interval', () => {
+    expect(meanRatio([2, 0.5])).toEqual({ mean: 1 })
+  })
+
+  test("the interval agrees with a table of Student's t", () => {
+    // The logarithms have the mean 0 and the standard error √0.5. The table has 2.776 for 4 degrees of freedom.
+    const { interval: [low, high] = [] } = meanRatio([-2, -1, 0, 1, 2].map(Math.exp))
+    expect(Math.log(low ?? 0) / Math.sqrt(0.5)).toBeCloseTo(-2.776, 1)
+    expect(Math.log(high ?? 0) / Math.sqrt(0.5)).toBeCloseTo(2.776, 1)
   })
 })
 

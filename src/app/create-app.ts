@@ -364,6 +364,8 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
       for (const { text, tls } of listeners.addresses) logger.info('Listening on', { address: text, tls })
       externalURL = externalURLOf(options.web, listeners)
       prepareToSend(engine.config, ports)
+      // The history's thread starts now, and not in the middle of the alerts that clients resend after a restart.
+      void recorder?.flush()
       void runWithinBudget(silences.prepareQueries(), scheduler.startJob())
       return listeners
     },

@@ -2,8 +2,9 @@
 
 import { formatDuration } from '../../model/time/duration.ts'
 import type { Duration } from '../../model/time/instant.ts'
+import { nearestName } from '../../schema/nearest-name.ts'
 import type { ConfigTest, Expectation } from './test-file-schema.ts'
-import type { TestNotification } from './test-notification.ts'
+import { isAddressed, type TestNotification } from './test-notification.ts'
 
 /** Something that a test did not expect. */
 export interface Difference {
@@ -38,6 +39,7 @@ export async function compareNotifications(
   for (const expectation of test.expectNone) {
     const found = await findMatches(expectation, sent, 'some')
     differences.push(...describeUnexpected(found, 'sent, but not expected').map((each) => ({ ...each, expectation })))
+    differences.push(...(await findMisspelledFields(expectation, sent)))
   }
   if (test.expectNothingElse) differences.push(...describeUnexpected(remaining, 'sent, but not in expect'))
   return { differences, met }
@@ -54,6 +56,33 @@ async function findMatches(
       found.push(notification)
   }
   return found
+}
+
+/**
+ * With a misspelled field, an item of `expect_none` would never fail. A test may also expect that a field is absent, so a name counts as
+ * misspelled only if no message has it, and one has a similar name.
+ */
+async function findMisspelledFields(
+  expectation: Expectation,
+  sent: readonly TestNotification[],
+): Promise<readonly Difference[]> {
+  if (expectation.text.size === 0) return []
+  const known = new Set<string>()
+  for (const notification of sent.filter(({ attempt }) => isAddressed(expectation, attempt))) {
+    for (const path of (await notification.fields()).keys()) for (const name of namesIn(path)) known.add(name)
+  }
+  const byLowerCase = new Map([...known].map((name) => [name.toLowerCase(), name]))
+  return [...expectation.text.keys()].flatMap(namesIn).flatMap((name) => {
+    const nearest = known.has(name) ? undefined : nearestName(name, [...byLowerCase.keys()])
+    if (nearest === undefined) return []
+    const [unknown, similar] = [name, byLowerCase.get(nearest)].map((each) => JSON.stringify(each))
+    return [{ message: `expect_none names the field ${unknown}, which no message has. Did you mean ${similar}?` }]
+  })
+}
+
+/** The parts of a path that are no indexes of lists. */
+function namesIn(path: string): readonly string[] {
+  return path.split('.').filter((part) => !/^\d+$/.test(part))
 }
 
 /**

@@ -46,11 +46,16 @@ export class TestNotification {
     return alerts.length === 0 || alerts.toSorted().join('\0') === this.names.join('\0')
   }
 
+  /** The fields of its message. */
+  fields(): Promise<MessageFields> {
+    this.#fields ??= messageFields(this.attempt)
+    return this.#fields
+  }
+
   /** Says how the message differs from the expected texts. Empty if it does not. */
   async textDifferences({ text, contains }: Expectation): Promise<readonly string[]> {
     if (text.size + contains.length === 0) return []
-    this.#fields ??= messageFields(this.attempt)
-    const fields = await this.#fields
+    const fields = await this.fields()
     const texts = [messageText(this.attempt), ...fields.values()]
     const differences = contains
       .filter((part) => !texts.some((each) => each.includes(part)))

@@ -28,7 +28,7 @@ export async function requestExplanations({
 }: ExplanationRequest): Promise<readonly WireExplanation[]> {
   const time: Parameters = at === undefined ? [] : [['at', at]]
   const explain = (...parameters: Parameters): Promise<WireExplanation> =>
-    api.get('api/tocsin/v1/explain', [...parameters, ...time])
+    api.get<WireExplanation>('api/tocsin/v1/explain', { key: 'summary' }, [...parameters, ...time])
   if ('fingerprint' in alerts) return [await explain(['fingerprint', alerts.fingerprint])]
   const { matchers } = alerts
   const fingerprints = await findAlerts(api, matchers, at)
@@ -58,7 +58,7 @@ async function findAlerts(
   at: string | undefined,
 ): Promise<readonly string[]> {
   if (at !== undefined) return findInHistory(api, matchers, [['to', at]])
-  const alerts = await api.get<readonly WireAlert[]>('api/v2/alerts', filterOf(matchers))
+  const alerts = await api.get<readonly WireAlert[]>('api/v2/alerts', 'list', filterOf(matchers))
   return alerts.map(({ fingerprint }) => fingerprint)
 }
 
@@ -68,7 +68,7 @@ async function findInHistory(
   matchers: readonly Matcher[],
   range: Parameters,
 ): Promise<readonly string[]> {
-  const { entries } = await api.get<WireHistory>('api/tocsin/v1/history', [
+  const { entries } = await api.get<WireHistory>('api/tocsin/v1/history', { key: 'entries' }, [
     ...filterOf(matchers),
     ...range,
     ['kind', 'alert firing'],

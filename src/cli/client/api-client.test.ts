@@ -16,6 +16,8 @@ function answer({ url = '', headers }: IncomingMessage, response: ServerResponse
   else if (url.startsWith('/refused')) response.writeHead(403).end('"not for you"')
   else if (url.startsWith('/locked')) response.writeHead(401).end('Unauthorized\nLog in.\n')
   else if (url.startsWith('/login')) response.end('<html>\n<title>Sign in</title>\n</html>')
+  else if (url.startsWith('/other')) response.end('{"status":"ok"}')
+  else if (url.startsWith('/nulls')) response.end('[null]')
   else if (url.startsWith('/proxy')) response.writeHead(502).end('<html>\n<title>Bad Gateway</title>\n</html>')
   else if (url.startsWith('/broken')) response.socket?.destroy()
   else if (!url.startsWith('/silent')) response.end(JSON.stringify([{ endsAt: '9999-01-01T00:00:00Z', ...silence }]))
@@ -52,6 +54,7 @@ afterAll(async () => {
 })
 
 const basic = `Basic ${btoa('u:p')}`
+const notFromTocsin = /^.*: the response is not from Tocsin or Alertmanager: check --alertmanager.url.*\n$/
 
 test.each<[name: string, flags: readonly string[], expected: string | RegExp]>([
   ['no credentials', ['--alertmanager.url=http://HOST'], 'anonymous\n'],
@@ -82,6 +85,8 @@ test.each<[name: string, flags: readonly string[], expected: string | RegExp]>([
     ['--alertmanager.url=http://HOST/login'],
     /^.*: the response is not JSON: check --alertmanager.url.*\n$/,
   ],
+  ['the JSON of another program', ['--alertmanager.url=http://HOST/other'], notFromTocsin],
+  ['a list of something else', ['--alertmanager.url=http://HOST/nulls'], notFromTocsin],
   ['the error page of a proxy', ['--alertmanager.url=http://HOST/proxy'], /^.*: 502 Bad Gateway\n$/],
   ['no server', ['--alertmanager.url=http://127.0.0.1:1'], /ECONNREFUSED .*\(check --alertmanager.url\)\n$/],
   [
@@ -119,4 +124,19 @@ test.each<[name: string, flags: readonly string[], expected: string | RegExp]>([
   const text = output.replaceAll(host, 'HOST').replaceAll(secureHost, 'SECURE')
   if (typeof expected === 'string') expect(text).toBe(expected)
   else expect(text).toMatch(expected)
+})
+
+test.each([
+  [['silence', 'add', 'alertname=Down', '--comment=known', '--author=ann']],
+  [['silence', 'update', 'b8f4f6c6', '--comment=known']],
+  [['config', 'show']],
+  [['cluster', 'show']],
+])('%j fails if another program responds with status 200', async (words) => {
+  let output = ''
+  const write = (text: string): void => {
+    output += text
+  }
+  const io = { readStdin: async () => undefined, serve: async () => 0, environment: {}, stdout: write, stderr: write }
+  expect(await runCli([...words, `--alertmanager.url=http://${host}/other`], io)).toBe(1)
+  expect(output).toMatch(notFromTocsin)
 })

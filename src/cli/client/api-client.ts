@@ -3,6 +3,7 @@
 import { unescape as decodeLeniently } from 'node:querystring'
 import { CommandLineError } from '../../app/options/command-line.ts'
 import { type Clock, SystemClock } from '../../event-loop/clock.ts'
+import { isJsonObject } from '../../go/json-object.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { Invocation } from '../command.ts'
 import { PlainTransport } from './plain-transport.ts'
@@ -10,6 +11,14 @@ import type { ApiRequest, Transport } from './transport.ts'
 
 /** The parameters of a query. A name can be repeated. */
 export type Parameters = readonly (readonly [name: string, value: string | boolean])[]
+
+/**
+ * How to recognize a response of the type `T`: it is a list of objects, or an object with this key. Another program at the URL may answer every
+ * request with status 200 and JSON of its own.
+ */
+export type Shape<T> = T extends readonly unknown[] ? 'list' : { readonly key: keyof T & string }
+
+type AnyShape = 'list' | { readonly key: string }
 
 /** An error response of the server. */
 export class ApiError extends CommandLineError {
@@ -53,20 +62,22 @@ export class ApiClient implements AsyncDisposable {
   /**
    * Returns the parsed JSON of a response. The caller states its type, which depends on the path.
    * @param path relative to the URL of the server, such as `api/v2/alerts`
-   * @throws a CommandLineError if the server refuses the request or cannot be reached
+   * @throws a CommandLineError if the server refuses the request, cannot be reached, or responds with another shape
    */
-  async get<T>(path: string, parameters: Parameters = []): Promise<T> {
+  async get<T>(path: string, shape: Shape<T>, parameters: Parameters = []): Promise<T> {
     const url = new URL(path, this.#base)
     url.search = new URLSearchParams(parameters.map(([name, value]) => [name, String(value)])).toString()
-    return this.#parse(await this.#send({ method: 'GET', url, headers: this.#headers })) as T
+    return this.#parse(await this.#send({ method: 'GET', url, headers: this.#headers }), shape) as T
   }
 
-  /** Like `get`, but sends `body` as JSON. Resolves with undefined if the response is empty. */
-  async post<T>(path: string, body: unknown): Promise<T> {
+  /** Like `get`, but sends `body` as JSON. Without a shape, the response may be empty. */
+  post(path: string, body: unknown): Promise<void>
+  post<T>(path: string, body: unknown, shape: Shape<T>): Promise<T>
+  async post(path: string, body: unknown, shape?: AnyShape): Promise<unknown> {
     const headers = { ...this.#headers, 'Content-Type': 'application/json' }
     const url = new URL(path, this.#base)
     const answer = await this.#send({ method: 'POST', url, headers, body: JSON.stringify(body) })
-    return (answer === '' ? undefined : this.#parse(answer)) as T
+    return shape === undefined && answer === '' ? undefined : this.#parse(answer, shape)
   }
 
   async delete(path: string): Promise<void> {
@@ -78,14 +89,19 @@ export class ApiClient implements AsyncDisposable {
   }
 
   /** The login page of a proxy, or the page of another program, may come with status 200. */
-  #parse(body: string): unknown {
-    try {
-      return JSON.parse(body)
-    } catch {
-      throw new CommandLineError(
-        `${this.#base}: the response is not JSON: check --alertmanager.url, and the credentials in --http.config.file`,
+  #parse(body: string, shape: AnyShape | undefined): unknown {
+    const unexpected = (what: string): CommandLineError =>
+      new CommandLineError(
+        `${this.#base}: the response is ${what}: check --alertmanager.url, and the credentials in --http.config.file`,
       )
+    let value: unknown
+    try {
+      value = JSON.parse(body)
+    } catch {
+      throw unexpected('not JSON')
     }
+    if (shape !== undefined && !hasShape(value, shape)) throw unexpected('not from Tocsin or Alertmanager')
+    return value
   }
 
   async #send(request: ApiRequest): Promise<string> {
@@ -132,6 +148,11 @@ async function configuredTransport(
 ): Promise<Transport> {
   const { ConfiguredTransport } = await import('./configured-transport.ts')
   return new ConfiguredTransport(file, environment)
+}
+
+function hasShape(value: unknown, shape: AnyShape): boolean {
+  if (shape === 'list') return Array.isArray(value) && value.every(isJsonObject)
+  return isJsonObject(value) && Object.hasOwn(value, shape.key)
 }
 
 function parseUrl(text: string): URL {

@@ -36,7 +36,10 @@ export const alertQuery = defineCommand({
       ...filters.map((filter) => ['filter', filter] as const),
     ]
     await using api = await connect({ flags, io })
-    printList(formatAlerts(await api.get<readonly WireAlert[]>('api/v2/alerts', parameters), flags), { io, flags })
+    printList(formatAlerts(await api.get<readonly WireAlert[]>('api/v2/alerts', 'list', parameters), flags), {
+      io,
+      flags,
+    })
     return 0
   },
 })

@@ -12,7 +12,7 @@ export const clusterShow = defineCommand({
   flags: {},
   run: async ({ flags, io }) => {
     await using api = await connect({ flags, io })
-    io.stdout(formatCluster((await api.get<WireStatus>('api/v2/status')).cluster, flags))
+    io.stdout(formatCluster((await api.get<WireStatus>('api/v2/status', { key: 'cluster' })).cluster, flags))
     return 0
   },
 })

@@ -12,7 +12,7 @@ export const configShow = defineCommand({
   flags: {},
   run: async ({ flags, io }) => {
     await using api = await connect({ flags, io })
-    io.stdout(formatConfig(await api.get<WireStatus>('api/v2/status'), flags))
+    io.stdout(formatConfig(await api.get<WireStatus>('api/v2/status', { key: 'config' }), flags))
     return 0
   },
 })

@@ -54,7 +54,9 @@ export const silenceAdd = defineCommand({
       }),
     }
     await using api = await connect({ flags, io })
-    const { silenceID } = await api.post<{ readonly silenceID: string }>('api/v2/silences', silence)
+    const { silenceID } = await api.post<{ readonly silenceID: string }>('api/v2/silences', silence, {
+      key: 'silenceID',
+    })
     io.stdout(asksForJson ? jsonLine({ silenceID }) : `${silenceID}\n`)
     return 0
   },

@@ -83,7 +83,7 @@ function parseSilences(text: string): readonly ImportedSilence[] {
 /** Creates or updates a silence on the server, and returns its id. If the server does not know the id in the file, the silence gets a new one. */
 async function importSilence(silence: ImportedSilence, api: ApiClient): Promise<string> {
   const post = async (body: object): Promise<string> =>
-    (await api.post<{ readonly silenceID: string }>('api/v2/silences', body)).silenceID
+    (await api.post<{ readonly silenceID: string }>('api/v2/silences', body, { key: 'silenceID' })).silenceID
   try {
     return await post(silence)
   } catch (error) {

@@ -33,7 +33,7 @@ export const silenceQuery = defineCommand({
   run: async ({ flags, operands, io }) => {
     const filters = withAlertName(operands, matcherMode(flags)).map((filter) => ['filter', filter] as const)
     await using api = await connect({ flags, io })
-    const silences = await api.get<readonly WireSilence[]>('api/v2/silences', filters)
+    const silences = await api.get<readonly WireSilence[]>('api/v2/silences', 'list', filters)
     const now = new SystemClock().now()
     const selected = silences.filter(
       (silence) =>

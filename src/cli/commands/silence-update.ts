@@ -28,9 +28,11 @@ export const silenceUpdate = defineCommand({
     await using api = await connect({ flags, io })
     const updated: WireSilence[] = []
     for (const operand of operands) {
-      const silence = await api.get<WireSilence>(`api/v2/silence/${encodeURIComponent(operand)}`)
+      const silence = await api.get<WireSilence>(`api/v2/silence/${encodeURIComponent(operand)}`, { key: 'matchers' })
       const changed = { ...silence, ...changesOf(silence, flags) }
-      const { silenceID } = await api.post<{ readonly silenceID: string }>('api/v2/silences', postable(changed))
+      const { silenceID } = await api.post<{ readonly silenceID: string }>('api/v2/silences', postable(changed), {
+        key: 'silenceID',
+      })
       updated.push({ ...changed, id: silenceID })
     }
     printList(formatSilences(updated, flags), { io, flags })

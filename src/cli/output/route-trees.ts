@@ -32,7 +32,7 @@ export async function loadRoutes({
 
 async function requestConfig(invocation: Pick<Invocation, 'flags' | 'io'>): Promise<string> {
   await using api = await connect(invocation)
-  return (await api.get<WireStatus>('api/v2/status')).config.original
+  return (await api.get<WireStatus>('api/v2/status', { key: 'config' })).config.original
 }
 
 /** Returns the receivers of an alert, in the order of their routes. A receiver of several routes occurs several times. */

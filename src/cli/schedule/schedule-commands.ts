@@ -3,7 +3,7 @@
 import type { WireOccurrence, WirePeriod, WireSchedule, WireSkip } from '../../api/tocsin/schedules/schema.ts'
 import { CommandLineError } from '../../app/options/command-line.ts'
 import { text, toggle } from '../../app/options/flag-kinds.ts'
-import { connect } from '../client/api-client.ts'
+import { type ApiClient, connect } from '../client/api-client.ts'
 import { defineCommand, defineGroup } from '../command.ts'
 import { jsonLine } from '../output/output-format.ts'
 import { matcherMode, readMatcher, userName, wireMatcher, withAlertName } from '../read-arguments.ts'
@@ -19,7 +19,7 @@ const query = defineCommand({
   flags: {},
   run: async ({ flags, io }) => {
     await using api = await connect({ flags, io })
-    io.stdout(formatSchedules(await api.get(root), flags))
+    io.stdout(formatSchedules(await api.get<readonly WireSchedule[]>(root, 'list'), flags))
     return 0
   },
 })
@@ -41,7 +41,7 @@ const add = defineCommand({
     if (flags.comment === '') throw new CommandLineError('a comment is required: add --comment="the reason"')
     const schedule = withFlags({ matchers, createdBy: flags.author || userName(), comment: '', duration: '' }, flags)
     await using api = await connect({ flags, io })
-    const saved = await api.post<WireSchedule>(root, schedule)
+    const saved = await api.post<WireSchedule>(root, schedule, { key: 'id' })
     io.stdout(asksForJson ? jsonLine(saved) : `${saved.id}\n`)
     if (saved.problem !== undefined) io.stderr(`The schedule is saved, but cannot create silences: ${saved.problem}\n`)
     return 0
@@ -57,7 +57,7 @@ const update = defineCommand({
   flags: scheduleFlags,
   run: async ({ flags, operands: [id], io }) => {
     await using api = await connect({ flags, io })
-    const saved = await api.post<WireSchedule>(root, withFlags(await api.get(pathOf(id)), flags))
+    const saved = await api.post<WireSchedule>(root, withFlags(await getSchedule(api, id), flags), { key: 'id' })
     io.stdout(formatSchedules([saved], flags))
     return 0
   },
@@ -76,8 +76,8 @@ const preview = defineCommand({
     await using api = await connect({ flags, io })
     const occurrences =
       id === undefined
-        ? await api.get<readonly WirePeriod[]>(`${root}/preview`, rule)
-        : (await api.get<WireSchedule>(pathOf(id))).next
+        ? await api.get<readonly WirePeriod[]>(`${root}/preview`, 'list', rule)
+        : (await getSchedule(api, id)).next
     io.stdout(formatOccurrences(occurrences, flags))
     return 0
   },
@@ -95,11 +95,11 @@ const skip = defineCommand({
   },
   run: async ({ flags, operands: [id], io }) => {
     await using api = await connect({ flags, io })
-    const schedule = await api.get<WireSchedule>(pathOf(id))
+    const schedule = await getSchedule(api, id)
     const startsAt = flags.at || schedule.next[0]?.startsAt
     if (startsAt === undefined) throw new CommandLineError('the schedule has no more occurrences')
     const body: WireSkip = { scheduleID: schedule.id, startsAt, isSkipped: !flags.undo }
-    io.stdout(formatOccurrences([await api.post<WireOccurrence>(`${root}/skip`, body)], flags))
+    io.stdout(formatOccurrences([await api.post<WireOccurrence>(`${root}/skip`, body, { key: 'state' })], flags))
     return 0
   },
 })
@@ -126,4 +126,8 @@ export const scheduleCommands = defineGroup({
 function pathOf(id: string | undefined): string {
   if (!id) throw new CommandLineError('no schedule ID specified: `tocsin schedule` lists them')
   return `api/tocsin/v1/schedule/${encodeURIComponent(id)}`
+}
+
+function getSchedule(api: ApiClient, id: string | undefined): Promise<WireSchedule> {
+  return api.get<WireSchedule>(pathOf(id), { key: 'next' })
 }

@@ -11,7 +11,7 @@ import { wireTime } from '../read-arguments.ts'
 
 /** Disposing of the result closes the client. */
 export async function serverHistory(api: ApiClient, now: Instant): Promise<OpenedHistory> {
-  const { cluster } = await api.get<WireStatus>('api/v2/status')
+  const { cluster } = await api.get<WireStatus>('api/v2/status', { key: 'cluster' })
   return {
     end: now,
     isClustered: cluster.peers.length > 1,
@@ -25,8 +25,9 @@ export async function serverHistory(api: ApiClient, now: Instant): Promise<Opene
       ]
       let cursor: string | undefined
       do {
-        const page: WireHistory = await api.get(
+        const page: WireHistory = await api.get<WireHistory>(
           'api/tocsin/v1/history',
+          { key: 'entries' },
           cursor === undefined ? query : [...query, ['cursor', cursor]],
         )
         yield* page.entries
@@ -34,9 +35,12 @@ export async function serverHistory(api: ApiClient, now: Instant): Promise<Opene
       } while (cursor !== undefined)
     },
     async *current() {
-      for (const { fingerprint, labels, annotations, startsAt } of await api.get<readonly WireAlert[]>('api/v2/alerts'))
+      for (const { fingerprint, labels, annotations, startsAt } of await api.get<readonly WireAlert[]>(
+        'api/v2/alerts',
+        'list',
+      ))
         yield { alerts: [{ fingerprint, labels }], annotations, startsAt }
-      for (const { id, matchers, startsAt, endsAt } of await api.get<readonly WireSilence[]>('api/v2/silences'))
+      for (const { id, matchers, startsAt, endsAt } of await api.get<readonly WireSilence[]>('api/v2/silences', 'list'))
         yield { alerts: [], silence: id, matchers: matchers.map(toMatcher).map(String), startsAt, endsAt }
     },
     [Symbol.asyncDispose]: () => api[Symbol.asyncDispose](),

@@ -51,7 +51,7 @@ const add = defineCommand({
     const fields = { createdBy: flags.author || userName(), comment: flags.comment, endsAt }
     const made: WireAcknowledgement[] = []
     for (const fingerprints of inBatches(await findFingerprints(api, selection)))
-      made.push(...(await api.post<readonly WireAcknowledgement[]>(path, { fingerprints, ...fields })))
+      made.push(...(await api.post<readonly WireAcknowledgement[]>(path, { fingerprints, ...fields }, 'list')))
     print(made, { flags, io })
     return 0
   },
@@ -63,7 +63,7 @@ const query = defineCommand({
   flags: {},
   run: async ({ flags, io }) => {
     await using api = await connect({ flags, io })
-    print(await api.get(path), { flags, io })
+    print(await api.get<readonly WireAcknowledgement[]>(path, 'list'), { flags, io })
     return 0
   },
 })
@@ -87,7 +87,7 @@ export const ack = defineGroup({ name: 'ack', summary: 'Acknowledge alerts.', co
 async function findFingerprints(api: ApiClient, selection: AlertSelection): Promise<readonly string[]> {
   if ('fingerprint' in selection) return [selection.fingerprint]
   const filter = selection.matchers.map((matcher) => ['filter', String(matcher)] as const)
-  const alerts = await api.get<readonly WireAlert[]>('api/v2/alerts', filter)
+  const alerts = await api.get<readonly WireAlert[]>('api/v2/alerts', 'list', filter)
   if (alerts.length === 0) throw new CommandLineError(`no firing alert matches ${formatMatchers(selection.matchers)}`)
   return alerts.map(({ fingerprint }) => fingerprint)
 }

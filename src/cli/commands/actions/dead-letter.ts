@@ -21,7 +21,7 @@ const query = defineCommand({
   flags: { quiet: toggle({ short: 'q', help: 'Print only the ids.' }) },
   run: async ({ flags, io }) => {
     await using api = await connect({ flags, io })
-    const letters = await api.get<readonly WireDeadLetter[]>(path)
+    const letters = await api.get<readonly WireDeadLetter[]>(path, 'list')
     const rows = letters.map(({ id, refusedAt, receiver, integration: { name, index }, alerts, error }) => {
       const names = [...new Set(alerts.map(({ labels }) => labels.alertname))].join(' ')
       return [id, timeFormatter(flags)(refusedAt), `${receiver}/${name}[${index}]`, names, error].map(singleLine)
@@ -42,7 +42,7 @@ const resend = defineCommand({
     await using api = await connect({ flags, io })
     let exitCode = 0
     for (const id of readIds(operands)) {
-      const result = await api.post<WireResendResult>(`${path}/resend`, { id } satisfies WireResend)
+      const result = await api.post<WireResendResult>(`${path}/resend`, { id } satisfies WireResend, { key: 'sent' })
       const outcome = result.sent ? 'sent' : `not sent: ${singleLine(result.error ?? '')}`
       io.stdout(flags.output === 'json' ? jsonLine({ id, ...result }) : `${id} ${outcome}\n`)
       if (!result.sent) exitCode = 1

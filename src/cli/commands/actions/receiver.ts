@@ -32,7 +32,7 @@ The notifications are real, and may page someone. --output=extended also prints 
       annotations: readPairs(flags.annotation, { what: 'annotations', mode }),
     }
     await using api = await connect({ flags, io })
-    const attempts = await api.post<readonly WireTestAttempt[]>('api/tocsin/v1/receivers/test', body)
+    const attempts = await api.post<readonly WireTestAttempt[]>('api/tocsin/v1/receivers/test', body, 'list')
     const hasPayload = flags.output === 'extended'
     io.stdout(flags.output === 'json' ? jsonLine(attempts) : attempts.map((each) => report(each, hasPayload)).join(''))
     return attempts.some(({ error }) => error !== undefined) ? 1 : 0

@@ -25,8 +25,12 @@ interface Prepared {
   readonly again: readonly Buffer[]
 }
 
-/** Tocsin writes resends and its history up to a second later, and that work counts too. These loads are too small for a compaction. */
-const writeDelay = 1000
+/**
+ * The least time between two loads, in milliseconds. It covers the second after which Tocsin writes resends and its history; that work counts
+ * too. All servers get the same pause, because some machines run a process more slowly the longer it has been idle: on one virtual machine, 1.3 s
+ * more made the next load a sixth slower.
+ */
+const minPause = 3000
 
 /** One group for each alertname, and no notifications. */
 const configuration = `
@@ -78,7 +82,7 @@ export function ingest(batchSize: number): Scenario {
       const batches = (from: number, count: number, later = 0): readonly Buffer[] =>
         alertBatches({ from, count, batchSize, startsAt, endsAt: startsAt + 1_800_000 + later })
       await send({ port: server.port, requests: [...batches(alerts, warmUp), ...batches(alerts, warmUp, 15_000)] })
-      await server.settled()
+      await pause(server)
       return {
         stage,
         server,
@@ -106,8 +110,7 @@ export function ingest(batchSize: number): Scenario {
         await stage.endMeasuring()
         // Only Tocsin's metrics were read since the last answer, and it counts all alerts for them.
         const goesOn = server.cpu()
-        if (server.kind === 'tocsin') await sleep(writeDelay)
-        await server.settled()
+        await pause(server)
         return { seconds, latencies, main, cpu: sent - before + server.cpu() - goesOn }
       }
     },
@@ -116,4 +119,9 @@ export function ingest(batchSize: number): Scenario {
       return [expectCount('alerts', listed.alerts, alerts + warmUp), expectCount('groups', listed.groups, 100)]
     },
   })
+}
+
+async function pause(server: Server): Promise<void> {
+  await sleep(minPause)
+  await server.settled()
 }

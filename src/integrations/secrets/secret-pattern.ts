@@ -2,6 +2,11 @@
 
 /** How to find one secret in a text. */
 interface SecretPattern {
+  /**
+   * Sources of short expressions, which ignore upper and lower case. A text that matches none of them does not contain the secret. The clues of
+   * several secrets can be searched in one pass.
+   */
+  readonly clues: readonly string[]
   /** Returns false for nearly all texts that do not contain the secret, much faster than `expression`. The text must be in lower case. */
   mayBeIn(lowerCase: string): boolean
   /** Matches all occurrences. It is created when it is first read. */
@@ -10,6 +15,9 @@ interface SecretPattern {
 
 /** Shorter secrets are not searched in Base64, because their encodings are so short that other texts may contain them by chance. */
 const minBase64Length = 6
+
+/** A clue has at most this many characters of a word. More would not make it rarer. */
+const maxClueLength = 16
 
 /**
  * Creates the pattern for a secret. It matches the secret as it is, URL-encoded, with escapes of JSON or HTML, and within a longer text in
@@ -28,6 +36,7 @@ export function secretPattern(secret: string): SecretPattern {
   let expression: RegExp | undefined
   let beginning: RegExp | undefined
   return {
+    clues: [clueOf(secret), ...base64Words.map(([longest = '']) => longest.slice(0, maxClueLength))],
     mayBeIn(lowerCase) {
       const hasAll = (parts: readonly string[]): boolean => parts.every((part) => lowerCase.includes(part))
       if (base64Words.some(hasAll)) return true
@@ -57,6 +66,14 @@ function wordsOf(text: string): readonly string[] {
 function beginningOf(secret: string): RegExp {
   const [, signs = '', word = ''] = /^([!-/:-@]*)([A-Za-z0-9]*)/.exec(secret) ?? []
   return new RegExp(`${word}(?<=${inAnyEncoding(signs)}${word})`, 'i')
+}
+
+/** Returns an expression for the longest word of a secret, which looks back for the sign before it, like that of `beginningOf`. */
+function clueOf(secret: string): string {
+  const [longest] = [...secret.matchAll(/([!-/:-@]?)([A-Za-z0-9]+)/g)].sort((a, b) => b[0].length - a[0].length)
+  const [, sign = '', whole = ''] = longest ?? []
+  const word = whole.slice(0, maxClueLength)
+  return `${word}(?<=${inAnyEncoding(sign)}${word})`
 }
 
 function inAnyEncoding(text: string): string {

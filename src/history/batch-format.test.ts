@@ -16,6 +16,21 @@ function firing(id: number, values: readonly string[], summary?: string): Histor
   }
 }
 
+function sent(id: number, changes: Partial<HistoryEntry> = {}): HistoryEntry {
+  return {
+    id,
+    at: 0,
+    kind: 'notification sent',
+    groupKey: '{}:{}',
+    receiver: 'pager',
+    integration: 'webhook[0]',
+    alerts: [{ fingerprint: '1' }, { fingerprint: '2' }],
+    details: { reason: 'first notification', attempts: 1, took: 0 },
+    payloadSize: 0,
+    ...changes,
+  }
+}
+
 const payloads = Buffer.from('{"é":1}')
 
 const batch: HistoryBatch = {
@@ -35,6 +50,21 @@ test('a batch is the same after encoding and decoding, and repeated values are s
   const bytes = encodeBatch(batch)
   expect(decodeBatch(Buffer.concat([bytes, payloads]))).toStrictEqual(batch)
   expect(Buffer.from(bytes).toString('latin1').match(/Down/g)).toHaveLength(1)
+})
+
+test('notifications keep their unusual details, and their repeated values are stored once', () => {
+  const entries = [
+    sent(1, { payloadSize: 8 }),
+    sent(2, { alerts: [] }),
+    sent(3),
+    firing(4, ['Down']),
+    sent(5, { receiver: 'chat', details: { reason: 'first notification', attempts: 2, took: 3, fallbackFor: 'mail' } }),
+    sent(6, { receiver: 'chat', alerts: [{ fingerprint: '1', labels: { names, values: ['Digest', 'a'] } }] }),
+    sent(7, { receiver: 'chat' }),
+  ]
+  const bytes = encodeBatch({ entries, repetitions: [] })
+  expect(decodeBatch(Buffer.concat([bytes, payloads]))).toStrictEqual({ entries, repetitions: [], payloads })
+  expect(Buffer.from(bytes).toString('latin1').match(/pager/g)).toHaveLength(1)
 })
 
 test('a batch with whole entries, as earlier versions wrote it, is read too', () => {

@@ -34,7 +34,9 @@ export class HistoryBacklog {
   }
 
   append({ bytes, payloads = new Uint8Array(), entries, lastId }: SerializedBatch): void {
-    const whole = new Uint8Array(bytes.length + payloads.length)
+    // The payloads begin at a multiple of 8 bytes. V8 would otherwise copy their shared memory byte by byte.
+    const padding = (8 - (bytes.length % 8)) % 8
+    const whole = new Uint8Array(padding + bytes.length + payloads.length).subarray(padding)
     whole.set(bytes)
     whole.set(payloads, bytes.length)
     const compressed = brotliCompressSync(whole, compression)

@@ -11,8 +11,8 @@ export const redacted = '<redacted>'
  */
 const minSecretLength = 4
 
-/** One search for all clues is faster than a search for each secret, unless there are more clues than this. */
-const maxClues = 16
+/** One search for all prefilters is faster than a search for each secret, unless there are more prefilters than this. */
+const maxPrefilters = 16
 
 /**
  * Replaces every occurrence of the secrets, in all usual encodings. Call this before a text is cut, because only whole secrets are found.
@@ -31,10 +31,10 @@ export function createRedactor(secrets: Iterable<string>): Redactor {
     // Long secrets are replaced first, because a long one, such as a URL, may contain a short one, such as a password.
     .sort((a, b) => b.length - a.length)
     .map(secretPattern)
-  const clues = new Set(patterns.flatMap((pattern) => pattern.clues))
-  const anyClue = clues.size <= maxClues ? new RegExp([...clues].join('|'), 'i') : undefined
+  const prefilters = new Set(patterns.flatMap((pattern) => pattern.prefilters))
+  const combined = prefilters.size <= maxPrefilters ? new RegExp([...prefilters].join('|'), 'i') : undefined
   return (text) => {
-    if (anyClue?.test(text) === false) return text
+    if (combined?.test(text) === false) return text
     const lowerCase = text.toLowerCase()
     const found = patterns.filter((pattern) => pattern.mayBeIn(lowerCase))
     return found.reduce((result, { expression }) => result.replace(expression, redacted), text)

@@ -3,10 +3,10 @@
 /** How to find one secret in a text. */
 interface SecretPattern {
   /**
-   * Sources of short expressions, which ignore upper and lower case. A text that matches none of them does not contain the secret. The clues of
+   * Sources of short expressions, which ignore upper and lower case. A text that matches none of them does not contain the secret. The prefilters of
    * several secrets can be searched in one pass.
    */
-  readonly clues: readonly string[]
+  readonly prefilters: readonly string[]
   /** Returns false for nearly all texts that do not contain the secret, much faster than `expression`. The text must be in lower case. */
   mayBeIn(lowerCase: string): boolean
   /** Matches all occurrences. It is created when it is first read. */
@@ -16,8 +16,8 @@ interface SecretPattern {
 /** Shorter secrets are not searched in Base64, because their encodings are so short that other texts may contain them by chance. */
 const minBase64Length = 6
 
-/** A clue has at most this many characters of a word. More would not make it rarer. */
-const maxClueLength = 16
+/** A prefilter has at most this many characters of a word. A longer one would hardly rule out more texts. */
+const maxPrefilterLength = 16
 
 /**
  * Creates the pattern for a secret. It matches the secret as it is, URL-encoded, with escapes of JSON or HTML, and within a longer text in
@@ -36,7 +36,7 @@ export function secretPattern(secret: string): SecretPattern {
   let expression: RegExp | undefined
   let beginning: RegExp | undefined
   return {
-    clues: [clueOf(secret), ...base64Words.map(([longest = '']) => longest.slice(0, maxClueLength))],
+    prefilters: [prefilterOf(secret), ...base64Words.map(([longest = '']) => longest.slice(0, maxPrefilterLength))],
     mayBeIn(lowerCase) {
       const hasAll = (parts: readonly string[]): boolean => parts.every((part) => lowerCase.includes(part))
       if (base64Words.some(hasAll)) return true
@@ -69,10 +69,10 @@ function beginningOf(secret: string): RegExp {
 }
 
 /** Returns an expression for the longest word of a secret, which looks back for the sign before it, like that of `beginningOf`. */
-function clueOf(secret: string): string {
+function prefilterOf(secret: string): string {
   const [longest] = [...secret.matchAll(/([!-/:-@]?)([A-Za-z0-9]+)/g)].sort((a, b) => b[0].length - a[0].length)
   const [, sign = '', whole = ''] = longest ?? []
-  const word = whole.slice(0, maxClueLength)
+  const word = whole.slice(0, maxPrefilterLength)
   return `${word}(?<=${inAnyEncoding(sign)}${word})`
 }
 

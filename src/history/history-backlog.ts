@@ -3,13 +3,20 @@
 
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
 import type Database from 'better-sqlite3'
-import { decodeBatch } from './batch-format.ts'
-import type { BacklogSize, HistoryBatch, SerializedBatch } from './history-entry.ts'
+import type { BacklogSize, EncodedBatch, HistoryBatch } from './history-entry.ts'
+import { decodeBatch } from './queue/batch-format.ts'
 
-/** The table of the backlog. */
-export const backlogTable = `
-  CREATE TABLE backlog (id INTEGER PRIMARY KEY, last_entry INTEGER NOT NULL, entries INTEGER NOT NULL, batch BLOB NOT NULL) STRICT;
-`
+/** A row of the table `backlog`. */
+interface Row {
+  readonly id: number
+  readonly last_entry: number
+  /** The number of entries and repetitions. */
+  readonly entries: number
+  /** The compressed bytes of the entries. */
+  readonly batch: Buffer
+  /** In JSON. */
+  readonly repetitions: string
+}
 
 /** The entries of a batch are so much alike that even the fastest compression saves most of the bytes. */
 const compression = { params: { [constants.BROTLI_PARAM_QUALITY]: 0, [constants.BROTLI_PARAM_LGWIN]: 18 } }
@@ -23,7 +30,8 @@ export class HistoryBacklog {
   }
 
   get size(): BacklogSize {
-    const sql = 'SELECT count(*) AS batches, total(entries) AS entries, total(length(batch)) AS bytes FROM backlog'
+    const sql =
+      'SELECT count(*) AS batches, total(entries) AS entries, total(length(batch) + octet_length(repetitions)) AS bytes FROM backlog'
     // A query of aggregates always has a row.
     return this.#database.prepare(sql).get() as BacklogSize
   }
@@ -33,18 +41,11 @@ export class HistoryBacklog {
     return this.#database.prepare<[], number | null>('SELECT max(last_entry) FROM backlog').pluck().get() ?? 0
   }
 
-  append({ bytes, payloads = new Uint8Array(), entries, lastId }: SerializedBatch): void {
-    // The payloads begin at a multiple of 8 bytes. V8 would otherwise copy their shared memory byte by byte.
-    const padding = (8 - (bytes.length % 8)) % 8
-    const whole = new Uint8Array(padding + bytes.length + payloads.length).subarray(padding)
-    whole.set(bytes)
-    whole.set(payloads, bytes.length)
-    const compressed = brotliCompressSync(whole, compression)
-    // Frees the memory at once. This thread allocates so little else that dozens of megabytes would wait for its garbage collector.
-    whole.buffer.transfer(0)
+  append({ firstId, entries, bytes, repetitions }: EncodedBatch): void {
+    const compressed = brotliCompressSync(bytes, compression)
     this.#database
-      .prepare('INSERT INTO backlog (last_entry, entries, batch) VALUES (?, ?, ?)')
-      .run(lastId, entries, compressed)
+      .prepare('INSERT INTO backlog (last_entry, entries, batch, repetitions) VALUES (?, ?, ?, ?)')
+      .run(firstId + entries - 1, entries + repetitions.length, compressed, JSON.stringify(repetitions))
   }
 
   /**
@@ -54,11 +55,9 @@ export class HistoryBacklog {
    */
   moveOldest(write: (batch: HistoryBatch) => void): void {
     const database = this.#database
-    const row = database
-      .prepare<[], { id: number; batch: Buffer }>('SELECT id, batch FROM backlog ORDER BY id LIMIT 1')
-      .get()
+    const row = database.prepare<[], Row>('SELECT * FROM backlog ORDER BY id LIMIT 1').get()
     if (row === undefined) return
-    const batch = decode(row.batch)
+    const batch = decode(row)
     database
       .transaction(() => {
         database.prepare('DELETE FROM backlog WHERE id = ?').run(row.id)
@@ -69,10 +68,17 @@ export class HistoryBacklog {
   }
 }
 
-/** Returns undefined if the bytes cannot be read. */
-function decode(bytes: Buffer): HistoryBatch | undefined {
+/** Returns undefined if the row cannot be read. */
+function decode(row: Row): HistoryBatch | undefined {
   try {
-    return decodeBatch(brotliDecompressSync(bytes))
+    const repetitions: HistoryBatch['repetitions'] = JSON.parse(row.repetitions)
+    const entries = row.entries - repetitions.length
+    return decodeBatch({
+      firstId: row.last_entry - entries + 1,
+      entries,
+      bytes: brotliDecompressSync(row.batch),
+      repetitions,
+    })
   } catch {
     return undefined
   }

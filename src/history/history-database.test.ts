@@ -173,13 +173,10 @@ test('payloads are stored with their entries, and deleted with them', () => {
   using database = open({ clock, retention: at(50) })
   // Payloads share blocks of 65,536 characters, so these need two.
   const payloads = ['a', 'ü', 'c'].map((text) => JSON.stringify({ text: text.repeat(40_000) }))
-  const entries = payloads.map(
-    (text, i) => ({ id: i + 1, at: at(i), kind: 'notification sent', payloadSize: Buffer.byteLength(text) }) as const,
-  )
+  const entries = payloads.map((payload, i) => ({ id: i + 1, at: at(i), kind: 'notification sent', payload }) as const)
   database.write({
     entries: [{ id: 9, at: at(3), kind: 'group opened' }, ...entries],
     repetitions: [],
-    payloads: Buffer.from(payloads.join('')),
   })
   expect(database.search({ limit: 9 }).entries.map(({ hasPayload }) => hasPayload)).toEqual([false, true, true, true])
   const stored = (): readonly (string | undefined)[] => [1, 2, 3, 9].map((id) => database.payloadOf(id))

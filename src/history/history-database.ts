@@ -7,6 +7,7 @@ import type { Clock } from '../event-loop/clock.ts'
 import type { Duration, Instant } from '../model/time/instant.ts'
 import { HistoryBacklog } from './history-backlog.ts'
 import type {
+  EncodedBatch,
   HistoryAlert,
   HistoryBatch,
   HistoryDetails,
@@ -17,7 +18,6 @@ import type {
   HistoryQuery,
   HistorySummary,
   HistorySummaryQuery,
-  SerializedBatch,
   StoredConfig,
   TextPairs,
 } from './history-entry.ts'
@@ -95,7 +95,7 @@ export class HistoryDatabase implements Disposable {
   }
 
   /** Writes a batch to the backlog. It is indexed by `indexOldest`, or else before the next `write` or search. */
-  append(batch: SerializedBatch): HistoryFileStatus {
+  append(batch: EncodedBatch): HistoryFileStatus {
     this.#backlog.append(batch)
     return this.status
   }
@@ -177,13 +177,13 @@ export class HistoryDatabase implements Disposable {
     }
   }
 
-  #insertBatch({ entries, repetitions, payloads = new Uint8Array() }: HistoryBatch): void {
+  #insertBatch({ entries, repetitions }: HistoryBatch): void {
     const statements = this.#statements
     // A batch arrives a second time if its thread has ended between the commit and the reply.
     const lastId = statements.lastId.get() ?? 0
     const added = entries.filter(({ id }) => id > lastId)
     for (const entry of added) this.#insert(entry)
-    this.#insertPayloads(splitPayloads(entries, payloads).filter(({ id }) => id > lastId))
+    this.#insertPayloads(added)
     for (const { id, until, times } of repetitions) statements.repeat.run(until, times, id)
     this.#deleteExpired()
     this.#deleteExcess()
@@ -230,7 +230,7 @@ export class HistoryDatabase implements Disposable {
   }
 
   /** Stores the payloads in blocks. Each block has the id of its first entry. */
-  #insertPayloads(payloads: readonly EntryPayload[]): void {
+  #insertPayloads(entries: readonly HistoryEntry[]): void {
     const { insertPayload, insertPayloadBlock } = this.#statements
     let block = 0
     let text = ''
@@ -238,7 +238,8 @@ export class HistoryDatabase implements Disposable {
       if (text !== '') insertPayloadBlock.run(block, deflateRawSync(text, { level: 3 }))
       text = ''
     }
-    for (const { id, payload } of payloads) {
+    for (const { id, payload } of entries) {
+      if (payload === undefined) continue
       if (text === '') block = id
       insertPayload.run(id, block, text.length, payload.length)
       text += payload
@@ -295,22 +296,6 @@ export class HistoryDatabase implements Disposable {
     for (const group of groups) if (group !== null) statements.deleteGroup.run(group)
     if (ids.length > 0) statements.deletePayloadBlocks.run()
   }
-}
-
-interface EntryPayload {
-  /** The id of the entry. */
-  readonly id: number
-  readonly payload: string
-}
-
-/** Returns the payload of each entry of a batch that has one. */
-function splitPayloads(entries: readonly HistoryEntry[], bytes: Uint8Array): readonly EntryPayload[] {
-  const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
-  let end = 0
-  return entries.flatMap(({ id, payloadSize = 0 }) => {
-    end += payloadSize
-    return payloadSize === 0 ? [] : [{ id, payload: buffer.toString('utf8', end - payloadSize, end) }]
-  })
 }
 
 function pairsOf({ names, values }: TextPairs): readonly (readonly [string, string])[] {

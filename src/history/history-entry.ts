@@ -122,12 +122,12 @@ export interface HistoryEntry {
   readonly annotations?: TextPairs
   /** The text of the loaded configuration, without its secrets. Undefined if an earlier entry has the same text. */
   readonly configText?: string
-  /** How many bytes of its batch's `payloads` belong to it. 0 or undefined if no payload is recorded. */
-  readonly payloadSize?: number
+  /** What was sent to the integration, without secrets. */
+  readonly payload?: string
 }
 
 /** What an entry says about its event. The queue adds the other fields. */
-export type EntryFields = Omit<HistoryEntry, 'id' | 'at' | 'kind' | 'payloadSize'>
+export type EntryFields = Omit<HistoryEntry, 'id' | 'at' | 'kind' | 'payload'>
 
 /**
  * The longest time that one entry covers. If something repeats for longer, a new entry begins. A search for a time range therefore only has
@@ -150,17 +150,16 @@ export interface HistoryRepetition {
 export interface HistoryBatch {
   readonly entries: readonly HistoryEntry[]
   readonly repetitions: readonly HistoryRepetition[]
-  /** What the entries say was sent to integrations, without secrets: one payload after the other, in UTF-8. Valid only during the write. */
-  readonly payloads?: Uint8Array | undefined
 }
 
-/** A batch in the format of `encodeBatch`, which the backlog stores without reading it. */
-export interface SerializedBatch extends Pick<HistoryBatch, 'payloads'> {
-  readonly bytes: Uint8Array<ArrayBuffer>
-  /** The number of its entries and repetitions. */
+/** A batch whose entries are bytes, which the backlog stores without reading them. `decodeBatch` reads them. */
+export interface EncodedBatch extends Pick<HistoryBatch, 'repetitions'> {
+  /** The id of the first entry. The others have the following ids. */
+  readonly firstId: number
+  /** The number of entries. */
   readonly entries: number
-  /** The id of its last entry; 0 when there is none. */
-  readonly lastId: number
+  /** Valid only during the write. */
+  readonly bytes: Uint8Array
 }
 
 /** How much is on disk, but not indexed yet. */
@@ -225,7 +224,7 @@ export interface HistoryPosition {
 }
 
 /** An entry as it is stored. */
-export interface StoredEntry extends Omit<HistoryEntry, 'alerts' | 'annotations' | 'configText' | 'payloadSize'> {
+export interface StoredEntry extends Omit<HistoryEntry, 'alerts' | 'annotations' | 'configText' | 'payload'> {
   /** The time of the last repetition. Equal to `at` if there was none. */
   readonly until: Instant
   readonly times: number
@@ -306,7 +305,7 @@ export interface HistoryStore extends AsyncDisposable {
   readonly path: string
   status(): Promise<HistoryStatus>
   /** Rejects when the batch could not be written. None of it is stored in that case. */
-  write(batch: HistoryBatch): Promise<HistoryStatus>
+  write(batch: EncodedBatch): Promise<HistoryStatus>
   search(query: HistoryQuery): Promise<HistoryPage>
   summarize(query: HistorySummaryQuery): Promise<HistorySummary>
   /** Returns the configuration that was in force at a time. Undefined if the history does not go back so far. */

@@ -6,16 +6,16 @@ import type { Instant } from '../model/time/instant.ts'
 import { quarantineFile } from '../storage/recovery/quarantine-file.ts'
 import type { HistoryDatabase } from './history-database.ts'
 import type {
-  HistoryBatch,
+  EncodedBatch,
   HistoryFile,
   HistoryFileStatus,
   HistoryPage,
   HistoryQuery,
   HistorySummary,
   HistorySummaryQuery,
-  SerializedBatch,
   StoredConfig,
 } from './history-entry.ts'
+import { decodeBatch } from './queue/batch-format.ts'
 
 /**
  * Returns the jobs. The first job opens the history's file, which stays open until the thread ends. If a job finds that the file is
@@ -54,17 +54,15 @@ export function historyJobs(clock: Pick<Clock, 'now'>) {
       batch,
     }: {
       readonly file: HistoryFile
-      readonly batch: HistoryBatch
-    }): Promise<HistoryFileStatus> => use(file, (database) => database.write(batch)),
+      readonly batch: EncodedBatch
+    }): Promise<HistoryFileStatus> => use(file, (database) => database.write(decodeBatch(batch))),
     appendHistory: ({
       file,
       batch,
     }: {
       readonly file: HistoryFile
-      readonly batch: SerializedBatch
-    }): Promise<HistoryFileStatus> =>
-      // The batch is freed at once. This thread allocates so little else that dozens of megabytes would wait for its garbage collector.
-      use(file, (database) => database.append(batch)).finally(() => batch.bytes.buffer.transfer(0)),
+      readonly batch: EncodedBatch
+    }): Promise<HistoryFileStatus> => use(file, (database) => database.append(batch)),
     indexHistory: (file: HistoryFile): Promise<HistoryFileStatus> => use(file, (database) => database.indexOldest()),
     searchHistory: ({
       file,

@@ -2,9 +2,11 @@ import { expect, test } from 'vitest'
 import { ManualClock } from '../../test/support/manual-clock.ts'
 import type { TocsinEvent } from '../events/event.ts'
 import { EventBus } from '../events/event-bus.ts'
+import { LabelSet } from '../model/labels/label-set.ts'
 import { day } from '../model/time/instant.ts'
 import type { HistoryBatch, HistoryStore } from './history-entry.ts'
 import { HistoryRecorder } from './history-recorder.ts'
+import { decodeBatch } from './queue/batch-format.ts'
 
 /** A recorder whose store can fail. */
 function setUp({ lastId = 0 } = {}) {
@@ -20,7 +22,7 @@ function setUp({ lastId = 0 } = {}) {
     status: async () => ({ lastId, size: 0 }),
     write: async (batch) => {
       if (disk.isFull) throw new Error('no space left')
-      batches.push(batch)
+      batches.push(decodeBatch(batch))
       disk.onWrite()
       return { lastId, size: 7 }
     },
@@ -32,6 +34,20 @@ function setUp({ lastId = 0 } = {}) {
   }
   const recorder = new HistoryRecorder({ clock, bus, store, configText: () => '', hasPayloads: true })
   const open = (groupKey: string): void => bus.emit({ type: 'group opened', groupKey, receiver: 'a', groups: 1 })
+  const fire = (alertname: string): void => {
+    const now = clock.now()
+    const startsAt = { at: now, text: 'now' }
+    const alert = {
+      labels: LabelSet.fromRecord({ alertname }),
+      annotations: LabelSet.empty,
+      startsAt,
+      endsAt: { at: now + day, text: 'tomorrow' },
+      updatedAt: startsAt,
+      generatorURL: '',
+      timeout: false,
+    }
+    bus.emit({ type: 'alert changed', alert, previous: undefined, now })
+  }
   const failAttempt = (attempt: number): void =>
     bus.emit({
       type: 'notification attempted',
@@ -44,7 +60,7 @@ function setUp({ lastId = 0 } = {}) {
       retry: true,
     })
   const writtenGroups = (): unknown[] => batches.flatMap(({ entries }) => entries.map(({ groupKey }) => groupKey))
-  return { clock, recorder, open, failAttempt, batches, writtenGroups, problems, disk }
+  return { clock, recorder, open, fire, failAttempt, batches, writtenGroups, problems, disk }
 }
 
 test('entries are written within a second, with ids after the last one in the file', async () => {
@@ -78,6 +94,43 @@ test('what happens again extends its entry, before and after the entry is writte
     [[], [{ id: 1, until: 1000, times: 3 }]],
     [[2], []],
   ])
+})
+
+test('alerts keep their place among the other entries, although they are encoded later', async () => {
+  const { clock, fire, failAttempt, batches } = setUp()
+  fire('A')
+  failAttempt(1)
+  fire('B')
+  failAttempt(2)
+  await clock.advance(1000)
+  expect(batches).toMatchObject([
+    {
+      entries: [
+        { id: 1, alerts: [{ labels: { values: ['A'] } }] },
+        { id: 2, kind: 'attempt failed' },
+        { id: 3, alerts: [{ labels: { values: ['B'] } }] },
+      ],
+      repetitions: [{ id: 2, times: 2 }],
+    },
+  ])
+})
+
+test('a storm of alerts is written without delay, so that none has to be dropped', async () => {
+  const { clock, recorder, fire, batches } = setUp()
+  for (let i = 0; i < 80_000; i++) {
+    fire(`${i}`)
+    if (i % 1000 === 0) await clock.advance(1)
+  }
+  await recorder.flush()
+  expect(batches.flatMap(({ entries }) => entries)).toHaveLength(80_000)
+})
+
+test('alerts are dropped and counted when too many wait', async () => {
+  const { recorder, fire, disk } = setUp()
+  disk.isFull = true
+  for (let i = 0; i < 50_003; i++) fire(`${i}`)
+  await recorder.flush()
+  expect([recorder.dropped, recorder.recorded.get('alert firing')]).toEqual([3, 50_003])
 })
 
 test('a flush ends although new entries arrive during each write', async () => {

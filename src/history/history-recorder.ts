@@ -5,6 +5,7 @@ import type { EventOf, IntegrationRef } from '../events/event.ts'
 import type { EventBus } from '../events/event-bus.ts'
 import { type Alert, isResolvedAt } from '../model/alert.ts'
 import type { Fingerprint } from '../model/labels/fingerprint.ts'
+import type { LabelSet } from '../model/labels/label-set.ts'
 import type { Notification } from '../model/notification.ts'
 import { type Duration, hour, type Instant } from '../model/time/instant.ts'
 import {
@@ -14,9 +15,9 @@ import {
   type HistoryStore,
   maxEntrySpan,
   sentByOther,
+  type TextPairs,
 } from './history-entry.ts'
 import { HistoryQueue, type QueuedEntry } from './queue/history-queue.ts'
-import { textPairsOf, withLabels } from './queue/pending-entry.ts'
 import { recordActions } from './record-actions.ts'
 import { scheduleDetails, silenceDetails } from './silence-entries.ts'
 
@@ -201,7 +202,7 @@ export class HistoryRecorder implements AsyncDisposable {
     if (previous !== undefined && isResolvedAt(previous, now)) this.#recordExpiry(previous)
     if (previous === undefined || isResolvedAt(previous, now) !== isResolved) {
       if (previous !== undefined) this.#lastChanges.delete(alert.labels.fingerprint)
-      this.#queue.add(now, isResolved ? 'alert resolved' : 'alert firing', alert)
+      this.#queue.addAlert(now, isResolved ? 'alert resolved' : 'alert firing', alert)
     } else if (!isResolved && !previous.annotations.equals(alert.annotations)) {
       this.#annotationsChanged(alert, now)
     }
@@ -327,6 +328,15 @@ export class HistoryRecorder implements AsyncDisposable {
 /** Identifies alerts in an entry. Their labels are in earlier entries. */
 function referencesTo(alerts: readonly Alert[]): readonly HistoryAlert[] {
   return alerts.map(({ labels }) => ({ fingerprint: labels.fingerprint }))
+}
+
+/** Identifies an alert in an entry that may be the first one about it. */
+function withLabels({ labels }: Alert): HistoryAlert {
+  return { fingerprint: labels.fingerprint, labels: textPairsOf(labels) }
+}
+
+function textPairsOf({ names, values }: LabelSet): TextPairs {
+  return { names, values }
 }
 
 function fieldsOf(integration: IntegrationRef): { readonly receiver: string; readonly integration: string } {

@@ -5,14 +5,14 @@ import { Worker } from 'node:worker_threads'
 import { expect, test } from 'vitest'
 import { ManualClock } from '../../test/support/manual-clock.ts'
 import { scratchDirectory } from '../../test/support/scratch-directory.ts'
+import { encodeBatch } from '../../test/support/storage/history.ts'
 import { WorkerPool } from '../event-loop/workers/worker-pool.ts'
 import { workerFile } from '../package-files.ts'
 import { HistoryDatabase } from './history-database.ts'
-import type { HistoryBatch } from './history-entry.ts'
+import type { EncodedBatch } from './history-entry.ts'
 import { HistoryThread } from './history-thread.ts'
-import { PayloadQueue } from './queue/payload-queue.ts'
 
-const firstEntry = { entries: [{ id: 1, at: 5, kind: 'config loaded' }], repetitions: [] } as const
+const firstEntry = encodeBatch({ entries: [{ id: 1, at: 5, kind: 'config loaded' }], repetitions: [] })
 
 function open(
   path: string,
@@ -28,9 +28,13 @@ function open(
 }
 
 /** Returns a batch that is large enough for the backlog. */
-function storm(firstId: number): HistoryBatch {
+function storm(firstId: number): EncodedBatch {
   const ids = Array.from({ length: 200 }, (_, index) => firstId + index)
-  return { entries: ids.map((id) => ({ id, at: id, kind: 'group opened', groupKey: `${id}` })), repetitions: [] }
+  const entries = ids.map(
+    (id) =>
+      ({ id, at: id, kind: 'notification sent', groupKey: `${id}`, payload: id % 2 === 0 ? `é${id}` : '' }) as const,
+  )
+  return encodeBatch({ entries, repetitions: [] })
 }
 
 test('large batches are indexed when the server is no longer busy', async () => {
@@ -47,12 +51,7 @@ test('large batches are indexed when the server is no longer busy', async () => 
 
 test('payloads pass through the backlog, each to its entry', async () => {
   await using history = open(':memory:')
-  const queue = new PayloadQueue(10_000)
-  const entries = storm(1).entries.map((entry) => ({
-    ...entry,
-    payloadSize: entry.id % 2 === 0 ? queue.push(`é${entry.id}`) : 0,
-  }))
-  await history.write({ entries, repetitions: [], payloads: queue.peek(queue.size) })
+  await history.write(storm(1))
   await history.search({ limit: 1 })
   expect(await Promise.all([1, 2, 200].map((id) => history.payloadOf(id)))).toEqual([undefined, 'é2', 'é200'])
 })
@@ -70,7 +69,12 @@ test('a search finds what an earlier process has left in the backlog, each entry
     await using history = open(path)
     await history.write(storm(1))
     await history.write(storm(1))
-    await history.write({ entries: [], repetitions: [{ id: 200, until: 300, times: 2 }] })
+    await history.write({
+      firstId: 201,
+      entries: 0,
+      bytes: new Uint8Array(),
+      repetitions: [{ id: 200, until: 300, times: 2 }],
+    })
   }
   await using history = open(path)
   const { entries } = await history.search({ limit: 500 })
@@ -83,7 +87,7 @@ test('a batch that cannot be read is reported, and does not hold up the others',
   const path = `${scratch.path}/history.db`
   {
     using database = new HistoryDatabase({ path, retention: 1e13, maxSize: 1e9, clock: new ManualClock(0) })
-    database.append({ bytes: Buffer.from('no batch'), entries: 1, lastId: 1 })
+    database.append({ bytes: Buffer.from('no batch'), firstId: 1, entries: 1, repetitions: [] })
   }
   await using history = open(path)
   await history.write(storm(2))
@@ -122,7 +126,7 @@ test('a file that is deleted while it is open is replaced by a new one', async (
     await using history = open(path)
     await history.write(firstEntry)
     rmSync(path)
-    await history.write({ entries: [{ id: 2, at: 6, kind: 'config loaded' }], repetitions: [] })
+    await history.write(encodeBatch({ entries: [{ id: 2, at: 6, kind: 'config loaded' }], repetitions: [] }))
   }
   await using history = open(path)
   expect((await history.search({ limit: 5 })).entries).toMatchObject([{ id: 2 }])

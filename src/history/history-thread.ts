@@ -6,10 +6,9 @@
 import type { Clock, Timer } from '../event-loop/clock.ts'
 import type { WorkerPool } from '../event-loop/workers/worker-pool.ts'
 import type { Duration, Instant } from '../model/time/instant.ts'
-import { encodeBatch } from './batch-format.ts'
 import type {
   BacklogSize,
-  HistoryBatch,
+  EncodedBatch,
   HistoryFile,
   HistoryFileStatus,
   HistoryPage,
@@ -77,25 +76,18 @@ export class HistoryThread implements HistoryStore {
     return this.#remember(await this.#pool.run('historyStatus', this.#file))
   }
 
-  async write(batch: HistoryBatch): Promise<HistoryStatus> {
+  async write(batch: EncodedBatch): Promise<HistoryStatus> {
     await this.#indexWhile(() => this.#isBacklogFull())
     const failure = this.#failure
     this.#failure = undefined
     if (failure !== undefined) throw failure
 
     const file = this.#file
-    const entries = batch.entries.length + batch.repetitions.length
+    const entries = batch.entries + batch.repetitions.length
     if (entries < minDeferredEntries && this.#backlog.batches === 0) {
       return this.#remember(await this.#pool.run('writeHistory', { file, batch }))
     }
-    const serialized = {
-      bytes: encodeBatch(batch),
-      payloads: batch.payloads,
-      entries,
-      lastId: batch.entries.at(-1)?.id ?? 0,
-    }
-    const transfer = [serialized.bytes.buffer]
-    const status = this.#remember(await this.#pool.run('appendHistory', { file, batch: serialized }, { transfer }))
+    const status = this.#remember(await this.#pool.run('appendHistory', { file, batch }))
     this.#indexLater()
     return status
   }

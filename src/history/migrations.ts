@@ -1,7 +1,5 @@
 // The tables of the history's file, as the steps by which they have developed.
 
-import { backlogTable } from './history-backlog.ts'
-
 // Times are milliseconds since 1970, with fractions. `alert_text` and `entry_text` are full-text indexes of `alerts` and `entries`. A row
 // of an index has the same rowid as the row that it indexes, and does not store the text itself. `entry_alerts` also has the time of each
 // entry, so that the entries of an alert can be read in order of time.
@@ -53,5 +51,20 @@ const payloadBlocks = `
   INSERT INTO payloads SELECT id, id, 0, 1000000000 FROM payload_blocks;
 `
 
+/** Batches that are not indexed yet (history-backlog.ts). */
+const backlogTable = `
+  CREATE TABLE backlog (id INTEGER PRIMARY KEY, last_entry INTEGER NOT NULL, entries INTEGER NOT NULL, batch BLOB NOT NULL) STRICT;
+`
+
+/** The bytes of a batch now have the format of batch-format.ts. A batch in the earlier format is reported as unreadable. */
+const backlogRepetitions = "ALTER TABLE backlog ADD COLUMN repetitions TEXT NOT NULL DEFAULT '[]';"
+
 /** The statements that lead from each version of the tables to the next one. A new file goes through all of them. */
-export const migrations: readonly string[] = [firstSchema, configTables, payloadTable, payloadBlocks, backlogTable]
+export const migrations: readonly string[] = [
+  firstSchema,
+  configTables,
+  payloadTable,
+  payloadBlocks,
+  backlogTable,
+  backlogRepetitions,
+]

@@ -75,7 +75,7 @@ function* story(at: number): Generator<Omit<HistoryEntry, 'id'>> {
       integration: 'webhook[0]',
       alerts: all,
       details,
-      payloadSize: Buffer.byteLength(payload),
+      payload,
     }
     yield { at: at + 6 * minute, kind: 'notification unnecessary', ...group, integration: 'webhook[0]', alerts: all }
   }
@@ -89,8 +89,7 @@ function write(database: HistoryDatabase): number {
   while (id < count) {
     for (const entry of story(end - span + (span * id) / count)) entries.push({ ...entry, id: ++id })
     if (entries.length < 5000 && id < count) continue
-    const payloads = Buffer.from(payload.repeat(entries.filter(({ payloadSize }) => payloadSize !== undefined).length))
-    size = database.write({ entries, repetitions: [], payloads }).size
+    size = database.write({ entries, repetitions: [] }).size
     entries = []
   }
   return size

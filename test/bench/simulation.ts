@@ -8,7 +8,9 @@ import { join } from 'node:path'
 import { stringify } from 'yaml'
 import { parseConfig } from '../../src/config/config.ts'
 import { HistoryDatabase } from '../../src/history/history-database.ts'
+import type { EncodedBatch } from '../../src/history/history-entry.ts'
 import { HistoryRecorder } from '../../src/history/history-recorder.ts'
+import { decodeBatch } from '../../src/history/queue/batch-format.ts'
 import { LabelSet } from '../../src/model/labels/label-set.ts'
 import { day, hour } from '../../src/model/time/instant.ts'
 import { SimulatedServer } from '../../src/simulation/simulated-server.ts'
@@ -62,7 +64,7 @@ async function writeWeek(path: string): Promise<void> {
   using database = new HistoryDatabase({ ...file, clock })
   const store = {
     ...discardedHistory(file),
-    write: async (batch: Parameters<HistoryDatabase['write']>[0]) => database.write(batch),
+    write: async (batch: EncodedBatch) => database.write(decodeBatch(batch)),
   }
   // Without timers, the recorder only writes when it is flushed, and not once in each simulated second.
   const withoutTimers = { now: () => clock.now(), at: () => ({ cancel: () => {} }), onStep: () => {} }

@@ -4,7 +4,7 @@ import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { apiFixture, fixtureConfig } from '../../../test/support/api-fixture.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
-import { memoryHistory } from '../../../test/support/storage/history.ts'
+import { encodeBatch, memoryHistory } from '../../../test/support/storage/history.ts'
 import { SystemClock } from '../../event-loop/clock.ts'
 import { memoryStorage } from '../../storage/memory-storage.ts'
 import { listen } from '../listen.ts'
@@ -154,7 +154,7 @@ test('the history: entries, pages and lines', async () => {
   await using history = memoryHistory(clock)
   const alerts = [{ fingerprint: 'f', labels: { names: ['alertname'], values: ['A'] } }]
   const entries = [1, 2, 3].map((id) => ({ id, at: id * 1000, kind: 'alert firing' as const, alerts }))
-  await history.write({ entries, repetitions: [{ id: 1, until: 9000, times: 4 }] })
+  await history.write(encodeBatch({ entries, repetitions: [{ id: 1, until: 9000, times: 4 }] }))
   const { server } = apiFixture({ clock, deps: { history } })
   const get = (query: string) => server.inject(`/api/tocsin/v1/history${query}`)
   const first: WireHistory = (await get('?filter=alertname=A&limit=2')).json()

@@ -3,10 +3,11 @@
 
 import type { Clock, Timer } from '../../event-loop/clock.ts'
 import type { EventBus } from '../../events/event-bus.ts'
+import type { Alert } from '../../model/alert.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
-import type { HistoryEntry, HistoryKind, HistoryStore } from '../history-entry.ts'
-import { PayloadQueue } from './payload-queue.ts'
-import { type EntryContent, type PendingEntry, toHistoryEntry } from './pending-entry.ts'
+import type { HistoryKind, HistoryStore } from '../history-entry.ts'
+import type { EntryContent } from './batch-format.ts'
+import { PendingBatches } from './pending-batches.ts'
 
 /** How long an entry waits at most before it is written. */
 const writeDelay: Duration = second
@@ -14,20 +15,11 @@ const writeDelay: Duration = second
 /** The time after which a failed write is retried. */
 const retryDelay: Duration = 10 * second
 
-/** How many entries and repetitions are written at once. Copying a batch for the history's thread takes the event loop a few milliseconds. */
-const maxBatch = 1000
+/** How many repetitions are written at once. Copying them for the history's thread takes the event loop about a millisecond. */
+const maxRepetitions = 1000
 
-/** A batch also ends when its entries refer to this many alerts. */
-const maxBatchAlerts = 10_000
-
-/** How many entries can wait. Further entries are dropped. Writing begins without delay at half of this number. */
-const maxPending = 50_000
-
-/** Writing begins without delay when the payloads that wait have this many bytes, so that their memory is soon free again. */
-const batchPayloads = 1024 * 1024
-
-/** How many bytes the payloads that wait can have together. Further entries have no payload. */
-const maxPendingPayloads = 16 * batchPayloads
+/** How many alerts can wait to be encoded. Encoding so many takes the event loop about 5 ms. */
+const maxDeferred = 10_000
 
 /** An entry that was added to the queue. `repeat` can extend it, before and after it is written. */
 export interface QueuedEntry {
@@ -38,6 +30,12 @@ export interface QueuedEntry {
   times: number
 }
 
+interface DeferredAlert {
+  readonly at: Instant
+  readonly kind: HistoryKind
+  readonly alert: Alert
+}
+
 export interface HistoryQueueOptions {
   readonly clock: Clock
   readonly bus: EventBus
@@ -46,11 +44,11 @@ export interface HistoryQueueOptions {
 
 export class HistoryQueue implements AsyncDisposable {
   readonly #options: HistoryQueueOptions
-  readonly #pending: PendingEntry[] = []
+  readonly #pending = new PendingBatches()
+  /** The latest entries, which are not in `#pending` yet. */
+  readonly #deferred: DeferredAlert[] = []
   /** The entries that were extended since the last write. */
   readonly #repeated = new Set<QueuedEntry>()
-  /** The payloads of the pending entries. */
-  readonly #payloads = new PayloadQueue(maxPendingPayloads)
   readonly #added = new Map<HistoryKind, number>()
   #written = 0
   #dropped = 0
@@ -81,22 +79,33 @@ export class HistoryQueue implements AsyncDisposable {
   }
 
   /**
-   * Adds an entry. If too many entries are waiting, drops the new one and returns undefined.
+   * Adds an entry. If too much is waiting, drops the new one and returns undefined.
    * @param payload what was sent to an integration
    */
   add(at: Instant, kind: HistoryKind, content: EntryContent, payload?: string): QueuedEntry | undefined {
-    this.#added.set(kind, (this.#added.get(kind) ?? 0) + 1)
-    if (this.#pending.length >= maxPending) {
-      this.#dropped++
-      this.#options.bus.emit({ type: 'history entry dropped' })
+    this.#count(kind)
+    this.#encodeDeferred()
+    const position = this.#written + this.#pending.entries
+    if (!this.#pending.add(at, kind, content, payload)) {
+      this.#countDropped()
       return undefined
     }
-    const position = this.#written + this.#pending.length
-    this.#pending.push({ at, kind, content, payloadSize: payload === undefined ? 0 : this.#payloads.push(payload) })
     this.#schedule(writeDelay)
-    const isUrgent = this.#pending.length >= maxPending / 2 || this.#payloads.size >= batchPayloads
-    if (isUrgent && !this.#hasFailed && this.#writing === undefined) void this.flush()
+    this.#writeIfUrgent()
     return { position, at, until: at, times: 1 }
+  }
+
+  /**
+   * Like `add`, for an entry about receiving an alert that is never extended. A client is waiting for its response, so the alert is only encoded
+   * at the next write or `add`, or when many are waiting. Unlike the fields of other entries, it is in memory anyway.
+   */
+  addAlert(at: Instant, kind: HistoryKind, alert: Alert): void {
+    this.#count(kind)
+    this.#deferred.push({ at, kind, alert })
+    this.#schedule(writeDelay)
+    if (this.#deferred.length < maxDeferred) return
+    this.#encodeDeferred()
+    this.#writeIfUrgent()
   }
 
   /** Extends an entry, because the same thing has happened again. */
@@ -122,6 +131,26 @@ export class HistoryQueue implements AsyncDisposable {
     this.#cancelTimer()
   }
 
+  #count(kind: HistoryKind): void {
+    this.#added.set(kind, (this.#added.get(kind) ?? 0) + 1)
+  }
+
+  #encodeDeferred(): void {
+    if (this.#deferred.length === 0) return
+    for (const { at, kind, alert } of this.#deferred.splice(0)) {
+      if (!this.#pending.add(at, kind, alert)) this.#countDropped()
+    }
+  }
+
+  #countDropped(): void {
+    this.#dropped++
+    this.#options.bus.emit({ type: 'history entry dropped' })
+  }
+
+  #writeIfUrgent(): void {
+    if (this.#pending.isUrgent && !this.#hasFailed && this.#writing === undefined) void this.flush()
+  }
+
   #schedule(delay: Duration): void {
     const { clock } = this.#options
     this.#timer ??= clock.at(clock.now() + delay, () => void this.flush())
@@ -132,11 +161,12 @@ export class HistoryQueue implements AsyncDisposable {
     this.#timer = undefined
   }
 
-  /** Writes what is waiting now. Entries that are added meanwhile wait for the next time, so this ends under any load. */
+  /** Writes what is waiting now. Batches that begin meanwhile wait for the next time, so this ends under any load. */
   async #writeWaiting(): Promise<void> {
     const { bus, store } = this.#options
     this.#cancelTimer()
-    const end = this.#written + this.#pending.length
+    this.#encodeDeferred()
+    const end = this.#written + this.#pending.entries
     const repeated = [...this.#repeated]
     this.#repeated.clear()
     try {
@@ -154,30 +184,21 @@ export class HistoryQueue implements AsyncDisposable {
   }
 
   /**
-   * Writes the next entries before the position `end`. Repetitions follow the last of these entries, because they may extend any of them.
+   * Writes the next batch. Repetitions follow the last entry before the position `end`, because they may extend any earlier entry.
    * Returns how many of `repeated` were written.
    */
   async #writeBatch(end: number, repeated: readonly QueuedEntry[]): Promise<number> {
     const { store } = this.#options
     this.#firstId ??= (await store.status()).lastId + 1
     const firstId = this.#firstId
-    const entries: HistoryEntry[] = []
-    let alerts = 0
-    let payloads = 0
-    for (const pending of this.#pending.slice(0, Math.min(maxBatch, end - this.#written))) {
-      const entry = toHistoryEntry(pending, firstId + this.#written + entries.length)
-      entries.push(entry)
-      alerts += entry.alerts?.length ?? 0
-      payloads += pending.payloadSize
-      if (alerts >= maxBatchAlerts || payloads >= 2 * batchPayloads) break
-    }
+    const batch = this.#written < end ? this.#pending.peek() : undefined
+    const { entries = 0, bytes = new Uint8Array() } = batch ?? {}
     const repetitions = repeated
-      .slice(0, this.#written + entries.length === end ? maxBatch : 0)
+      .slice(0, this.#written + entries >= end ? maxRepetitions : 0)
       .map(({ position, until, times }) => ({ id: firstId + position, until, times }))
-    this.#size = (await store.write({ entries, repetitions, payloads: this.#payloads.peek(payloads) })).size
-    this.#pending.splice(0, entries.length)
-    this.#written += entries.length
-    this.#payloads.drop(payloads)
+    this.#size = (await store.write({ firstId: firstId + this.#written, entries, bytes, repetitions })).size
+    if (batch !== undefined) this.#pending.drop()
+    this.#written += entries
     return repetitions.length
   }
 }

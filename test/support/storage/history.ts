@@ -2,7 +2,19 @@
 
 import type { Clock } from '../../../src/event-loop/clock.ts'
 import { HistoryDatabase } from '../../../src/history/history-database.ts'
-import type { HistoryFile, HistoryStore } from '../../../src/history/history-entry.ts'
+import type { EncodedBatch, HistoryBatch, HistoryFile, HistoryStore } from '../../../src/history/history-entry.ts'
+import { decodeBatch, EntryEncoder } from '../../../src/history/queue/batch-format.ts'
+import { ByteQueue } from '../../../src/history/queue/byte-queue.ts'
+
+/** Returns a batch as a HistoryStore expects it. Its entries must have consecutive ids. */
+export function encodeBatch({ entries, repetitions }: HistoryBatch): EncodedBatch {
+  const bytes = new ByteQueue({ capacity: 1e6, maxKept: 1e6 })
+  const encoder = new EntryEncoder(bytes)
+  for (const { id: _id, at, kind, payload = '', ...fields } of entries) {
+    if (!encoder.add(at, kind, fields, payload)) throw new RangeError('the batch is too large')
+  }
+  return { firstId: entries[0]?.id ?? 1, entries: entries.length, bytes: bytes.peek(bytes.size), repetitions }
+}
 
 /** Returns a history that discards its entries. */
 export function discardedHistory({ path }: HistoryFile): HistoryStore {
@@ -37,7 +49,7 @@ export function localHistory(file: HistoryFile, clock: Clock): HistoryStore {
   return {
     path: file.path,
     status: async () => database.status,
-    write: async (batch) => database.write(batch),
+    write: async (batch) => database.write(decodeBatch(batch)),
     search: async (query) => database.search(query),
     summarize: async (query) => database.summarize(query),
     configAt: async (time) => database.configAt(time),

@@ -41,11 +41,11 @@ export class HistoryBacklog {
     return this.#database.prepare<[], number | null>('SELECT max(last_entry) FROM backlog').pluck().get() ?? 0
   }
 
-  append({ firstId, entries, bytes, repetitions }: EncodedBatch): void {
+  append({ firstId, entryCount, bytes, repetitions }: EncodedBatch): void {
     const compressed = brotliCompressSync(bytes, compression)
     this.#database
       .prepare('INSERT INTO backlog (last_entry, entries, batch, repetitions) VALUES (?, ?, ?, ?)')
-      .run(firstId + entries - 1, entries + repetitions.length, compressed, JSON.stringify(repetitions))
+      .run(firstId + entryCount - 1, entryCount + repetitions.length, compressed, JSON.stringify(repetitions))
   }
 
   /**
@@ -72,10 +72,10 @@ export class HistoryBacklog {
 function decode(row: Row): HistoryBatch | undefined {
   try {
     const repetitions: HistoryBatch['repetitions'] = JSON.parse(row.repetitions)
-    const entries = row.entries - repetitions.length
+    const entryCount = row.entries - repetitions.length
     return decodeBatch({
-      firstId: row.last_entry - entries + 1,
-      entries,
+      firstId: row.last_entry - entryCount + 1,
+      entryCount,
       bytes: brotliDecompressSync(row.batch),
       repetitions,
     })

@@ -1,5 +1,4 @@
-// The entries of the history: what has happened to alerts, groups, notifications, silences and the configuration. Entries are plain data,
-// because they are sent to the worker thread that writes them.
+// The entries of the history: what has happened to alerts, groups, notifications, silences and the configuration.
 
 import type { Fingerprint } from '../model/labels/fingerprint.ts'
 import { type Duration, day, type Instant } from '../model/time/instant.ts'
@@ -118,7 +117,7 @@ export interface HistoryEntry {
   readonly integration?: string
   readonly alerts?: readonly HistoryAlert[]
   readonly details?: HistoryDetails
-  /** The annotations of the alert. They are stored as `details.annotations`, but are much faster to copy in this form. */
+  /** The annotations of the alert. They are stored as `details.annotations`, but are much faster to encode in this form. */
   readonly annotations?: TextPairs
   /** The text of the loaded configuration, without its secrets. Undefined if an earlier entry has the same text. */
   readonly configText?: string
@@ -156,8 +155,7 @@ export interface HistoryBatch {
 export interface EncodedBatch extends Pick<HistoryBatch, 'repetitions'> {
   /** The id of the first entry. The others have the following ids. */
   readonly firstId: number
-  /** The number of entries. */
-  readonly entries: number
+  readonly entryCount: number
   /** Valid only during the write. */
   readonly bytes: Uint8Array
 }

@@ -34,12 +34,12 @@ function setUp({ lastId = 0 } = {}) {
   }
   const recorder = new HistoryRecorder({ clock, bus, store, configText: () => '', hasPayloads: true })
   const open = (groupKey: string): void => bus.emit({ type: 'group opened', groupKey, receiver: 'a', groups: 1 })
-  const fire = (alertname: string): void => {
+  const fire = (alertname: string, summary = ''): void => {
     const now = clock.now()
     const startsAt = { at: now, text: 'now' }
     const alert = {
       labels: LabelSet.fromRecord({ alertname }),
-      annotations: LabelSet.empty,
+      annotations: LabelSet.fromRecord({ summary }),
       startsAt,
       endsAt: { at: now + day, text: 'tomorrow' },
       updatedAt: startsAt,
@@ -115,15 +115,21 @@ test('alerts keep their place among the other entries, although they are encoded
   ])
 })
 
-test('a storm of alerts is written without delay, so that none has to be dropped', async () => {
-  const { clock, recorder, fire, batches } = setUp()
-  for (let i = 0; i < 80_000; i++) {
-    fire(`${i}`)
-    if (i % 1000 === 0) await clock.advance(1)
-  }
-  await recorder.flush()
-  expect(batches.flatMap(({ entries }) => entries)).toHaveLength(80_000)
-})
+test.each([
+  { count: 80_000, length: 0 },
+  { count: 4_000, length: 10_000 },
+])(
+  '$count alerts with $length characters are written without delay, so that none is dropped',
+  async ({ count, length }) => {
+    const { clock, recorder, fire, batches } = setUp()
+    for (let i = 0; i < count; i++) {
+      fire(`${i}`, `${i}`.padEnd(length))
+      if (i % 200 === 0) await clock.advance(1)
+    }
+    await recorder.flush()
+    expect(batches.flatMap(({ entries }) => entries).length).toBe(count)
+  },
+)
 
 test('alerts are dropped and counted when too many wait', async () => {
   const { recorder, fire, disk } = setUp()

@@ -71,7 +71,7 @@ test('a search finds what an earlier process has left in the backlog, each entry
     await history.write(storm(1))
     await history.write({
       firstId: 201,
-      entries: 0,
+      entryCount: 0,
       bytes: new Uint8Array(),
       repetitions: [{ id: 200, until: 300, times: 2 }],
     })
@@ -87,7 +87,7 @@ test('a batch that cannot be read is reported, and does not hold up the others',
   const path = `${scratch.path}/history.db`
   {
     using database = new HistoryDatabase({ path, retention: 1e13, maxSize: 1e9, clock: new ManualClock(0) })
-    database.append({ bytes: Buffer.from('no batch'), firstId: 1, entries: 1, repetitions: [] })
+    database.append({ bytes: Buffer.from('no batch'), firstId: 1, entryCount: 1, repetitions: [] })
   }
   await using history = open(path)
   await history.write(storm(2))

@@ -83,7 +83,7 @@ export class HistoryThread implements HistoryStore {
     if (failure !== undefined) throw failure
 
     const file = this.#file
-    const entries = batch.entries + batch.repetitions.length
+    const entries = batch.entryCount + batch.repetitions.length
     if (entries < minDeferredEntries && this.#backlog.batches === 0) {
       return this.#remember(await this.#pool.run('writeHistory', { file, batch }))
     }

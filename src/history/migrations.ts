@@ -56,8 +56,11 @@ const backlogTable = `
   CREATE TABLE backlog (id INTEGER PRIMARY KEY, last_entry INTEGER NOT NULL, entries INTEGER NOT NULL, batch BLOB NOT NULL) STRICT;
 `
 
-/** The bytes of a batch now have the format of batch-format.ts. A batch in the earlier format is reported as unreadable. */
-const backlogRepetitions = "ALTER TABLE backlog ADD COLUMN repetitions TEXT NOT NULL DEFAULT '[]';"
+/** Gives the repetitions of a batch a column of their own. Existing batches are deleted, because their entries have an earlier format. */
+const backlogRepetitions = `
+  DELETE FROM backlog;
+  ALTER TABLE backlog ADD COLUMN repetitions TEXT NOT NULL DEFAULT '[]';
+`
 
 /** The statements that lead from each version of the tables to the next one. A new file goes through all of them. */
 export const migrations: readonly string[] = [

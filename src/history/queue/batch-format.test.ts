@@ -31,13 +31,13 @@ function firing(id: number, { labels, annotations }: Alert): HistoryEntry {
 }
 
 function setUp(capacity = 10_000) {
-  const queue = new ByteQueue({ capacity, maxKept: capacity })
+  const queue = new ByteQueue(capacity)
   const bytes = (): Buffer => Buffer.from(queue.peek(queue.size))
   return { encoder: new EntryEncoder(queue), bytes }
 }
 
-function decode(entries: number, bytes: Uint8Array): readonly HistoryEntry[] {
-  return decodeBatch({ firstId: 1, entries, bytes, repetitions: [] }).entries
+function decode(entryCount: number, bytes: Uint8Array): readonly HistoryEntry[] {
+  return decodeBatch({ firstId: 1, entryCount, bytes, repetitions: [] }).entries
 }
 
 test('alerts are the same after encoding and decoding, and what they share with the previous one is stored once', () => {

@@ -6,8 +6,8 @@
 //   text      size in bytes (int32), UTF-8
 //   list      length (int32), texts
 //
-// Alerts have a layout of their own, because JSON takes several times as long, and most of their texts equal those of the previous alert. Such a
-// text or list is only the number -1. So is a kind that equals that of the previous entry.
+// Alerts have a layout of their own, because JSON takes several times as long. A kind, or a text or list of an alert, that equals the previous
+// one in the batch is written as -1. A change of this format needs a migration (migrations.ts), because a backlog outlasts a restart.
 
 import type { Alert } from '../../model/alert.ts'
 import type { Instant } from '../../model/time/instant.ts'
@@ -38,12 +38,14 @@ export class EntryEncoder {
   add(at: Instant, kind: HistoryKind, content: EntryContent, payload: string): boolean {
     const bytes = this.#bytes
     const isAlert = 'labels' in content
+    // This comes first, so that an exception cannot leave half an entry in the bytes.
+    const json = isAlert ? '' : JSON.stringify(content)
     bytes.writeFloat64(at)
     this.#writeText(kind, this.#kind)
     if (isAlert) {
       this.#writeAlert(content)
     } else {
-      bytes.writeText(JSON.stringify(content))
+      bytes.writeText(json)
       bytes.writeText(payload)
     }
     if (!bytes.commit()) return false
@@ -76,10 +78,10 @@ export class EntryEncoder {
   }
 }
 
-/** Reads the entries that an EntryEncoder has written, and numbers them. Throws if the bytes are damaged, or have another format. */
-export function decodeBatch({ firstId, entries, bytes, repetitions }: EncodedBatch): HistoryBatch {
+/** Reads the entries that an EntryEncoder has written, and numbers them. Throws if the bytes end too early, or a size or the JSON is invalid. */
+export function decodeBatch({ firstId, entryCount, bytes, repetitions }: EncodedBatch): HistoryBatch {
   const decoder = new EntryDecoder(bytes)
-  return { entries: Array.from({ length: entries }, (_, index) => decoder.next(firstId + index)), repetitions }
+  return { entries: Array.from({ length: entryCount }, (_, index) => decoder.next(firstId + index)), repetitions }
 }
 
 interface DecodedAlert {

@@ -17,7 +17,7 @@ function shift(queue: ByteQueue): string {
 }
 
 test('values that do not fit together are all refused, until there is room again', () => {
-  const queue = new ByteQueue({ capacity: 24, maxKept: 24 })
+  const queue = new ByteQueue(24)
   expect([push(queue, '警报'), push(queue, 'a', '警报', ''), queue.size]).toEqual([true, false, 10])
   expect(shift(queue)).toBe('警报')
   expect(push(queue, 'a', '警报', '')).toBe(true)
@@ -26,7 +26,7 @@ test('values that do not fit together are all refused, until there is room again
 
 test('texts come out whole and in order, and are only refused when four fifths of the capacity are needed', () => {
   const random = randomNumbers(1)
-  const queue = new ByteQueue({ capacity: 1000, maxKept: 500 })
+  const queue = new ByteQueue(1000)
   const expected: string[] = []
   let refused = 0
   for (let step = 0; step < 20_000; step++) {
@@ -38,21 +38,8 @@ test('texts come out whole and in order, and are only refused when four fifths o
       expected.push(text)
     } else {
       refused++
-      expect(queue.size + 4 + 3 * text.length).toBeGreaterThan(800)
+      expect(queue.size + 4 + Buffer.byteLength(text)).toBeGreaterThan(800)
     }
   }
   expect(refused).toBeGreaterThan(100)
-})
-
-test('the memory is used again, unless the queue has been large', () => {
-  const queue = new ByteQueue({ capacity: 1000, maxKept: 100 })
-  const memoryFor = (text: string): ArrayBufferLike => {
-    push(queue, text)
-    const { buffer } = queue.peek(0)
-    shift(queue)
-    return buffer
-  }
-  const first = memoryFor('a')
-  expect(memoryFor('b'.repeat(100))).toBe(first)
-  expect(memoryFor('c')).not.toBe(first)
 })

@@ -4,30 +4,21 @@
 /** The most bytes that UTF-8 needs for a UTF-16 code unit. */
 const maxBytesPerUnit = 3
 
-/** The bytes that remain after a `drop` are moved to the front if they are at most this many times the free space there. */
-const maxMoveRatio = 4
-
-export interface ByteQueueOptions {
-  /** In bytes. Up to a fifth of it can be unused when the queue is full. */
-  readonly capacity: number
-  /** If the queue has used more bytes than this, it frees its memory the next time it is empty. */
-  readonly maxKept: number
-}
+/** After a `drop`, the remaining bytes are moved to the front once the gap there is at least this share of their size. */
+const minGapShare = 0.25
 
 /** A first-in, first-out queue of bytes. The `write` methods append values, which only count once `commit` has accepted them. */
 export class ByteQueue {
   readonly #capacity: number
-  readonly #maxKept: number
   #memory: Memory | undefined
   #start = 0
   #committed = 0
   #end = 0
   #hasOverflowed = false
-  #isLarge = false
 
-  constructor({ capacity, maxKept }: ByteQueueOptions) {
+  /** @param capacity in bytes. Up to a fifth of it can be unused when the queue is full. */
+  constructor(capacity: number) {
     this.#capacity = capacity
-    this.#maxKept = maxKept
   }
 
   /** The number of committed bytes. */
@@ -53,7 +44,8 @@ export class ByteQueue {
 
   /** Appends the size of a text in bytes, as `writeInt32` would, and then the text in UTF-8. */
   writeText(text: string): void {
-    const memory = this.#withRoomFor(4 + maxBytesPerUnit * text.length)
+    const maxSize = 4 + maxBytesPerUnit * text.length
+    const memory = this.#withRoomFor(this.#end + maxSize <= this.#capacity ? maxSize : 4 + Buffer.byteLength(text))
     if (memory === undefined) return
     const size = memory.buffer.write(text, this.#end + 4)
     memory.view.setInt32(this.#end, size, true)
@@ -76,18 +68,13 @@ export class ByteQueue {
 
   /** Removes the first bytes. Must not be called between a write and its `commit`. */
   drop(size: number): void {
-    this.#isLarge ||= this.#committed > this.#maxKept
     this.#start += size
     const remaining = this.size
-    if (remaining > maxMoveRatio * this.#start) return
+    if (this.#start < minGapShare * remaining) return
     this.#memory?.buffer.copy(this.#memory.buffer, 0, this.#start, this.#committed)
     this.#start = 0
     this.#committed = remaining
     this.#end = remaining
-    if (remaining === 0 && this.#isLarge) {
-      this.#memory = undefined
-      this.#isLarge = false
-    }
   }
 
   #withRoomFor(size: number): Memory | undefined {

@@ -4,6 +4,7 @@
 import type { Clock, Timer } from '../../event-loop/clock.ts'
 import type { EventBus } from '../../events/event-bus.ts'
 import type { Alert } from '../../model/alert.ts'
+import type { LabelSet } from '../../model/labels/label-set.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
 import type { HistoryKind, HistoryStore } from '../history-entry.ts'
 import type { EntryContent } from './batch-format.ts'
@@ -18,8 +19,8 @@ const retryDelay: Duration = 10 * second
 /** How many repetitions are written at once. Copying them for the history's thread takes the event loop about a millisecond. */
 const maxRepetitions = 1000
 
-/** How many alerts can wait to be encoded. Encoding so many takes the event loop about 5 ms. */
-const maxDeferred = 10_000
+/** How many alerts can wait to be encoded, and about how many bytes they can have. Encoding them takes the event loop a few milliseconds. */
+const maxUnencoded = { alerts: 10_000, size: 8 * 1024 * 1024 }
 
 /** An entry that was added to the queue. `repeat` can extend it, before and after it is written. */
 export interface QueuedEntry {
@@ -30,7 +31,7 @@ export interface QueuedEntry {
   times: number
 }
 
-interface DeferredAlert {
+interface UnencodedAlert {
   readonly at: Instant
   readonly kind: HistoryKind
   readonly alert: Alert
@@ -46,7 +47,8 @@ export class HistoryQueue implements AsyncDisposable {
   readonly #options: HistoryQueueOptions
   readonly #pending = new PendingBatches()
   /** The latest entries, which are not in `#pending` yet. */
-  readonly #deferred: DeferredAlert[] = []
+  readonly #unencoded: UnencodedAlert[] = []
+  #unencodedSize = 0
   /** The entries that were extended since the last write. */
   readonly #repeated = new Set<QueuedEntry>()
   readonly #added = new Map<HistoryKind, number>()
@@ -84,7 +86,7 @@ export class HistoryQueue implements AsyncDisposable {
    */
   add(at: Instant, kind: HistoryKind, content: EntryContent, payload?: string): QueuedEntry | undefined {
     this.#count(kind)
-    this.#encodeDeferred()
+    this.#encodeAlerts()
     const position = this.#written + this.#pending.entries
     if (!this.#pending.add(at, kind, content, payload)) {
       this.#countDropped()
@@ -96,15 +98,16 @@ export class HistoryQueue implements AsyncDisposable {
   }
 
   /**
-   * Like `add`, for an entry about receiving an alert that is never extended. A client is waiting for its response, so the alert is only encoded
-   * at the next write or `add`, or when many are waiting. Unlike the fields of other entries, it is in memory anyway.
+   * Like `add`, for an entry about receiving an alert that is never extended. The alert is only encoded at the next write or `add`, or when many
+   * are waiting, so that a burst of requests is answered first. Until then it needs hardly any memory, because the alert store usually has it too.
    */
   addAlert(at: Instant, kind: HistoryKind, alert: Alert): void {
     this.#count(kind)
-    this.#deferred.push({ at, kind, alert })
+    this.#unencoded.push({ at, kind, alert })
+    this.#unencodedSize += sizeOf(alert.labels) + sizeOf(alert.annotations)
     this.#schedule(writeDelay)
-    if (this.#deferred.length < maxDeferred) return
-    this.#encodeDeferred()
+    if (this.#unencoded.length < maxUnencoded.alerts && this.#unencodedSize < maxUnencoded.size) return
+    this.#encodeAlerts()
     this.#writeIfUrgent()
   }
 
@@ -135,9 +138,10 @@ export class HistoryQueue implements AsyncDisposable {
     this.#added.set(kind, (this.#added.get(kind) ?? 0) + 1)
   }
 
-  #encodeDeferred(): void {
-    if (this.#deferred.length === 0) return
-    for (const { at, kind, alert } of this.#deferred.splice(0)) {
+  #encodeAlerts(): void {
+    if (this.#unencoded.length === 0) return
+    this.#unencodedSize = 0
+    for (const { at, kind, alert } of this.#unencoded.splice(0)) {
       if (!this.#pending.add(at, kind, alert)) this.#countDropped()
     }
   }
@@ -165,11 +169,11 @@ export class HistoryQueue implements AsyncDisposable {
   async #writeWaiting(): Promise<void> {
     const { bus, store } = this.#options
     this.#cancelTimer()
-    this.#encodeDeferred()
-    const end = this.#written + this.#pending.entries
     const repeated = [...this.#repeated]
     this.#repeated.clear()
     try {
+      this.#encodeAlerts()
+      const end = this.#written + this.#pending.entries
       while (this.#written < end || repeated.length > 0) repeated.splice(0, await this.#writeBatch(end, repeated))
       if (this.#hasFailed) bus.emit({ type: 'storage recovered', file: store.path })
       this.#hasFailed = false
@@ -192,13 +196,18 @@ export class HistoryQueue implements AsyncDisposable {
     this.#firstId ??= (await store.status()).lastId + 1
     const firstId = this.#firstId
     const batch = this.#written < end ? this.#pending.peek() : undefined
-    const { entries = 0, bytes = new Uint8Array() } = batch ?? {}
+    const { entryCount = 0, bytes = new Uint8Array() } = batch ?? {}
     const repetitions = repeated
-      .slice(0, this.#written + entries >= end ? maxRepetitions : 0)
+      .slice(0, this.#written + entryCount >= end ? maxRepetitions : 0)
       .map(({ position, until, times }) => ({ id: firstId + position, until, times }))
-    this.#size = (await store.write({ firstId: firstId + this.#written, entries, bytes, repetitions })).size
+    this.#size = (await store.write({ firstId: firstId + this.#written, entryCount, bytes, repetitions })).size
     if (batch !== undefined) this.#pending.drop()
-    this.#written += entries
+    this.#written += entryCount
     return repetitions.length
   }
+}
+
+/** Estimates the bytes of encoded labels: their characters, and 4 bytes for the size of each name and value. */
+function sizeOf({ textLength, size }: LabelSet): number {
+  return textLength + 8 * size
 }

@@ -43,9 +43,13 @@ test('payloads are left out before entries are refused', () => {
   expect(entries.findIndex(({ payload }) => payload === undefined)).toBeCloseTo(1024, -1)
 })
 
-test('an entry that is too large is refused, and does not hold up the others', () => {
+test('an entry is only refused if it is larger than the queue, and then does not hold up the others', () => {
   const pending = new PendingBatches()
   expect(pending.add(1, 'group opened', { groupKey: 'x'.repeat(40_000_000) })).toBe(false)
-  expect(pending.add(2, 'group opened', {})).toBe(true)
-  expect(drain(pending)).toEqual([[{ id: 1, at: 2, kind: 'group opened' }]])
+  expect(pending.add(2, 'group opened', { groupKey: 'x'.repeat(30_000_000) })).toBe(true)
+  expect(
+    drain(pending)
+      .flat()
+      .map(({ id, at }) => [id, at]),
+  ).toEqual([[1, 2]])
 })

@@ -7,7 +7,10 @@ import { ByteQueue } from './byte-queue.ts'
 
 const mebibyte = 1024 * 1024
 
-/** A batch is full with this many entries, references to alerts, or bytes. The history's thread cannot append another while it indexes one. */
+/**
+ * A batch is full with this many entries, references to alerts, or bytes.
+ * Batches must be small, because the history's thread cannot write new ones while it indexes one.
+ */
 const batchLimits = { entries: 1000, alerts: 10_000, size: 2 * mebibyte }
 
 /** How many entries can wait, and how many bytes they can have together. Further entries are refused. */
@@ -31,7 +34,7 @@ interface Batch {
 
 /** A first-in, first-out queue of batches. */
 export class PendingBatches {
-  readonly #bytes = new ByteQueue({ capacity, maxKept: 2 * urgentSize })
+  readonly #bytes = new ByteQueue(capacity)
   readonly #batches: Batch[] = []
   #entries = 0
 
@@ -65,11 +68,11 @@ export class PendingBatches {
   }
 
   /** Returns the first batch, to which nothing is added afterwards. Its bytes stay valid until `drop` is called. Undefined if there is none. */
-  peek(): Pick<EncodedBatch, 'entries' | 'bytes'> | undefined {
+  peek(): Pick<EncodedBatch, 'entryCount' | 'bytes'> | undefined {
     const [batch] = this.#batches
     if (batch === undefined) return undefined
     batch.encoder = undefined
-    return { entries: batch.entries, bytes: this.#bytes.peek(batch.size) }
+    return { entryCount: batch.entries, bytes: this.#bytes.peek(batch.size) }
   }
 
   /** Removes the batch that `peek` has returned. */

@@ -51,7 +51,11 @@ export class LabelSet {
 
   /** The number of characters in all names and values. */
   get textLength(): number {
-    return this.#names.reduce((sum, name, i) => sum + name.length + (this.#values[i] as string).length, 0)
+    let sum = 0
+    for (let i = 0; i < this.#names.length; i++) {
+      sum += (this.#names[i] as string).length + (this.#values[i] as string).length
+    }
+    return sum
   }
 
   /** The names in byte order. */

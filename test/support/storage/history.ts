@@ -8,12 +8,12 @@ import { ByteQueue } from '../../../src/history/queue/byte-queue.ts'
 
 /** Returns a batch as a HistoryStore expects it. Its entries must have consecutive ids. */
 export function encodeBatch({ entries, repetitions }: HistoryBatch): EncodedBatch {
-  const bytes = new ByteQueue({ capacity: 1e6, maxKept: 1e6 })
+  const bytes = new ByteQueue(1e6)
   const encoder = new EntryEncoder(bytes)
   for (const { id: _id, at, kind, payload = '', ...fields } of entries) {
     if (!encoder.add(at, kind, fields, payload)) throw new RangeError('the batch is too large')
   }
-  return { firstId: entries[0]?.id ?? 1, entries: entries.length, bytes: bytes.peek(bytes.size), repetitions }
+  return { firstId: entries[0]?.id ?? 1, entryCount: entries.length, bytes: bytes.peek(bytes.size), repetitions }
 }
 
 /** Returns a history that discards its entries. */

@@ -117,7 +117,7 @@ export interface HistoryEntry {
   readonly integration?: string
   readonly alerts?: readonly HistoryAlert[]
   readonly details?: HistoryDetails
-  /** The annotations of the alert. They are stored as `details.annotations`, but are much faster to encode in this form. */
+  /** The annotations of the alert. They are stored as `details.annotations`. */
   readonly annotations?: TextPairs
   /** The text of the loaded configuration, without its secrets. Undefined if an earlier entry has the same text. */
   readonly configText?: string

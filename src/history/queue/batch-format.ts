@@ -6,7 +6,7 @@
 //   text      size in bytes (int32), UTF-8
 //   list      length (int32), texts
 //
-// Alerts have a layout of their own, because JSON takes several times as long. A kind, or a text or list of an alert, that equals the previous
+// Alerts have a layout of their own, which is faster to write than JSON. A kind, or a text or list of an alert, that equals the previous
 // one in the batch is written as -1. A change of this format needs a migration (migrations.ts), because a backlog outlasts a restart.
 
 import type { Alert } from '../../model/alert.ts'
@@ -38,7 +38,7 @@ export class EntryEncoder {
   add(at: Instant, kind: HistoryKind, content: EntryContent, payload: string): boolean {
     const bytes = this.#bytes
     const isAlert = 'labels' in content
-    // This comes first, so that an exception cannot leave half an entry in the bytes.
+    // The JSON is created before the first write, so that an exception cannot leave half an entry in the bytes.
     const json = isAlert ? '' : JSON.stringify(content)
     bytes.writeFloat64(at)
     this.#writeText(kind, this.#kind)

@@ -16,7 +16,7 @@ const writeDelay: Duration = second
 /** The time after which a failed write is retried. */
 const retryDelay: Duration = 10 * second
 
-/** How many repetitions are written at once. Copying them for the history's thread takes the event loop about a millisecond. */
+/** How many repetitions are written at once. The event loop has to copy them for the history's thread. */
 const maxRepetitions = 1000
 
 /** How many alerts can wait to be encoded, and about how many bytes they can have. Encoding them takes the event loop a few milliseconds. */

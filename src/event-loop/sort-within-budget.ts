@@ -14,25 +14,27 @@ export async function sortWithinBudget<T>(
   budget: TimeBudget,
 ): Promise<readonly T[]> {
   if (items.length <= chunkLength) return items.toSorted(compare)
-  let from: T[] = []
-  for (let start = 0; start < items.length; start += chunkLength) {
-    for (const item of items.slice(start, start + chunkLength).sort(compare)) from.push(item)
+  // All passes use these two arrays. A new one for each pass would leave many times their size as garbage.
+  let from = items.slice()
+  let to = items.slice()
+  for (let start = 0; start < from.length; start += chunkLength) {
+    let next = start
+    for (const item of from.slice(start, start + chunkLength).sort(compare)) from[next++] = item
     if (budget.isExhausted) await budget.yield()
   }
   for (let width = chunkLength; width < from.length; width *= 2) {
-    const to: T[] = []
     for (let start = 0; start < from.length; start += 2 * width) {
       let left = start
       const middle = Math.min(start + width, from.length)
       let right = middle
       const end = Math.min(start + 2 * width, from.length)
-      while (left < middle || right < end) {
+      for (let next = start; next < end; ) {
         const takeLeft = right >= end || (left < middle && compare(from[left] as T, from[right] as T) <= 0)
-        to.push(from[takeLeft ? left++ : right++] as T)
-        if (to.length % chunkLength === 0 && budget.isExhausted) await budget.yield()
+        to[next++] = from[takeLeft ? left++ : right++] as T
+        if (next % chunkLength === 0 && budget.isExhausted) await budget.yield()
       }
     }
-    from = to
+    ;[from, to] = [to, from]
   }
   return from
 }

@@ -47,3 +47,8 @@ test('labels are sorted by their bytes', () => {
   )
   expect(goJsonLabels(LabelSet.fromEntries([['__proto__', 'x']]))).toBe('{"__proto__":"x"}')
 })
+
+test.each([1023, 1024, 1025, 3000])('a set of %i labels is serialized completely', (count) => {
+  const labels = LabelSet.fromEntries(Array.from({ length: count }, (_, index) => [`label_${index}`, `${index}`]))
+  expect(goJsonLabels(labels)).toBe(JSON.stringify(labels))
+})

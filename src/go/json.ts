@@ -38,17 +38,24 @@ export function goJsonString(text: string): string {
   return `"${escapeText(text)}"`
 }
 
+/** How many strings `goJsonLabels` joins at once. One array for the 100,000 labels of a hostile alert would take many times the memory of the JSON. */
+const maxPieces = 4096
+
 /** Serializes labels as an object whose keys are the label names. */
 export function goJsonLabels(labels: SortedLabels): string {
   const { names, values } = labels
   if (names.length === 0) return '{}'
-  // All pieces are joined once at the end for speed, because this loop runs for every label of every alert in a notification.
-  const pieces: string[] = []
+  // Joining pieces is faster than appending each, and this loop runs for every label of every alert in a notification.
+  let pieces: string[] = []
+  let joined = ''
   for (let i = 0; i < names.length; i++) {
     pieces.push(i === 0 ? '{"' : '","', escapeText(names[i] as string), '":"', escapeText(values[i] as string))
+    if (pieces.length < maxPieces) continue
+    joined += pieces.join('')
+    pieces = []
   }
   pieces.push('"}')
-  return pieces.join('')
+  return joined + pieces.join('')
 }
 
 /** Serializes any value. Throws an Error for NaN and infinities, as Go does. */

@@ -1,6 +1,6 @@
 // Serializes alerts for API v2, with the fields in the same order as in Alertmanager.
 
-import { goJsonString } from '../../go/json.ts'
+import { goJsonLabels, goJsonString } from '../../go/json.ts'
 import type { Alert } from '../../model/alert.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { formatMillis } from '../../model/time/timestamp.ts'
@@ -13,6 +13,9 @@ const maxCachedValues = 256
  * caches need a limit.
  */
 const maxCachedTexts = 1000
+
+/** The JSON of more labels than this is not cached. A label's cache takes hundreds of bytes, and one alert can have 100,000 labels. */
+const maxCachedLabels = 200
 
 /** Size of the buffers that alerts are written to, in bytes. */
 const bufferSize = 65_536
@@ -53,8 +56,9 @@ export class AlertSerializer {
     return new RenderedAlert({ alert, receivers, status, length, buffer: this.#buffer, offset })
   }
 
-  #object({ names, values }: LabelSet): string {
-    if (names.length === 0) return '{}'
+  #object(labels: LabelSet): string {
+    const { names, values } = labels
+    if (names.length === 0 || names.length > maxCachedLabels) return goJsonLabels(labels)
     const fields = this.#fieldsOf(names)
     let json = ''
     for (let i = 0; i < fields.length; i++) json += fieldJson(fields[i] as FieldCache, values[i] as string)

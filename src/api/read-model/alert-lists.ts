@@ -11,6 +11,8 @@ import { CachedAlert } from './cached-alert.ts'
 import { ChunksByGroup, compareGroups, type GroupChunks, groupFooter, type ListedGroup } from './chunks-by-group.ts'
 
 export interface AlertLists extends Disposable {
+  /** Whether the chunks are kept for later responses. */
+  readonly isCached: boolean
   /** Updates the lists until they match the store. */
   refresh(): Promise<void>
   /** Returns the store's version of an alert of a group, or the alert itself if the store no longer has it. */
@@ -29,6 +31,7 @@ export function cachedLists(sources: Pick<AlertSources, 'alerts' | 'bus' | 'sche
   const alerts = new AlertCache(sources)
   const byGroup = new ChunksByGroup(alerts)
   return {
+    isCached: true,
     refresh: () => alerts.refresh(),
     find: (alert) => alerts.find(alert),
     chunksWith: (matchers, budget) => alerts.chunksWith(matchers, budget),
@@ -47,9 +50,10 @@ export function uncachedLists({ alerts }: Pick<AlertSources, 'alerts'>): AlertLi
   }
   const chunks: GroupChunks = {
     of: async (group, budget) => chunksOf(await sortWithinBudget([...group.alerts()], compareAlerts, budget)),
-    footer: (group) => Buffer.from(groupFooter(group)),
+    footer: groupFooter,
   }
   return {
+    isCached: false,
     refresh: async () => {},
     find,
     async chunksWith(matchers, budget) {

@@ -5,6 +5,7 @@ import type { Alert } from '../../model/alert.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { GroupView } from '../api-deps.ts'
+import type { BodyPart } from '../response/chunk-buffer.ts'
 import type { AlertChunk, RenderContext } from './alert-chunk.ts'
 import type { AlertClassifier, Classify } from './alert-classifier.ts'
 import type { AlertEvaluator } from './alert-evaluator.ts'
@@ -19,6 +20,14 @@ export interface ReadModelCaches {
   readonly classifier: AlertClassifier
   readonly evaluator: AlertEvaluator
   readonly serializer: AlertSerializer
+}
+
+type ReceiverOrder = 'by route' | 'by name'
+
+/** What is the same for the chunks of one list of alerts. */
+export interface SerializeContext extends RenderContext {
+  readonly order: ReceiverOrder
+  readonly budget: TimeBudget
 }
 
 export class AlertReader {
@@ -60,15 +69,30 @@ export class AlertReader {
   }
 
   /**
-   * Serializes the alerts of a chunk, before the chunk joins them at once. This may take long if silences have thousands of matchers, or alerts
-   * have megabytes of text.
+   * Returns the JSON of the alerts of a chunk that have not ended, with a comma before each alert. This may take long if silences have thousands
+   * of matchers, or alerts have megabytes of text.
+   * @param matches selects the alerts. Default: all.
    */
-  async serialize(chunk: AlertChunk, context: RenderContext, budget: TimeBudget): Promise<void> {
-    if (chunk.isCurrent(context)) return
+  async serialize(
+    chunk: AlertChunk,
+    context: SerializeContext,
+    matches?: (cached: CachedAlert) => boolean,
+  ): Promise<BodyPart> {
+    if (!this.#caches.lists.isCached) return this.#toText(chunk, context, matches)
+    const { budget } = context
+    if (!chunk.isCurrent(context)) {
+      for (const cached of chunk.alerts) {
+        if (!hasEndedBefore(cached.alert, this.now)) context.render(cached)
+        if (budget.countItem()) await budget.yield()
+      }
+    }
+    if (matches === undefined) return chunk.toJson(context)
+    const matching = new Set<CachedAlert>()
     for (const cached of chunk.alerts) {
-      if (!hasEndedBefore(cached.alert, this.now)) context.render(cached)
+      if (matches(cached)) matching.add(cached)
       if (budget.countItem()) await budget.yield()
     }
+    return chunk.toFilteredJson((cached) => matching.has(cached), context)
   }
 
   /** The names of the receivers that the alert is routed to, in the order of the routes. */
@@ -83,22 +107,46 @@ export class AlertReader {
   }
 
   /**
-   * Returns what chunks need to render their alerts.
+   * Returns what `serialize` needs besides a chunk.
    * @param order the order of each alert's receivers
    * @param mutedBy the time intervals that mute all alerts of the chunks
    */
-  renderContext(order: 'by route' | 'by name', mutedBy: readonly string[] = []): RenderContext {
-    const { evaluator, serializer } = this.#caches
+  serializeContext(order: ReceiverOrder, budget: TimeBudget, mutedBy: readonly string[] = []): SerializeContext {
+    const { serializer } = this.#caches
     const mutedByJson = stringsJson(mutedBy)
     return {
       versions: this.#versions,
       now: this.now,
       mutedBy: mutedByJson,
-      render: (cached) => {
-        const { json, sortedJson } = evaluator.receivers(cached, this.#versions)
-        return cached.render(serializer, order === 'by route' ? json : sortedJson, this.#status(cached, mutedByJson))
-      },
+      render: (cached) => cached.render(serializer, this.#receivers(cached, order), this.#status(cached, mutedByJson)),
+      order,
+      budget,
     }
+  }
+
+  /**
+   * Serializes a chunk that is not cached. The result is text, because the buffers of a long response would pile up until a full garbage
+   * collection, and memory is short.
+   */
+  async #toText(
+    { alerts }: AlertChunk,
+    { order, mutedBy, budget }: SerializeContext,
+    matches?: (cached: CachedAlert) => boolean,
+  ): Promise<string> {
+    const { serializer } = this.#caches
+    let text = ''
+    for (const cached of alerts) {
+      if (!hasEndedBefore(cached.alert, this.now) && (matches === undefined || matches(cached))) {
+        text += `,${serializer.toJson(cached.alert, this.#receivers(cached, order), this.#status(cached, mutedBy))}`
+      }
+      if (budget.countItem()) await budget.yield()
+    }
+    return text
+  }
+
+  #receivers(cached: CachedAlert, order: ReceiverOrder): string {
+    const { json, sortedJson } = this.#caches.evaluator.receivers(cached, this.#versions)
+    return order === 'by route' ? json : sortedJson
   }
 
   #status(cached: CachedAlert, mutedBy: string): string {

@@ -7,6 +7,7 @@ import { goJsonLabels, goJsonString } from '../../go/json.ts'
 import { compareUtf8 } from '../../go/text/compare-utf8.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { GroupView } from '../api-deps.ts'
+import type { BodyPart } from '../response/chunk-buffer.ts'
 import type { AlertCache } from './alert-cache.ts'
 import { AlertChunk } from './alert-chunk.ts'
 import { type CachedAlert, compareCachedAlerts } from './cached-alert.ts'
@@ -20,8 +21,8 @@ export interface ListedGroup {
 export interface GroupChunks {
   /** Returns the current alerts of the group, in the order of notifications. */
   of(group: GroupView, budget: TimeBudget): Promise<Iterable<AlertChunk>>
-  /** Returns the result of `groupFooter` as bytes. */
-  footer(group: GroupView): Buffer
+  /** Returns the result of `groupFooter`. */
+  footer(group: GroupView): BodyPart
 }
 
 export class ChunksByGroup {

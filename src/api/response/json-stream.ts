@@ -22,6 +22,16 @@ export async function* joinWithinBudget(texts: Iterable<string>, budget: TimeBud
   yield chunk
 }
 
+/** Returns the body of a response that consists of short texts. See `joinWithinBudget`. */
+export function bodyOfTexts(texts: Iterable<string>, budget: TimeBudget): Promise<Buffer | AsyncIterable<Buffer>> {
+  return bufferIfSingleChunk(toBuffers(joinWithinBudget(texts, budget)))
+}
+
+/** Converts strings to buffers, because writing a string to a socket costs three times as much as writing a buffer. */
+async function* toBuffers(chunks: AsyncIterable<string>): AsyncGenerator<Buffer, void> {
+  for await (const chunk of chunks) yield Buffer.from(chunk)
+}
+
 /** Returns the chunk itself when there is only one, and a stream of all chunks otherwise. */
 export async function bufferIfSingleChunk<T>(chunks: AsyncGenerator<T, void>): Promise<T | AsyncIterable<T>> {
   const first = await chunks.next()

@@ -44,12 +44,7 @@ export function writeApiResponse(reply: FastifyReply, { status, headers, body }:
   // charset.
   reply.header('content-type', 'application/json')
   if (typeof body === 'string') reply.send(Buffer.from(body))
-  else reply.send(Buffer.isBuffer(body) ? body : Readable.from(toBuffers(body), { highWaterMark: 2 }))
-}
-
-/** Converts strings to buffers, because writing a string to a socket costs three times as much as writing a buffer. */
-async function* toBuffers(chunks: AsyncIterable<string | Buffer>): AsyncGenerator<Buffer> {
-  for await (const chunk of chunks) yield typeof chunk === 'string' ? Buffer.from(chunk) : chunk
+  else reply.send(Buffer.isBuffer(body) ? body : Readable.from(body, { highWaterMark: 2 }))
 }
 
 export function sendTextResponse(reply: FastifyReply, { status, headers, body }: TextResponse): void {

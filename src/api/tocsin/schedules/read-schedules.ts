@@ -12,7 +12,7 @@ import type { Schedule } from '../../../schedules/schedule.ts'
 import type { ApiDeps } from '../../api-deps.ts'
 import type { Query } from '../../query.ts'
 import { type ApiResponse, errorResponse, jsonResponse, type Parsed } from '../../response/api-response.ts'
-import { bufferIfSingleChunk, joinWithinBudget, jsonArray } from '../../response/json-stream.ts'
+import { bodyOfTexts, jsonArray } from '../../response/json-stream.ts'
 import { isoTime } from '../iso-time.ts'
 import { parseRecurrence, recurrenceFields } from './posted-schedule.ts'
 import type { WireOccurrence, WireOccurrences, WirePeriod, WireSchedule } from './schema.ts'
@@ -26,7 +26,7 @@ export const unknownSchedule = errorResponse(404, 'schedule not found')
 /** GET /schedules. */
 export async function listSchedules(deps: ApiDeps): Promise<ApiResponse> {
   const texts = jsonArray(await expandedSchedules(deps), (schedule) => JSON.stringify(wireSchedule(deps, schedule)))
-  return { status: 200, body: await bufferIfSingleChunk(joinWithinBudget(texts, deps.scheduler.startJob())) }
+  return { status: 200, body: await bodyOfTexts(texts, deps.scheduler.startJob()) }
 }
 
 /** GET /schedule/{id}. */

@@ -11,8 +11,8 @@ import type { AlertReader } from '../../read-model/alert-reader.ts'
 import { type CachedAlert, compareCachedAlerts } from '../../read-model/cached-alert.ts'
 import { groupFooter, type ListedGroup } from '../../read-model/chunks-by-group.ts'
 import type { ApiResponse } from '../../response/api-response.ts'
-import { ChunkBuffer } from '../../response/chunk-buffer.ts'
-import { bufferIfSingleChunk, commaSeparated, joinWithinBudget } from '../../response/json-stream.ts'
+import { type BodyPart, ChunkBuffer, withoutComma } from '../../response/chunk-buffer.ts'
+import { bodyOfTexts, bufferIfSingleChunk, commaSeparated } from '../../response/json-stream.ts'
 import type { ApiRequest } from '../api-request.ts'
 import { type AlertFilter, listsSuppression, matchesAllAlerts, parseAlertFilter } from './alert-filter.ts'
 import { ReceiverFilter } from './receiver-filter.ts'
@@ -40,7 +40,7 @@ export async function listAlertGroups({ deps, readModel }: ApiContext, request: 
   const texts = groupTexts(listed, ({ mutedBy }, cached) =>
     reader.toJson(cached, found.receivers.get(cached.alert.labels.fingerprint) ?? [], mutedBy),
   )
-  return { status: 200, body: await bufferIfSingleChunk(joinWithinBudget(texts, budget)) }
+  return { status: 200, body: await bodyOfTexts(texts, budget) }
 }
 
 function isMuted({ mutedBy }: GroupView): boolean {
@@ -49,24 +49,23 @@ function isMuted({ mutedBy }: GroupView): boolean {
 
 const groupHeader = Buffer.from(',{"alerts":[')
 
-/** Yields the JSON of the groups with all of their alerts, assembled from cached chunks. */
+/** Yields the JSON of the groups with all of their alerts, assembled from chunks. */
 async function* allAlerts(
   groups: readonly ListedGroup[],
   reader: AlertReader,
   budget: TimeBudget,
-): AsyncGenerator<Buffer, void> {
+): AsyncGenerator<BodyPart, void> {
   const buffer = new ChunkBuffer()
   buffer.add(Buffer.from('['))
   let isFirstGroup = true
   for (const { group, chunks } of groups) {
-    const context = reader.renderContext('by name', group.mutedBy)
+    const context = reader.serializeContext('by name', budget, group.mutedBy)
     let isEmpty = true
     for (const chunk of await chunks.of(group, budget)) {
-      await reader.serialize(chunk, context, budget)
-      const json = chunk.toJson(context)
+      const json = await reader.serialize(chunk, context)
       if (json.length > 0) {
         if (isEmpty) for (const ready of buffer.add(isFirstGroup ? groupHeader.subarray(1) : groupHeader)) yield ready
-        for (const ready of buffer.add(isEmpty ? json.subarray(1) : json)) yield ready
+        for (const ready of buffer.add(isEmpty ? withoutComma(json) : json)) yield ready
         isEmpty = false
       }
       if (budget.isExhausted) await budget.yield()

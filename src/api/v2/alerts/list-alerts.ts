@@ -6,7 +6,7 @@ import type { ApiContext } from '../../api-context.ts'
 import type { AlertChunk } from '../../read-model/alert-chunk.ts'
 import type { CachedAlert } from '../../read-model/cached-alert.ts'
 import type { ApiResponse } from '../../response/api-response.ts'
-import { ChunkBuffer } from '../../response/chunk-buffer.ts'
+import { type BodyPart, ChunkBuffer, withoutComma } from '../../response/chunk-buffer.ts'
 import { bufferIfSingleChunk } from '../../response/json-stream.ts'
 import type { ApiRequest } from '../api-request.ts'
 import { listsSuppression, matchesAllAlerts, parseAlertFilter } from './alert-filter.ts'
@@ -20,39 +20,30 @@ export async function listAlerts({ deps, readModel }: ApiContext, request: ApiRe
   const budget = deps.scheduler.startJob(request.isAborted)
   const reader = await readModel.open(filter.matchers, budget)
   const chunks = await reader.chunksWith(filter.matchers, budget)
-  const context = reader.renderContext('by route')
+  const context = reader.serializeContext('by route', budget)
   const receivers = await ReceiverFilter.create(filter, deps, budget)
   const matches = (cached: CachedAlert): boolean =>
     tryMatchAll(filter.matchers, cached.alert.labels) === true &&
     listsSuppression(filter, reader.suppression(cached)) &&
     receivers.matchesSome(reader.receivers(cached))
   const isUnfiltered = matchesAllAlerts(filter)
-  const toJson = async (chunk: AlertChunk): Promise<Buffer> => {
-    await reader.serialize(chunk, context, budget)
-    if (isUnfiltered) return chunk.toJson(context)
-    const matching = new Set<CachedAlert>()
-    for (const cached of chunk.alerts) {
-      if (matches(cached)) matching.add(cached)
-      if (budget.countItem()) await budget.yield()
-    }
-    return chunk.toFilteredJson((cached) => matching.has(cached), context)
-  }
+  const toJson = (chunk: AlertChunk) => reader.serialize(chunk, context, isUnfiltered ? undefined : matches)
   return { status: 200, body: await bufferIfSingleChunk(alertList(chunks, toJson, budget)) }
 }
 
 /** @param toJson serializes the listed alerts of a chunk, with a comma before each alert */
 async function* alertList(
   chunks: Iterable<AlertChunk>,
-  toJson: (chunk: AlertChunk) => Promise<Buffer>,
+  toJson: (chunk: AlertChunk) => Promise<BodyPart>,
   budget: TimeBudget,
-): AsyncGenerator<Buffer> {
+): AsyncGenerator<BodyPart> {
   const buffer = new ChunkBuffer()
   let isFirst = true
   buffer.add(Buffer.from('['))
   for (const chunk of chunks) {
     const json = await toJson(chunk)
     if (json.length > 0) {
-      for (const ready of buffer.add(isFirst ? json.subarray(1) : json)) yield ready
+      for (const ready of buffer.add(isFirst ? withoutComma(json) : json)) yield ready
       isFirst = false
     }
     if (budget.isExhausted) await budget.yield()

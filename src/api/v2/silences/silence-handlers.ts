@@ -12,7 +12,7 @@ import {
   jsonResponse,
   problemResponse,
 } from '../../response/api-response.ts'
-import { bufferIfSingleChunk, joinWithinBudget, jsonArray } from '../../response/json-stream.ts'
+import { bodyOfTexts, jsonArray } from '../../response/json-stream.ts'
 import type { ApiRequest } from '../api-request.ts'
 import { parseJsonBody } from '../json-body.ts'
 import { parseFilter } from '../matcher-parameters.ts'
@@ -38,7 +38,7 @@ export async function listSilences(deps: ApiDeps, { query, isAborted }: ApiReque
   }
   const budget = deps.scheduler.startJob(isAborted)
   const texts = jsonArray(listed, ({ silence, state }) => silenceJson(silence, state))
-  return { status: 200, body: await bufferIfSingleChunk(joinWithinBudget(texts, budget)) }
+  return { status: 200, body: await bodyOfTexts(texts, budget) }
 }
 
 /** GET /silence/{silenceID}. */

@@ -28,6 +28,9 @@ test('an email about 5,000 alerts, hostile request bodies and 100,000 alerts tha
 }) => {
   using limit = createMemoryLimit(256)
   if (limit === undefined) return skip('a cgroup cannot be created here: that needs root on Linux')
+  // Without this, a killed server would only show as a refused connection.
+  using checks = new DisposableStack()
+  checks.defer(() => expect.soft(limit.kills(), 'processes that were killed for exceeding the limit').toBe(0))
   await using mail = await smtpPeer()
   await using scratch = await scratchDirectory()
   await using server = await startServer('tocsin', {

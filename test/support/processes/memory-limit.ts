@@ -7,6 +7,8 @@ import { join } from 'node:path'
 export interface MemoryLimit extends Disposable {
   /** The words to put before a command, so that it runs in the cgroup. */
   readonly prefix: readonly string[]
+  /** How many processes the kernel has killed because they exceeded the limit. */
+  kills(): number
 }
 
 /**
@@ -27,9 +29,11 @@ export function createMemoryLimit(mebibytes: number): MemoryLimit | undefined {
     for (const [name, value] of Object.entries({ 'memory.swap.max': 0, 'memory.memsw.limit_in_bytes': bytes })) {
       if (existsSync(join(path, name))) writeFileSync(join(path, name), `${value}`)
     }
+    const events = join(path, inVersion1 === undefined ? 'memory.events' : 'memory.oom_control')
     const cgroup = created.move()
     return {
       prefix: ['sh', '-c', 'echo $$ >"$0" && exec "$@"', join(path, 'cgroup.procs')],
+      kills: () => Number(/^oom_kill (\d+)$/m.exec(readFileSync(events, 'utf8'))?.[1]),
       [Symbol.dispose]: () => cgroup.dispose(),
     }
   } catch {

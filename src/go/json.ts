@@ -45,7 +45,7 @@ const maxPieces = 4096
 export function goJsonLabels(labels: SortedLabels): string {
   const { names, values } = labels
   if (names.length === 0) return '{}'
-  // Joining pieces is faster than appending each, and this loop runs for every label of every alert in a notification.
+  // The pieces are joined instead of appended for speed, because this loop runs for every label of every alert in a notification.
   let pieces: string[] = []
   let joined = ''
   for (let i = 0; i < names.length; i++) {

@@ -24,7 +24,7 @@ export interface ReadModelCaches {
 
 type ReceiverOrder = 'by route' | 'by name'
 
-/** What is the same for the chunks of one list of alerts. */
+/** The settings that all chunks of one list share. */
 export interface SerializeContext extends RenderContext {
   readonly order: ReceiverOrder
   readonly budget: TimeBudget
@@ -39,6 +39,14 @@ export class AlertReader {
     this.now = now
     this.#caches = caches
     this.#versions = caches.evaluator.versionsAt(now)
+  }
+
+  /**
+   * Whether the alerts are too many to be cached. A response should then be sent as text, because its buffers would pile up during a full
+   * garbage collection (docs/HAZARDS.md).
+   */
+  get isMemoryShort(): boolean {
+    return !this.#caches.lists.isCached
   }
 
   /** Returns chunks in the order of GET /alerts. They contain all matching alerts, and possibly others. */
@@ -78,7 +86,7 @@ export class AlertReader {
     context: SerializeContext,
     matches?: (cached: CachedAlert) => boolean,
   ): Promise<BodyPart> {
-    if (!this.#caches.lists.isCached) return this.#toText(chunk, context, matches)
+    if (this.isMemoryShort) return this.#toText(chunk, context, matches)
     const { budget } = context
     if (!chunk.isCurrent(context)) {
       for (const cached of chunk.alerts) {
@@ -124,10 +132,6 @@ export class AlertReader {
     }
   }
 
-  /**
-   * Serializes a chunk that is not cached. The result is text, because the buffers of a long response would pile up until a full garbage
-   * collection, and memory is short.
-   */
   async #toText(
     { alerts }: AlertChunk,
     { order, mutedBy, budget }: SerializeContext,

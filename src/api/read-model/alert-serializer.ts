@@ -8,13 +8,13 @@ import { formatMillis } from '../../model/time/timestamp.ts'
 /** The maximum number of values per label whose JSON is cached. A label with more values, such as a pod's name, is not cached at all. */
 const maxCachedValues = 256
 
-/**
- * The maximum number of label name lists, and of generator URLs, whose JSON is cached. Clients can send any number of new ones, so the
- * caches need a limit.
- */
-const maxCachedTexts = 1000
+/** The maximum number of generator URLs whose JSON is cached. Clients can send any number of new ones. */
+const maxCachedURLs = 1000
 
-/** The JSON of more labels than this is not cached. A label's cache takes hundreds of bytes, and one alert can have 100,000 labels. */
+/** The maximum number of labels and annotations that have a cache, which takes hundreds of bytes. Clients can invent any number of names. */
+const maxCachedFields = 10_000
+
+/** Label sets with more labels than this are not cached. A single one would take up much of the caches. */
 const maxCachedLabels = 200
 
 /** Size of the buffers that alerts are written to, in bytes. */
@@ -32,6 +32,7 @@ interface FieldCache {
 export class AlertSerializer {
   /** The key is the list of label names, which is the same object in all alerts of a rule. */
   readonly #fields = new Map<readonly string[], readonly FieldCache[]>()
+  #fieldCount = 0
   readonly #generatorURLs = new Map<string, string>()
   #buffer = Buffer.alloc(0)
   #used = 0
@@ -72,7 +73,11 @@ export class AlertSerializer {
       prefix: `${i === 0 ? '{' : ','}${goJsonString(name)}:`,
       values: new Map(),
     }))
-    if (this.#fields.size >= maxCachedTexts) this.#fields.clear()
+    if (this.#fieldCount + fields.length > maxCachedFields) {
+      this.#fields.clear()
+      this.#fieldCount = 0
+    }
+    this.#fieldCount += fields.length
     this.#fields.set(names, fields)
     return fields
   }
@@ -82,7 +87,7 @@ export class AlertSerializer {
     const cached = this.#generatorURLs.get(url)
     if (cached !== undefined) return cached
     const json = `"generatorURL":${goJsonString(url)},`
-    if (this.#generatorURLs.size >= maxCachedTexts) this.#generatorURLs.clear()
+    if (this.#generatorURLs.size >= maxCachedURLs) this.#generatorURLs.clear()
     this.#generatorURLs.set(url, json)
     return json
   }

@@ -37,10 +37,10 @@ test('cached responses are the same as new ones after any change', async () => {
       alertname: `Alert${index % 9}`,
       instance: `host-${index}`,
       team: ['db', 'ops', 'web'][index % 3],
-      cluster: `${index % 40}`,
+      cluster: `集群${index % 40}`,
       severity: index % 5 === 0 ? 'critical' : 'warning',
     },
-    annotations: { summary },
+    annotations: { summary, description: '警报🔥\ud800' },
     endsAt: new Date(clock.now() + (1 + random(20)) * minute).toISOString(),
     ...(random(2) === 0 ? { generatorURL: 'http://prometheus.example/graph' } : {}),
   })

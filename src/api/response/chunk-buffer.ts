@@ -9,7 +9,7 @@ const minUncopied = 32_768
 /** In bytes or characters. The buffered parts are sent when they have at least this size together. */
 const chunkLength = 65_536
 
-/** A chunk is text if one of its parts is. So each part must consist of whole characters. */
+/** Collects parts until they fill a chunk. The chunk is text if one of its parts is, so each part must consist of whole characters. */
 export class ChunkBuffer {
   #parts: BodyPart[] = []
   #length = 0

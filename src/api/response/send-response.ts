@@ -40,7 +40,7 @@ export function writeApiResponse(reply: FastifyReply, { status, headers, body }:
     reply.send()
     return
   }
-  // The body is sent as bytes, because fastify would add a charset to the content type of a string. Alertmanager's content type has no
+  // A complete text is sent as bytes, because fastify would add a charset to the content type of a string. Alertmanager's content type has no
   // charset.
   reply.header('content-type', 'application/json')
   if (typeof body === 'string') reply.send(Buffer.from(body))

@@ -12,7 +12,7 @@ import { type CachedAlert, compareCachedAlerts } from '../../read-model/cached-a
 import { groupFooter, type ListedGroup } from '../../read-model/chunks-by-group.ts'
 import type { ApiResponse } from '../../response/api-response.ts'
 import { type BodyPart, ChunkBuffer, withoutComma } from '../../response/chunk-buffer.ts'
-import { bodyOfTexts, bufferIfSingleChunk, commaSeparated } from '../../response/json-stream.ts'
+import { bodyOfTexts, bufferIfSingleChunk, commaSeparated, joinWithinBudget } from '../../response/json-stream.ts'
 import type { ApiRequest } from '../api-request.ts'
 import { type AlertFilter, listsSuppression, matchesAllAlerts, parseAlertFilter } from './alert-filter.ts'
 import { ReceiverFilter } from './receiver-filter.ts'
@@ -40,7 +40,8 @@ export async function listAlertGroups({ deps, readModel }: ApiContext, request: 
   const texts = groupTexts(listed, ({ mutedBy }, cached) =>
     reader.toJson(cached, found.receivers.get(cached.alert.labels.fingerprint) ?? [], mutedBy),
   )
-  return { status: 200, body: await bodyOfTexts(texts, budget) }
+  const body = reader.isMemoryShort ? bufferIfSingleChunk(joinWithinBudget(texts, budget)) : bodyOfTexts(texts, budget)
+  return { status: 200, body: await body }
 }
 
 function isMuted({ mutedBy }: GroupView): boolean {

@@ -16,6 +16,8 @@ export function adaptToMemoryLimit(limit: number): void {
   if (!isLowMemoryLimit(limit)) return
   const { setFlagsFromString } = process.getBuiltinModule('node:v8')
   setFlagsFromString('--heap-growing-percent=10')
+  // Otherwise V8 may allocate the objects of a long response in the old generation, where they keep its text alive.
+  setFlagsFromString('--no-allocation-site-pretenuring')
   // This affects only worker threads that start later.
   setFlagsFromString('--max-semi-space-size=1')
 }

@@ -42,11 +42,11 @@ export class AlertReader {
   }
 
   /**
-   * Whether the alerts are too many to be cached. A response should then be sent as text, because its buffers would pile up during a full
+   * False if memory is too short to cache the alerts. A response should then be sent as text, because its buffers would pile up during a full
    * garbage collection (docs/HAZARDS.md).
    */
-  get isMemoryShort(): boolean {
-    return !this.#caches.lists.isCached
+  get isCached(): boolean {
+    return this.#caches.lists.isCached
   }
 
   /** Returns chunks in the order of GET /alerts. They contain all matching alerts, and possibly others. */
@@ -86,7 +86,7 @@ export class AlertReader {
     context: SerializeContext,
     matches?: (cached: CachedAlert) => boolean,
   ): Promise<BodyPart> {
-    if (this.isMemoryShort) return this.#toText(chunk, context, matches)
+    if (!this.isCached) return this.#toText(chunk, context, matches)
     const { budget } = context
     if (!chunk.isCurrent(context)) {
       for (const cached of chunk.alerts) {

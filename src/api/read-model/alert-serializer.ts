@@ -11,7 +11,7 @@ const maxCachedValues = 256
 /** The maximum number of generator URLs whose JSON is cached. Clients can send any number of new ones. */
 const maxCachedURLs = 1000
 
-/** The maximum number of labels and annotations that have a cache, which takes hundreds of bytes. Clients can invent any number of names. */
+/** The maximum number of FieldCaches. Each takes hundreds of bytes, and clients can invent any number of label names. */
 const maxCachedFields = 10_000
 
 /** Label sets with more labels than this are not cached. A single one would take up much of the caches. */

@@ -40,7 +40,7 @@ export async function listAlertGroups({ deps, readModel }: ApiContext, request: 
   const texts = groupTexts(listed, ({ mutedBy }, cached) =>
     reader.toJson(cached, found.receivers.get(cached.alert.labels.fingerprint) ?? [], mutedBy),
   )
-  const body = reader.isMemoryShort ? bufferIfSingleChunk(joinWithinBudget(texts, budget)) : bodyOfTexts(texts, budget)
+  const body = reader.isCached ? bodyOfTexts(texts, budget) : bufferIfSingleChunk(joinWithinBudget(texts, budget))
   return { status: 200, body: await body }
 }
 

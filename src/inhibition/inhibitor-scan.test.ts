@@ -56,7 +56,7 @@ function scan(
   return []
 }
 
-test('finds the same sources as a plain scan, and its version grows whenever a result changes', () => {
+test('finds the same sources as a plain scan, also after questions about later times, and its version grows whenever a result changes', () => {
   const random = randomNumbers(2)
   for (let round = 0; round < 20; round++) {
     const rules = Array.from({ length: 1 + random(12) }, () => randomRule(random))
@@ -72,6 +72,11 @@ test('finds the same sources as a plain scan, and its version grows whenever a r
       inhibitor.alertChanged(alert, now)
       if (random(10) === 0) inhibitor.dropResolved(now)
       const labels = randomLabels(random)
+      if (random(3) === 0) {
+        const later = now + random(20 * minute)
+        expect(inhibitor.inhibitedBy(labels, later)).toEqual(scan(rules, alerts.values(), labels, later))
+        inhibitor.versionAt(later)
+      }
       const by = inhibitor.inhibitedBy(labels, now)
       expect(by).toEqual(scan(rules, alerts.values(), labels, now))
       const version = inhibitor.versionAt(now)

@@ -27,13 +27,16 @@ export interface Inhibition {
 
 /**
  * Finds the alert that inhibits another alert. The caller has to report every change of every alert to `alertChanged`,
- * even if the alert is suppressed.
+ * even if the alert is suppressed. Methods that take `now` need the clock's time. Those that take `at` may be asked about any later time,
+ * which affects no other answer.
  */
 export class Inhibitor {
   readonly #rules = new MatcherIndex<IndexedRule>()
   readonly #sourceIndexes: readonly SourceIndex[]
   #version = 0
-  /** No source alert resolves before this time. */
+  /** The time for which `#nextEnd` was computed. */
+  #versionFrom: Instant = Number.NEGATIVE_INFINITY
+  /** No source alert resolves between `#versionFrom` and this time. */
   #nextEnd: Instant = Number.POSITIVE_INFINITY
 
   constructor(rules: readonly InhibitRule[]) {
@@ -64,8 +67,8 @@ export class Inhibitor {
   /**
    * Returns a list with the fingerprint of the source alert that inhibits an alert with these labels. The list is empty if there is none.
    */
-  inhibitedBy(labels: LabelSet, now: Instant): readonly Fingerprint[] {
-    const inhibition = this.findInhibition(labels, now)
+  inhibitedBy(labels: LabelSet, at: Instant): readonly Fingerprint[] {
+    const inhibition = this.findInhibition(labels, at)
     return inhibition === undefined ? none : [inhibition.source]
   }
 
@@ -73,13 +76,13 @@ export class Inhibitor {
    * Returns the source alert that inhibits an alert with these labels, and the rule by which it does. If several rules apply, the first one
    * decides. Follows Alertmanager's inhibit/inhibit.go (Mutes).
    */
-  findInhibition(labels: LabelSet, now: Instant): Inhibition | undefined {
+  findInhibition(labels: LabelSet, at: Instant): Inhibition | undefined {
     let source: Fingerprint | undefined
     let first = Number.POSITIVE_INFINITY
     for (const index of this.#sourceIndexes) {
       for (const sources of index.candidates(labels)) {
         if (sources.order >= first) break
-        const found = sources.sourceFor(labels, now)
+        const found = sources.sourceFor(labels, at)
         if (found === undefined) continue
         source = found
         first = sources.order
@@ -92,10 +95,11 @@ export class Inhibitor {
    * Returns a number that grows whenever a result of `inhibitedBy` may have changed. Callers use it to invalidate their
    * caches.
    */
-  versionAt(now: Instant): number {
-    if (now >= this.#nextEnd) {
+  versionAt(at: Instant): number {
+    if (at < this.#versionFrom || at >= this.#nextEnd) {
       this.#version++
-      this.#nextEnd = Math.min(...this.#sourceIndexes.map((index) => index.nextEnd(now)))
+      this.#versionFrom = at
+      this.#nextEnd = Math.min(...this.#sourceIndexes.map((index) => index.nextEnd(at)))
     }
     return this.#version
   }

@@ -52,11 +52,11 @@ export class RuleSources {
    * Returns the firing source alert that inhibits an alert with these labels. If there are several, returns the one that
    * has been firing longest, but prefers sources that are not targets.
    */
-  sourceFor(labels: LabelSet, now: Instant): Fingerprint | undefined {
+  sourceFor(labels: LabelSet, at: Instant): Fingerprint | undefined {
     const { sourceMatchers, targetMatchers } = this.rule
     if (!matchAll(targetMatchers, labels)) return undefined
     const source =
-      this.#onlySources.first(now) ?? (matchAll(sourceMatchers, labels) ? undefined : this.#alsoTargets.first(now))
+      this.#onlySources.first(at) ?? (matchAll(sourceMatchers, labels) ? undefined : this.#alsoTargets.first(at))
     return source?.labels.fingerprint
   }
 
@@ -71,18 +71,20 @@ export class RuleSources {
  */
 class FiringAlerts {
   readonly #alerts = new Map<Fingerprint, Alert>()
+  /** The latest result of `first`, until the alerts change. Without it, each search would pass all sources that have expired. */
+  #lastSearch: { readonly at: Instant; readonly found: Alert | undefined } | undefined
 
   get size(): number {
     return this.#alerts.size
   }
 
-  /** Returns the first alert that is firing. Removes the resolved alerts before it, so that later searches do not check them. */
-  first(now: Instant): Alert | undefined {
-    for (const [fingerprint, alert] of this.#alerts) {
-      if (!isResolvedAt(alert, now)) return alert
-      this.#alerts.delete(fingerprint)
-    }
-    return undefined
+  /** Returns the first alert that is firing at a time. It removes none, because the time may be in the future. */
+  first(at: Instant): Alert | undefined {
+    const last = this.#lastSearch
+    if (last !== undefined && last.at <= at && !(last.found && isResolvedAt(last.found, at))) return last.found
+    const found = this.#alerts.values().find((alert) => !isResolvedAt(alert, at))
+    this.#lastSearch = { at, found }
+    return found
   }
 
   /** Adds an alert, or replaces its previous version. Returns true if this changes which alert is the first. */
@@ -92,17 +94,18 @@ class FiringAlerts {
     const isResent = known !== undefined && !isResolvedAt(known, now)
     if (!isResent) this.#alerts.delete(fingerprint)
     this.#alerts.set(fingerprint, alert)
-    return !isResent && this.first(now) === alert
+    return this.#dropUntilFiring(now) === alert && !isResent
   }
 
   /** Removes an alert. Returns true if this changes which alert is the first. */
   delete(fingerprint: Fingerprint, now: Instant): boolean {
-    const isFirst = this.first(now)?.labels.fingerprint === fingerprint
+    const isFirst = this.#dropUntilFiring(now)?.labels.fingerprint === fingerprint
     this.#alerts.delete(fingerprint)
     return isFirst
   }
 
   dropResolved(now: Instant): void {
+    this.#lastSearch = undefined
     for (const [fingerprint, alert] of this.#alerts) if (isResolvedAt(alert, now)) this.#alerts.delete(fingerprint)
   }
 
@@ -110,5 +113,15 @@ class FiringAlerts {
     let next = Number.POSITIVE_INFINITY
     for (const { endsAt } of this.#alerts.values()) if (endsAt.at > now && endsAt.at < next) next = endsAt.at
     return next
+  }
+
+  /** Removes the resolved alerts before the first one that is firing, and returns that one. Each change of the alerts calls this. */
+  #dropUntilFiring(now: Instant): Alert | undefined {
+    this.#lastSearch = undefined
+    for (const alert of this.#alerts.values()) {
+      if (!isResolvedAt(alert, now)) return alert
+      this.#alerts.delete(alert.labels.fingerprint)
+    }
+    return undefined
   }
 }

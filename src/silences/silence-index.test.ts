@@ -29,7 +29,7 @@ function parse(text: string): readonly Matcher[] {
 }
 
 function indexOf(silences: readonly Silence[]): SilenceIndex {
-  return new SilenceIndex(() => silences)
+  return new SilenceIndex(() => silences, { now: () => now })
 }
 
 describe('SilenceIndex', () => {
@@ -83,6 +83,27 @@ describe('SilenceIndex', () => {
           expect(index.silencedBy(labels, at)).toEqual(wanted.map(({ id }) => id))
         }
       }
+    }
+  })
+
+  it('answers for any later time, however the clock moves and whatever was asked before', () => {
+    const random = randomNumbers(8)
+    const silences = Array.from({ length: 50 }, (_, number) => {
+      const from = random(3_600_000)
+      return silence(`${number}`, parse('a=1'), { from, to: from + random(600_000) })
+    })
+    let present = now
+    const index = new SilenceIndex(() => silences, { now: () => present })
+    const labels = LabelSet.fromRecord({ a: '1' })
+    const byVersion = new Map<number, readonly string[]>()
+    for (let round = 0; round < 2000; round++) {
+      present += random(100) === 0 ? -random(600_000) : random(10_000)
+      const at = present + random([1, 60_000, 3_600_000][random(3)] as number)
+      const wanted = silences.filter(({ startsAt, endsAt }) => startsAt.at <= at && at < endsAt.at).map(({ id }) => id)
+      expect(index.silencedBy(labels, at)).toEqual(wanted)
+      const version = index.versionAt(at)
+      expect(byVersion.get(version) ?? wanted).toEqual(wanted)
+      byVersion.set(version, wanted)
     }
   })
 

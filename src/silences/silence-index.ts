@@ -1,18 +1,15 @@
-// Finds the active silences that match a label set. The index has no timers. At each query, it checks whether silences
-// have started or ended since the last query. The silences that exist at the start are added later, or at the first query.
+// Finds the silences that match a label set, and are active at a time. What the index holds depends on the clock alone, and never on the
+// time of a query, which may be in the future. The silences that exist at the start are added later, or at the first query.
 
+import type { Clock } from '../event-loop/clock.ts'
 import type { LabelSet } from '../model/labels/label-set.ts'
 import { type Matcher, tryMatchAll } from '../model/matchers/matcher.ts'
 import { MatcherIndex } from '../model/matchers/matcher-index.ts'
 import type { Silence } from '../model/silence.ts'
 import { type Instant, minute } from '../model/time/instant.ts'
 
-/**
- * The index only moves forward in time. If a query is for an earlier time than the latest query, but within this
- * tolerance, the index answers for the time of the latest query. If the difference is larger, the wall clock must have
- * been set back.
- */
-const tolerance = minute
+/** How long a silence stays in the index after its end. A flush or a response asks about the time at which it began. */
+const gracePeriod = minute
 
 export class SilenceIndex {
   /**
@@ -20,25 +17,30 @@ export class SilenceIndex {
    * again.
    */
   readonly #all: () => Iterable<Silence>
+  readonly #clock: Pick<Clock, 'now'>
   /** The silences that existed at the start and are not in the index yet. Undefined when there are none left. */
   #unindexed: Iterator<Silence> | undefined
   /**
-   * Pending and active silences by id. A silence with alternative matchers has a copy for each of them, because the
+   * The silences that end after `#horizon`, by id. A silence with alternative matchers has a copy for each of them, because the
    * index of matchers has one list of matchers for each item.
    */
-  readonly #unexpired = new Map<string, readonly [Silence, ...Silence[]]>()
+  readonly #indexed = new Map<string, readonly [Silence, ...Silence[]]>()
   readonly #matchers = new MatcherIndex<Silence>()
   /** The position of each silence in the order of creation. Edits do not change the position. */
   readonly #positions = new Map<string, number>()
   #created = 0
+  /** The index can answer for this time and for all later ones. */
+  #horizon: Instant
+  /** No silence in the index ends before this time. */
+  #nextEnd: Instant = Number.POSITIVE_INFINITY
   #version = 0
-  /** The latest time for which the index was queried. */
-  #now: Instant = Number.NEGATIVE_INFINITY
-  /** The time at which the next silence starts or ends. */
-  #nextTransition: Instant = Number.POSITIVE_INFINITY
+  /** A period in which no silence starts or ends, and for which `#version` is valid. Undefined after a change. */
+  #versionPeriod: { readonly from: Instant; readonly until: Instant } | undefined
 
-  constructor(all: () => Iterable<Silence>) {
+  constructor(all: () => Iterable<Silence>, clock: Pick<Clock, 'now'>) {
     this.#all = all
+    this.#clock = clock
+    this.#horizon = clock.now() - gracePeriod
     this.#unindexed = all()[Symbol.iterator]()
   }
 
@@ -69,35 +71,41 @@ export class SilenceIndex {
     } else {
       this.#remove(silence.id)
     }
-    this.#version++
-    if (silence.endsAt.at <= this.#now) return
+    this.#versionPeriod = undefined
+    if (silence.endsAt.at <= this.#horizon) return
     const { alternatives = [] } = silence.extension ?? {}
     const variants = [silence, ...alternatives.map((matchers) => ({ ...silence, matchers }))] as const
-    this.#unexpired.set(silence.id, variants)
+    this.#indexed.set(silence.id, variants)
     for (const variant of variants) this.#matchers.add(variant, variant.matchers, position)
-    this.#nextTransition = Math.min(this.#nextTransition, transitionAfter(silence, this.#now))
+    this.#nextEnd = Math.min(this.#nextEnd, silence.endsAt.at)
   }
 
   delete(id: string): void {
     this.load()
     this.#remove(id)
     this.#positions.delete(id)
-    this.#version++
+    this.#versionPeriod = undefined
   }
 
   /** Returns a number that changes whenever a result of `silencedBy` may have changed. */
-  versionAt(now: Instant): number {
-    this.#advanceTo(now)
-    return this.#version
+  versionAt(at: Instant): number {
+    this.#prepareFor(at)
+    const period = this.#versionPeriod
+    if (period !== undefined && period.from <= at && at < period.until) return this.#version
+    let until = Number.POSITIVE_INFINITY
+    for (const [silence] of this.#indexed.values()) until = Math.min(until, transitionAfter(silence, at))
+    this.#versionPeriod = { from: at, until }
+    return ++this.#version
   }
 
   /**
    * Returns the ids of the active silences that match `labels`, in the order of their creation. Leaves out silences
    * with a slow matcher whose result has not been computed yet. See `findSlowMatcher`.
+   * @param at any time from a minute ago on. Silences that ended before that may be missing
    * @param receiver the labels of the receiver. If absent, silences that only apply to some receivers are left out
    */
-  silencedBy(labels: LabelSet, now: Instant, receiver?: LabelSet): readonly string[] {
-    const at = this.#advanceTo(now)
+  silencedBy(labels: LabelSet, at: Instant, receiver?: LabelSet): readonly string[] {
+    this.#prepareFor(at)
     const matching = this.#matchers.matching(labels)
     if (matching.length === 0) return none
     const active = matching.filter(
@@ -134,44 +142,40 @@ export class SilenceIndex {
     this.#version++
   }
 
-  /**
-   * Moves the index forward to `now`. Returns the time for which the index answers, which may be slightly later than
-   * `now`.
-   */
-  #advanceTo(now: Instant): Instant {
+  /** The time of a query only decides whether the clock is worth reading, which is too slow to do for each alert. */
+  #prepareFor(at: Instant): void {
     this.load()
-    if (now < this.#now - tolerance) this.#rewindTo(now)
-    if (now >= this.#nextTransition) this.#removeExpired(now)
-    this.#now = Math.max(this.#now, now)
-    return this.#now
+    if (at < this.#horizon || at - gracePeriod >= this.#nextEnd) this.#followClock()
   }
 
-  #removeExpired(now: Instant): void {
-    this.#version++
-    this.#nextTransition = Number.POSITIVE_INFINITY
-    for (const [silence] of this.#unexpired.values()) {
-      if (silence.endsAt.at <= now) this.#remove(silence.id)
-      else this.#nextTransition = Math.min(this.#nextTransition, transitionAfter(silence, now))
+  /** Removes the silences that have ended, and adds them again if the wall clock was set back. */
+  #followClock(): void {
+    const now = this.#clock.now()
+    if (now < this.#horizon) {
+      this.#horizon = now - gracePeriod
+      for (const silence of this.#all()) this.#set(silence)
+    } else if (now - gracePeriod >= this.#nextEnd) {
+      this.#horizon = now - gracePeriod
+      this.#nextEnd = Number.POSITIVE_INFINITY
+      for (const [{ id, endsAt }] of this.#indexed.values()) {
+        if (endsAt.at <= this.#horizon) this.#remove(id)
+        else this.#nextEnd = Math.min(this.#nextEnd, endsAt.at)
+      }
     }
   }
 
-  #rewindTo(now: Instant): void {
-    this.#now = now
-    this.#nextTransition = Number.POSITIVE_INFINITY
-    for (const silence of this.#all()) this.#set(silence)
-  }
-
   #remove(id: string): void {
-    for (const variant of this.#unexpired.get(id) ?? []) this.#matchers.delete(variant)
-    this.#unexpired.delete(id)
+    for (const variant of this.#indexed.get(id) ?? []) this.#matchers.delete(variant)
+    this.#indexed.delete(id)
   }
 }
 
 const none: readonly string[] = []
 
-/** Returns the next time after `now` at which a silence starts or ends. The silence must not have ended at `now`. */
-function transitionAfter({ startsAt, endsAt }: Silence, now: Instant): Instant {
-  return startsAt.at > now ? Math.min(startsAt.at, endsAt.at) : endsAt.at
+/** Returns the first time after `at` at which a silence starts or ends, or Infinity if it has ended. */
+function transitionAfter({ startsAt, endsAt }: Silence, at: Instant): Instant {
+  if (endsAt.at <= at) return Number.POSITIVE_INFINITY
+  return startsAt.at > at ? Math.min(startsAt.at, endsAt.at) : endsAt.at
 }
 
 function appliesTo({ extension }: Silence, receiver: LabelSet | undefined): boolean {

@@ -85,7 +85,7 @@ export class SilenceStore {
     })
     for (const row of this.#table.all()) this.#rows.set(row.key, row)
     this.#tombstones = new SilenceTombstones(options.storage)
-    this.#index = new SilenceIndex(() => this.#silences())
+    this.#index = new SilenceIndex(() => this.#silences(), options.clock)
   }
 
   /**
@@ -141,10 +141,11 @@ export class SilenceStore {
   /**
    * Returns the ids of the active silences that match `labels`, in the order of their creation. Leaves out silences whose
    * regular expressions take long to match, until `computeSlowMatches` has computed the result.
+   * @param at the present, or any later time
    * @param receiver the labels of the receiver. If absent, silences that only apply to some receivers are left out
    */
-  silencedBy(labels: LabelSet, now: Instant, receiver?: LabelSet): readonly string[] {
-    return this.#index.silencedBy(labels, now, receiver)
+  silencedBy(labels: LabelSet, at: Instant, receiver?: LabelSet): readonly string[] {
+    return this.#index.silencedBy(labels, at, receiver)
   }
 
   /** False if no silence needs the regular expression engine. In that case, the results of `silencedBy` are always complete. */

@@ -31,12 +31,13 @@ export class EndedSilences implements Disposable {
   /** A copy of each silence that begins when the original ends, so the index of active silences finds those that have ended. */
   readonly #copies = new Map<string, Silence>()
   readonly #unsubscribe: readonly (() => void)[]
-  #index = new SilenceIndex(() => this.#copies.values())
+  #index: SilenceIndex
   #isDefault: boolean | undefined
 
   constructor(options: EndedSilencesOptions) {
     this.#options = options
     this.#scheduler = new FairScheduler(options.clock)
+    this.#index = this.#indexCopies()
     const { bus } = options
     this.#unsubscribe = [
       bus.on('silence set', ({ silence }) => this.#set(silence)),
@@ -53,7 +54,7 @@ export class EndedSilences implements Disposable {
     for (const { silence } of this.#options.silences.rows.values()) {
       if (this.#renotifies(silence)) this.#copies.set(silence.id, copyOf(silence))
     }
-    this.#index = new SilenceIndex(() => this.#copies.values())
+    this.#index = this.#indexCopies()
   }
 
   /** Makes the result of `lastEnd` complete for a notification. Returns undefined if it is already. */
@@ -79,6 +80,10 @@ export class EndedSilences implements Disposable {
 
   [Symbol.dispose](): void {
     for (const unsubscribe of this.#unsubscribe) unsubscribe()
+  }
+
+  #indexCopies(): SilenceIndex {
+    return new SilenceIndex(() => this.#copies.values(), this.#options.clock)
   }
 
   /** A silence that was expired before its start has never suppressed anything. */

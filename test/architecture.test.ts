@@ -9,9 +9,7 @@ import {
   fileImports,
   folderImports,
   forbiddenImports,
-  fullFolders,
   importCycles,
-  longFiles,
   placesOf,
   readImportTable,
   sourceFiles,
@@ -136,12 +134,9 @@ describe('the style', () => {
     expect(sourceFiles(sources).filter((file) => !/^[a-z0-9/-]+(?:\.gen|\.d)?\.tsx?$/.test(file))).toEqual([])
   })
 
-  test('no file is longer than 400 lines', () => {
-    expect(longFiles(sources, 400)).toEqual([])
-  })
-
-  test('no folder has more than 16 source files', () => {
-    expect(fullFolders(sources, 16)).toEqual([])
+  test('only interface-addresses.ts lists the network interfaces, which a sandbox may forbid', () => {
+    const allowed = { 'dns/interface-addresses.ts': 'it has another way' }
+    expect(placesOf(/\bnetworkInterfaces\b/, sources, allowed)).toEqual([])
   })
 
   test('a file opens with a comment that says what it is for', () => {

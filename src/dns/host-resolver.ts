@@ -5,10 +5,10 @@
 import { Resolver, lookup as systemLookup } from 'node:dns'
 import { readFile, stat } from 'node:fs/promises'
 import { isIP, type LookupFunction } from 'node:net'
-import { networkInterfaces } from 'node:os'
 import type { Clock } from '../event-loop/clock.ts'
 import type { Duration, Instant } from '../model/time/instant.ts'
 import { type HostAddress, parseHostsFile } from './hosts-file.ts'
+import { interfaceAddresses } from './interface-addresses.ts'
 import { namesToQuery, parseResolvConf, type ResolverSettings } from './resolv-conf.ts'
 
 /**
@@ -220,9 +220,8 @@ function queryFamily(resolver: Resolver, name: string, family: 4 | 6): Promise<A
  * prefers reachable addresses (RFC 6724).
  */
 function inPreferredOrder(addresses: readonly HostAddress[]): readonly HostAddress[] {
-  const hasIpv6 = Object.values(networkInterfaces())
-    .flat()
-    .some((each) => each?.family === 'IPv6' && !each.internal && !each.address.startsWith('fe80'))
+  if (new Set(addresses.map(({ family }) => family)).size < 2) return addresses
+  const hasIpv6 = interfaceAddresses(6).some(({ address, isLoopback }) => !isLoopback && !address.startsWith('fe80'))
   const preferred = hasIpv6 ? 6 : 4
   return addresses.toSorted((a, b) => Number(b.family === preferred) - Number(a.family === preferred))
 }

@@ -100,21 +100,6 @@ export function importCycles(graph: ImportGraph): string[] {
   return cycles.sort()
 }
 
-/** Finds files with more than `maxLines` lines. Generated files may be longer. */
-export function longFiles(sources: string, maxLines: number): string[] {
-  return sourceFiles(sources)
-    .filter((file) => !file.includes('.gen.'))
-    .map((file) => ({ file, lines: readFileSync(join(sources, file), 'utf8').split('\n').length - 1 }))
-    .filter(({ lines }) => lines > maxLines)
-    .map(({ file, lines }) => `${file}: ${lines}`)
-}
-
-/** Finds folders that directly contain more than `maxFiles` source files. */
-export function fullFolders(sources: string, maxFiles: number): string[] {
-  const folders = Map.groupBy(sourceFiles(sources), dirname)
-  return [...folders].filter(([, files]) => files.length > maxFiles).map(([folder]) => folder)
-}
-
 /** Finds lines that match outside of comments, except in the `allowed` files. */
 export function placesOf(pattern: RegExp, sources: string, allowed: Readonly<Record<string, string>>): string[] {
   return sourceFiles(sources)

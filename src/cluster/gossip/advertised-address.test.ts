@@ -1,4 +1,3 @@
-import type { NetworkInterfaceInfo } from 'node:os'
 import { expect, test } from 'vitest'
 import { discoverAddress, isAnyAddress } from './advertised-address.ts'
 
@@ -11,8 +10,8 @@ test.each([
   ['a public address if that is allowed', ['8.8.8.8'], true, '8.8.8.8'],
   ['no address of a link', ['169.254.0.1', 'fe80::1'], true, undefined],
 ])('advertises %s', (_, addresses, allowPublic, expected) => {
-  const found = addresses.map((address) => ({ address, internal: address.startsWith('127.') }) as NetworkInterfaceInfo)
-  expect(discoverAddress(allowPublic, { eth0: found })).toBe(expected)
+  const found = addresses.map((address) => ({ address, isLoopback: address.startsWith('127.') }))
+  expect(discoverAddress(allowPublic, found)).toBe(expected)
 })
 
 test.each([

@@ -1,7 +1,7 @@
 // Finds the IP address at which the other members can reach this one.
 
 import { isIP, isIPv4 } from 'node:net'
-import { networkInterfaces } from 'node:os'
+import { type InterfaceAddress, interfaceAddresses } from '../../dns/interface-addresses.ts'
 
 /**
  * Returns the address to advertise when the server listens on all interfaces. This is the first private address of the machine. If there is
@@ -9,11 +9,10 @@ import { networkInterfaces } from 'node:os'
  */
 export function discoverAddress(
   allowPublic: boolean,
-  interfaces: ReturnType<typeof networkInterfaces> = networkInterfaces(),
+  own: readonly Omit<InterfaceAddress, 'cidr'>[] = interfaceAddresses(),
 ): string | undefined {
-  const addresses = Object.values(interfaces)
-    .flatMap((found) => found ?? [])
-    .filter(({ internal, address }) => !internal && !isLinkLocal(address))
+  const addresses = own
+    .filter(({ isLoopback, address }) => !isLoopback && !isLinkLocal(address))
     .map(({ address }) => address)
   const first = (wanted: (address: string) => boolean): string | undefined =>
     addresses.find((address) => isIPv4(address) && wanted(address)) ?? addresses.find(wanted)

@@ -1,7 +1,7 @@
 // The HTTP and SMTP clients of one test. They share no connections with real notifications, because an open connection is not checked again.
 
 import type { LookupFunction } from 'node:net'
-import { networkInterfaces } from 'node:os'
+import { interfaceAddresses } from '../../dns/interface-addresses.ts'
 import type { Clock } from '../../event-loop/clock.ts'
 import { HttpNetwork } from '../http-client/http-network.ts'
 import type { SystemAuthorities } from '../http-client/system-authorities.ts'
@@ -25,7 +25,8 @@ interface TransportOptions {
 
 /** Returns clients that connect only to public addresses, and to the `allowed` addresses, subnets and host names. */
 export function restrictedTransports(allowed: readonly string[], options: TransportOptions): Transports {
-  const policy = new AddressPolicy({ allowed, ownSubnets: ownSubnets(), lookup: options.lookup })
+  const ownSubnets = interfaceAddresses().map(({ cidr }) => cidr)
+  const policy = new AddressPolicy({ allowed, ownSubnets, lookup: options.lookup })
   const restricted = { ...options, lookup: policy.lookup }
   const smtp = new SmtpTransport(restricted)
   return {
@@ -37,16 +38,5 @@ export function restrictedTransports(allowed: readonly string[], options: Transp
       },
       close: () => smtp.close(),
     },
-  }
-}
-
-function ownSubnets(): readonly string[] {
-  try {
-    return Object.values(networkInterfaces()).flatMap((addresses = []) =>
-      addresses.map(({ cidr, address }) => cidr ?? address),
-    )
-  } catch {
-    // A sandbox may forbid listing the interfaces, as systemd's RestrictAddressFamilies does.
-    return []
   }
 }

@@ -197,6 +197,8 @@ export interface ClusterView {
   readonly problem: string | undefined
   /** Undefined if the members do not reach each other through an engine. Its problem is undefined while the engine can be used. */
   readonly engine?: { readonly problem: string | undefined } | undefined
+  /** Whether the server has logins, but everyone who reaches its cluster port can become a member. */
+  readonly bypassesLogins?: boolean
   /** How far the clocks of the other members are ahead of this machine's clock. */
   readonly clockOffset: Duration
   /** All members, including this instance. */

@@ -33,6 +33,8 @@ export type ApiServer = FastifyInstance
 export interface AccessPlugins {
   readonly check: FastifyPluginCallback<{ readonly routePrefix: string }>
   readonly routes: FastifyPluginCallback<{ readonly deps: ApiDeps }>
+  /** See `AccessControl.hasLogins`. */
+  readonly hasLogins: () => boolean
 }
 
 /** @param access undefined when there is no web configuration file; the server then accepts every client */

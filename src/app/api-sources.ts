@@ -53,6 +53,8 @@ export function latestResult(
 }
 
 /** Returns undefined when clustering is disabled. */
-export function clusterView({ state, name, members, problem, engine, clockOffset }: Cluster): ClusterView | undefined {
-  return state === 'disabled' ? undefined : { state, name, members, problem, engine, clockOffset }
+export function clusterView(cluster: Cluster, hasLogins: boolean): ClusterView | undefined {
+  const { state, name, members, problem, engine, clockOffset, isOpenToAll } = cluster
+  if (state === 'disabled') return undefined
+  return { state, name, members, problem, engine, clockOffset, bypassesLogins: hasLogins && isOpenToAll }
 }

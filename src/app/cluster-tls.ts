@@ -43,6 +43,9 @@ export function openClusterTls(file: string): TransportTls {
   return {
     serverOptions: () => tlsOptions(server),
     requestsCertificate: asksForCertificate(server),
+    // Without client_ca, any certificate from a public authority counts as verified.
+    verifiesMembers:
+      server.clientAuthType === 'RequireAndVerifyClientCert' && (server.clientCa !== '' || server.clientCaFile !== ''),
     acceptsClient: (socket) => acceptsClient(server, socket),
     async clientOptions() {
       const options = tlsConnectOptions(client, await readTlsMaterial(client))

@@ -197,6 +197,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     externalURL: () => externalURL,
     comparePassword: (input, signal) => logins.run('comparePassword', input, { signal }),
   })
+  const hasLogins = (): boolean => web?.access.hasLogins() === true
   const tables = [
     sharedRecords(records, scheduler),
     sharedSilences({ silences, scheduler, onProblem: (error) => bus.emit({ type: 'gossip invalid', error }) }),
@@ -211,6 +212,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
       scheduler,
       tables,
       version: build.version,
+      hasLogins: hasLogins(),
       correctClock: (by) => clock.correct(by),
     }),
   )
@@ -325,7 +327,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     routePast: async (labels, at) => pastConfigs?.route(labels, at),
     inhibitionVersionAt: (now) => engine.inhibitionVersionAt(now),
     metrics: () => metrics.expose(),
-    cluster: () => clusterView(cluster),
+    cluster: () => clusterView(cluster, hasLogins()),
     reload: () => engine.load(),
     ready: () => true,
     lastResult: (groupKey, integration) =>

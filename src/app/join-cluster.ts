@@ -5,11 +5,32 @@ import type { Cluster, ClusterContext, SharedTable } from '../cluster/cluster.ts
 import { clusterOfOne } from '../cluster/cluster-of-one.ts'
 import { announceToAll } from '../cluster/redis/announce-to-all.ts'
 import { HostResolver } from '../dns/host-resolver.ts'
+import { joinHostPort } from '../go/host-port.ts'
 import type { ClusterOptions, Options } from './options.ts'
 import type { Ports } from './ports.ts'
 
-/** Starts to look for the other members, unless clustering is disabled. */
+/**
+ * Starts to look for the other members, unless clustering is disabled. Members can read all alerts and create any silence without a login. A
+ * server with logins therefore opens its cluster port only if a flag asks for a cluster, and warns if everyone can join.
+ */
 export async function joinCluster(
+  options: Options,
+  ports: Ports,
+  { hasLogins, ...context }: ClusterContext & { readonly hasLogins: boolean },
+): Promise<Cluster> {
+  const { bus, clock } = context
+  if (hasLogins && options.cluster?.isRequested === false) {
+    const address = joinHostPort(options.cluster.listenAddress)
+    bus.emit({ type: 'cluster port closed', address })
+    // The instance counts as a member, so that rules about the metrics of the cluster still find one.
+    return { ...clusterOfOne({ name: options.cluster.peerName, address, since: clock.now() }), state: 'disabled' }
+  }
+  const cluster = await openRequestedCluster(options, ports, context)
+  if (hasLogins && cluster.isOpenToAll) bus.emit({ type: 'cluster port unprotected' })
+  return cluster
+}
+
+async function openRequestedCluster(
   { cluster, engine, web }: Options,
   { openCluster }: Ports,
   context: ClusterContext,

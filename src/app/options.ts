@@ -86,6 +86,8 @@ export interface WebOptions {
 export interface ClusterOptions extends GossipOptions {
   /** The path of the file from --cluster.tls-config, or '' for a cluster without TLS. */
   readonly tlsConfigFile: string
+  /** False if the command line has no --cluster.* flag. Like Alertmanager, Tocsin then listens for members all the same. */
+  readonly isRequested: boolean
 }
 
 export interface EngineOptions {
@@ -184,7 +186,7 @@ function readOptions(scanned: Scanned, environment: Environment): Options {
       startDelay: Math.max(flags['dispatch.start-delay'], 0),
     },
     web: readWebOptions(flags, environment),
-    cluster: readClusterOptions(flags, peerName),
+    cluster: readClusterOptions(flags, { peerName, scanned }),
     engine: readEngineOptions(flags, { name: peerName, processId: randomPeerName(environment) }),
     features,
     log: { level: flags['log.level'], format: flags['log.format'] },
@@ -269,7 +271,10 @@ function warnAboutFlagsWithoutEffect(scanned: Scanned): readonly string[] {
 
 const crockford = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
 
-function readClusterOptions(flags: ServerFlagValues, peerName: string): ClusterOptions | undefined {
+function readClusterOptions(
+  flags: ServerFlagValues,
+  { peerName, scanned }: { readonly peerName: string; readonly scanned: Scanned },
+): ClusterOptions | undefined {
   if (flags['cluster.listen-address'] === '') return undefined
   const advertised = flags['cluster.advertise-address'] ?? ''
   return {
@@ -291,6 +296,7 @@ function readClusterOptions(flags: ServerFlagValues, peerName: string): ClusterO
     reconnectTimeout: flags['cluster.reconnect-timeout'],
     resolveTimeout: flags['cluster.peers-resolve-timeout'],
     tlsConfigFile: flags['cluster.tls-config'],
+    isRequested: [...scanned.given.keys()].some((name) => name.startsWith('cluster.')),
   }
 }
 

@@ -11,7 +11,7 @@ const turns: Turns = {
   failures: () => 0,
 }
 
-/** @param self undefined when clustering is disabled */
+/** @param self undefined when the flags disable clustering */
 export function clusterOfOne(self?: ClusterMember): Cluster {
   return {
     name: self?.name ?? '',
@@ -19,6 +19,7 @@ export function clusterOfOne(self?: ClusterMember): Cluster {
     members: self === undefined ? [] : [self],
     clockOffset: 0,
     problem: undefined,
+    isOpenToAll: false,
     turns,
     gossip: { failedPeers: 0, queued: 0, health: 0 },
     [Symbol.asyncDispose]: () => Promise.resolve(),

@@ -45,6 +45,8 @@ export interface Cluster extends AsyncDisposable {
   readonly clockOffset: Duration
   /** Why a notification may be sent more than once at the moment. Undefined while all members reach each other. */
   readonly problem: string | undefined
+  /** Whether anyone who reaches this instance's cluster port can become a member, because no certificate is verified. */
+  readonly isOpenToAll: boolean
   readonly turns: Turns
   /** Figures for Alertmanager's metrics. Undefined if this implementation of the port has no such figures. */
   readonly gossip?: GossipFigures | undefined

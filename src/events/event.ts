@@ -275,6 +275,10 @@ export type TocsinEvent =
   | { readonly type: 'cluster engine answered'; readonly took: Duration; readonly isError: boolean }
   /** Emitted when this instance cannot listen for other members. It works alone, because it was started without the addresses of peers. */
   | { readonly type: 'cluster unavailable'; readonly error: string }
+  /** Emitted at the start if the server has logins, and does not listen for members because no flag asks for a cluster. */
+  | { readonly type: 'cluster port closed'; readonly address: string }
+  /** Emitted at the start if the server has logins, but everyone who reaches its cluster port can become a member. */
+  | { readonly type: 'cluster port unprotected' }
   /** Emitted when a peer from the command line could not be found or reached at the start. This instance will try again. */
   | { readonly type: 'cluster peer missing'; readonly peer: string; readonly error: string }
   | {

@@ -8,6 +8,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { type OpenPage, openPage, seriousFaults } from '../support/page-fixture.ts'
 import { type AlertRouter, dataDirectory, startRouter } from '../support/processes/alert-router.ts'
 import { openBrowser } from '../support/processes/browser.ts'
+import { freePort } from '../support/processes/free-port.ts'
 import { type ScratchDirectory, scratchDirectory } from '../support/scratch-directory.ts'
 import { openWebhookSink, type WebhookSink } from '../support/servers/webhook-sink.ts'
 
@@ -122,6 +123,21 @@ describe('the page', () => {
     await page.getByRole('heading', { name: /rejected/ }).waitFor({ state: 'detached' })
     expect(opened.complaints).toEqual([])
   })
+})
+
+test('a cluster port that goes around the logins causes a warning', async () => {
+  await using own = await scratchDirectory()
+  const trustedProxy = { addresses: ['127.0.0.1'], user_header: 'X-User' }
+  const web = { tocsin: { trusted_proxy: trustedProxy, role_bindings: [{ role: 'viewer', all_users: true }] } }
+  const webFile = await own.write('web.yml', JSON.stringify({ ...web, basic_auth_excluded_paths: ['/-/ready'] }))
+  await using secured = await startRouter('tocsin', {
+    configFile: await own.write('alertmanager.yml', configuration(sink.url)),
+    directory: own.path,
+    flags: [`--web.config.file=${webFile}`, `--cluster.listen-address=127.0.0.1:${await freePort()}`],
+  })
+  await using opened = await openPage(browser, `${secured.url}/#/status`, { extraHTTPHeaders: { 'X-User': 'ada' } })
+  await opened.page.getByRole('heading', { name: 'The cluster port needs no login' }).waitFor()
+  expect(await seriousFaults(opened.page)).toEqual([])
 })
 
 test.each([

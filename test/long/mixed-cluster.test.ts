@@ -1,11 +1,11 @@
 // Clusters of Tocsins and real Alertmanagers. Every alert is posted to all members, as Prometheus does, and every notification is sent once.
 
 import { expect, test } from 'vitest'
+import { writeClusterTlsConfig } from '../support/cluster/tls-config.ts'
 import { type AlertRouter, type RouterKind, startRouter } from '../support/processes/alert-router.ts'
 import { freePort } from '../support/processes/free-port.ts'
 import { startRedisServer } from '../support/processes/redis-server.ts'
-import { type ScratchDirectory, scratchDirectory } from '../support/scratch-directory.ts'
-import { createCertificate } from '../support/servers/certificates.ts'
+import { scratchDirectory } from '../support/scratch-directory.ts'
 import { openWebhookSink } from '../support/servers/webhook-sink.ts'
 
 interface ClusterStatus {
@@ -34,7 +34,7 @@ route: { receiver: team, group_by: [alertname], group_wait: 500ms, group_interva
 receivers: [{ name: team, webhook_configs: [{ url: '${sink.url}' }] }]
 `,
   )
-  const tlsFlags = link === 'TLS' ? [`--cluster.tls-config=${await writeTlsConfig(scratch)}`] : []
+  const tlsFlags = link === 'TLS' ? [`--cluster.tls-config=${await writeClusterTlsConfig(scratch)}`] : []
   const engine = link === 'engine' ? stack.use(await startRedisServer(scratch)) : undefined
   const engineFlags = engine === undefined ? [] : [`--cluster.engine=redis://127.0.0.1:${engine.port}`]
   const ports = await Promise.all(kinds.map(freePort))
@@ -122,18 +122,3 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url}' }] }]
 })
 
 /** All members have the same certificate. */
-async function writeTlsConfig(scratch: ScratchDirectory): Promise<string> {
-  const issuer = createCertificate({ name: 'authority' })
-  const { cert, key } = createCertificate({ name: 'member', for: ['127.0.0.1'], issuer })
-  await scratch.write('ca.pem', issuer.cert)
-  await scratch.write('member.pem', cert)
-  await scratch.write('member.key', key)
-  const pair = 'cert_file: member.pem, key_file: member.key'
-  return scratch.write(
-    'tls.yml',
-    `
-tls_server_config: { ${pair}, client_ca_file: ca.pem, client_auth_type: RequireAndVerifyClientCert }
-tls_client_config: { ${pair}, ca_file: ca.pem }
-`,
-  )
-}

@@ -48,6 +48,7 @@ export function accessCheck(options: AccessControlOptions): AccessPlugins {
   return {
     check: fastifyPlugin(check, { name: 'access-check' }),
     routes: (server, { deps }, done) => loginRoutes(server, { deps, accessControl, externalURL }, done),
+    hasLogins: () => accessControl.hasLogins,
   }
 
   function reportWrite(

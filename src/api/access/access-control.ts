@@ -49,6 +49,11 @@ export class AccessControl implements AsyncDisposable {
     return this.#authorizer?.authenticator
   }
 
+  /** Whether the section `tocsin` makes clients log in. Passwords alone do not count: such a file is one of Alertmanager. */
+  get hasLogins(): boolean {
+    return this.#authorizer?.isOpen === false
+  }
+
   /** Checks a request. Every call counts towards the rate limits. */
   async check(request: AccessRequest): Promise<AccessDecision> {
     const config = this.#loadConfig()

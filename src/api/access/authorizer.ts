@@ -55,15 +55,20 @@ export class Authorizer {
     this.authenticator = new Authenticator(options)
   }
 
+  /** Whether everyone gets in without logging in, and may then do everything. */
+  get isOpen(): boolean {
+    const { config, passwordHashes } = this.#options
+    return config.roleBindings.length === 0 && passwordHashes.size === 0
+  }
+
   /** Checks a request, and counts it towards the rate limit of its client. */
   async check(request: AccessRequest): Promise<AccessDecision> {
-    const { config, passwordHashes } = this.#options
+    const { config } = this.#options
     const requirement = requirementOf(request.method, request.route)
     const anonymous = { address: this.authenticator.addressOf(request), identity: undefined }
     if (requirement === 'login' && config.oidc !== undefined) return this.#limit(request, anonymous) ?? { headers: {} }
 
-    const isOpen = config.roleBindings.length === 0 && passwordHashes.size === 0
-    const identity = isOpen ? undefined : await this.authenticator.authenticate(request)
+    const identity = this.isOpen ? undefined : await this.authenticator.authenticate(request)
     if (identity !== undefined && 'failure' in identity)
       return this.#limit(request, anonymous) ?? this.#askForCredentials(request, anonymous, identity)
     const client = { ...anonymous, identity: identity && withoutSession(identity) }

@@ -44,6 +44,8 @@ export interface WireOperation {
     readonly problem?: string
     /** Present if the members reach each other through an engine. Its problem is absent while the engine can be used. */
     readonly engine?: { readonly problem?: string }
+    /** Present if the server has logins, but whoever reaches its cluster port can join without a certificate, and then read and silence everything. */
+    readonly bypassesLogins?: true
     /** How far the clocks of the other members are ahead of this machine's clock, in seconds. Present when this clock is wrong. */
     readonly clockOffset?: number
     readonly members: readonly {

@@ -59,12 +59,14 @@ function wireCluster({
   name,
   problem,
   engine,
+  bypassesLogins,
   clockOffset,
   members,
 }: ClusterView): NonNullable<WireOperation['cluster']> {
   return {
     ...(problem !== undefined && { problem }),
     ...(engine && { engine: { ...(engine.problem !== undefined && { problem: engine.problem }) } }),
+    ...(bypassesLogins === true && { bypassesLogins }),
     ...(Math.abs(clockOffset) >= minClockOffset && { clockOffset: Math.round(clockOffset / second) }),
     members: members.map((member) => ({
       name: member.name,

@@ -145,7 +145,7 @@ export const serverFlags = {
   }),
   'cluster.listen-address': text({
     default: '0.0.0.0:9094',
-    help: 'Address to listen on for other members of the cluster. Empty: no cluster.',
+    help: 'Address to listen on for other members of the cluster. Empty: no cluster. With the logins of Tocsin, the port stays closed unless a --cluster.* flag is given.',
   }),
   'cluster.advertise-address': text({
     placeholder: 'ADDRESS',

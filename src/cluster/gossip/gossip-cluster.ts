@@ -240,6 +240,10 @@ class GossipCluster implements Cluster {
     return missing === 1 ? 'a member cannot be reached' : `${missing} members cannot be reached`
   }
 
+  get isOpenToAll(): boolean {
+    return this.#options.tls?.verifiesMembers !== true
+  }
+
   get gossip(): GossipFigures {
     const { queued, health } = this.#list
     return { failedPeers: this.#peers.lost, queued, health }

@@ -22,6 +22,8 @@ export interface TransportTls {
   /** The options for connections that other members open. Throws an Error when the certificate cannot be used. */
   readonly serverOptions: () => SecureContextOptions
   readonly requestsCertificate: boolean
+  /** Whether `acceptsClient` refuses everyone without a certificate of the configured authority. */
+  readonly verifiesMembers: boolean
   readonly acceptsClient: (socket: TLSSocket) => boolean
   /** The options for connections to other members. Rejects when the certificate cannot be used. */
   readonly clientOptions: () => Promise<ConnectionOptions>

@@ -177,6 +177,10 @@ class EngineCluster implements Cluster {
     return peers === undefined ? `the engine of the cluster cannot be used: ${this.#problem}` : peers.problem
   }
 
+  get isOpenToAll(): boolean {
+    return this.#options.peers?.isOpenToAll ?? false
+  }
+
   get gossip(): GossipFigures | undefined {
     return this.#options.peers?.gossip
   }

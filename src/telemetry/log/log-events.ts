@@ -263,6 +263,16 @@ function logCluster({ bus, logger, clock }: LogListenerOptions): readonly (() =>
       else logger.warn('The engine of the cluster cannot be used', { err: problem })
     }),
     bus.on('cluster unavailable', ({ error }) => logger.warn('No other instance can join', { err: error })),
+    bus.on('cluster port closed', ({ address }) =>
+      logger.info('The cluster port stays closed, because members would need no login', {
+        hint: `To open it, set --cluster.listen-address=${address}, and protect it with --cluster.tls-config.`,
+      }),
+    ),
+    bus.on('cluster port unprotected', () =>
+      logger.warn('Whoever reaches the cluster port can read all alerts and create any silence without a login', {
+        hint: 'Set --cluster.tls-config to a file with client_ca_file and client_auth_type: RequireAndVerifyClientCert.',
+      }),
+    ),
     bus.on('cluster peer missing', ({ peer, error }) =>
       logger.warn('Cluster peer not reached yet', { peer, err: error }),
     ),

@@ -11,6 +11,7 @@ import { Counter, defaultBuckets, gauge, Histogram, zeroCounter } from './instru
 export interface ClusterSource {
   /** The name of this instance. */
   readonly name: string
+  readonly state: 'disabled' | 'settling' | 'ready'
   /** The members, including this instance. */
   readonly members: readonly { readonly name: string }[]
   /** Undefined if the members do not gossip. The metrics are 0 in that case. */
@@ -28,7 +29,7 @@ export function clusterMetrics(bus: EventBus, read: (() => ClusterSource) | unde
   const enabled = gauge({
     name: 'alertmanager_cluster_enabled',
     help: 'Indicates whether the clustering is enabled or not.',
-    read: () => (read === undefined ? 0 : 1),
+    read: () => (read === undefined || read().state === 'disabled' ? 0 : 1),
   })
   if (read === undefined) return { metrics: [enabled], unsubscribe: [] }
   const counters = [

@@ -55,6 +55,8 @@ export function clientOf(url: string) {
 
 interface SecuredServerOptions {
   readonly flags?: readonly string[]
+  /** By default, they disable the cluster. */
+  readonly clusterFlags?: readonly string[]
   readonly port?: number
   /** Without a slash at the end. By default, the address that the server listens on. */
   readonly externalURL?: string
@@ -80,16 +82,25 @@ export async function securedServer(webConfig: object | string, options: Secured
     `--storage.path=${directory.path}/data`,
     `--web.listen-address=127.0.0.1:${port}`,
     `--web.external-url=${options.externalURL ?? url}`,
-    '--cluster.listen-address=',
+    ...(options.clusterFlags ?? ['--cluster.listen-address=']),
     ...(options.flags ?? ['--history.retention=0s']),
   ])
   if (!parsed.ok) throw new Error(parsed.message)
   // Identity providers read the real time.
   const clock = new ManualClock(Date.now())
   const log: string[] = []
+  /** The ports that the server has asked to listen on for members. It gets a free one of loopback instead. */
+  const clusterPorts: string[] = []
   const start = async () => {
     const ports = systemPorts({ clock, logSink: { write: (line) => void log.push(line) } })
-    const started = await createApp(parsed.options, { ...ports, processMetrics: false })
+    const started = await createApp(parsed.options, {
+      ...ports,
+      processMetrics: false,
+      async openCluster(cluster) {
+        clusterPorts.push(cluster.listenAddress.port)
+        return ports.openCluster({ ...cluster, listenAddress: { host: '127.0.0.1', port: `${await freePort()}` } })
+      },
+    })
     await started.listen()
     return started
   }
@@ -100,6 +111,7 @@ export async function securedServer(webConfig: object | string, options: Secured
     port,
     clock,
     log,
+    clusterPorts,
     configure,
     directory,
     async restart() {

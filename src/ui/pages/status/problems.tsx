@@ -62,6 +62,17 @@ export function Problems() {
           <p>{t`In the cluster, ${cluster.problem}. It may be down. If it is running, it notifies, too, until the members reach each other again.`}</p>
         </Problem>
       )}
+      {cluster?.bypassesLogins && (
+        <Problem severity="warning" title={t`The cluster port needs no login`}>
+          <p>
+            <Trans>
+              Whoever reaches it can read all alerts and create any silence, regardless of roles and the silence policy.
+              Require certificates with <code className="mono">--cluster.tls-config</code>, or close it with{' '}
+              <code className="mono">--cluster.listen-address=</code>.
+            </Trans>
+          </p>
+        </Problem>
+      )}
       {cluster?.clockOffset !== undefined && (
         <Problem severity="warning" title={t`The clock of this machine is wrong`}>
           <p>{t`The clocks of the other members of the cluster are ${clockOffsetText(cluster.clockOffset)}. Check the time on this machine.`}</p>

@@ -53,6 +53,7 @@ test.each<[argv: string[], code: number, stdout: RegExp, stderr: string]>([
     '',
   ],
   [['template'], 1, /^$/, "must select a subcommand of 'template' (render)"],
+  [['template', 'render', '--template.text='], 0, /^$/, ''],
   [['template', 'render'], 1, /^$/, "required flag(s) '--template.text' not provided"],
   [
     ['template', 'render', '--template.text={{ .Foo }}'],

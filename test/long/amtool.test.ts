@@ -181,6 +181,7 @@ const commands: readonly string[] = [
   'check-config alertmanager.yml',
   '! check-config missing.yml',
   `template render --template.glob=my.tmpl --template.text='{{ template "my" . }}'`,
+  `template render --template.glob=my.tmpl --template.text=''`,
   `! template render --template.glob=my.tmpl --template.text='{{ .Nosuch }}'`,
   '! template',
   '! nosuch',

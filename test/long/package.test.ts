@@ -3,12 +3,15 @@
 import { chmod, mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { startRouter } from '../support/processes/alert-router.ts'
+import { nodeExecutable, startRouter } from '../support/processes/alert-router.ts'
 import { run } from '../support/processes/child-process.ts'
 import { type ScratchDirectory, scratchDirectory } from '../support/scratch-directory.ts'
 import { openWebhookSink } from '../support/servers/webhook-sink.ts'
 
 const project = join(import.meta.dirname, '../..')
+
+/** The Node.js that runs npm, which may be too old for Tocsin. */
+const systemNode = process.env.npm_node_execpath ?? nodeExecutable
 
 let scratch: ScratchDirectory
 let packed: { readonly filename: string; readonly files: readonly { readonly path: string }[] }
@@ -52,6 +55,11 @@ test('after an installation in an empty folder, npx runs it, and it notifies', {
   const env = { PATH: `${join(scratch.path, 'old')}:/usr/bin:/bin` }
   const own = await run([join(scratch.path, 'node_modules/.bin/tocsin'), '--version'], { cwd: scratch.path, env })
   expect(own.stdout).toContain('tocsin, version')
+  // The bin of the first release was a JavaScript file.
+  for (const node of [nodeExecutable, systemNode]) {
+    const asScript = await run([node, join(scratch.path, 'node_modules/.bin/tocsin'), '--version'])
+    expect(asScript, node).toMatchObject({ code: 0, stdout: expect.stringContaining('tocsin, version') })
+  }
 
   await using sink = await openWebhookSink()
   const configFile = await scratch.write(

@@ -85,7 +85,7 @@ export class Authorizer {
     }
 
     const session = identity?.session
-    const forgery = isWrite(request.method) && !isOpen ? this.#findForgery(request, session) : undefined
+    const forgery = isWrite(request.method) && !this.isOpen ? this.#findForgery(request, session) : undefined
     if (forgery !== undefined) return this.#deny(client, { failure: 'cross-site request', message: forgery })
     const caller = { ...client, grant, session, silencePolicy: config.silencePolicy }
     return { caller, headers: session === undefined ? {} : await this.#rotate(request, session) }

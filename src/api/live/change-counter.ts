@@ -2,6 +2,7 @@
 
 import type { TocsinEvent } from '../../events/event.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import { withDeprecatedFields } from '../../model/deprecated-names.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { WireChange } from '../tocsin/schema.ts'
 
@@ -141,7 +142,9 @@ export class ChangeCounter {
     this.#config = undefined
     this.#hasClusterChanged = false
     return {
-      ...(alerts.fired + alerts.resolved + alerts.changed > 0 ? { alerts } : {}),
+      ...(alerts.fired + alerts.resolved + alerts.changed > 0
+        ? { alerts: withDeprecatedFields('AlertChanges', alerts) }
+        : {}),
       ...actions,
       ...(ids.size > 0 ? { silences: { count: ids.size, ids: ids.size > maxSilenceIds ? [] : [...ids] } } : {}),
       ...(schedules > 0 ? { schedules } : {}),

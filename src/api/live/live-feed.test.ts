@@ -52,7 +52,10 @@ test('twenty thousand changes become one small message', async () => {
   await clock.advance(second)
   expect(await read()).toEqual([
     hello,
-    ['change', { now: expect.any(String), alerts: { fired: 20_000, resolved: 0, changed: 0 } }],
+    [
+      'change',
+      { now: expect.any(String), alerts: { fired: 20_000, resolved: 0, changed: 0, began: 20_000, ended: 0 } },
+    ],
   ])
 })
 
@@ -70,7 +73,10 @@ test('resolving, firing again and new annotations are changes; a resend is not',
   // An alert that is already resolved when it is first received does not count as a change.
   change(resolved)
   await clock.advance(second)
-  expect((await read()).at(-1)).toMatchObject(['change', { alerts: { fired: 1, resolved: 1, changed: 1 } }])
+  expect((await read()).at(-1)).toMatchObject([
+    'change',
+    { alerts: { fired: 1, resolved: 1, changed: 1, began: 1, ended: 1 } },
+  ])
 })
 
 test('the first resend of a restored alert is a change: it confirms the alert', async () => {
@@ -79,7 +85,10 @@ test('the first resend of a restored alert is a change: it confirms the alert', 
   const alert = alertOf('a')
   bus.emit({ type: 'alert changed', alert, previous: alert, now: 0, isConfirmedAfterRestart: true })
   await clock.advance(second)
-  expect((await read()).at(-1)).toMatchObject(['change', { alerts: { fired: 0, resolved: 0, changed: 1 } }])
+  expect((await read()).at(-1)).toMatchObject([
+    'change',
+    { alerts: { fired: 0, resolved: 0, changed: 1, began: 0, ended: 0 } },
+  ])
 })
 
 test('changes of silences, groups, notifications and the configuration', async () => {

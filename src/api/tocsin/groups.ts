@@ -3,6 +3,7 @@
 import type { TimeBudget } from '../../event-loop/time-budget.ts'
 import { compareUtf8 } from '../../go/text/compare-utf8.ts'
 import { type Alert, compareAlerts } from '../../model/alert.ts'
+import { withDeprecatedFields } from '../../model/deprecated-names.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { ApiContext } from '../api-context.ts'
@@ -69,9 +70,7 @@ async function windowJson(
     window.filter.matchers.length === 0 && counts.receivers.every((name) => window.receivers.matches(name))
   const lastEnded = isUnfiltered && counts.matching === 0 ? lastEnd(deps) : undefined
   const head = {
-    now: isoTime(reader.now),
-    cursor,
-    activeSilences: deps.silences.count('active'),
+    ...commonHead(deps, { now: reader.now, cursor }),
     window: counts,
     ...(lastEnded !== undefined && { lastEnded: isoTime(lastEnded) }),
     groups: groups.map(({ group, window, ...shown }) => ({
@@ -97,7 +96,7 @@ function* groupsTexts({ deps, reader, cursor, groups, withAlerts }: GroupsInput)
   const found = new Map<Fingerprint, { readonly cached: CachedAlert; readonly receivers: string[] }>()
   const integrations = integrationsByReceiver(deps)
   let checked = 0
-  let separator = `{"now":"${isoTime(reader.now)}","cursor":${JSON.stringify(cursor)},"activeSilences":${deps.silences.count('active')},"groups":[`
+  let separator = `${JSON.stringify(commonHead(deps, { now: reader.now, cursor })).slice(0, -1)},"groups":[`
   for (const group of groups) {
     const listed: Alert[] = []
     const counts = { active: 0, silenced: 0, inhibited: 0 }
@@ -124,6 +123,11 @@ function* groupsTexts({ deps, reader, cursor, groups, withAlerts }: GroupsInput)
   )
   const restored = [...found.keys()].filter((fingerprint) => deps.alerts.isRestored(fingerprint))
   yield `],"restored":${JSON.stringify(restored)}}\n`
+}
+
+/** The first fields of a WireGroups object, with or without a window. */
+function commonHead(deps: ApiDeps, { now, cursor }: { readonly now: Instant; readonly cursor: string }): object {
+  return withDeprecatedFields('Groups', { now: isoTime(now), cursor, activeSilences: deps.silences.count('active') })
 }
 
 /** Returns when the last alert in the store ends or has ended; undefined when the store has already deleted all alerts. */

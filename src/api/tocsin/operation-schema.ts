@@ -61,28 +61,32 @@ export interface WireOperation {
       readonly clockOffset?: number
     }[]
   }
-  readonly storage: {
-    /** The directory in which the server stores its state. */
-    readonly directory: string
-    /** The reason why writes to disk currently fail; absent when they succeed. */
-    readonly problem?: string
-    /** The damaged files and rows that were quarantined since the server started, with one entry for each file or table. */
-    readonly quarantined: readonly {
-      readonly at: string
-      readonly file: string
-      readonly to: string
-      readonly count: number
-      /** The error that caused the latest quarantine. */
-      readonly error: string
-      /** How many rows of a damaged file were recovered. Absent when only rows were quarantined. */
-      readonly recoveredRows?: number
-      /** Describes the recovered rows that may be outdated, or may have been deleted before the damage. */
-      readonly uncertainRows?: string
-    }[]
-    /**
-     * The quarantined files that are in the directory at the moment, newest first. The server does not use them. `bytes` includes the
-     * write-ahead log of each file.
-     */
-    readonly quarantinedFiles: readonly { readonly path: string; readonly at: string; readonly bytes: number }[]
-  }
+  readonly storage: WireStorageState
+}
+
+export interface WireStorageState {
+  /** The directory in which the server stores its state. */
+  readonly directory: string
+  /** The reason why writes to disk currently fail; absent when they succeed. */
+  readonly problem?: string
+  /** The damaged files and rows that were quarantined since the server started, with one entry for each file or table. */
+  readonly quarantined: readonly WireQuarantinedData[]
+  /**
+   * The quarantined files that are in the directory at the moment, newest first. The server does not use them. `bytes` includes the
+   * write-ahead log of each file.
+   */
+  readonly quarantinedFiles: readonly { readonly path: string; readonly at: string; readonly bytes: number }[]
+}
+
+export interface WireQuarantinedData {
+  readonly at: string
+  readonly file: string
+  readonly to: string
+  readonly count: number
+  /** The error that caused the latest quarantine. */
+  readonly error: string
+  /** How many rows of a damaged file were recovered. Absent when only rows were quarantined. */
+  readonly recoveredRows?: number
+  /** Describes the recovered rows that may be outdated, or may have been deleted before the damage. */
+  readonly uncertainRows?: string
 }

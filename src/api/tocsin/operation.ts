@@ -1,5 +1,6 @@
 // GET /api/tocsin/v1/operation: the state of the configuration, the cluster and the storage. /api/v2/status does not include this state.
 
+import { withDeprecatedFields } from '../../model/deprecated-names.ts'
 import type { HeartbeatStates } from '../../model/heartbeat.ts'
 import { type Duration, minute, second } from '../../model/time/instant.ts'
 import type { ApiDeps, ClusterView } from '../api-deps.ts'
@@ -26,12 +27,14 @@ export function operationOf(
     },
     ...wireHeartbeats(deps.heartbeats()),
     ...(cluster && { cluster: wireCluster(cluster) }),
-    storage: {
+    storage: withDeprecatedFields('StorageState', {
       directory,
       ...(problem === undefined ? {} : { problem }),
-      quarantined: quarantined.map((file) => ({ ...file, at: isoTime(file.at) })),
+      quarantined: quarantined.map((data) =>
+        withDeprecatedFields('QuarantinedData', { ...data, at: isoTime(data.at) }),
+      ),
       quarantinedFiles: quarantinedFiles.map((file) => ({ ...file, at: isoTime(file.at) })),
-    },
+    }),
   }
 }
 

@@ -220,8 +220,7 @@ export interface WireRange {
 export interface WireChange {
   /** The server's time. */
   readonly now: string
-  /** How many alerts fired, resolved, or changed in another way. A resend that only moves the end of an alert is not counted. */
-  readonly alerts?: { readonly fired: number; readonly resolved: number; readonly changed: number }
+  readonly alerts?: WireAlertChanges
   /** How many changes of schedules there were. */
   readonly schedules?: number
   readonly silences?: {
@@ -239,6 +238,13 @@ export interface WireChange {
   readonly config?: { readonly loaded: true } | { readonly loaded: false; readonly error: string }
   /** Present when a member has joined or left the cluster, a clock has turned out to be wrong, or requests to Kubernetes fail or recover. */
   readonly cluster?: true
+}
+
+/** How many alerts fired, resolved, or changed in another way. A resend that only moves the end of an alert is not counted. */
+export interface WireAlertChanges {
+  readonly fired: number
+  readonly resolved: number
+  readonly changed: number
 }
 
 /** The response of GET /api/tocsin/v1/explain: why receivers are or are not notified of an alert. */

@@ -30,6 +30,11 @@ export function text(about: WithDefault): Flag<string> {
   return { ...about, kind: 'text', repeatable: false, read: (texts) => texts[0] ?? '' }
 }
 
+/** Creates a flag for which an empty text differs from none. Its value is undefined if the flag is not given. */
+export function textIfGiven(about: Common & { readonly placeholder: string }): Flag<string | undefined> {
+  return { ...about, kind: 'text', repeatable: false, read: (texts) => texts[0] }
+}
+
 /** Creates a flag whose value is any text, and that can be repeated. */
 export function texts(about: WithDefault): Flag<readonly string[]> {
   return { ...about, kind: 'text', repeatable: true, read: (given) => given }

@@ -1,7 +1,7 @@
 // `template render`: renders a template.
 
 import { CommandLineError } from '../../app/options/command-line.ts'
-import { choice, text, texts } from '../../app/options/flag-kinds.ts'
+import { choice, text, textIfGiven, texts } from '../../app/options/flag-kinds.ts'
 import { defineCommand } from '../command.ts'
 import { jsonLine } from '../output/output-format.ts'
 
@@ -14,7 +14,10 @@ export const templateRender = defineCommand({
       placeholder: 'PATTERN',
       help: 'Template files to load in addition to the default templates. Repeatable.',
     }),
-    'template.text': text({ placeholder: 'TEMPLATE', help: 'The template to render. Required.' }),
+    'template.text': textIfGiven({
+      placeholder: 'TEMPLATE',
+      help: 'The template to render. Required.',
+    }),
     'template.type': choice({
       default: 'text',
       noun: 'type',
@@ -27,7 +30,8 @@ export const templateRender = defineCommand({
     }),
   },
   run: async ({ flags, io, asksForJson }) => {
-    if (flags['template.text'] === '') throw new CommandLineError("required flag(s) '--template.text' not provided")
+    if (flags['template.text'] === undefined)
+      throw new CommandLineError("required flag(s) '--template.text' not provided")
     const { renderTemplate } = await import('../render-template.ts')
     return renderTemplate(
       {

@@ -237,7 +237,14 @@ test.each<[series: string, options: Partial<MetricsOptions>, expected: number | 
   ['alertmanager_cluster_members', {}, undefined],
   [
     'alertmanager_cluster_members',
-    { cluster: () => ({ name: 'c', members: ['c', 'b', 'a'].map((name) => ({ name })), clockOffset: 0 }) },
+    {
+      cluster: () => ({
+        name: 'c',
+        members: ['c', 'b', 'a'].map((name) => ({ name })),
+        state: 'ready',
+        clockOffset: 0,
+      }),
+    },
     3,
   ],
   ['tocsin_build_info{version="1.2.3",runtime="node24"}', {}, 1],

@@ -2,6 +2,7 @@
 // event bus. Gauges read the current state at each scrape.
 
 import type { EventBus } from '../../events/event-bus.ts'
+import { deprecatedMetrics } from '../../model/deprecated-names.ts'
 import type { HeartbeatState } from '../../model/heartbeat.ts'
 import { accessMetrics } from './access-metrics.ts'
 import { type AlertSources, alertMetrics } from './alert-metrics.ts'
@@ -80,12 +81,12 @@ export function createMetrics(options: MetricsOptions): Metrics {
     eventRecorderMetrics(bus, options.eventRecorder),
   ]
   const http = httpMetrics()
-  const metrics = [
+  const metrics = withDeprecatedNames([
     ...buildInfo(build),
     ...groups.flatMap((group) => group.metrics),
     ...historyMetrics(options.history),
     ...http.metrics,
-  ]
+  ])
   const formatProcessMetrics = options.processMetrics ? loadAtFirstScrape() : async () => ''
   const format = async (): ReturnType<Metrics['expose']> => ({
     contentType: 'text/plain; version=0.0.4; charset=utf-8; escaping=underscores',
@@ -105,6 +106,20 @@ export function createMetrics(options: MetricsOptions): Metrics {
       for (const unsubscribe of groups.flatMap((group) => group.unsubscribe)) unsubscribe()
     },
   }
+}
+
+function withDeprecatedNames(metrics: readonly Metric[]): readonly Metric[] {
+  const copies = Object.entries(deprecatedMetrics).flatMap(([old, current]) =>
+    metrics
+      .filter(({ name }) => name === current)
+      .map((metric) => ({
+        name: old,
+        help: `Deprecated: use ${current}.`,
+        type: metric.type,
+        samples: () => metric.samples(),
+      })),
+  )
+  return [...metrics, ...copies]
 }
 
 function loadAtFirstScrape(): () => Promise<string> {

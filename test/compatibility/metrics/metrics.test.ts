@@ -24,7 +24,7 @@ test.each([
       quarantinedFiles: () => [],
       pendingNotifications: () => 0,
     },
-    cluster: () => ({ name: 'a', members: [{ name: 'a' }], clockOffset: 0 }),
+    cluster: () => ({ name: 'a', members: [{ name: 'a' }], state: 'ready', clockOffset: 0 }),
     features: { receiverNameInMetrics: on, alertNamesInMetrics: on, groupKeyInMetrics: on },
     perAlertnameLimit: 1,
     build: { version: '1.0.0', compatibleWith: '0.34.0', runtime: 'node24', os: 'linux', architecture: 'amd64' },

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { historyKinds } from '../../../src/history/history-entry.ts'
+import { deprecatedFields } from '../../../src/model/deprecated-names.ts'
 import { managementOperations, type Operation, tocsinOperations, v2Operations } from './api-operations.ts'
 import { type JsonSchema, readWireSchemas } from './wire-schema.ts'
 
@@ -45,7 +46,21 @@ export function openApiDocument(): string {
 
 /** @param file relative to src/api */
 function schemasOf(file: string): Readonly<Record<string, JsonSchema>> {
-  return readWireSchemas(readFileSync(join(project, 'src/api', file), 'utf8'))
+  const schemas = { ...readWireSchemas(readFileSync(join(project, 'src/api', file), 'utf8')) }
+  for (const [name, fields] of Object.entries(deprecatedFields)) {
+    if (schemas[name] !== undefined) schemas[name] = withOldNames(schemas[name], fields)
+  }
+  return schemas
+}
+
+function withOldNames(schema: JsonSchema, fields: Readonly<Record<string, string>>): JsonSchema {
+  const properties = { ...(schema.properties as Record<string, JsonSchema>) }
+  const required = [...(schema.required as string[])]
+  for (const [old, name] of Object.entries(fields)) {
+    properties[old] = { ...properties[name], deprecated: true, description: `The old name of \`${name}\`.` }
+    if (required.includes(name)) required.push(old)
+  }
+  return { ...schema, required, properties }
 }
 
 type Paths = Readonly<Record<string, Readonly<Record<string, Operation>>>>

@@ -1,11 +1,12 @@
-// Imports Alertmanager's silences and notification log from its snapshot files. This happens once, at the first start in Alertmanager's
-// data directory. The files are not changed, so users can go back to Alertmanager. The only exception is a damaged file. It is quarantined,
-// because Alertmanager would not start with it.
+// Imports Alertmanager's silences and notification log from its snapshot files. This happens at the first start in Alertmanager's
+// data directory, and again for what Alertmanager has added since. The files are not changed, so users can go back to Alertmanager. The only
+// exception is a damaged file. It is quarantined, because Alertmanager would not start with it.
 
 import { readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Clock } from '../event-loop/clock.ts'
 import type { EventBus } from '../events/event-bus.ts'
+import type { Instant } from '../model/time/instant.ts'
 import type { NotificationLog } from '../notification-log/notification-log.ts'
 import type { SilenceStore } from '../silences/silence-store.ts'
 import { quarantineFile } from '../storage/recovery/quarantine-file.ts'
@@ -27,25 +28,28 @@ export interface ImportOptions {
 }
 
 /**
- * Imports the snapshots that were not imported before. From a damaged file, it imports everything that can be read. Never rejects. When the
+ * Imports what is new in the snapshots since the last import. From a damaged file, it imports everything that can be read. Never rejects. When the
  * storage cannot be written, the next start tries again.
  */
 export async function importSnapshots(options: ImportOptions): Promise<void> {
   const { storage, silences, notificationLog } = options
   const imported = storage.table<Row>('taken_over', { survives: 'power loss', decode: (value) => value as Row })
-  const names = new Set(imported.all().map(({ key }) => key))
-  if (!names.has('silences')) {
-    await importFile('silences', options, imported, (bytes) => {
-      const { rows, problems, gaps } = readSilenceSnapshot(bytes)
-      return { problems, gaps, write: () => silences.importSilences(rows) }
-    })
-  }
-  if (!names.has('nflog')) {
-    await importFile('nflog', options, imported, (bytes) => {
-      const { entries, gaps } = readLogSnapshot(bytes)
-      return { problems: [], gaps, write: () => notificationLog.importEntries(entries) }
-    })
-  }
+  const context = { ...options, imported, importTimes: new Map(imported.all().map((row) => [row.key, row.updatedAt])) }
+  // What is older than the last import may have been deleted here since, and must not come back.
+  await importFile('silences', context, (bytes, since) => {
+    const { rows, problems, gaps } = readSilenceSnapshot(bytes)
+    return { problems, gaps, write: () => silences.importSilences(rows.filter(({ updatedAt }) => updatedAt > since)) }
+  })
+  await importFile('nflog', context, (bytes, since) => {
+    const { entries, gaps } = readLogSnapshot(bytes)
+    return { problems: [], gaps, write: () => notificationLog.importEntries(entries.filter(({ at }) => at > since)) }
+  })
+}
+
+interface ImportContext extends ImportOptions {
+  readonly imported: Table<Row>
+  /** When each file was last imported, by its name. */
+  readonly importTimes: ReadonlyMap<string, Instant>
 }
 
 /** The content of a snapshot. */
@@ -60,16 +64,16 @@ interface Snapshot {
 
 async function importFile(
   name: string,
-  options: ImportOptions,
-  imported: Table<Row>,
-  read: (bytes: Uint8Array) => Snapshot,
+  options: ImportContext,
+  read: (bytes: Uint8Array, since: Instant) => Snapshot,
 ): Promise<void> {
-  const { clock, logger, directory } = options
+  const { clock, logger, directory, imported, importTimes } = options
   const file = join(directory, name)
+  const since = importTimes.get(name) ?? Number.NEGATIVE_INFINITY
   try {
-    const bytes = await readFileIfPresent(file)
+    const bytes = await readFileIfChanged(file, since)
     if (bytes === undefined) return
-    const { problems, gaps, write } = read(bytes)
+    const { problems, gaps, write } = read(bytes, since)
     const entries = await write()
     if ((await stat(file)).size !== bytes.length) {
       const problem =
@@ -78,7 +82,7 @@ async function importFile(
       return
     }
     await imported.put([{ key: name, updatedAt: clock.now(), expiresAt: Number.MAX_SAFE_INTEGER }])
-    logger.info('Imported from Alertmanager', { file, entries })
+    if (entries > 0 || !importTimes.has(name)) logger.info('Imported from Alertmanager', { file, entries })
     for (const problem of problems) logger.warn('Not imported from Alertmanager', { file, problem })
     if (gaps > 0) quarantine(file, { ...options, recoveredRows: entries, error: `it is damaged in ${gaps} places` })
   } catch (error) {
@@ -89,9 +93,11 @@ async function importFile(
   }
 }
 
-async function readFileIfPresent(file: string): Promise<Uint8Array | undefined> {
+/** Resolves with undefined if the file is absent, or was last written before `since`. */
+async function readFileIfChanged(file: string, since: Instant): Promise<Uint8Array | undefined> {
   try {
     const stats = await stat(file)
+    if (stats.mtimeMs < since) return undefined
     // Reading a named pipe or a device may never end.
     if (!stats.isFile() && !stats.isDirectory()) throw new Error('it is not a regular file')
     return await readFile(file)

@@ -56,13 +56,18 @@ const backlogTable = `
   CREATE TABLE backlog (id INTEGER PRIMARY KEY, last_entry INTEGER NOT NULL, entries INTEGER NOT NULL, batch BLOB NOT NULL) STRICT;
 `
 
-/** Gives the repetitions of a batch a column of their own. Existing batches are deleted, because their entries have an earlier format. */
+/**
+ * Gives the repetitions of a batch a column of their own. Existing batches stay in a table of their own, from which nothing indexes them: they
+ * have encodings that no release has written or can read.
+ */
 const backlogRepetitions = `
-  DELETE FROM backlog;
-  ALTER TABLE backlog ADD COLUMN repetitions TEXT NOT NULL DEFAULT '[]';
+  ALTER TABLE backlog RENAME TO backlog_of_version_5;
+  CREATE TABLE backlog (
+    id INTEGER PRIMARY KEY, last_entry INTEGER NOT NULL, entries INTEGER NOT NULL, batch BLOB NOT NULL, repetitions TEXT NOT NULL DEFAULT '[]'
+  ) STRICT;
 `
 
-/** The statements that lead from each version of the tables to the next one. A new file goes through all of them. */
+/** The statements that lead from each version of the tables to the next one. A new file goes through all of them. None may lose a row. */
 export const migrations: readonly string[] = [
   firstSchema,
   configTables,

@@ -132,11 +132,11 @@ export class NotificationLog implements AsyncDisposable {
   }
 
   /**
-   * Adds entries from Alertmanager's notification log, except where an entry with the same key exists. Resolves with the number of added
+   * Adds entries from Alertmanager's notification log, except where an entry with the same key is as new. Resolves with the number of added
    * entries. Rejects with a StorageError when they cannot be written.
    */
   async importEntries(entries: readonly LogEntry[]): Promise<number> {
-    const missing = entries.filter(({ key }) => !this.#entries.has(key))
+    const missing = entries.filter(({ key, at }) => at > (this.#entries.get(key)?.at ?? Number.NEGATIVE_INFINITY))
     for (const entry of missing) this.#entries.set(entry)
     await this.#entries.flush()
     return missing.length

@@ -11,6 +11,9 @@ import { nextRow, parseRow, type RecordRow, versionOf } from './record-row.ts'
 /** The time after which failed writes are retried. It is short, because the notification log relies on the outbox being on disk. */
 const retryInterval: Duration = second
 
+/** The version of the table. It grows when an earlier Tocsin would misread or miss a row, of whichever collection. */
+const formatVersion = 1
+
 /** As many rows as one commit writes. */
 const batchSize = 500
 
@@ -26,11 +29,12 @@ export class RecordStore implements AsyncDisposable {
   #isClosed = false
   #listener: (keys: readonly string[]) => void = () => undefined
 
-  /** Loads the rows from the storage. */
+  /** Loads the rows from the storage. Throws a StorageError if a later version of Tocsin has written them. */
   constructor({ clock, storage }: { readonly clock: Clock; readonly storage: Storage }) {
     this.#clock = clock
     this.#table = storage.table<RecordRow>('records', {
       survives: 'power loss',
+      format: formatVersion,
       decode: parseRow,
       reconcile: (found) => {
         this.#takeNewer(found)

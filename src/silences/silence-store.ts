@@ -202,11 +202,11 @@ export class SilenceStore {
   }
 
   /**
-   * Adds silences that were imported from Alertmanager, except for those whose ids exist already. Resolves with the
+   * Adds silences that were imported from Alertmanager, unless they exist already in the same or a newer version. Resolves with the
    * number of added silences. Rejects with a StorageError if the write fails.
    */
   async importSilences(rows: readonly SilenceRow[]): Promise<number> {
-    const missing = rows.filter(({ key }) => !this.#rows.has(key))
+    const missing = rows.filter(({ key, silence }) => this.isNewer(key, silence.updatedAt))
     await this.#table.put(missing)
     for (const row of missing) this.#show(row)
     return missing.length

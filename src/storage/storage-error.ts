@@ -6,9 +6,9 @@ import { dirname } from 'node:path'
 /**
  * `in use`: another process has locked the file. `newer`: a newer version of Tocsin has written the file. `full`: the disk has no space
  * left. `unwritable`: a write has failed for any other reason. `corrupt`: the file is damaged, or is not a database. `closed`: the storage
- * was disposed of.
+ * was disposed of. `two states`: a database has rows under its old name and under its new one.
  */
-export type StorageErrorCode = 'in use' | 'newer' | 'full' | 'unwritable' | 'corrupt' | 'closed'
+export type StorageErrorCode = 'in use' | 'newer' | 'full' | 'unwritable' | 'corrupt' | 'closed' | 'two states'
 
 /** An error of the storage. The message names the file and the reason, and says what the user can do. */
 export class StorageError extends Error {
@@ -19,6 +19,21 @@ export class StorageError extends Error {
     super(message, { cause })
     this.code = code
   }
+}
+
+/** The codes for errors of SQLite and of the file system. */
+type SystemErrorCode = Extract<StorageErrorCode, 'in use' | 'full' | 'unwritable' | 'corrupt'>
+
+/** Returns the error for data whose format only a later Tocsin knows. @param subject names the file */
+export function newerFormatError(
+  subject: string,
+  { format, supported }: { readonly format: number; readonly supported: number },
+): StorageError {
+  const advice = 'start the newer version, or restore a backup from before the upgrade'
+  return new StorageError(
+    'newer',
+    `${subject} has version ${format}, and this program supports up to ${supported}: ${advice}`,
+  )
 }
 
 /** Converts an error that SQLite or the file system has thrown for `file`. */
@@ -55,20 +70,16 @@ function accessErrorOf(directory: string): string | undefined {
   }
 }
 
-function messageFor(code: StorageErrorCode, at: { file: string; directory: string; reason: string }): string {
+function messageFor(code: SystemErrorCode, at: { file: string; directory: string; reason: string }): string {
   switch (code) {
     case 'in use':
       return `storage directory ${at.directory} is in use by another process (${at.reason}): stop that process, or give each its own --storage.path`
-    case 'newer':
-      return `${at.file} was written by a newer version: start that version, or move the file away`
     case 'full':
       return `cannot write ${at.file}: no space left on the disk (${at.reason}): free some space in ${at.directory}; writes succeed as soon as there is some`
     case 'unwritable':
       return `cannot write ${at.file}: ${at.reason}: make ${at.directory} a directory that this process may write to; writes succeed as soon as it is`
     case 'corrupt':
       return `${at.file} is not a usable database (${at.reason})`
-    case 'closed':
-      return `cannot write ${at.file}: the storage is closed`
     default:
       return code satisfies never
   }
@@ -85,7 +96,7 @@ function messageWithCode(thrown: unknown): string {
   return code === '' || message.includes(code) ? message : `${code}: ${message}`
 }
 
-function codeOf(thrown: unknown): StorageErrorCode {
+function codeOf(thrown: unknown): SystemErrorCode {
   const code = systemCodeOf(thrown)
   if (code === 'SQLITE_NOTADB' || code.startsWith('SQLITE_CORRUPT')) return 'corrupt'
   if (code.startsWith('SQLITE_BUSY') || code.startsWith('SQLITE_LOCKED')) return 'in use'

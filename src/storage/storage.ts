@@ -21,6 +21,11 @@ export type Durability = 'power loss' | 'process crash'
 /** How a table reads and writes its rows. */
 export interface TableOptions<T extends Row> {
   readonly survives: Durability
+  /**
+   * The version of the rows' format, which each row then has in its field `format`. A row without the field has version 1. Reading a row of
+   * a later version throws a StorageError.
+   */
+  readonly format?: number
   /** Parses the output of `encode`. When this method throws or returns undefined, the storage quarantines the row. */
   decode(value: unknown, key: string): T | undefined
   /** Returns a value that JSON can represent. Without this method, the storage writes the row itself. */

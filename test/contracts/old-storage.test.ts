@@ -1,18 +1,21 @@
 // A data directory that an earlier version wrote opens without loss and without an alarm. The rows are copies of what
 // that version wrote.
 
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { chmodSync, existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { AlertStore } from '../../src/alerts/alert-store.ts'
 import { GroupTimers } from '../../src/dispatch/group-timers.ts'
 import { EventBus } from '../../src/events/event-bus.ts'
 import { minute } from '../../src/model/time/instant.ts'
 import { NotificationLog } from '../../src/notification-log/notification-log.ts'
+import { RecordStore } from '../../src/records/record-store.ts'
 import { SilenceStore } from '../../src/silences/silence-store.ts'
 import { openSqliteStorage } from '../../src/storage/sqlite/sqlite-storage.ts'
+import type { Row } from '../../src/storage/storage.ts'
 import { ManualClock } from '../support/manual-clock.ts'
+import { becomeOrdinaryUser } from '../support/processes/ordinary-user.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 
 /** When the rows were written. */
@@ -103,7 +106,73 @@ test('version 2 is migrated, and stays as it was after another start', async () 
   writeVersion2(scratch.path)
   expect(await stateIn(scratch.path)).toEqual(expected)
   expect(await stateIn(scratch.path)).toEqual(expected)
-  expect(Object.keys(version2).filter((name) => existsSync(join(scratch.path, name)))).toEqual([])
+})
+
+test.each(['new', 'migrated'])('a %s directory has files under the old names that version 2 refuses', async (kind) => {
+  await using scratch = await scratchDirectory()
+  if (kind === 'migrated') writeVersion2(scratch.path)
+  const state = await stateIn(scratch.path)
+  for (const [name, mark] of Object.entries({ 'promised.db': 0x546370, 'hot.db': 0x546368 })) {
+    // These are the steps of that version, up to its refusal.
+    const database = new Database(join(scratch.path, name))
+    database.pragma('journal_mode = WAL')
+    const read = (pragma: string) => Number(database.pragma(pragma, { simple: true }))
+    expect(read('user_version')).toBeGreaterThan(2)
+    expect(read('application_id')).toBe(mark * 256 + read('user_version'))
+    database.close()
+  }
+  expect(await stateIn(scratch.path)).toEqual(state)
+})
+
+describe('files of version 2 beside the current ones', () => {
+  async function directoryWithBoth(oldFiles: (directory: string) => void) {
+    const scratch = await scratchDirectory()
+    await stateIn(scratch.path)
+    for (const name of Object.keys(version2)) rmSync(join(scratch.path, name))
+    oldFiles(scratch.path)
+    return scratch
+  }
+
+  test('are refused by their names, and open whole when the others are moved away', async () => {
+    await using scratch = await directoryWithBoth(writeVersion2)
+    await expect(stateIn(scratch.path)).rejects.toThrow(/promised\.db and \S+hot\.db, .*silences\.db and \S+alerts\.db/)
+    for (const name of ['silences.db', 'alerts.db']) rmSync(join(scratch.path, name))
+    expect(await stateIn(scratch.path)).toEqual(expected)
+  })
+
+  test('are no obstacle if they have no rows', async () => {
+    await using scratch = await directoryWithBoth((directory) => {
+      new Database(join(directory, 'promised.db')).exec(`PRAGMA user_version = 2; ${table('silences')}`).close()
+    })
+    expect(await stateIn(scratch.path)).toMatchObject({ events: [] })
+    expect(statSync(join(scratch.path, 'promised.db')).size).toBe(512)
+  })
+
+  test('are quarantined if no row can be found in them', async () => {
+    await using scratch = await directoryWithBoth((directory) =>
+      writeFileSync(join(directory, 'hot.db'), 'x'.repeat(9000)),
+    )
+    expect(await stateIn(scratch.path)).toMatchObject({ events: [expect.stringContaining('hot.db is not')] })
+  })
+})
+
+test('files of version 2 that cannot be renamed are refused, and not ignored', async () => {
+  await using scratch = await scratchDirectory()
+  writeVersion2(scratch.path)
+  using _user = becomeOrdinaryUser(scratch.path)
+  chmodSync(scratch.path, 0o555)
+  await expect(stateIn(scratch.path)).rejects.toThrow('promised.db')
+  chmodSync(scratch.path, 0o755)
+})
+
+test('records of a later format are refused, and stay as they are', async () => {
+  await using scratch = await scratchDirectory()
+  const options = { directory: scratch.path, bus: new EventBus(), clock: new ManualClock() }
+  await using storage = await openSqliteStorage(options)
+  const later = storage.table('records', { survives: 'power loss', format: 2, decode: (row) => row as Row })
+  await later.put([{ key: 'notes/x', updatedAt: 0, expiresAt: 0 }])
+  expect(() => new RecordStore({ ...options, storage })).toThrow(/the table records of \S+silences\.db has version 2/)
+  expect(later.all()).toHaveLength(1)
 })
 
 test('the rows of a damaged file of version 2 are recovered', async () => {

@@ -6,21 +6,33 @@ import { mkdir, open, readdir, readFile, rename, rm, writeFile } from 'node:fs/p
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import type { Problem } from '../../schema/config-error.ts'
+import { newerFormatError } from '../../storage/storage-error.ts'
 import { type PartVersion, problemIn } from './part.ts'
+
+/** The version of the files' format. A file without the field `format` has version 1. */
+const formatVersion = 1
 
 export class LastGoodVersions {
   readonly #directory: string
   #versions = new Map<string, PartVersion>()
   /** The content of each file, by its name. Undefined for a damaged or incomplete file. */
   readonly #onDisk = new Map<string, PartVersion | undefined>()
+  /** About the files that could not be read. They are reported once. */
+  readonly #warnings: Problem[] = []
 
-  /** Reads the versions in a folder, which need not exist. Ignores damaged files. */
+  /**
+   * Reads the versions in a folder, which need not exist. The next `replace` warns of damaged files.
+   * @throws StorageError if a later version of Tocsin has written a file
+   */
   static async open(directory: string): Promise<LastGoodVersions> {
     const opened = new LastGoodVersions(directory)
     for (const file of await readdir(directory).catch(() => [])) {
-      const version = decode(await readFile(join(directory, file), 'utf8').catch(() => ''))
+      const path = join(directory, file)
+      const version = decode(await readFile(path, 'utf8').catch(() => ''), path)
       opened.#onDisk.set(file, version)
       if (version !== undefined && file === digest(version.name)) opened.#versions.set(version.name, version)
+      // A kill may leave a file behind that was not complete yet.
+      else if (!file.endsWith('.new')) opened.#warnings.push(warningOfDamage(path))
     }
     return opened
   }
@@ -41,7 +53,7 @@ export class LastGoodVersions {
     )
     try {
       await this.#persist()
-      return []
+      return this.#warnings.splice(0)
     } catch (error) {
       const message = `cannot save the last good versions of the parts: ${(error as Error).message}`
       return [{ ...problemIn(this.#directory, message, 'Check the disk, and reload.'), severity: 'warning' }]
@@ -69,14 +81,25 @@ export class LastGoodVersions {
   }
 }
 
+function warningOfDamage(path: string): Problem {
+  const message = 'the last good version of a part could not be read, and was discarded'
+  return {
+    ...problemIn(path, message, 'Check the disk. A part that is invalid now has no version in force.'),
+    severity: 'warning',
+  }
+}
+
 function encode(version: PartVersion): string {
-  const json = JSON.stringify(version)
+  const json = JSON.stringify({ format: formatVersion, ...version })
   return `${digest(json)}\n${json}\n`
 }
 
-function decode(content: string): PartVersion | undefined {
+function decode(content: string, path: string): PartVersion | undefined {
   const [checksum, json = ''] = content.split('\n')
-  return checksum === digest(json) ? JSON.parse(json) : undefined
+  if (checksum !== digest(json)) return undefined
+  const { format = 1, ...version } = JSON.parse(json)
+  if (format > formatVersion) throw newerFormatError(path, { format, supported: formatVersion })
+  return version
 }
 
 function digest(text: string): string {

@@ -36,3 +36,8 @@ function createDirectory(path: string): void {
     mkdirSync(path)
   }
 }
+
+/** Returns the size of a file in bytes, or 0 when it does not exist. */
+export function sizeOf(path: string): number {
+  return statSync(path, { throwIfNoEntry: false })?.size ?? 0
+}

@@ -1,11 +1,8 @@
 // Opens one database file: checks it, migrates it, and locks it for this process. A damaged file is quarantined, and a new file replaces
 // it.
 
-import { existsSync } from 'node:fs'
-import { dirname, join } from 'node:path'
 import Database from 'better-sqlite3'
 import type { FileRecovery } from '../recovery/file-recovery.ts'
-import { renameDurably } from '../recovery/rename-durably.ts'
 import { StorageError, storageErrorOf } from '../storage-error.ts'
 import type { DataFile } from './data-files.ts'
 import { checkDatabase, migrate } from './schema.ts'
@@ -36,7 +33,6 @@ export interface OpenOptions {
  */
 export function openDatabase(options: OpenOptions): Database.Database {
   options.recovery.resume(options.path)
-  renameOldFile(options)
   const database = tryOpen(options) ?? tryOpen(options)
   if (database === undefined) throw new StorageError('corrupt', `${options.path} is damaged as soon as it is created`)
   return database
@@ -81,36 +77,4 @@ function configure(database: Database.Database, { path, file, isSynced, recovery
   checkDatabase(database, path, file)
   migrate(database, file)
   prepare(database)
-}
-
-/**
- * The files of a database, in the order in which they are renamed. The database itself comes last: if the process is killed in between, the
- * next start finds it under its old name, and renames the rest.
- */
-const renamedSuffixes = ['-wal', '-journal', ''] as const
-
-/**
- * Renames a file that still has its name from schema version 2 or earlier. This process locks the database first, so that no other process
- * can use it meanwhile.
- */
-function renameOldFile({ path, file, recovery, lockTimeout }: OpenOptions): void {
-  const oldPath = join(dirname(path), file.oldName)
-  if (!existsSync(oldPath) || existsSync(path)) return
-  let database: Database.Database | undefined
-  try {
-    try {
-      recovery.checkHeaders(oldPath)
-      database = new Database(oldPath, { timeout: lockTimeout })
-      database.pragma('locking_mode = EXCLUSIVE')
-      database.pragma('user_version')
-    } catch (thrown) {
-      // A damaged file is renamed too, and quarantined under its new name.
-      if (storageErrorOf(thrown, oldPath).code !== 'corrupt') throw thrown
-    }
-    for (const suffix of renamedSuffixes) {
-      if (existsSync(oldPath + suffix) && !existsSync(path + suffix)) renameDurably(oldPath + suffix, path + suffix)
-    }
-  } finally {
-    database?.close()
-  }
 }

@@ -1,7 +1,7 @@
 // The schema of the database files, the check that a file belongs to Tocsin, and the migration of files from older versions.
 
 import type Database from 'better-sqlite3'
-import { StorageError } from '../storage-error.ts'
+import { newerFormatError, StorageError } from '../storage-error.ts'
 import type { DataFile } from './data-files.ts'
 import { checksumOf, type StoredRow } from './stored-row.ts'
 
@@ -24,7 +24,7 @@ function tableSql(name: string, checksumColumn = 'checksum'): string {
     ) STRICT`
 }
 
-/** The step at index n migrates a file from schema version n to n + 1. Existing steps must not be changed or removed. */
+/** The step at index n migrates a file from schema version n to n + 1. Existing steps must not be changed or removed, and no step may lose a row. */
 const migrations: readonly ((database: Database.Database) => void)[] = [
   (database) => database.exec(quarantineTable.replace('quarantine', 'set_aside')),
   (database) => {
@@ -36,6 +36,8 @@ const migrations: readonly ((database: Database.Database) => void)[] = [
       if (name !== 'quarantine') database.exec(`ALTER TABLE ${name} RENAME COLUMN seal TO checksum`)
     }
   },
+  // From version 4 on, records and the files in config-parts/ state their format. A Tocsin that ignores it must not open the directory.
+  () => undefined,
 ]
 
 /** The schema version of this program. */
@@ -66,12 +68,8 @@ export function checkDatabase(database: Database.Database, path: string, file: D
       `${path} is damaged or another file: user_version ${version}, application_id ${id}`,
     )
   }
-  if (version > currentVersion) {
-    throw new StorageError(
-      'newer',
-      `${path} has schema version ${version}, and this program supports up to ${currentVersion}: start the newer version, or move the file away`,
-    )
-  }
+  if (version > currentVersion)
+    throw newerFormatError(`the schema of ${path}`, { format: version, supported: currentVersion })
   if (version === currentVersion) checkTables(database, path)
 }
 
@@ -90,10 +88,15 @@ export function migrate(database: Database.Database, file: DataFile): void {
       const version = versionOf(database)
       if (version === currentVersion) return
       for (const step of migrations.slice(version)) step(database)
-      database.pragma(`user_version = ${currentVersion}`)
-      database.pragma(`application_id = ${applicationId(file, currentVersion)}`)
+      markAsCurrent(database, file)
     })
     .immediate()
+}
+
+/** Writes the current schema version into the header of a file. */
+export function markAsCurrent(database: Database.Database, file: DataFile): void {
+  database.pragma(`user_version = ${currentVersion}`)
+  database.pragma(`application_id = ${applicationId(file, currentVersion)}`)
 }
 
 /** Creates the table with this name if it does not exist. */

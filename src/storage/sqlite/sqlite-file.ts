@@ -20,7 +20,7 @@ import { checksumOf, type StoredRow, tableOfRow } from './stored-row.ts'
  * How long Tocsin waits at its start for a previous process to release the file, in milliseconds. The previous process may still be
  * shutting down. When Tocsin opens the file again later, it does not wait.
  */
-const lockTimeoutAtStart = 1000
+export const lockTimeoutAtStart = 1000
 
 export interface SqliteFileOptions {
   readonly path: string

@@ -58,12 +58,16 @@ describe('fsync', () => {
     pragma.mockRestore()
     expect(synced).toHaveBeenCalledOnce()
     synced.mockRestore()
-    const inForce = [...connections].map((each) => [basename(each.name), each.pragma('synchronous', { simple: true })])
+    const inForce = [...connections]
+      .filter(({ open }) => open)
+      .map((each) => [basename(each.name), each.pragma('synchronous', { simple: true })])
     expect(Object.fromEntries(inForce)).toEqual(expected)
     expect(readdirSync(directory.path).sort()).toEqual([
       'alerts.db',
       'alerts.db-wal',
       'boot-id',
+      'hot.db',
+      'promised.db',
       'silences.db',
       'silences.db-wal',
     ])

@@ -1,7 +1,6 @@
 // Implements the storage with SQLite files in one directory. This module does not touch other files in the directory, such as
 // Alertmanager's snapshots.
 
-import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Clock } from '../../event-loop/clock.ts'
 import type { EventBus } from '../../events/event-bus.ts'
@@ -9,14 +8,15 @@ import { FileRecovery } from '../recovery/file-recovery.ts'
 import { listQuarantinedFiles } from '../recovery/quarantined-files.ts'
 import { decodeRow, encodeRow } from '../row-codec.ts'
 import type { Durability, QuarantinedFile, Row, Storage, Table, TableOptions } from '../storage.ts'
-import { storageErrorOf } from '../storage-error.ts'
-import { openDirectory } from './data-directory.ts'
+import { newerFormatError, storageErrorOf } from '../storage-error.ts'
+import { openDirectory, sizeOf } from './data-directory.ts'
 import { dataFiles } from './data-files.ts'
 import { type Change, GroupCommitQueue } from './group-commit-queue.ts'
 import { IdleCheckpointer } from './idle-checkpointer.ts'
 import { IntervalSync, syncLog } from './interval-sync.ts'
+import { renameOldFiles, writePlaceholders } from './old-file-names.ts'
 import { readAhead } from './read-ahead.ts'
-import { type CorruptRow, SqliteFile } from './sqlite-file.ts'
+import { type CorruptRow, lockTimeoutAtStart, SqliteFile } from './sqlite-file.ts'
 
 /** How many bytes a commit adds to the write-ahead log in addition to its rows, approximately. SQLite always writes whole pages. */
 const commitOverhead = 2 * 4096
@@ -39,11 +39,12 @@ export interface SqliteStorageOptions {
 /**
  * Opens the storage. Damaged files are quarantined. While a file cannot be written, each write tries again, and rejects if it fails.
  * Both problems emit events.
- * @throws StorageError when the directory cannot be created or read, when another process uses it, or when a newer version of Tocsin has
- * written it
+ * @throws StorageError when the directory cannot be created or read, when another process uses it, when a newer version of Tocsin has
+ * written it, or when it has two states
  */
 export async function openSqliteStorage(options: SqliteStorageOptions): Promise<Storage> {
   openDirectory(options.directory)
+  renameOldFiles({ ...options, lockTimeout: lockTimeoutAtStart })
   const files = filesIn(options.directory)
   const bytes = files.reduce((sum, file) => sum + sizeOf(file), 0)
   if (bytes > 0) {
@@ -55,6 +56,7 @@ export async function openSqliteStorage(options: SqliteStorageOptions): Promise<
   const open = (survives: Durability): Database => opened.use(new Database({ ...options, survives, recovery }))
   const databases = { 'power loss': open('power loss'), 'process crash': open('process crash') }
   const storage = new SqliteStorage(databases, options.directory)
+  writePlaceholders(options.directory)
   if (storage.problem === undefined) recovery.finished()
   opened.move()
   return storage
@@ -63,11 +65,6 @@ export async function openSqliteStorage(options: SqliteStorageOptions): Promise<
 /** Returns the paths of the databases and their write-ahead logs. They may not exist yet. */
 function filesIn(directory: string): readonly string[] {
   return Object.values(dataFiles).flatMap(({ name }) => [join(directory, name), join(directory, `${name}-wal`)])
-}
-
-/** Returns the size of a file in bytes, or 0 when it does not exist. */
-function sizeOf(path: string): number {
-  return statSync(path, { throwIfNoEntry: false })?.size ?? 0
 }
 
 class SqliteStorage implements Storage {
@@ -186,6 +183,7 @@ class Database implements AsyncDisposable {
     const corrupt: CorruptRow[] = []
     for (const { row, isSound } of this.#file.rows(table)) {
       const decoded = isSound ? decodeRow(row, options) : { reason: 'its checksum does not match' }
+      if ('format' in decoded) throw newerFormatError(`the table ${table} of ${this.#file.path}`, decoded)
       if ('row' in decoded) rows.push(decoded.row)
       else corrupt.push({ row, reason: decoded.reason })
     }

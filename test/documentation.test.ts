@@ -63,7 +63,7 @@ describe.each(documents)('%s', (path) => {
 
   test('names commands that exist', async () => {
     for (const line of commandLines(text)) {
-      const npm = /\bnpm (?:run )?(?:--\w+ )*([a-z]+)/.exec(line)?.[1]
+      const npm = /\bnpm (?:run )?(?:--\w+ )*([a-z][a-z-]*)/.exec(line)?.[1]
       if (npm !== undefined) expect(npmCommands, line).toContain(npm)
       const file = /\bnode ((?:src|test|config|scripts|\.ci)\/\S+)/.exec(line)?.[1]
       if (file !== undefined) expect(existsSync(join(project, file)), line).toBe(true)

@@ -31,6 +31,8 @@ const texts = execFileSync('git', ['ls-files', 'src', 'test', 'docs', 'config', 
 })
   .split('\n')
   .filter((file) => /\.(?:ts|tsx|mjs|sh|css|html|md|ya?ml|json|service)$/.test(file) && file !== glossary)
+  // What a release has written stays as it is.
+  .filter((file) => !file.startsWith('test/releases/recorded/'))
 
 test('the glossary names retired words', () => {
   expect(retired.length).toBeGreaterThan(20)

@@ -1,4 +1,4 @@
-// Names that a release had, and that have been replaced. Programs still use them, so they stay beside the new names for good. The OpenAPI
+// Names that a release had, and that have been replaced. Programs still use them, so they stay beside the new names permanently. The OpenAPI
 // document and the help texts of the metrics mark them as deprecated.
 
 /** For each schema of the OpenAPI document, the old names of its fields with the names that replace them. */

@@ -72,6 +72,7 @@ async function value(metrics: Metrics, series: string): Promise<number | undefin
 }
 
 test.each<[series: string, before: number | undefined, events: readonly TocsinEvent[], after: number]>([
+  ['tocsin_storage_files_set_aside_total', 0, [{ type: 'storage quarantined', file: 'a', to: 'b', error: '' }], 1],
   [
     'alertmanager_alerts_received_total{status="firing",version="v2"}',
     0,

@@ -1,0 +1,187 @@
+// A server of any version that is used in every way that it knows, until it has some of everything that it can store.
+
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { join } from 'node:path'
+import { setTimeout } from 'node:timers/promises'
+import { type ChildProcess, startProcess } from '../support/processes/child-process.ts'
+import { freePort } from '../support/processes/free-port.ts'
+import type { Checkout } from './release.ts'
+
+/** A running server with its receivers. Disposing of it kills the server. */
+export interface Installation extends AsyncDisposable {
+  readonly url: string
+  readonly process: ChildProcess
+  /** False for the first release, which had only what Alertmanager has. */
+  readonly hasAdditions: boolean
+  /** The requests that the receivers got. */
+  readonly received: readonly { readonly path: string; readonly headers: object; readonly body: unknown }[]
+  /** Sends a request such as `GET /metrics`, and parses the response if it is JSON. A text is sent as YAML, and any other body as JSON. */
+  send(line: string, body?: unknown): Promise<{ readonly status: number; readonly body: unknown }>
+}
+
+/** How each receiver responds, unless it is with 200. */
+const statuses: Readonly<Record<string, number>> = { '/refusing': 400, '/down': 503 }
+
+/** Starts a server in a folder, which gets its configuration and its data directory `data`. All paths that the server sees are relative. */
+export async function install(
+  checkout: Checkout,
+  folder: string,
+  flags: readonly string[] = [],
+): Promise<Installation> {
+  await using opened = new AsyncDisposableStack()
+  const received: Installation['received'][number][] = []
+  const receivers = createServer(async (request, response) => {
+    const { url: path = '', headers } = request
+    received.push({ path, headers, body: JSON.parse(Buffer.concat(await request.toArray()).toString() || '{}') })
+    response.writeHead(statuses[path] ?? 200, { connection: 'close' }).end()
+  })
+  await new Promise<void>((resolve) => opened.use(receivers).listen(0, '127.0.0.1', resolve))
+  const schema = readFileSync(join(checkout.directory, 'config/alertmanager.schema.json'), 'utf8')
+  const hasAdditions = schema.includes('"fallback_after"')
+  writeConfiguration(folder, { origin: `http://127.0.0.1:${(receivers.address() as AddressInfo).port}`, hasAdditions })
+
+  const address = `127.0.0.1:${await freePort()}`
+  const process = opened.use(
+    startProcess(
+      [
+        ...checkout.program,
+        ...['--storage.path=data', `--web.listen-address=${address}`, '--web.external-url=http://tocsin.example'],
+        ...[`--cluster.listen-address=127.0.0.1:${await freePort()}`, ...flags],
+      ],
+      { cwd: folder },
+    ),
+  )
+  const url = `http://${address}`
+  const send: Installation['send'] = async (line, body) => {
+    const [method = '', path] = line.split(' ')
+    const isYaml = typeof body === 'string'
+    const response = await fetch(url + path, {
+      method,
+      redirect: 'manual',
+      headers: { 'content-type': isYaml ? 'application/yaml' : 'application/json' },
+      ...(body !== undefined && { body: isYaml ? body : JSON.stringify(body) }),
+    })
+    const text = await response.text()
+    const isJson = /^application\/json(?:;|$)/.test(response.headers.get('content-type') ?? '') && text !== ''
+    return { status: response.status, body: isJson ? JSON.parse(text) : text }
+  }
+  await until('the server listens', async () => {
+    if (!process.running) throw new Error(process.output())
+    return (await send('GET /-/healthy').catch(() => undefined)) !== undefined
+  })
+  const resources = opened.move()
+  return { url, process, hasAdditions, received, send, [Symbol.asyncDispose]: () => resources.disposeAsync() }
+}
+
+function writeConfiguration(folder: string, { origin, hasAdditions }: { origin: string; hasAdditions: boolean }): void {
+  const receiver = (name: string, options = {}) => ({
+    name,
+    webhook_configs: [{ url: `${origin}/${name}` }],
+    ...(hasAdditions && options),
+  })
+  const route = (team: string, options = {}) => ({ receiver: team, matchers: [`team="${team}"`], ...options })
+  const config = {
+    route: {
+      ...{ receiver: 'chat', group_by: ['alertname'], group_wait: '0s', group_interval: '1h', repeat_interval: '100h' },
+      routes: [
+        ...['refusing', 'down', 'limited', 'discard'].map((team) => route(team)),
+        route('patient', { group_wait: '20m' }),
+        route('muted', { receiver: 'chat', mute_time_intervals: ['always'] }),
+      ],
+    },
+    inhibit_rules: [{ source_matchers: ['alertname="Notified"'], target_matchers: ['alertname="Inhibited"'] }],
+    time_intervals: [{ name: 'always', time_intervals: [{ weekdays: ['sunday:saturday'] }] }],
+    receivers: [
+      ...['chat', 'refusing', 'patient', 'fallback'].map((name) => receiver(name)),
+      receiver('down', { fallback: 'fallback', fallback_after: '1s' }),
+      receiver('limited', { rate_limit: { notifications: 1, per: '24h' } }),
+      { name: 'discard' },
+    ],
+    ...(hasAdditions && {
+      include: 'conf.d/*.yml',
+      heartbeats: [{ name: 'prometheus', matchers: ['alertname="Notified"'], expect_every: '100h' }],
+    }),
+  }
+  writeFileSync(join(folder, 'alertmanager.yml'), JSON.stringify(config, undefined, 2))
+  if (!hasAdditions) return
+  mkdirSync(join(folder, 'conf.d'), { recursive: true })
+  writeFileSync(join(folder, 'conf.d/db.yml'), JSON.stringify({ routes: [route('db')], receivers: [receiver('db')] }))
+}
+
+/**
+ * Uses a server. Afterwards, these notifications are still due: that `Recovered` has resolved, `Waiting` after its group_wait, `Refused` and
+ * `Undelivered`, which were not accepted, and with a rate limit, a digest with `Held`.
+ */
+export async function use(installation: Installation, folder: string): Promise<void> {
+  const { received, hasAdditions } = installation
+  const send = async (line: string, body?: unknown) => {
+    const response = await installation.send(line, body)
+    if (response.status !== 200) throw new Error(`${line}: ${response.status} ${JSON.stringify(response.body)}`)
+    return response.body
+  }
+  const now = Date.now()
+  const inDays = (days: number): string => new Date(now + days * 86_400_000).toISOString()
+  const author = { createdBy: 'operator', comment: 'Wartung – 维护' }
+  const matchers = (value: string) => [{ name: 'alertname', value, isRegex: true, isEqual: true }]
+  const silence = (name: string, startsInDays: number) =>
+    send('POST /api/v2/silences', {
+      matchers: matchers(name),
+      startsAt: inDays(startsInDays),
+      endsAt: inDays(30),
+      ...author,
+    })
+  await silence('Silenced|Other', 0)
+  await silence('Later', 10)
+  const { silenceID } = (await silence('Expired', 0)) as { readonly silenceID: string }
+  await send(`DELETE /api/v2/silence/${silenceID}`)
+
+  const post = (team: string, names: readonly string[], endsAt = inDays(30)) =>
+    send(
+      'POST /api/v2/alerts',
+      names.map((alertname) => ({
+        labels: { alertname, team, severity: 'critical' },
+        annotations: { summary: `${alertname} is "broken"` },
+        generatorURL: 'http://prometheus.example/graph',
+        startsAt: inDays(0),
+        endsAt,
+      })),
+    )
+  const arrived = (path: string, count = 1) =>
+    until(`${path} is notified`, async () => received.filter((request) => request.path === path).length >= count)
+  await post('chat', ['Notified', 'Recovered', 'Silenced', 'Inhibited'])
+  await post('patient', ['Waiting'])
+  await post('muted', ['Muted'])
+  await post('refusing', ['Refused'])
+  await post('down', ['Undelivered'])
+  await post('limited', ['Admitted'])
+  await Promise.all([arrived('/chat', 2), arrived('/refusing'), arrived('/down'), arrived('/limited')])
+  await post('limited', ['Held'])
+  await post('chat', ['Recovered'], new Date().toISOString())
+  if (!hasAdditions) return arrived('/limited', 2)
+
+  await arrived('/fallback')
+  await until('there is a dead letter', async () => ((await send('GET /api/tocsin/v1/dead-letters')) as []).length > 0)
+  const [{ fingerprint }] = (await send('GET /api/v2/alerts?filter=alertname=Notified')) as [{ fingerprint: string }]
+  await send('POST /api/tocsin/v1/acknowledgements', { fingerprints: [fingerprint], ...author })
+  const recurrence = { cron: '0 2 * * 0', timeZone: 'Europe/Berlin', duration: '2h' }
+  const schedule = await send('POST /api/tocsin/v1/schedules', {
+    matchers: matchers('Backup'),
+    ...recurrence,
+    ...author,
+  })
+  const { id, next } = schedule as { readonly id: string; readonly next: readonly { readonly startsAt: string }[] }
+  await send('POST /api/tocsin/v1/schedules/skip', { scheduleID: id, startsAt: next[2]?.startsAt, isSkipped: true })
+  writeFileSync(join(folder, 'conf.d/db.yml'), 'routes: a mistake')
+  await send('POST /-/reload')
+}
+
+/** Waits for a condition. Rejects after half a minute. */
+export async function until(description: string, holds: () => Promise<boolean>): Promise<void> {
+  const deadline = Date.now() + 30_000
+  while (!(await holds())) {
+    if (Date.now() > deadline) throw new Error(`waited in vain until ${description}`)
+    await setTimeout(50)
+  }
+}

@@ -1,0 +1,74 @@
+// `npm run record-release -- COMMIT`: builds a commit, and records its public surface and two data directories that it has written.
+
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import { setTimeout } from 'node:timers/promises'
+import Database from 'better-sqlite3'
+import { scratchDirectory } from '../support/scratch-directory.ts'
+import { declaredSurface } from './declared-surface.ts'
+import { type Installation, install, use } from './installation.ts'
+import { observedSurface } from './observed-surface.ts'
+import { buildRelease, type Checkout, mustRun, recordings, today } from './release.ts'
+import { burstSize, readStoredState, type StateRecording, signals } from './stored-state.ts'
+
+const say = (text: string) => process.stderr.write(`${text}\n`)
+const commit = (await mustRun(['git', 'rev-parse', '--short=8', process.argv[2] ?? 'HEAD'], today.directory)).trim()
+say(`building ${commit}`)
+const release = await buildRelease(commit)
+const { version } = JSON.parse(readFileSync(join(release.directory, 'package.json'), 'utf8'))
+const folder = join(recordings, `${version}-${commit}`)
+mkdirSync(folder, { recursive: true })
+
+say('recording the public surface')
+// What only one of two runs shows depends on chance.
+const observed = new Set(await observedSurface(release)).intersection(new Set(await observedSurface(release)))
+const surface = [...observed.union(new Set(await declaredSurface(release)))].sort()
+writeFileSync(join(folder, 'surface.txt'), `${surface.join('\n')}\n`)
+for (const signal of signals) {
+  say(`recording a data directory after ${signal}`)
+  await recordDataDirectory(release, signal)
+}
+say(`recorded ${relative('', folder)}: commit it`)
+
+async function recordDataDirectory(checkout: Checkout, signal: NodeJS.Signals): Promise<void> {
+  await using scratch = await scratchDirectory()
+  await using server = await install(checkout, scratch.path)
+  await use(server, scratch.path)
+  // A kill may lose what is written behind: see "What survives" in docs/architecture/storage-and-recovery.md.
+  await setTimeout(1500)
+  const get = (path: string) =>
+    server.send(`GET ${path}`).then(({ status, body }) => (status === 200 ? body : undefined))
+  const state = await readStoredState(get)
+  const page = (await get('/api/tocsin/v1/history?limit=1000')) as { entries: Record<string, unknown>[] } | undefined
+  if (page !== undefined) await fillBacklog(server)
+  server.process.signal(signal)
+  await server.process.exited
+  if (page !== undefined) await assertBacklog(join(scratch.path, 'data'))
+
+  const recording: StateRecording = { at: new Date().toISOString(), state, ...(page && { history: page.entries }) }
+  writeFileSync(join(folder, `${signal}.json`), `${JSON.stringify(recording, undefined, 2)}\n`)
+  await mustRun(['tar', '--numeric-owner', '-czf', join(folder, `${signal}.tar.gz`), '.'], scratch.path)
+}
+
+/** A busy server writes a large batch of entries without indexing it. It is kept busy until it ends. */
+async function fillBacklog({ send }: Installation): Promise<void> {
+  const keepBusy = async (): Promise<void> => {
+    for (;;) await send('GET /metrics')
+  }
+  for (let clients = 0; clients < 8; clients++) keepBusy().catch(() => {})
+  const burst = Array.from({ length: burstSize }, (_, n) => ({
+    labels: { alertname: 'Burst', team: 'discard', n: `${n}` },
+  }))
+  await send('POST /api/v2/alerts', burst)
+  await setTimeout(2000)
+}
+
+async function assertBacklog(dataDirectory: string): Promise<void> {
+  // SQLite changes the files that it opens.
+  await using copy = await scratchDirectory()
+  cpSync(dataDirectory, copy.path, { recursive: true })
+  const database = new Database(join(copy.path, 'history.db'))
+  const batches = database.prepare('SELECT count(*) FROM backlog').pluck().get()
+  database.close()
+  if (batches === 0) throw new Error('the server has indexed its backlog before it ended: record it again')
+}

@@ -1,0 +1,98 @@
+// What a release has stored opens whole: today's server starts on each recorded data directory, in virtual time from the moment at which the
+// release ended.
+
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, test } from 'vitest'
+import { createApp } from '../../src/app/create-app.ts'
+import { parseOptions } from '../../src/app/options.ts'
+import { systemPorts } from '../../src/app/ports.ts'
+import { hour, minute } from '../../src/model/time/instant.ts'
+import { ManualClock } from '../support/manual-clock.ts'
+import { scratchDirectory } from '../support/scratch-directory.ts'
+import { mustRun, recordedReleases, recordings } from './release.ts'
+import { burstSize, readStoredState, type StateRecording, signals } from './stored-state.ts'
+
+async function start(folder: string, clock: ManualClock) {
+  const parsed = parseOptions([
+    ...[`--config.file=${folder}/alertmanager.yml`, `--storage.path=${folder}/data`],
+    ...['--web.external-url=http://tocsin.example', '--cluster.listen-address='],
+  ])
+  if (!parsed.ok) throw new Error(parsed.message)
+  const log: string[] = []
+  const sent: string[] = []
+  const app = await createApp(parsed.options, {
+    ...systemPorts({ clock, logSink: { write: (line) => void log.push(line) } }),
+    processMetrics: false,
+    openThreadedNetwork: undefined,
+    composerThreads: 0,
+    network: {
+      async request({ url, body }) {
+        const { alerts } = JSON.parse(typeof body === 'string' ? body : new TextDecoder().decode(body))
+        for (const { labels, status } of alerts) sent.push(`${new URL(url).pathname} ${labels.alertname} ${status}`)
+        return { status: 200, headers: {}, body: '' }
+      },
+    },
+  })
+  const get = async (path: string) => (await app.server.inject(path)).json()
+  return { app, get, log, sent, [Symbol.asyncDispose]: () => app.close() }
+}
+
+describe.each(recordedReleases())('the data directory of %s', (release) => {
+  describe.each(signals)('after %s', (signal) => {
+    const recording: StateRecording = JSON.parse(readFileSync(join(recordings, release, `${signal}.json`), 'utf8'))
+    const hasAdditions = recording.history !== undefined
+
+    async function unpack() {
+      const scratch = await scratchDirectory()
+      await mustRun(['tar', '-xzf', join(recordings, release, `${signal}.tar.gz`), '--no-same-owner'], scratch.path)
+      return Object.assign(scratch, { clock: new ManualClock(Date.parse(recording.at)) })
+    }
+
+    test('opens whole and without a complaint, and again after that', async () => {
+      await using folder = await unpack()
+      for (const _ of ['migrating', 'migrated']) {
+        await using server = await start(folder.path, folder.clock)
+        const state = await readStoredState((path) =>
+          server.get(path === '/api/v2/alerts' ? `${path}?filter=alertname!=Burst` : path),
+        )
+        // A running server converts its timers from the monotonic clock, so it may report them a millisecond off.
+        const timers = Object.entries(recording.state.timers).map(([group, at]) => [group, expect.closeTo(at, -1)])
+        expect(state).toMatchObject({ ...recording.state, timers: Object.fromEntries(timers) })
+        // The recorded configurations have an unused receiver, or a part with a mistake.
+        expect(server.log.filter((line) => !/level=INFO|no route uses|conf\.d\/db\.yml/.test(line))).toEqual([])
+        expect(await server.get('/api/v2/alerts?filter=alertname=Burst')).toHaveLength(hasAdditions ? burstSize : 0)
+        if (!hasAdditions) continue
+        const history = async (query: string) =>
+          (await server.get(`/api/tocsin/v1/history?limit=1000&${query}`)).entries
+        // An entry may have been extended after it was recorded, and its text is not stored.
+        const entries = recording.history?.map(({ text: _, times: __, until: ___, ...stored }) => stored) ?? []
+        expect((await history('')).slice(-entries.length)).toMatchObject(entries)
+        expect(await history('filter=alertname=Burst&kind=alert firing')).toHaveLength(burstSize)
+      }
+    })
+
+    test('sends what was due once, and nothing that was sent before', async () => {
+      await using folder = await unpack()
+      await using server = await start(folder.path, folder.clock)
+      await folder.clock.advance(19 * minute)
+      expect(server.sent).not.toContain('/patient Waiting firing')
+      const payload = [{ labels: { alertname: 'New', team: 'db' }, endsAt: '2999-01-01T00:00:00Z' }]
+      await server.app.server.inject({ method: 'POST', url: '/api/v2/alerts', payload })
+      await folder.clock.advance(25 * hour)
+      expect(server.sent.toSorted()).toEqual(
+        [
+          ...[
+            '/chat Recovered resolved',
+            '/patient Waiting firing',
+            '/refusing Refused firing',
+            '/down Undelivered firing',
+          ],
+          ...(hasAdditions
+            ? ['/limited TocsinDigest firing', '/limited Held firing', '/db New firing']
+            : ['/chat New firing']),
+        ].sort(),
+      )
+    })
+  })
+})

@@ -1,8 +1,18 @@
-// Five projects. Unit tests and tests of the whole app in virtual time run together, then those with real processes, those of the web page
-// in a browser, and those that take long in real time. `npm test` leaves out the last two; `npm run test:all` has them all.
+// Unit tests and tests of the whole app in virtual time run together, then those with real processes, those of the web page in a browser, and
+// those that take long in real time. `npm test` leaves out the last two, except for the Alerts page; `npm run test:all` has them all.
 
 import { defineConfig } from 'vitest/config'
 import { translationPlugins } from './scripts/translation-plugins.ts'
+
+const realTime = { testTimeout: 120_000, hookTimeout: 120_000, expect: { poll: { timeout: 20_000 } } }
+
+/** More workers than cores, because these tests mostly wait for browsers, servers and timers. */
+const mostlyWaiting = { ...realTime, maxWorkers: 4, sequence: { groupOrder: 1 } }
+
+/** A browser on a busy machine may miss a key press or an animation frame. No other test is repeated, because that would hide races. */
+const inBrowser = { retry: 1 }
+
+const alertsPage = 'test/browser/alerts.test.ts'
 
 export default defineConfig({
   plugins: [translationPlugins()],
@@ -27,36 +37,22 @@ export default defineConfig({
         test: {
           name: 'app',
           include: ['test/**/*.test.ts'],
-          exclude: ['test/*.test.ts', 'test/{e2e,browser,long}/**'],
+          exclude: ['test/*.test.ts', 'test/{e2e,releases,browser,long}/**'],
           testTimeout: 60_000,
           hookTimeout: 60_000,
           sequence: { groupOrder: 0 },
         },
       },
-      {
-        extends: true,
-        test: {
-          name: 'e2e',
-          include: ['test/e2e/**/*.test.ts'],
-          // A browser on a busy machine may miss a key press or an animation frame. A real fault fails twice.
-          retry: 1,
-          // More than the cores, because these tests mostly wait for browsers, servers and timers.
-          maxWorkers: 4,
-          testTimeout: 120_000,
-          hookTimeout: 120_000,
-          expect: { poll: { timeout: 20_000 } },
-          sequence: { groupOrder: 1 },
-        },
-      },
+      { extends: true, test: { name: 'e2e', include: ['test/{e2e,releases}/**/*.test.ts'], ...mostlyWaiting } },
+      { extends: true, test: { name: 'alerts-page', include: [alertsPage], ...mostlyWaiting, ...inBrowser } },
       {
         extends: true,
         test: {
           name: 'browser',
           include: ['test/browser/**/*.test.ts'],
-          retry: 1,
-          testTimeout: 120_000,
-          hookTimeout: 120_000,
-          expect: { poll: { timeout: 20_000 } },
+          exclude: [alertsPage],
+          ...realTime,
+          ...inBrowser,
           sequence: { groupOrder: 2 },
         },
       },

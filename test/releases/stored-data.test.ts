@@ -56,7 +56,7 @@ describe.each(recordedReleases())('the data directory of %s', (release) => {
         const state = await readStoredState((path) =>
           server.get(path === '/api/v2/alerts' ? `${path}?filter=alertname!=Burst` : path),
         )
-        // A running server converts its timers from the monotonic clock, so it may report them a millisecond off.
+        // After a start, group_wait counts from the arrival of the alert, which may be a millisecond before its group was opened.
         const timers = Object.entries(recording.state.timers).map(([group, at]) => [group, expect.closeTo(at, -1)])
         expect(state).toMatchObject({ ...recording.state, timers: Object.fromEntries(timers) })
         // The recorded configurations have an unused receiver, or a part with a mistake.

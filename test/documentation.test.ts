@@ -108,7 +108,7 @@ describe('configurations that come with the project', () => {
       readonly plain: readonly { name: string }[]
     }
     const theirs = new Set(recorded.plain.map(({ name }) => name))
-    const telemetry = globSync('src/telemetry/metrics/*.ts', { cwd: project }).map(read).join('')
+    const telemetry = globSync('src/**/*-{metrics,feature}.ts', { cwd: project }).map(read).join('')
     const asked = [...read(path).matchAll(/\b(?:alertmanager|tocsin)_\w+/g)].map(([name]) => name)
     expect(asked.length).toBeGreaterThan(5)
     expect(asked.filter((name) => !isKnown(name))).toEqual([])

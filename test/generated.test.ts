@@ -25,7 +25,7 @@ test.each([
   ['config/part.schema.json', partJsonSchema],
   ['config/views.schema.json', viewsJsonSchema],
   ['config/test-file.schema.json', testFileJsonSchema],
-])('%s', (name, generate) => {
+])('%s', async (name, generate) => {
   const file = join(import.meta.dirname, '..', name)
-  expect(readFileSync(file, 'utf8'), 'run `npm run generate`').toBe(generate())
+  expect(readFileSync(file, 'utf8'), 'run `npm run generate`').toBe(await generate())
 })

@@ -1,67 +1,93 @@
 // Routes outside API v2 and Tocsin's own API: health, reload, metrics, the removed API v1, and a plain page at `/`.
 
 import type { FastifyPluginCallback } from 'fastify'
-import type { ApiDeps, ManagementDeps } from './api-deps.ts'
+import type { Permission } from '../identity/role.ts'
+import type { ManagementDeps } from './api-deps.ts'
+import type { Method, ResponseDescription, RouteDescription } from './api-route.ts'
 import { CrossOriginPolicy } from './plugins/cross-origin-policy.ts'
 import { sendTextResponse } from './response/send-response.ts'
 import { errorText, plainText, type TextResponse } from './response/text-response.ts'
-import { type Method, managementRoutes as routes } from './routes.ts'
 
-type Path = keyof typeof routes
+export interface ManagementRoute extends RouteDescription {
+  handle(): TextResponse | Promise<TextResponse>
+}
+
+export function managementRoutes(deps: ManagementDeps): readonly ManagementRoute[] {
+  const text = (description: string): ResponseDescription => ({ description, contentType: 'text/plain' })
+  const probes = (['GET', 'HEAD'] as const).flatMap((method): readonly ManagementRoute[] => {
+    const [passed, describe] = method === 'GET' ? [ok, text] : [empty, (description: string) => ({ description })]
+    return [
+      {
+        method,
+        path: '/-/healthy',
+        permission: 'read',
+        summary: 'Check whether the process responds',
+        responses: { 200: describe('OK') },
+        handle: () => passed,
+      },
+      {
+        method,
+        path: '/-/ready',
+        permission: 'read',
+        summary: 'Check whether the server is ready for alerts',
+        responses: { 200: describe('OK'), 503: describe('Not ready') },
+        handle: () => (deps.ready() ? passed : errorText(503, 'Not ready')),
+      },
+    ]
+  })
+  return [
+    { method: 'GET', path: '/', permission: 'read', responses: {}, handle: () => frontPage },
+    {
+      method: 'GET',
+      path: '/metrics',
+      permission: 'read',
+      summary: 'Get the metrics, for Prometheus',
+      responses: { 200: text('The metrics') },
+      handle: () => exposeMetrics(deps),
+    },
+    ...probes,
+    {
+      method: 'POST',
+      path: '/-/reload',
+      summary: 'Load the configuration file again',
+      responses: {
+        200: { description: 'The new configuration is in force' },
+        500: text('The new configuration is invalid, and the old one stays in force; the body says why'),
+      },
+      handle: () => reload(deps),
+    },
+    ...['status', 'receivers', 'alerts', 'silences', 'silence/:silenceID'].map((path) => removed('GET', path, 'read')),
+    removed('POST', 'alerts', 'post alerts'),
+    removed('POST', 'silences', 'silence'),
+    removed('DELETE', 'silence/:silenceID', 'silence'),
+  ]
+}
+
+function removed(method: Method, path: string, permission: Permission): ManagementRoute {
+  return { method, path: `/api/v1/${path}`, permission, responses: {}, handle: () => removedApi }
+}
 
 /** A fastify plugin, registered below the route prefix. */
-export const managementRoutes: FastifyPluginCallback<{ readonly deps: ApiDeps; readonly hasPage: boolean }> = (
-  server,
-  { deps, hasPage },
-  done,
-) => {
-  const policy = new CrossOriginPolicy(deps.options.corsOrigin)
-  for (const [path, methods] of Object.entries(routes) as [Path, readonly Method[]][]) {
-    if (path === '/' && hasPage) continue
+export const managementApi: FastifyPluginCallback<{
+  readonly corsOrigin: string | undefined
+  readonly routes: readonly ManagementRoute[]
+}> = (server, { corsOrigin, routes }, done) => {
+  const policy = new CrossOriginPolicy(corsOrigin)
+  for (const { method, path, permission, handle } of routes) {
     server.route({
-      method: [...methods],
+      method,
       url: path,
       prefixTrailingSlash: 'slash',
-      config: { handler: metricsLabel(path) },
+      // As in Alertmanager, the metrics label routes of API v1 without their prefix.
+      config: { handler: path.replace(/^\/api\/v1/, '').replace(':silenceID', ':sid'), permission },
       handler: async (request, reply) => {
-        const isAccepted = request.method !== 'POST' || policy.acceptsChange(request.headers.origin, request.host)
-        sendTextResponse(reply, isAccepted ? await respond(deps, path, request.method) : foreignOrigin)
+        const isAccepted = method !== 'POST' || policy.acceptsChange(request.headers.origin, request.host)
+        sendTextResponse(reply, isAccepted ? await handle() : foreignOrigin)
         return reply
       },
     })
   }
   done()
-}
-
-/**
- * Returns the value of the label `handler` in the request metrics. As in Alertmanager, routes of API v1 are labelled without their prefix.
- */
-function metricsLabel(path: Path): string {
-  return path.replace(/^\/api\/v1/, '').replace(':silenceID', ':sid')
-}
-
-async function respond(deps: ManagementDeps, path: Path, method: string): Promise<TextResponse> {
-  switch (path) {
-    case '/':
-      return frontPage
-    case '/metrics':
-      return exposeMetrics(deps)
-    case '/-/healthy':
-      return method === 'HEAD' ? empty : ok
-    case '/-/ready':
-      if (!deps.ready()) return errorText(503, 'Not ready')
-      return method === 'HEAD' ? empty : ok
-    case '/-/reload':
-      return reload(deps)
-    case '/api/v1/status':
-    case '/api/v1/receivers':
-    case '/api/v1/alerts':
-    case '/api/v1/silences':
-    case '/api/v1/silence/:silenceID':
-      return removedApi
-    default:
-      return path satisfies never
-  }
 }
 
 const foreignOrigin = errorText(403, 'Pages of this origin may not use the server. --web.cors.origin can allow it.')

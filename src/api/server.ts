@@ -7,9 +7,10 @@ import fastify, {
   type FastifyReply,
   type FastifyRequest,
 } from 'fastify'
-import { UnreadableHistoryError } from '../history/searchable-history.ts'
 import type { ApiDeps } from './api-deps.ts'
-import { managementRoutes } from './management-routes.ts'
+import type { RouteDescription } from './api-route.ts'
+import { tocsinRoot, v2Root } from './api-route.ts'
+import { managementApi, managementRoutes } from './management-routes.ts'
 import { PageFiles } from './page/page-files.ts'
 import { pageRoutes } from './page/page-routes.ts'
 import { notFound } from './plugins/not-found.ts'
@@ -19,15 +20,21 @@ import { requestLimits } from './plugins/request-limits.ts'
 import { requestMetrics } from './plugins/request-metrics.ts'
 import { tracedRequests } from './plugins/traced-requests.ts'
 import { ReadModel } from './read-model/read-model.ts'
-import { problemResponse } from './response/api-response.ts'
+import { PublicError, problemResponse } from './response/api-response.ts'
 import { sendTextResponse, writeApiResponse } from './response/send-response.ts'
 import { errorText, redirect } from './response/text-response.ts'
-import { tocsinRoot, v2Root } from './routes.ts'
+import { coreRoutes } from './tocsin/core-routes.ts'
+import type { OperationSection } from './tocsin/operation.ts'
 import { tocsinApi } from './tocsin/tocsin-api.ts'
+import type { TocsinRoute } from './tocsin/tocsin-route.ts'
 import { v2Api } from './v2/v2-api.ts'
+import { v2Routes } from './v2/v2-routes.ts'
 
 /** The server before it listens on a port. Tests can send requests to it with `inject`. */
-export type ApiServer = FastifyInstance
+export type ApiServer = FastifyInstance & {
+  /** The routes of the APIs, with their whole paths but without the route prefix. */
+  readonly routes: readonly RouteDescription[]
+}
 
 /** The plugins that apply the web configuration: the check of every request, and the routes of logins. See `accessCheck`. */
 export interface AccessPlugins {
@@ -37,16 +44,28 @@ export interface AccessPlugins {
   readonly hasLogins: () => boolean
 }
 
-/** @param access undefined when there is no web configuration file; the server then accepts every client */
-export function createServer(deps: ApiDeps, access?: AccessPlugins): ApiServer {
+/** What is added to the server from outside. */
+export interface ServerExtensions {
+  /** Undefined when there is no web configuration file; the server then accepts every client. */
+  readonly access?: AccessPlugins | undefined
+  /** Further routes of Tocsin's own API. */
+  readonly routes?: readonly TocsinRoute[]
+  readonly operationSections?: readonly OperationSection[]
+}
+
+export function createServer(
+  deps: ApiDeps,
+  { access, routes = [], operationSections = [] }: ServerExtensions = {},
+): ApiServer {
   const { options, observer, traceRequest } = deps
   const routePrefix = options.routePrefix === '/' ? '' : options.routePrefix
   const server = fastify({
     logger: false,
     exposeHeadRoutes: false,
-    // No route has a schema. Without this option, fastify would load its schema compilers anyway.
+    // Routes with a schema bring their validator. Without this option, fastify would load ajv anyway.
     schemaController: { compilersFactory: { buildValidator: refuseSchema, buildSerializer: refuseSchema } },
-    routerOptions: { maxParamLength: 4096, querystringParser: () => ({}) },
+    // Queries are parsed as Go does, and only where they are needed: see Query.
+    routerOptions: { maxParamLength: 4096, querystringParser: (text) => ({ text }) },
     frameworkErrors: (_error, _request, reply) => sendTextResponse(reply, errorText(400, '400 Bad Request')),
   })
   server.decorateReply('responder', null)
@@ -59,6 +78,10 @@ export function createServer(deps: ApiDeps, access?: AccessPlugins): ApiServer {
   server.addHook('onClose', async () => readModel[Symbol.dispose]())
   const context = { deps, readModel }
   const page = options.pageDirectory === undefined ? undefined : PageFiles.in(options.pageDirectory)
+  const management = managementRoutes(deps)
+  const v2 = v2Routes(context)
+  const tocsin = [...coreRoutes(context, operationSections), ...routes]
+  const all = [...below(v2Root, v2), ...below(tocsinRoot, tocsin), ...management]
 
   // The hooks of these plugins run in the order of registration, which is also the order of Alertmanager's checks.
   server.register(pipelinedRequests)
@@ -66,26 +89,31 @@ export function createServer(deps: ApiDeps, access?: AccessPlugins): ApiServer {
   if (access !== undefined) server.register(access.check, { routePrefix })
   server.register(requestLimits, deps)
   if (observer !== undefined) server.register(requestMetrics, { observer })
-  server.register(redirects, { routePrefix })
+  server.register(redirects, { routePrefix, routes: management })
 
-  server.register(v2Api, { prefix: routePrefix + v2Root, context })
-  server.register(tocsinApi, { prefix: routePrefix + tocsinRoot, context })
+  server.register(v2Api, { prefix: routePrefix + v2Root, deps, routes: v2 })
+  server.register(tocsinApi, { prefix: routePrefix + tocsinRoot, deps, routes: tocsin })
   if (page !== undefined) server.register(pageRoutes, { prefix: routePrefix, page })
   if (access !== undefined) server.register(access.routes, { prefix: routePrefix, deps })
-  server.register(managementRoutes, { prefix: routePrefix, deps, hasPage: page !== undefined })
+  const withoutPage = management.filter(({ path }) => path !== '/' || page === undefined)
+  server.register(managementApi, { prefix: routePrefix, corsOrigin: options.corsOrigin, routes: withoutPage })
   if (routePrefix !== '') {
-    server.get('/', { config: { handler: '/' } }, (request, reply) =>
+    server.get('/', { config: { handler: '/', permission: 'read' } }, (request, reply) =>
       sendTextResponse(reply, redirect(request.method, 302, routePrefix)),
     )
   }
   // v2Api itself responds to unknown paths below /api/v2. The hook of `notFound` does not run for them, because fastify applies a hook only
   // to plugins that are registered after it.
-  server.register(notFound, { routePrefix })
-  return server
+  server.register(notFound, { routePrefix, routes: all })
+  return Object.assign(server, { routes: all })
+}
+
+function below(root: string, routes: readonly RouteDescription[]): readonly RouteDescription[] {
+  return routes.map((route) => ({ ...route, path: root + route.path }))
 }
 
 function refuseSchema(): never {
-  throw new Error('a route has a schema')
+  throw new Error('a route has a schema, but no validator')
 }
 
 /** Responds to errors of fastify and to unexpected errors of handlers. Clients never see the message of an unexpected error. */
@@ -93,6 +121,6 @@ function sendError(error: FastifyError, _request: FastifyRequest, reply: Fastify
   if (reply.responder === 'timeout') return
   reply.responder = 'handler'
   const status = error.statusCode ?? 500
-  const message = status < 500 || error instanceof UnreadableHistoryError ? error.message : 'internal server error'
+  const message = status < 500 || error instanceof PublicError ? error.message : 'internal server error'
   writeApiResponse(reply, problemResponse(status, message))
 }

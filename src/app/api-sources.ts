@@ -1,27 +1,59 @@
-// Converts the state of the engine, the notification log and the cluster to what the API reads.
+// Converts the state of the coordinator, the notification log and the cluster to what the API reads.
 
-import type { ClusterView, GroupView } from '../api/api-deps.ts'
+import type { ApiDeps, ClusterView, GroupView } from '../api/api-deps.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import type { Membership } from '../cluster/membership.ts'
+import type { Coordinator } from '../coordinator/coordinator.ts'
+import type { Generation } from '../coordinator/generation.ts'
+import type { Clock } from '../event-loop/clock.ts'
 import type { TimeBudget } from '../event-loop/time-budget.ts'
-import type { NotificationResult } from '../history/last-results.ts'
+import type { LastResults, NotificationResult } from '../history/last-results.ts'
 import type { Instant } from '../model/time/instant.ts'
 import type { LogEntry } from '../notification-log/log-entry.ts'
+import { entryKey } from '../notification-log/log-entry.ts'
+import type { NotificationLog } from '../notification-log/notification-log.ts'
 import { digestTime } from '../pipeline/delivery/held-update.ts'
 import { senderOf } from '../pipeline/delivery/notification-update.ts'
-import type { Engine } from './engine.ts'
+
+interface Parts {
+  readonly clock: Clock
+  readonly coordinator: Coordinator
+  readonly notificationLog: NotificationLog
+  readonly lastResults: LastResults
+  readonly membership: Membership
+  readonly hasLogins: () => boolean
+}
+
+/** Returns the functions through which the API reads the generation in force, the deliveries and the cluster. */
+export function apiSources({ clock, coordinator, notificationLog, lastResults, membership, hasLogins }: Parts) {
+  return {
+    config: () => coordinator.config,
+    reload: () => coordinator.load(),
+    groups: (budget) => groupViews(coordinator.current, clock.now(), budget),
+    computeSlowMatches: (labelSets) => coordinator.current.computeSlowMatches(labelSets),
+    inhibitedBy: (labels, now) => coordinator.current.inhibitor.inhibitedBy(labels, now),
+    inhibitionVersionAt: (now) => coordinator.current.inhibitor.versionAt(now),
+    cluster: () => clusterView(membership.cluster, hasLogins()),
+    lastResult: (groupKey, integration) =>
+      latestResult(lastResults.find(groupKey, integration), notificationLog.find(groupKey, integration)),
+    awaitedMember: (groupKey, integration) => membership.turns.awaited(entryKey(groupKey, integration)),
+    deliveryState: (receiver) => coordinator.deliveries.stateOf(receiver),
+    integrationRecord: (integration) => lastResults.recordOf(integration),
+  } satisfies Partial<ApiDeps>
+}
 
 /** Returns all current groups as the API reads them. */
-export async function groupViews(engine: Engine, now: Instant, budget: TimeBudget): Promise<readonly GroupView[]> {
+async function groupViews(generation: Generation, now: Instant, budget: TimeBudget): Promise<readonly GroupView[]> {
   const views: GroupView[] = []
-  for (const group of [...engine.groups()]) {
-    const routeLabels = engine.routeLabels(group, now)
+  for (const group of [...generation.groups()]) {
+    const routeLabels = generation.routeLabels(group, now)
     if (budget.countItem()) await budget.yield()
     views.push({
       identity: group,
       receiver: group.route.receiver,
       labels: group.labels,
       routeLabels: routeLabels instanceof Promise ? await routeLabels : routeLabels,
-      mutedBy: engine.mutedBy(group.route, now),
+      mutedBy: generation.mutedBy(group.route, now),
       groupKey: group.key,
       routeId: group.route.id,
       nextFlush: group.nextFlush,
@@ -36,7 +68,7 @@ export async function groupViews(engine: Engine, now: Instant, budget: TimeBudge
  * Returns the result of the last notification. Another member of the cluster, or a previous process, may have sent it. The notification log has
  * only the time of such a notification, not the reason for it.
  */
-export function latestResult(
+function latestResult(
   own: NotificationResult | undefined,
   entry: LogEntry | undefined,
 ): NotificationResult | undefined {
@@ -53,7 +85,7 @@ export function latestResult(
 }
 
 /** Returns undefined when clustering is disabled. */
-export function clusterView(cluster: Cluster, hasLogins: boolean): ClusterView | undefined {
+function clusterView(cluster: Cluster, hasLogins: boolean): ClusterView | undefined {
   const { state, name, members, problem, engine, clockOffset, isOpenToAll } = cluster
   if (state === 'disabled') return undefined
   return { state, name, members, problem, engine, clockOffset, bypassesLogins: hasLogins && isOpenToAll }

@@ -2,63 +2,48 @@
 // one long function without branches.
 
 import { hostname } from 'node:os'
-import { importSnapshots } from '../alertmanager-import/import-snapshots.ts'
-import { AlertStore } from '../alerts/alert-store.ts'
+import { join } from 'node:path'
 import type { ApiDeps } from '../api/api-deps.ts'
 import { type Listeners, listen } from '../api/listen.ts'
 import { LiveFeed } from '../api/live/live-feed.ts'
 import { ViewsFile } from '../api/page/views-file.ts'
-import { type ApiServer, createServer } from '../api/server.ts'
-import { SimulationWorkers } from '../api/tocsin/simulation/simulation-workers.ts'
+import type { ApiServer } from '../api/server.ts'
+import { createServer } from '../api/server.ts'
 import { CorrectedClock } from '../cluster/corrected-clock.ts'
-import { SharedAlerts } from '../cluster/tables/shared-alerts.ts'
-import { sharedNotificationLog } from '../cluster/tables/shared-notification-log.ts'
-import { sharedRecords } from '../cluster/tables/shared-records.ts'
-import { sharedSilences } from '../cluster/tables/shared-silences.ts'
-import { writeSnapshot } from '../config/parts/part-snapshots.ts'
-import { GroupTimers } from '../dispatch/group-timers.ts'
+import { Membership } from '../cluster/membership.ts'
+import { configLoader } from '../config/load-config.ts'
+import { Coordinator } from '../coordinator/coordinator.ts'
+import { metricSources } from '../coordinator/metric-sources.ts'
 import { runWithinBudget } from '../event-loop/chunked.ts'
 import { every, withTimeout } from '../event-loop/clock.ts'
 import { FairScheduler } from '../event-loop/fair-scheduler.ts'
 import { SlowMatches } from '../event-loop/slow-matches.ts'
-import { WorkerPool } from '../event-loop/workers/worker-pool.ts'
 import { EventBus } from '../events/event-bus.ts'
-import { Heartbeats } from '../heartbeats/heartbeats.ts'
-import { HistoryRecorder } from '../history/history-recorder.ts'
+import { features } from '../features/feature-list.ts'
+import { InstalledFeatures } from '../features/installed-features.ts'
 import { LastResults } from '../history/last-results.ts'
 import { OperationalState } from '../history/operational-state.ts'
-import { searchableHistory } from '../history/searchable-history.ts'
-import { buildIntegration } from '../integrations/integration.ts'
-import type { LabelSet } from '../model/labels/label-set.ts'
-import { type Duration, second } from '../model/time/instant.ts'
-import { entryKey } from '../notification-log/log-entry.ts'
-import { NotificationLog } from '../notification-log/notification-log.ts'
-import { workerFile } from '../package-files.ts'
-import { RecordStore } from '../records/record-store.ts'
-import { SilenceStore } from '../silences/silence-store.ts'
+import type { Duration } from '../model/time/instant.ts'
+import { second } from '../model/time/instant.ts'
 import { logEvents } from '../telemetry/log/log-events.ts'
 import { Logger } from '../telemetry/log/logger.ts'
-import { createMetrics } from '../telemetry/metrics/create-metrics.ts'
+import { accessMetrics } from '../telemetry/metrics/access-metrics.ts'
+import { coreMetrics } from '../telemetry/metrics/core-metrics.ts'
+import { httpMetrics } from '../telemetry/metrics/http-metrics.ts'
+import { MetricRegistry } from '../telemetry/metrics/metric-registry.ts'
+import { storageCounters, storageGauges } from '../telemetry/metrics/storage-metrics.ts'
 import { readBuildInfo } from '../version.ts'
-import type { WorkerJobs } from '../worker.ts'
-import { clusterView, groupViews, latestResult } from './api-sources.ts'
-import { openConfigSources } from './configuration/config-sources.ts'
-import { PastConfigs } from './configuration/past-configs.ts'
-import { Engine } from './engine.ts'
-import { automateSilences } from './features/automate-silences.ts'
-import { createActions } from './features/create-actions.ts'
-import { joinCluster } from './join-cluster.ts'
-import { metricSources } from './metric-sources.ts'
-import { type Options, resolveExternalURL } from './options.ts'
+import { apiSources } from './api-sources.ts'
+import { joinCluster, membershipMetrics, sharedTables } from './join-cluster.ts'
+import { openStores } from './open-stores.ts'
+import { resolveExternalURL } from './options/external-url.ts'
+import type { Options } from './options.ts'
 import type { Ports } from './ports.ts'
-import { startTracing } from './start-tracing.ts'
-import { openThreadedNetwork, prepareToSend } from './transports.ts'
+import { openTransports, prepareToSend } from './transports.ts'
+import { openWebAccess } from './web-access.ts'
 
 /** How long a shutdown waits for notifications that are being sent. Alertmanager does not wait. */
 const maxDrainTime: Duration = 5 * second
-
-/** The longest time that the start waits for earlier log lines to be written. */
-const maxLogDelay: Duration = 100
 
 /** A running Tocsin server. */
 export interface App {
@@ -81,8 +66,10 @@ export interface App {
  */
 export async function createApp(options: Options, ports: Ports): Promise<App> {
   await using opened = new AsyncDisposableStack()
-  const { random, network, mail } = ports
+  const { random, network, mail, connections } = ports
+  const { matcherMode } = options.features
   const clock = new CorrectedClock(ports.clock)
+  const scheduler = new FairScheduler(clock)
   const build = readBuildInfo()
   const startedAt = clock.now()
   const logger = new Logger({ ...options.log, clock, sink: ports.logSink })
@@ -92,293 +79,130 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   opened.defer(logEvents({ bus, logger, clock, silences: options.silences.log }))
   logger.info('Starting Tocsin', { version: build.version, compatibleWith: build.compatibleWith, node: build.runtime })
   for (const warning of options.warnings) logger.warn(warning)
+  let { externalURL } = options.web
+  const basics = { clock, bus, logger, scheduler, build, network, mail, connections, externalURL: () => externalURL }
 
-  const history = opened.use(options.history && ports.openHistory(options.history))
-  const recorder = opened.use(
-    history &&
-      new HistoryRecorder({
-        clock,
-        bus,
-        store: history,
-        configText: () => writeSnapshot(engine.config),
-        hasPayloads: options.history?.hasPayloads === true,
-      }),
-  )
+  const metrics = opened.use(new MetricRegistry(build, ports.processMetrics))
+  metrics.add(storageCounters(bus))
+  const lastResults = opened.use(new LastResults(basics))
+  const operation = opened.use(new OperationalState(basics))
+  const live = opened.use(new LiveFeed(basics))
+  const { requestMatching, ...stores } = await openStores(options, ports, basics, opened)
+  const { storage, records, alerts, silences, notificationLog } = stores
+  const web = await openWebAccess(options.web, { ...basics, records }, opened)
 
-  // The metrics are created first, so that they count every event. The functions that return their values use parts that are created later.
-  // This is safe, because these functions are only called when the metrics are read.
-  const scheduler = new FairScheduler(clock)
-  const metrics = createMetrics({
-    bus,
-    build,
-    features: options.features,
-    perAlertnameLimit: options.alerts.perAlertnameLimit,
-    processMetrics: ports.processMetrics,
-    cluster: options.cluster || options.engine ? () => cluster : undefined,
-    history: recorder && (() => recorder),
-    heartbeats: () => heartbeats.states.expected,
-    eventRecorder: options.features.eventRecorder ? () => ({ waiting: eventRecorder?.waiting ?? 0 }) : undefined,
-    schedules: () => schedules.store.list().map((schedule) => schedules.runner.problemOf(schedule)),
-    sources: metricSources(() => ({ clock, scheduler, engine, storage, silences, notificationLog, ...actions })),
-  })
-  opened.defer(() => metrics.close())
-  const lastResults = opened.use(new LastResults({ clock, bus }))
-  const operation = opened.use(new OperationalState({ clock, bus }))
-  const live = opened.use(new LiveFeed({ clock, bus }))
-
-  // Opening a large data directory blocks the event loop. A log line announces this, but only appears in time if no
-  // earlier lines are waiting.
-  if (ports.logSink.drained !== undefined) await withTimeout(maxLogDelay, ports.logSink.drained(), clock)
-  const storage = opened.use(
-    await ports.openStorage({ directory: options.storagePath, sync: options.storageSync, bus, clock }),
-  )
-  const records = opened.use(new RecordStore({ clock, storage }))
-  const { matcherMode } = options.features
-  // Clients can send regular expressions that take long to match. Separate worker threads match them, so that they do not
-  // delay notifications.
-  const alertMatching = opened.use(new WorkerPool<WorkerJobs>({ clock, file: workerFile }))
-  const requestMatching = opened.use(new WorkerPool<WorkerJobs>({ clock, file: workerFile }))
-  const slowMatches = new SlowMatches((input) => alertMatching.run('matchTexts', input))
-  const silences = new SilenceStore({
-    clock,
-    bus,
-    storage,
-    limits: options.silences,
-    retention: options.retention,
-    mode: matcherMode,
-    scheduler,
-    slowMatches,
-    validateLargeMatchers: (input) => requestMatching.run('validateLargeMatchers', input),
-  })
-  const notificationLog = opened.use(
-    new NotificationLog({
-      clock,
-      bus,
-      storage,
-      retention: options.retention,
-      member: options.engine?.name ?? options.cluster?.peerName,
-    }),
-  )
-  await importSnapshots({ clock, bus, logger, storage, silences, notificationLog, directory: options.storagePath })
-  const maintenance = every(clock, options.maintenanceInterval, () => {
-    void silences.gc()
-    void notificationLog.gc()
-    void records.gc()
-    actions.acknowledgements.gc()
-  })
-  opened.defer(() => maintenance.cancel())
-
-  const environment = options.expandsEnvironment ? process.env : undefined
-  const composers = opened.use(new WorkerPool<WorkerJobs>({ clock, file: workerFile, threads: ports.composerThreads }))
-  const transports = { network: opened.use(openThreadedNetwork(ports, logger)) ?? network, mail }
-  let externalURL = options.web.externalURL
-  const alerts = opened.use(new AlertStore({ clock, bus, storage, ...options.alerts }))
-  const groupTimers = opened.use(new GroupTimers({ clock, storage }))
-  const stores = { clock, bus, records, alerts, notificationLog }
-  const actions = createActions(options, ports, {
+  const transports = openTransports(ports, basics, opened)
+  const membership = opened.use(new Membership())
+  const installed = opened.use(new InstalledFeatures(bus))
+  const coordinator = new Coordinator({
+    ...basics,
     ...stores,
-    settling: () => cluster.turns.settling?.(),
-    engine: () => engine,
-    externalURL: () => externalURL,
-  })
-  const labelsOf = (fingerprint: string): LabelSet | undefined => alerts.find(fingerprint)?.labels
-  const onInvalidConfig = (error: unknown): void =>
-    logger.error('The web configuration file is invalid', { err: error })
-  const logins = opened.use(new WorkerPool<WorkerJobs>({ clock, file: workerFile }))
-  // The module is imported only if it is needed, because Node.js' TLS is slow to load.
-  const webModule = options.web.configFile === '' ? undefined : await import('../api/access/open-web-config.ts')
-  const web = webModule?.openWebConfig(options.web.configFile, {
-    clock,
-    bus,
-    network,
-    records,
-    onInvalidConfig,
-    corsOrigin: options.web.corsOrigin,
-    externalURL: () => externalURL,
-    comparePassword: (input, signal) => logins.run('comparePassword', input, { signal }),
-  })
-  const hasLogins = (): boolean => web?.access.hasLogins() === true
-  const tables = [
-    sharedRecords(records, scheduler),
-    sharedSilences({ silences, scheduler, onProblem: (error) => bus.emit({ type: 'gossip invalid', error }) }),
-    sharedNotificationLog({ notificationLog, scheduler, labelsOf }),
-    new SharedAlerts({ alerts, bus, clock, scheduler }),
-  ]
-  const cluster = opened.use(
-    await joinCluster(options, ports, {
-      clock: ports.clock,
-      bus,
-      random,
-      scheduler,
-      tables,
-      version: build.version,
-      hasLogins: hasLogins(),
-      correctClock: (by) => clock.correct(by),
-    }),
-  )
-  const tracing = opened.use(
-    startTracing({ bus, logger, openTraceExporter: ports.openTraceExporter, config: () => engine.config.tracing }),
-  )
-  const { loadConfig, kubernetes } = await openConfigSources(options, { clock, bus, environment })
-  opened.use(kubernetes)
-  const engine = new Engine({
-    clock,
-    bus,
+    ...transports,
+    ...installed.tracer,
     random,
-    // A spread would copy the current value of the getter `externalURL`.
-    buildIntegration: (entry, context) => buildIntegration(entry, Object.assign(context, transports)),
-    runComposeJob: ports.composerThreads > 0 ? (input, job) => composers.run('composeMessage', input, job) : undefined,
-    alerts,
-    silences,
-    notificationLog,
-    records,
-    groupTimers,
-    slowMatches,
-    externalURL: () => externalURL,
-    traceDispatch: (count) => tracing.traceDispatch(count),
-    traceStage: (stage, notification) => tracing.traceStage(stage, notification),
-    traceFlush: (notification, notify) => tracing.traceFlush(notification, notify),
-    traceAttempt: (delivery, integration) => tracing.traceAttempt(delivery, integration),
-    turns: cluster.turns,
-    isAcknowledged: (notification): boolean => actions.acknowledgements.covers(notification),
+    turns: membership.turns,
+    isAcknowledged: installed.hooks.isAcknowledged,
     retention: options.retention,
     startAt: startedAt + options.dispatch.startDelay,
     configFile: options.configFile,
-    loadConfig,
+    loadConfig: configLoader(options.configFile, {
+      clock,
+      mode: matcherMode,
+      retention: options.retention,
+      environment: environmentOf(options),
+      partsDirectory: join(options.storagePath, 'config-parts'),
+      resources: installed.hooks.configResources,
+    }),
   })
-  const eventRecorder = opened.use(
-    options.features.eventRecorder
-      ? (await import('./start-event-recorder.ts')).startEventRecorder({
-          clock,
-          bus,
-          scheduler,
-          network,
-          silences,
-          engine,
-          instance: hostname(),
-          cluster,
-          build,
-        })
-      : undefined,
-  )
+  opened.defer(() => coordinator.close())
+  const parts = { ...basics, ...stores, coordinator, membership }
   clock.onStep((by) => {
-    alerts.clockStepped(by)
-    silences.clockStepped(by)
-    engine.clockStepped(by)
-    notificationLog.clockStepped(by)
+    for (const part of [alerts, silences, coordinator, notificationLog]) part.clockStepped(by)
   })
   ports.clock.onStep((by) => logger.warn('The system clock was set', { by: `${by / second}s` }))
-  opened.defer(() => mail.close?.())
-  opened.defer(() => engine.close())
-  const heartbeats: Heartbeats = opened.use(
-    new Heartbeats({
-      clock,
-      bus,
-      network,
-      alerts,
-      records,
-      config: () => engine.config,
-      dispatchProblem: () => engine.dispatchProblem(),
-      isSettling: () => cluster.turns.settling?.() !== undefined,
-      externalURL: () => externalURL,
-    }),
-  )
-  await engine.load()
-  kubernetes?.attach(engine)
 
-  const { schedules, silenceNoticesWritten } = opened.use(
-    automateSilences({ clock, bus, scheduler, records, alerts, silences, slowMatches, engine, cluster, web }, ports),
-  )
-
-  const searchable = history && recorder && searchableHistory(history, recorder)
-  const pastConfigs = searchable && new PastConfigs(searchable, { mode: matcherMode, environment })
-  const simulator = opened.use(
-    new SimulationWorkers({
-      clock,
-      alerts,
-      silences,
-      history: searchable,
-      mode: matcherMode,
-      expandsEnvironment: options.expandsEnvironment,
-      config: () => engine.config,
-      snapshot: () => writeSnapshot(engine.config),
-      isClustered: () => cluster.members.length > 1,
-    }),
-  )
-  const views = new ViewsFile(options.web.viewsFile, (error) =>
-    logger.error('The views file is invalid', { err: error }),
-  )
-  const deps: ApiDeps = {
+  const http = httpMetrics()
+  const views = new ViewsFile(options.web.viewsFile, (err) => logger.error('The views file is invalid', { err }))
+  const api: ApiDeps = {
+    ...apiSources({ ...parts, lastResults, hasLogins: web.hasLogins }),
     clock,
     scheduler,
     bus,
-    options: { ...options.web, matcherMode, pageDirectory: ports.pageDirectory },
-    memoryLimit: ports.memoryLimit,
-    config: () => engine.config,
+    build,
+    startedAt,
     alerts,
     silences,
-    groups: (budget) => groupViews(engine, clock.now(), budget),
+    live,
+    options: { ...options.web, matcherMode, pageDirectory: ports.pageDirectory },
+    memoryLimit: ports.memoryLimit,
     slowMatches: new SlowMatches((input) => requestMatching.run('matchTexts', input)),
     parseMatcherTexts: (input) => requestMatching.run('parseMatcherTexts', input),
-    computeSlowMatches: (labelSets) => engine.computeSlowMatches(labelSets),
-    inhibitedBy: (labels, now) => engine.inhibitedBy(labels, now),
-    explain: (labels, now) => engine.explain(labels, now),
-    ...actions,
-    routePast: async (labels, at) => pastConfigs?.route(labels, at),
-    inhibitionVersionAt: (now) => engine.inhibitionVersionAt(now),
     metrics: () => metrics.expose(),
-    cluster: () => clusterView(cluster, hasLogins()),
-    reload: () => engine.load(),
-    ready: () => true,
-    lastResult: (groupKey, integration) =>
-      latestResult(lastResults.find(groupKey, integration), notificationLog.find(groupKey, integration)),
-    awaitedMember: (groupKey, integration) => cluster.turns.awaited?.(entryKey(groupKey, integration)),
-    deliveryState: (receiver) => engine.deliveryState(receiver),
-    heartbeats: () => heartbeats.states,
-    integrationRecord: (integration) => lastResults.recordOf(integration),
     operation: () => ({
       ...operation.state,
       directory: options.storagePath,
       problem: storage.problem,
       quarantinedFiles: storage.quarantinedFiles(),
     }),
-    history: searchable,
-    simulator,
-    live,
-    schedules,
-    silenceNoticesWritten,
     views: () => views.read(),
-    build,
-    startedAt,
-    observer: metrics.http,
-    traceRequest: (request, handle) => tracing.traceRequest(request, handle),
+    observer: http.observer,
+    ready: installed.hooks.ready,
+    silenceChangeWritten: installed.hooks.silenceChangeWritten,
+    traceRequest: installed.tracer.traceRequest,
   }
-  const webConfig = web?.file
-  const server = createServer(deps, web?.access)
+  metrics.add(...coreMetrics({ bus, ...options.alerts, features: options.features, sources: metricSources(parts) }))
+  metrics.add(storageGauges(storage), accessMetrics(bus), membershipMetrics(options, parts), http)
+
+  await installed.install(features, { ...parts, api, webConfig: web.file, installed, options, ports })
+  metrics.add(installed)
+  membership.join(
+    await joinCluster(options, ports, {
+      clock: ports.clock,
+      bus,
+      random,
+      scheduler,
+      tables: sharedTables(parts),
+      version: build.version,
+      hasLogins: web.hasLogins(),
+      correctClock: (by) => clock.correct(by),
+    }),
+  )
+  await coordinator.load()
+  installed.announce('start')
+  const maintenance = every(clock, options.maintenanceInterval, () => {
+    for (const store of [silences, notificationLog, records]) void store.gc()
+    installed.announce('maintain')
+  })
+  opened.defer(() => maintenance.cancel())
+  const server = createServer(api, { access: web.access, ...installed.serverExtensions })
   opened.defer(() => server.close())
 
   const resources = opened.move()
-  let listeners: Listeners | undefined
+  const listening = new AsyncDisposableStack()
   return {
     server,
     listen: async () => {
-      listeners = await listen(server, { targets: options.web.listenAddresses, webConfig, clock, onInvalidConfig })
+      const listeners = await listen(server, {
+        targets: options.web.listenAddresses,
+        webConfig: web.file,
+        clock,
+        onInvalidConfig: web.onInvalidConfig,
+      })
+      listening.defer(() => listeners.close())
       for (const { text, tls } of listeners.addresses) logger.info('Listening on', { address: text, tls })
       externalURL = externalURLOf(options.web, listeners)
-      prepareToSend(engine.config, ports)
-      // The history's thread starts now, and not in the middle of the alerts that clients resend after a restart.
-      void recorder?.flush()
+      prepareToSend(coordinator.config, ports)
+      installed.announce('listening')
       void runWithinBudget(silences.prepareQueries(), scheduler.startJob())
       return listeners
     },
-    reload: () => engine.load(),
+    reload: () => coordinator.load(),
     close: async () => {
       live.close()
-      await listeners?.close()
-      // A load after the stop would start groups again.
-      await kubernetes?.[Symbol.asyncDispose]()
-      engine.stop()
-      await withTimeout(maxDrainTime, engine.drained(), clock)
+      await listening.disposeAsync()
+      await installed.stop()
+      coordinator.stop()
+      await withTimeout(maxDrainTime, coordinator.deliveries.drained(), clock)
       await resources.disposeAsync()
     },
   }
@@ -390,4 +214,8 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
  */
 function externalURLOf({ externalURL, externalURLGiven }: Options['web'], { addresses }: Listeners): string {
   return externalURLGiven ? externalURL : resolveExternalURL({ external: '', port: addresses[0]?.port, hostname })
+}
+
+function environmentOf({ expandsEnvironment }: Options): NodeJS.ProcessEnv | undefined {
+  return expandsEnvironment ? process.env : undefined
 }

@@ -4,8 +4,15 @@ import { hostname } from 'node:os'
 import type { Cluster, ClusterContext, SharedTable } from '../cluster/cluster.ts'
 import { clusterOfOne } from '../cluster/cluster-of-one.ts'
 import { announceToAll } from '../cluster/redis/announce-to-all.ts'
+import { SharedAlerts } from '../cluster/tables/shared-alerts.ts'
+import { sharedNotificationLog } from '../cluster/tables/shared-notification-log.ts'
+import { sharedRecords } from '../cluster/tables/shared-records.ts'
+import { sharedSilences } from '../cluster/tables/shared-silences.ts'
 import { HostResolver } from '../dns/host-resolver.ts'
+import type { Services } from '../features/feature.ts'
 import { joinHostPort } from '../go/host-port.ts'
+import { clusterMetrics } from '../telemetry/metrics/cluster-metrics.ts'
+import type { MetricGroup } from '../telemetry/metrics/exposition.ts'
 import type { ClusterOptions, Options } from './options.ts'
 import type { Ports } from './ports.ts'
 
@@ -51,4 +58,25 @@ async function openRequestedCluster(
   const [listener] = web.listenAddresses
   const port = listener?.kind === 'tcp' ? listener.port : 0
   return openEngineCluster({ ...context, ...engine, ...settings, tables, peers, address: `${hostname()}:${port}` })
+}
+
+/** Returns the tables through which the members share the stores. */
+export function sharedTables(
+  parts: Pick<Services, 'clock' | 'bus' | 'scheduler' | 'records' | 'silences' | 'notificationLog' | 'alerts'>,
+): readonly SharedTable[] {
+  const { bus, scheduler, records, alerts } = parts
+  return [
+    sharedRecords(records, scheduler),
+    sharedSilences({ ...parts, onProblem: (error) => bus.emit({ type: 'gossip invalid', error }) }),
+    sharedNotificationLog({ ...parts, labelsOf: (fingerprint) => alerts.find(fingerprint)?.labels }),
+    new SharedAlerts(parts),
+  ]
+}
+
+/** Returns the metrics of the cluster. Only one of them exists if the flags disable clustering. */
+export function membershipMetrics(
+  { cluster, engine }: Options,
+  { bus, membership }: Pick<Services, 'bus' | 'membership'>,
+): MetricGroup {
+  return clusterMetrics(bus, cluster || engine ? () => membership.cluster : undefined)
 }

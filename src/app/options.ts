@@ -5,8 +5,6 @@ import { availableParallelism, hostname } from 'node:os'
 import { join } from 'node:path'
 import type { GossipOptions } from '../cluster/gossip/gossip-cluster.ts'
 import { type HostPort, splitHostPort } from '../go/host-port.ts'
-import type { HistoryFile } from '../history/history-entry.ts'
-import type { KubernetesOptions } from '../kubernetes/resource-controller.ts'
 import { Regexp } from '../model/matchers/regexp.ts'
 import type { Duration } from '../model/time/instant.ts'
 import { describeBuild, readBuildInfo } from '../version.ts'
@@ -19,7 +17,6 @@ import { readKubernetesOptions } from './options/kubernetes-flags.ts'
 import { type ListenAddress, readListenAddress, systemdSockets } from './options/listen-address.ts'
 import { describeFlags } from './options/usage.ts'
 
-export { resolveExternalURL } from './options/external-url.ts'
 export type { Features } from './options/features.ts'
 export type { ListenAddress } from './options/listen-address.ts'
 
@@ -32,7 +29,7 @@ export interface Options {
   /** Whether to replace `${NAME}` in the configuration by environment variables. */
   readonly expandsEnvironment: boolean
   /** Undefined if Tocsin reads no AlertmanagerConfig resources. */
-  readonly kubernetes: KubernetesOptions | undefined
+  readonly kubernetes: ReturnType<typeof readKubernetesOptions>
   readonly storagePath: string
   readonly storageSync: 'always' | 'interval'
   readonly retention: Duration
@@ -40,7 +37,9 @@ export interface Options {
   /** The internal addresses, subnets and host names to which tests of receivers may connect. */
   readonly receiverTestAllow: readonly string[]
   /** The file of the alert history. Undefined if Tocsin records no history. */
-  readonly history: (HistoryFile & { readonly hasPayloads: boolean }) | undefined
+  readonly history:
+    | { readonly path: string; readonly retention: Duration; readonly maxSize: number; readonly hasPayloads: boolean }
+    | undefined
   readonly silences: { readonly maxSilences: number; readonly maxSilenceSizeBytes: number; readonly log: boolean }
   readonly alerts: { readonly gcInterval: Duration; readonly perAlertnameLimit: number }
   readonly dispatch: { readonly maintenanceInterval: Duration; readonly startDelay: Duration }

@@ -8,26 +8,22 @@ import { HostResolver } from '../dns/host-resolver.ts'
 import { type Clock, utilizationMeter } from '../event-loop/clock.ts'
 import { LoadDetector } from '../event-loop/workers/load-detector.ts'
 import { WorkerPool } from '../event-loop/workers/worker-pool.ts'
-import type { HistoryFile, HistoryStore } from '../history/history-entry.ts'
-import { HistoryThread } from '../history/history-thread.ts'
+import type { Services } from '../features/feature.ts'
+import type { FeaturePorts } from '../features/feature-list.ts'
 import { HttpNetwork } from '../integrations/http-client/http-network.ts'
-import { SystemAuthorities, usesSystemAuthorities } from '../integrations/http-client/system-authorities.ts'
+import { SystemAuthorities } from '../integrations/http-client/system-authorities.ts'
 import type { MailTransport } from '../integrations/mail.ts'
 import type { Network } from '../integrations/network.ts'
-import { restrictedTransports, type Transports } from '../integrations/receiver-test/restricted-transports.ts'
 import { ThreadedNetwork } from '../integrations/sending/threaded-network.ts'
 import { SmtpTransport } from '../integrations/smtp/smtp-transport.ts'
 import { packageFile, workerFile } from '../package-files.ts'
-import type { Expand } from '../schedules/recurrence/recurrence.ts'
 import { openSqliteStorage, type SqliteStorageOptions } from '../storage/sqlite/sqlite-storage.ts'
 import type { Storage } from '../storage/storage.ts'
 import type { LogSink } from '../telemetry/log/logger.ts'
-import type { TraceExporter } from '../tracing/span.ts'
-import type { TracingConfig } from '../tracing/tracing-schema.ts'
 import { readBuildInfo } from '../version.ts'
 import { isLowMemoryLimit } from './memory-limit.ts'
 
-export interface Ports {
+export interface Ports extends FeaturePorts {
   readonly clock: Clock
   readonly network: Network
   /**
@@ -36,14 +32,9 @@ export interface Ports {
    */
   readonly openThreadedNetwork?: ((onFailure: (error: string) => void) => Network & AsyncDisposable) | undefined
   readonly mail: MailTransport
-  /** Returns the clients for one test of a receiver. Absent if `network` and `mail` make no real connections. */
-  readonly openRestrictedTransports?: (allowed: readonly string[]) => Transports
+  readonly connections?: Services['connections']
   readonly openStorage: (options: SqliteStorageOptions) => Promise<Storage>
-  /** Opens the history, or creates it at the first write. */
-  readonly openHistory: (file: HistoryFile) => HistoryStore
   readonly openCluster: (options: GossipClusterOptions) => Promise<Cluster>
-  /** Opens the connection to the collector of traces. Without this function, nothing is traced. */
-  readonly openTraceExporter?: (config: TracingConfig, onFailure: (error: string) => void) => Promise<TraceExporter>
   /** Returns a random number from 0 up to but not including 1, like Math.random. */
   readonly random: () => number
   readonly logSink: LogSink
@@ -52,8 +43,6 @@ export interface Ports {
    * keeps tests in virtual time deterministic.
    */
   readonly composerThreads: number
-  /** Computes the occurrences of schedules in tests in virtual time. By default, worker threads do. */
-  readonly expandRecurrence?: Expand
   /** How much memory the process may use, in bytes, as the limit of its container says. Undefined if there is no limit. */
   readonly memoryLimit?: number | undefined
   /** Whether to expose the process_* and nodejs_* metrics. They describe the whole process, not a single server. */
@@ -66,7 +55,7 @@ export interface Ports {
 export function systemPorts({ clock, logSink }: { clock: Clock; logSink: LogSink }): Ports {
   const { lookup } = new HostResolver({ clock })
   const authorities = new SystemAuthorities(process.env)
-  const { version, compatibleWith } = readBuildInfo()
+  const { version } = readBuildInfo()
   const network = new HttpNetwork({ clock, lookup, authorities, version })
   const memoryLimit = process.constrainedMemory() || undefined
   const openThreadedNetwork: Ports['openThreadedNetwork'] = (onFailure) =>
@@ -83,21 +72,9 @@ export function systemPorts({ clock, logSink }: { clock: Clock; logSink: LogSink
     network,
     openThreadedNetwork: availableParallelism() > 1 && !isLowMemoryLimit(memoryLimit) ? openThreadedNetwork : undefined,
     mail: new SmtpTransport({ clock, lookup, authorities }),
-    openRestrictedTransports: (allowed) => restrictedTransports(allowed, { clock, lookup, authorities, version }),
+    connections: { lookup, authorities },
     openStorage: openSqliteStorage,
-    openHistory: (file) =>
-      new HistoryThread({
-        pool: new WorkerPool({ clock, file: workerFile }),
-        file,
-        clock,
-        utilization: utilizationMeter(),
-      }),
     openCluster: async (options) => (await import('../cluster/gossip/gossip-cluster.ts')).openGossipCluster(options),
-    async openTraceExporter(config, onFailure) {
-      if (usesSystemAuthorities(config.tlsConfig)) await authorities.install()
-      const { openOtlpExporter } = await import('../tracing/otlp-exporter.ts')
-      return openOtlpExporter(config, { clock, version: compatibleWith, onFailure })
-    },
     random: Math.random,
     logSink,
     composerThreads: 2,

@@ -1,14 +1,34 @@
 // The clients through which integrations send notifications.
 
 import type { Config } from '../config/config.ts'
-import type { Logger } from '../telemetry/log/logger.ts'
+import type { CoordinatorOptions } from '../coordinator/coordinator.ts'
+import { WorkerPool } from '../event-loop/workers/worker-pool.ts'
+import type { Services } from '../features/feature.ts'
+import { buildIntegration } from '../integrations/integration.ts'
+import { workerFile } from '../package-files.ts'
+import type { WorkerJobs } from '../worker.ts'
 import type { Ports } from './ports.ts'
 
-/** Returns the network with a sending thread, or undefined if the main thread sends all notifications. */
-export function openThreadedNetwork({ openThreadedNetwork: open }: Ports, logger: Logger) {
-  return open?.((err) =>
-    logger.warn('The thread that sends notifications has failed. The main thread takes over', { err }),
+/** Returns the options with which the coordinator composes and sends notifications, and adds their threads to `opened`. */
+export function openTransports(
+  ports: Ports,
+  { clock, logger }: Pick<Services, 'clock' | 'logger'>,
+  opened: AsyncDisposableStack,
+): Pick<CoordinatorOptions, 'buildIntegration' | 'runComposeJob'> {
+  const { network, mail, composerThreads: threads } = ports
+  const composers = opened.use(new WorkerPool<WorkerJobs>({ clock, file: workerFile, threads }))
+  const threaded = opened.use(
+    ports.openThreadedNetwork?.((err) =>
+      logger.warn('The thread that sends notifications has failed. The main thread takes over', { err }),
+    ),
   )
+  opened.defer(() => mail.close?.())
+  return {
+    // A spread would copy the current value of the getter `externalURL`.
+    buildIntegration: (entry, context) =>
+      buildIntegration(entry, Object.assign(context, { network: threaded ?? network, mail })),
+    runComposeJob: threads > 0 ? (input, job) => composers.run('composeMessage', input, job) : undefined,
+  }
 }
 
 /**

@@ -1,6 +1,7 @@
 // Formats a response of GET /api/tocsin/v1/explain as text: a summary, the alert's way through the route tree, and its history.
 
-import type { WireExplainedGroup, WireExplanation, WireHistoryEntry, WireRouteTrace } from '../api/tocsin/schema.ts'
+import type { WireExplainedGroup, WireExplanation, WireRouteTrace } from '../features/explain/schema.ts'
+import type { WireHistoryEntry } from '../features/history/schema.ts'
 import { formatOrigin } from '../model/config-origin.ts'
 import { LabelSet } from '../model/labels/label-set.ts'
 import { singleLine } from './commands/actions/single-line.ts'

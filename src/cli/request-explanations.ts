@@ -1,8 +1,9 @@
 // Asks a running server to explain alerts.
 
-import type { WireExplanation, WireHistory } from '../api/tocsin/schema.ts'
 import type { WireAlert } from '../api/v2/schema.ts'
 import { CommandLineError } from '../app/options/command-line.ts'
+import type { WireExplanation } from '../features/explain/schema.ts'
+import type { WireHistory } from '../features/history/schema.ts'
 import { formatMatchers, type Matcher } from '../model/matchers/matcher.ts'
 import type { AlertSelection } from './alert-selection.ts'
 import { type ApiClient, ApiError, type Parameters } from './client/api-client.ts'

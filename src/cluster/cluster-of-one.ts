@@ -1,15 +1,7 @@
 // The cluster of an instance that has no other members.
 
-import type { Cluster, ClusterMember, Turns } from './cluster.ts'
-
-/** The only member may always make the next attempt. `failures` returns 0, because the delivery loops also count their own failures. */
-const turns: Turns = {
-  take: () => undefined,
-  begin: () => undefined,
-  fail: () => undefined,
-  end: () => undefined,
-  failures: () => 0,
-}
+import { soleTurns } from '../pipeline/turns.ts'
+import type { Cluster, ClusterMember } from './cluster.ts'
 
 /** @param self undefined when the flags disable clustering */
 export function clusterOfOne(self?: ClusterMember): Cluster {
@@ -20,7 +12,7 @@ export function clusterOfOne(self?: ClusterMember): Cluster {
     clockOffset: 0,
     problem: undefined,
     isOpenToAll: false,
-    turns,
+    turns: soleTurns,
     gossip: { failedPeers: 0, queued: 0, health: 0 },
     [Symbol.asyncDispose]: () => Promise.resolve(),
   }

@@ -17,6 +17,7 @@ import type { Clock } from '../event-loop/clock.ts'
 import type { FairScheduler } from '../event-loop/fair-scheduler.ts'
 import type { EventBus } from '../events/event-bus.ts'
 import type { Duration, Instant } from '../model/time/instant.ts'
+import type { Turns } from '../pipeline/turns.ts'
 
 /** What every implementation of the port receives when it is opened. */
 export interface ClusterContext {
@@ -73,40 +74,6 @@ export interface GossipFigures {
   readonly queued: number
   /** From 0 (good) to 7. Grows when other members do not answer and this instance is probably the cause. */
   readonly health: number
-}
-
-/**
- * Decides which member makes the next attempt to notify. The parameter `key` stands for a group and an integration. It is the key of their
- * row in the notification log. All members have the same notifications to deliver, so each of them calls these methods with the same keys.
- *
- * A turn begins when `take` allows the attempt. It ends with `end` or `fail`, or when the other members learn that the member is gone.
- */
-export interface Turns {
-  /**
-   * Returns a promise while this member catches up with the others, after its start or after it was suspended. Its alerts may be outdated until
-   * then, so no group is flushed. The promise never rejects.
-   */
-  settling?(): Promise<void> | undefined
-  /**
-   * Returns undefined if this member may make an attempt now. Otherwise, returns a promise, which never rejects. It resolves with true when
-   * this member may make an attempt. It resolves with false if the notification log may have changed: the caller then checks whether anything
-   * is left to send, and calls `take` again. A caller that gets the turn but no longer needs it calls `end`.
-   */
-  take(key: string): Promise<boolean> | undefined
-  /** Called when this member begins the attempt that `take` has allowed. It may still have to wait for other attempts of the same integration. */
-  begin(key: string): void
-  /** Called when the attempt has failed. The next attempt, by any member, is due after `retryAfter`. */
-  fail(key: string, retryAfter: Duration): void
-  /** Called when the integration was notified, which the notification log already says, or when it needs no notification. */
-  end(key: string): void
-  /** Returns how many attempts of all members have failed since the last success. The pauses between attempts grow with this number. */
-  failures(key: string): number
-  /** Returns the name of the member for which this one waits. Undefined if it does not wait, or if the member is not known. */
-  awaited?(key: string): string | undefined
-  /** Whether the awaited member has handed the turn over because it had nothing to send, as opposed to having failed. */
-  wasHandedOver?(key: string): boolean
-  /** Called by the implementations of the port when a row of the notification log has arrived from another member. */
-  notified?(key: string): void
 }
 
 /** The state that all members share, as one table for each store. */

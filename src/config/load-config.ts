@@ -45,7 +45,8 @@ export async function loadConfigText(text: string, file: string, options: LoadOp
 export interface ReloadOptions extends LoadOptions {
   /** The folder for the last good versions of the parts. Without it, an invalid part is left out. */
   readonly partsDirectory?: string
-  readonly resources?: ListResources | undefined
+  /** Returns the source of the parts that are not files, if there is one. */
+  readonly resources?: () => ListResources | undefined
 }
 
 /** What a load reads again. With `resources`, the files count as they were at the last successful load. */
@@ -56,13 +57,14 @@ export type LoadScope = 'all' | 'resources'
  * see `Config.parts`. If the text of the main file has not changed, a reload skips parsing it, which takes most of the time.
  */
 export function configLoader(file: string, options: ReloadOptions): (scope?: LoadScope) => Promise<Config> {
-  const { partsDirectory, resources } = options
+  const { partsDirectory } = options
   const loadMain = mainFileLoader(file, options)
   let lastGood: LastGoodVersions | undefined
   let parts: PartsLoader | undefined
   return async (scope) => {
     if (scope === 'resources' && parts !== undefined) return parts.load()
     const main = await loadMain()
+    const resources = options.resources?.()
     if (main.decoded.include.length === 0 && resources === undefined && parts === undefined) return main.config
     const module = await import('./parts/parts-loader.ts')
     if (partsDirectory !== undefined) lastGood ??= await module.LastGoodVersions.open(partsDirectory)

@@ -6,8 +6,8 @@ import type { LabelSet } from '../model/labels/label-set.ts'
 import type { FailureReason, IntegrationRef, Notification, NotificationReason } from '../model/notification.ts'
 import type { Silence } from '../model/silence.ts'
 import type { Duration, Instant } from '../model/time/instant.ts'
-import type { ActionEvent } from './action-event.ts'
 import type { DeliveryEvent } from './delivery-event.ts'
+import type { InterventionEvent } from './intervention-event.ts'
 
 export type { IntegrationRef }
 
@@ -52,7 +52,7 @@ export type TocsinEvent =
   | { readonly type: 'alerts received'; readonly firing: number; readonly resolved: number; readonly apiVersion: 'v2' }
   | { readonly type: 'alert invalid'; readonly apiVersion: 'v2'; readonly reason: string }
   | DeliveryEvent
-  | ActionEvent
+  | InterventionEvent
   | { readonly type: 'alert limited'; readonly alertname: string }
   | {
       readonly type: 'alert changed'

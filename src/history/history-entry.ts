@@ -1,57 +1,13 @@
 // The entries of the history: what has happened to alerts, groups, notifications, silences and the configuration.
 
+import type { WireHistoryDetails, WireHistoryEntry, WireHistorySummary } from '../features/history/schema.ts'
 import type { Fingerprint } from '../model/labels/fingerprint.ts'
 import { type Duration, day, type Instant } from '../model/time/instant.ts'
-
-/** What an entry is about. Clients of the API can select entries by these texts, so they must not change. */
-export const historyKinds = [
-  /** An alert was received for the first time, or again after it had resolved. */
-  'alert firing',
-  /** A firing alert was received with other annotations. */
-  'alert changed',
-  'alert resolved',
-  /** The alert ended because no client resent it. */
-  'alert expired',
-  'alert acknowledged',
-  /** An acknowledgement was removed, or its alert has resolved. */
-  'acknowledgement ended',
-  'group opened',
-  'group closed',
-  /** A silence, an inhibition rule or a time interval has suppressed alerts of a notification. */
-  'alerts suppressed',
-  /** An integration was not notified, because there was nothing new to notify it of. */
-  'notification unnecessary',
-  'notification sent',
-  /** A rate limit has put the alerts of a notification into a digest. */
-  'notification held',
-  'notice queued',
-  'fallback started',
-  'fallback ended',
-  'dead letter resent',
-  'dead letter discarded',
-  'receiver tested',
-  /** An attempt has failed, and is retried. */
-  'attempt failed',
-  /** Tocsin has given up a notification. The next flush of the group tries again. */
-  'notification failed',
-  'schedule created',
-  'schedule changed',
-  'schedule deleted',
-  /** One occurrence of a schedule was skipped, or restored. */
-  'schedule skipped',
-  'schedule restored',
-  'schedule failed',
-  'silence created',
-  'silence changed',
-  'silence expired',
-  'config loaded',
-  'config refused',
-] as const
 
 /** The reason of a `notification unnecessary` if another member of the cluster has sent the notification. */
 export const sentByOther = 'sent by another member'
 
-export type HistoryKind = (typeof historyKinds)[number]
+export type HistoryKind = WireHistoryEntry['kind']
 
 /** An alert that an entry is about. Only entries about receiving it have the labels. Other entries refer to them by the fingerprint. */
 export interface HistoryAlert {
@@ -66,44 +22,7 @@ export interface TextPairs {
 }
 
 /** What an entry says besides the fields that all entries have. Which fields are present depends on the kind. */
-export interface HistoryDetails {
-  /** Of an alert: when it started firing, and when it ended. Of a silence: when it starts and ends. */
-  readonly startsAt?: string
-  readonly endsAt?: string
-  readonly annotations?: Readonly<Record<string, string>>
-  /** Why alerts were suppressed, or why a notification was sent or has failed. */
-  readonly reason?: string
-  /**
-   * What suppressed the alerts: ids of silences, fingerprints of alerts, or names of time intervals. For a notification that another member of the
-   * cluster has sent: the name of that member, if it is known.
-   */
-  readonly by?: readonly string[]
-  readonly error?: string
-  readonly attempts?: number
-  /** How long the successful attempt took. */
-  readonly took?: Duration
-  /** The member of the cluster whose turn it was to notify first. Absent if it was this instance's turn. */
-  readonly insteadOf?: string
-  /** The fallback that has begun or ceased to stand in. */
-  readonly fallback?: string
-  /** Of a notification to a fallback: the receiver for which it was meant. */
-  readonly fallbackFor?: string
-  /** The silence's id, matchers, creator and comment. */
-  readonly silence?: string
-  readonly matchers?: readonly string[]
-  readonly createdBy?: string
-  readonly comment?: string
-  /** The id of the schedule that the entry is about, or that has created the silence. */
-  readonly schedule?: string
-  /** For how long no alert had matched a silence that expired for this reason, as in `30m`. */
-  readonly idleFor?: string
-  /** The authenticated user who has changed the silence, and the reason if an admin has overridden the silence policy. */
-  readonly author?: string
-  readonly overrideReason?: string
-  /** The path of the configuration file, and the value of the metric alertmanager_config_hash. */
-  readonly file?: string
-  readonly hash?: number
-}
+export type HistoryDetails = WireHistoryDetails
 
 /** An entry before it is written. */
 export interface HistoryEntry {
@@ -259,33 +178,12 @@ export interface HistorySummaryQuery {
 }
 
 /** What has happened in a time range. */
-export interface HistorySummary {
-  /** When the summary begins. It is later than requested if there are too many entries. */
+export interface HistorySummary extends Omit<WireHistorySummary, 'from' | 'firstHour'> {
   readonly from: Instant
-  /** The start of the first hour in the lists `hours`. Hours begin when they do in UTC. */
   readonly firstHour: Instant
-  /** The number of notifications about alerts with each name, in each hour. */
-  readonly notifications: readonly { readonly alertname: string; readonly hours: readonly number[] }[]
-  /** The number of alerts that began to fire in each hour, by the value of their label `severity`. */
-  readonly firing: readonly { readonly severity: string; readonly hours: readonly number[] }[]
-  readonly integrations: readonly IntegrationSummary[]
-  /** The alerts that are flapping, and how often each began to fire within an hour. */
-  readonly flapping: readonly {
-    readonly fingerprint: Fingerprint
-    readonly alertname: string
-    readonly perHour: number
-  }[]
 }
 
-export interface IntegrationSummary {
-  readonly receiver: string
-  readonly integration: string
-  readonly sent: number
-  readonly failedAttempts: number
-  /** How long successful attempts took. Absent if there was none. */
-  readonly medianTime?: Duration
-  readonly longestTime?: Duration
-}
+export type IntegrationSummary = HistorySummary['integrations'][number]
 
 /** A configuration that was in force. */
 export interface StoredConfig {

@@ -17,8 +17,8 @@ import {
   sentByOther,
   type TextPairs,
 } from './history-entry.ts'
+import { recordInterventions } from './intervention-entries.ts'
 import { HistoryQueue, type QueuedEntry } from './queue/history-queue.ts'
-import { recordActions } from './record-actions.ts'
 import { scheduleDetails, silenceDetails } from './silence-entries.ts'
 
 /**
@@ -86,7 +86,7 @@ export class HistoryRecorder implements AsyncDisposable {
       bus.on('resolved alerts removed', ({ alerts }) => {
         for (const alert of alerts) this.#recordExpiry(alert)
       }),
-      ...recordActions(bus, (kind, fields) => this.#record(kind, fields)),
+      ...recordInterventions(bus, (kind, fields) => this.#record(kind, fields)),
       bus.on('group opened', ({ groupKey, receiver }) => this.#record('group opened', { groupKey, receiver })),
       bus.on('group closed', ({ groupKey }) => {
         this.#lastOfGroups.delete(groupKey)

@@ -9,8 +9,9 @@ import { day, hour, minute } from '../model/time/instant.ts'
 import { RecordStore } from '../records/record-store.ts'
 import { SilenceStore } from '../silences/silence-store.ts'
 import { memoryStorage } from '../storage/memory-storage.ts'
-import { openSchedules } from './open-schedules.ts'
 import { expandRecurrence } from './recurrence/expand-recurrence.ts'
+import { ScheduleRunner } from './schedule-runner.ts'
+import { ScheduleStore } from './schedule-store.ts'
 
 const draft = {
   matchers: [{ type: '=', name: 'team', value: 'db' }],
@@ -24,9 +25,10 @@ function member(clock: ManualClock) {
   const shared = { clock, bus: new EventBus(), storage: memoryStorage(), scheduler: new FairScheduler(clock) }
   const records = new RecordStore(shared)
   const silences = new SilenceStore({ ...shared, retention: day, limits: { maxSilences: 0, maxSilenceSizeBytes: 0 } })
-  const { store } = openSchedules({
+  const store = new ScheduleStore({ ...shared, records })
+  new ScheduleRunner({
     ...shared,
-    records,
+    store,
     silences,
     admit: async () => ({}),
     expand: async (input) => expandRecurrence(input),

@@ -2,25 +2,25 @@
 
 import { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import { AlertStore } from '../alerts/alert-store.ts'
-import type { ExplainedGroup } from '../api/api-deps.ts'
-import { type ExplanationContext, wireGroup } from '../api/tocsin/wire-explanation.ts'
-import { Engine } from '../app/engine.ts'
-import { serverFlags } from '../app/options/flag-table.ts'
-import { clusterOfOne } from '../cluster/cluster-of-one.ts'
 import type { Config } from '../config/config.ts'
+import { Coordinator } from '../coordinator/coordinator.ts'
+import type { ExplainedGroup } from '../coordinator/explain-alert.ts'
 import { GroupTimers } from '../dispatch/group-timers.ts'
 import { type Clock, every } from '../event-loop/clock.ts'
 import { createMatchTexts } from '../event-loop/match-texts.ts'
 import { afterMicrotasks } from '../event-loop/next-turn.ts'
 import { SlowMatches } from '../event-loop/slow-matches.ts'
 import { EventBus } from '../events/event-bus.ts'
+import { type ExplanationContext, wireGroup } from '../features/explain/wire-explanation.ts'
 import { LastResults } from '../history/last-results.ts'
 import { isResolvedAt } from '../model/alert.ts'
 import { LabelSet } from '../model/labels/label-set.ts'
 import type { Silence } from '../model/silence.ts'
-import { type Duration, hour, type Instant } from '../model/time/instant.ts'
+import { storeDefaults } from '../model/store-defaults.ts'
+import { hour, type Instant } from '../model/time/instant.ts'
 import { timestampOf } from '../model/time/timestamp.ts'
 import { NotificationLog } from '../notification-log/notification-log.ts'
+import { soleTurns } from '../pipeline/turns.ts'
 import { RecordStore } from '../records/record-store.ts'
 import { silenceRow } from '../silences/silence-row.ts'
 import { SilenceStore } from '../silences/silence-store.ts'
@@ -56,8 +56,8 @@ export const never: Instant = Date.UTC(9999, 0)
 export class SimulatedServer {
   readonly bus = new EventBus()
   readonly clock: ManualClock
-  readonly engine: Engine
-  readonly #retention = defaultOf('data.retention')
+  readonly coordinator: Coordinator
+  readonly #retention = storeDefaults.retention
   readonly #alerts: AlertStore
   readonly #silences: SilenceStore
   readonly #acknowledgements: AcknowledgementStore
@@ -67,7 +67,7 @@ export class SimulatedServer {
 
   static async start(options: SimulationOptions): Promise<SimulatedServer> {
     const server = new SimulatedServer(options)
-    await server.engine.load()
+    await server.coordinator.load()
     return server
   }
 
@@ -85,10 +85,10 @@ export class SimulatedServer {
       slowMatches,
     }
     const notificationLog = new NotificationLog(shared)
-    every(this.clock, defaultOf('data.maintenance-interval'), () => void notificationLog.gc())
+    every(this.clock, storeDefaults.maintenanceInterval, () => void notificationLog.gc())
     this.#alerts = new AlertStore({
       ...shared,
-      gcInterval: defaultOf('alerts.gc-interval'),
+      gcInterval: storeDefaults.alertGcInterval,
       perAlertnameLimit: 0,
     })
     this.#silences = new SilenceStore({ ...shared, limits: { maxSilences: 0, maxSilenceSizeBytes: 0 } })
@@ -101,7 +101,7 @@ export class SimulatedServer {
       announce: async () => {},
     })
     this.#lastResults = new LastResults(shared)
-    this.engine = new Engine({
+    this.coordinator = new Coordinator({
       ...shared,
       // Random delays always have their average length, so that every run has the same result.
       random: () => 0.5,
@@ -115,8 +115,7 @@ export class SimulatedServer {
       // Each flush changes a timer. Writing them rarely saves every second step of the clock.
       groupTimers: new GroupTimers({ ...shared, clock: withLateTimers(this.clock) }),
       externalURL: () => 'http://localhost:9093',
-      traceFlush: (_, notify) => notify(),
-      turns: clusterOfOne().turns,
+      turns: soleTurns,
       startAt: start,
       configFile: config.file,
       loadConfig: async () => this.#config,
@@ -124,7 +123,7 @@ export class SimulatedServer {
   }
 
   async postAlert({ startsAt, endsAt, generatorURL = '', labels, annotations }: SimulatedAlert): Promise<void> {
-    await this.engine.computeSlowMatches([labels])
+    await this.coordinator.current.computeSlowMatches([labels])
     const times = {
       startsAt: timestampOf(startsAt),
       endsAt: timestampOf(endsAt),
@@ -153,7 +152,7 @@ export class SimulatedServer {
 
   async reload(config: Config): Promise<void> {
     this.#config = config
-    await this.engine.load()
+    await this.coordinator.load()
   }
 
   /** Says why receivers are or are not notified of an alert at the current time of the simulation. Empty if there is no such alert. */
@@ -174,15 +173,10 @@ export class SimulatedServer {
       const integrations = group.integrations.map((integration) => ({ ...integration, reason: undefined }))
       return wireGroup(context, { ...group, integrations }).summary
     }
-    return this.engine.explain(labels, now).groups.map(summaryOf).join(' ')
+    return this.coordinator.current.explain(labels, now).groups.map(summaryOf).join(' ')
   }
 }
 
 function withLateTimers(clock: Clock): Clock {
   return { now: () => clock.now(), at: (when, task) => clock.at(when + hour, task), onStep: () => {} }
-}
-
-function defaultOf(name: 'data.retention' | 'data.maintenance-interval' | 'alerts.gc-interval'): Duration {
-  const flag = serverFlags[name]
-  return flag.read([flag.default ?? ''])
 }

@@ -1,7 +1,7 @@
 // The jobs of the child processes for uploaded configurations. SimulationWorkers starts them, and answers their calls.
 
-import type { CurrentItem, SimulationCall, SimulationJobs } from '../api/tocsin/simulation/simulation-workers.ts'
 import type { Clock } from '../event-loop/clock.ts'
+import type { CurrentItem, SimulationCall, SimulationJobs } from '../features/simulation/api/simulation-workers.ts'
 import type { HistoryPage } from '../history/history-entry.ts'
 import { type HistorySource, searchAll } from './replay/history-source.ts'
 import { simulateHistory } from './replay/simulate-history.ts'

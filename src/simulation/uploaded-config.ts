@@ -2,8 +2,6 @@
 // environment variables.
 
 import { routeTree } from '../api/tocsin/route-tree.ts'
-import type { WireConfigCheck, WireConfigProblem } from '../api/tocsin/simulation/schema.ts'
-import type { Upload } from '../api/tocsin/simulation/simulation-workers.ts'
 import { checksOfText, findWarnings } from '../config/checks/config-checks.ts'
 import { type Config, type DecodedConfig, decodeConfig } from '../config/config.ts'
 import { matchesPattern } from '../config/glob.ts'
@@ -11,6 +9,8 @@ import { decodePart } from '../config/parts/decode-part.ts'
 import { mergeParts } from '../config/parts/merge-parts.ts'
 import { readSnapshot } from '../config/parts/part-snapshots.ts'
 import { runSync } from '../event-loop/chunked.ts'
+import type { Upload } from '../features/simulation/api/simulation-workers.ts'
+import type { WireConfigCheck, WireConfigProblem } from '../features/simulation/schema.ts'
 import type { Instant } from '../model/time/instant.ts'
 import { ConfigError, type Problem, summarizeProblem } from '../schema/config-error.ts'
 import type { Decoder } from '../schema/decode-context.ts'

@@ -1,6 +1,8 @@
 // Timelines of dead letters. In each of them, the receiver refuses the first notification of A, and is repaired after a minute.
 
 import { describe, expect, test } from 'vitest'
+import type { WireExplainedDeadLetters } from '../../src/features/dead-letters/schema.ts'
+import type { WireExplanation } from '../../src/features/explain/schema.ts'
 import { playTimeline } from '../support/timeline/timeline-player.ts'
 import { openVirtualTestbed } from '../support/timeline/timeline-virtual.ts'
 import {
@@ -24,7 +26,8 @@ const ends = { '2m': post(resolved('A')) }
 const reloadWith = (options: Parameters<typeof webhook>[1]) =>
   reload(config({ route, receivers: [webhook('a', options)] }))
 const names = (count: number): string[] => Array.from({ length: count }, (_, index) => `B${index}`)
-const explain = (steps: Steps, end = '20m') => refused(steps).until(end).explains('labels=alertname="A"')
+const explain = (steps: Steps, end = '20m'): Promise<WireExplanation & WireExplainedDeadLetters> =>
+  refused(steps).until(end).explains('labels=alertname="A"')
 
 describe('a dead letter', () => {
   test.each<[string, Steps, number]>([

@@ -1,7 +1,11 @@
 // Invalid requests, bounds and the silence policy, for acknowledgements and tests of receivers.
 
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { AcknowledgementStore } from '../../src/acknowledgements/acknowledgement-store.ts'
+import { createServer } from '../../src/api/server.ts'
+import { acknowledgementRoutes } from '../../src/features/acknowledgements/acknowledgement-routes.ts'
 import { hour } from '../../src/model/time/instant.ts'
+import { RecordStore } from '../../src/records/record-store.ts'
 import { apiFixture } from '../support/api-fixture.ts'
 import { bearer, type SecuredServer, securedServer, tokenEntries, tokenOf } from '../support/identity/secured-server.ts'
 import { faultyStorage } from '../support/storage/faulty-storage.ts'
@@ -63,7 +67,16 @@ test('a form on another site cannot acknowledge', async () => {
 
 test('an acknowledgement is not confirmed while the disk is full', async () => {
   const { storage, disk } = faultyStorage()
-  const api = apiFixture({ storage }).server
+  const { deps, clock, alerts: store } = apiFixture({ storage })
+  const records = new RecordStore({ clock, storage })
+  const acknowledgements = new AcknowledgementStore({
+    ...deps,
+    alerts: store,
+    records,
+    settling: () => undefined,
+    announce: async () => {},
+  })
+  const api = createServer(deps, { routes: acknowledgementRoutes(acknowledgements, { ...deps, alerts: store }) })
   await api.inject({ method: 'POST', url: '/api/v2/alerts', payload: alerts })
   disk.isFull = true
   expect((await api.inject({ method: 'POST', url: path, payload: valid })).statusCode).toBe(500)

@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'
-import type { WireHistory } from '../../src/api/tocsin/schema.ts'
+import type { WireHistory } from '../../src/features/history/schema.ts'
 import { startRouter } from '../support/processes/alert-router.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 

@@ -5,7 +5,6 @@ import { request } from 'node:http'
 import { connect } from 'node:tls'
 import { hashSync } from 'bcryptjs'
 import { describe, expect, test } from 'vitest'
-import { requirementOf } from '../../src/api/access/route-permissions.ts'
 import { networkOf } from '../../src/identity/network-of.ts'
 import { minute, second } from '../../src/model/time/instant.ts'
 import { basic, bearer, mutualTls, securedServer, tokenEntries, tokenOf } from '../support/identity/secured-server.ts'
@@ -24,8 +23,12 @@ const [viewer, admin] = [bearer(tokenOf('viewer')), bearer(tokenOf('admin'))]
 const passwords = { ada: hashSync('secret', 4), bob: hashSync('secret', 4) }
 
 describe('routes', () => {
-  test.each(['GET', 'POST', 'PUT', 'DELETE'])('%s of a route that declares nothing is for admins', (method) => {
-    expect(requirementOf(method, '/api/tocsin/v1/new')).toBe('administer')
+  test('a route that declares nothing is for admins', async () => {
+    await using server = await securedServer({ tocsin: roles })
+    const undeclared = server.routes.filter(({ permission }) => permission === undefined)
+    expect(undeclared).not.toEqual([])
+    for (const { method, path } of undeclared)
+      expect([path, (await server.send(`${method} ${path}`, viewer)).status]).toEqual([path, 403])
   })
 
   test('only admins may check and simulate configurations', async () => {

@@ -2,7 +2,7 @@
 
 import { hashSync } from 'bcryptjs'
 import { expect, test } from 'vitest'
-import { loginRoutes, managementRoutes, tocsinRoot, tocsinRoutes, v2Root, v2Routes } from '../../src/api/routes.ts'
+import { tocsinRoot } from '../../src/api/api-route.ts'
 import { basic, bearer, mutualTls, securedServer, tokenEntries, tokenOf } from '../support/identity/secured-server.ts'
 import { signingKey, tokenIssuer } from '../support/identity/token-issuer.ts'
 import type { KeyAndCertificate } from '../support/servers/certificates.ts'
@@ -12,14 +12,29 @@ import { methods, protocols } from '../support/servers/status-clients.ts'
 /** Each user is named after its role. `guest` has none, and `sender` is a viewer with `post_alerts`. */
 const users = ['guest', 'viewer', 'sender', 'silencer', 'admin']
 
-const below = (root: string, table: Readonly<Record<string, readonly string[]>>) =>
-  Object.entries(table).map(([path, known]) => ({ path: root + path, known }))
+const loginPaths = {
+  '/-/login': ['GET'],
+  '/-/login/callback': ['GET'],
+  '/-/logout': ['POST'],
+  '/-/logout/done': ['GET'],
+  '/-/logout/back-channel': ['POST'],
+  '/-/logout/front-channel': ['GET'],
+}
 
-const routes = [
-  ...below('', { ...managementRoutes, ...loginRoutes, '/favicon.svg': ['GET'], '/assets/a.js': ['GET'], '/other': [] }),
-  ...below(v2Root, v2Routes),
-  ...below(tocsinRoot, tocsinRoutes),
-]
+const routes = await (async () => {
+  await using server = await securedServer({})
+  const declared = [...Map.groupBy(server.routes, ({ path }) => path)].map(([path, list]) => ({
+    path,
+    known: list.map(({ method }): string => method),
+  }))
+  const others: Record<string, readonly string[]> = {
+    ...loginPaths,
+    '/favicon.svg': ['GET'],
+    '/assets/a.js': ['GET'],
+    '/other': [],
+  }
+  return [...declared, ...Object.entries(others).map(([path, known]) => ({ path, known }))]
+})()
 
 const readable = /^\/(?:groups|identity|receivers|routes|operation|views|history.*|explain|live|openapi\.json)$/
 
@@ -29,7 +44,7 @@ function allowedUsers(method: string, { path, known }: (typeof routes)[number]):
   if (!known.includes(method) || path === '/-/logout') return withRole
   if (path === `${tocsinRoot}/acknowledgements`) return method === 'GET' ? withRole : ['silencer', 'admin']
   if (path === `${tocsinRoot}/dead-letters` && method === 'GET') return withRole
-  if (path in loginRoutes) return 'anyone'
+  if (path in loginPaths) return 'anyone'
   if (path.startsWith(`${tocsinRoot}/schedule`)) return method === 'GET' ? withRole : ['silencer', 'admin']
   if (path.startsWith(tocsinRoot) && !readable.test(path.slice(tocsinRoot.length))) return ['admin']
   if (method === 'GET' || method === 'HEAD') return withRole

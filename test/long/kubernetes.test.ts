@@ -4,7 +4,7 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import type { WireOperation } from '../../src/api/tocsin/schema.ts'
+import type { WireOperation } from '../../src/api/tocsin/operation-schema.ts'
 import { apiVersion, resourcesPath } from '../../src/kubernetes/kubernetes-api.ts'
 import { openKubernetesClient } from '../../src/kubernetes/kubernetes-client.ts'
 import type { ResourceStatus } from '../../src/kubernetes/status-writer.ts'

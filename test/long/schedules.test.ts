@@ -1,8 +1,8 @@
 // Schedules and notices about silences with real processes: the command line, other clients, kill -9, clusters, and hostile rules.
 
 import { expect, test } from 'vitest'
-import type { WireSchedule } from '../../src/api/tocsin/schedules/schema.ts'
 import type { WireSilence } from '../../src/api/v2/schema.ts'
+import type { WireSchedule } from '../../src/features/schedules/schema.ts'
 import { backup, schedulesPath } from '../schedules/schedule-timeline.ts'
 import { type AlertRouter, startRouter } from '../support/processes/alert-router.ts'
 import { startProcess } from '../support/processes/child-process.ts'

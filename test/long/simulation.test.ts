@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { WireSimulationMessage } from '../../src/api/tocsin/simulation/schema.ts'
+import type { WireSimulationMessage } from '../../src/features/simulation/schema.ts'
 import { type AlertRouter, dataDirectory, serverCommand, startRouter } from '../support/processes/alert-router.ts'
 import { untilRecorded } from '../support/processes/until-recorded.ts'
 import { type ScratchDirectory, scratchDirectory } from '../support/scratch-directory.ts'

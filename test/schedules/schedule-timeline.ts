@@ -1,9 +1,9 @@
 // Timelines in virtual time whose steps can also use schedules, and silences with annotations.
 
 import { expect } from 'vitest'
-import type { WirePostableSchedule, WireSchedule } from '../../src/api/tocsin/schedules/schema.ts'
-import type { WireHistory } from '../../src/api/tocsin/schema.ts'
 import type { WireSilence } from '../../src/api/v2/schema.ts'
+import type { WireHistory } from '../../src/features/history/schema.ts'
+import type { WirePostableSchedule, WireSchedule } from '../../src/features/schedules/schema.ts'
 import { type Action, secondsOf, spanOf } from '../support/timeline/timeline-case.ts'
 import { describeRequest } from '../support/timeline/timeline-comparison.ts'
 import { type ApiCall, type Testbed, TimelinePlayer } from '../support/timeline/timeline-player.ts'

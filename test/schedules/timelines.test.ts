@@ -1,7 +1,7 @@
 // Timelines of schedules. Unless they say otherwise, they begin on Monday, 2026-01-05, at noon in UTC.
 
 import { expect, test } from 'vitest'
-import type { WireOccurrences, WireRecurrence } from '../../src/api/tocsin/schedules/schema.ts'
+import type { WireOccurrences, WireRecurrence } from '../../src/features/schedules/schema.ts'
 import { spanOf } from '../support/timeline/timeline-case.ts'
 import type { Testbed } from '../support/timeline/timeline-player.ts'
 import {

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import type { WireSimulation } from '../../src/api/tocsin/simulation/schema.ts'
+import type { WireSimulation } from '../../src/features/simulation/schema.ts'
 import { ack, unack } from '../actions/action-words.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 import { scenarioConfig, scenarioEnd, scenarioSteps } from '../support/timeline/random-scenario.ts'

@@ -1,6 +1,5 @@
-// A server with real stores and a minimal engine, for tests of the API alone. Groups are computed from the routes at each request.
+// A server with real stores and a minimal coordinator, for tests of the API alone. Groups are computed from the routes at each request.
 
-import { AcknowledgementStore } from '../../src/acknowledgements/acknowledgement-store.ts'
 import { AlertStore } from '../../src/alerts/alert-store.ts'
 import type { ApiConfig, ApiDeps, ApiOptions, GroupView } from '../../src/api/api-deps.ts'
 import { LiveFeed } from '../../src/api/live/live-feed.ts'
@@ -16,10 +15,7 @@ import type { Alert } from '../../src/model/alert.ts'
 import { LabelSet } from '../../src/model/labels/label-set.ts'
 import { Matcher } from '../../src/model/matchers/matcher.ts'
 import { hour, minute } from '../../src/model/time/instant.ts'
-import { RecordStore } from '../../src/records/record-store.ts'
 import { groupLabelsFor, indexRoutes, matchRoutes, type Route } from '../../src/routing/route.ts'
-import { traceRoutes } from '../../src/routing/trace-routes.ts'
-import { openSchedules } from '../../src/schedules/open-schedules.ts'
 import { SilenceStore } from '../../src/silences/silence-store.ts'
 import { memoryStorage } from '../../src/storage/memory-storage.ts'
 import type { Storage } from '../../src/storage/storage.ts'
@@ -76,7 +72,6 @@ export function apiFixture(given: ApiFixtureOptions = {}): ApiFixture {
     retention: 120 * hour,
     mode: options.matcherMode,
   })
-  const records = new RecordStore({ clock, storage })
   const config = given.config ?? fixtureConfig()
   const identities = new Map<string, object>()
   const deps: ApiDeps = {
@@ -92,23 +87,6 @@ export function apiFixture(given: ApiFixtureOptions = {}): ApiFixture {
     computeSlowMatches: () => undefined,
     parseMatcherTexts: async (input) => parseMatcherTexts(input),
     inhibitedBy: (labels) => inhibitors(labels, alerts),
-    explain: (labels) => ({ routes: traceRoutes(config.route, labels), groups: [] }),
-    acknowledgements: new AcknowledgementStore({
-      clock,
-      bus,
-      records,
-      alerts,
-      settling: () => undefined,
-      announce: async () => {},
-    }),
-    deadLetters: {
-      get: () => undefined,
-      list: () => [],
-      resend: async () => undefined,
-      discard: async () => undefined,
-    },
-    testReceiver: async () => [],
-    routePast: async () => undefined,
     inhibitionVersionAt: () => alerts.version,
     metrics: async () => ({
       contentType: 'text/plain; version=0.0.4; charset=utf-8; escaping=underscores',
@@ -120,23 +98,8 @@ export function apiFixture(given: ApiFixtureOptions = {}): ApiFixture {
     ready: () => true,
     build: { version: '9.9.9', compatibleWith: '0.34.0', runtime: 'node24.0.0' },
     startedAt: clock.now(),
-    history: undefined,
-    schedules: openSchedules({
-      clock,
-      bus,
-      silences,
-      scheduler: new FairScheduler(clock),
-      records: new RecordStore({ clock, storage: memoryStorage() }),
-      admit: async () => ({}),
-    }),
-    simulator: {
-      configText: () => '',
-      check: async () => ({ problems: [] }),
-      simulate: () => Promise.reject(new Error('there is no history')),
-    },
     lastResult: () => undefined,
     deliveryState: () => ({}),
-    heartbeats: () => ({ expected: [], outbound: undefined }),
     integrationRecord: () => ({}),
     operation: () => ({
       directory: 'data/',

@@ -1,7 +1,8 @@
 // Timelines after which an alert is explained.
 
 import { describe, expect, test } from 'vitest'
-import type { WireExplainedGroup, WireExplanation, WireGroup, WireGroups } from '../../src/api/tocsin/schema.ts'
+import type { WireGroup, WireGroups } from '../../src/api/tocsin/schema.ts'
+import type { WireExplainedGroup, WireExplanation } from '../../src/features/explain/schema.ts'
 import { discardedHistory } from '../support/storage/history.ts'
 import { scenarioConfig, scenarioEnd, scenarioSteps } from '../support/timeline/random-scenario.ts'
 import { timeline } from '../support/timeline/timeline.ts'

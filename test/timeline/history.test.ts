@@ -1,7 +1,7 @@
 // Timelines of what the history records.
 
 import { describe, expect, test } from 'vitest'
-import type { WireHistory, WireHistoryEntry } from '../../src/api/tocsin/schema.ts'
+import type { WireHistory, WireHistoryEntry } from '../../src/features/history/schema.ts'
 import { scenarioConfig, scenarioEnd, scenarioSteps } from '../support/timeline/random-scenario.ts'
 import { timeline } from '../support/timeline/timeline.ts'
 import { playTimeline } from '../support/timeline/timeline-player.ts'

@@ -44,7 +44,7 @@ test.each<Case>([
   { name: 'for an unknown receiver is dropped', notices: [{ receiver: 'c' }], expected: ['5 unknown receiver'] },
 ])('a notice $name', async ({ notices, refusesUntil = {}, resentAt, expected }) => {
   const start = Date.UTC(2026, 0, 5)
-  const { bus, clock, engine } = await SimulatedServer.start({
+  const { bus, clock, coordinator } = await SimulatedServer.start({
     config: parseConfig(text, { file: 'alertmanager.yml', mode: 'fallback' }),
     start,
     outage: ({ at, receiver }) => (at < start + (refusesUntil[receiver] ?? 0) * minute ? 403 : undefined),
@@ -56,11 +56,17 @@ test.each<Case>([
   bus.on('notice dropped', ({ reason }) => note(reason))
   bus.on('notification failed', ({ integration, refused }) => {
     if (refused && resentAt)
-      clock.at(start + resentAt * minute, () => void engine.redeliver({ integration, ...refused }))
+      clock.at(start + resentAt * minute, () => void coordinator.deliveries.redeliver({ integration, ...refused }))
   })
   for (const { at = 0, ...notice } of notices) {
     await clock.advanceTo(start + at * minute)
-    await engine.sendNotice({ id: '1', receiver: 'a', labels: { alertname: 'Reminder' }, annotations: {}, ...notice })
+    await coordinator.deliveries.sendNotice({
+      id: '1',
+      receiver: 'a',
+      labels: { alertname: 'Reminder' },
+      annotations: {},
+      ...notice,
+    })
   }
   await clock.advanceTo(start + 6 * day)
   expect(lines).toEqual(expected)

@@ -2,7 +2,8 @@
 
 import { rm } from 'node:fs/promises'
 import { expect, test } from 'vitest'
-import type { WireExplanation, WireOperation } from '../../src/api/tocsin/schema.ts'
+import type { WireOperation } from '../../src/api/tocsin/operation-schema.ts'
+import type { WireExplanation } from '../../src/features/explain/schema.ts'
 import { LabelSet } from '../../src/model/labels/label-set.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 import type { Testbed } from '../support/timeline/timeline-player.ts'

@@ -5,13 +5,13 @@ import fastifyPlugin from 'fastify-plugin'
 import { every } from '../../event-loop/clock.ts'
 import type { Caller } from '../../identity/caller.ts'
 import { minute } from '../../model/time/instant.ts'
+import { isWrite } from '../api-route.ts'
 import { sendTextResponse } from '../response/send-response.ts'
 import type { AccessPlugins } from '../server.ts'
 import { AccessControl, type AccessControlOptions } from './access-control.ts'
 import type { AccessRequest } from './access-request.ts'
 import { certificateSubject } from './certificate-subject.ts'
 import { loginRoutes } from './login-routes.ts'
-import { isWrite, requirementOf } from './route-permissions.ts'
 
 declare module 'fastify' {
   interface FastifyRequest {
@@ -52,11 +52,11 @@ export function accessCheck(options: AccessControlOptions): AccessPlugins {
   }
 
   function reportWrite(
-    { method, path, route }: AccessRequest,
+    { method, path, requirement }: AccessRequest,
     { address, identity }: Caller,
     reply: FastifyReply,
   ): void {
-    const isPostOfAlerts = requirementOf(method, route) === 'post alerts'
+    const isPostOfAlerts = requirement === 'post alerts'
     reply.raw.once('close', () => {
       const status = reply.raw.headersSent ? reply.raw.statusCode : undefined
       bus.emit({ type: 'write requested', client: { address, identity }, method, path, isPostOfAlerts, status })
@@ -75,7 +75,7 @@ export function accessCheck(options: AccessControlOptions): AccessPlugins {
 
 function accessRequest(request: FastifyRequest, routePrefix: string): AccessRequest {
   const { method, headers, raw, host } = request
-  const { url: route } = request.routeOptions
+  const { url: route, config } = request.routeOptions
   return {
     method,
     headers,
@@ -83,6 +83,8 @@ function accessRequest(request: FastifyRequest, routePrefix: string): AccessRequ
     rawHeaders: raw.rawHeaders,
     path: request.url.split('?', 1)[0] as string,
     route: route?.startsWith(routePrefix) ? route.slice(routePrefix.length) : route,
+    // It goes by the route that the router has chosen, so no other spelling of a path can change it. Without one, the response is an error or a redirect.
+    requirement: route === undefined ? 'read' : (config.permission ?? 'administer'),
     // A closed connection has no address.
     peer: request.ip ?? '',
     certificateSubject: () => certificateSubject(raw.socket),

@@ -26,6 +26,7 @@ async function setUp(text: string) {
       method: 'GET',
       path,
       route: path,
+      requirement: 'read',
       host: 'localhost',
       headers: { authorization },
       rawHeaders: [],

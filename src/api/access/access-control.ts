@@ -3,6 +3,7 @@
 // takes the place of the password check.
 
 import { AttemptLimiter } from '../../identity/attempt-limiter.ts'
+import { isWrite } from '../api-route.ts'
 import { errorText, type TextResponse } from '../response/text-response.ts'
 import { BasicAuth } from '../web/basic-auth.ts'
 import { type ComparePassword, TooManyLoginsError } from '../web/password-queue.ts'
@@ -12,7 +13,6 @@ import type { WebConfigFile } from '../web/web-config-file.ts'
 import type { AccessDecision, AccessRequest } from './access-request.ts'
 import type { Authenticator } from './authenticator.ts'
 import { Authorizer, type AuthorizerOptions } from './authorizer.ts'
-import { isWrite, requirementOf } from './route-permissions.ts'
 
 export interface AccessControlOptions
   extends Pick<AuthorizerOptions, 'clock' | 'bus' | 'network' | 'externalURL' | 'corsOrigin' | 'logouts'> {
@@ -73,9 +73,9 @@ export class AccessControl implements AsyncDisposable {
   }
 
   /** With the section `tocsin`, an excluded path is open only for reading and for posting alerts, so it bypasses no bounds and no policy. */
-  #isExcluded({ path, method, route }: AccessRequest): boolean {
+  #isExcluded({ path, method, requirement }: AccessRequest): boolean {
     if (!this.#config.basicAuthExcludedPaths.includes(path)) return false
-    return this.#authorizer === undefined || requirementOf(method, route) === (isWrite(method) ? 'post alerts' : 'read')
+    return this.#authorizer === undefined || requirement === (isWrite(method) ? 'post alerts' : 'read')
   }
 
   async #checkPassword(config: WebConfig, { headers, peer, signal }: AccessRequest): Promise<TextResponse | undefined> {

@@ -2,6 +2,7 @@
 
 import type { Caller } from '../../identity/caller.ts'
 import type { ProxiedRequest } from '../../identity/trusted-proxy.ts'
+import type { Requirement } from '../api-route.ts'
 import type { TextResponse } from '../response/text-response.ts'
 
 /** The parts of a request that decide about access. */
@@ -11,6 +12,7 @@ export interface AccessRequest extends ProxiedRequest {
   readonly path: string
   /** The pattern of the matching route, without the route prefix. Undefined if no route matches. */
   readonly route: string | undefined
+  readonly requirement: Requirement
   /** The host and port that the request was sent to. */
   readonly host: string
   /** Returns the subject of the client's certificate, if it has a verified one. */

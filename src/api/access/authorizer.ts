@@ -10,14 +10,13 @@ import { networkOf } from '../../identity/network-of.ts'
 import type { Session } from '../../identity/oidc/sessions.ts'
 import { findMissingRole, unrestricted } from '../../identity/role.ts'
 import { type Duration, second } from '../../model/time/instant.ts'
+import { isWrite, tocsinRoot, v2Root } from '../api-route.ts'
 import { CrossOriginPolicy } from '../plugins/cross-origin-policy.ts'
 import { errorText } from '../response/text-response.ts'
-import { tocsinRoot, v2Root } from '../routes.ts'
 import { RateLimiter } from '../web/rate-limiter.ts'
 import type { AccessDecision, AccessRequest } from './access-request.ts'
 import { Authenticator, type AuthenticatorOptions } from './authenticator.ts'
 import { loginRedirectPage } from './login-pages.ts'
-import { isWrite, requirementOf } from './route-permissions.ts'
 
 const maxLimitedClients = 10_000
 
@@ -64,7 +63,7 @@ export class Authorizer {
   /** Checks a request, and counts it towards the rate limit of its client. */
   async check(request: AccessRequest): Promise<AccessDecision> {
     const { config } = this.#options
-    const requirement = requirementOf(request.method, request.route)
+    const { requirement } = request
     const anonymous = { address: this.authenticator.addressOf(request), identity: undefined }
     if (requirement === 'login' && config.oidc !== undefined) return this.#limit(request, anonymous) ?? { headers: {} }
 
@@ -91,11 +90,11 @@ export class Authorizer {
     return { caller, headers: session === undefined ? {} : await this.#rotate(request, session) }
   }
 
-  #limit({ method, route }: AccessRequest, client: ClientRef): AccessDecision | undefined {
+  #limit({ requirement }: AccessRequest, client: ClientRef): AccessDecision | undefined {
     const { clock, config } = this.#options
     if (config.rateLimit === undefined) return undefined
     const { requestsPerSecond, burst, includeAlerts } = config.rateLimit
-    if (!includeAlerts && requirementOf(method, route) === 'post alerts') return undefined
+    if (!includeAlerts && requirement === 'post alerts') return undefined
     const { identity, address } = client
     const key = identity === undefined ? networkOf(address) : `${identity.source} ${identity.name}`
     const limiter = this.#limiters.get(key) ?? new RateLimiter(clock, { interval: second / requestsPerSecond, burst })

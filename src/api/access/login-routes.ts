@@ -4,10 +4,10 @@ import type { FastifyPluginCallback, FastifyReply, FastifyRequest } from 'fastif
 import type { AuthenticationFailure } from '../../identity/identity.ts'
 import type { Navigation, OidcLogin } from '../../identity/oidc/oidc-login.ts'
 import type { ApiDeps } from '../api-deps.ts'
+import type { Requirement } from '../api-route.ts'
 import { type ApiResponse, emptyResponse, jsonResponse } from '../response/api-response.ts'
 import { sendApiResponse, sendTextResponse } from '../response/send-response.ts'
 import { errorText, redirect } from '../response/text-response.ts'
-import { loginRoutes as routes } from '../routes.ts'
 import type { WireLogout } from '../tocsin/schema.ts'
 import { BodyReader } from '../v2/body-reader.ts'
 import type { AccessControl } from './access-control.ts'
@@ -35,41 +35,16 @@ export const loginRoutes: FastifyPluginCallback<LoginRoutesOptions> = (server, o
   const { accessControl, deps, externalURL } = options
   const { bus, clock } = deps
   const bodies = new BodyReader({ clock, options: { ...deps.options, maxBodySize: maxInputSize } })
-  const handlers: Record<keyof typeof routes, (exchange: Exchange) => Promise<void>> = {
-    '/-/login': async (exchange) => navigate(exchange, await exchange.login.begin(exchange.query.get('return') ?? '')),
-    '/-/login/callback': async (exchange) => {
-      const { login, query, request, address } = exchange
-      const result = await login.finish(query, request.headers.cookie)
-      if ('identity' in result)
-        bus.emit({ type: 'session changed', change: 'login', client: { address, identity: result.identity } })
-      navigate(exchange, result)
-    },
-    '/-/logout': async ({ login, request: { caller }, reply, address }) => {
-      if (caller?.session === undefined) return sendTextResponse(reply, errorText(400, 'This request has no session.'))
-      const { location, cookies } = await login.logout(caller.session.id)
-      bus.emit({ type: 'session changed', change: 'logout', client: { address, identity: caller.identity } })
-      sendApiResponse(reply.header('set-cookie', cookies), jsonResponse({ location } satisfies WireLogout))
-    },
-    '/-/logout/done': async ({ reply }) =>
-      sendTextResponse(
-        reply,
-        loginPage(externalURL(), { status: 200, title: 'Signed out', text: 'Your session has ended.' }),
-      ),
-    '/-/logout/back-channel': async ({ login, request, reply, address }) => {
-      const response = await bodies.withBody(request, async (body) => {
-        const token = new URLSearchParams(body.toString()).get('logout_token') ?? ''
-        return logoutResponse(address, await login.backChannelLogout(token))
-      })
-      sendApiResponse(reply, response)
-    },
-    '/-/logout/front-channel': async ({ login, query, reply, address }) =>
-      sendApiResponse(reply, logoutResponse(address, await login.frontChannelLogout(query))),
-  }
-  for (const url of Object.keys(routes) as (keyof typeof routes)[]) {
+  const route = (
+    line: `${'GET' | 'POST'} ${string}`,
+    permission: Requirement,
+    handle: (exchange: Exchange) => Promise<void>,
+  ): void => {
+    const [method = '', url = ''] = line.split(' ')
     server.route({
       url,
-      method: [...routes[url]],
-      config: { handler: url },
+      method,
+      config: { handler: url, permission },
       handler: async (request, reply) => {
         const { authenticator } = accessControl
         if (authenticator?.login === undefined) return reply.callNotFound()
@@ -77,11 +52,43 @@ export const loginRoutes: FastifyPluginCallback<LoginRoutesOptions> = (server, o
         const { headers, rawHeaders } = request.raw
         const address = authenticator.addressOf({ headers, rawHeaders, peer: request.ip ?? '' })
         reply.header('cache-control', 'no-store')
-        await handlers[url]({ login: await authenticator.login, request, reply, query, address })
+        await handle({ login: await authenticator.login, request, reply, query, address })
         return reply
       },
     })
   }
+  route('GET /-/login', 'login', async (exchange) =>
+    navigate(exchange, await exchange.login.begin(exchange.query.get('return') ?? '')),
+  )
+  route('GET /-/login/callback', 'login', async (exchange) => {
+    const { login, query, request, address } = exchange
+    const result = await login.finish(query, request.headers.cookie)
+    if ('identity' in result)
+      bus.emit({ type: 'session changed', change: 'login', client: { address, identity: result.identity } })
+    navigate(exchange, result)
+  })
+  route('POST /-/logout', 'read', async ({ login, request: { caller }, reply, address }) => {
+    if (caller?.session === undefined) return sendTextResponse(reply, errorText(400, 'This request has no session.'))
+    const { location, cookies } = await login.logout(caller.session.id)
+    bus.emit({ type: 'session changed', change: 'logout', client: { address, identity: caller.identity } })
+    sendApiResponse(reply.header('set-cookie', cookies), jsonResponse({ location } satisfies WireLogout))
+  })
+  route('GET /-/logout/done', 'login', async ({ reply }) =>
+    sendTextResponse(
+      reply,
+      loginPage(externalURL(), { status: 200, title: 'Signed out', text: 'Your session has ended.' }),
+    ),
+  )
+  route('POST /-/logout/back-channel', 'login', async ({ login, request, reply, address }) => {
+    const response = await bodies.withBody(request, async (body) => {
+      const token = new URLSearchParams(body.toString()).get('logout_token') ?? ''
+      return logoutResponse(address, await login.backChannelLogout(token))
+    })
+    sendApiResponse(reply, response)
+  })
+  route('GET /-/logout/front-channel', 'login', async ({ login, query, reply, address }) =>
+    sendApiResponse(reply, logoutResponse(address, await login.frontChannelLogout(query))),
+  )
   done()
 
   function navigate({ reply, address }: Exchange, result: Navigation | AuthenticationFailure): void {

@@ -4,15 +4,17 @@ import type { FastifyPluginCallback, FastifyReply, FastifyRequest } from 'fastif
 import { claimResponse } from '../response/send-response.ts'
 import type { FileResponse, PageFiles } from './page-files.ts'
 
+const readable = { config: { permission: 'read' } } as const
+
 /** A fastify plugin, registered below the route prefix. */
 export const pageRoutes: FastifyPluginCallback<{ readonly page: PageFiles }> = (server, { page }, done) => {
-  server.get('/', { prefixTrailingSlash: 'slash', config: { handler: '/' } }, (_request, reply) =>
+  server.get('/', { prefixTrailingSlash: 'slash', config: { handler: '/', permission: 'read' } }, (_request, reply) =>
     sendFile(reply, page.index()),
   )
   for (const icon of ['/favicon.svg', '/favicon.ico']) {
-    server.get(icon, (request, reply) => answerFile(icon, request, reply))
+    server.get(icon, readable, (request, reply) => answerFile(icon, request, reply))
   }
-  server.get<{ Params: { '*': string } }>('/assets/*', (request, reply) =>
+  server.get<{ Params: { '*': string } }>('/assets/*', readable, (request, reply) =>
     answerFile(`/assets/${request.params['*']}`, request, reply),
   )
   done()

@@ -7,7 +7,7 @@ import { list, listOrEmpty, mapOf } from '../../schema/fields/collection-fields.
 import { checkLabelName, labelNames, matchers } from '../../schema/fields/label-fields.ts'
 import { object } from '../../schema/fields/object.ts'
 import { choice, regexp, text } from '../../schema/fields/text-fields.ts'
-import type { WireLabelStyle, WireViews } from '../tocsin/schema.ts'
+import type { WireLabelStyle, WireViews } from '../tocsin/views-schema.ts'
 
 const states = ['active', 'silenced', 'inhibited', 'muted'] as const
 const orders = ['severity', 'newest', 'oldest', 'name'] as const

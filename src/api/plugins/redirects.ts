@@ -3,14 +3,14 @@
 
 import type { FastifyPluginCallback } from 'fastify'
 import fastifyPlugin from 'fastify-plugin'
+import { findMethods, v2Root } from '../api-route.ts'
 import { sendTextResponse } from '../response/send-response.ts'
 import { redirect, type TextResponse } from '../response/text-response.ts'
-import { findMethods, managementRoutes, v2Root } from '../routes.ts'
+import type { RouteLookup } from './not-found.ts'
 
-/** @param routePrefix a path such as '/alertmanager'; '' when there is no prefix */
-const plugin: FastifyPluginCallback<{ readonly routePrefix: string }> = (server, { routePrefix }, done) => {
+const plugin: FastifyPluginCallback<RouteLookup> = (server, lookup, done) => {
   server.addHook('onRequest', (request, reply, next) => {
-    const response = request.is404 ? findRedirect(request.method, request.url, routePrefix) : undefined
+    const response = request.is404 ? findRedirect(request.method, request.url, lookup) : undefined
     if (response === undefined) next()
     else sendTextResponse(reply, response)
   })
@@ -19,16 +19,16 @@ const plugin: FastifyPluginCallback<{ readonly routePrefix: string }> = (server,
 
 export const redirects = fastifyPlugin(plugin, { name: 'redirects' })
 
-function findRedirect(method: string, url: string, routePrefix: string): TextResponse | undefined {
+function findRedirect(method: string, url: string, lookup: RouteLookup): TextResponse | undefined {
   const queryStart = url.indexOf('?')
   const path = queryStart < 0 ? url : url.slice(0, queryStart)
   const query = queryStart < 0 ? '' : url.slice(queryStart)
   const clean = cleanPath(path)
   if (clean !== path) return redirect(method, 301, clean + query)
-  const apiRoot = routePrefix + v2Root
+  const apiRoot = lookup.routePrefix + v2Root
   if (path === apiRoot) return redirect(method, 301, `${path}/${query}`)
   if (path.startsWith(`${apiRoot}/`)) return undefined
-  const similar = findSimilarPath(method, path, routePrefix)
+  const similar = findSimilarPath(method, path, lookup)
   return similar === undefined ? undefined : redirect(method, method === 'GET' ? 301 : 307, similar + query)
 }
 
@@ -45,12 +45,12 @@ function cleanPath(path: string): string {
 }
 
 /** Finds a path that supports the method and differs only in letter case or in a slash at the end. Behaves like httprouter. */
-function findSimilarPath(method: string, path: string, routePrefix: string): string | undefined {
+function findSimilarPath(method: string, path: string, { routePrefix, routes }: RouteLookup): string | undefined {
   if (path === '/') return undefined
   const other = path.endsWith('/') ? path.slice(0, -1) : `${path}/`
   const candidates = [other, path.toLowerCase(), other.toLowerCase()]
   return candidates.find((candidate) => {
     if (candidate === path || !candidate.startsWith(routePrefix)) return false
-    return findMethods(managementRoutes, candidate.slice(routePrefix.length))?.some((known) => known === method)
+    return findMethods(routes, candidate.slice(routePrefix.length))?.some((known) => known === method)
   })
 }

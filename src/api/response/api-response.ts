@@ -1,10 +1,10 @@
-// Responses of /api/v2. Handlers return them as values, and send-response.ts writes them to the connection.
+// Responses of the APIs. Handlers return them as values, and send-response.ts writes them to the connection.
 
 import type { WireProblem } from '../v2/schema.ts'
 
 export interface ApiResponse {
   readonly status: number
-  /** The JSON text, either complete or as a stream of chunks. When undefined, the response has no body and no content type. */
+  /** The text, which is JSON unless `headers` says otherwise, either complete or as a stream of chunks. When undefined, the response has no body and no content type. */
   readonly body?: string | Buffer | AsyncIterable<string | Buffer>
   readonly headers?: Readonly<Record<string, string>>
 }
@@ -41,4 +41,14 @@ export function problemResponse(
   const body: WireProblem = { code, message }
   const response = jsonResponse(body, code >= 600 ? 422 : code)
   return headers === undefined ? response : { ...response, headers }
+}
+
+/** Refuses a part of a request with the status 400. */
+export function invalid(message: string): ParseFailure {
+  return { ok: false, response: errorResponse(400, message) }
+}
+
+/** An error of the server whose message a client may see. A handler that throws it responds with the status 500. */
+export class PublicError extends Error {
+  override readonly name = 'PublicError'
 }

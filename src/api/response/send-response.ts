@@ -42,9 +42,9 @@ export function writeApiResponse(reply: FastifyReply, { status, headers, body }:
   }
   // A complete text is sent as bytes, because fastify would add a charset to the content type of a string. Alertmanager's content type has no
   // charset.
-  reply.header('content-type', 'application/json')
+  if (headers?.['content-type'] === undefined) reply.header('content-type', 'application/json')
   if (typeof body === 'string') reply.send(Buffer.from(body))
-  else reply.send(Buffer.isBuffer(body) ? body : Readable.from(body, { highWaterMark: 2 }))
+  else reply.send(Buffer.isBuffer(body) || body instanceof Readable ? body : Readable.from(body, { highWaterMark: 2 }))
 }
 
 export function sendTextResponse(reply: FastifyReply, { status, headers, body }: TextResponse): void {

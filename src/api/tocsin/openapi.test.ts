@@ -2,7 +2,6 @@
 
 import { expect, test } from 'vitest'
 import { apiFixture } from '../../../test/support/api-fixture.ts'
-import { tocsinRoutes, v2Routes } from '../routes.ts'
 
 test('the document has every path', async () => {
   const { server } = apiFixture({ options: { routePrefix: '/am' } })
@@ -11,10 +10,10 @@ test('the document has every path', async () => {
   expect(response.headers['content-type']).toBe('application/json')
   const { openapi, paths } = response.json<{ readonly openapi: string; readonly paths: object }>()
   expect(openapi).toBe('3.1.0')
-  const expected = [
-    ...Object.keys(v2Routes).map((path) => `/api/v2${path.replace(':silenceID', '{silenceID}')}`),
-    ...Object.keys(tocsinRoutes).map((path) => `/api/tocsin/v1${path.replace(':id', '{id}')}`),
-  ]
+  const expected = server.routes
+    .filter(({ path }) => /^\/api\/(?!v1)/.test(path))
+    .map(({ path }) => path.replace(/:(\w+)/, '{$1}'))
+  expect(expected).toContain('/api/v2/silence/{silenceID}')
   expect(Object.keys(paths)).toEqual(expect.arrayContaining(expected))
 })
 

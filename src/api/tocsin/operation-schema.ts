@@ -1,92 +1,81 @@
 // The state of the configuration, the cluster and the storage in the format of Tocsin's own API.
 
-/** The response of GET /api/tocsin/v1/operation: the state of the configuration, the cluster and the storage. */
-export interface WireOperation {
-  /** The server's time. */
-  readonly now: string
-  readonly startedAt: string
-  /**
-   * The minimum difference between the clocks of this server and of a client, in seconds. Present if, in the last ten minutes, a client has
-   * posted alerts that it regards as firing, but that had already ended according to this server's clock.
-   */
-  readonly clockDifference?: number
-  /** The heartbeats that the server expects. Absent if there are none. */
-  readonly heartbeats?: readonly {
-    readonly name: string
-    readonly matchers: readonly string[]
-    /** In milliseconds. */
-    readonly expectEvery: number
-    readonly lastReceived?: string
-    readonly isMissing: boolean
-  }[]
-  /** The heartbeat that the server sends every `interval` milliseconds. `problem` says why the last one has failed or was withheld. */
-  readonly outboundHeartbeat?: { readonly interval: number; readonly lastSent?: string; readonly problem?: string }
-  readonly config: {
-    readonly loaded?: { readonly at: string; readonly file: string; readonly warnings: readonly string[] }
-    /** Present when the last reload failed. `error` has one line for each problem, with its file, line and column. */
-    readonly refused?: { readonly at: string; readonly file: string; readonly error: string }
-    /** The included files and the AlertmanagerConfig resources. Absent if there are none. */
-    readonly parts?: readonly {
-      readonly name: string
-      /** Which version of the part is in force. */
-      readonly inForce: 'current' | 'last good' | 'none'
-      /** The matchers to which the part is confined. */
-      readonly matchers: readonly string[]
-      /** Why the current version was refused. */
-      readonly error?: string
-    }[]
-    /** Why requests to Kubernetes fail. The resources that were read before stay in force. */
-    readonly kubernetesProblem?: string
-  }
-  /** Absent when clustering is disabled. */
-  readonly cluster?: {
-    /** Why notifications may be sent more than once. Absent while all members reach each other. */
-    readonly problem?: string
-    /** Present if the members reach each other through an engine. Its problem is absent while the engine can be used. */
-    readonly engine?: { readonly problem?: string }
-    /** Present if the server has logins, but whoever reaches its cluster port can join without a certificate, and then read and silence everything. */
-    readonly bypassesLogins?: true
-    /** How far the clocks of the other members are ahead of this machine's clock, in seconds. Present when this clock is wrong. */
-    readonly clockOffset?: number
-    readonly members: readonly {
-      readonly name: string
-      readonly address: string
-      /** Present for this server. */
-      readonly isSelf?: true
-      /** When the member joined, as far as this server knows. */
-      readonly since: string
-      /** The version of Tocsin. Absent for an Alertmanager. */
-      readonly version?: string
-      /** How far the member's clock is ahead of this machine's clock, in seconds. */
-      readonly clockOffset?: number
-    }[]
-  }
-  readonly storage: WireStorageState
-}
+import * as v from 'valibot'
+import * as w from '../wire.ts'
 
-export interface WireStorageState {
-  /** The directory in which the server stores its state. */
-  readonly directory: string
-  /** The reason why writes to disk currently fail; absent when they succeed. */
-  readonly problem?: string
-  /** The damaged files and rows that were quarantined since the server started, with one entry for each file or table. */
-  readonly quarantined: readonly WireQuarantinedData[]
-  /**
-   * The quarantined files that are in the directory at the moment, newest first. The server does not use them. `bytes` includes the
-   * write-ahead log of each file.
-   */
-  readonly quarantinedFiles: readonly { readonly path: string; readonly at: string; readonly bytes: number }[]
-}
+export const WireQuarantinedData = w.component('QuarantinedData', undefined, {
+  at: w.time,
+  file: w.text,
+  to: w.text,
+  count: w.number,
+  error: w.about(w.text, 'The error that caused the latest quarantine.'),
+  recoveredRows: w.optional(w.number, 'How many rows of a damaged file were recovered. Absent when only rows were quarantined.'),
+  uncertainRows: w.optional(w.text, 'Describes the recovered rows that may be outdated, or may have been deleted before the damage.'),
+})
+export type WireQuarantinedData = w.Json<typeof WireQuarantinedData>
 
-export interface WireQuarantinedData {
-  readonly at: string
-  readonly file: string
-  readonly to: string
-  readonly count: number
-  /** The error that caused the latest quarantine. */
-  readonly error: string
-  /** How many rows of a damaged file were recovered. Absent when only rows were quarantined. */
-  readonly recoveredRows?: number
-  /** Describes the recovered rows that may be outdated, or may have been deleted before the damage. */
-  readonly uncertainRows?: string
-}
+export const WireStorageState = w.component('StorageState', undefined, {
+  directory: w.about(w.text, 'The directory in which the server stores its state.'),
+  problem: w.optional(w.text, 'The reason why writes to disk currently fail; absent when they succeed.'),
+  quarantined: w.about(w.list(WireQuarantinedData), 'The damaged files and rows that were quarantined since the server started, with one entry for each file or table.'),
+  quarantinedFiles: w.about(
+    w.list(w.object({ path: w.text, at: w.time, bytes: w.number })),
+    'The quarantined files that are in the directory at the moment, newest first. The server does not use them. `bytes` includes the write-ahead log of each file.',
+  ),
+})
+export type WireStorageState = w.Json<typeof WireStorageState>
+
+export const WireOperation = w.component('Operation', 'The response of GET /api/tocsin/v1/operation: the state of the configuration, the cluster and the storage.', {
+  now: w.about(w.time, "The server's time."),
+  startedAt: w.text,
+  clockDifference: w.optional(
+    w.number,
+    "The minimum difference between the clocks of this server and of a client, in seconds. Present if, in the last ten minutes, a client has posted alerts that it regards as firing, but that had already ended according to this server's clock.",
+  ),
+  config: w.object({
+    loaded: w.optional(w.object({ at: w.time, file: w.text, warnings: w.list(w.text) })),
+    refused: w.optional(
+      w.object({ at: w.time, file: w.text, error: w.text }),
+      'Present when the last reload failed. `error` has one line for each problem, with its file, line and column.',
+    ),
+    parts: w.optional(
+      w.list(
+        w.object({
+          name: w.text,
+          inForce: w.about(v.picklist(['current', 'last good', 'none']), 'Which version of the part is in force.'),
+          matchers: w.about(w.list(w.text), 'The matchers to which the part is confined.'),
+          error: w.optional(w.text, 'Why the current version was refused.'),
+        }),
+      ),
+      'The included files and the AlertmanagerConfig resources. Absent if there are none.',
+    ),
+    kubernetesProblem: w.optional(w.text, 'Why requests to Kubernetes fail. The resources that were read before stay in force.'),
+  }),
+  cluster: w.optional(
+    w.object({
+      problem: w.optional(w.text, 'Why notifications may be sent more than once. Absent while all members reach each other.'),
+      engine: w.optional(
+        w.object({ problem: w.optional(w.text) }),
+        'Present if the members reach each other through an engine. Its problem is absent while the engine can be used.',
+      ),
+      bypassesLogins: w.optional(
+        v.literal(true),
+        'Present if the server has logins, but whoever reaches its cluster port can join without a certificate, and then read and silence everything.',
+      ),
+      clockOffset: w.optional(w.number, "How far the clocks of the other members are ahead of this machine's clock, in seconds. Present when this clock is wrong."),
+      members: w.list(
+        w.object({
+          name: w.text,
+          address: w.text,
+          isSelf: w.optional(v.literal(true), 'Present for this server.'),
+          since: w.about(w.text, 'When the member joined, as far as this server knows.'),
+          version: w.optional(w.text, 'The version of Tocsin. Absent for an Alertmanager.'),
+          clockOffset: w.optional(w.number, "How far the member's clock is ahead of this machine's clock, in seconds."),
+        }),
+      ),
+    }),
+    'Absent when clustering is disabled.',
+  ),
+  storage: WireStorageState,
+})
+export type WireOperation = w.Json<typeof WireOperation>

@@ -1,15 +1,19 @@
 // GET /api/tocsin/v1/operation: the state of the configuration, the cluster and the storage. /api/v2/status does not include this state.
 
 import { withDeprecatedFields } from '../../model/deprecated-names.ts'
-import type { HeartbeatStates } from '../../model/heartbeat.ts'
 import { type Duration, minute, second } from '../../model/time/instant.ts'
 import type { ApiDeps, ClusterView } from '../api-deps.ts'
+import type * as w from '../wire.ts'
 import { isoTime } from './iso-time.ts'
-import type { WireOperation } from './schema.ts'
+import type { WireOperation } from './operation-schema.ts'
 
-export function operationOf(
-  deps: Pick<ApiDeps, 'clock' | 'cluster' | 'heartbeats' | 'operation' | 'startedAt'>,
-): WireOperation {
+/** Fields that a feature adds to the response. */
+export interface OperationSection {
+  readonly fields: w.Fields
+  read(): object
+}
+
+export function operationOf(deps: Pick<ApiDeps, 'clock' | 'cluster' | 'operation' | 'startedAt'>): WireOperation {
   const { directory, problem, loaded, refused, quarantined, quarantinedFiles, clockDifference } = deps.operation()
   const { parts = [], kubernetesProblem } = deps.operation()
   const now = deps.clock.now()
@@ -25,7 +29,6 @@ export function operationOf(
       ...(parts.length > 0 && { parts }),
       ...(kubernetesProblem !== undefined && { kubernetesProblem }),
     },
-    ...wireHeartbeats(deps.heartbeats()),
     ...(cluster && { cluster: wireCluster(cluster) }),
     storage: withDeprecatedFields('StorageState', {
       directory,
@@ -36,23 +39,6 @@ export function operationOf(
       quarantinedFiles: quarantinedFiles.map((file) => ({ ...file, at: isoTime(file.at) })),
     }),
   }
-}
-
-function wireHeartbeats({
-  expected,
-  outbound,
-}: HeartbeatStates): Pick<WireOperation, 'heartbeats' | 'outboundHeartbeat'> {
-  const heartbeats = expected.map(({ matchers, lastReceived, ...state }) => ({
-    ...state,
-    matchers: matchers.map(String),
-    ...(lastReceived !== undefined && { lastReceived: isoTime(lastReceived) }),
-  }))
-  const outboundHeartbeat = outbound && {
-    interval: outbound.interval,
-    ...(outbound.lastSent !== undefined && { lastSent: isoTime(outbound.lastSent) }),
-    ...(outbound.problem !== undefined && { problem: outbound.problem }),
-  }
-  return { ...(heartbeats.length > 0 && { heartbeats }), ...(outboundHeartbeat && { outboundHeartbeat }) }
 }
 
 /** A smaller difference between clocks is not reported. */

@@ -3,13 +3,11 @@ import { request } from 'node:http'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { apiFixture, fixtureConfig } from '../../../test/support/api-fixture.ts'
-import { ManualClock } from '../../../test/support/manual-clock.ts'
-import { encodeBatch, memoryHistory } from '../../../test/support/storage/history.ts'
 import { SystemClock } from '../../event-loop/clock.ts'
 import { memoryStorage } from '../../storage/memory-storage.ts'
 import { listen } from '../listen.ts'
 import type { ApiServer } from '../server.ts'
-import type { WireGroups, WireHistory } from './schema.ts'
+import type { WireGroups } from './schema.ts'
 
 const json = { 'content-type': 'application/json' }
 const groups = '/api/tocsin/v1/groups'
@@ -147,51 +145,4 @@ test('the live stream does not count towards the concurrency limit, and has no t
   expect(isClosed).toBe(false)
   sent.destroy()
   await listeners.close()
-})
-
-test('the history: entries, pages and lines', async () => {
-  const clock = new ManualClock(0)
-  await using history = memoryHistory(clock)
-  const alerts = [{ fingerprint: 'f', labels: { names: ['alertname'], values: ['A'] } }]
-  const entries = [1, 2, 3].map((id) => ({ id, at: id * 1000, kind: 'alert firing' as const, alerts }))
-  await history.write(encodeBatch({ entries, repetitions: [{ id: 1, until: 9000, times: 4 }] }))
-  const { server } = apiFixture({ clock, deps: { history } })
-  const get = (query: string) => server.inject(`/api/tocsin/v1/history${query}`)
-  const first: WireHistory = (await get('?filter=alertname=A&limit=2')).json()
-  expect(first.entries.map(({ id }) => id)).toEqual([3, 2])
-  const second: WireHistory = (await get(`?limit=2&cursor=${first.next}`)).json()
-  expect(second).toEqual({
-    entries: [
-      {
-        id: 1,
-        at: '1970-01-01T00:00:01.000Z',
-        until: '1970-01-01T00:00:09.000Z',
-        times: 4,
-        kind: 'alert firing',
-        text: 'The alert started firing.',
-        alerts: [{ fingerprint: 'f', labels: { alertname: 'A' } }],
-        alertCount: 1,
-      },
-    ],
-  })
-  const lines = await get('?format=jsonl')
-  expect(lines.headers['content-type']).toBe('application/jsonl')
-  expect(lines.body.trimEnd().split('\n')).toHaveLength(3)
-})
-
-test.each([
-  ['kind=x', /^"kind must be one of: alert firing, /],
-  ['from=yesterday', /^"from must be a time such as /],
-  ['limit=1001', /^"limit must be a number from 1 to 1000"/],
-  ['cursor=x', /^"cursor must be the value of `next`/],
-  ['filter=%7B', /^"/],
-])('the history refuses %s', async (query, message) => {
-  await using history = memoryHistory(new ManualClock(0))
-  const response = await apiFixture({ deps: { history } }).server.inject(`/api/tocsin/v1/history?${query}`)
-  expect([response.statusCode, response.body]).toEqual([400, expect.stringMatching(message)])
-})
-
-test('without a history, the response says how to get one', async () => {
-  const response = await apiFixture().server.inject('/api/tocsin/v1/history')
-  expect([response.statusCode, response.json()]).toEqual([404, expect.stringContaining('--history.retention')])
 })

@@ -7,9 +7,20 @@ import { RegexpSyntaxError } from '../../model/matchers/regexp-error.ts'
 import type { ApiDeps } from '../api-deps.ts'
 import type { Query } from '../query.ts'
 import { errorResponse, type Parsed } from '../response/api-response.ts'
+import * as w from '../wire.ts'
 import type { MatcherTexts } from './parse-matcher-texts.ts'
 
 export type ParserDeps = Pick<ApiDeps, 'options' | 'parseMatcherTexts'>
+
+/** The parameters by which lists of alerts are filtered. */
+export const alertParameters = {
+  filter: w.repeated(w.text, 'A matcher such as `team=~"web|shop"`. Alerts must match all of them.'),
+  receiver: w.optional(w.text, 'A regular expression (RE2, anchored) for the names of receivers.'),
+  receiver_matchers: w.repeated(w.text, 'A matcher for the labels of receivers. Every receiver has the label `name`.'),
+  active: w.flag('Whether to list alerts that are neither silenced nor inhibited.'),
+  silenced: w.flag('Whether to list silenced alerts.'),
+  inhibited: w.flag('Whether to list inhibited alerts.'),
+}
 
 /** Parses the `filter` parameters. Each of them contains one matcher. */
 export function parseFilter(query: Query, deps: ParserDeps): Promise<Parsed<readonly Matcher[]>> {

@@ -1,123 +1,130 @@
 // The JSON of /api/v2, which the handlers, the command line and the web page use. The source of these types is Alertmanager's
 // api/v2/openapi.yaml. Times are in RFC 3339 format. Times in responses have exactly three fraction digits.
 
-export type AlertState = 'active' | 'suppressed' | 'unprocessed'
+import * as v from 'valibot'
+import * as w from '../wire.ts'
 
-export interface WireReceiverReference {
-  readonly name: string
-}
+export const AlertState = w.named('AlertState', undefined, v.picklist(['active', 'suppressed', 'unprocessed']))
+export type AlertState = w.Json<typeof AlertState>
 
-/** A receiver of GET /receivers. Its labels always include `name`. */
-export interface WireReceiver extends WireReceiverReference {
-  readonly labels?: Readonly<Record<string, string>>
-}
+export const WireReceiverReference = w.component('ReceiverReference', undefined, { name: w.text })
+export type WireReceiverReference = w.Json<typeof WireReceiverReference>
 
-export interface WireAlertStatus {
-  readonly state: AlertState
-  /** The fingerprints of the alerts that inhibit this alert. */
-  readonly inhibitedBy: readonly string[]
-  /** The names of the time intervals that mute the alert's group; always empty in GET /alerts. */
-  readonly mutedBy: readonly string[]
-  /** The ids of the active silences that match this alert. */
-  readonly silencedBy: readonly string[]
-}
+export const WireReceiver = w.component('Receiver', 'A receiver of GET /receivers. Its labels always include `name`.', {
+  ...WireReceiverReference.entries,
+  labels: w.optional(w.map(w.text)),
+})
+export type WireReceiver = w.Json<typeof WireReceiver>
 
-/** An alert of GET /alerts and GET /alerts/groups. */
-export interface WireAlert {
-  readonly annotations: Readonly<Record<string, string>>
-  readonly endsAt: string
-  readonly fingerprint: string
-  readonly receivers: readonly WireReceiverReference[]
-  readonly startsAt: string
-  readonly status: WireAlertStatus
-  readonly updatedAt: string
-  /** The URL that the client sent; absent when the client sent none. Check the URL before you use it as a link. */
-  readonly generatorURL?: string
-  readonly labels: Readonly<Record<string, string>>
-}
+export const WireAlertStatus = w.component('AlertStatus', undefined, {
+  state: AlertState,
+  inhibitedBy: w.about(w.list(w.text), 'The fingerprints of the alerts that inhibit this alert.'),
+  mutedBy: w.about(w.list(w.text), "The names of the time intervals that mute the alert's group; always empty in GET /alerts."),
+  silencedBy: w.about(w.list(w.text), 'The ids of the active silences that match this alert.'),
+})
+export type WireAlertStatus = w.Json<typeof WireAlertStatus>
 
-/** An alert of POST /alerts. */
-export interface WirePostableAlert {
-  readonly labels: Readonly<Record<string, string>>
-  readonly annotations?: Readonly<Record<string, string>>
-  readonly startsAt?: string
-  readonly endsAt?: string
-  readonly generatorURL?: string
-}
+export const WireAlert = w.component('Alert', 'An alert of GET /alerts and GET /alerts/groups.', {
+  annotations: w.map(w.text),
+  endsAt: w.time,
+  fingerprint: w.text,
+  receivers: w.list(WireReceiverReference),
+  startsAt: w.time,
+  status: WireAlertStatus,
+  updatedAt: w.time,
+  generatorURL: w.optional(w.text, 'The URL that the client sent; absent when the client sent none. Check the URL before you use it as a link.'),
+  labels: w.map(w.text),
+})
+export type WireAlert = w.Json<typeof WireAlert>
 
-/** A group of GET /alerts/groups. */
-export interface WireAlertGroup {
-  readonly alerts: readonly WireAlert[]
-  readonly labels: Readonly<Record<string, string>>
-  readonly receiver: WireReceiverReference
-  readonly routeLabels: Readonly<Record<string, string>>
-}
+export const WirePostableAlert = w.component('PostableAlert', 'An alert of POST /alerts.', {
+  labels: w.map(w.text),
+  annotations: w.optional(w.map(w.text)),
+  startsAt: w.optional(w.time),
+  endsAt: w.optional(w.time),
+  generatorURL: w.optional(w.text),
+})
+export type WirePostableAlert = w.Json<typeof WirePostableAlert>
 
-export interface WireMatcher {
-  readonly name: string
-  readonly value: string
-  readonly isRegex: boolean
-  /** Absent means true. */
-  readonly isEqual?: boolean
-}
+export const WireAlertGroup = w.component('AlertGroup', 'A group of GET /alerts/groups.', {
+  alerts: w.list(WireAlert),
+  labels: w.map(w.text),
+  receiver: WireReceiverReference,
+  routeLabels: w.map(w.text),
+})
+export type WireAlertGroup = w.Json<typeof WireAlertGroup>
 
-/** The body of POST /silences. With an `id`, the request updates the silence with this id, or replaces it with a new silence. */
-export interface WirePostableSilence {
-  readonly id?: string
-  readonly matchers: readonly WireMatcher[]
-  readonly startsAt: string
-  readonly endsAt: string
-  readonly createdBy: string
-  readonly comment: string
-  readonly annotations?: Readonly<Record<string, string>>
-}
+export const WireMatcher = w.component('Matcher', undefined, {
+  name: w.text,
+  value: w.text,
+  isRegex: w.boolean,
+  isEqual: w.optional(w.boolean, 'Absent means true.'),
+})
+export type WireMatcher = w.Json<typeof WireMatcher>
 
-export interface WireSilence extends WirePostableSilence {
-  readonly id: string
-  readonly status: { readonly state: 'active' | 'pending' | 'expired' }
-  readonly updatedAt: string
-  /** Further sets of matchers, each of which silences alerts as `matchers` does. Only in silences from other members of a cluster. */
-  readonly alternativeMatchers?: readonly (readonly WireMatcher[])[]
-  /** If present, the silence only applies to receivers whose labels match one of these sets. Also only from other members. */
-  readonly receiverMatchers?: readonly (readonly WireMatcher[])[]
-}
+export const WirePostableSilence = w.component(
+  'PostableSilence',
+  'The body of POST /silences. With an `id`, the request updates the silence with this id, or replaces it with a new silence.',
+  {
+    id: w.optional(w.text),
+    matchers: w.list(WireMatcher),
+    startsAt: w.time,
+    endsAt: w.time,
+    createdBy: w.text,
+    comment: w.text,
+    annotations: w.optional(w.map(w.text)),
+  },
+)
+export type WirePostableSilence = w.Json<typeof WirePostableSilence>
 
-export interface WirePeer {
-  readonly address: string
-  readonly name: string
-}
+export const WireSilence = w.component('Silence', undefined, {
+  ...WirePostableSilence.entries,
+  id: w.text,
+  status: w.object({ state: v.picklist(['active', 'pending', 'expired']) }),
+  updatedAt: w.time,
+  alternativeMatchers: w.optional(
+    w.list(w.list(WireMatcher)),
+    'Further sets of matchers, each of which silences alerts as `matchers` does. Only in silences from other members of a cluster.',
+  ),
+  receiverMatchers: w.optional(
+    w.list(w.list(WireMatcher)),
+    'If present, the silence only applies to receivers whose labels match one of these sets. Also only from other members.',
+  ),
+})
+export type WireSilence = w.Json<typeof WireSilence>
 
-export interface WireClusterStatus {
-  readonly status: 'ready' | 'settling' | 'disabled'
-  readonly name?: string
-  readonly peers: readonly WirePeer[]
-}
+export const WirePeer = w.component('Peer', undefined, { address: w.text, name: w.text })
+export type WirePeer = w.Json<typeof WirePeer>
 
-export interface WireVersionInfo {
-  /** The Alertmanager release that the API is compatible with. */
-  readonly version: string
-  readonly revision: string
-  readonly branch: string
-  readonly buildUser: string
-  readonly buildDate: string
-  /** The version of the runtime. Alertmanager reports its Go version here, and Tocsin its Node.js version. */
-  readonly goVersion: string
-  /** Tocsin's own version. Alertmanager does not have this field. */
-  readonly tocsin: string
-}
+export const WireClusterStatus = w.component('ClusterStatus', undefined, {
+  status: v.picklist(['ready', 'settling', 'disabled']),
+  name: w.optional(w.text),
+  peers: w.list(WirePeer),
+})
+export type WireClusterStatus = w.Json<typeof WireClusterStatus>
 
-export interface WireStatus {
-  readonly cluster: WireClusterStatus
-  readonly versionInfo: WireVersionInfo
-  readonly config: { readonly original: string }
-  readonly uptime: string
-}
+export const WireVersionInfo = w.component('VersionInfo', undefined, {
+  version: w.about(w.text, 'The Alertmanager release that the API is compatible with.'),
+  revision: w.text,
+  branch: w.text,
+  buildUser: w.text,
+  buildDate: w.text,
+  goVersion: w.about(w.text, 'The version of the runtime. Alertmanager reports its Go version here, and Tocsin its Node.js version.'),
+  tocsin: w.about(w.text, "Tocsin's own version. Alertmanager does not have this field."),
+})
+export type WireVersionInfo = w.Json<typeof WireVersionInfo>
 
-/**
- * The body of an error that the server finds before a handler runs. Codes from 600 are validation errors, which are sent with status 422.
- * Handlers respond to other errors with a JSON string instead.
- */
-export interface WireProblem {
-  readonly code: number
-  readonly message: string
-}
+export const WireStatus = w.component('Status', undefined, {
+  cluster: WireClusterStatus,
+  versionInfo: WireVersionInfo,
+  config: w.object({ original: w.text }),
+  uptime: w.time,
+})
+export type WireStatus = w.Json<typeof WireStatus>
+
+export const WireProblem = w.component(
+  'Problem',
+  'The body of an error that the server finds before a handler runs. Codes from 600 are validation errors, which are sent with status 422. Handlers respond to other errors with a JSON string instead.',
+  { code: w.number, message: w.text },
+)
+export type WireProblem = w.Json<typeof WireProblem>

@@ -1,6 +1,8 @@
 // The table of all server flags. The parser, --help and the reference documentation use it. Names and defaults are
 // Alertmanager's (cmd/alertmanager/main.go), except for flags whose help ends with `Tocsin only`.
 
+import { storeDefaults } from '../../model/store-defaults.ts'
+import { hour, minute } from '../../model/time/instant.ts'
 import type { FlagValues } from './command-line.ts'
 import { bytes, choice, duration, number, text, texts, toggle } from './flag-kinds.ts'
 import { kubernetesFlags } from './kubernetes-flags.ts'
@@ -32,12 +34,12 @@ export const serverFlags = {
     help: 'When alerts, group timers and the notification log are written to the disk (fsync): before requests are answered (always), or once a second (interval), which is faster and may lose the last second in a power loss. Silences are always written before. (Tocsin only)',
   }),
   'data.retention': duration({
-    default: '120h',
+    default: `${storeDefaults.retention / hour}h`,
     positive: true,
     help: 'How long to retain expired silences and entries of the notification log.',
   }),
   'data.maintenance-interval': duration({
-    default: '15m',
+    default: `${storeDefaults.maintenanceInterval / minute}m`,
     positive: true,
     help: 'Interval between removals of silences and log entries that are older than the retention. Changes are written to disk at once, whatever the interval.',
   }),
@@ -68,7 +70,7 @@ export const serverFlags = {
   }),
   'log.silences': toggle({ help: 'Log when a silence is created, changed or expires.' }),
   'alerts.gc-interval': duration({
-    default: '30m',
+    default: `${storeDefaults.alertGcInterval / minute}m`,
     positive: true,
     help: 'Interval between removals of resolved alerts from memory.',
   }),

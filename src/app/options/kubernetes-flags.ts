@@ -1,6 +1,5 @@
 // The flags with which Tocsin reads AlertmanagerConfig resources.
 
-import type { KubernetesOptions } from '../../kubernetes/resource-controller.ts'
 import { CommandLineError, type FlagValues } from './command-line.ts'
 import { choice, duration, text, texts, toggle } from './flag-kinds.ts'
 
@@ -36,7 +35,7 @@ export const kubernetesFlags = {
 } as const
 
 /** Returns undefined without --kubernetes.alertmanager-configs. Throws a CommandLineError for an invalid namespace. */
-export function readKubernetesOptions(flags: FlagValues<typeof kubernetesFlags>): KubernetesOptions | undefined {
+export function readKubernetesOptions(flags: FlagValues<typeof kubernetesFlags>) {
   if (!flags['kubernetes.alertmanager-configs']) return undefined
   const invalid = flags['kubernetes.namespace'].find((name) => !/^[a-z\d-]+$/.test(name))
   if (invalid !== undefined)

@@ -1,6 +1,6 @@
 // Formats schedules and their occurrences as tables, or as JSON.
 
-import type { WireOccurrence, WirePeriod, WireSchedule } from '../../api/tocsin/schedules/schema.ts'
+import type { WireOccurrence, WirePeriod, WireSchedule } from '../../features/schedules/schema.ts'
 import { formatTable } from '../output/align-columns.ts'
 import { toMatcher } from '../output/format-silences.ts'
 import { jsonLine, type OutputFlags, timeFormatter } from '../output/output-format.ts'

@@ -1,8 +1,8 @@
 // `schedule`: the commands for recurring silences.
 
-import type { WireOccurrence, WirePeriod, WireSchedule, WireSkip } from '../../api/tocsin/schedules/schema.ts'
 import { CommandLineError } from '../../app/options/command-line.ts'
 import { text, toggle } from '../../app/options/flag-kinds.ts'
+import type { WireOccurrence, WirePeriod, WireSchedule, WireSkip } from '../../features/schedules/schema.ts'
 import { type ApiClient, connect } from '../client/api-client.ts'
 import { defineCommand, defineGroup } from '../command.ts'
 import { jsonLine } from '../output/output-format.ts'

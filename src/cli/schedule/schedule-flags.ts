@@ -1,7 +1,7 @@
 // The flags that describe a schedule, and their conversion to the fields of the API.
 
-import type { WirePostableSchedule } from '../../api/tocsin/schedules/schema.ts'
 import { text, texts } from '../../app/options/flag-kinds.ts'
+import type { WirePostableSchedule } from '../../features/schedules/schema.ts'
 import type { Invocation } from '../command.ts'
 import { matcherMode, readPairs } from '../read-arguments.ts'
 

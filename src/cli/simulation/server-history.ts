@@ -1,7 +1,7 @@
 // Reads the history of a running server over its API.
 
-import type { WireHistory } from '../../api/tocsin/schema.ts'
 import type { WireAlert, WireSilence, WireStatus } from '../../api/v2/schema.ts'
+import type { WireHistory } from '../../features/history/schema.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { OpenedHistory } from '../../simulation/replay/history-file.ts'
 import { entriesPerPage } from '../../simulation/replay/history-source.ts'

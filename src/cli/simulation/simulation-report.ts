@@ -1,6 +1,6 @@
 // Formats the result of `tocsin simulate` for people.
 
-import type { WireAffectedAlerts, WireNotificationCounts, WireSimulation } from '../../api/tocsin/simulation/schema.ts'
+import type { WireAffectedAlerts, WireNotificationCounts, WireSimulation } from '../../features/simulation/schema.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { formatTable } from '../output/align-columns.ts'
 

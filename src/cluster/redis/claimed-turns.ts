@@ -13,7 +13,8 @@
 import type { Clock, Timer } from '../../event-loop/clock.ts'
 import { runInNextTurn } from '../../event-loop/next-turn.ts'
 import { type Duration, millisecond, second } from '../../model/time/instant.ts'
-import type { SharedTable, Turns } from '../cluster.ts'
+import type { Turns } from '../../pipeline/turns.ts'
+import type { SharedTable } from '../cluster.ts'
 import { evictUnused } from '../evict-unused.ts'
 import type { ClaimAnswer, ClaimHolder, RedisDatabase } from './redis-database.ts'
 

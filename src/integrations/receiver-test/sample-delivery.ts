@@ -1,22 +1,14 @@
 // The notification that the test of a receiver sends.
 
+import type { WireReceiverTest } from '../../features/receiver-test/schema.ts'
 import type { Alert, AlertStatus } from '../../model/alert.ts'
 import { alertNameLabel, LabelSet } from '../../model/labels/label-set.ts'
 import type { Delivery } from '../../model/notification.ts'
 import { hour, type Instant, minute, zeroTimestamp } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 
-/** Which receiver to test. The labels and annotations are added to those of the sample alert, or replace them. */
-export interface ReceiverTest {
-  readonly receiver: string
-  /** The only integration to test, such as `slack[0]`. */
-  readonly integration?: string
-  readonly labels?: Readonly<Record<string, string>>
-  readonly annotations?: Readonly<Record<string, string>>
-}
-
 /** One run of a test. */
-export interface Sample extends ReceiverTest {
+export interface Sample extends WireReceiverTest {
   /** Goes into the group key, by which services identify incidents. So a test can never resolve a real one. */
   readonly id: string
   readonly now: Instant

@@ -1,37 +1,26 @@
 // Sends a sample alert through a real integration. Routes, silences, the notification log and the metrics of notifications are not involved.
 
+import type { WireTestAttempt } from '../../features/receiver-test/schema.ts'
 import type { AlertStatus } from '../../model/alert.ts'
 import type { DeliveryData } from '../../model/notification.ts'
 import { type Duration, second } from '../../model/time/instant.ts'
 import { buildIntegration, type IntegrationConfig, type IntegrationContext } from '../integration.ts'
-import type { HttpResponse } from '../network.ts'
 import { ResponseRecorder } from './response-recorder.ts'
 import { type Sample, sampleDelivery } from './sample-delivery.ts'
 
 /** How long each attempt may take. A person is waiting. */
 const timeLimit: Duration = 10 * second
 
-/** The result of one attempt. Its texts contain no secrets. */
-export interface TestAttempt {
-  readonly name: string
-  readonly index: number
-  readonly status: AlertStatus
-  readonly took: Duration
-  readonly error?: string
-  readonly payload?: string
-  readonly response?: Pick<HttpResponse, 'status' | 'body'>
-}
-
 /** Sends the alert as firing. If that is accepted and the integration has `send_resolved`, sends it as resolved too. Never rejects. */
 export async function testIntegration(
   entry: IntegrationConfig,
   { sample, ...context }: IntegrationContext & { readonly sample: Sample },
-): Promise<readonly TestAttempt[]> {
+): Promise<readonly WireTestAttempt[]> {
   const { clock } = context
   const recorder = new ResponseRecorder(context.network, entry.config)
   const integration = buildIntegration(entry, { ...context, network: recorder, readFile: recorder.readFile })
   const statuses: readonly AlertStatus[] = entry.sendResolved ? ['firing', 'resolved'] : ['firing']
-  const attempts: TestAttempt[] = []
+  const attempts: WireTestAttempt[] = []
   let previous: DeliveryData | undefined
   for (const status of statuses) {
     const startedAt = clock.now()

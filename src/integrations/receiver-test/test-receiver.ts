@@ -2,12 +2,12 @@
 
 import { randomUUID } from 'node:crypto'
 import type { Clock } from '../../event-loop/clock.ts'
+import type { WireReceiverTest, WireTestAttempt } from '../../features/receiver-test/schema.ts'
 import type { TemplateSet } from '../../template/template-set.ts'
 import type { IntegrationConfig } from '../integration.ts'
 import { rendererFactory } from '../rendering/renderers.ts'
 import type { Transports } from './restricted-transports.ts'
-import type { ReceiverTest } from './sample-delivery.ts'
-import { type TestAttempt, testIntegration } from './test-integration.ts'
+import { testIntegration } from './test-integration.ts'
 
 interface TestContext extends Transports {
   readonly clock: Clock
@@ -20,9 +20,9 @@ interface TestContext extends Transports {
 
 /** Returns the attempts in the order of the integrations, and closes the transports. No route needs to refer to the receiver. */
 export async function testReceiver(
-  test: ReceiverTest,
+  test: WireReceiverTest,
   { config, ...context }: TestContext,
-): Promise<readonly TestAttempt[]> {
+): Promise<readonly WireTestAttempt[]> {
   const all = config.receivers.find(({ name }) => name === test.receiver)?.integrations ?? []
   const entries = all.filter(({ name, index }) => !test.integration || test.integration === `${name}[${index}]`)
   const createRenderers = rendererFactory(config.templateSet)

@@ -1,7 +1,6 @@
 // Manages the delivery loops of all groups, and the integrations that they send through. A reload of the configuration
 // replaces the integrations, but the delivery loops continue.
 
-import type { Turns } from '../../cluster/cluster.ts'
 import type { Clock } from '../../event-loop/clock.ts'
 import type { IntegrationRef } from '../../events/event.ts'
 import type { EventBus } from '../../events/event-bus.ts'
@@ -10,6 +9,7 @@ import type { Alert } from '../../model/alert.ts'
 import type { Notification, NotificationReason } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { NotificationLog } from '../../notification-log/notification-log.ts'
+import type { Turns } from '../turns.ts'
 import { DeliveryLoop, type DeliveryLoopOptions } from './delivery-loop.ts'
 import { digestTime } from './held-update.ts'
 import { findUpdate, notifiedAsFiring, senderOf } from './notification-update.ts'

@@ -25,7 +25,6 @@
 // The loop enters sending only from comparing, and awaits nothing between the two. So an attempt never repeats what the
 // integration was notified of while the loop was waiting or backing off.
 
-import type { Turns } from '../../cluster/cluster.ts'
 import type { Clock } from '../../event-loop/clock.ts'
 import type { EventOf, IntegrationRef } from '../../events/event.ts'
 import type { EventBus } from '../../events/event-bus.ts'
@@ -35,6 +34,7 @@ import { type Duration, hour, type Instant } from '../../model/time/instant.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
 import type { NotificationLog } from '../../notification-log/notification-log.ts'
 import type { TraceStage } from '../stage.ts'
+import type { Turns } from '../turns.ts'
 import { Backoff } from './backoff.ts'
 import { DeliveryTurn } from './delivery-turn.ts'
 import { type HoldUpdate, withoutDigest } from './held-update.ts'

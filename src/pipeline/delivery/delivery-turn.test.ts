@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { settle } from '../../../test/support/manual-clock.ts'
-import type { Turns } from '../../cluster/cluster.ts'
 import { clusterOfOne } from '../../cluster/cluster-of-one.ts'
 import { EventBus } from '../../events/event-bus.ts'
+import type { Turns } from '../turns.ts'
 import { DeliveryTurn } from './delivery-turn.ts'
 
 function setUp(methods: Partial<Turns>) {

@@ -1,9 +1,9 @@
 // Whether it is this instance's turn to make the next attempt of one delivery loop. The cluster decides; this class remembers the decision, and
 // reports who has notified in whose place.
 
-import type { Turns } from '../../cluster/cluster.ts'
 import type { EventBus } from '../../events/event-bus.ts'
 import type { Duration } from '../../model/time/instant.ts'
+import type { Turns } from '../turns.ts'
 
 /** The wait for a turn. */
 export interface TurnWait {

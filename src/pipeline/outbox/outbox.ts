@@ -1,7 +1,6 @@
 // Keeps Tocsin's own notices, including digests, until they are delivered. Every member of a cluster has all of them, and passes them to its
 // delivery loops as a group does at a flush. The turns and the notification log then ensure that only one member sends each notice.
 
-import type { Turns } from '../../cluster/cluster.ts'
 import type { Clock, Timer } from '../../event-loop/clock.ts'
 import type { EventBus } from '../../events/event-bus.ts'
 import type { Alert } from '../../model/alert.ts'
@@ -10,6 +9,7 @@ import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { RecordCollection, RecordWrite } from '../../records/record-collection.ts'
 import type { RecordStore } from '../../records/record-store.ts'
 import type { Deliveries } from '../delivery/deliveries.ts'
+import type { Turns } from '../turns.ts'
 import {
   type Envelope,
   noticeEntry,

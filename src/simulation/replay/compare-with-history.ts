@@ -6,7 +6,7 @@ import type {
   WireAffectedAlerts,
   WireNotificationCounts,
   WireSimulation,
-} from '../../api/tocsin/simulation/schema.ts'
+} from '../../features/simulation/schema.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { type Duration, hour, type Instant, second } from '../../model/time/instant.ts'
 import type { ComparedNotification } from './recording.ts'

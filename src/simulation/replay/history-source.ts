@@ -1,8 +1,8 @@
 // Where a simulation reads the history: in the server, over its API, or in a file.
 
-import { wireEntry } from '../../api/tocsin/history.ts'
-import type { WireHistoryEntry } from '../../api/tocsin/schema.ts'
-import type { CurrentItem } from '../../api/tocsin/simulation/simulation-workers.ts'
+import { wireEntry } from '../../features/history/history-routes.ts'
+import type { WireHistoryEntry } from '../../features/history/schema.ts'
+import type { CurrentItem } from '../../features/simulation/api/simulation-workers.ts'
 import type { HistoryKind, HistoryPosition, HistoryStore } from '../../history/history-entry.ts'
 import type { Instant } from '../../model/time/instant.ts'
 

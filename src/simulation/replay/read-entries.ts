@@ -1,7 +1,7 @@
 // Reads what a replay needs of the history: all entries since its start, and the alerts, silences and acknowledgements that existed then.
 
-import type { WireHistoryEntry } from '../../api/tocsin/schema.ts'
-import type { CurrentItem } from '../../api/tocsin/simulation/simulation-workers.ts'
+import type { WireHistoryEntry } from '../../features/history/schema.ts'
+import type { CurrentItem } from '../../features/simulation/api/simulation-workers.ts'
 import type { HistoryKind } from '../../history/history-entry.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { parseMatcher } from '../../model/matchers/matcher-parser.ts'

@@ -1,7 +1,7 @@
 // Lets the events of a recording happen to a simulated server, and collects what it would have sent.
 
-import type { WireComposeFailure, WireSimulation } from '../../api/tocsin/simulation/schema.ts'
 import type { Config } from '../../config/config.ts'
+import type { WireComposeFailure, WireSimulation } from '../../features/simulation/schema.ts'
 import { isResolvedAt } from '../../model/alert.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'

@@ -1,9 +1,9 @@
 // Finds out what a configuration would have sent: reads the history, replays its alerts and silences, and compares the notifications.
 
 import { isoTime } from '../../api/tocsin/iso-time.ts'
-import type { WireSimulation, WireSimulationProgress } from '../../api/tocsin/simulation/schema.ts'
 import type { Config } from '../../config/config.ts'
 import type { Clock } from '../../event-loop/clock.ts'
+import type { WireSimulation, WireSimulationProgress } from '../../features/simulation/schema.ts'
 import { type Duration, hour, type Instant } from '../../model/time/instant.ts'
 import { compareWithHistory, tolerance } from './compare-with-history.ts'
 import type { HistorySource } from './history-source.ts'

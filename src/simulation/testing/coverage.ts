@@ -1,6 +1,7 @@
 // Counts how often tests reach the routes, inhibition rules, time intervals and receivers of their configurations.
 
 import type { Config, DecodedConfig } from '../../config/config.ts'
+import type { Generation } from '../../coordinator/generation.ts'
 import { formatMatchers } from '../../model/matchers/matcher.ts'
 import type { Notification } from '../../model/notification.ts'
 import { mutedBy } from '../../pipeline/time-intervals.ts'
@@ -65,17 +66,19 @@ export class Coverage {
   }
 
   /** Counts what a server does from now on. */
-  observe({ bus, engine }: SimulatedServer): void {
-    bus.on('group flushed', ({ notification }) => this.#flushed(engine, notification))
-    bus.on('notification attempted', ({ integration }) => this.#count(engine.config, 'receiver', integration.receiver))
+  observe({ bus, coordinator }: SimulatedServer): void {
+    bus.on('group flushed', ({ notification }) => this.#flushed(coordinator.current, notification))
+    bus.on('notification attempted', ({ integration }) =>
+      this.#count(coordinator.config, 'receiver', integration.receiver),
+    )
   }
 
-  #flushed(engine: SimulatedServer['engine'], notification: Notification): void {
-    const { config } = engine
+  #flushed(generation: Generation, notification: Notification): void {
+    const { config } = generation
     const { routeId, receiver, alerts, muteTimeIntervals, activeTimeIntervals, now } = notification
     for (let id: string | undefined = routeId; id !== undefined; id = this.#parents.get(id))
       this.#count(config, 'route', id)
-    const rules = new Set(alerts.map(({ labels }) => engine.findInhibitRule(labels, now)))
+    const rules = new Set(alerts.map(({ labels }) => generation.findInhibitRule(labels, now)))
     for (const [index, rule] of config.inhibitRules.entries())
       if (rules.has(rule)) this.#count(config, 'inhibition rule', index)
     for (const name of mutedBy([...muteTimeIntervals, ...activeTimeIntervals], config.timeIntervals, now))

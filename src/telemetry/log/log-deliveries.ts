@@ -1,4 +1,4 @@
-// Writes the log lines about notices, fallbacks, rate limits and heartbeats.
+// Writes the log lines about notices, fallbacks and rate limits.
 
 import type { EventBus } from '../../events/event-bus.ts'
 import type { Instant } from '../../model/time/instant.ts'
@@ -14,7 +14,6 @@ export function logDeliveries({
   readonly logger: Logger
 }): readonly (() => void)[] {
   const loggedDigests = new Map<string, Instant>()
-  let loggedProblem: string | undefined
   return [
     bus.on('notice queued', ({ receiver, groupKey }) => logger.debug('Notice queued', { receiver, group: groupKey })),
     bus.on('notice dropped', ({ receiver, groupKey, reason }) =>
@@ -30,16 +29,6 @@ export function logDeliveries({
       if (loggedDigests.get(receiver) === until) return
       loggedDigests.set(receiver, until)
       logger.warn('Rate limit reached, collecting alerts for a digest', { receiver, until: timestampOf(until).text })
-    }),
-    bus.on('heartbeat changed', ({ name: heartbeat, isMissing }) => {
-      if (isMissing) logger.warn('A heartbeat is missing', { heartbeat })
-      else logger.info('A heartbeat is no longer missing', { heartbeat })
-    }),
-    bus.on('outbound heartbeat attempted', ({ result, problem }) => {
-      if (problem === loggedProblem) return
-      loggedProblem = problem
-      if (problem === undefined) logger.info('The outbound heartbeat is sent again')
-      else logger.warn('The outbound heartbeat was not sent', { result, err: problem })
     }),
   ]
 }

@@ -4,11 +4,9 @@ import type { ClientRef, EventOf, IntegrationRef } from '../../events/event.ts'
 import type { EventBus } from '../../events/event-bus.ts'
 import type { Silence } from '../../model/silence.ts'
 import { type Instant, second } from '../../model/time/instant.ts'
-import { logActions } from './log-actions.ts'
 import { logDeliveries } from './log-deliveries.ts'
-import { logSchedules } from './log-schedules.ts'
 import type { Logger } from './logger.ts'
-import { Throttle } from './throttle.ts'
+import { countOf, Throttle } from './throttle.ts'
 
 export interface LogListenerOptions {
   readonly bus: EventBus
@@ -25,13 +23,10 @@ export function logEvents(options: LogListenerOptions): () => void {
     ...logNotifications(options),
     ...logDeliveries(options),
     ...logRefusals(options),
-    ...logSchedules(options),
     ...logSilences(options),
     ...logAccess(options),
-    ...logActions(options),
     ...logStorage(options),
     ...logCluster(options),
-    ...logEventRecorder(options),
     // These events occur for every alert and group. Without listeners they cost almost no time, so listen only if they are logged.
     ...(options.logger.isEnabled('debug') ? logDetails(options) : []),
   ]
@@ -62,10 +57,6 @@ function logConfig({ bus, logger }: LogListenerOptions): readonly (() => void)[]
     bus.on('config part refused', ({ part: { name, inForce, error } }) => {
       const consequence = inForce === 'none' ? 'leaving it out' : 'keeping its last good version'
       logger.error(`Part of the configuration refused, ${consequence}`, { part: name, err: error })
-    }),
-    bus.on('kubernetes state changed', ({ problem }) => {
-      if (problem === undefined) logger.info('Watching AlertmanagerConfig resources')
-      else logger.error('Requests to Kubernetes fail, keeping the known resources', { err: problem })
     }),
     bus.on('config refused', ({ file, error }) => {
       const message = isLoaded ? 'Configuration refused, keeping the previous one' : 'Configuration refused'
@@ -138,11 +129,6 @@ function logRefusals({ bus, logger, clock }: LogListenerOptions): readonly (() =
   ]
 }
 
-/** Returns the log field with the number of suppressed lines, or no field if that number is 0. */
-function countOf(suppressed: number): { readonly suppressed?: number } {
-  return suppressed === 0 ? {} : { suppressed }
-}
-
 function logSilences({ bus, logger, silences }: LogListenerOptions): readonly (() => void)[] {
   const level = silences ? 'info' : 'debug'
   if (!logger.isEnabled(level)) return []
@@ -196,7 +182,6 @@ function logAccess({ bus, logger, clock }: LogListenerOptions): readonly (() => 
 function logStorage({ bus, logger, clock }: LogListenerOptions): readonly (() => void)[] {
   // The log lines are throttled, because a disk that is nearly full may fail and recover with every other write.
   const failures = new Map<string, Throttle>()
-  const drops = new Throttle(clock)
   const recoveries = new Throttle(clock)
   return [
     bus.on('storage failed', ({ file, tables, error }) => {
@@ -210,14 +195,6 @@ function logStorage({ bus, logger, clock }: LogListenerOptions): readonly (() =>
     bus.on('storage recovered', ({ file }) => {
       recoveries.pass((suppressed) => logger.info('Storage recovered', { file, ...countOf(suppressed) }))
     }),
-    bus.on('history entry dropped', () => {
-      drops.pass((suppressed) =>
-        logger.warn(
-          'History entry dropped, because entries arrive faster than they can be written',
-          countOf(suppressed),
-        ),
-      )
-    }),
     bus.on('storage opening', ({ directory, bytes }) =>
       logger.info('Reading the stored state', { directory, megabytes: Math.ceil(bytes / 1_000_000) }),
     ),
@@ -230,23 +207,6 @@ function logStorage({ bus, logger, clock }: LogListenerOptions): readonly (() =>
     bus.on('state maintained', ({ of, took, removed, error }) => {
       if (error !== undefined) logger.error('Garbage collection failed', { of, err: error })
       else logger.debug('Garbage collected', { of, removed, tookMs: took })
-    }),
-  ]
-}
-
-function logEventRecorder({ bus, logger, clock }: LogListenerOptions): readonly (() => void)[] {
-  const failed = new Throttle(clock)
-  const dropped = new Throttle(clock)
-  return [
-    bus.on('event output failed', ({ output, error }) => {
-      failed.pass((suppressed) =>
-        logger.error('Events could not be recorded', { output, err: error, ...countOf(suppressed) }),
-      )
-    }),
-    bus.on('event dropped', ({ output }) => {
-      dropped.pass((suppressed) =>
-        logger.warn('Event not recorded, because too many are waiting', { output, ...countOf(suppressed) }),
-      )
     }),
   ]
 }

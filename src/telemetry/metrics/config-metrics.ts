@@ -8,7 +8,6 @@ import { gauge } from './instruments.ts'
 export function configMetrics(bus: EventBus): MetricGroup {
   let current: EventOf<'config loaded'> | undefined
   let isLastReloadSuccessful = false
-  let isKubernetesUp: boolean | undefined
   const byPart = (holds: (part: PartStatus) => boolean) =>
     current?.parts?.map((part) => ({ labels: { part: part.name }, value: Number(holds(part)) })) ?? []
   const metrics = [
@@ -52,11 +51,6 @@ export function configMetrics(bus: EventBus): MetricGroup {
       help: 'Whether the current or the last good version of a part of the configuration is in force.',
       read: () => byPart(({ inForce }) => inForce !== 'none'),
     }),
-    gauge({
-      name: 'tocsin_kubernetes_up',
-      help: 'Whether the requests for AlertmanagerConfig resources, their secrets and their status succeed.',
-      read: () => (isKubernetesUp === undefined ? [] : Number(isKubernetesUp)),
-    }),
   ]
   return {
     metrics,
@@ -64,9 +58,6 @@ export function configMetrics(bus: EventBus): MetricGroup {
       bus.on('config loaded', (event) => {
         current = event
         if (!event.isPartial) isLastReloadSuccessful = true
-      }),
-      bus.on('kubernetes state changed', ({ problem }) => {
-        isKubernetesUp = problem === undefined
       }),
       bus.on('config refused', () => {
         isLastReloadSuccessful = false

@@ -10,7 +10,8 @@ export interface StorageSource {
   quarantinedFiles(): readonly { readonly bytes: number }[]
 }
 
-export function storageMetrics(bus: EventBus, source: StorageSource): MetricGroup {
+/** Call it before the storage is opened, because that is when most damage is found. */
+export function storageCounters(bus: EventBus): MetricGroup {
   const failures = new Counter({
     name: 'tocsin_storage_failures_total',
     help: 'Failed reads and writes of state, by table, or by file when the file could not be opened.',
@@ -20,6 +21,18 @@ export function storageMetrics(bus: EventBus, source: StorageSource): MetricGrou
     name: 'tocsin_storage_quarantined_total',
     help: 'Damaged files and rows that were quarantined.',
   })
+  return {
+    metrics: [failures, quarantined],
+    unsubscribe: [
+      bus.on('storage failed', ({ file, tables }) => {
+        for (const table of tables.length === 0 ? [basename(file)] : tables) failures.add(1, table)
+      }),
+      bus.on('storage quarantined', () => quarantined.add(1)),
+    ],
+  }
+}
+
+export function storageGauges(source: StorageSource): Pick<MetricGroup, 'metrics'> {
   const files = gauge({
     name: 'tocsin_storage_quarantined_files',
     help: 'Quarantined files that are still in the storage directory.',
@@ -30,13 +43,5 @@ export function storageMetrics(bus: EventBus, source: StorageSource): MetricGrou
     help: 'The size of the quarantined files that are still in the storage directory.',
     read: () => source.quarantinedFiles().reduce((sum, file) => sum + file.bytes, 0),
   })
-  return {
-    metrics: [failures, quarantined, files, bytes],
-    unsubscribe: [
-      bus.on('storage failed', ({ file, tables }) => {
-        for (const table of tables.length === 0 ? [basename(file)] : tables) failures.add(1, table)
-      }),
-      bus.on('storage quarantined', () => quarantined.add(1)),
-    ],
-  }
+  return { metrics: [files, bytes] }
 }

@@ -2,7 +2,7 @@
 // two equal in that language.
 
 import { plural, t } from '@lingui/core/macro'
-import type { WireHistoryEntry } from '../../api/tocsin/schema.ts'
+import type { WireHistoryEntry } from '../../features/history/schema.ts'
 
 const reasons = new Map([
   ['first notification', t`first notification`],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { groupSummary } from '../../api/tocsin/explanation-text.ts'
-import type { WireExplainedGroup } from '../../api/tocsin/schema.ts'
+import { groupSummary } from '../../features/explain/explanation-text.ts'
+import type { WireExplainedGroup } from '../../features/explain/schema.ts'
 import { groupTexts } from './group-text.ts'
 
 /** Returns an object for each subset of the fields. */

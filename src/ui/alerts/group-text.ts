@@ -2,7 +2,7 @@
 // in English. A test keeps the two equal in that language.
 
 import { t } from '@lingui/core/macro'
-import type { WireExplainedGroup } from '../../api/tocsin/schema.ts'
+import type { WireExplainedGroup } from '../../features/explain/schema.ts'
 import { formatOrigin } from '../../model/config-origin.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { causeText, memberText, reasonText } from './entry-text.ts'

@@ -1,6 +1,6 @@
 // The links and colours of labels, which the views file defines, and the links of tickets. The functions are pure.
 
-import type { WireColor, WireViews } from '../../api/tocsin/schema.ts'
+import type { WireColor, WireViews } from '../../api/tocsin/views-schema.ts'
 import { safeHref, splitLinks, type TextPart } from '../components/text/safe-href.ts'
 
 export type LabelStyles = NonNullable<WireViews['labels']>

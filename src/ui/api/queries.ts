@@ -2,17 +2,14 @@
 
 import { queryOptions, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import type {
-  WireDeadLetter,
-  WireExplanation,
-  WireGroups,
-  WireHistorySummary,
-  WireOperation,
-  WireReceiverRecord,
-  WireRoutes,
-  WireViews,
-} from '../../api/tocsin/schema.ts'
+import type { WireOperation } from '../../api/tocsin/operation-schema.ts'
+import type { WireGroups, WireReceiverRecord, WireRoutes } from '../../api/tocsin/schema.ts'
+import type { WireViews } from '../../api/tocsin/views-schema.ts'
 import type { WireSilence, WireStatus } from '../../api/v2/schema.ts'
+import type { WireDeadLetter } from '../../features/dead-letters/schema.ts'
+import type { WireExplanation } from '../../features/explain/schema.ts'
+import type { WireHeartbeats } from '../../features/heartbeats/schema.ts'
+import type { WireHistorySummary } from '../../features/history/schema.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { formatMatchers, Matcher } from '../../model/matchers/matcher.ts'
 import { type Duration, minute, second } from '../../model/time/instant.ts'
@@ -191,7 +188,7 @@ export function useRoutes() {
 
 /** The state of the server's configuration and storage. */
 export function useOperation() {
-  return useResource<WireOperation>('operation', 'api/tocsin/v1/operation')
+  return useResource<WireOperation & WireHeartbeats>('operation', 'api/tocsin/v1/operation')
 }
 
 /** The views of the Alerts page that everyone sees. */
@@ -205,7 +202,11 @@ const heartbeatPollInterval: Duration = 10 * second
 export function useHeartbeats() {
   const { data } = useOperation()
   const hasHeartbeats = data?.heartbeats !== undefined || data?.outboundHeartbeat !== undefined
-  return useResource<WireOperation>('operation', 'api/tocsin/v1/operation', hasHeartbeats && heartbeatPollInterval)
+  return useResource<WireOperation & WireHeartbeats>(
+    'operation',
+    'api/tocsin/v1/operation',
+    hasHeartbeats && heartbeatPollInterval,
+  )
 }
 
 function useResource<T>(name: QueryName, path: string, refetchInterval: Duration | false = false) {

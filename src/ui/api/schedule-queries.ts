@@ -8,7 +8,7 @@ import type {
   WireRecurrence,
   WireSchedule,
   WireSkip,
-} from '../../api/tocsin/schedules/schema.ts'
+} from '../../features/schedules/schema.ts'
 import { type Instant, minute } from '../../model/time/instant.ts'
 import { useServices } from '../services.tsx'
 import { useDebounced } from '../use-debounced.ts'

@@ -1,6 +1,6 @@
 // Counts how often each label name and each label value occurs in a set of alerts. The filter bar suggests these names and values.
 
-import type { WireLabelCounts } from '../../api/tocsin/schema.ts'
+import type { WireLabelCounts } from '../../api/tocsin/window/window-schema.ts'
 import type { Labels } from './labels.ts'
 
 /** A label name or value, and how many label sets have it. */

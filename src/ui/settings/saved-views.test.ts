@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseViews as parseServerViews } from '../../api/page/views-file.ts'
-import type { WireView } from '../../api/tocsin/schema.ts'
+import type { WireView } from '../../api/tocsin/views-schema.ts'
 import { formatViews, parseViews } from './saved-views.ts'
 
 const views: readonly WireView[] = [

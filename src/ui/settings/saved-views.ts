@@ -2,7 +2,7 @@
 // accepts it as the file of --web.views-file, so the names of the keys are those of that file.
 
 import { t } from '@lingui/core/macro'
-import type { WireView } from '../../api/tocsin/schema.ts'
+import type { WireView } from '../../api/tocsin/views-schema.ts'
 
 export function formatViews(views: readonly WireView[]): string {
   const file = {

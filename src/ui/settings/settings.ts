@@ -1,6 +1,6 @@
 // The user's settings, which the page persists in the browser's storage.
 
-import type { WireView } from '../../api/tocsin/schema.ts'
+import type { WireView } from '../../api/tocsin/views-schema.ts'
 import { Observable } from '../observable.ts'
 import { attempt } from './attempt.ts'
 import {

@@ -1,6 +1,6 @@
 // Formats the time of an occurrence.
 
-import type { WirePeriod } from '../../api/tocsin/schedules/schema.ts'
+import type { WirePeriod } from '../../features/schedules/schema.ts'
 import { formatDate, formatShortTime } from '../components/time/format-time.ts'
 import { language } from '../i18n/language.ts'
 import type { TimeZone } from '../settings/settings.ts'

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { EventBus } from '../../../src/events/event-bus.ts'
-import { createMetrics } from '../../../src/telemetry/metrics/create-metrics.ts'
+import { serverMetrics } from '../../support/server-metrics.ts'
 import { readFamilies } from './metric-families.ts'
 import recorded from './metrics.json' with { type: 'json' }
 
@@ -13,7 +13,7 @@ test.each([
   ['with the features that add labels', true, recorded.features],
 ] as const)('%s', async (_, on, theirs) => {
   const bus = new EventBus()
-  const metrics = createMetrics({
+  const metrics = serverMetrics({
     bus,
     sources: {
       alertsByState: async () => ({ active: 0, suppressed: 0, unprocessed: 0 }),
@@ -27,8 +27,6 @@ test.each([
     cluster: () => ({ name: 'a', members: [{ name: 'a' }], state: 'ready', clockOffset: 0 }),
     features: { receiverNameInMetrics: on, alertNamesInMetrics: on, groupKeyInMetrics: on },
     perAlertnameLimit: 1,
-    build: { version: '1.0.0', compatibleWith: '0.34.0', runtime: 'node24', os: 'linux', architecture: 'amd64' },
-    processMetrics: false,
   })
   const config = { file: 'x', hash: 1, receivers: ['a'], integrations: [hook], inhibitRules: 0, warnings: [], at: 1 }
   bus.emit({ type: 'config loaded', ...config })

@@ -111,6 +111,7 @@ export async function securedServer(webConfig: object | string, options: Secured
     port,
     clock,
     log,
+    routes: app.server.routes,
     clusterPorts,
     configure,
     directory,

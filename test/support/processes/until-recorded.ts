@@ -1,7 +1,7 @@
 // Waits for the history of a real server.
 
 import { vi } from 'vitest'
-import type { WireHistory } from '../../../src/api/tocsin/schema.ts'
+import type { WireHistory } from '../../../src/features/history/schema.ts'
 import type { AlertRouter } from './alert-router.ts'
 
 /** Resolves when the history has this many sent notifications. */

@@ -36,7 +36,7 @@ export async function listeningServer(options: Partial<ListenOptions> = {}) {
   const defaults = { targets: [tcp('127.0.0.1')], webConfig: undefined, clock, onInvalidConfig: () => {} }
   const given = { ...defaults, ...options }
   const access = given.webConfig && accessCheck(accessOptions({ ...given, file: given.webConfig }))
-  const listeners = await listen(createServer(apiFixture({ clock }).deps, access), given)
+  const listeners = await listen(createServer(apiFixture({ clock }).deps, { access }), given)
   const port = listeners.addresses[0]?.port ?? 0
   return { listeners, port, [Symbol.asyncDispose]: () => listeners.close() }
 }

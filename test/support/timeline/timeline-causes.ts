@@ -1,6 +1,6 @@
 // Explains every alert of a timeline, in short sentences that a test can compare.
 
-import type { WireExplanation } from '../../../src/api/tocsin/schema.ts'
+import type { WireExplanation } from '../../../src/features/explain/schema.ts'
 import { LabelSet } from '../../../src/model/labels/label-set.ts'
 import type { AlertSpec, Second, Step } from './timeline-case.ts'
 import { spanOf } from './timeline-case.ts'

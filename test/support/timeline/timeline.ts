@@ -3,7 +3,8 @@
 //   await timeline(config()).at('0s', post('A')).until('1h').sends('30s /a first notification: A')
 
 import { expect } from 'vitest'
-import type { WireExplanation, WireHistory, WireHistoryEntry } from '../../../src/api/tocsin/schema.ts'
+import type { WireExplanation } from '../../../src/features/explain/schema.ts'
+import type { WireHistory, WireHistoryEntry } from '../../../src/features/history/schema.ts'
 import { type Action, type Second, type Step, secondsOf, spanOf } from './timeline-case.ts'
 import { describeRequest } from './timeline-comparison.ts'
 import { playTimeline, type Testbed } from './timeline-player.ts'

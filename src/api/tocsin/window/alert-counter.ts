@@ -4,7 +4,7 @@ import type { Fingerprint } from '../../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../../model/labels/label-set.ts'
 import type { Severity } from '../../../model/severity.ts'
 import type { Route } from '../../../routing/route.ts'
-import type { WireAlertWindow } from '../schema.ts'
+import type { WireAlertWindow } from './window-schema.ts'
 
 /** The states of an alert, as bits, because an alert of several groups can be muted in one and active in another. */
 export const stateBits = { active: 1, silenced: 2, inhibited: 4, muted: 8 } as const

@@ -7,13 +7,14 @@ import { severityFrom } from '../../../model/severity.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { GroupView } from '../../api-deps.ts'
 import type { Classify } from '../../read-model/alert-classifier.ts'
-import type { WireAlertWindow, WireGroupCounts, WireGroupWindow } from '../schema.ts'
+import type { WireGroupCounts } from '../schema.ts'
 import { AlertCounter, stateBits } from './alert-counter.ts'
 import { countLabels } from './count-labels.ts'
 import { groupId } from './group-id.ts'
 import { compareAlertsBy, Section } from './section.ts'
 import { smallest } from './smallest.ts'
 import type { WindowRequest } from './window-request.ts'
+import type { WireAlertWindow, WireGroupWindow } from './window-schema.ts'
 
 /** How many alerts of a group are listed, unless the client has asked for all of them. The page shows the same number. */
 const maxPerGroup = 10

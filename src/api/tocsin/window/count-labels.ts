@@ -2,8 +2,8 @@
 
 import type { TimeBudget } from '../../../event-loop/time-budget.ts'
 import type { Alert } from '../../../model/alert.ts'
-import type { WireLabelCounts } from '../schema.ts'
 import { smallest } from './smallest.ts'
+import type { WireLabelCounts } from './window-schema.ts'
 
 /** Further names are ignored, so alerts with thousands of labels cannot make the counts large. */
 const maxNames = 200

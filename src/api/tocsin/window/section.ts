@@ -5,8 +5,8 @@ import { type Alert, compareAlerts } from '../../../model/alert.ts'
 import { severities, severityFrom } from '../../../model/severity.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { Classification } from '../../read-model/alert-classifier.ts'
-import type { WireGroupWindow } from '../schema.ts'
 import type { Order } from './window-request.ts'
+import type { WireGroupWindow } from './window-schema.ts'
 
 /** A group of a route, or the alerts that have the same values of labels which the user has chosen. */
 export class Section {

@@ -1,11 +1,13 @@
 // The parameters with which a client asks for a window of the alerts.
 
 import type { TimeBudget } from '../../../event-loop/time-budget.ts'
-import type { Query } from '../../query.ts'
-import { errorResponse, type Parsed } from '../../response/api-response.ts'
+import { invalid, type Parsed } from '../../response/api-response.ts'
 import { type AlertFilter, parseAlertFilter } from '../../v2/alerts/alert-filter.ts'
 import { ReceiverFilter, type ReceiverSources } from '../../v2/alerts/receiver-filter.ts'
 import type { ParserDeps } from '../../v2/matcher-parameters.ts'
+import { alertParameters } from '../../v2/matcher-parameters.ts'
+import * as w from '../../wire.ts'
+import type { TocsinRequest } from '../tocsin-route.ts'
 
 const orders = ['severity', 'newest', 'oldest', 'name'] as const
 export type Order = (typeof orders)[number]
@@ -29,37 +31,52 @@ export interface WindowRequest {
   readonly expanded: ReadonlySet<string>
 }
 
-/** Parses the parameters. Returns undefined if the client wants all alerts. */
+const sizeSchema = w.parsed((text) => {
+  const size = Number(text)
+  return Number.isInteger(size) && size >= 1 && size <= maxSize ? size : undefined
+}, `must be a number from 1 to ${maxSize}`)
+
+/** The parameters of the query. */
+export const windowParameters = {
+  window: w.optional(
+    sizeSchema,
+    'About how many alerts to send if there are more than 5,000: the first ones in the order of the web page. The other parameters only have an effect in that case.',
+  ),
+  ...alertParameters,
+  muted: w.flag('Whether to include alerts that a time interval mutes.'),
+  order: w.optional(w.text, 'What comes first: `severity`, `newest`, `oldest` or `name`. By default, `severity`.'),
+  group_by: w.optional(
+    w.text,
+    'Up to 64 label names, separated by commas. The window is chosen as if the alerts were grouped by them.',
+  ),
+  labels: w.optional(w.text, 'With `true`, a window also counts the values of all labels.'),
+  expand: w.repeated(w.text, 'The id of a group of which all alerts are sent, up to 2,000.'),
+}
+
+/** Returns undefined if the client wants all alerts. */
 export async function parseWindow(
-  query: Query,
+  { query, rawQuery }: TocsinRequest<w.Values<typeof windowParameters>>,
   deps: ParserDeps & ReceiverSources,
   budget: TimeBudget,
 ): Promise<Parsed<WindowRequest | undefined>> {
-  const text = query.last('window')
-  if (text === undefined) return { ok: true, value: undefined }
-  const size = Number(text)
-  if (!Number.isInteger(size) || size < 1 || size > maxSize)
-    return { ok: false, response: errorResponse(400, `window must be a number from 1 to ${maxSize}`) }
-  const groupBy = query
-    .all('group_by')
-    .at(-1)
-    ?.split(',')
-    .filter((name) => name !== '')
+  if (query.window === undefined) return { ok: true, value: undefined }
+  // An empty value is not the same as none here: it makes one group of all alerts.
+  const groupBy = rawQuery.all('group_by').at(-1)?.split(',').filter(Boolean)
   if (groupBy !== undefined && groupBy.length > maxGroupBy)
-    return { ok: false, response: errorResponse(400, `group_by must have at most ${maxGroupBy} labels`) }
-  const filter = await parseAlertFilter(query, deps)
+    return invalid(`group_by must have at most ${maxGroupBy} labels`)
+  const filter = await parseAlertFilter(rawQuery, deps)
   if (!filter.ok) return filter
   return {
     ok: true,
     value: {
-      size,
+      size: query.window,
       filter: filter.value,
       receivers: await ReceiverFilter.create(filter.value, deps, budget),
-      listsMuted: query.flag('muted'),
-      order: orders.find((order) => order === query.last('order')) ?? 'severity',
+      listsMuted: query.muted,
+      order: orders.find((order) => order === query.order) ?? 'severity',
       groupBy,
-      countsLabels: query.last('labels') === 'true',
-      expanded: new Set(query.all('expand')),
+      countsLabels: query.labels === 'true',
+      expanded: new Set(query.expand),
     },
   }
 }

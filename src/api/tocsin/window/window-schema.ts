@@ -1,54 +1,48 @@
-// The JSON that describes a window of the alerts. Other folders import these types from schema.ts.
+// The JSON that describes a window of the alerts.
 
-/** The numbers of all alerts that match the parameters of the request, each counted once. */
-export interface WireAlertWindow {
-  /** The number of alerts in any state. */
-  readonly matching: number
-  /** The number of alerts in the requested states. */
-  readonly total: number
-  /** The number of alerts in each state, whether or not it was requested. An alert can be in several. */
-  readonly states: WireStateCounts
-  /** The number of alerts in the requested states, by severity. */
-  readonly severities: WireSeverityCounts
-  /** The number of groups with alerts in the requested states. */
-  readonly groups: number
-  /** The receivers of all groups, whether or not they match. */
-  readonly receivers: readonly string[]
-  /** With the parameter `group_by`: the groups by these labels that the window has alerts of. A key is the JSON array of a group's values. */
-  readonly regrouped?: Readonly<Record<string, WireGroupWindow>>
-  /** With `labels=true`: the labels of the alerts in the requested states. */
-  readonly labels?: readonly WireLabelCounts[]
-}
+import * as w from '../../wire.ts'
 
-/** How often a label and its values occur. */
-export interface WireLabelCounts {
-  readonly name: string
-  /** The number of alerts with this label. */
-  readonly count: number
-  /** The number of different values. */
-  readonly distinct: number
-  /** The number of alerts with each of the 100 most frequent values. */
-  readonly values: Readonly<Record<string, number>>
-}
+export const WireStateCounts = w.component('StateCounts', undefined, {
+  active: w.number,
+  silenced: w.number,
+  inhibited: w.number,
+  muted: w.number,
+})
+export type WireStateCounts = w.Json<typeof WireStateCounts>
 
-export interface WireStateCounts {
-  readonly active: number
-  readonly silenced: number
-  readonly inhibited: number
-  readonly muted: number
-}
+export const WireSeverityCounts = w.component('SeverityCounts', undefined, {
+  critical: w.number,
+  warning: w.number,
+  info: w.number,
+  other: w.number,
+})
+export type WireSeverityCounts = w.Json<typeof WireSeverityCounts>
 
-export interface WireSeverityCounts {
-  readonly critical: number
-  readonly warning: number
-  readonly info: number
-  readonly other: number
-}
+export const WireGroupWindow = w.component('GroupWindow', 'What a group has besides the alerts that are listed.', {
+  more: w.about(w.number, 'How many further alerts of the group match, and are in the requested states.'),
+  severities: w.about(WireSeverityCounts, 'The number of all these alerts, by severity.'),
+})
+export type WireGroupWindow = w.Json<typeof WireGroupWindow>
 
-/** What a group has besides the alerts that are listed. */
-export interface WireGroupWindow {
-  /** How many further alerts of the group match, and are in the requested states. */
-  readonly more: number
-  /** The number of all these alerts, by severity. */
-  readonly severities: WireSeverityCounts
-}
+export const WireLabelCounts = w.component('LabelCounts', 'How often a label and its values occur.', {
+  name: w.text,
+  count: w.about(w.number, 'The number of alerts with this label.'),
+  distinct: w.about(w.number, 'The number of different values.'),
+  values: w.about(w.map(w.number), 'The number of alerts with each of the 100 most frequent values.'),
+})
+export type WireLabelCounts = w.Json<typeof WireLabelCounts>
+
+export const WireAlertWindow = w.component('AlertWindow', 'The numbers of all alerts that match the parameters of the request, each counted once.', {
+  matching: w.about(w.number, 'The number of alerts in any state.'),
+  total: w.about(w.number, 'The number of alerts in the requested states.'),
+  states: w.about(WireStateCounts, 'The number of alerts in each state, whether or not it was requested. An alert can be in several.'),
+  severities: w.about(WireSeverityCounts, 'The number of alerts in the requested states, by severity.'),
+  groups: w.about(w.number, 'The number of groups with alerts in the requested states.'),
+  receivers: w.about(w.list(w.text), 'The receivers of all groups, whether or not they match.'),
+  regrouped: w.optional(
+    w.map(WireGroupWindow),
+    "With the parameter `group_by`: the groups by these labels that the window has alerts of. A key is the JSON array of a group's values.",
+  ),
+  labels: w.optional(w.list(WireLabelCounts), 'With `labels=true`: the labels of the alerts in the requested states.'),
+})
+export type WireAlertWindow = w.Json<typeof WireAlertWindow>

@@ -53,7 +53,7 @@ export function getSilence(deps: ApiDeps, { silenceID }: ApiRequest): ApiRespons
 export async function deleteSilence(deps: ApiDeps, { silenceID, caller, isAborted }: ApiRequest): Promise<ApiResponse> {
   if (!isUuid(silenceID)) return notUuid(silenceID)
   const result = await deps.silences.expire(silenceID, caller && admissionFor(caller, deps, isAborted))
-  await deps.silenceNoticesWritten?.()
+  await deps.silenceChangeWritten?.()
   if (result === 'ok') return emptyResponse
   return result.code === 'not found' ? { status: 404 } : refusalResponse(result)
 }
@@ -70,7 +70,7 @@ export async function postSilence(deps: ApiDeps, runner: StepRunner, request: Ap
   const { caller, isAborted } = request
   const input = caller === undefined ? silence.value : attributeTo(caller, silence.value)
   const result = await deps.silences.set(input, caller && admissionFor(caller, deps, isAborted))
-  await deps.silenceNoticesWritten?.()
+  await deps.silenceChangeWritten?.()
   if (result.ok) return jsonResponse({ silenceID: result.id })
   return refusalResponse(result)
 }

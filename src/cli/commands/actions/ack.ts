@@ -1,10 +1,10 @@
 // `ack`: acknowledges firing alerts, and lists and removes acknowledgements.
 
-import type { WireAcknowledgement } from '../../../api/tocsin/schema.ts'
 import type { WireAlert } from '../../../api/v2/schema.ts'
 import { CommandLineError } from '../../../app/options/command-line.ts'
 import { duration, text } from '../../../app/options/flag-kinds.ts'
 import { SystemClock } from '../../../event-loop/clock.ts'
+import type { WireAcknowledgement } from '../../../features/acknowledgements/schema.ts'
 import { formatMatchers } from '../../../model/matchers/matcher.ts'
 import { type AlertSelection, readAlertSelection } from '../../alert-selection.ts'
 import { type ApiClient, connect } from '../../client/api-client.ts'

@@ -1,8 +1,8 @@
 // `dead-letter`: lists the notifications that were refused permanently, and sends them again or discards them.
 
-import type { WireDeadLetter, WireResend, WireResendResult } from '../../../api/tocsin/schema.ts'
 import { CommandLineError } from '../../../app/options/command-line.ts'
 import { toggle } from '../../../app/options/flag-kinds.ts'
+import type { WireDeadLetter, WireResend, WireResendResult } from '../../../features/dead-letters/schema.ts'
 import { connect } from '../../client/api-client.ts'
 import { defineCommand, defineGroup } from '../../command.ts'
 import { formatTable } from '../../output/align-columns.ts'

@@ -1,8 +1,8 @@
 // `receiver test`: lets a running server send a sample alert through a receiver, and prints what the services respond.
 
-import type { WireReceiverTest, WireTestAttempt } from '../../../api/tocsin/schema.ts'
 import { CommandLineError } from '../../../app/options/command-line.ts'
 import { text, texts } from '../../../app/options/flag-kinds.ts'
+import type { WireReceiverTest, WireTestAttempt } from '../../../features/receiver-test/schema.ts'
 import { connect } from '../../client/api-client.ts'
 import { defineCommand, defineGroup } from '../../command.ts'
 import { jsonLine } from '../../output/output-format.ts'

@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import type { MouseEvent } from 'react'
-import type { WireColor } from '../../../api/tocsin/schema.ts'
+import type { WireColor } from '../../../api/tocsin/views-schema.ts'
 import classes from './label-button.module.css'
 
 export type PickLabel = (name: string, value: string, isExcluded: boolean) => void

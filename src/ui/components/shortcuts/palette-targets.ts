@@ -1,7 +1,8 @@
 // Finds what the command palette offers besides commands: views, receivers, silences, and alerts with a label value. The functions are pure.
 
 import { t } from '@lingui/core/macro'
-import type { WireGroup, WireView } from '../../../api/tocsin/schema.ts'
+import type { WireGroup } from '../../../api/tocsin/schema.ts'
+import type { WireView } from '../../../api/tocsin/views-schema.ts'
 import type { WireSilence } from '../../../api/v2/schema.ts'
 import { suggest } from '../../filter/completion.ts'
 import { quoteRegexp } from '../../filter/matchers-for-labels.ts'

@@ -1,7 +1,7 @@
 // Arranges silences and the occurrences of schedules by day. The functions are pure.
 
-import type { WireOccurrence, WireSchedule } from '../../../api/tocsin/schedules/schema.ts'
 import type { WireSilence } from '../../../api/v2/schema.ts'
+import type { WireOccurrence, WireSchedule } from '../../../features/schedules/schema.ts'
 import { day, type Instant } from '../../../model/time/instant.ts'
 import { parseLocalDateTime } from '../../components/time/local-date-time.ts'
 import type { TimeZone } from '../../settings/settings.ts'

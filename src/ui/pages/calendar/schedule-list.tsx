@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
-import type { WireSchedule } from '../../../api/tocsin/schedules/schema.ts'
+import type { WireSchedule } from '../../../features/schedules/schema.ts'
 import { failureText } from '../../api/failure-text.ts'
 import { useScheduleChanges, useSchedules } from '../../api/schedule-queries.ts'
 import { Button, buttonClass } from '../../components/button/button.tsx'

@@ -1,7 +1,7 @@
 // Skips one occurrence of a schedule, or restores it.
 
 import { t } from '@lingui/core/macro'
-import type { WireOccurrence } from '../../../api/tocsin/schedules/schema.ts'
+import type { WireOccurrence } from '../../../features/schedules/schema.ts'
 import { failureText } from '../../api/failure-text.ts'
 import { useScheduleChanges } from '../../api/schedule-queries.ts'
 import { Button } from '../../components/button/button.tsx'

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import { type Ref, useMemo } from 'react'
-import type { WireHistoryEntry } from '../../../api/tocsin/schema.ts'
+import type { WireHistoryEntry } from '../../../features/history/schema.ts'
 import { day } from '../../../model/time/instant.ts'
 import { useGroups, useReceiverRecords } from '../../api/queries.ts'
 import { Button } from '../../components/button/button.tsx'

@@ -1,7 +1,7 @@
 // Shows the next ten occurrences of the rule in the form, or what is wrong with it.
 
 import { t } from '@lingui/core/macro'
-import type { WireRecurrence } from '../../../api/tocsin/schedules/schema.ts'
+import type { WireRecurrence } from '../../../features/schedules/schema.ts'
 import { usePreview } from '../../api/schedule-queries.ts'
 import { FieldError } from '../../components/field/field-error.tsx'
 import { useObservable } from '../../observable.ts'

@@ -1,7 +1,7 @@
 // The fields that the form of a schedule has in place of the start and the end of a silence.
 
 import { t } from '@lingui/core/macro'
-import type { WireRecurrence } from '../../../api/tocsin/schedules/schema.ts'
+import type { WireRecurrence } from '../../../features/schedules/schema.ts'
 import { TextField } from '../../components/field/text-field.tsx'
 import { choiceOf, type RuleChoice, ruleOf } from './rule-choice.ts'
 import { RuleField } from './rule-field.tsx'

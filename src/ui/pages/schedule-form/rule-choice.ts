@@ -1,6 +1,6 @@
 // Converts between the rule of a schedule and its fields in the form. A weekly rule is a cron expression that the user does not have to write.
 
-import type { WireRecurrence } from '../../../api/tocsin/schedules/schema.ts'
+import type { WireRecurrence } from '../../../features/schedules/schema.ts'
 
 /** The names that cron has for them. */
 export const weekdays = ['MON', 'TUE', 'WED', 'THU', 'FRI', 'SAT', 'SUN']

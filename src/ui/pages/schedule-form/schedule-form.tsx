@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro'
 import { Link, useNavigate } from '@tanstack/react-router'
 import { type FormEvent, useState } from 'react'
-import type { WireRecurrence } from '../../../api/tocsin/schedules/schema.ts'
+import type { WireRecurrence } from '../../../features/schedules/schema.ts'
 import { overrideAnnotation } from '../../../model/policy-override.ts'
 import { breaksPolicy, failureText } from '../../api/failure-text.ts'
 import { useScheduleChanges } from '../../api/schedule-queries.ts'

@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import { Link, useParams, useSearch } from '@tanstack/react-router'
-import type { WireSchedule } from '../../../api/tocsin/schedules/schema.ts'
+import type { WireSchedule } from '../../../features/schedules/schema.ts'
 import { useSchedules } from '../../api/schedule-queries.ts'
 import { FieldError } from '../../components/field/field-error.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import type { WireHistory } from '../../../api/tocsin/schema.ts'
+import type { WireHistory } from '../../../features/history/schema.ts'
 import { ShortTime } from '../../components/time/times.tsx'
 import { labelOf } from '../../filter/labels.ts'
 import { moreText } from '../../i18n/terms.ts'

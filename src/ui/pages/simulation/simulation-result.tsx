@@ -3,11 +3,7 @@
 import { plural, t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import type { ReactNode } from 'react'
-import type {
-  WireAffectedAlerts,
-  WireNotificationCounts,
-  WireSimulation,
-} from '../../../api/tocsin/simulation/schema.ts'
+import type { WireAffectedAlerts, WireNotificationCounts, WireSimulation } from '../../../features/simulation/schema.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
 import { ShortTime } from '../../components/time/times.tsx'
 import { formatNumber } from '../../i18n/formats.ts'

@@ -1,7 +1,7 @@
 // Lets the server check a configuration whenever the user pauses typing.
 
 import { useEffect, useState } from 'react'
-import type { WireConfigCheck } from '../../../api/tocsin/simulation/schema.ts'
+import type { WireConfigCheck } from '../../../features/simulation/schema.ts'
 import { useServices } from '../../services.tsx'
 
 /** In milliseconds. */

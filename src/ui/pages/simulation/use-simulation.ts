@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import { useCallback, useEffect, useRef, useState } from 'react'
-import type { WireSimulationMessage } from '../../../api/tocsin/simulation/schema.ts'
+import type { WireSimulationMessage } from '../../../features/simulation/schema.ts'
 import type { Duration } from '../../../model/time/instant.ts'
 import { useServices } from '../../services.tsx'
 

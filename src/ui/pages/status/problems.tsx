@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import type { ReactNode } from 'react'
-import type { WireOperation } from '../../../api/tocsin/schema.ts'
+import type { WireOperation } from '../../../api/tocsin/operation-schema.ts'
 import { useOperation } from '../../api/queries.ts'
 import { ExactTime, ShortTime } from '../../components/time/times.tsx'
 import { clockOffsetText } from './clock-offset-text.ts'

@@ -2,7 +2,7 @@
 
 import { plural, t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
-import type { WireOperation } from '../../../api/tocsin/schema.ts'
+import type { WireOperation } from '../../../api/tocsin/operation-schema.ts'
 import { useOperation, useStatus } from '../../api/queries.ts'
 import { Fact, FactList } from '../../components/fact-list/fact-list.tsx'
 import { Age, ExactTime } from '../../components/time/times.tsx'

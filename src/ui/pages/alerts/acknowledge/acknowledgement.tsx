@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
-import type { WireAcknowledgement } from '../../../../api/tocsin/schema.ts'
+import type { WireAcknowledgement } from '../../../../features/acknowledgements/schema.ts'
 import { Button } from '../../../components/button/button.tsx'
 import { TextWithLinks } from '../../../components/text/safe-link.tsx'
 import { Age, ExactTime } from '../../../components/time/times.tsx'

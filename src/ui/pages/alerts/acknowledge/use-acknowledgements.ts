@@ -2,7 +2,7 @@
 
 import { plural, t } from '@lingui/core/macro'
 import { useQuery } from '@tanstack/react-query'
-import type { WireAcknowledgement, WirePostableAcknowledgement } from '../../../../api/tocsin/schema.ts'
+import type { WireAcknowledgement, WirePostableAcknowledgement } from '../../../../features/acknowledgements/schema.ts'
 import { minute } from '../../../../model/time/instant.ts'
 import { failureText } from '../../../api/failure-text.ts'
 import type { QueryName } from '../../../api/query-names.ts'

@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import { lazy, memo, Suspense, useEffect, useRef } from 'react'
-import type { WireAcknowledgement } from '../../../../api/tocsin/schema.ts'
+import type { WireAcknowledgement } from '../../../../features/acknowledgements/schema.ts'
 import type { Instant } from '../../../../model/time/instant.ts'
 import { labelColor } from '../../../alerts/label-styles.ts'
 import { severityText } from '../../../alerts/severity.ts'

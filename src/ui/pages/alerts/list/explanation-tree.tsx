@@ -1,7 +1,7 @@
 // The way of an alert through the route tree: why it does or does not belong to each route.
 
 import { t } from '@lingui/core/macro'
-import type { WireExplanation, WireRouteTrace } from '../../../../api/tocsin/schema.ts'
+import type { WireExplanation, WireRouteTrace } from '../../../../features/explain/schema.ts'
 import { formatOrigin } from '../../../../model/config-origin.ts'
 import classes from './explanation-tree.module.css'
 

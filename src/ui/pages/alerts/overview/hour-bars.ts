@@ -1,6 +1,6 @@
 // The bars of the chart of the last day: how many alerts began to fire in each hour. The functions are pure.
 
-import type { WireHistorySummary } from '../../../../api/tocsin/schema.ts'
+import type { WireHistorySummary } from '../../../../features/history/schema.ts'
 import { hour, type Instant } from '../../../../model/time/instant.ts'
 import { type Severity, severities, severityOf } from '../../../alerts/severity.ts'
 import { formatNumber } from '../../../i18n/formats.ts'

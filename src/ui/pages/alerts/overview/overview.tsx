@@ -3,7 +3,7 @@
 
 import { t } from '@lingui/core/macro'
 import { type MouseEvent, type ReactNode, useMemo } from 'react'
-import type { WireSeverityCounts } from '../../../../api/tocsin/schema.ts'
+import type { WireSeverityCounts } from '../../../../api/tocsin/window/window-schema.ts'
 import type { WireAlert } from '../../../../api/v2/schema.ts'
 import { Matcher } from '../../../../model/matchers/matcher.ts'
 import { severities, severityOf } from '../../../alerts/severity.ts'

@@ -1,6 +1,7 @@
 // Converts the alerts of a response to entries, which have all properties that the page filters and sorts by. All functions are pure.
 
-import type { WireGroup, WireGroups, WireSeverityCounts } from '../../../../api/tocsin/schema.ts'
+import type { WireGroup, WireGroups } from '../../../../api/tocsin/schema.ts'
+import type { WireSeverityCounts } from '../../../../api/tocsin/window/window-schema.ts'
 import type { WireAlert } from '../../../../api/v2/schema.ts'
 import type { Matcher } from '../../../../model/matchers/matcher.ts'
 import type { Regexp } from '../../../../model/matchers/regexp.ts'

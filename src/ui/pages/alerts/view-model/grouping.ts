@@ -1,6 +1,7 @@
 // Groups and sorts the entries. The user chooses between the server's groups and groups by other labels. All functions are pure.
 
-import type { WireAlertWindow, WireGroup, WireGroupWindow } from '../../../../api/tocsin/schema.ts'
+import type { WireGroup } from '../../../../api/tocsin/schema.ts'
+import type { WireAlertWindow, WireGroupWindow } from '../../../../api/tocsin/window/window-schema.ts'
 import type { Instant } from '../../../../model/time/instant.ts'
 import { type Severity, severities, severityRank } from '../../../alerts/severity.ts'
 import { type Labels, labelOf } from '../../../filter/labels.ts'

@@ -1,7 +1,7 @@
 // Computes the content of the page from the server's response and the view in the URL. Each step runs again only when its input changes.
 
 import { useDeferredValue, useMemo, useRef } from 'react'
-import type { WireSeverityCounts } from '../../../../api/tocsin/schema.ts'
+import type { WireSeverityCounts } from '../../../../api/tocsin/window/window-schema.ts'
 import type { WireAlert } from '../../../../api/v2/schema.ts'
 import { Regexp } from '../../../../model/matchers/regexp.ts'
 import type { LoadedGroups } from '../../../api/queries.ts'

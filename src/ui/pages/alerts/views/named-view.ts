@@ -1,6 +1,6 @@
 // Converts between the state of the Alerts page and a view that has a name. The functions are pure.
 
-import type { WireView } from '../../../../api/tocsin/schema.ts'
+import type { WireView } from '../../../../api/tocsin/views-schema.ts'
 import { matchersOf, parseFilters } from '../../../filter/chip.ts'
 import { type AlertsView, alertSortOrders, alertStates, defaultStates } from '../alerts-view.ts'
 

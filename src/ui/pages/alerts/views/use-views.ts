@@ -2,7 +2,7 @@
 
 import { useSearch } from '@tanstack/react-router'
 import { useMemo } from 'react'
-import type { WireView } from '../../../../api/tocsin/schema.ts'
+import type { WireView } from '../../../../api/tocsin/views-schema.ts'
 import { useSharedViews } from '../../../api/queries.ts'
 import { useObservable } from '../../../observable.ts'
 import { useServices } from '../../../services.tsx'

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro'
 import { useNavigate } from '@tanstack/react-router'
 import { useState } from 'react'
-import type { WireView } from '../../../../api/tocsin/schema.ts'
+import type { WireView } from '../../../../api/tocsin/views-schema.ts'
 import { MenuButton, MenuItem, MenuSection } from '../../../components/menu/menu.tsx'
 import { type AlertsView, writeAlertsView } from '../alerts-view.ts'
 import { toAlertsView } from './named-view.ts'

@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import { useQuery } from '@tanstack/react-query'
-import type { WirePayload } from '../../../../api/tocsin/schema.ts'
+import type { WirePayload } from '../../../../features/history/schema.ts'
 import { CopyButton } from '../../../components/button/copy-button.tsx'
 import { useServices } from '../../../services.tsx'
 import classes from './sent-payload.module.css'

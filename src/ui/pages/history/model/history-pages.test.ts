@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { WireHistory, WireHistoryEntry } from '../../../../api/tocsin/schema.ts'
+import type { WireHistory, WireHistoryEntry } from '../../../../features/history/schema.ts'
 import { type HistoryPages, withLatest } from './history-pages.ts'
 
 /** An entry that happened `id` seconds after the hour. */

@@ -1,7 +1,7 @@
 // The pages of the history that have been loaded, in the format of TanStack's infinite queries.
 
 import type { InfiniteData } from '@tanstack/react-query'
-import type { WireHistory, WireHistoryEntry } from '../../../../api/tocsin/schema.ts'
+import type { WireHistory, WireHistoryEntry } from '../../../../features/history/schema.ts'
 
 /** The parameter of a page is the `cursor` parameter of its request, which is undefined for the newest page. */
 export type HistoryPages = InfiniteData<WireHistory, string | undefined>

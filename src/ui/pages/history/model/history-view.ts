@@ -1,7 +1,7 @@
 // Reads and writes the state of the History page in its URL, such as `#/history?filter={team="db"}&show=failures&range=day`.
 
 import { t } from '@lingui/core/macro'
-import type { WireHistoryEntry } from '../../../../api/tocsin/schema.ts'
+import type { WireHistoryEntry } from '../../../../features/history/schema.ts'
 import { type Duration, day, hour, type Instant } from '../../../../model/time/instant.ts'
 import { type Chip, formatFilters, matchersOf, parseFilters } from '../../../filter/chip.ts'
 import type { SearchParams } from '../../../url-search.ts'

@@ -1,6 +1,6 @@
 // The rows of the list on the History page: a heading for each day, and the entries of that day.
 
-import type { WireHistoryEntry } from '../../../../api/tocsin/schema.ts'
+import type { WireHistoryEntry } from '../../../../features/history/schema.ts'
 import { formatDate } from '../../../components/time/format-time.ts'
 import { type Labels, labelOf } from '../../../filter/labels.ts'
 import type { TimeZone } from '../../../settings/settings.ts'

@@ -2,7 +2,7 @@
 
 import { useInfiniteQuery, useQueries, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useMemo } from 'react'
-import type { WireHistory, WireHistoryEntry } from '../../../../api/tocsin/schema.ts'
+import type { WireHistory, WireHistoryEntry } from '../../../../features/history/schema.ts'
 import { type Duration, minute } from '../../../../model/time/instant.ts'
 import type { QueryName } from '../../../api/query-names.ts'
 import { type Services, useServices } from '../../../services.tsx'

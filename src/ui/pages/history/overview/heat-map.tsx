@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
-import type { WireHistorySummary } from '../../../../api/tocsin/schema.ts'
+import type { WireHistorySummary } from '../../../../features/history/schema.ts'
 import { Matcher } from '../../../../model/matchers/matcher.ts'
 import { hour, type Instant } from '../../../../model/time/instant.ts'
 import { formatTimeOfDay } from '../../../components/time/format-time.ts'

@@ -3,7 +3,7 @@
 import { plural, t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
-import type { WireHistorySummary } from '../../../../api/tocsin/schema.ts'
+import type { WireHistorySummary } from '../../../../features/history/schema.ts'
 import { hour } from '../../../../model/time/instant.ts'
 import { useHistorySummary } from '../../../api/queries.ts'
 import { ShortTime } from '../../../components/time/times.tsx'

@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
-import type { WireHistorySummary } from '../../../../api/tocsin/schema.ts'
+import type { WireHistorySummary } from '../../../../features/history/schema.ts'
 import { formatNumber } from '../../../i18n/formats.ts'
 import classes from './integration-table.module.css'
 

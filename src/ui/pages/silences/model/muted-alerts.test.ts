@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { WireHistoryEntry } from '../../../../api/tocsin/schema.ts'
+import type { WireHistoryEntry } from '../../../../features/history/schema.ts'
 import { mutedAlerts } from './muted-alerts.ts'
 
 const entry = (

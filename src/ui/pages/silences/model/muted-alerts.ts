@@ -1,6 +1,6 @@
 // Combines the entries of the history about a silence into one line for each alert.
 
-import type { WireHistoryEntry } from '../../../../api/tocsin/schema.ts'
+import type { WireHistoryEntry } from '../../../../features/history/schema.ts'
 import type { Labels } from '../../../filter/labels.ts'
 
 export interface MutedAlert {

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { WireReceiverTest, WireTestAttempt } from '../../../../api/tocsin/schema.ts'
+import type { WireReceiverTest, WireTestAttempt } from '../../../../features/receiver-test/schema.ts'
 import { parseMatchers } from '../../../../model/matchers/matcher-parser.ts'
 import { integrationName } from '../../../alerts/integration-name.ts'
 import { Button } from '../../../components/button/button.tsx'

@@ -1,0 +1,27 @@
+// Responses about collections of records.
+
+import type { TimeBudget } from '../../event-loop/time-budget.ts'
+import { refusal } from '../api-route.ts'
+import { type ApiResponse, errorResponse } from './api-response.ts'
+
+/** Responds with a JSON list, and yields to the event loop while it is built. */
+export async function listResponse<T>(
+  items: Iterable<T>,
+  toWire: (item: T) => unknown,
+  budget: TimeBudget,
+): Promise<ApiResponse> {
+  const texts: string[] = []
+  for (const item of items) {
+    texts.push(JSON.stringify(toWire(item)))
+    if (budget.countItem()) await budget.yield()
+  }
+  return { status: 200, body: `[${texts.join()}]\n` }
+}
+
+/** The response to a change of records that could not be written. */
+export function notOnDisk({ message }: Error): ApiResponse {
+  return errorResponse(500, `the change applies, but may not survive a restart: ${message}`)
+}
+
+/** Describes the response of `notOnDisk`. */
+export const unwrittenChange = refusal('The change applies, but could not be written to disk yet')

@@ -1,0 +1,55 @@
+// Opens the data directory, and the stores that keep their rows in it.
+
+import { AlertStore } from '../alerts/alert-store.ts'
+import { GroupTimers } from '../dispatch/group-timers.ts'
+import { withTimeout } from '../event-loop/clock.ts'
+import { SlowMatches } from '../event-loop/slow-matches.ts'
+import { WorkerPool } from '../event-loop/workers/worker-pool.ts'
+import type { Services } from '../features/feature.ts'
+import type { Duration } from '../model/time/instant.ts'
+import { NotificationLog } from '../notification-log/notification-log.ts'
+import { workerFile } from '../package-files.ts'
+import { RecordStore } from '../records/record-store.ts'
+import { SilenceStore } from '../silences/silence-store.ts'
+import type { WorkerJobs } from '../worker.ts'
+import type { Options } from './options.ts'
+import type { Ports } from './ports.ts'
+
+/** The longest time that the start waits for earlier log lines to be written. */
+const maxLogDelay: Duration = 100
+
+/** The stores and their threads are added to `opened`. Throws an Error if the data directory cannot be used. */
+export async function openStores(
+  options: Options,
+  ports: Ports,
+  { clock, bus, scheduler }: Pick<Services, 'clock' | 'bus' | 'scheduler'>,
+  opened: AsyncDisposableStack,
+) {
+  // Opening a large data directory blocks the event loop. A log line announces this, but only appears in time if no
+  // earlier lines are waiting.
+  if (ports.logSink.drained !== undefined) await withTimeout(maxLogDelay, ports.logSink.drained(), clock)
+  const storage = opened.use(
+    await ports.openStorage({ directory: options.storagePath, sync: options.storageSync, bus, clock }),
+  )
+  const shared = { clock, bus, storage, retention: options.retention }
+  // Clients can send regular expressions that take long to match. Separate worker threads match them, so that they do not
+  // delay notifications.
+  const alertMatching = opened.use(new WorkerPool<WorkerJobs>({ clock, file: workerFile }))
+  const requestMatching = opened.use(new WorkerPool<WorkerJobs>({ clock, file: workerFile }))
+  const slowMatches = new SlowMatches((input) => alertMatching.run('matchTexts', input))
+  const records = opened.use(new RecordStore(shared))
+  const silences = new SilenceStore({
+    ...shared,
+    limits: options.silences,
+    mode: options.features.matcherMode,
+    scheduler,
+    slowMatches,
+    validateLargeMatchers: (input) => requestMatching.run('validateLargeMatchers', input),
+  })
+  const notificationLog = opened.use(
+    new NotificationLog({ ...shared, member: options.engine?.name ?? options.cluster?.peerName }),
+  )
+  const alerts = opened.use(new AlertStore({ ...shared, ...options.alerts }))
+  const groupTimers = opened.use(new GroupTimers(shared))
+  return { storage, records, silences, notificationLog, alerts, groupTimers, slowMatches, requestMatching }
+}

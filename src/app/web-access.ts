@@ -1,0 +1,37 @@
+// Opens what --web.config.file enables: TLS, logins and permissions.
+
+import type { AccessPlugins } from '../api/server.ts'
+import type { WebConfigFile } from '../api/web/web-config-file.ts'
+import { WorkerPool } from '../event-loop/workers/worker-pool.ts'
+import type { Services } from '../features/feature.ts'
+import { workerFile } from '../package-files.ts'
+import type { WorkerJobs } from '../worker.ts'
+import type { Options } from './options.ts'
+
+export interface WebAccess {
+  /** Undefined without the flag, as is `access`. */
+  readonly file?: WebConfigFile
+  readonly access?: AccessPlugins
+  readonly hasLogins: () => boolean
+  readonly onInvalidConfig: (error: unknown) => void
+}
+
+/** Throws an Error if the file is invalid. The thread that compares passwords is added to `opened`. */
+export async function openWebAccess(
+  { configFile, corsOrigin }: Options['web'],
+  { logger, ...parts }: Pick<Services, 'clock' | 'bus' | 'logger' | 'network' | 'records' | 'externalURL'>,
+  opened: AsyncDisposableStack,
+): Promise<WebAccess> {
+  const onInvalidConfig = (err: unknown): void => logger.error('The web configuration file is invalid', { err })
+  if (configFile === '') return { hasLogins: () => false, onInvalidConfig }
+  // The module is imported only if it is needed, because Node.js' TLS is slow to load.
+  const { openWebConfig } = await import('../api/access/open-web-config.ts')
+  const logins = opened.use(new WorkerPool<WorkerJobs>({ clock: parts.clock, file: workerFile }))
+  const { file, access } = openWebConfig(configFile, {
+    ...parts,
+    onInvalidConfig,
+    corsOrigin,
+    comparePassword: (input, signal) => logins.run('comparePassword', input, { signal }),
+  })
+  return { file, access, hasLogins: access.hasLogins, onInvalidConfig }
+}

@@ -1,0 +1,107 @@
+// GET, POST and DELETE /api/tocsin/v1/acknowledgements.
+
+import type { AcknowledgementStore } from '../../acknowledgements/acknowledgement-store.ts'
+import { invalidRequest, refusal } from '../../api/api-route.ts'
+import { type ApiResponse, emptyResponse, errorResponse } from '../../api/response/api-response.ts'
+import { listResponse, notOnDisk, unwrittenChange } from '../../api/response/record-responses.ts'
+import { isoTime } from '../../api/tocsin/iso-time.ts'
+import type { TocsinRoute } from '../../api/tocsin/tocsin-route.ts'
+import { defineRoute } from '../../api/tocsin/tocsin-route.ts'
+import * as w from '../../api/wire.ts'
+import type { Caller } from '../../identity/caller.ts'
+import type { Acknowledgement } from '../../model/acknowledgement.ts'
+import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import type { LabelSet } from '../../model/labels/label-set.ts'
+import { formatMatchers, matchAll } from '../../model/matchers/matcher.ts'
+import type { Services } from '../feature.ts'
+import { parseAcknowledgement } from './posted-acknowledgement.ts'
+import { fingerprints, WireAcknowledgement, WirePostableAcknowledgement } from './schema.ts'
+
+export function acknowledgementRoutes(
+  store: AcknowledgementStore,
+  { clock, scheduler, alerts }: Pick<Services, 'clock' | 'scheduler' | 'alerts'>,
+): readonly TocsinRoute[] {
+  const refusals = {
+    400: invalidRequest,
+    403: refusal('An alert is outside the bounds of the role'),
+    500: unwrittenChange,
+  }
+  const known = (wanted: readonly string[]): readonly Alert[] =>
+    [...new Set(wanted)].flatMap((each) => alerts.get(each) ?? [])
+  return [
+    defineRoute({
+      method: 'GET',
+      path: '/acknowledgements',
+      permission: 'read',
+      summary: 'List the acknowledgements',
+      responses: { 200: { description: 'Those that apply now', schema: w.list(WireAcknowledgement) } },
+      handle: () =>
+        listResponse(
+          store.list(),
+          ({ alert, acknowledgement }) => wireAcknowledgement(alert.labels, acknowledgement),
+          scheduler.startJob(),
+        ),
+    }),
+    defineRoute({
+      method: 'POST',
+      path: '/acknowledgements',
+      permission: 'silence',
+      summary: 'Acknowledge firing alerts',
+      body: WirePostableAcknowledgement,
+      responses: { 200: { description: 'The new acknowledgements', schema: w.list(WireAcknowledgement) }, ...refusals },
+      async handle({ body, caller }) {
+        const now = clock.now()
+        const input = parseAcknowledgement(body, { caller, now })
+        if (!input.ok) return input.response
+        const firing = known(body.fingerprints).filter((alert) => !isResolvedAt(alert, now))
+        if (firing.length === 0)
+          return errorResponse(400, 'only firing alerts can be acknowledged, and these are resolved or unknown')
+        const outside = checkBounds(firing, caller)
+        if (outside !== undefined) return outside
+        const error = await store.acknowledge(firing, input.value)
+        if (error !== undefined) return notOnDisk(error)
+        const made = firing.flatMap(({ labels }) => {
+          const acknowledgement = store.find(labels.fingerprint)
+          return acknowledgement === undefined ? [] : wireAcknowledgement(labels, acknowledgement)
+        })
+        return { json: made }
+      },
+    }),
+    defineRoute({
+      method: 'DELETE',
+      path: '/acknowledgements',
+      permission: 'silence',
+      summary: 'Remove acknowledgements. It is no error if an alert has none',
+      query: { fingerprint: w.about(fingerprints, 'The fingerprint of an alert.') },
+      responses: { 200: { description: 'The alerts are not acknowledged any more' }, ...refusals },
+      async handle({ query, caller }) {
+        const named = known(query.fingerprint)
+        const outside = checkBounds(named, caller)
+        if (outside !== undefined) return outside
+        const writes = named.map(({ labels }) => store.end(labels.fingerprint, caller?.identity?.name))
+        const error = (await Promise.all(writes)).find(Boolean)
+        return error === undefined ? emptyResponse : notOnDisk(error)
+      },
+    }),
+  ]
+}
+
+/** Returns the acknowledgement of the alert with these labels in the format of the API. */
+export function wireAcknowledgement(labels: LabelSet, acknowledgement: Acknowledgement): WireAcknowledgement {
+  const { createdBy, comment, createdAt, endsAt } = acknowledgement
+  return {
+    fingerprint: labels.fingerprint,
+    labels: labels.toJSON(),
+    createdBy,
+    comment,
+    createdAt: isoTime(createdAt),
+    ...(endsAt !== undefined && { endsAt: isoTime(endsAt) }),
+  }
+}
+
+function checkBounds(alerts: readonly Alert[], caller: Caller | undefined): ApiResponse | undefined {
+  const bounds = caller?.grant.bounds
+  if (bounds === undefined || alerts.every(({ labels }) => bounds.some((bound) => matchAll(bound, labels))))
+    return undefined
+  return errorResponse(403, `you may only acknowledge alerts within ${bounds.map(formatMatchers).join(' or ')}`)
+}

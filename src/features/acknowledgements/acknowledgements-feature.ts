@@ -1,0 +1,66 @@
+// Acknowledgements: someone is working on a firing alert, so its notification is not repeated.
+
+import { acknowledgementNotices } from '../../acknowledgements/acknowledgement-notices.ts'
+import { AcknowledgementStore } from '../../acknowledgements/acknowledgement-store.ts'
+import type { LabelSet } from '../../model/labels/label-set.ts'
+import { matchRoutes } from '../../routing/route.ts'
+import { gauge } from '../../telemetry/metrics/instruments.ts'
+import type { Contribution, Services } from '../feature.ts'
+import { acknowledgedText } from '../history/history-text.ts'
+import { acknowledgementRoutes, wireAcknowledgement } from './acknowledgement-routes.ts'
+import { WireExplainedAcknowledgement } from './schema.ts'
+
+type Needs = Pick<
+  Services,
+  'clock' | 'bus' | 'logger' | 'scheduler' | 'records' | 'alerts' | 'coordinator' | 'membership'
+>
+
+export function acknowledgementsFeature(needs: Needs): Contribution {
+  const { logger, coordinator, membership } = needs
+  const store = new AcknowledgementStore({
+    ...needs,
+    settling: membership.turns.settling,
+    async announce(alerts, input) {
+      const notices = acknowledgementNotices(alerts, {
+        ...input,
+        receiversOf: (labels) => receiversToNotify(labels, needs),
+      })
+      await Promise.all(notices.map((notice) => coordinator.deliveries.sendNotice(notice)))
+    },
+  })
+  const acknowledged = gauge({
+    name: 'tocsin_alerts_acknowledged',
+    help: 'How many firing alerts are acknowledged.',
+    read: () => [...store.list()].length,
+  })
+  return {
+    routes: acknowledgementRoutes(store, needs),
+    metrics: [acknowledged],
+    logLines: {
+      'alert acknowledged': ({ fingerprint, acknowledgement: { createdBy } }) =>
+        logger.info('Alert acknowledged', { fingerprint, createdBy }),
+      'acknowledgement ended': ({ fingerprint, author }) =>
+        logger.info('Acknowledgement ended', { fingerprint, author }),
+    },
+    explanation: {
+      fields: WireExplainedAcknowledgement.entries,
+      explain(labels, at) {
+        const found = store.find(labels.fingerprint, at)
+        if (found === undefined) return { sentences: [] }
+        const acknowledgement = wireAcknowledgement(labels, found)
+        return { fields: { acknowledgement }, sentences: [acknowledgedText(acknowledgement)] }
+      },
+    },
+    stopsRepeats: (notification) => store.covers(notification),
+    maintain: () => store.gc(),
+  }
+}
+
+/** Returns the receivers of an alert that have `send_acknowledged`, except those whose routes are muted. */
+function receiversToNotify(labels: LabelSet, { clock, coordinator }: Needs): readonly string[] {
+  const { route: root, receivers } = coordinator.config
+  return matchRoutes(root, labels)
+    .filter((route) => receivers.some(({ name, sendAcknowledged }) => sendAcknowledged && name === route.receiver))
+    .filter((route) => coordinator.current.mutedBy(route, clock.now()).length === 0)
+    .map(({ receiver }) => receiver)
+}

@@ -1,0 +1,46 @@
+// Checks a posted acknowledgement against its caller, the time and the silence policy.
+
+import type * as v from 'valibot'
+import type { AcknowledgementInput } from '../../acknowledgements/acknowledgement-store.ts'
+import type { Parsed } from '../../api/response/api-response.ts'
+import { invalid } from '../../api/response/api-response.ts'
+import type { Caller } from '../../identity/caller.ts'
+import { isUserName } from '../../identity/identity.ts'
+import { findViolations } from '../../identity/silences/silence-policy.ts'
+import { policyRefusal } from '../../model/policy-override.ts'
+import type { Instant } from '../../model/time/instant.ts'
+import { timestampOf } from '../../model/time/timestamp.ts'
+import { badEnd, type WirePostableAcknowledgement } from './schema.ts'
+
+interface Circumstances {
+  readonly caller: Caller | undefined
+  readonly now: Instant
+}
+
+/** Returns who acknowledges, why and for how long. */
+export function parseAcknowledgement(
+  { createdBy: claimed, comment = '', endsAt }: v.InferOutput<typeof WirePostableAcknowledgement>,
+  { caller, now }: Circumstances,
+): Parsed<AcknowledgementInput> {
+  const createdBy = caller?.identity?.name ?? claimed
+  if (!isUserName(createdBy)) return invalid('createdBy must be a name of 1 to 256 characters')
+  if (endsAt !== undefined && endsAt <= now) return invalid(badEnd)
+  return applyPolicy({ createdBy, comment, endsAt }, { caller, now })
+}
+
+/** Applies the rules about durations and comments. The others limit what matchers select, and an acknowledgement has none. */
+function applyPolicy(input: AcknowledgementInput, { caller, now }: Circumstances): Parsed<AcknowledgementInput> {
+  const rules = (caller?.silencePolicy ?? []).map((rule) => ({ ...rule, requiredMatchers: [] }))
+  const limits = rules.flatMap(({ maxDuration }) => maxDuration ?? [])
+  const endsAt = input.endsAt ?? (limits.length === 0 ? undefined : now + Math.min(...limits))
+  const silence = {
+    matchers: [],
+    comment: input.comment,
+    startsAt: timestampOf(now),
+    endsAt: timestampOf(endsAt ?? now),
+  }
+  const violations = findViolations(rules, { silence, now, alerts: undefined })
+  return violations.length > 0
+    ? invalid(policyRefusal + violations.join('; '))
+    : { ok: true, value: { ...input, endsAt } }
+}

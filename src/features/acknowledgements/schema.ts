@@ -1,0 +1,40 @@
+// The JSON of /api/tocsin/v1/acknowledgements.
+
+import * as v from 'valibot'
+import * as w from '../../api/wire.ts'
+import { parseTimestamp } from '../../model/time/timestamp.ts'
+
+export const WireAcknowledgement = w.component('Acknowledgement', 'Says that someone is working on a firing alert.', {
+  fingerprint: w.text,
+  labels: w.map(w.text),
+  createdBy: w.text,
+  comment: w.text,
+  createdAt: w.text,
+  endsAt: w.optional(w.time, 'Absent if it lasts until the alert resolves.'),
+})
+export type WireAcknowledgement = w.Json<typeof WireAcknowledgement>
+
+/** As many as one commit writes. */
+const maxFingerprints = 500
+const badFingerprints = `expected 1 to ${maxFingerprints} fingerprints of alerts, such as 6bc9f93b02613edd`
+const fingerprint = v.pipe(v.string(badFingerprints), v.regex(/^[0-9a-f]{16}$/, badFingerprints))
+export const fingerprints = v.pipe(v.array(fingerprint, badFingerprints), v.minLength(1, badFingerprints), v.maxLength(maxFingerprints, badFingerprints))
+
+const badComment = 'must be a text of at most 1024 characters'
+export const badEnd = 'endsAt must be a time in the future, written like 2026-01-31T12:00:00Z'
+
+export const WirePostableAcknowledgement = w.component('PostableAcknowledgement', 'The body of POST /api/tocsin/v1/acknowledgements.', {
+  fingerprints: w.about(fingerprints, 'The fingerprints of alerts. Those that are not firing are left out.'),
+  createdBy: w.optional(v.fallback(w.text, ''), 'Required unless the client is authenticated. Then its name is used instead.'),
+  comment: w.optional(v.pipe(v.string(badComment), v.maxLength(1024, badComment)), 'A note.'),
+  endsAt: w.optional(
+    w.parsed((text) => parseTimestamp(text)?.at, badEnd),
+    'When repeats resume, even if the alert is still firing.',
+  ),
+})
+export type WirePostableAcknowledgement = w.Json<typeof WirePostableAcknowledgement>
+
+export const WireExplainedAcknowledgement = w.object({
+  acknowledgement: w.optional(WireAcknowledgement, 'Present if the alert is acknowledged. For a time in the past, `history` has this.'),
+})
+export type WireExplainedAcknowledgement = w.Json<typeof WireExplainedAcknowledgement>

@@ -1,0 +1,15 @@
+// The import of what an Alertmanager has left in the data directory.
+
+import type { ImportOptions } from '../../alertmanager-import/import-snapshots.ts'
+import { importSnapshots } from '../../alertmanager-import/import-snapshots.ts'
+import type { Contribution } from '../feature.ts'
+
+interface Needs extends Omit<ImportOptions, 'directory'> {
+  readonly options: { readonly storagePath: string }
+}
+
+/** The import is complete before the server joins its cluster, whose members thus receive what was imported. */
+export async function alertmanagerImportFeature(needs: Needs): Promise<Contribution> {
+  await importSnapshots({ ...needs, directory: needs.options.storagePath })
+  return {}
+}

@@ -1,0 +1,62 @@
+// Dead letters: notifications that a service has refused are kept, and can be sent again.
+
+import { DeadLetterStore } from '../../dead-letters/dead-letter-store.ts'
+import { integrationFields, integrationName } from '../../model/integration-name.ts'
+import type { Duration } from '../../model/time/instant.ts'
+import { Counter, gauge } from '../../telemetry/metrics/instruments.ts'
+import type { Contribution, Services } from '../feature.ts'
+import { deadLetterRoutes, wireDeadLetter } from './dead-letter-routes.ts'
+import { WireExplainedDeadLetters } from './schema.ts'
+
+interface Needs
+  extends Pick<
+    Services,
+    'clock' | 'bus' | 'logger' | 'scheduler' | 'records' | 'alerts' | 'notificationLog' | 'coordinator'
+  > {
+  readonly options: { readonly retention: Duration }
+}
+
+export function deadLettersFeature({ logger, scheduler, coordinator, options, ...needs }: Needs): Contribution {
+  const store = new DeadLetterStore({
+    ...needs,
+    retention: options.retention,
+    redeliver: (letter) => coordinator.deliveries.redeliver(letter),
+  })
+  const kept = gauge({
+    name: 'tocsin_dead_letters',
+    help: 'How many refused notifications are kept.',
+    read: () => store.list().length,
+  })
+  const handled = new Counter({
+    name: 'tocsin_dead_letter_actions_total',
+    help: 'The total number of dead letters that were resent or discarded on request, or dropped because there were too many.',
+    labels: ['action'],
+  })
+  return {
+    routes: deadLetterRoutes(store, scheduler),
+    metrics: [kept, handled],
+    counts: {
+      'dead letter handled': ({ action }) => handled.add(1, action),
+      'dead letter dropped': () => handled.add(1, 'dropped'),
+    },
+    logLines: {
+      'dead letter handled': ({ action, integration, groupKey, author }) =>
+        logger.info(`Dead letter ${action}`, { ...integrationFields(integration), aggrGroup: groupKey, author }),
+    },
+    explanation: {
+      fields: WireExplainedDeadLetters.entries,
+      explain({ fingerprint }) {
+        const letters = store
+          .list()
+          .filter(({ notification }) => notification.alerts.some(({ labels }) => labels.fingerprint === fingerprint))
+        return {
+          fields: letters.length > 0 ? { deadLetters: letters.map(wireDeadLetter) } : {},
+          sentences: letters.map(
+            ({ id, integration }) =>
+              `What ${integrationName(integration)} of ${integration.receiver} refused is kept as the dead letter ${id}.`,
+          ),
+        }
+      },
+    },
+  }
+}

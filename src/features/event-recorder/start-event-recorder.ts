@@ -1,0 +1,71 @@
+// Connects the event recorder with the rest of the server. Its outputs follow the configuration.
+
+import { hostname } from 'node:os'
+import type { EventOutput, SerializedEvent } from '../../event-recorder/event-output.ts'
+import { EventRecorder } from '../../event-recorder/event-recorder.ts'
+import type { EventRecorderConfig } from '../../event-recorder/event-recorder-schema.ts'
+import { KafkaOutput } from '../../event-recorder/kafka/kafka-output.ts'
+import { kafkaProducer } from '../../event-recorder/kafka/kafka-producer.ts'
+import { fileOutput, stdoutOutput } from '../../event-recorder/line-outputs.ts'
+import { WebhookOutput } from '../../event-recorder/webhook-output.ts'
+import type { Matcher } from '../../model/matchers/matcher.ts'
+import { memberPosition } from '../../model/member-position.ts'
+import { walkRoutes } from '../../routing/route.ts'
+import type { Services } from '../feature.ts'
+
+export type StartEventRecorderOptions = Pick<
+  Services,
+  'clock' | 'bus' | 'scheduler' | 'build' | 'network' | 'silences' | 'coordinator' | 'membership'
+>
+
+/** Starts the event recorder. Call this function before the configuration is loaded: the event `config loaded` makes it open its outputs. */
+export function startEventRecorder(options: StartEventRecorderOptions): EventRecorder {
+  const { clock, bus, scheduler, silences, coordinator, membership, build } = options
+  let matchersOfRoutes: ReadonlyMap<string, readonly Matcher[]> = new Map()
+  const recorder = new EventRecorder({
+    clock,
+    bus,
+    scheduler,
+    instance: hostname(),
+    clusterPosition: () => memberPosition(membership.cluster.name, membership.cluster.members),
+    build: { version: build.compatibleWith, context: `(tocsin=${build.version}, runtime=${build.runtime})` },
+    sources: {
+      clock,
+      matchersOf: (routeId) => matchersOfRoutes.get(routeId) ?? [],
+      groupKeys: () => Array.from(coordinator.current.groups(), ({ key }) => key),
+      findSilence: (id) => silences.get(id),
+      findInhibitRule: (labels, now) => coordinator.current.findInhibitRule(labels, now),
+    },
+  })
+  bus.on('config loaded', ({ isPartial }) => {
+    const { route, eventRecorder } = coordinator.config
+    matchersOfRoutes = new Map(Array.from(walkRoutes(route), ({ id, matchers }) => [id, matchers]))
+    if (!isPartial) recorder.setOutputs(openOutputs(eventRecorder, options))
+  })
+  return recorder
+}
+
+function openOutputs(config: EventRecorderConfig, options: StartEventRecorderOptions): readonly EventOutput[] {
+  return [
+    ...config.fileOutputs.map(({ path }) => fileOutput(path)),
+    ...config.webhookOutputs.map((webhook) => openWebhook(webhook, options)),
+    ...config.kafkaOutputs.map(
+      (kafka) => new KafkaOutput({ ...options, config: kafka, producer: kafkaProducer(kafka, hostname()) }),
+    ),
+    ...config.stdoutOutputs.map(stdoutOutput),
+  ]
+}
+
+function openWebhook(
+  config: EventRecorderConfig['webhookOutputs'][number],
+  { clock, bus, network }: StartEventRecorderOptions,
+): EventOutput {
+  const output: WebhookOutput = new WebhookOutput({
+    config,
+    clock,
+    network,
+    onDrop: ({ type }: SerializedEvent) => bus.emit({ type: 'event dropped', eventType: type, output: output.name }),
+    onFailure: (error) => bus.emit({ type: 'event output failed', output: output.name, error }),
+  })
+  return output
+}

@@ -1,0 +1,73 @@
+// Decodes the configurations of earlier times, which the history stores without their secrets.
+
+import { decodeAlertRules, type PastRules, type RuleOptions } from '../../config/alert-rules.ts'
+import type { ExplainedGroup, ExplainedSuppression } from '../../coordinator/explain-alert.ts'
+import { hypotheticalAlert, locateSuppression } from '../../coordinator/explain-alert.ts'
+import { groupKeyFor } from '../../dispatch/group.ts'
+import { runChunked } from '../../event-loop/chunked.ts'
+import type { HistoryStore, StoredConfig } from '../../history/history-entry.ts'
+import { Inhibitor } from '../../inhibition/inhibitor.ts'
+import type { LabelSet } from '../../model/labels/label-set.ts'
+import type { Instant } from '../../model/time/instant.ts'
+import type { Route } from '../../routing/route.ts'
+import { groupLabelsFor, matchRoutes } from '../../routing/route.ts'
+import type { RouteTrace } from '../../routing/trace-routes.ts'
+import { traceRoutes } from '../../routing/trace-routes.ts'
+
+/** How an alert was routed by the configuration that was in force at a time in the past. */
+export interface PastRouting {
+  readonly config: Pick<StoredConfig, 'at' | 'file'>
+  readonly routes: RouteTrace
+  /** The groups to which the alert belonged while it was firing. */
+  readonly groups: readonly Pick<ExplainedGroup, 'route' | 'groupKey' | 'labels'>[]
+  /** The names of the receivers that had no integrations. */
+  readonly emptyReceivers: ReadonlySet<string>
+  /** Adds to a suppression of that time which inhibition rule applied, or until when the time intervals muted the group. */
+  locate(
+    suppression: ExplainedSuppression,
+    context: { readonly route: Route; readonly source: LabelSet | undefined },
+  ): ExplainedSuppression
+}
+
+export class PastConfigs {
+  readonly #history: Pick<HistoryStore, 'configAt'>
+  readonly #options: Omit<RuleOptions, 'file'>
+  /** The last decoded configuration. Explanations for the same time need it again. */
+  #last: { readonly hash: number; readonly rules: PastRules | undefined } | undefined
+
+  constructor(history: Pick<HistoryStore, 'configAt'>, options: Omit<RuleOptions, 'file'>) {
+    this.#history = history
+    this.#options = options
+  }
+
+  /** Routes an alert by the configuration that was in force at `at`. Undefined if that configuration is unknown. */
+  async route(labels: LabelSet, at: Instant): Promise<PastRouting | undefined> {
+    const config = await this.#history.configAt(at)
+    if (config === undefined) return undefined
+    const { file, hash, text } = config
+    if (this.#last?.hash !== hash) {
+      this.#last = { hash, rules: await runChunked(decodeAlertRules(text, { ...this.#options, file })) }
+    }
+    const { rules } = this.#last
+    return rules && { config, emptyReceivers: rules.emptyReceivers, ...routePastAlert(labels, { rules, now: at }) }
+  }
+}
+
+/** Routes an alert by the rules of an earlier configuration. */
+function routePastAlert(
+  labels: LabelSet,
+  { rules, now }: { readonly rules: PastRules; readonly now: Instant },
+): Omit<PastRouting, 'config' | 'emptyReceivers'> {
+  return {
+    routes: traceRoutes(rules.route, labels),
+    groups: matchRoutes(rules.route, labels).map((route) => {
+      const groupLabels = groupLabelsFor(route, labels)
+      return { route, labels: groupLabels, groupKey: groupKeyFor(route, groupLabels) }
+    }),
+    locate(suppression, { route, source }) {
+      const inhibitor = new Inhibitor(rules.inhibitRules)
+      if (source !== undefined) inhibitor.alertChanged(hypotheticalAlert(source, now), now)
+      return locateSuppression(suppression, { labels, route, rules, inhibitor, now })
+    },
+  }
+}

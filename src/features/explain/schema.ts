@@ -1,0 +1,106 @@
+// The JSON of /api/tocsin/v1/explain. Other features add fields: see `Contribution.explanation`.
+
+import * as v from 'valibot'
+import * as w from '../../api/wire.ts'
+import { WireHistoryEntry } from '../history/schema.ts'
+
+const routeTraceFields = w.object({
+  receiver: w.text,
+  routeId: w.text,
+  line: w.about(w.number, 'The line of the configuration file at which the route begins.'),
+  part: w.optional(w.text, 'The included file or the resource that contains the route. Absent for the main file. In a resource, `line` is 0.'),
+  matchers: w.list(w.text),
+  result: w.about(
+    v.picklist(['assigned', 'passed on', 'no match', 'not reached']),
+    '`assigned`: the alert belongs to this route. `passed on`: the alert belongs to one of the child routes. `no match`: the alert does not match the matcher `mismatch`. `not reached`: an earlier sibling without `continue` matches.',
+  ),
+  mismatch: w.optional(w.text),
+})
+export type WireRouteTrace = w.Json<typeof routeTraceFields> & { readonly routes: readonly WireRouteTrace[] }
+export const WireRouteTrace: v.GenericSchema<WireRouteTrace> = w.component('RouteTrace', undefined, { ...routeTraceFields.entries, routes: w.list(v.lazy(() => WireRouteTrace)) })
+
+export const WireExplainedGroup = w.component('ExplainedGroup', undefined, {
+  receiver: w.text,
+  routeId: w.text,
+  line: w.number,
+  part: w.optional(w.text, 'The included file or the resource that contains the route. Absent for the main file. In a resource, `line` is 0.'),
+  groupKey: w.text,
+  labels: w.map(w.text),
+  nextFlush: w.optional(w.time, 'Absent if there is no such group yet.'),
+  hasEnded: w.optional(w.boolean, 'Present if the alert has ended, and stays in the group until its receiver is notified.'),
+  suppressions: w.about(
+    w.list(
+      w.object({
+        reason: w.text,
+        by: w.list(w.text),
+        silences: w.optional(
+          w.list(
+            w.object({
+              createdBy: w.text,
+              comment: w.text,
+              endsAt: w.time,
+              schedule: w.optional(w.text),
+            }),
+          ),
+          'The silences in `by` that still exist. `schedule` is the id of the schedule that has created one.',
+        ),
+        sources: w.optional(w.list(w.map(w.text)), 'The labels of the inhibiting alerts, as far as they are known.'),
+        rule: w.optional(w.object({ name: w.text, line: w.number, part: w.optional(w.text) }), 'The inhibition rule that applies. The name is empty if the rule has none.'),
+        until: w.optional(w.time, 'When time intervals stop muting the group. Absent if that is more than 8 days ahead.'),
+      }),
+    ),
+    'Everything that suppresses the alert. `by` lists ids of silences, fingerprints of alerts, or names of time intervals.',
+  ),
+  integrations: w.list(
+    w.object({
+      name: w.text,
+      index: w.number,
+      reason: w.optional(w.text, 'Why the next flush will notify the integration. Absent if no notification is due.'),
+      lastNotified: w.optional(w.time),
+      digestAt: w.optional(w.text, 'If the last notification went into a digest: when that digest is due.'),
+      error: w.optional(w.text, 'Why the last attempt failed. Absent if it succeeded.'),
+      isAcknowledged: w.optional(w.boolean, 'Present if the notification is not repeated, because all firing alerts of the group are acknowledged.'),
+      isSentByOther: w.optional(w.boolean, 'Present if another member of the cluster sent the last notification.'),
+      sender: w.optional(w.text, 'The member of the cluster that sent the last notification. Absent if this instance sent it, or if the member is not known.'),
+      awaits: w.optional(w.text, 'The member of the cluster whose turn it is to notify. Present while this instance waits for it.'),
+      nextRepeat: w.optional(w.text, 'When the last notification is repeated if nothing changes.'),
+      nextAttempt: w.optional(w.text, 'When a failed attempt is retried.'),
+    }),
+  ),
+  fallbacks: w.optional(
+    w.list(
+      w.object({
+        receiver: w.text,
+        dueAt: w.optional(w.text, 'When it is notified at the latest. Absent if it is not about to stand in.'),
+        integrations: w.list(
+          w.object({
+            name: w.text,
+            index: w.number,
+            lastNotified: w.optional(w.time),
+            digestAt: w.optional(w.text),
+            error: w.optional(w.text),
+          }),
+        ),
+      }),
+    ),
+    "The receiver's fallback, followed by the fallbacks of that fallback. Absent if it has none.",
+  ),
+  summary: w.about(w.text, "Says in a few sentences whether the group's receiver is notified of the alert, and why."),
+})
+export type WireExplainedGroup = w.Json<typeof WireExplainedGroup>
+
+export const WireExplanation = w.component('Explanation', 'The response of GET /api/tocsin/v1/explain: why receivers are or are not notified of an alert.', {
+  at: w.about(w.time, 'The time that the explanation is about.'),
+  fingerprint: w.text,
+  labels: w.map(w.text),
+  summary: w.about(w.text, 'Says in a few sentences which receivers are or are not notified of the alert, and why.'),
+  config: w.optional(
+    w.object({ file: w.text, loadedAt: w.text }),
+    'The configuration that decides, or that decided at that time. All lines refer to its file. Absent if the history does not have it.',
+  ),
+  routes: w.optional(WireRouteTrace, 'The route tree, with the reason why the alert is or is not assigned to each route. Absent if the configuration is unknown.'),
+  groups: w.about(w.list(WireExplainedGroup), 'The groups that the alert belongs to, or would open. For a time in the past, those that it belonged to while it was firing.'),
+  flapping: w.optional(w.number, 'How often the alert began to fire in the hour before `at`. Absent if that was less than three times.'),
+  history: w.about(w.list(WireHistoryEntry), 'What has happened to the alert until the time `at`, newest first.'),
+})
+export type WireExplanation = w.Json<typeof WireExplanation>

@@ -1,0 +1,125 @@
+// The parts of an explanation in the format of Tocsin's own API.
+
+import type { ApiDeps } from '../../api/api-deps.ts'
+import { isoTime } from '../../api/tocsin/iso-time.ts'
+import type {
+  ExplainedFallback,
+  ExplainedGroup,
+  ExplainedIntegration,
+  ExplainedSuppression,
+} from '../../coordinator/explain-alert.ts'
+import { originOf } from '../../model/config-origin.ts'
+import type { LabelSet } from '../../model/labels/label-set.ts'
+import type { Silence } from '../../model/silence.ts'
+import { scheduleOf } from '../../model/silence-annotations.ts'
+import type { RouteTrace } from '../../routing/trace-routes.ts'
+import { groupSummary } from './explanation-text.ts'
+import type { WireExplainedGroup, WireRouteTrace } from './schema.ts'
+
+/** Where the facts come from that the pipeline does not know. */
+export interface ExplanationContext extends Pick<ApiDeps, 'silences' | 'lastResult' | 'awaitedMember'> {
+  /** The path of the configuration file that contains the inhibition rules. Undefined if it is unknown. */
+  readonly file: string | undefined
+  /** Returns the labels of an alert that inhibits others. Undefined if they are unknown. */
+  labelsOf(fingerprint: string): LabelSet | undefined
+}
+
+/** Returns a route and all routes below it, each with the reason why the alert does or does not belong to it. */
+export function wireTrace({ route, result, mismatch, routes }: RouteTrace): WireRouteTrace {
+  return {
+    receiver: route.receiver,
+    routeId: route.id,
+    ...originOf(route),
+    matchers: route.matchers.map(String),
+    result,
+    ...(mismatch !== undefined && { mismatch: String(mismatch) }),
+    routes: routes.map(wireTrace),
+  }
+}
+
+/** Returns all facts about a group of the alert, and their summary. */
+export function wireGroup(context: ExplanationContext, group: ExplainedGroup): WireExplainedGroup {
+  const { route, groupKey, labels, nextFlush, hasEnded, suppressions, integrations, fallbacks } = group
+  const facts = {
+    receiver: route.receiver,
+    routeId: route.id,
+    ...originOf(route),
+    groupKey,
+    labels: labels.toJSON(),
+    ...(nextFlush !== undefined && { nextFlush: isoTime(nextFlush) }),
+    ...(hasEnded && { hasEnded }),
+    suppressions: suppressions.map((suppression) => wireSuppression(context, suppression)),
+    integrations: integrations.map((integration) => wireIntegration(context, group, integration)),
+    ...(fallbacks.length > 0 && { fallbacks: fallbacks.map((fallback) => wireFallback(context, fallback)) }),
+  }
+  return { ...facts, summary: groupSummary(facts, context.file) }
+}
+
+/** Adds the silences, or the labels of the inhibiting alerts, to their ids. */
+export function wireSuppression(
+  context: ExplanationContext,
+  { reason, by, rule, until }: ExplainedSuppression,
+): WireExplainedGroup['suppressions'][number] {
+  return {
+    reason,
+    by,
+    ...(reason === 'silenced' && { silences: by.flatMap((id) => context.silences.get(id) ?? []).map(silenceFacts) }),
+    ...(reason === 'inhibited' && {
+      sources: by.map((id) => context.labelsOf(id)?.toJSON()).filter((labels) => labels !== undefined),
+    }),
+    ...(rule !== undefined && { rule: { name: rule.name, ...originOf(rule) } }),
+    ...(until !== undefined && { until: isoTime(until) }),
+  }
+}
+
+function silenceFacts(silence: Silence) {
+  const { createdBy, comment, endsAt } = silence
+  const schedule = scheduleOf(silence)
+  return { createdBy, comment, endsAt: endsAt.text, ...(schedule !== undefined && { schedule }) }
+}
+
+function wireIntegration(
+  context: ExplanationContext,
+  { groupKey, nextFlush }: ExplainedGroup,
+  explained: ExplainedIntegration,
+): WireExplainedGroup['integrations'][number] {
+  const { integration, reason, isAcknowledged, isSentByOther, sender, nextRepeat } = explained
+  const awaited = context.awaitedMember(groupKey, integration)
+  // A notification that was given up is tried again by the next flush.
+  const isGivenUp = context.lastResult(groupKey, integration)?.result === 'failed'
+  const nextAttempt = explained.nextAttempt ?? (isGivenUp ? nextFlush : undefined)
+  return {
+    ...lastDelivery(context, groupKey, explained),
+    ...(reason !== undefined && { reason }),
+    ...(isAcknowledged && { isAcknowledged }),
+    ...(isSentByOther && { isSentByOther }),
+    ...(sender !== undefined && { sender }),
+    ...(awaited !== undefined && { awaits: awaited }),
+    ...(nextRepeat !== undefined && { nextRepeat: isoTime(nextRepeat) }),
+    ...(nextAttempt !== undefined && { nextAttempt: isoTime(nextAttempt) }),
+  }
+}
+
+function wireFallback(context: ExplanationContext, { receiver, groupKey, dueAt, integrations }: ExplainedFallback) {
+  return {
+    receiver,
+    ...(dueAt !== undefined && { dueAt: isoTime(dueAt) }),
+    integrations: integrations.map((integration) => lastDelivery(context, groupKey, integration)),
+  }
+}
+
+/** Returns the name of an integration, and what became of its last notification about a group. */
+function lastDelivery(
+  { lastResult }: ExplanationContext,
+  groupKey: string,
+  { integration, lastNotified, digestAt }: ExplainedFallback['integrations'][number],
+) {
+  const result = lastResult(groupKey, integration)
+  return {
+    name: integration.name,
+    index: integration.index,
+    ...(lastNotified !== undefined && { lastNotified: isoTime(lastNotified) }),
+    ...(digestAt !== undefined && { digestAt: isoTime(digestAt) }),
+    ...(result !== undefined && result.result !== 'sent' && { error: result.error }),
+  }
+}

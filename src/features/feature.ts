@@ -1,0 +1,119 @@
+// The contract between the server and a feature. A feature is a function in the entry file of its folder. The type of its parameter declares what
+// it needs, and it returns what it contributes. feature-list.ts names all features, and no other part of the server names any.
+
+import type { LookupFunction } from 'node:net'
+import type { AlertStore } from '../alerts/alert-store.ts'
+import type { ApiDeps } from '../api/api-deps.ts'
+import type { TraceRequest } from '../api/plugins/traced-requests.ts'
+import type { OperationSection } from '../api/tocsin/operation.ts'
+import type { TocsinRoute } from '../api/tocsin/tocsin-route.ts'
+import type { WebConfigFile } from '../api/web/web-config-file.ts'
+import type * as w from '../api/wire.ts'
+import type { Membership } from '../cluster/membership.ts'
+import type { ListResources } from '../config/parts/parts-loader.ts'
+import type { Coordinator, CoordinatorOptions } from '../coordinator/coordinator.ts'
+import type { Clock } from '../event-loop/clock.ts'
+import type { FairScheduler } from '../event-loop/fair-scheduler.ts'
+import type { EventOf, TocsinEvent } from '../events/event.ts'
+import type { EventBus } from '../events/event-bus.ts'
+import type { SystemAuthorities } from '../integrations/http-client/system-authorities.ts'
+import type { MailTransport } from '../integrations/mail.ts'
+import type { Network } from '../integrations/network.ts'
+import type { LabelSet } from '../model/labels/label-set.ts'
+import type { Notification } from '../model/notification.ts'
+import type { Instant } from '../model/time/instant.ts'
+import type { NotificationLog } from '../notification-log/notification-log.ts'
+import type { TraceStage } from '../pipeline/stage.ts'
+import type { RecordStore } from '../records/record-store.ts'
+import type { SilenceStore } from '../silences/silence-store.ts'
+import type { Logger } from '../telemetry/log/logger.ts'
+import type { Metric } from '../telemetry/metrics/exposition.ts'
+import type { BuildInfo } from '../version.ts'
+
+/**
+ * It is called when the stores are open, but before the server joins its cluster and loads its configuration. Work that needs the configuration
+ * belongs in `start`. If it throws, the server does not start.
+ */
+export type Feature<Needs, Result extends Contribution = Contribution> = (needs: Needs) => Result | Promise<Result>
+
+/** What a feature can declare with `Pick`. It can also declare `options` and `ports`, with the fields of those in src/app that it uses. */
+export interface Services {
+  readonly clock: Clock
+  readonly bus: EventBus
+  readonly logger: Logger
+  readonly scheduler: FairScheduler
+  readonly build: BuildInfo
+  readonly network: Network
+  readonly mail: MailTransport
+  /** What a feature needs for clients of its own. Undefined if `network` and `mail` make no real connections. */
+  readonly connections: { readonly lookup: LookupFunction; readonly authorities: SystemAuthorities } | undefined
+  /** The default is final only when the server listens. */
+  readonly externalURL: () => string
+  readonly storage: Storage
+  readonly records: RecordStore
+  readonly alerts: AlertStore
+  readonly silences: SilenceStore
+  readonly notificationLog: NotificationLog
+  readonly coordinator: Coordinator
+  readonly membership: Membership
+  /** What the handlers of the API read. */
+  readonly api: ApiDeps
+  /** Undefined without --web.config.file. */
+  readonly webConfig: WebConfigFile | undefined
+  /** The features before this one in the list. */
+  readonly installed: {
+    readonly all: readonly Contribution[]
+    /** Throws an Error if the feature is not installed yet. */
+    of<Result extends Contribution>(feature: Feature<never, Result>): Result
+  }
+}
+
+/** A function for each type of event to listen to. */
+export type Listeners = { readonly [Type in TocsinEvent['type']]?: (event: EventOf<Type>) => void }
+
+/** What a feature adds to the server. All of it is optional. */
+export interface Contribution {
+  /** Below /api/tocsin/v1. */
+  readonly routes?: readonly TocsinRoute[]
+  readonly metrics?: readonly Metric[]
+  /** Updates the metrics. */
+  readonly counts?: Listeners
+  readonly logLines?: Listeners
+  /** Fields for GET /api/tocsin/v1/operation. */
+  readonly operation?: OperationSection
+  /** Fields and sentences for the explanation of an alert. */
+  readonly explanation?: ExplanationSection
+  /** Parts of the configuration that are not files. At most one feature has them. */
+  readonly configResources?: ListResources
+  /** At most one feature has it. */
+  readonly tracer?: Tracer
+  /** Whether a notification without news is not to be repeated. */
+  stopsRepeats?(notification: Notification): boolean
+  /** Resolves when what the feature makes of the last change of a silence is on disk. The response to the change waits for it. */
+  silenceChangeWritten?(): Promise<unknown> | undefined
+  /** Called when the first configuration is in force. */
+  start?(): void
+  /** Called when the server listens. */
+  listening?(): void
+  /** `/-/ready` responds with 503 while this returns false. */
+  isReady?(): boolean
+  /** Called at each --data.maintenance-interval. */
+  maintain?(): void
+  /** Called at the shutdown, before the groups stop. */
+  stop?(): Promise<void>
+  /** Called when no notification is being sent any more, and before the stores close. Later features come first. */
+  dispose?(): void | Promise<void>
+}
+
+export interface ExplanationSection {
+  readonly fields?: w.Fields
+  /** @param at now, or a later time */
+  explain(labels: LabelSet, at: Instant): { readonly fields?: object; readonly sentences: readonly string[] }
+}
+
+/** Creates the spans of requests, routing, flushes, stages and attempts. */
+export interface Tracer extends Required<Pick<CoordinatorOptions, 'traceDispatch' | 'traceFlush'>> {
+  readonly traceStage: TraceStage
+  readonly traceAttempt: NonNullable<CoordinatorOptions['traceAttempt']>
+  readonly traceRequest: TraceRequest
+}

@@ -1,0 +1,75 @@
+// The history: what has happened is recorded in a database of its own, and can be searched. It only listens to events.
+
+import { writeSnapshot } from '../../config/parts/part-snapshots.ts'
+import { utilizationMeter } from '../../event-loop/clock.ts'
+import { WorkerPool } from '../../event-loop/workers/worker-pool.ts'
+import type { HistoryFile, HistoryStore } from '../../history/history-entry.ts'
+import { HistoryRecorder } from '../../history/history-recorder.ts'
+import { HistoryThread } from '../../history/history-thread.ts'
+import type { HistoryReader } from '../../history/searchable-history.ts'
+import { searchableHistory } from '../../history/searchable-history.ts'
+import { workerFile } from '../../package-files.ts'
+import { countOf, Throttle } from '../../telemetry/log/throttle.ts'
+import { gauge, readCounter } from '../../telemetry/metrics/instruments.ts'
+import type { Contribution, Services } from '../feature.ts'
+import { historyRoutes } from './history-routes.ts'
+
+export interface HistoryPorts {
+  /** Opens the history, or creates it at the first write. By default, a worker thread has it. */
+  readonly openHistory?: (file: HistoryFile) => HistoryStore
+}
+
+interface Needs extends Pick<Services, 'clock' | 'bus' | 'logger' | 'coordinator' | 'api'> {
+  readonly options: { readonly history: (HistoryFile & { readonly hasPayloads: boolean }) | undefined }
+  readonly ports: HistoryPorts
+}
+
+/** Other features can use `reader`, which is undefined when the history is off. */
+export function historyFeature(needs: Needs): Contribution & { readonly reader: HistoryReader | undefined } {
+  const { clock, bus, coordinator, api, ports } = needs
+  const { history: file } = needs.options
+  if (file === undefined) return { reader: undefined, routes: historyRoutes(undefined, api) }
+  const opened = new AsyncDisposableStack()
+  const store = opened.use(
+    ports.openHistory?.(file) ??
+      new HistoryThread({
+        pool: new WorkerPool({ clock, file: workerFile }),
+        file,
+        clock,
+        utilization: utilizationMeter(),
+      }),
+  )
+  const configText = (): string => writeSnapshot(coordinator.config)
+  const recorder = opened.use(new HistoryRecorder({ clock, bus, store, configText, hasPayloads: file.hasPayloads }))
+  const reader = searchableHistory(store, recorder)
+  const drops = new Throttle(clock)
+  return {
+    reader,
+    routes: historyRoutes(reader, api),
+    metrics: [
+      readCounter({
+        name: 'tocsin_history_events_total',
+        help: 'Entries of the history since the start, by kind.',
+        read: () => [...recorder.recorded].map(([kind, value]) => ({ labels: { kind }, value })),
+      }),
+      readCounter({
+        name: 'tocsin_history_dropped_total',
+        help: 'Entries of the history that were dropped, because they could not be written fast enough.',
+        read: () => recorder.dropped,
+      }),
+      gauge({ name: 'tocsin_history_size_bytes', help: 'Size of the history on disk.', read: () => recorder.size }),
+    ],
+    logLines: {
+      'history entry dropped': () =>
+        drops.pass((suppressed) =>
+          needs.logger.warn(
+            'History entry dropped, because entries arrive faster than they can be written',
+            countOf(suppressed),
+          ),
+        ),
+    },
+    // The history's thread starts now, and not in the middle of the alerts that clients resend after a restart.
+    listening: () => void recorder.flush(),
+    dispose: () => opened.disposeAsync(),
+  }
+}

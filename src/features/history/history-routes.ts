@@ -1,0 +1,199 @@
+// The routes of the history: what has happened to alerts, groups, notifications, silences and the configuration.
+
+import { Readable } from 'node:stream'
+import * as v from 'valibot'
+import type { ApiDeps } from '../../api/api-deps.ts'
+import { invalidRequest, refusal } from '../../api/api-route.ts'
+import { errorResponse } from '../../api/response/api-response.ts'
+import { SharedResponses } from '../../api/response/shared-responses.ts'
+import { maxComplete } from '../../api/tocsin/groups.ts'
+import { isoTime } from '../../api/tocsin/iso-time.ts'
+import type { TocsinRequest, TocsinResponse, TocsinRoute } from '../../api/tocsin/tocsin-route.ts'
+import { defineRoute, timeParameter } from '../../api/tocsin/tocsin-route.ts'
+import { alertParameters, parseFilter } from '../../api/v2/matcher-parameters.ts'
+import * as w from '../../api/wire.ts'
+import type { HistoryPage, HistoryPosition, HistoryQuery, StoredEntry } from '../../history/history-entry.ts'
+import type { HistoryReader } from '../../history/searchable-history.ts'
+import type { Duration } from '../../model/time/instant.ts'
+import { day, minute, second } from '../../model/time/instant.ts'
+import { historyText } from './history-text.ts'
+import { historyKinds, WireHistory, type WireHistoryEntry, WireHistorySummary, WirePayload } from './schema.ts'
+
+const maxLimit = 1000
+
+/** The longest time range of a summary. */
+const maxSummary: Duration = 7 * day
+
+/** All summaries that are requested within this time end at the same time, so that their readers can share them. */
+const summaryInterval: Duration = 5 * second
+
+export const historyIsOff = errorResponse(404, 'the history is off: start Tocsin with --history.retention=30d')
+
+/** Describes `historyIsOff`. */
+export const withoutHistory = refusal('The history is off')
+
+const limit = w.parsed((text) => {
+  const count = Number(text)
+  return Number.isInteger(count) && count >= 1 && count <= maxLimit ? count : undefined
+}, `must be a number from 1 to ${maxLimit}`)
+
+const cursor = w.parsed((text): HistoryPosition | undefined => {
+  const [at = Number.NaN, id = Number.NaN] = text.split('-').map(Number)
+  return Number.isFinite(at) && Number.isSafeInteger(id) ? { at, id } : undefined
+}, 'must be the value of `next` in an earlier response')
+
+const searchParameters = {
+  filter: w.repeated(w.text, 'A matcher such as `team=~"web|shop"`. One alert of the entry must match all of them.'),
+  fingerprint: w.optional(w.text, 'The fingerprint of an alert.'),
+  text: w.optional(w.text, 'Words that start words of the entry or of the labels of its alerts.'),
+  kind: w.repeated(v.picklist(historyKinds, `kind must be one of: ${historyKinds.join(', ')}`), 'A kind of entry.'),
+  group_key: w.optional(w.text, 'The key of a group.'),
+  receiver: w.optional(w.text, 'The name of a receiver.'),
+  integration: w.optional(w.text, 'An integration of the receiver, such as `webhook[0]`.'),
+  from: timeParameter('The start of a time range, such as `2026-01-31T12:00:00Z`.'),
+  to: timeParameter('The end of the time range.'),
+  cursor: w.optional(cursor, 'The value of `next` in the response with the previous page.'),
+  limit: w.optional(limit, 'The maximum number of entries, up to 1000. 100 by default.'),
+  format: w.optional(w.text, '`jsonl` for all entries with all their alerts, one JSON object in each line.'),
+  alerts: w.optional(w.text, '`all` for all alerts of each entry, instead of the first 20.'),
+}
+
+const summaryParameters = {
+  from: timeParameter('The start, in RFC 3339 format. By default, a day before `to`.'),
+  to: timeParameter('The end, at most 7 days later. By default, now.'),
+  receiver: w.optional(w.text, 'Counts only the notifications of this receiver.'),
+  filter: alertParameters.filter,
+}
+
+/** @param history undefined when it is off */
+export function historyRoutes(history: HistoryReader | undefined, api: ApiDeps): readonly TocsinRoute[] {
+  // With many alerts, a summary keeps the history's thread busy for long. Each page asks once a minute, so one a minute is enough for all.
+  const summaries = new SharedResponses<TocsinResponse<WireHistorySummary>>(api.clock, () =>
+    api.alerts.size > maxComplete ? minute : 0,
+  )
+  return [
+    defineRoute({
+      method: 'GET',
+      path: '/history',
+      permission: 'read',
+      summary: 'Search what has happened to alerts, groups, notifications, silences and the configuration',
+      query: searchParameters,
+      responses: {
+        200: { description: 'The entries, newest first', schema: WireHistory },
+        400: invalidRequest,
+        404: withoutHistory,
+      },
+      handle: (request) => (history ? search(history, request, api) : historyIsOff),
+    }),
+    defineRoute({
+      method: 'GET',
+      path: '/history/summary',
+      permission: 'read',
+      summary: 'Count the notifications of each hour, and the successes and failures of each integration',
+      query: summaryParameters,
+      responses: {
+        200: { description: 'The summary', schema: WireHistorySummary },
+        400: invalidRequest,
+        404: withoutHistory,
+      },
+      handle: (request) =>
+        history
+          ? summaries.get(request.url, () => summarize(history, request, api), request.releaseSlot)
+          : historyIsOff,
+    }),
+    defineRoute({
+      method: 'GET',
+      path: '/history/payload',
+      permission: 'read',
+      summary: 'Get what was sent to an integration, without secrets',
+      query: { id: w.optional(w.text, 'The id of an entry of the history that has a payload.') },
+      responses: {
+        200: { description: 'The payload', schema: WirePayload },
+        404: refusal('There is no such payload, or the history is off'),
+      },
+      async handle({ query }) {
+        if (history === undefined) return historyIsOff
+        const id = Number(query.id)
+        const payload = Number.isSafeInteger(id) ? await history.payloadOf(id) : undefined
+        return payload === undefined
+          ? errorResponse(404, 'there is no entry with this id and a payload')
+          : { json: { payload } }
+      },
+    }),
+  ]
+}
+
+async function search(
+  history: HistoryReader,
+  { query: parameters, rawQuery }: TocsinRequest<w.Values<typeof searchParameters>>,
+  api: ApiDeps,
+): Promise<TocsinResponse<WireHistory>> {
+  const matchers = await parseFilter(rawQuery, api)
+  if (!matchers.ok) return matchers.response
+  const { filter: _, kind, group_key, cursor, limit = 100, format, alerts, ...conditions } = parameters
+  const query: HistoryQuery = {
+    ...conditions,
+    matchers: matchers.value.map(({ type, name, value }) => ({ type, name, value })),
+    ...(kind.length > 0 && { kinds: kind }),
+    ...(group_key !== undefined && { groupKey: group_key }),
+    ...(cursor && { before: cursor }),
+    hasAllAlerts: alerts === 'all',
+    limit,
+  }
+  if (format === 'jsonl')
+    return { stream: Readable.from(historyLines(history, query)), contentType: 'application/jsonl' }
+  const { entries, next, refusal: refused } = await history.search(query)
+  if (refused !== undefined) return errorResponse(400, refused)
+  return { json: { entries: entries.map(wireEntry), ...(next && { next: `${next.at}-${next.id}` }) } }
+}
+
+/** Yields all entries that match, one JSON object in each line. Reads one page at a time, so a long history does not fill the memory. */
+async function* historyLines(history: HistoryReader, query: HistoryQuery): AsyncGenerator<string> {
+  let before = query.before
+  do {
+    const page: HistoryPage = await history.search({
+      ...query,
+      hasAllAlerts: true,
+      limit: maxLimit,
+      ...(before && { before }),
+    })
+    if (page.refusal !== undefined) throw new Error(page.refusal)
+    if (page.entries.length > 0) yield page.entries.map((entry) => `${JSON.stringify(wireEntry(entry))}\n`).join('')
+    before = page.next
+  } while (before !== undefined)
+}
+
+async function summarize(
+  history: HistoryReader,
+  { query, rawQuery }: TocsinRequest<w.Values<typeof summaryParameters>>,
+  api: ApiDeps,
+): Promise<TocsinResponse<WireHistorySummary>> {
+  const matchers = await parseFilter(rawQuery, api)
+  if (!matchers.ok) return matchers.response
+  const latest = Math.ceil(api.clock.now() / summaryInterval) * summaryInterval
+  const to = Math.min(query.to ?? latest, latest)
+  const { from = to - day, receiver } = query
+  if (from > to || to - from > maxSummary) return errorResponse(400, '`from` must be at most 7 days before `to`')
+  const { firstHour, ...summary } = await history.summarize({
+    from,
+    to,
+    ...(receiver && { receiver }),
+    matchers: matchers.value.map(({ type, name, value }) => ({ type, name, value })),
+  })
+  return { json: { ...summary, from: isoTime(summary.from), firstHour: isoTime(firstHour) } }
+}
+
+/** Returns an entry in the format of the API. */
+export function wireEntry(entry: StoredEntry): WireHistoryEntry {
+  const { id, at, until, times, integration, details, hasPayload, ...fields } = entry
+  return {
+    id,
+    at: isoTime(at),
+    ...(times > 1 && { until: isoTime(until), times }),
+    text: historyText(entry),
+    ...fields,
+    ...(integration !== undefined && { integration }),
+    ...details,
+    ...(hasPayload && { hasPayload }),
+  }
+}

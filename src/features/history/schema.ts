@@ -1,0 +1,141 @@
+// The JSON of /api/tocsin/v1/history.
+
+import * as v from 'valibot'
+import * as w from '../../api/wire.ts'
+
+/** What an entry is about. Clients of the API can select entries by these texts, so they must not change. */
+export const historyKinds = [
+  /** An alert was received for the first time, or again after it had resolved. */
+  'alert firing',
+  /** A firing alert was received with other annotations. */
+  'alert changed',
+  'alert resolved',
+  /** The alert ended because no client resent it. */
+  'alert expired',
+  'alert acknowledged',
+  /** An acknowledgement was removed, or its alert has resolved. */
+  'acknowledgement ended',
+  'group opened',
+  'group closed',
+  /** A silence, an inhibition rule or a time interval has suppressed alerts of a notification. */
+  'alerts suppressed',
+  /** An integration was not notified, because there was nothing new to notify it of. */
+  'notification unnecessary',
+  'notification sent',
+  /** A rate limit has put the alerts of a notification into a digest. */
+  'notification held',
+  'notice queued',
+  'fallback started',
+  'fallback ended',
+  'dead letter resent',
+  'dead letter discarded',
+  'receiver tested',
+  /** An attempt has failed, and is retried. */
+  'attempt failed',
+  /** Tocsin has given up a notification. The next flush of the group tries again. */
+  'notification failed',
+  'schedule created',
+  'schedule changed',
+  'schedule deleted',
+  /** One occurrence of a schedule was skipped, or restored. */
+  'schedule skipped',
+  'schedule restored',
+  'schedule failed',
+  'silence created',
+  'silence changed',
+  'silence expired',
+  'config loaded',
+  'config refused',
+] as const
+
+/** What an entry says besides the fields that all entries have. It is stored in this form. */
+const details = w.object({
+  startsAt: w.optional(w.time, 'Of an alert: when it started firing, and when it ended. Of a silence: when it starts and ends.'),
+  endsAt: w.optional(w.time),
+  annotations: w.optional(w.map(w.text)),
+  reason: w.optional(w.text, 'Why alerts were suppressed, or why a notification was sent or has failed.'),
+  by: w.optional(
+    w.list(w.text),
+    'What suppressed the alerts: ids of silences, fingerprints of alerts, or names of time intervals. For a notification that another member of the cluster has sent: the name of that member, if it is known.',
+  ),
+  error: w.optional(w.text),
+  attempts: w.optional(w.number),
+  took: w.optional(w.number, 'How long the successful attempt took, in milliseconds.'),
+  insteadOf: w.optional(w.text, "The member of the cluster whose turn it was to notify first. Absent if it was this instance's turn."),
+  fallback: w.optional(w.text, 'The fallback that has begun or ceased to stand in.'),
+  fallbackFor: w.optional(w.text, 'Of a notification to a fallback: the receiver for which it was meant.'),
+  silence: w.optional(w.text, 'The id of a silence.'),
+  matchers: w.optional(w.list(w.text)),
+  createdBy: w.optional(w.text),
+  comment: w.optional(w.text),
+  schedule: w.optional(w.text, 'The id of the schedule that the entry is about, or that has created the silence.'),
+  idleFor: w.optional(w.text, 'For how long no alert had matched a silence that expired for this reason, as in `30m`.'),
+  author: w.optional(w.text, 'The authenticated user who has created, changed or expired the silence.'),
+  overrideReason: w.optional(w.text, 'Why an admin has overridden the silence policy.'),
+  file: w.optional(w.text, 'The path of the configuration file.'),
+  hash: w.optional(w.number, 'The value that the metric alertmanager_config_hash had with this configuration.'),
+})
+export type WireHistoryDetails = w.Json<typeof details>
+
+export const WireHistoryEntry = w.component('HistoryEntry', 'Something that has happened. Which fields are present depends on the kind.', {
+  id: w.number,
+  at: w.time,
+  until: w.optional(w.time, 'When the event last happened. An entry also stands for its repetitions. Absent if the event happened once.'),
+  times: w.optional(w.number, 'How often the event happened. Absent if it happened once.'),
+  kind: w.named('HistoryKind', undefined, v.picklist(historyKinds)),
+  text: w.about(w.text, 'What has happened, in one sentence.'),
+  groupKey: w.optional(w.text),
+  receiver: w.optional(w.text),
+  integration: w.optional(w.text, 'The name and the index of the integration, such as `webhook[0]`.'),
+  alerts: w.about(w.list(w.object({ fingerprint: w.text, labels: w.map(w.text) })), 'The first alerts that the entry is about, with their labels.'),
+  alertCount: w.about(w.number, 'The number of all alerts that the entry is about.'),
+  ...details.entries,
+  hasPayload: w.optional(v.literal(true), 'Present if GET /api/tocsin/v1/history/payload returns what was sent.'),
+})
+export type WireHistoryEntry = w.Json<typeof WireHistoryEntry>
+
+export const WireHistory = w.component('History', 'The response of GET /api/tocsin/v1/history.', {
+  entries: w.about(w.list(WireHistoryEntry), 'Newest first.'),
+  next: w.optional(
+    w.text,
+    'The value of the parameter `cursor` for the next page. Absent when there are no older entries that match. A page may have fewer entries than `limit` although older ones follow, because a search stops after a time limit.',
+  ),
+})
+export type WireHistory = w.Json<typeof WireHistory>
+
+export const WireHistorySummary = w.component(
+  'HistorySummary',
+  'The response of GET /api/tocsin/v1/history/summary: what has happened in a time range, by default the last day. On a server with more than 5,000 alerts, it may be a minute old.',
+  {
+    from: w.about(w.text, 'When the summary begins. It is later than requested if there are too many entries.'),
+    firstHour: w.about(w.text, 'The start of the first hour in the lists `hours`. Hours begin when they do in UTC.'),
+    notifications: w.about(w.list(w.object({ alertname: w.text, hours: w.list(w.number) })), 'The number of notifications about alerts with each name, in each hour.'),
+    firing: w.about(
+      w.list(w.object({ severity: w.text, hours: w.list(w.number) })),
+      'The number of alerts that began to fire in each hour, by the value of their label `severity`.',
+    ),
+    integrations: w.about(
+      w.list(
+        w.object({
+          receiver: w.text,
+          integration: w.text,
+          sent: w.number,
+          failedAttempts: w.number,
+          medianTime: w.optional(w.number),
+          longestTime: w.optional(w.number),
+        }),
+      ),
+      'Durations are in milliseconds, and are those of successful attempts.',
+    ),
+    flapping: w.about(
+      w.list(w.object({ fingerprint: w.text, alertname: w.text, perHour: w.number })),
+      'The alerts that began to fire at least three times within an hour, and how often.',
+    ),
+  },
+)
+export type WireHistorySummary = w.Json<typeof WireHistorySummary>
+
+export const WirePayload = w.component('Payload', 'The response of GET /api/tocsin/v1/history/payload.', {
+  payload: w.about(w.text, 'The body of the request, or the mail, without secrets. A text that is longer than 16,384 characters is cut, and ends with `…`.'),
+})
+export type WirePayload = w.Json<typeof WirePayload>

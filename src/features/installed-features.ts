@@ -1,0 +1,93 @@
+// Installs features, and presents all their contributions to the rest of the server as one.
+
+import type { ServerExtensions } from '../api/server.ts'
+import type { ListResources } from '../config/parts/parts-loader.ts'
+import type { TocsinEvent } from '../events/event.ts'
+import type { EventBus } from '../events/event-bus.ts'
+import type { Notification } from '../model/notification.ts'
+import type { Metric } from '../telemetry/metrics/exposition.ts'
+import type { Contribution, Feature, Listeners, Tracer } from './feature.ts'
+
+export class InstalledFeatures implements AsyncDisposable {
+  readonly #bus: EventBus
+  readonly #byFeature = new Map<unknown, Contribution>()
+  readonly #all: Contribution[] = []
+  readonly #opened = new AsyncDisposableStack()
+  #tracer: Tracer | undefined
+
+  /** The functions through which the coordinator and the API call the features. They may be passed on before any feature is installed. */
+  readonly hooks = {
+    isAcknowledged: (notification: Notification): boolean =>
+      this.#all.some((each) => each.stopsRepeats?.(notification)),
+    configResources: (): ListResources | undefined => this.#all.find((each) => each.configResources)?.configResources,
+    silenceChangeWritten: (): Promise<unknown> => Promise.all(this.#all.map((each) => each.silenceChangeWritten?.())),
+    ready: (): boolean => this.#all.every((each) => each.isReady?.() !== false),
+  }
+
+  readonly tracer: Tracer = {
+    traceDispatch: (alerts) => this.#tracer?.traceDispatch(alerts),
+    traceStage: (stage, notification) => this.#tracer?.traceStage(stage, notification),
+    traceAttempt: (delivery, integration) => this.#tracer?.traceAttempt(delivery, integration),
+    traceFlush: (notification, notify) => this.#tracer?.traceFlush(notification, notify) ?? notify(),
+    traceRequest: (request, handle) => (this.#tracer ? this.#tracer.traceRequest(request, handle) : void handle()),
+  }
+
+  constructor(bus: EventBus) {
+    this.#bus = bus
+  }
+
+  /** Installs the features one after the other. Rejects with the error of the first one that fails. */
+  async install<Needs>(features: readonly Feature<NoInfer<Needs>>[], needs: Needs): Promise<void> {
+    for (const feature of features) {
+      const contribution = await feature(needs)
+      this.#byFeature.set(feature, contribution)
+      this.#all.push(contribution)
+      this.#tracer ??= contribution.tracer
+      this.#listen(contribution.counts)
+      this.#listen(contribution.logLines)
+      this.#opened.defer(() => contribution.dispose?.())
+    }
+  }
+
+  get all(): readonly Contribution[] {
+    return this.#all
+  }
+
+  /** See `Services.installed`. */
+  of<Result extends Contribution>(feature: Feature<never, Result>): Result {
+    const contribution = this.#byFeature.get(feature)
+    if (contribution === undefined) throw new Error(`${feature.name} must come earlier in the list of features`)
+    return contribution as Result // The feature has returned it.
+  }
+
+  get metrics(): readonly Metric[] {
+    return this.#all.flatMap(({ metrics = [] }) => metrics)
+  }
+
+  get serverExtensions(): ServerExtensions {
+    return {
+      routes: this.#all.flatMap(({ routes = [] }) => routes),
+      operationSections: this.#all.flatMap(({ operation }) => operation ?? []),
+    }
+  }
+
+  /** Calls this function of each feature that has it. */
+  announce(step: 'start' | 'listening' | 'maintain'): void {
+    for (const contribution of this.#all) contribution[step]?.()
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all(this.#all.map((each) => each.stop?.()))
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.#opened.disposeAsync()
+  }
+
+  #listen(listeners: Listeners = {}): void {
+    // The type Listeners pairs each type of event with a function for it.
+    for (const [type, listener] of Object.entries(listeners) as [TocsinEvent['type'], () => void][]) {
+      this.#opened.defer(this.#bus.on(type, listener))
+    }
+  }
+}

@@ -1,0 +1,89 @@
+// Tests of receivers: a sample alert is sent on request. Only receivers of the configuration can be tested: a client cannot post one.
+
+import { invalidRequest, problem } from '../../api/api-route.ts'
+import { errorResponse, problemResponse } from '../../api/response/api-response.ts'
+import type { TocsinRoute } from '../../api/tocsin/tocsin-route.ts'
+import { defineRoute } from '../../api/tocsin/tocsin-route.ts'
+import * as w from '../../api/wire.ts'
+import { restrictedTransports } from '../../integrations/receiver-test/restricted-transports.ts'
+import { testReceiver } from '../../integrations/receiver-test/test-receiver.ts'
+import { integrationFields, integrationName } from '../../model/integration-name.ts'
+import { Counter } from '../../telemetry/metrics/instruments.ts'
+import type { Contribution, Services } from '../feature.ts'
+import { WireReceiverTest, WireTestAttempt } from './schema.ts'
+
+interface Needs
+  extends Pick<
+    Services,
+    'clock' | 'bus' | 'logger' | 'build' | 'network' | 'mail' | 'connections' | 'externalURL' | 'coordinator'
+  > {
+  readonly options: { readonly receiverTestAllow: readonly string[] }
+}
+
+export function receiverTestFeature(needs: Needs): Contribution {
+  const tests = new Counter({
+    name: 'tocsin_receiver_tests_total',
+    help: 'The total number of tests of integrations.',
+    labels: ['integration', 'result'],
+  })
+  return {
+    routes: [testRoute(needs)],
+    metrics: [tests],
+    counts: {
+      'receiver tested': ({ integration, error }) =>
+        tests.add(1, integration.name, error === undefined ? 'success' : 'failure'),
+    },
+    logLines: {
+      'receiver tested': ({ integration, error, author }) =>
+        needs.logger.info('Receiver tested', { ...integrationFields(integration), author, err: error }),
+    },
+  }
+}
+
+/** It runs one test of each receiver at a time. */
+function testRoute(needs: Needs): TocsinRoute {
+  const running = new Set<string>()
+  return defineRoute({
+    method: 'POST',
+    path: '/receivers/test',
+    summary: 'Send a sample alert through a receiver',
+    body: WireReceiverTest,
+    responses: {
+      200: { description: 'The attempts, whether or not they have succeeded', schema: w.list(WireTestAttempt) },
+      400: invalidRequest,
+      409: problem('The receiver is being tested'),
+    },
+    async handle({ body, caller }) {
+      const { receiver } = body
+      const integrations = needs.coordinator.config.receivers.find(({ name }) => name === receiver)?.integrations
+      if (integrations === undefined)
+        return errorResponse(400, `the configuration has no receiver ${JSON.stringify(receiver)}`)
+      if (integrations.length === 0)
+        return errorResponse(400, `${receiver} has no integrations, so there is nothing to test`)
+      if (running.has(receiver)) return problemResponse(409, `${receiver} is being tested: try again in a moment`)
+      running.add(receiver)
+      const attempts = await runTest(body, needs).finally(() => running.delete(receiver))
+      const names = integrations.map(integrationName).join(', ')
+      if (attempts.length === 0)
+        return errorResponse(400, `${receiver} has no integration ${body.integration}, only ${names}`)
+      const lastAttempts = new Map(attempts.map((attempt) => [integrationName(attempt), attempt]))
+      for (const { name, index, error } of lastAttempts.values()) {
+        needs.bus.emit({
+          type: 'receiver tested',
+          integration: { receiver, name, index },
+          error,
+          author: caller?.identity?.name,
+        })
+      }
+      return { json: attempts }
+    },
+  })
+}
+
+function runTest(test: WireReceiverTest, needs: Needs): Promise<readonly WireTestAttempt[]> {
+  const { clock, build, connections, options, externalURL, coordinator } = needs
+  const { network, mail } = connections
+    ? restrictedTransports(options.receiverTestAllow, { ...connections, clock, version: build.version })
+    : needs
+  return testReceiver(test, { network, mail, clock, externalURL: externalURL(), config: coordinator.config })
+}

@@ -1,0 +1,82 @@
+// Turns the schedules and recurrences of requests into those of the store. Rules and dates are checked when they are expanded, and matchers by the silence store.
+
+import { invalid, type Parsed } from '../../../api/response/api-response.ts'
+import { jsonBody } from '../../../api/tocsin/read-request.ts'
+import type { BodyFormat } from '../../../api/tocsin/tocsin-route.ts'
+import { Location } from '../../../go/time/location.ts'
+import { parseDuration } from '../../../model/time/duration.ts'
+import { type Duration, day, type Instant, minute } from '../../../model/time/instant.ts'
+import type { Recurrence } from '../../../schedules/recurrence/recurrence.ts'
+import { formatZonedTime } from '../../../schedules/recurrence/zoned-time.ts'
+import type { ScheduleDraft } from '../../../schedules/schedule.ts'
+import type { MatcherInput } from '../../../silences/silence-rules.ts'
+import type { WirePostableSchedule, WireRecurrence } from '../schema.ts'
+
+class InvalidField extends Error {}
+
+/** Like `jsonBody`, but a field that is null counts as absent. */
+export const scheduleBody: BodyFormat = {
+  ...jsonBody,
+  decode(text) {
+    const body = jsonBody.decode(text)
+    if (!body.ok) return body
+    return {
+      ok: true,
+      value: Object.fromEntries(Object.entries(body.value as object).filter(([, value]) => value !== null)),
+    }
+  },
+}
+
+export function parseSchedule(body: WirePostableSchedule, now: Instant): Parsed<ScheduleDraft> {
+  const recurrence = parseRecurrence(body, now)
+  if (!recurrence.ok) return recurrence
+  const { createdBy, comment, annotations = {} } = body
+  const matchers = body.matchers.map(({ name, value, isRegex = false, isEqual = true }): MatcherInput => {
+    return { type: isRegex ? (isEqual ? '=~' : '!~') : isEqual ? '=' : '!=', name, value }
+  })
+  return { ok: true, value: { matchers, recurrence: recurrence.value, createdBy, comment, annotations } }
+}
+
+export function parseRecurrence(fields: Partial<WireRecurrence>, now: Instant): Parsed<Recurrence> {
+  try {
+    return { ok: true, value: readRecurrence(fields, now) }
+  } catch (error) {
+    if (!(error instanceof InvalidField)) throw error
+    return invalid(error.message)
+  }
+}
+
+function readRecurrence({ exceptions = [], ...texts }: Partial<WireRecurrence>, now: Instant): Recurrence {
+  const optional = (name: keyof typeof texts): string => texts[name]?.trim() ?? ''
+  const [cron, rrule, until] = [optional('cron'), optional('rrule'), optional('until')]
+  if ((cron === '') === (rrule === '')) throw new InvalidField('a schedule needs either cron or rrule')
+  const zone = readZone(optional('timeZone'))
+  const start = optional('start') || (rrule && formatZonedTime(now, zone).slice(0, 10))
+  return {
+    ...(cron === '' ? { rrule } : { cron }),
+    timeZone: zone.name,
+    duration: readDuration(optional('duration')),
+    ...(start !== '' && { start }),
+    ...(until !== '' && { until }),
+    exceptions,
+  }
+}
+
+function readZone(name: string): Location {
+  if (name === 'Local') throw new InvalidField('timeZone cannot be Local, which may differ between instances')
+  try {
+    return Location.parse(name)
+  } catch {
+    throw new InvalidField(`timeZone ${JSON.stringify(name)} is unknown: use a name such as Europe/Berlin`)
+  }
+}
+
+function readDuration(written: string): Duration {
+  try {
+    const duration = parseDuration(written)
+    if (duration >= minute && duration <= 365 * day) return duration
+  } catch {
+    // The message below covers this case, too.
+  }
+  throw new InvalidField('duration must be from 1m to 1y, and written like 2h30m')
+}

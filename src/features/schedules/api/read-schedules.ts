@@ -1,0 +1,152 @@
+// The handlers that list schedules and their occurrences.
+
+import type { ApiDeps } from '../../../api/api-deps.ts'
+import { type ApiResponse, errorResponse, jsonResponse, type Parsed } from '../../../api/response/api-response.ts'
+import { bodyOfTexts, jsonArray } from '../../../api/response/json-stream.ts'
+import { isoTime } from '../../../api/tocsin/iso-time.ts'
+import type { AdmissionDeps } from '../../../api/v2/silences/silence-admission.ts'
+import { withTimeout } from '../../../event-loop/clock.ts'
+import { silenceState } from '../../../model/silence.ts'
+import { formatDuration } from '../../../model/time/duration.ts'
+import { type Duration, day, type Instant, second } from '../../../model/time/instant.ts'
+import { silenceIdOf } from '../../../schedules/occurrence.ts'
+import type { Expand, Expansion, Recurrence } from '../../../schedules/recurrence/recurrence.ts'
+import { findMistake } from '../../../schedules/recurrence/recurrence-limits.ts'
+import type { Schedule } from '../../../schedules/schedule.ts'
+import type { ScheduleRunner } from '../../../schedules/schedule-runner.ts'
+import type { ScheduleStore } from '../../../schedules/schedule-store.ts'
+import type { WireOccurrence, WireOccurrences, WirePeriod, WireRecurrence, WireSchedule } from '../schema.ts'
+import { parseRecurrence } from './posted-schedule.ts'
+
+/** What the handlers of schedules need. */
+export interface ScheduleDeps extends AdmissionDeps, Pick<ApiDeps, 'silences'> {
+  readonly schedules: {
+    readonly store: ScheduleStore
+    readonly runner: ScheduleRunner
+    /** Expands the rules of requests. They have a thread of their own, so that they cannot delay the saved schedules. */
+    readonly expand: Expand
+  }
+}
+
+const previewLength = 10
+const maxListed = 2000
+
+export const badPeriod = 'from and to must be times such as 2026-01-31T12:00:00Z, in this order'
+
+/** The response for an id that no schedule has. */
+export const unknownSchedule = errorResponse(404, 'schedule not found')
+
+/** GET /schedules. */
+export async function listSchedules(deps: ScheduleDeps): Promise<ApiResponse> {
+  const texts = jsonArray(await expandedSchedules(deps), (schedule) => JSON.stringify(wireSchedule(deps, schedule)))
+  return { status: 200, body: await bodyOfTexts(texts, deps.scheduler.startJob()) }
+}
+
+/** GET /schedule/{id}. */
+export async function getSchedule(deps: ScheduleDeps, id: string): Promise<ApiResponse> {
+  const schedule = await expandedSchedule(deps, id)
+  return schedule === undefined ? unknownSchedule : jsonResponse(wireSchedule(deps, schedule))
+}
+
+/** GET /schedules/preview: the next occurrences of a recurrence that is not saved. */
+export async function previewSchedule(deps: ScheduleDeps, fields: Partial<WireRecurrence>): Promise<ApiResponse> {
+  const recurrence = parseRecurrence(fields, deps.clock.now())
+  if (!recurrence.ok) return recurrence.response
+  const expansion = await expandRequested(deps, recurrence.value)
+  if (!expansion.ok) return expansion.response
+  const starts = expansion.value.starts.slice(0, previewLength)
+  return jsonResponse(starts.map((start) => wirePeriod(start, recurrence.value.duration)))
+}
+
+/** GET /schedules/occurrences: those of all schedules that overlap a period, and have not ended. */
+export async function listOccurrences(
+  deps: ScheduleDeps,
+  period: { readonly from?: Instant; readonly to?: Instant },
+): Promise<ApiResponse> {
+  const { from = deps.clock.now(), to = from + 7 * day } = period
+  if (from >= to) return errorResponse(400, badPeriod)
+  const budget = deps.scheduler.startJob()
+  const found: WireOccurrence[] = []
+  let isComplete = true
+  const lists = (await expandedSchedules(deps)).map((schedule) => ({
+    schedule,
+    starts: nextStarts(deps, schedule).filter((start) => start < to && start + schedule.recurrence.duration > from),
+  }))
+  // Each schedule gets an equal share of what is left, so a frequent one does not hide the others.
+  for (const [index, { schedule, starts }] of lists.sort((a, b) => a.starts.length - b.starts.length).entries()) {
+    if (budget.countItem()) await budget.yield()
+    const share = Math.floor((maxListed - found.length) / (lists.length - index))
+    isComplete &&= starts.length <= share && (deps.schedules.runner.expansionOf(schedule)?.completeUntil ?? from) >= to
+    found.push(...starts.slice(0, share).map((start) => wireOccurrence(deps, schedule, start)))
+  }
+  found.sort((a, b) => Number(a.startsAt > b.startsAt) - Number(a.startsAt < b.startsAt))
+  return jsonResponse({ occurrences: found, isComplete } satisfies WireOccurrences)
+}
+
+/** Expands the recurrence of a request, and refuses one that cannot be saved. */
+export async function expandRequested(deps: ScheduleDeps, recurrence: Recurrence): Promise<Parsed<Expansion>> {
+  const value = await deps.schedules.expand({ recurrence, now: deps.clock.now() })
+  if ('problem' in value) return { ok: false, response: errorResponse(400, value.problem) }
+  const mistake = findMistake(value, recurrence.duration)
+  return mistake === undefined ? { ok: true, value } : { ok: false, response: errorResponse(400, mistake) }
+}
+
+/** Returns a schedule when its occurrences are computed, which they are not right after the start or a change. */
+export async function expandedSchedule(deps: ScheduleDeps, id: string): Promise<Schedule | undefined> {
+  const { store, runner } = deps.schedules
+  const schedule = store.get(id)
+  if (schedule !== undefined && isWaiting(deps, schedule)) await runner.runFor(id)
+  return store.get(id)
+}
+
+/** Waits only briefly, because hundreds of rules take long, and the request holds a slot of --web.get-concurrency. */
+async function expandedSchedules(deps: ScheduleDeps): Promise<readonly Schedule[]> {
+  const { store, runner } = deps.schedules
+  if (store.list().some((each) => isWaiting(deps, each))) await withTimeout(2 * second, runner.run(), deps.clock)
+  return store.list()
+}
+
+function isWaiting({ schedules: { runner } }: ScheduleDeps, schedule: Schedule): boolean {
+  return runner.expansionOf(schedule) === undefined && runner.problemOf(schedule) === undefined
+}
+
+/** The starts of the known occurrences that have not ended. */
+export function nextStarts({ schedules, clock }: ScheduleDeps, schedule: Schedule): readonly Instant[] {
+  const earliest = clock.now() - schedule.recurrence.duration
+  return schedules.runner.expansionOf(schedule)?.starts.filter((start) => start > earliest) ?? []
+}
+
+/** Describes an occurrence, with the state of its silence. */
+export function wireOccurrence(deps: ScheduleDeps, schedule: Schedule, start: Instant): WireOccurrence {
+  const occurrence = deps.schedules.store.occurrence(schedule, start)
+  const fields = { scheduleID: schedule.id, ...wirePeriod(start, schedule.recurrence.duration) }
+  if (occurrence.skip?.isSkipped) return { ...fields, state: 'skipped' }
+  const id = silenceIdOf(occurrence)
+  const silence = deps.silences.get(id)
+  if (silence === undefined) return { ...fields, state: deps.silences.hasExisted(id) ? 'expired' : 'planned' }
+  return { ...fields, state: silenceState(silence, deps.clock.now()), silenceID: id }
+}
+
+function wirePeriod(start: Instant, duration: Duration): WirePeriod {
+  return { startsAt: isoTime(start), endsAt: isoTime(start + duration) }
+}
+
+function wireSchedule(deps: ScheduleDeps, schedule: Schedule): WireSchedule {
+  const { id, matchers, recurrence, createdBy, comment, annotations, updatedAt } = schedule
+  const problem = isWaiting(deps, schedule)
+    ? 'its occurrences are still being computed'
+    : deps.schedules.runner.problemOf(schedule)
+  const starts = nextStarts(deps, schedule).slice(0, previewLength)
+  return {
+    id,
+    matchers: matchers.map(({ type, ...rest }) => ({ ...rest, isRegex: type.endsWith('~'), isEqual: type[0] === '=' })),
+    ...recurrence,
+    duration: formatDuration(recurrence.duration),
+    createdBy,
+    comment,
+    annotations,
+    updatedAt: isoTime(updatedAt),
+    next: starts.map((start) => wireOccurrence(deps, schedule, start)),
+    ...(problem !== undefined && { problem }),
+  }
+}

@@ -1,0 +1,101 @@
+// The routes of schedules.
+
+import { invalidRequest, refusal } from '../../../api/api-route.ts'
+import type { TocsinRoute } from '../../../api/tocsin/tocsin-route.ts'
+import { defineRoute, timeParameter } from '../../../api/tocsin/tocsin-route.ts'
+import * as w from '../../../api/wire.ts'
+import {
+  recurrenceFields,
+  WireOccurrence,
+  WireOccurrences,
+  WirePeriod,
+  WirePostableSchedule,
+  WireSchedule,
+  WireSkip,
+} from '../schema.ts'
+import { deleteSchedule, postSchedule, postSkip } from './change-schedules.ts'
+import { scheduleBody } from './posted-schedule.ts'
+import type { ScheduleDeps } from './read-schedules.ts'
+import { badPeriod, getSchedule, listOccurrences, listSchedules, previewSchedule } from './read-schedules.ts'
+
+const refused = { 400: refusal('The request is invalid, or the silence policy refuses it; the body says why') }
+const unknown = { 404: refusal('There is no such schedule') }
+const failures = {
+  403: refusal('The schedule is outside the bounds of the role'),
+  ...unknown,
+  500: refusal('Writing to disk failed'),
+}
+
+export function scheduleRoutes(deps: ScheduleDeps): readonly TocsinRoute[] {
+  return [
+    defineRoute({
+      method: 'GET',
+      path: '/schedules',
+      permission: 'read',
+      summary: 'List the schedules of recurring silences',
+      responses: { 200: { description: 'The schedules', schema: w.list(WireSchedule) } },
+      handle: () => listSchedules(deps),
+    }),
+    defineRoute({
+      method: 'POST',
+      path: '/schedules',
+      permission: 'silence',
+      summary: 'Create a schedule, or replace one and its silences',
+      body: WirePostableSchedule,
+      bodyFormat: scheduleBody,
+      responses: {
+        200: { description: 'The schedule is on disk', schema: WireSchedule },
+        409: refusal('Another request has changed the schedule at the same time'),
+        ...refused,
+        ...failures,
+      },
+      handle: ({ body, caller }) => postSchedule({ deps, rights: caller }, body),
+    }),
+    defineRoute({
+      method: 'GET',
+      path: '/schedules/occurrences',
+      permission: 'read',
+      summary: 'List the occurrences of all schedules in a period, except those that have ended',
+      query: {
+        from: timeParameter('Now by default.', badPeriod),
+        to: timeParameter('A week after `from` by default.', badPeriod),
+      },
+      responses: { 200: { description: 'The occurrences', schema: WireOccurrences }, 400: invalidRequest },
+      handle: ({ query }) => listOccurrences(deps, query),
+    }),
+    defineRoute({
+      method: 'GET',
+      path: '/schedules/preview',
+      permission: 'read',
+      summary: 'Compute the next ten occurrences of a recurrence, without saving it',
+      query: { ...recurrenceFields, duration: w.optional(recurrenceFields.duration) },
+      responses: { 200: { description: 'The occurrences', schema: w.list(WirePeriod) }, 400: invalidRequest },
+      handle: ({ query }) => previewSchedule(deps, query),
+    }),
+    defineRoute({
+      method: 'POST',
+      path: '/schedules/skip',
+      permission: 'silence',
+      summary: 'Skip one occurrence of a schedule, or restore it',
+      body: WireSkip,
+      responses: { 200: { description: 'The change is on disk', schema: WireOccurrence }, ...refused, ...failures },
+      handle: ({ body, caller }) => postSkip({ deps, rights: caller }, body),
+    }),
+    defineRoute({
+      method: 'GET',
+      path: '/schedule/:id',
+      permission: 'read',
+      summary: 'Get a schedule',
+      responses: { 200: { description: 'The schedule', schema: WireSchedule }, ...unknown },
+      handle: ({ params: { id = '' } }) => getSchedule(deps, id),
+    }),
+    defineRoute({
+      method: 'DELETE',
+      path: '/schedule/:id',
+      permission: 'silence',
+      summary: 'Delete a schedule, and expire its silences',
+      responses: { 200: { description: 'The deletion is on disk' }, ...failures },
+      handle: ({ params: { id = '' }, caller }) => deleteSchedule({ deps, rights: caller }, id),
+    }),
+  ]
+}

@@ -1,0 +1,43 @@
+// The upkeep of silences: idle ones expire, and receivers get reminders and notices of changes.
+
+import { formatDuration } from '../../model/time/duration.ts'
+import { SilenceUpkeep } from '../../silences/upkeep/silence-upkeep.ts'
+import { Counter } from '../../telemetry/metrics/instruments.ts'
+import type { Contribution, Services } from '../feature.ts'
+
+type Needs = Pick<
+  Services,
+  'clock' | 'bus' | 'logger' | 'scheduler' | 'alerts' | 'silences' | 'coordinator' | 'membership'
+>
+
+export function silenceUpkeepFeature({ logger, coordinator, membership, ...needs }: Needs): Contribution {
+  let upkeep: SilenceUpkeep | undefined
+  const expired = new Counter({
+    name: 'tocsin_silences_auto_expired_total',
+    help: 'The total number of silences that this instance has expired before their end.',
+    labels: ['reason'],
+  })
+  return {
+    metrics: [expired],
+    counts: {
+      'silence expired': ({ idleFor }) => {
+        if (idleFor !== undefined) expired.add(1, 'idle')
+      },
+    },
+    logLines: {
+      'silence expired': ({ silence: { id }, idleFor }) => {
+        if (idleFor !== undefined) logger.info('Idle silence expired', { id, idleFor: formatDuration(idleFor) })
+      },
+    },
+    start() {
+      upkeep = new SilenceUpkeep({
+        ...needs,
+        config: () => coordinator.config,
+        sendNotice: (notice) => coordinator.deliveries.sendNotice(notice),
+        settling: membership.turns.settling,
+      })
+    },
+    silenceChangeWritten: () => upkeep?.lastWrite,
+    dispose: () => upkeep?.[Symbol.dispose](),
+  }
+}

@@ -1,0 +1,109 @@
+// The routes that check and simulate a configuration. The server passes it on to a child process without parsing it.
+
+import { createReadStream } from 'node:fs'
+import { PassThrough } from 'node:stream'
+import { invalidRequest, problem } from '../../../api/api-route.ts'
+import { errorResponse, jsonResponse, problemResponse } from '../../../api/response/api-response.ts'
+import type { BodyFormat, TocsinRoute } from '../../../api/tocsin/tocsin-route.ts'
+import { defineRoute, timeParameter } from '../../../api/tocsin/tocsin-route.ts'
+import * as w from '../../../api/wire.ts'
+import { WorkerBusyError, WorkerEndedError } from '../../../event-loop/workers/worker-pool.ts'
+import { day } from '../../../model/time/instant.ts'
+import { packageFile } from '../../../package-files.ts'
+import { historyIsOff, withoutHistory } from '../../history/history-routes.ts'
+import { WireConfigCheck, WireEditableConfig, WireSimulationMessage } from '../schema.ts'
+import type { SimulationWorkers, SimulationWorkersOptions } from './simulation-workers.ts'
+
+const yamlBody: BodyFormat = {
+  contentType: 'application/yaml',
+  maxSize: 2 * 1024 * 1024,
+  wrongType: 'send the configuration with Content-Type: application/yaml',
+  tooLarge: 'the configuration is larger than 2 MiB: use tocsin simulate',
+  decode: (value) => ({ ok: true, value }),
+}
+
+const badRange = '`from` and `to` must be past times such as 2026-01-31T12:00:00Z, in this order'
+
+export function simulationRoutes(
+  simulator: SimulationWorkers,
+  { clock, history, config }: Pick<SimulationWorkersOptions, 'clock' | 'history' | 'config'>,
+): readonly TocsinRoute[] {
+  return [
+    defineRoute({
+      method: 'POST',
+      path: '/simulation',
+      summary: 'Replay the history with another configuration. Nothing is sent. Close the connection to cancel',
+      query: {
+        from: timeParameter('The start of the time range. By default, a day before its end.', badRange),
+        to: timeParameter('The end of the time range. By default, now.', badRange),
+      },
+      body: w.text,
+      bodyFormat: yamlBody,
+      responses: {
+        200: {
+          description: 'A SimulationMessage in each line',
+          contentType: 'application/jsonl',
+          schema: WireSimulationMessage,
+        },
+        400: invalidRequest,
+        404: withoutHistory,
+      },
+      handle({ query, body: text, untilClosed }) {
+        if (history === undefined) return historyIsOff
+        const to = Math.min(query.to ?? Number.POSITIVE_INFINITY, clock.now())
+        const { from = to - day } = query
+        if (from >= to) return errorResponse(400, badRange)
+        const lines = new PassThrough()
+        const send = (message: WireSimulationMessage): void => void lines.write(`${JSON.stringify(message)}\n`)
+        void simulator
+          .simulate({ text, from, to }, untilClosed(), (progress) => send({ progress }))
+          .then(
+            (result) => send({ result }),
+            (error: Error) => send({ error: describe(error) }),
+          )
+          .finally(() => lines.end())
+        // Without the second header, nginx buffers the progress.
+        return { status: 200, headers: { 'content-type': 'application/jsonl', 'x-accel-buffering': 'no' }, body: lines }
+      },
+    }),
+    defineRoute({
+      method: 'POST',
+      path: '/simulation/check',
+      summary: 'Check a configuration without loading it',
+      body: w.text,
+      bodyFormat: yamlBody,
+      responses: {
+        200: { description: 'Its problems and its routes', schema: WireConfigCheck },
+        422: problem('The check needs too much time or memory'),
+        503: problem('Too many checks are waiting'),
+      },
+      handle: ({ body, untilClosed }) =>
+        simulator
+          .check(body, untilClosed())
+          .then(jsonResponse, (error: Error) =>
+            problemResponse(error instanceof WorkerBusyError ? 503 : 422, describe(error)),
+          ),
+    }),
+    defineRoute({
+      method: 'GET',
+      path: '/simulation/config',
+      summary: 'Get the text of the configuration in force, without its secrets',
+      responses: { 200: { description: 'The text', schema: WireEditableConfig } },
+      handle: () => ({ json: { text: config().textWithoutSecrets() } }),
+    }),
+    defineRoute({
+      method: 'GET',
+      path: '/simulation/schema.json',
+      summary: 'Get the JSON schema of the configuration, which the editor of the web page uses',
+      responses: { 200: { description: 'The schema', schema: w.object({}) } },
+      handle: () => ({ stream: createReadStream(packageFile('config/alertmanager.schema.json')) }),
+    }),
+  ]
+}
+
+function describe(error: Error): string {
+  if (error instanceof WorkerBusyError) return 'the server is busy with another configuration: try again later'
+  if (error instanceof WorkerEndedError)
+    return 'this needs more time or memory than the server allows: use tocsin simulate'
+  return error.message
+}

@@ -1,0 +1,164 @@
+// Checks and simulates uploaded configurations in child processes, with limits for their time and memory. A configuration can be as expensive as
+// its author wants, so the server only supplies the history. The processes run src/simulation-worker.ts.
+
+import type { ApiDeps } from '../../../api/api-deps.ts'
+import type { Config } from '../../../config/config.ts'
+import { writeSnapshot } from '../../../config/parts/part-snapshots.ts'
+import { WorkerPool, type WorkerPoolOptions } from '../../../event-loop/workers/worker-pool.ts'
+import type { CallBack } from '../../../event-loop/workers/worker-protocol.ts'
+import type { HistoryQuery } from '../../../history/history-entry.ts'
+import type { HistoryReader } from '../../../history/searchable-history.ts'
+import { isResolvedAt } from '../../../model/alert.ts'
+import type { MatcherMode } from '../../../model/matchers/matcher-parser.ts'
+import type { Instant } from '../../../model/time/instant.ts'
+import { type Duration, minute, second } from '../../../model/time/instant.ts'
+import { simulationWorkerFile } from '../../../package-files.ts'
+import type { WireHistoryEntry } from '../../history/schema.ts'
+import type { WireConfigCheck, WireSimulation, WireSimulationProgress } from '../schema.ts'
+import { WorkerProcess } from './worker-process.ts'
+
+const maxCheckTime: Duration = 30 * second
+
+/** After this time, a simulation ends with what it has found. A process that has not answered a minute later is terminated. */
+const maxSimulationTime: Duration = 5 * minute
+
+/** How many alerts and silences are copied to a process at once. */
+const itemsPerCall = 500
+
+export interface SimulationRequest {
+  /** The text of the configuration. */
+  readonly text: string
+  readonly from: Instant
+  readonly to: Instant
+}
+
+/** An uploaded configuration, and all that it may use of the server. */
+export interface Upload {
+  readonly text: string
+  readonly mode: MatcherMode
+  /** Whether the server replaces `${NAME}`. The values of its variables are not available, because they may be secret. */
+  readonly expandsEnvironment: boolean
+  /** The path of the configuration in force, its patterns of template files, and the templates that it has loaded. */
+  readonly loaded: Pick<Config, 'file' | 'templates'> & Pick<Config['templateSet'], 'sources'>
+  /** The configuration in force with its parts, and without secrets. */
+  readonly snapshot?: string
+}
+
+/** The jobs of the processes. */
+export type SimulationJobs = {
+  checkUpload(upload: Upload): Promise<WireConfigCheck>
+  simulateUpload(
+    input: Upload & SimulationRequest & { readonly timeout: Duration; readonly isClustered: boolean },
+    callBack: CallBack,
+  ): Promise<WireSimulation>
+}
+
+/** What a simulation asks of the server. `current` returns the next alerts and silences of the server, and at last an empty list. */
+export type SimulationCall =
+  | { readonly type: 'search'; readonly query: HistoryQuery }
+  | { readonly type: 'current' }
+  | { readonly type: 'progress'; readonly progress: WireSimulationProgress }
+
+/** A firing alert or a silence that a server has now. It may be older than the history. */
+export type CurrentItem = Pick<
+  WireHistoryEntry,
+  'alerts' | 'annotations' | 'silence' | 'matchers' | 'startsAt' | 'endsAt'
+>
+
+export interface SimulationWorkersOptions
+  extends Pick<ApiDeps, 'clock' | 'alerts' | 'silences'>,
+    Pick<Upload, 'mode' | 'expandsEnvironment'> {
+  readonly history: HistoryReader | undefined
+  readonly config: () => Config
+  readonly isClustered: () => boolean
+}
+
+/** `check` and `simulate` reject if too many others are running, if they exceed their time or memory, and when `signal` aborts. */
+export class SimulationWorkers implements AsyncDisposable {
+  readonly #options: SimulationWorkersOptions
+  /** Checks have a process of their own, so that the editor works during a simulation. */
+  readonly #checks: WorkerPool<SimulationJobs>
+  readonly #simulations: WorkerPool<SimulationJobs>
+
+  constructor(options: SimulationWorkersOptions) {
+    this.#options = options
+    const pool: WorkerPoolOptions = {
+      clock: options.clock,
+      file: simulationWorkerFile,
+      startWorker: (file, maxHeap) => new WorkerProcess(file, maxHeap),
+    }
+    // In a container, the heaps must run out before its memory does.
+    const memory = (process.constrainedMemory() || Number.POSITIVE_INFINITY) / 2 ** 20
+    this.#checks = new WorkerPool({ ...pool, maxWaiting: 8, maxHeap: Math.min(256, memory / 8) })
+    this.#simulations = new WorkerPool({ ...pool, maxWaiting: 0, maxHeap: Math.min(512, memory / 4) })
+  }
+
+  check(text: string, signal: AbortSignal): Promise<WireConfigCheck> {
+    return this.#checks.run('checkUpload', this.#upload(text), { signal, maxTime: maxCheckTime })
+  }
+
+  /** Also rejects if the configuration is invalid. */
+  simulate(
+    request: SimulationRequest,
+    signal: AbortSignal,
+    onProgress: (progress: WireSimulationProgress) => void,
+  ): Promise<WireSimulation> {
+    const { history, isClustered } = this.#options
+    const current = this.#currentPages()
+    const onCall: CallBack = async (message) => {
+      const call = message as SimulationCall // Only `simulateUpload` makes calls.
+      if (call.type === 'progress') return onProgress(call.progress)
+      return call.type === 'current' ? (current.next().value ?? []) : history?.search(call.query)
+    }
+    const input = { ...request, ...this.#upload(request.text), timeout: maxSimulationTime, isClustered: isClustered() }
+    return this.#simulations.run('simulateUpload', input, {
+      signal,
+      onCall,
+      maxTime: maxSimulationTime + minute,
+      isLarge: true,
+    })
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await Promise.all([this.#checks[Symbol.asyncDispose](), this.#simulations[Symbol.asyncDispose]()])
+  }
+
+  #upload(text: string): Upload {
+    const { config, mode, expandsEnvironment } = this.#options
+    const { file, templates, templateSet } = config()
+    return {
+      text,
+      mode,
+      expandsEnvironment,
+      snapshot: writeSnapshot(config()),
+      loaded: { file, templates, sources: templateSet.sources },
+    }
+  }
+
+  *#currentPages(): Generator<readonly CurrentItem[], undefined> {
+    const { alerts, silences, clock } = this.#options
+    const now = clock.now()
+    const page: CurrentItem[] = []
+    for (const alert of alerts.all()) {
+      if (isResolvedAt(alert, now)) continue
+      const { labels, annotations, startsAt } = alert
+      page.push({
+        alerts: [{ fingerprint: labels.fingerprint, labels: labels.toJSON() }],
+        annotations: annotations.toJSON(),
+        startsAt: startsAt.text,
+      })
+      if (page.length === itemsPerCall) yield page.splice(0)
+    }
+    for (const { id, matchers, startsAt, endsAt } of silences.list()) {
+      page.push({
+        alerts: [],
+        silence: id,
+        matchers: matchers.map(String),
+        startsAt: startsAt.text,
+        endsAt: endsAt.text,
+      })
+      if (page.length === itemsPerCall) yield page.splice(0)
+    }
+    yield page
+  }
+}

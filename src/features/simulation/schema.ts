@@ -1,0 +1,98 @@
+// The JSON of /api/tocsin/v1/simulation, and of `tocsin simulate --output=json`.
+
+import * as v from 'valibot'
+import { WireRoutes } from '../../api/tocsin/schema.ts'
+import * as w from '../../api/wire.ts'
+
+export const WireEditableConfig = w.component('EditableConfig', 'The configuration in force, as a starting point for a new one.', {
+  text: w.about(w.text, 'Without comments, and with `<secret>` in place of each secret.'),
+})
+export type WireEditableConfig = w.Json<typeof WireEditableConfig>
+
+export const WireConfigProblem = w.component('ConfigProblem', undefined, {
+  severity: v.picklist(['error', 'warning']),
+  line: w.about(w.number, 'Lines and columns count from 1.'),
+  column: w.number,
+  width: w.about(w.number, 'How many characters the problem concerns.'),
+  message: w.text,
+  hint: w.text,
+})
+export type WireConfigProblem = w.Json<typeof WireConfigProblem>
+
+export const WireConfigCheck = w.component('ConfigCheck', 'What is wrong with a configuration, and its routes.', {
+  problems: w.list(WireConfigProblem),
+  routes: w.optional(WireRoutes, 'Absent if there are errors.'),
+})
+export type WireConfigCheck = w.Json<typeof WireConfigCheck>
+
+export const WireSimulationProgress = w.component('SimulationProgress', undefined, {
+  phase: v.picklist(['reading', 'simulating']),
+  entries: w.about(w.number, 'How many entries of the history have been read.'),
+  fraction: w.about(w.number, 'How much of the time has been simulated, from 0 to 1.'),
+})
+export type WireSimulationProgress = w.Json<typeof WireSimulationProgress>
+
+export const WireNotificationCounts = w.component(
+  'NotificationCounts',
+  'Numbers of notifications. Two notifications are the same if they have the same integration and the same firing alerts.',
+  {
+    sent: w.number,
+    simulated: w.number,
+    removed: w.about(w.number, 'Were sent, and would not have been.'),
+    added: w.about(w.number, 'Would have been sent, and were not.'),
+    moved: w.about(w.number, 'Would have been sent at another time.'),
+  },
+)
+export type WireNotificationCounts = w.Json<typeof WireNotificationCounts>
+
+export const WireReceiverCounts = w.component('ReceiverCounts', undefined, { ...WireNotificationCounts.entries, receiver: w.text })
+export type WireReceiverCounts = w.Json<typeof WireReceiverCounts>
+
+export const WireHourCounts = w.component('HourCounts', undefined, { ...WireNotificationCounts.entries, at: w.time })
+export type WireHourCounts = w.Json<typeof WireHourCounts>
+
+export const WireAffectedAlert = w.component('AffectedAlert', undefined, {
+  labels: w.map(w.text),
+  at: w.about(w.time, 'The time of the first notification.'),
+  receivers: w.list(w.text),
+})
+export type WireAffectedAlert = w.Json<typeof WireAffectedAlert>
+
+export const WireAffectedAlerts = w.component('AffectedAlerts', undefined, {
+  count: w.number,
+  alerts: w.about(w.list(WireAffectedAlert), 'The first hundred.'),
+})
+export type WireAffectedAlerts = w.Json<typeof WireAffectedAlerts>
+
+export const WireComposeFailure = w.component('ComposeFailure', undefined, {
+  receiver: w.text,
+  integration: w.text,
+  error: w.about(w.text, 'The first error.'),
+  count: w.number,
+})
+export type WireComposeFailure = w.Json<typeof WireComposeFailure>
+
+export const WireSimulation = w.component('Simulation', 'How what a configuration would have sent differs from what was sent.', {
+  from: w.text,
+  to: w.text,
+  stopped: w.optional(
+    v.picklist(['flood', 'timeout']),
+    'Why the simulation has ended early, at `to`: it caused too many notifications, or took too long. Absent if it is complete.',
+  ),
+  events: w.about(w.number, 'How many times an alert fired or ended, or a silence changed.'),
+  total: WireNotificationCounts,
+  receivers: w.list(WireReceiverCounts),
+  hours: w.about(w.list(WireHourCounts), 'The hours with notifications, in order. They begin when they do in UTC.'),
+  noLongerNotified: w.about(WireAffectedAlerts, 'Alerts of which a receiver was notified, and no receiver would have been.'),
+  newlyNotified: w.about(WireAffectedAlerts, 'Alerts of which no receiver was notified, and one would have been.'),
+  failures: w.about(w.list(WireComposeFailure), 'The integrations whose messages cannot be composed, mostly because of a template.'),
+  caveats: w.about(w.list(v.picklist(['config changed', 'receivers failed', 'cluster', 'older alerts'])), 'What may cause differences that the configuration does not cause.'),
+})
+export type WireSimulation = w.Json<typeof WireSimulation>
+
+export const WireSimulationMessage = w.named(
+  'SimulationMessage',
+  'A line in the response of a simulation. The last one has the result, or an error.',
+  v.union([w.object({ progress: WireSimulationProgress }), w.object({ result: WireSimulation }), w.object({ error: w.text })]),
+)
+export type WireSimulationMessage = w.Json<typeof WireSimulationMessage>

@@ -87,7 +87,8 @@ class ResponseCollector implements Dispatcher.DispatchHandler {
   #settle(error: unknown): void {
     const { resolve, reject, signal } = this.#options
     signal.removeEventListener('abort', this.#onAbort)
-    const status = statusBeforeError(error)
+    // A request that waits for an idle connection also receives its error, whose status is that of an earlier request.
+    const status = this.#controller === undefined ? undefined : statusBeforeError(error)
     const head = this.#head ?? (status === undefined ? undefined : { status, headers: {} })
     if (head === undefined) reject(error)
     else resolve({ ...head, body: this.#body(), ...(error === undefined ? {} : { isIncomplete: true }) })

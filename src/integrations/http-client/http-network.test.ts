@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net'
+import { setImmediate } from 'node:timers/promises'
 import { afterEach, describe, expect, test } from 'vitest'
 import { HttpFixture } from '../../../test/support/integrations/http-network.ts'
 import { Secret } from '../../schema/secret.ts'
@@ -144,6 +145,27 @@ describe('a peer that misbehaves', () => {
       socket.once('data', () => socket.end('HTTP/1.1 102 Processing\r\n\r\n')),
     )
     expect(await fixture.connect()(`http://127.0.0.1:${server.port}/`)).toHaveProperty('error')
+  })
+
+  test.each([
+    ['while it is idle', false],
+    ['after the next request', true],
+  ])('resets a used connection %s: the status of the earlier response does not count', async (_, awaitsRequest) => {
+    const sockets: Socket[] = []
+    const server = await fixture.serveRaw((socket) => {
+      if (sockets.push(socket) > 1) return void socket.resetAndDestroy()
+      socket.once('data', () => {
+        socket.write('HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n')
+        socket.once('data', () => socket.resetAndDestroy())
+      })
+    })
+    const send = fixture.connect()
+    const url = `http://127.0.0.1:${server.port}/`
+    expect(await send(url)).toMatchObject({ status: 200 })
+    // undici frees the connection in the next event loop turn.
+    await setImmediate()
+    if (!awaitsRequest) sockets[0]?.resetAndDestroy()
+    expect(await send(url)).toHaveProperty('error')
   })
 
   test('sends an endless body: the first MiB is read', async () => {

@@ -2,6 +2,11 @@
 // accepts. One is an unexpected 100 Continue, although clients must accept interim responses (RFC 9110, 15.2). The other
 // is a line that ends with LF instead of CRLF. This file also remembers the status, in case the rest of a response cannot
 // be read.
+//
+// The correction cannot wait until undici has refused a response. Its error has no status, and after a 100 Continue it closes the connection
+// before the final response arrives. A notification that the receiver has accepted would be sent again.
+//
+// HAZARD: undici must read its sockets in a listener of `readable`. See docs/HAZARDS.md.
 
 import type { Socket } from 'node:net'
 
@@ -31,27 +36,29 @@ export function statusBeforeError(error: unknown): number | undefined {
 }
 
 /**
- * Makes undici read corrected responses from a new connection. Requests must not be pipelined, because the first bytes
- * after a request are taken for the start of a response.
+ * Makes undici read corrected responses from a new connection. Only adds listeners, so it must be called before undici adds its own. A
+ * correct head is put back as it came, and the rest of a body is not read. Requests must not be pipelined, because the first bytes after a
+ * request are taken for the start of a response.
  */
 export function correctResponseHeads(socket: Socket): void {
   const heads = new ResponseHeads()
-  const read = socket.read.bind(socket)
-  const write = socket.write.bind(socket) as (...args: unknown[]) => boolean
-  socket.write = (...args: unknown[]): boolean => {
-    heads.expectResponse()
-    return write(...args)
+  let bytesWritten = socket.bytesWritten
+  const noticeRequest = (): void => {
+    if (socket.bytesWritten > bytesWritten) heads.expectResponse()
+    bytesWritten = socket.bytesWritten
   }
-  socket.read = (size?: number): Buffer | null => {
-    for (;;) {
-      const chunk: Buffer | null = read(size)
-      const corrected = chunk && heads.correct(chunk)
-      if (corrected === null || corrected.length > 0) return corrected
+  socket.on('readable', () => {
+    noticeRequest()
+    const corrected: Buffer[] = []
+    while (!heads.isInBody) {
+      const chunk: Buffer | null = socket.read()
+      if (chunk === null) break
+      corrected.unshift(heads.correct(chunk))
     }
-  }
-  // This listener is registered before undici's, so `responseStatus` is set before undici passes the error to the
-  // request.
+    for (const chunk of corrected) socket.unshift(chunk)
+  })
   socket.on('error', (error: ResponseError) => {
+    noticeRequest()
     error.responseStatus = heads.status
   })
 }
@@ -74,19 +81,24 @@ export class ResponseHeads {
     return this.#status
   }
 
-  /** Call this method before a request is sent. The next bytes from the server are then the start of a response. */
+  /** Whether the head of the current response is complete. */
+  get isInBody(): boolean {
+    return this.#position === 'body'
+  }
+
+  /** Call this method when a request has been sent. The next bytes from the server are then the start of a response. */
   expectResponse(): void {
-    if (this.#position !== 'body') return
+    if (!this.isInBody) return
     this.#position = 'status line'
     this.#status = undefined
   }
 
   /** Returns the bytes that undici reads in place of `chunk`. The result may be empty. */
   correct(chunk: Buffer): Buffer {
-    if (this.#position === 'body' || this.#hasCorrectHead(chunk)) return chunk
+    if (this.isInBody || this.#hasCorrectHead(chunk)) return chunk
     const corrected: Buffer[] = []
     let start = 0
-    while (start < chunk.length && !this.#isInBody()) {
+    while (start < chunk.length && !this.isInBody) {
       const index = chunk.indexOf(lineFeed, start)
       const end = index === -1 ? chunk.length : index + 1
       corrected.push(...this.#correctLine(chunk.subarray(start, end), index !== -1))
@@ -104,10 +116,6 @@ export class ResponseHeads {
     this.#status = Number(status)
     this.#position = 'body'
     return true
-  }
-
-  #isInBody(): boolean {
-    return this.#position === 'body'
   }
 
   /** @param part a whole line or a part of it. If `isComplete` is true, `part` ends with the line's LF. */

@@ -4,14 +4,14 @@ import { MailData } from './mail-data.ts'
 test('lines end with CRLF, and dots at their start are doubled', () => {
   const mail = new MailData()
   mail.addLines('a\n.b\r\n')
-  mail.addBytes(Buffer.from('.c'))
-  expect(Buffer.concat(mail.end()).toString()).toBe('a\r\n..b\r\n.c')
+  mail.addLines('.c')
+  expect(Buffer.concat(mail.end()).toString()).toBe('a\r\n..b\r\n..c')
 })
 
 test('a large mail consists of several blocks, each with memory of its own', () => {
-  const bytes = Buffer.from(Array.from({ length: 200_000 }, (_, i) => i % 251))
+  const bytes = Buffer.from(Array.from({ length: 200_000 }, (_, i) => 48 + (i % 71)))
   const mail = new MailData()
-  for (let i = 0; i < bytes.length; i += 30_000) mail.addBytes(bytes.subarray(i, i + 30_000))
+  for (let i = 0; i < bytes.length; i += 30_000) mail.addLines(bytes.toString('latin1', i, i + 30_000))
   const blocks = mail.end()
   expect(blocks.length).toBeGreaterThan(1)
   expect(Buffer.concat(blocks).equals(bytes)).toBe(true)

@@ -11,11 +11,7 @@ export class MailData {
 
   /** Adds lines of text. Ends each line with CRLF, and doubles dots at the start of lines (RFC 5321, 4.5.2). */
   addLines(text: string): void {
-    this.addBytes(Buffer.from(text.replace(/\r?\n/g, '\r\n').replace(/^\./gm, '..')))
-  }
-
-  /** Adds a copy of bytes whose line ends and dots are already as `addLines` writes them. */
-  addBytes(bytes: Uint8Array): void {
+    const bytes = Buffer.from(text.replace(/\r?\n/g, '\r\n').replace(/^\./gm, '..'))
     for (let start = 0; start < bytes.length; ) {
       if (this.#used === blockSize) {
         this.#blocks.push(new Uint8Array(blockSize))

@@ -1,12 +1,15 @@
 // Composes mails from headers and a body, which is plain text, HTML, or both. Follows Alertmanager's
 // notify/email/email.go. The functions are pure: they take the time and random values as arguments.
+//
+// nodemailer only encodes the parts. Its MimeNode would change the headers: it drops empty ones and a To without an address, and replaces
+// line breaks.
 
 import { createHash } from 'node:crypto'
 import type { Instant } from '../../model/time/instant.ts'
 import type { WriteText } from '../../template/execute.ts'
 import { encodeHeaderText } from './encoded-word.ts'
 import { MailData } from './mail-data.ts'
-import { QuotedPrintableEncoder } from './quoted-printable.ts'
+import { writeQuotedPrintable } from './quoted-printable.ts'
 import type { EmailConfig } from './schema.ts'
 
 const defaultSubject = '{{ template "email.default.subject" . }}'
@@ -61,9 +64,7 @@ export function composeMail(content: MailContent, metadata: MailMetadata): reado
     if (writeBody === undefined) continue
     data.addLines(`\r\n--${metadata.boundary}\r\n`)
     data.addLines(`Content-Transfer-Encoding: quoted-printable\r\nContent-Type: text/${subtype}; charset=UTF-8\r\n\r\n`)
-    const encoder = new QuotedPrintableEncoder()
-    writeBody((part) => data.addBytes(encoder.encode(part)))
-    data.addBytes(encoder.end())
+    writeQuotedPrintable(writeBody, (lines) => data.addLines(lines))
   }
   const hasParts = content.text !== undefined || content.html !== undefined
   data.addLines(`\r\n${hasParts ? '' : '\r\n'}--${metadata.boundary}--\r\n`)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { QuotedPrintableEncoder } from './quoted-printable.ts'
+import { writeQuotedPrintable } from './quoted-printable.ts'
 
 test.each([
   ['', ''],
@@ -8,19 +8,31 @@ test.each([
   ['ü😀', '=C3=BC=F0=9F=98=80'],
   ['a\nb\r\nc\rd\n', 'a\r\nb\r\nc\r\nd\r\n'],
   ['end \nend\t\n x', 'end=20\r\nend=09\r\n x'],
-  ['x'.repeat(75), 'x'.repeat(75)],
-  ['x'.repeat(76), `${'x'.repeat(75)}=\r\nx`],
-  [`${'x'.repeat(73)}ü`, `${'x'.repeat(73)}=\r\n=C3=BC`],
-  [`${'x'.repeat(72)}ü`, `${'x'.repeat(72)}=C3=\r\n=BC`],
-  [`${'x'.repeat(74)} `, `${'x'.repeat(74)}=\r\n=20`],
-  ['.\n.a.\n..', '..\r\n..a.\r\n...'],
-  [`${'x'.repeat(75)}.${'y'.repeat(75)}`, `${'x'.repeat(75)}=\r\n..${'y'.repeat(74)}=\r\ny`],
 ])('%j', (text, expected) => {
-  expect(encoded([text])).toBe(expected)
-  expect(encoded([...text])).toBe(expected)
+  expect(encoded([text])).toEqual([expected])
+  expect(encoded([...text])).toEqual([expected])
 })
 
-function encoded(parts: readonly string[]): string {
-  const encoder = new QuotedPrintableEncoder()
-  return parts.map((part) => encoder.encode(part).toString()).join('') + encoder.end().toString()
+test.each(['x', 'ü', '😀', '=', ' ', '.', '\r', '\n', '\r\n', ' \r\n'])(
+  'a long text with %j in every column, and between parts, stays the same in short lines',
+  (special) => {
+    const lines = Array.from({ length: 200 }, (_, length) => `${'x'.repeat(length)}${special.repeat(2)}\n`).join('')
+    const parts = [lines, ...special, 'x'.repeat(75 * 300), ...special, lines, ...special]
+    const written = encoded(parts)
+    expect(written.length).toBeGreaterThan(2)
+    expect(written.slice(0, -1).filter((part) => !part.endsWith('\r\n'))).toEqual([])
+    const text = written.join('')
+    expect(text.split('\r\n').filter((line) => !/^[\t -~]{0,76}(?<![\t ])$/.test(line))).toEqual([])
+    const decoded = decodeURIComponent(text.replaceAll('=\r\n', '').replaceAll('=', '%'))
+    expect(decoded).toBe(parts.join('').replace(/\r\n?|\n/g, '\r\n'))
+  },
+)
+
+function encoded(parts: readonly string[]): readonly string[] {
+  const written: string[] = []
+  writeQuotedPrintable(
+    (write) => parts.forEach(write),
+    (part) => written.push(part),
+  )
+  return written
 }

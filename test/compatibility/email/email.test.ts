@@ -47,9 +47,15 @@ describe(`as ${recording.server} says it`, () => {
       return
     }
     const ours = session === undefined ? undefined : emailRecording(session, recorded.retried)
-    expect(ours).toEqual({ ...recorded, lines: one.ours?.lines ?? recorded.lines })
+    expect(ours && meaningOf(ours)).toEqual(meaningOf({ ...recorded, lines: one.ours?.lines ?? recorded.lines }))
   })
 })
+
+/** Undoes what depends on where a line of quoted-printable text is wrapped: soft line breaks, and the dots that SMTP doubles after them. */
+function meaningOf({ mail, ...rest }: EmailRecording): EmailRecording {
+  if (mail === undefined) return rest
+  return { ...rest, mail: { ...mail, body: mail.body.replaceAll('\r\n.', '\r\n').replaceAll('=\r\n', '') } }
+}
 
 async function send(one: EmailCase) {
   const script = emailScript(one, (name) => createCertificate({ name, for: [name], issuer: authority }))

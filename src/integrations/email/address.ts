@@ -1,5 +1,5 @@
 // Parses lists of mail addresses (RFC 5322) like Go's net/mail.ParseAddressList. Display names are skipped, since the envelope
-// needs only the bare addresses.
+// needs only the bare addresses. nodemailer's addressparser refuses nothing: it takes `a@b c@d` for one address with a name.
 
 import { isIPv4, isIPv6 } from 'node:net'
 

@@ -5,6 +5,7 @@ test.each([
   ['', ''],
   ['plain = ? _ text\t~', 'plain = ? _ text\t~'],
   ['ü', '=?utf-8?q?=C3=BC?='],
+  ['Jörg <j@example.org>', '=?utf-8?q?J=C3=B6rg_<j@example.org>?='],
   ['a b=c?d_eü', '=?utf-8?q?a_b=3Dc=3Fd=5Fe=C3=BC?='],
   ['one\r\nBcc: two@x', '=?utf-8?q?one=0D=0ABcc:_two@x?='],
   ['\u007f', '=?utf-8?q?=7F?='],

@@ -1,4 +1,5 @@
-// Encodes header values that contain more than printable ASCII (RFC 2047), like Go's mime.QEncoding with UTF-8.
+// Encodes header values that contain more than printable ASCII (RFC 2047), like Go's mime.QEncoding with UTF-8. nodemailer's
+// encodeWord also encodes `<`, `@` and `>`, so a mail server would find no address in `From: Jörg <j@example.org>`.
 
 const opening = '=?utf-8?q?'
 const closing = '?='

@@ -1,5 +1,6 @@
 // SMTP authentication (RFC 4954). Chooses a mechanism, and responds to the server's challenges. Follows Alertmanager's
-// notify/email/email.go and Go's net/smtp.
+// notify/email/email.go and Go's net/smtp. nodemailer's `login` has no identity for PLAIN, and sends the password for LOGIN whatever the
+// server asks.
 
 import { createHmac } from 'node:crypto'
 import { redact } from '../secrets/redact.ts'

@@ -1,6 +1,6 @@
 // One session with a mail server. nodemailer's SMTPConnection handles the greeting, STARTTLS and replies. SmtpSession sends all later
-// commands itself, because nodemailer's `send` and `login` differ from Alertmanager: `send` drops refused recipients, and `login` prefers
-// other authentication mechanisms.
+// commands itself, because nodemailer's `send` and `login` differ from Alertmanager: `send` drops refused recipients, and for `login` see
+// authenticate.ts.
 //
 // HAZARD: nodemailer has no public method that sends a single command. However, it passes such a function to the handlers of custom
 // authentication methods. openCommandChannel registers a handler to get this function, and the session uses the function for all of its

@@ -1,5 +1,6 @@
 // Reads and writes silences in the format of Alertmanager's snapshots and gossip (silence/silencepb/silence.proto, MeshSilence).
 
+import { errorMessage } from '../integrations/error-message.ts'
 import { LabelSet } from '../model/labels/label-set.ts'
 import { Matcher, type MatchType } from '../model/matchers/matcher.ts'
 import type { Silence, SilenceExtension } from '../model/silence.ts'
@@ -34,7 +35,7 @@ export function readSilenceSnapshot(bytes: Uint8Array): SilenceSnapshot {
       rows.push(rowOf(silence, expiresAt))
     } catch (error) {
       damaged++
-      problems.push(`silence ${silence.text(1)}: ${error instanceof Error ? error.message : String(error)}`)
+      problems.push(`silence ${silence.text(1)}: ${errorMessage(error)}`)
     }
   }
   return { rows, problems, gaps: gaps + damaged }

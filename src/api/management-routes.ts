@@ -2,6 +2,7 @@
 
 import type { FastifyPluginCallback } from 'fastify'
 import type { Permission } from '../identity/role.ts'
+import { errorMessage } from '../integrations/error-message.ts'
 import type { ManagementDeps } from './api-deps.ts'
 import type { Method, ResponseDescription, RouteDescription } from './api-route.ts'
 import { CrossOriginPolicy } from './plugins/cross-origin-policy.ts'
@@ -105,7 +106,7 @@ async function reload(deps: ManagementDeps): Promise<TextResponse> {
     await deps.reload()
     return empty
   } catch (error) {
-    return errorText(500, `failed to reload config: ${error instanceof Error ? error.message : String(error)}`)
+    return errorText(500, `failed to reload config: ${errorMessage(error)}`)
   }
 }
 

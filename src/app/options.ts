@@ -5,6 +5,7 @@ import { availableParallelism, hostname } from 'node:os'
 import { join } from 'node:path'
 import type { GossipOptions } from '../cluster/gossip/gossip-cluster.ts'
 import { type HostPort, splitHostPort } from '../go/host-port.ts'
+import { errorMessage } from '../integrations/error-message.ts'
 import { Regexp } from '../model/matchers/regexp.ts'
 import type { Duration } from '../model/time/instant.ts'
 import { describeBuild, readBuildInfo } from '../version.ts'
@@ -236,7 +237,7 @@ function readOriginPattern(pattern: string): string | undefined {
   try {
     return new Regexp(pattern).source
   } catch (error) {
-    throw new CommandLineError(error instanceof Error ? error.message : String(error))
+    throw new CommandLineError(errorMessage(error))
   }
 }
 

@@ -1,6 +1,7 @@
 // Runs the server in this process until a signal or an uncaught error ends it.
 
-import { type Clock, SystemClock } from '../event-loop/clock.ts'
+import { type Clock, pause, SystemClock } from '../event-loop/clock.ts'
+import { errorMessage } from '../integrations/error-message.ts'
 import { type Duration, second } from '../model/time/instant.ts'
 import { ConfigError } from '../schema/config-error.ts'
 import { descriptorWriter, LogOutput } from '../telemetry/log/log-output.ts'
@@ -86,7 +87,7 @@ function exitDuringStart(signal: NodeJS.Signals, logger: Logger): never {
  * alert resolved before the next flush, there would seem to be nothing to notify of.
  */
 function flushOverdueGroups(clock: Clock): Promise<void> {
-  return new Promise((resolve) => clock.at(clock.now(), resolve))
+  return pause(clock, 0)
 }
 
 function logOutput(clock: Clock): LogOutput {
@@ -120,5 +121,5 @@ function describe(error: unknown, { web, cluster, engine }: Options): string {
   const otherFiles = [web.configFile, cluster?.tlsConfigFile, engine?.configFile]
   if (error instanceof ConfigError && !error.problems.some(({ file }) => otherFiles.includes(file)))
     return 'the configuration was refused'
-  return error instanceof Error ? error.message : String(error)
+  return errorMessage(error)
 }

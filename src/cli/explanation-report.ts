@@ -3,6 +3,7 @@
 import type { WireExplainedGroup, WireExplanation, WireRouteTrace } from '../features/explain/schema.ts'
 import type { WireHistoryEntry } from '../features/history/schema.ts'
 import { formatOrigin } from '../model/config-origin.ts'
+import { integrationName } from '../model/integration-name.ts'
 import { LabelSet } from '../model/labels/label-set.ts'
 import { singleLine } from './commands/actions/single-line.ts'
 
@@ -60,7 +61,7 @@ function* groupLinesOf({ labels, nextFlush, suppressions, integrations }: WireEx
       nextAttempt && `next attempt at ${nextAttempt}`,
       reason === undefined ? nextRepeat && `next repetition at ${nextRepeat}` : `next flush notifies: ${reason}`,
     ].filter((text) => text !== undefined)
-    yield `${name}[${index}]: ${details.join(', ') || 'nothing to notify of'}`
+    yield `${integrationName({ name, index })}: ${details.join(', ') || 'nothing to notify of'}`
   }
 }
 

@@ -9,6 +9,7 @@ import { SystemClock } from '../event-loop/clock.ts'
 import { goQuote } from '../go/text/quote.ts'
 import { formatTime } from '../go/time/format-time.ts'
 import { parseTime } from '../go/time/parse-time.ts'
+import { errorMessage } from '../integrations/error-message.ts'
 import type { Matcher } from '../model/matchers/matcher.ts'
 import { type MatcherMode, parseMatcher } from '../model/matchers/matcher-parser.ts'
 
@@ -82,7 +83,7 @@ export function orCommandLineError<T>(parse: () => T): T {
   try {
     return parse()
   } catch (error) {
-    throw new CommandLineError(error instanceof Error ? error.message : String(error))
+    throw new CommandLineError(errorMessage(error))
   }
 }
 

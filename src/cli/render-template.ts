@@ -5,6 +5,7 @@ import { CommandLineError } from '../app/options/command-line.ts'
 import { loadTemplateFiles } from '../config/template-files.ts'
 import { SystemClock } from '../event-loop/clock.ts'
 import type { Struct } from '../go/value/value.ts'
+import { errorMessage } from '../integrations/error-message.ts'
 import { describeProblem } from '../schema/config-error.ts'
 import { templateDataFromJson } from '../template/data-from-json.ts'
 import { HtmlTemplates } from '../template/html/html-templates.ts'
@@ -54,6 +55,6 @@ async function dataOf(file: string, now: number): Promise<Struct> {
   try {
     return templateDataFromJson(json)
   } catch (error) {
-    throw new CommandLineError(`--template.data: ${file}: ${error instanceof Error ? error.message : String(error)}`)
+    throw new CommandLineError(`--template.data: ${file}: ${errorMessage(error)}`)
   }
 }

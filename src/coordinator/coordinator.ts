@@ -7,6 +7,7 @@ import { newlyRefused, statusOf } from '../config/parts/part-snapshots.ts'
 import { every } from '../event-loop/clock.ts'
 import { shareNextRun } from '../event-loop/share-next-run.ts'
 import type { Timer } from '../event-loop/timer-queue.ts'
+import { errorMessage } from '../integrations/error-message.ts'
 import type { Alert } from '../model/alert.ts'
 import type { Fingerprint } from '../model/labels/fingerprint.ts'
 import type { Duration, Instant } from '../model/time/instant.ts'
@@ -167,7 +168,7 @@ export class Coordinator {
       }
       return new Generation(await loadConfig(scope), { ...this.#options, ...lasting })
     } catch (error) {
-      const message = error instanceof Error ? error.message : String(error)
+      const message = errorMessage(error)
       bus.emit({ type: 'config refused', file: configFile, error: message, at: clock.now() })
       throw error
     }

@@ -122,3 +122,8 @@ export function utilizationMeter(): () => number {
     return eventLoopUtilization(last, before).utilization
   }
 }
+
+/** Resolves after `time`, and after the timers that are due by then. Never resolves if the clock is closed during the pause. */
+export function pause(clock: Clock, time: Duration): Promise<void> {
+  return new Promise((resolve) => clock.at(clock.now() + time, resolve))
+}

@@ -4,6 +4,7 @@ import type { Clock } from '../event-loop/clock.ts'
 import type { EventOf, IntegrationRef } from '../events/event.ts'
 import type { EventBus } from '../events/event-bus.ts'
 import { type Alert, isResolvedAt } from '../model/alert.ts'
+import { integrationName } from '../model/integration-name.ts'
 import type { Fingerprint } from '../model/labels/fingerprint.ts'
 import type { LabelSet } from '../model/labels/label-set.ts'
 import type { Notification } from '../model/notification.ts'
@@ -344,5 +345,5 @@ function fieldsOf(integration: IntegrationRef): { readonly receiver: string; rea
 }
 
 function integrationText(integration: IntegrationRef | undefined): string {
-  return integration === undefined ? '' : `${integration.name}[${integration.index}]`
+  return integration === undefined ? '' : integrationName(integration)
 }

@@ -2,6 +2,7 @@
 
 import type { IntegrationRef } from '../events/event.ts'
 import type { EventBus } from '../events/event-bus.ts'
+import { integrationName } from '../model/integration-name.ts'
 import { timestampOf } from '../model/time/timestamp.ts'
 import type { EntryFields, HistoryKind } from './history-entry.ts'
 
@@ -10,7 +11,10 @@ export function recordInterventions(
   bus: EventBus,
   record: (kind: HistoryKind, fields: EntryFields) => void,
 ): readonly (() => void)[] {
-  const target = ({ receiver, name, index }: IntegrationRef) => ({ receiver, integration: `${name}[${index}]` })
+  const target = ({ receiver, name, index }: IntegrationRef) => ({
+    receiver,
+    integration: integrationName({ name, index }),
+  })
   return [
     bus.on('alert acknowledged', ({ type, fingerprint, acknowledgement: { createdBy, comment, endsAt } }) => {
       const end = endsAt !== undefined && { endsAt: timestampOf(endsAt).text }

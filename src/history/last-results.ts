@@ -4,6 +4,7 @@
 import type { Clock } from '../event-loop/clock.ts'
 import type { IntegrationRef } from '../events/event.ts'
 import type { EventBus } from '../events/event-bus.ts'
+import { integrationName } from '../model/integration-name.ts'
 import type { FailureReason, NotificationReason } from '../model/notification.ts'
 import type { Instant } from '../model/time/instant.ts'
 
@@ -127,5 +128,5 @@ export class LastResults implements Disposable {
 }
 
 function keyOf(groupKey: string, { receiver, name, index }: IntegrationRef): string {
-  return `${receiver}\0${name}[${index}]\0${groupKey}`
+  return `${receiver}\0${integrationName({ name, index })}\0${groupKey}`
 }

@@ -1,4 +1,4 @@
-// Formats the errors of failed connections.
+// Turns whatever was thrown into text.
 
 /**
  * Returns the message of an error. Node tries every address of a host name. If all of them fail, it throws an

@@ -14,6 +14,7 @@ import {
   type SendResult,
 } from './contract.ts'
 import type { EntryConfig } from './entry-members.ts'
+import { errorMessage } from './error-message.ts'
 import type { MailTransport } from './mail.ts'
 import type { HttpRequest, Network } from './network.ts'
 import { readOptionFile } from './read-option-file.ts'
@@ -207,6 +208,6 @@ async function settled(send: () => Promise<SendResult>): Promise<SendResult> {
   } catch (error) {
     if (error instanceof IntegrationError)
       return { sent: false, retry: error.retry, reason: error.reason, error: error.message }
-    return { sent: false, retry: false, reason: 'other', error: error instanceof Error ? error.message : String(error) }
+    return { sent: false, retry: false, reason: 'other', error: errorMessage(error) }
   }
 }

@@ -109,11 +109,6 @@ export function simulatedIntegration(
   }
 }
 
-/** The name and the index of an integration, as in `webhook[0]`. */
-export function integrationId({ name, index }: IntegrationConfig): string {
-  return `${name}[${index}]`
-}
-
 function observeErrors(create: CreateRenderers, onError: (message: string) => void): CreateRenderers {
   const observed =
     <P extends unknown[], R>(render: (...parameters: P) => R) =>

@@ -1,5 +1,6 @@
 // Converts rows to JSON and back, with the `encode` and `decode` methods of their table.
 
+import { errorMessage } from '../integrations/error-message.ts'
 import type { Row, TableOptions } from './storage.ts'
 
 /**
@@ -22,6 +23,6 @@ export function decodeRow<T extends Row>(
     const row = decode(value, key)
     return row === undefined ? { reason: 'unexpected content' } : { row }
   } catch (error) {
-    return { reason: error instanceof Error ? error.message : String(error) }
+    return { reason: errorMessage(error) }
   }
 }

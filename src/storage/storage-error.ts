@@ -2,6 +2,7 @@
 
 import { accessSync, constants, statfsSync } from 'node:fs'
 import { dirname } from 'node:path'
+import { errorMessage } from '../integrations/error-message.ts'
 
 /**
  * `in use`: another process has locked the file. `newer`: a newer version of Tocsin has written the file. `full`: the disk has no space
@@ -66,7 +67,7 @@ function accessErrorOf(directory: string): string | undefined {
     accessSync(directory, constants.W_OK)
     return undefined
   } catch (error) {
-    return error instanceof Error ? error.message : String(error)
+    return errorMessage(error)
   }
 }
 
@@ -91,7 +92,7 @@ function systemCodeOf(thrown: unknown): string {
 }
 
 function messageWithCode(thrown: unknown): string {
-  const message = thrown instanceof Error ? thrown.message : String(thrown)
+  const message = errorMessage(thrown)
   const code = systemCodeOf(thrown)
   return code === '' || message.includes(code) ? message : `${code}: ${message}`
 }

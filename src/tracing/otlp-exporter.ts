@@ -15,6 +15,7 @@ import {
   TracerProvider,
 } from '@opentelemetry/sdk-trace'
 import { type Clock, withTimeout } from '../event-loop/clock.ts'
+import { errorMessage } from '../integrations/error-message.ts'
 import { checkTls, readTlsMaterial, tlsConnectOptions } from '../integrations/http-client/tls.ts'
 import type { Duration } from '../model/time/instant.ts'
 import type { Span, SpanOptions, TraceExporter } from './span.ts'
@@ -38,7 +39,7 @@ export async function openOtlpExporter(
   config: TracingConfig,
   { clock, version, onFailure }: OtlpExporterOptions,
 ): Promise<TraceExporter> {
-  setGlobalErrorHandler((error) => onFailure(error instanceof Error ? error.message : String(error)))
+  setGlobalErrorHandler((error) => onFailure(errorMessage(error)))
   const provider = new TracerProvider({
     sampler: new ParentBasedSampler({ root: new TraceIdRatioBasedSampler(config.samplingFraction) }),
     // The service has the name that dashboards and alerts of Alertmanager's users look for.

@@ -1,5 +1,7 @@
 // Splits a command line into tokens, before it is known which flags and commands exist.
 
+import { errorMessage } from '../../integrations/error-message.ts'
+
 /** A part of a command line. The kind `broken` stands for an argument file that could not be read. Its `text` is the error message. */
 export interface Token {
   readonly kind: 'long' | 'short' | 'word' | 'broken'
@@ -62,6 +64,6 @@ function readArguments(path: string, readFile: (path: string) => string): readon
       .split(/\r?\n/)
       .filter((line) => !line.startsWith('#') && line.trim() !== '')
   } catch (error) {
-    return `failed to open arguments file "${path}": ${error instanceof Error ? error.message : String(error)}`
+    return `failed to open arguments file "${path}": ${errorMessage(error)}`
   }
 }

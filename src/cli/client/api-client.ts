@@ -4,6 +4,7 @@ import { unescape as decodeLeniently } from 'node:querystring'
 import { CommandLineError } from '../../app/options/command-line.ts'
 import { type Clock, SystemClock } from '../../event-loop/clock.ts'
 import { isJsonObject } from '../../go/json-object.ts'
+import { errorMessage } from '../../integrations/error-message.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { Invocation } from '../command.ts'
 import { PlainTransport } from './plain-transport.ts'
@@ -182,5 +183,5 @@ function errorText(body: string): string {
 /** When a host has several addresses, Node.js puts the errors of all of them into an AggregateError without a message. */
 function reasonOf(error: unknown): string {
   if (error instanceof AggregateError && error.message === '') return error.errors.map(reasonOf).join(', ')
-  return error instanceof Error ? error.message : String(error)
+  return errorMessage(error)
 }

@@ -2,6 +2,7 @@
 // lets them notify one after the other. Follows Alertmanager's cluster/cluster.go.
 
 import type { HostResolver } from '../../dns/host-resolver.ts'
+import { pause } from '../../event-loop/clock.ts'
 import { shareNextRun } from '../../event-loop/share-next-run.ts'
 import type { EventBus } from '../../events/event-bus.ts'
 import { type HostPort, joinHostPort } from '../../go/host-port.ts'
@@ -17,7 +18,6 @@ import { openTransport } from '../memberlist/transport.ts'
 import { discoverAddress, isAnyAddress } from './advertised-address.ts'
 import { GossipTurns } from './gossip-turns.ts'
 import { observedTransport } from './observed-transport.ts'
-import { pause } from './pause.ts'
 import { addressText, PeerFinder } from './peer-finder.ts'
 import { maxPacketMessage, sendDirectly } from './send-directly.ts'
 import { isGossiped, SharedState } from './shared-state.ts'

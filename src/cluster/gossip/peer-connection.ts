@@ -3,9 +3,9 @@
 
 import type { Duplex } from 'node:stream'
 import type { Clock } from '../../event-loop/clock.ts'
+import { pause } from '../../event-loop/clock.ts'
 import type { Duration } from '../../model/time/instant.ts'
 import { frameOf } from '../memberlist/stream-reader.ts'
-import { pause } from './pause.ts'
 
 /** The maximum number of bytes that wait to be sent. Beyond it, the messages are dropped, and the members exchange their state instead. */
 const maxBacklog = 32 * 1024 * 1024

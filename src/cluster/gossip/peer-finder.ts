@@ -2,13 +2,13 @@
 // host name has a new address. Follows Alertmanager's cluster/cluster.go.
 
 import type { HostResolver } from '../../dns/host-resolver.ts'
-import { type Clock, every, type Timer } from '../../event-loop/clock.ts'
+import { type Clock, every, pause, type Timer } from '../../event-loop/clock.ts'
 import type { EventBus } from '../../events/event-bus.ts'
 import { type HostPort, joinHostPort } from '../../go/host-port.ts'
+import { errorMessage } from '../../integrations/error-message.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
 import type { Memberlist } from '../memberlist/memberlist.ts'
 import type { MemberAddress } from '../memberlist/message.ts'
-import { pause } from './pause.ts'
 
 export interface PeerFinderOptions {
   readonly clock: Clock
@@ -148,7 +148,7 @@ export class PeerFinder {
       this.memberJoined(address)
       return undefined
     } catch (error) {
-      return error instanceof Error ? error.message : String(error)
+      return errorMessage(error)
     }
   }
 

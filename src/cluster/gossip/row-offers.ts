@@ -3,6 +3,7 @@
 
 import type { FairScheduler } from '../../event-loop/fair-scheduler.ts'
 import type { EventBus } from '../../events/event-bus.ts'
+import { errorMessage } from '../../integrations/error-message.ts'
 import type { SharedTable } from '../cluster.ts'
 
 /** The names of the messages. */
@@ -164,7 +165,7 @@ export class RowOffers {
       const { length: count } = await table.merge(data)
       bus.emit({ type: 'rows shared', kind: table.kind, direction: 'received', count })
     } catch (error) {
-      bus.emit({ type: 'gossip invalid', error: error instanceof Error ? error.message : String(error) })
+      bus.emit({ type: 'gossip invalid', error: errorMessage(error) })
     }
   }
 }

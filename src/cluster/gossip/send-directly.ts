@@ -1,10 +1,10 @@
 // Sends a message to members without the detour of gossip, which takes some hundred milliseconds.
 
 import type { Clock } from '../../event-loop/clock.ts'
+import { pause } from '../../event-loop/clock.ts'
 import { type Duration, second } from '../../model/time/instant.ts'
 import type { Member } from '../memberlist/member-table.ts'
 import type { Memberlist } from '../memberlist/memberlist.ts'
-import { pause } from './pause.ts'
 
 /** The maximum size of a message that is sent as a packet, in bytes. As in Alertmanager (cluster/channel.go, OversizedMessage). */
 export const maxPacketMessage = 700

@@ -4,13 +4,14 @@
 import { ProtobufMessage } from '../../alertmanager-import/delimited-protobuf.ts'
 import { bytesField, messageField } from '../../alertmanager-import/protobuf-writer.ts'
 import type { Clock } from '../../event-loop/clock.ts'
+import { pause } from '../../event-loop/clock.ts'
 import type { FairScheduler } from '../../event-loop/fair-scheduler.ts'
 import { nextTurn } from '../../event-loop/next-turn.ts'
 import type { EventBus } from '../../events/event-bus.ts'
+import { errorMessage } from '../../integrations/error-message.ts'
 import type { Duration } from '../../model/time/instant.ts'
 import type { SharedTable } from '../cluster.ts'
 import type { Application } from '../memberlist/memberlist.ts'
-import { pause } from './pause.ts'
 
 /** The names of the tables in messages, which are Alertmanager's. */
 const partNames = { silences: 'sil', 'notification log': 'nfl' } as const
@@ -92,7 +93,7 @@ export class SharedState implements Application {
   async receive(message: Buffer): Promise<void> {
     this.#exchanged('received', 'update', message)
     const reportInvalid = (error: unknown): void =>
-      this.#options.bus.emit({ type: 'gossip invalid', error: error instanceof Error ? error.message : String(error) })
+      this.#options.bus.emit({ type: 'gossip invalid', error: errorMessage(error) })
     try {
       const part = new ProtobufMessage(message)
       // A change that is new to this member may also be new to others, so it is passed on.

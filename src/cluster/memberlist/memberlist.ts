@@ -2,7 +2,7 @@
 // messages among them by gossip, and exchanges the whole state with one of them from time to time.
 
 import type { Duplex } from 'node:stream'
-import { type Clock, every, type Timer } from '../../event-loop/clock.ts'
+import { type Clock, every, pause, type Timer } from '../../event-loop/clock.ts'
 import type { FairScheduler } from '../../event-loop/fair-scheduler.ts'
 import type { Duration } from '../../model/time/instant.ts'
 import { BroadcastQueue, transmissionsFor } from './broadcast-queue.ts'
@@ -222,7 +222,7 @@ export class Memberlist implements AsyncDisposable {
     const end = clock.now() + timeout
     while (others > 0 && this.#membership.size > 0 && clock.now() < end) {
       this.#gossip()
-      await new Promise<void>((resolve) => clock.at(clock.now() + gossipInterval, resolve))
+      await pause(clock, gossipInterval)
     }
   }
 

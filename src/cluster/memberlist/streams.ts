@@ -4,6 +4,7 @@
 import type { Duplex } from 'node:stream'
 import type { Clock, Timer } from '../../event-loop/clock.ts'
 import type { FairScheduler } from '../../event-loop/fair-scheduler.ts'
+import { errorMessage } from '../../integrations/error-message.ts'
 import { type Duration, minute } from '../../model/time/instant.ts'
 import { encodeMessage, type MemberAddress, messageType } from './message.ts'
 import { labelHeader } from './packet.ts'
@@ -202,5 +203,5 @@ function incoming(socket: Duplex): AsyncIterable<Buffer> {
 }
 
 function reasonOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error)
+  return errorMessage(error)
 }

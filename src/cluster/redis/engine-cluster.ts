@@ -3,13 +3,13 @@
 // than once, but none is lost.
 
 import type { Clock } from '../../event-loop/clock.ts'
+import { pause } from '../../event-loop/clock.ts'
 import { EventBus } from '../../events/event-bus.ts'
 import { type Duration, second } from '../../model/time/instant.ts'
 import type { Turns } from '../../pipeline/turns.ts'
 import { ClosableClock } from '../closable-clock.ts'
 import type { Cluster, ClusterMember, GossipFigures, SharedTable } from '../cluster.ts'
 import { GossipTurns } from '../gossip/gossip-turns.ts'
-import { pause } from '../gossip/pause.ts'
 import { SuspensionDetector } from '../gossip/suspension-detector.ts'
 import { answerInTime } from './answer-in-time.ts'
 import { ClaimedTurns } from './claimed-turns.ts'

@@ -3,6 +3,7 @@
 
 import type { FairScheduler } from '../../event-loop/fair-scheduler.ts'
 import { nextTurn } from '../../event-loop/next-turn.ts'
+import { errorMessage } from '../../integrations/error-message.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { SharedTable } from '../cluster.ts'
 import type { ChangedRow, RedisDatabase, StoredVersion } from './redis-database.ts'
@@ -143,7 +144,7 @@ export class RedisTable {
     try {
       return await table.merge(Buffer.concat(rows))
     } catch (error) {
-      if (rows.length === 1) onInvalid(error instanceof Error ? error.message : String(error))
+      if (rows.length === 1) onInvalid(errorMessage(error))
       if (rows.length < 2) return []
       const merged: string[] = []
       for (const row of rows) merged.push(...(await this.#merge([row])))

@@ -3,6 +3,7 @@
 import { eachDelimited } from '../../alertmanager-import/delimited-protobuf.ts'
 import { encodeSilence, silenceRowIn, silenceVersionIn } from '../../alertmanager-import/silence-snapshot.ts'
 import type { FairScheduler } from '../../event-loop/fair-scheduler.ts'
+import { errorMessage } from '../../integrations/error-message.ts'
 import { isLater, parseTimestamp } from '../../model/time/timestamp.ts'
 import type { SilenceRow } from '../../silences/silence-row.ts'
 import type { SilenceStore } from '../../silences/silence-store.ts'
@@ -45,7 +46,7 @@ export function sharedSilences({ silences, scheduler, onProblem }: SharedSilence
         try {
           newer.push(silenceRowIn(entry))
         } catch (error) {
-          onProblem(error instanceof Error ? error.message : String(error))
+          onProblem(errorMessage(error))
         }
       }
       return (await silences.merge(newer)).map(({ key }) => key)

@@ -1,6 +1,8 @@
 // The messages between a WorkerPool and its threads. A running job can send requests to the thread that has started the job. It does so for
 // work that only that thread can do, such as sending data over a connection.
 
+import { errorMessage } from '../../integrations/error-message.ts'
+
 /** A message from the pool to a thread. */
 export type ToWorker =
   | { readonly type: 'run'; readonly id: number; readonly job: string; readonly input: unknown }
@@ -31,5 +33,5 @@ export type Jobs = Readonly<Record<string, (input: any, callBack: CallBack, move
  * error whose `cause` contains a function cannot be cloned at all.
  */
 export function cloneableError(error: unknown): Error {
-  return new Error(error instanceof Error ? error.message : String(error))
+  return new Error(errorMessage(error))
 }

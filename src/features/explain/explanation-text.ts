@@ -2,6 +2,7 @@
 
 import type { PartStatus } from '../../events/event.ts'
 import { formatOrigin } from '../../model/config-origin.ts'
+import { integrationName } from '../../model/integration-name.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { matchAll } from '../../model/matchers/matcher.ts'
 import { parseMatcher } from '../../model/matchers/matcher-parser.ts'
@@ -37,7 +38,7 @@ function fallbackSummary({
   if (dueAt !== undefined)
     return [`Unless the notification is delivered by ${dueAt}, it goes to the fallback ${receiver}.`]
   return integrations.flatMap(({ name, index, error, lastNotified, digestAt }) => {
-    const target = `${name}[${index}] of the fallback ${receiver}`
+    const target = `${integrationName({ name, index })} of the fallback ${receiver}`
     if (error !== undefined) return `${target} could not be notified: ${error}.`
     if (digestAt !== undefined) return digestText(target, digestAt)
     return lastNotified === undefined ? [] : `${target} was notified at ${lastNotified}.`
@@ -65,7 +66,7 @@ function integrationSummary(
   integration: GroupFacts['integrations'][number],
 ): string {
   const { name, index, reason, error, awaits, lastNotified, nextRepeat, nextAttempt, digestAt } = integration
-  const target = `${name}[${index}] of ${receiver}`
+  const target = `${integrationName({ name, index })} of ${receiver}`
   if (digestAt !== undefined && reason === undefined) return digestText(target, digestAt)
   if (error !== undefined) {
     const when = nextAttempt === undefined ? 'It is being retried.' : `The next attempt is at ${nextAttempt}.`

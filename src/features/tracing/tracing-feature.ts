@@ -1,5 +1,6 @@
 // Alertmanager's traces. Each load of the configuration replaces the exporter, whose packages are loaded only if there is an endpoint.
 
+import { errorMessage } from '../../integrations/error-message.ts'
 import { usesSystemAuthorities } from '../../integrations/http-client/system-authorities.ts'
 import type { TraceExporter } from '../../tracing/span.ts'
 import { Tracing } from '../../tracing/tracing.ts'
@@ -31,7 +32,7 @@ export function tracingFeature({ clock, bus, logger, build, connections, coordin
       const { openOtlpExporter } = await import('../../tracing/otlp-exporter.ts')
       return await openOtlpExporter(settings, { clock, version: build.compatibleWith, onFailure })
     } catch (error) {
-      onFailure(error instanceof Error ? error.message : String(error))
+      onFailure(errorMessage(error))
       return undefined
     }
   }

@@ -3,6 +3,7 @@
 
 import type { Clock, Timer } from '../../event-loop/clock.ts'
 import type { EventBus } from '../../events/event-bus.ts'
+import { errorMessage } from '../../integrations/error-message.ts'
 import type { Alert } from '../../model/alert.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
@@ -182,7 +183,7 @@ export class HistoryQueue implements AsyncDisposable {
       this.#hasFailed = true
       this.#cancelTimer()
       this.#schedule(retryDelay)
-      const message = error instanceof Error ? error.message : String(error)
+      const message = errorMessage(error)
       bus.emit({ type: 'storage failed', file: store.path, tables: ['history'], error: message })
     }
   }

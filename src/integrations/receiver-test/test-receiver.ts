@@ -3,6 +3,7 @@
 import { randomUUID } from 'node:crypto'
 import type { Clock } from '../../event-loop/clock.ts'
 import type { WireReceiverTest, WireTestAttempt } from '../../features/receiver-test/schema.ts'
+import { integrationName } from '../../model/integration-name.ts'
 import type { TemplateSet } from '../../template/template-set.ts'
 import type { IntegrationConfig } from '../integration.ts'
 import { rendererFactory } from '../rendering/renderers.ts'
@@ -24,7 +25,9 @@ export async function testReceiver(
   { config, ...context }: TestContext,
 ): Promise<readonly WireTestAttempt[]> {
   const all = config.receivers.find(({ name }) => name === test.receiver)?.integrations ?? []
-  const entries = all.filter(({ name, index }) => !test.integration || test.integration === `${name}[${index}]`)
+  const entries = all.filter(
+    ({ name, index }) => !test.integration || test.integration === integrationName({ name, index }),
+  )
   const createRenderers = rendererFactory(config.templateSet)
   const attempts = await Promise.all(
     entries.map((entry) => {

@@ -6,6 +6,7 @@ import type { Notification } from '../../model/notification.ts'
 import type { Budget } from '../../template/budget.ts'
 import { templateData } from '../../template/data.ts'
 import type { TemplateSet } from '../../template/template-set.ts'
+import { errorMessage } from '../error-message.ts'
 import { payloadOf } from './payload.ts'
 
 /** A notification whose route labels are not rendered yet. */
@@ -48,7 +49,7 @@ export function renderRouteLabels(
     try {
       labels.push([label, labelOf(label)])
     } catch (error) {
-      failed.push({ label, error: error instanceof Error ? error.message : String(error) })
+      failed.push({ label, error: errorMessage(error) })
     }
   }
   return { labels: LabelSet.fromEntries(labels), failed }

@@ -29,6 +29,7 @@ import type { Clock } from '../../event-loop/clock.ts'
 import type { EventOf, IntegrationRef } from '../../events/event.ts'
 import type { EventBus } from '../../events/event-bus.ts'
 import type { AttemptResult } from '../../integrations/integration.ts'
+import { integrationName } from '../../model/integration-name.ts'
 import type { Delivery, DeliveryData, Notification } from '../../model/notification.ts'
 import { type Duration, hour, type Instant } from '../../model/time/instant.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
@@ -387,7 +388,7 @@ export class DeliveryLoop {
       groupKey: notification.groupKey,
       alerts: notification.alerts,
       reason,
-      error: `${receiver}/${name}[${index}]: notify retry canceled${why} after ${attempts} attempts: ${error}`,
+      error: `${receiver}/${integrationName({ name, index })}: notify retry canceled${why} after ${attempts} attempts: ${error}`,
       lastError: error,
       ...(refused && { refused }),
       attempts,

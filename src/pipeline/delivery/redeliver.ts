@@ -6,6 +6,7 @@ import type { IntegrationRef } from '../../events/event.ts'
 import type { EventBus } from '../../events/event-bus.ts'
 import type { AttemptResult } from '../../integrations/integration.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import { integrationName } from '../../model/integration-name.ts'
 import type { Delivery, Notification, NotificationReason } from '../../model/notification.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
 import type { NotificationLog } from '../../notification-log/notification-log.ts'
@@ -79,7 +80,7 @@ async function attempt(delivery: Delivery, { clock, bus, sender }: RedeliveryCon
     ...common,
     groupKey: notification.groupKey,
     reason: result.reason,
-    error: `${integration.receiver}/${integration.name}[${integration.index}]: ${result.error}`,
+    error: `${integration.receiver}/${integrationName(integration)}: ${result.error}`,
     lastError: result.error,
     refused: { notification, reason },
   })

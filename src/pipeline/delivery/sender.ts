@@ -9,6 +9,7 @@ import { Semaphore } from '../../event-loop/semaphore.ts'
 import type { IntegrationRef } from '../../events/event.ts'
 import type { EventBus } from '../../events/event-bus.ts'
 import type { SendResult } from '../../integrations/contract.ts'
+import { errorMessage } from '../../integrations/error-message.ts'
 import type { AttemptResult, Integration } from '../../integrations/integration.ts'
 import type { Delivery, Notification } from '../../model/notification.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
@@ -113,7 +114,7 @@ export class Sender {
       return await this.#integration.send(delivery, abort.signal)
     } catch (error) {
       // `send` must not reject, so an exception is a bug in the integration. Only this notification fails.
-      const message = error instanceof Error ? error.message : String(error)
+      const message = errorMessage(error)
       return { sent: false, retry: false, reason: 'other', error: message }
     } finally {
       stopTimers()

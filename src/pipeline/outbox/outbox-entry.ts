@@ -3,6 +3,7 @@
 import type { IntegrationRef } from '../../events/event.ts'
 import { commonTo } from '../../integrations/rendering/payload.ts'
 import { type Alert, compareAlerts, isResolvedAt } from '../../model/alert.ts'
+import { integrationName } from '../../model/integration-name.ts'
 import { alertNameLabel, LabelSet } from '../../model/labels/label-set.ts'
 import { digestName, type Notice } from '../../model/notice.ts'
 import type { Notification } from '../../model/notification.ts'
@@ -45,7 +46,11 @@ export function noticeEntry(notice: Notice, circumstances: Circumstances): Outbo
 /** Returns the envelope of a digest. All members compute the same one. */
 export function digestEnvelope(digestOf: IntegrationRef, dueAt: Instant): Envelope {
   const { receiver, name, index } = digestOf
-  const id = LabelSet.fromRecord({ digest: timestampOf(dueAt).text, integration: `${name}[${index}]`, receiver })
+  const id = LabelSet.fromRecord({
+    digest: timestampOf(dueAt).text,
+    integration: integrationName({ name, index }),
+    receiver,
+  })
   return { groupKey: `notice:${id}`, receiver, dueAt, digestOf }
 }
 

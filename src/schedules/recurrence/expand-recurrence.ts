@@ -4,6 +4,7 @@
 import { Cron } from 'croner'
 import { RRuleTemporal } from 'rrule-temporal'
 import { Location } from '../../go/time/location.ts'
+import { errorMessage } from '../../integrations/error-message.ts'
 import { day, type Instant } from '../../model/time/instant.ts'
 import type { Expansion, Recurrence, RecurrenceProblem } from './recurrence.ts'
 import { maxOccurrences, searchedYears, tooExpensive } from './recurrence-limits.ts'
@@ -21,7 +22,7 @@ export function expandRecurrence(input: ExpansionInput): Expansion | RecurrenceP
   try {
     return expand(input)
   } catch (error) {
-    const message = error instanceof Error ? error.message : String(error)
+    const message = errorMessage(error)
     // These are the limits of rrule-temporal.
     return /^Maximum .* exceeded/.test(message) ? tooExpensive('it needs too many steps') : { problem: message }
   }

@@ -3,9 +3,10 @@
 import type { Config } from '../../config/config.ts'
 import type { WireComposeFailure, WireSimulation } from '../../features/simulation/schema.ts'
 import { isResolvedAt } from '../../model/alert.ts'
+import { integrationName } from '../../model/integration-name.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
-import { integrationId, type SimulatedAttempt } from '../simulated-integration.ts'
+import type { SimulatedAttempt } from '../simulated-integration.ts'
 import { SimulatedServer } from '../simulated-server.ts'
 import type { ComparedNotification, Episode, Recording } from './recording.ts'
 
@@ -92,7 +93,7 @@ class ReplayResults {
   attempts = 0
 
   add({ at, receiver, integration: entry, delivery, error, configError }: SimulatedAttempt): void {
-    const integration = integrationId(entry)
+    const integration = integrationName(entry)
     this.attempts++
     if (configError !== undefined) {
       const known = this.failures.get(entry) ?? {

@@ -1,12 +1,12 @@
 // Finds mistakes in a test that its schema cannot find: unknown names, times out of order, and expectations that can never be met.
 
 import type { Config } from '../../config/config.ts'
+import { integrationName } from '../../model/integration-name.ts'
 import { alertNameLabel, LabelSet } from '../../model/labels/label-set.ts'
 import { digestName } from '../../model/notice.ts'
 import { formatDuration } from '../../model/time/duration.ts'
 import type { Duration } from '../../model/time/instant.ts'
 import { nearestName } from '../../schema/nearest-name.ts'
-import { integrationId } from '../simulated-integration.ts'
 import { alertsOf, type ConfigTest, type Expectation, type TestAlert } from './test-file-schema.ts'
 
 /** The decoded object with the mistake, the key in it, what is wrong, and how to correct it. */
@@ -65,7 +65,7 @@ function* checkReceiver(
   }
   const known = selected
     .flatMap(({ integrations }) => integrations)
-    .map((entry) => (integration.includes('[') ? integrationId(entry) : entry.name))
+    .map((entry) => (integration.includes('[') ? integrationName(entry) : entry.name))
   if (integration === '' || known.includes(integration)) return
   const message = `${receiver || 'the configuration'} has no integration ${JSON.stringify(integration)}`
   yield [value, 'integration', message, suggest(integration, known)]

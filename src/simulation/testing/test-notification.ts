@@ -3,10 +3,11 @@
 import { secretsIn } from '../../integrations/secrets/find-secrets.ts'
 import { redact } from '../../integrations/secrets/redact.ts'
 import { isResolvedAt } from '../../model/alert.ts'
+import { integrationName } from '../../model/integration-name.ts'
 import { alertNameLabel } from '../../model/labels/label-set.ts'
 import { formatDuration } from '../../model/time/duration.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
-import { integrationId, type SimulatedAttempt } from '../simulated-integration.ts'
+import type { SimulatedAttempt } from '../simulated-integration.ts'
 import { type MessageFields, messageFields, messageText, valuesAt } from './message-fields.ts'
 import type { Expectation } from './test-file-schema.ts'
 
@@ -73,7 +74,7 @@ export class TestNotification {
   /** Describes the notification in a line: `at 30s, to pager, by pagerduty, firing, DiskFull (first notification)`. */
   toString(): string {
     const { receiver, integration, delivery, configError, error = configError } = this.attempt
-    const by = integration.index === 0 ? integration.name : integrationId(integration)
+    const by = integration.index === 0 ? integration.name : integrationName(integration)
     const names = [...Map.groupBy(this.names, String)].map(([name, { length }]) =>
       length === 1 ? name : `${length}×${name}`,
     )
@@ -108,6 +109,6 @@ export function isAddressed(
 ): boolean {
   return (
     ['', attempt.receiver].includes(receiver) &&
-    ['', attempt.integration.name, integrationId(attempt.integration)].includes(integration)
+    ['', attempt.integration.name, integrationName(attempt.integration)].includes(integration)
   )
 }

@@ -2,6 +2,7 @@
 
 import { mkdirSync, readdirSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
+import { errorMessage } from '../../integrations/error-message.ts'
 import { StorageError } from '../storage-error.ts'
 
 /**
@@ -15,7 +16,7 @@ export function openDirectory(path: string): void {
     // Unlike the line above, this fails if files in the directory cannot be opened, because the process may not enter the directory.
     statSync(`${path}/.`)
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error)
+    const reason = errorMessage(error)
     const advice = 'name a directory that this process may read and write with --storage.path'
     throw new StorageError('unwritable', `cannot open the storage directory ${path}: ${reason}: ${advice}`, error)
   }

@@ -2,6 +2,7 @@
 
 import type { ClientRef, EventOf, IntegrationRef } from '../../events/event.ts'
 import type { EventBus } from '../../events/event-bus.ts'
+import { integrationFields, integrationName } from '../../model/integration-name.ts'
 import type { Silence } from '../../model/silence.ts'
 import { type Instant, second } from '../../model/time/instant.ts'
 import { logDeliveries } from './log-deliveries.ts'
@@ -78,7 +79,7 @@ function logNotifications({ bus, logger }: LogListenerOptions): readonly (() => 
   // Alertmanager does the same (notify/retry_stage.go).
   const lastErrors = new Map<string, string>()
   const keyOf = (groupKey: string, ref: IntegrationRef): string =>
-    `${ref.receiver}\0${ref.name}[${ref.index}]\0${groupKey}`
+    `${ref.receiver}\0${integrationName(ref)}\0${groupKey}`
   return [
     bus.on('route label failed', ({ groupKey, label, error }) =>
       logger.error('Rendering a route label failed', { group: groupKey, label, err: error }),
@@ -88,24 +89,32 @@ function logNotifications({ bus, logger }: LogListenerOptions): readonly (() => 
       const key = keyOf(groupKey, integration)
       if (lastErrors.get(key) === error) return
       lastErrors.set(key, error)
-      const fields = { ...describe(integration), group: groupKey, attempts: attempt, err: error }
+      const fields = { ...integrationFields(integration), group: groupKey, attempts: attempt, err: error }
       logger.warn('Notification attempt failed, will retry', fields)
     }),
     bus.on('notification sent', ({ integration, notification, alerts, attempts, reason }) => {
       if (lastErrors.size > 0) lastErrors.delete(keyOf(notification.groupKey, integration))
       if (attempts === 1 && !logger.isEnabled('debug')) return
-      const fields = { ...describe(integration), group: notification.groupKey, alerts: alerts.length, attempts, reason }
+      const fields = {
+        ...integrationFields(integration),
+        group: notification.groupKey,
+        alerts: alerts.length,
+        attempts,
+        reason,
+      }
       logger.log(attempts > 1 ? 'info' : 'debug', 'Notification sent', fields)
     }),
     bus.on('notification failed', ({ integration, groupKey, reason, error, attempts }) => {
       lastErrors.delete(keyOf(groupKey, integration))
-      logger.error('Notification failed', { ...describe(integration), group: groupKey, attempts, reason, err: error })
+      logger.error('Notification failed', {
+        ...integrationFields(integration),
+        group: groupKey,
+        attempts,
+        reason,
+        err: error,
+      })
     }),
   ]
-}
-
-function describe({ receiver, name, index }: IntegrationRef): { receiver: string; integration: string } {
-  return { receiver, integration: `${name}[${index}]` }
 }
 
 /** Logs alerts that are refused or have no effect. The log lines are throttled, because clients can cause any number of them. */
@@ -298,7 +307,7 @@ function describeStop({
   return {
     reason,
     group: notification.groupKey,
-    ...(integration === undefined ? { receiver: notification.receiver } : describe(integration)),
+    ...(integration === undefined ? { receiver: notification.receiver } : integrationFields(integration)),
     alerts: alerts.length,
     by: by.length === 0 ? undefined : by.slice(0, 10),
   }

@@ -1,6 +1,7 @@
 // Explains to the user why a change failed, and what to do about it.
 
 import { t } from '@lingui/core/macro'
+import { errorMessage } from '../../integrations/error-message.ts'
 import { policyRefusal } from '../../model/policy-override.ts'
 import { ApiError } from './client.ts'
 
@@ -9,8 +10,7 @@ import { ApiError } from './client.ts'
  * succeeded, and the server may have stored the change before the connection was lost.
  */
 export function failureText(error: unknown): string {
-  if (!(error instanceof ApiError))
-    return t`Internal error of this page: ${error instanceof Error ? error.message : String(error)}`
+  if (!(error instanceof ApiError)) return t`Internal error of this page: ${errorMessage(error)}`
   switch (error.kind) {
     case 'unreachable':
       return t`The connection to the server failed. Check whether the change was saved before you try again.`

@@ -1,5 +1,6 @@
 // The filter as a list of chips. A chip is either one matcher, or a text with a syntax error and the error's message.
 
+import { errorMessage } from '../../integrations/error-message.ts'
 import { formatMatchers, type Matcher } from '../../model/matchers/matcher.ts'
 import { MatcherSyntaxError, parseMatcher, parseMatchers } from '../../model/matchers/matcher-parser.ts'
 
@@ -61,6 +62,6 @@ function tryParse(parse: () => readonly Matcher[]): ParseResult {
   } catch (error) {
     if (error instanceof MatcherSyntaxError) return { ok: false, error: error.message, position: error.position }
     // The error of an invalid regular expression is not a MatcherSyntaxError, and has no position.
-    return { ok: false, error: error instanceof Error ? error.message : String(error), position: undefined }
+    return { ok: false, error: errorMessage(error), position: undefined }
   }
 }

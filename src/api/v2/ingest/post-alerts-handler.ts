@@ -1,6 +1,7 @@
 // POST /api/v2/alerts.
 
 import { TickBatcher } from '../../../event-loop/tick-batcher.ts'
+import { errorMessage } from '../../../integrations/error-message.ts'
 import type { Alert } from '../../../model/alert.ts'
 import { LabelSetParser } from '../../../model/labels/label-set-parser.ts'
 import type { ApiDeps } from '../../api-deps.ts'
@@ -58,7 +59,7 @@ export class PostAlertsHandler {
     for (const reason of errors) bus.emit({ type: 'alert invalid', apiVersion: 'v2', reason })
     const failure = this.#put(valid).then(
       () => undefined,
-      (error: unknown) => (error instanceof Error ? error.message : String(error)),
+      (error: unknown) => errorMessage(error),
     )
     return { errors, failure }
   }

@@ -3,6 +3,7 @@
 import { CommandLineError } from '../../../app/options/command-line.ts'
 import { toggle } from '../../../app/options/flag-kinds.ts'
 import type { WireDeadLetter, WireResend, WireResendResult } from '../../../features/dead-letters/schema.ts'
+import { integrationName } from '../../../model/integration-name.ts'
 import { connect } from '../../client/api-client.ts'
 import { defineCommand, defineGroup } from '../../command.ts'
 import { formatTable } from '../../output/align-columns.ts'
@@ -24,7 +25,9 @@ const query = defineCommand({
     const letters = await api.get<readonly WireDeadLetter[]>(path, 'list')
     const rows = letters.map(({ id, refusedAt, receiver, integration: { name, index }, alerts, error }) => {
       const names = [...new Set(alerts.map(({ labels }) => labels.alertname))].join(' ')
-      return [id, timeFormatter(flags)(refusedAt), `${receiver}/${name}[${index}]`, names, error].map(singleLine)
+      return [id, timeFormatter(flags)(refusedAt), `${receiver}/${integrationName({ name, index })}`, names, error].map(
+        singleLine,
+      )
     })
     const header = ['ID', 'Refused At', 'Integration', 'Alerts', 'Error']
     if (flags.quiet) io.stdout(letters.map(({ id }) => `${id}\n`).join(''))

@@ -3,6 +3,7 @@
 import { CommandLineError } from '../../../app/options/command-line.ts'
 import { text, texts } from '../../../app/options/flag-kinds.ts'
 import type { WireReceiverTest, WireTestAttempt } from '../../../features/receiver-test/schema.ts'
+import { integrationName } from '../../../model/integration-name.ts'
 import { connect } from '../../client/api-client.ts'
 import { defineCommand, defineGroup } from '../../command.ts'
 import { jsonLine } from '../../output/output-format.ts'
@@ -42,7 +43,9 @@ The notifications are real, and may page someone. --output=extended also prints 
 export const receiver = defineGroup({ name: 'receiver', summary: 'Test receivers.', commands: [test] })
 
 function report({ name, index, status, took, error, payload, response }: WireTestAttempt, hasPayload: boolean): string {
-  const lines = [`${name}[${index}] ${status}: ${error === undefined ? `accepted in ${took} ms` : `failed: ${error}`}`]
+  const lines = [
+    `${integrationName({ name, index })} ${status}: ${error === undefined ? `accepted in ${took} ms` : `failed: ${error}`}`,
+  ]
   if (hasPayload && payload !== undefined) lines.push(`sent: ${payload}`)
   if (response !== undefined) lines.push(`response: ${response.status} ${response.body}`)
   return `${lines.map(singleLine).join('\n  ')}\n`

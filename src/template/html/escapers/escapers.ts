@@ -5,6 +5,7 @@ import { goJsonString } from '../../../go/json.ts'
 import { timeType } from '../../../go/time/go-time.ts'
 import { textIn, typeOf, unwrapped } from '../../../go/value/inspect-value.ts'
 import { anyType, type CallContext, type GoFunction, Pointer, Scalar, type Value } from '../../../go/value/value.ts'
+import { errorMessage } from '../../../integrations/error-message.ts'
 import { jsonText } from '../../functions/json-text.ts'
 import { htmlType, urlType } from '../../functions/text-functions.ts'
 import type { Content } from './content.ts'
@@ -61,7 +62,7 @@ function jsValue(value: Value, context: CallContext): string {
   try {
     return padJson(scriptJson(unwrapped(value), context))
   } catch (error) {
-    return nullWithReason(error instanceof Error ? error.message : String(error))
+    return nullWithReason(errorMessage(error))
   }
 }
 

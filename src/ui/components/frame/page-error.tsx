@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro'
 import type { ErrorComponentProps } from '@tanstack/react-router'
 import { useEffect } from 'react'
+import { errorMessage } from '../../../integrations/error-message.ts'
 import { type Duration, second } from '../../../model/time/instant.ts'
 import { useServices } from '../../services.tsx'
 import classes from './page-error.module.css'
@@ -25,7 +26,7 @@ export function PageError({ error }: ErrorComponentProps) {
   return (
     <p role="alert" className={classes.error}>
       <strong>{t`This page has failed.`}</strong> {t`It shows no alerts until it has loaded again:`}{' '}
-      {error instanceof Error ? error.message : String(error)}
+      {errorMessage(error)}
     </p>
   )
 }

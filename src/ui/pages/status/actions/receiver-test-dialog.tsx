@@ -21,7 +21,7 @@ export interface TestTarget {
 }
 
 export function ReceiverTestDialog({ receiver, integration, onClose }: TestTarget & { readonly onClose: () => void }) {
-  const own = `${integration.name}[${integration.index}]`
+  const own = integrationName(integration)
   const [scope, setScope] = useState(own)
   const choices = [
     { value: own, text: integrationName(integration) },

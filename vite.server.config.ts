@@ -39,7 +39,7 @@ export default defineConfig(({ mode }) => ({
     reportCompressedSize: false,
     // The main thread has all packages that the worker threads have.
     license: !isWorker(mode) && { fileName: 'THIRD-PARTY-LICENSES.md' },
-    // All files are directly in dist/, one level below the root of the package like src/: package-files.ts relies on that.
+    // All files are directly in dist/: package-files.ts relies on that.
     rolldownOptions: {
       output: {
         format: 'cjs',
@@ -64,10 +64,10 @@ const chunks = [
   // A command that finds a file with defaults for its flags needs this, but not the schema of configurations.
   { name: 'yaml', test: /node_modules[\\/]yaml[\\/]/, priority: 3 },
   // What the server shares with the commands that read configurations.
-  { name: 'configuration', test: /src[\\/]config[\\/]load-config\.ts$/, priority: 2 },
+  { name: 'configuration', test: /alerting[\\/]config[\\/]load-config\.ts$/, priority: 2 },
   { name: 'server', test: /src[\\/]app[\\/]serve\.ts$/, priority: 1 },
   // Not loaded by the start, but otherwise divided into files with names such as dist.js.
-  { name: 'otlp-exporter', test: /src[\\/]tracing[\\/]otlp-exporter\.ts$/, priority: 0 },
+  { name: 'otlp-exporter', test: /features[\\/]tracing[\\/]otlp-exporter\.ts$/, priority: 0 },
 ]
 
 /** Whether the mode is the name of an entry point of workers. */

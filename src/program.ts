@@ -1,9 +1,9 @@
 // Runs the command line with the arguments and the standard streams of this process.
 
 import { basename } from 'node:path'
+import { processIo } from './app/cli/process-io.ts'
+import { runCli } from './app/cli/run-cli.ts'
 import type { Options } from './app/options.ts'
-import { processIo } from './cli/process-io.ts'
-import { runCli } from './cli/run-cli.ts'
 
 /**
  * Runs the command that the process arguments name, and sets the exit code when the command ends. A link with the name `amtool` runs amtool's

@@ -2,9 +2,9 @@
 
 import { writeFileSync } from 'node:fs'
 import { constants, setPriority } from 'node:os'
-import { SystemClock } from './event-loop/clock.ts'
-import { serveJobs } from './event-loop/workers/serve-jobs.ts'
-import { uploadJobs } from './simulation/upload-jobs.ts'
+import { uploadJobs } from './features/simulation/upload-jobs.ts'
+import { SystemClock } from './platform/event-loop/clock.ts'
+import { serveJobs } from './platform/event-loop/workers/serve-jobs.ts'
 
 try {
   // The server comes first: it gets the CPU, and Linux kills this process instead if memory runs out.

@@ -2,10 +2,10 @@
 // work from a busy main thread.
 
 import type { PasswordInput } from './api/web/password-queue.ts'
-import { SystemClock } from './event-loop/clock.ts'
-import { serveJobs } from './event-loop/workers/serve-jobs.ts'
-import { historyJobs } from './history/history-jobs.ts'
-import type { SendJobInput } from './integrations/sending/send-protocol.ts'
+import { historyJobs } from './features/history/history-jobs.ts'
+import { SystemClock } from './platform/event-loop/clock.ts'
+import { serveJobs } from './platform/event-loop/workers/serve-jobs.ts'
+import type { SendJobInput } from './platform/network/sending/send-protocol.ts'
 
 const clock = new SystemClock()
 
@@ -14,16 +14,18 @@ const jobs = {
   comparePassword: async ({ password, hash }: PasswordInput) => (await import('bcryptjs')).compare(password, hash),
   composeMessage: onDemand(async () => (await import('./integrations/composing/compose-job.ts')).createComposeJob()),
   expandRecurrence: onDemand(
-    async () => (await import('./schedules/recurrence/expand-recurrence.ts')).expandRecurrence,
+    async () => (await import('./features/schedules/recurrence/expand-recurrence.ts')).expandRecurrence,
   ),
-  matchTexts: onDemand(async () => (await import('./event-loop/match-texts.ts')).createMatchTexts()),
+  matchTexts: onDemand(async () => (await import('./platform/event-loop/match-texts.ts')).createMatchTexts()),
   parseMatcherTexts: onDemand(async () => (await import('./api/v2/parse-matcher-texts.ts')).parseMatcherTexts),
   async sendRequests(input: SendJobInput) {
-    const { HostResolver } = await import('./dns/host-resolver.ts')
-    const { sendRequests } = await import('./integrations/sending/send-job.ts')
+    const { HostResolver } = await import('./platform/network/dns/host-resolver.ts')
+    const { sendRequests } = await import('./platform/network/sending/send-job.ts')
     await sendRequests(input, { clock, lookup: new HostResolver({ clock }).lookup })
   },
-  validateLargeMatchers: onDemand(async () => (await import('./silences/silence-rules.ts')).validateLargeMatchers),
+  validateLargeMatchers: onDemand(
+    async () => (await import('./alerting/silences/silence-rules.ts')).validateLargeMatchers,
+  ),
 }
 
 export type WorkerJobs = typeof jobs

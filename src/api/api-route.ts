@@ -1,6 +1,6 @@
 // A route as one value. The router, the check of permissions, the responses to other methods and the OpenAPI document all derive from it.
 
-import type { Permission } from '../identity/role.ts'
+import type { Permission } from './identity/role.ts'
 import { WireProblem } from './v2/schema.ts'
 import * as w from './wire.ts'
 

@@ -1,10 +1,10 @@
 // Routes outside API v2 and Tocsin's own API: health, reload, metrics, the removed API v1, and a plain page at `/`.
 
 import type { FastifyPluginCallback } from 'fastify'
-import type { Permission } from '../identity/role.ts'
-import { errorMessage } from '../integrations/error-message.ts'
+import { errorMessage } from '../model/error-message.ts'
 import type { ManagementDeps } from './api-deps.ts'
 import type { Method, ResponseDescription, RouteDescription } from './api-route.ts'
+import type { Permission } from './identity/role.ts'
 import { CrossOriginPolicy } from './plugins/cross-origin-policy.ts'
 import { sendTextResponse } from './response/send-response.ts'
 import { errorText, plainText, type TextResponse } from './response/text-response.ts'

@@ -1,6 +1,6 @@
 // Parses query strings like Go's url.ParseQuery, and converts the values of parameters like go-openapi.
 
-import { textOf } from '../go/text/go-string.ts'
+import { textOf } from '../formats/go/text/go-string.ts'
 
 /** The values of each query parameter, in order. Like Go's URL.Query, this class silently ignores parameters that cannot be decoded. */
 export class Query {

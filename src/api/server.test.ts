@@ -3,7 +3,7 @@ import { apiFixture, fixtureConfig } from '../../test/support/api-fixture.ts'
 import { ManualClock, settle } from '../../test/support/manual-clock.ts'
 import { LabelSet } from '../model/labels/label-set.ts'
 import { second } from '../model/time/instant.ts'
-import type { HttpObserver, ObservedRequest } from '../telemetry/metrics/http-metrics.ts'
+import type { HttpObserver, ObservedRequest } from './http-metrics.ts'
 
 const json = { 'content-type': 'application/json' }
 

@@ -2,7 +2,7 @@
 // a request, the validation. An error message that begins with `must` gets the path of its field as a subject.
 
 import * as v from 'valibot'
-import { isJsonObject } from '../go/json-object.ts'
+import { isJsonObject } from '../formats/go/json-object.ts'
 
 export type Schema = v.GenericSchema
 

@@ -1,19 +1,19 @@
 // Converts the state of the coordinator, the notification log and the cluster to what the API reads.
 
+import type { Coordinator } from '../alerting/coordinator/coordinator.ts'
+import type { Generation } from '../alerting/coordinator/generation.ts'
+import type { LogEntry } from '../alerting/notification-log/log-entry.ts'
+import { entryKey } from '../alerting/notification-log/log-entry.ts'
+import type { NotificationLog } from '../alerting/notification-log/notification-log.ts'
+import { digestTime } from '../alerting/pipeline/delivery/held-update.ts'
+import { senderOf } from '../alerting/pipeline/delivery/notification-update.ts'
 import type { ApiDeps, ClusterView, GroupView } from '../api/api-deps.ts'
+import type { LastResults, NotificationResult } from '../api/read-model/last-results.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Membership } from '../cluster/membership.ts'
-import type { Coordinator } from '../coordinator/coordinator.ts'
-import type { Generation } from '../coordinator/generation.ts'
-import type { Clock } from '../event-loop/clock.ts'
-import type { TimeBudget } from '../event-loop/time-budget.ts'
-import type { LastResults, NotificationResult } from '../history/last-results.ts'
 import type { Instant } from '../model/time/instant.ts'
-import type { LogEntry } from '../notification-log/log-entry.ts'
-import { entryKey } from '../notification-log/log-entry.ts'
-import type { NotificationLog } from '../notification-log/notification-log.ts'
-import { digestTime } from '../pipeline/delivery/held-update.ts'
-import { senderOf } from '../pipeline/delivery/notification-update.ts'
+import type { Clock } from '../platform/event-loop/clock.ts'
+import type { TimeBudget } from '../platform/event-loop/time-budget.ts'
 
 interface Parts {
   readonly clock: Clock

@@ -9,13 +9,13 @@ import {
   type RedisCredentials,
 } from '../cluster/redis/redis-connection.ts'
 import { parseRedisUrl } from '../cluster/redis/redis-url.ts'
-import { checkTls, readTlsMaterial, tlsConnectOptions } from '../integrations/http-client/tls.ts'
-import { decodeText, readConfigText } from '../schema/decode-text.ts'
-import { member, optional } from '../schema/field.ts'
-import { object } from '../schema/fields/object.ts'
-import { filePath, secret, text } from '../schema/fields/text-fields.ts'
-import { tlsConfig } from '../schema/http-client/tls.ts'
-import type { Secret } from '../schema/secret.ts'
+import { checkTls, readTlsMaterial, tlsConnectOptions } from '../platform/network/http-client/tls.ts'
+import { decodeText, readConfigText } from '../platform/schema/decode-text.ts'
+import { member, optional } from '../platform/schema/field.ts'
+import { object } from '../platform/schema/fields/object.ts'
+import { filePath, secret, text } from '../platform/schema/fields/text-fields.ts'
+import { tlsConfig } from '../platform/schema/http-client/tls.ts'
+import type { Secret } from '../platform/schema/secret.ts'
 
 const login = {
   username: member(text, 'Username. Without one, the password is that of the user `default`.'),

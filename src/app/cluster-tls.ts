@@ -4,11 +4,11 @@
 import { acceptsClient, asksForCertificate, tlsOptions } from '../api/web/tls.ts'
 import { tlsServerConfig } from '../api/web/web-config.ts'
 import type { TransportTls } from '../cluster/memberlist/tls-transport.ts'
-import { checkTls, readTlsMaterial, tlsConnectOptions } from '../integrations/http-client/tls.ts'
-import { decodeText, readConfigText } from '../schema/decode-text.ts'
-import { member } from '../schema/field.ts'
-import { initialValues, object } from '../schema/fields/object.ts'
-import { tlsConfig } from '../schema/http-client/tls.ts'
+import { checkTls, readTlsMaterial, tlsConnectOptions } from '../platform/network/http-client/tls.ts'
+import { decodeText, readConfigText } from '../platform/schema/decode-text.ts'
+import { member } from '../platform/schema/field.ts'
+import { initialValues, object } from '../platform/schema/fields/object.ts'
+import { tlsConfig } from '../platform/schema/http-client/tls.ts'
 
 const clusterTls = object(
   'the TLS configuration of the cluster',

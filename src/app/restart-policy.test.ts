@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { ManualClock } from '../../test/support/manual-clock.ts'
 import { hour, minute } from '../model/time/instant.ts'
-import { Logger } from '../telemetry/log/logger.ts'
+import { Logger } from '../platform/telemetry/logger.ts'
 import { RestartPolicy } from './restart-policy.ts'
 
 function setUp() {

@@ -1,8 +1,8 @@
 // Decides what happens after an error that no code has caught. docs/architecture/event-loop.md explains the reasons.
 
-import type { Clock, Timer } from '../event-loop/clock.ts'
 import { type Duration, type Instant, minute, second } from '../model/time/instant.ts'
-import type { Logger } from '../telemetry/log/logger.ts'
+import type { Clock, Timer } from '../platform/event-loop/clock.ts'
+import type { Logger } from '../platform/telemetry/logger.ts'
 
 /**
  * The minimum time between two restarts. An impaired process that still notifies is better than a process that crashes

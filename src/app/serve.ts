@@ -1,11 +1,11 @@
 // Runs the server in this process until a signal or an uncaught error ends it.
 
-import { type Clock, pause, SystemClock } from '../event-loop/clock.ts'
-import { errorMessage } from '../integrations/error-message.ts'
+import { errorMessage } from '../model/error-message.ts'
 import { type Duration, second } from '../model/time/instant.ts'
-import { ConfigError } from '../schema/config-error.ts'
-import { descriptorWriter, LogOutput } from '../telemetry/log/log-output.ts'
-import { Logger } from '../telemetry/log/logger.ts'
+import { type Clock, pause, SystemClock } from '../platform/event-loop/clock.ts'
+import { ConfigError } from '../platform/schema/config-error.ts'
+import { descriptorWriter, LogOutput } from '../platform/telemetry/log-output.ts'
+import { Logger } from '../platform/telemetry/logger.ts'
 import { type App, createApp } from './create-app.ts'
 import { adaptToMemoryLimit } from './memory-limit.ts'
 import type { Options } from './options.ts'

@@ -1,11 +1,11 @@
 // The clients through which integrations send notifications.
 
-import type { Config } from '../config/config.ts'
-import type { CoordinatorOptions } from '../coordinator/coordinator.ts'
-import { WorkerPool } from '../event-loop/workers/worker-pool.ts'
+import type { Config } from '../alerting/config/config.ts'
+import type { CoordinatorOptions } from '../alerting/coordinator/coordinator.ts'
 import type { Services } from '../features/feature.ts'
 import { buildIntegration } from '../integrations/integration.ts'
-import { workerFile } from '../package-files.ts'
+import { WorkerPool } from '../platform/event-loop/workers/worker-pool.ts'
+import { workerFile } from '../platform/package-files.ts'
 import type { WorkerJobs } from '../worker.ts'
 import type { Ports } from './ports.ts'
 

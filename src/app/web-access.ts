@@ -2,9 +2,9 @@
 
 import type { AccessPlugins } from '../api/server.ts'
 import type { WebConfigFile } from '../api/web/web-config-file.ts'
-import { WorkerPool } from '../event-loop/workers/worker-pool.ts'
 import type { Services } from '../features/feature.ts'
-import { workerFile } from '../package-files.ts'
+import { WorkerPool } from '../platform/event-loop/workers/worker-pool.ts'
+import { workerFile } from '../platform/package-files.ts'
 import type { WorkerJobs } from '../worker.ts'
 import type { Options } from './options.ts'
 

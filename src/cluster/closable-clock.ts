@@ -1,8 +1,8 @@
 // A clock for a component that has many timers at once. Closing the clock cancels all of these timers, so that none of them keeps the
 // process from ending.
 
-import type { Clock, Timer } from '../event-loop/clock.ts'
 import type { Duration, Instant } from '../model/time/instant.ts'
+import type { Clock, Timer } from '../platform/event-loop/clock.ts'
 
 export class ClosableClock implements Clock {
   readonly #clock: Clock

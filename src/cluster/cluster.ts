@@ -10,14 +10,14 @@
 // - create-app.ts opens the cluster with one SharedTable for each store, after the stores have read their rows from disk.
 // - When a store has changed a row, its table calls the listener of `subscribe`. The cluster reads the row with `find` and sends it.
 // - The cluster passes the rows that it receives to `merge`. Rows that were merged are not announced to the listener again.
-// - The delivery loop (src/pipeline/delivery/delivery-loop.ts) asks `turns` before each attempt to notify, and then compares the notification
+// - The delivery loop (src/alerting/pipeline/delivery/delivery-loop.ts) asks `turns` before each attempt to notify, and then compares the notification
 //   with the notification log again. After the attempt, it adds a row to the notification log, or reports the failure to `turns`.
 
-import type { Clock } from '../event-loop/clock.ts'
-import type { FairScheduler } from '../event-loop/fair-scheduler.ts'
-import type { EventBus } from '../events/event-bus.ts'
+import type { Turns } from '../alerting/pipeline/turns.ts'
+import type { EventBus } from '../model/events/event-bus.ts'
 import type { Duration, Instant } from '../model/time/instant.ts'
-import type { Turns } from '../pipeline/turns.ts'
+import type { Clock } from '../platform/event-loop/clock.ts'
+import type { FairScheduler } from '../platform/event-loop/fair-scheduler.ts'
 
 /** What every implementation of the port receives when it is opened. */
 export interface ClusterContext {

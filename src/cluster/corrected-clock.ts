@@ -1,7 +1,7 @@
 // A clock that shows the time of a cluster when the machine's own clock is wrong.
 
-import type { Clock, Timer } from '../event-loop/clock.ts'
 import type { Duration, Instant } from '../model/time/instant.ts'
+import type { Clock, Timer } from '../platform/event-loop/clock.ts'
 
 /** A correction that differs by less than this from the one in force has no effect. */
 const minChange: Duration = 1000

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { ManualClock } from '../../test/support/manual-clock.ts'
-import { EventBus } from '../events/event-bus.ts'
+import { EventBus } from '../model/events/event-bus.ts'
 import { second } from '../model/time/instant.ts'
 import { MemberClocks } from './member-clocks.ts'
 

@@ -1,8 +1,8 @@
 // Compares this instance's clock with those of the other members. An implementation of the Cluster port (cluster.ts) exchanges the times.
 
-import type { Clock } from '../event-loop/clock.ts'
-import type { EventBus } from '../events/event-bus.ts'
+import type { EventBus } from '../model/events/event-bus.ts'
 import { type Duration, type Instant, second } from '../model/time/instant.ts'
+import type { Clock } from '../platform/event-loop/clock.ts'
 
 /** Clocks that differ by less than this count as equal. */
 const tolerance: Duration = 2 * second

@@ -1,6 +1,6 @@
 // The cluster of this instance. It exists before the instance has joined, so that it can be passed to parts that are created earlier.
 
-import type { Turns } from '../pipeline/turns.ts'
+import type { Turns } from '../alerting/pipeline/turns.ts'
 import type { Cluster } from './cluster.ts'
 import { clusterOfOne } from './cluster-of-one.ts'
 

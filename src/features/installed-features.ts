@@ -1,11 +1,11 @@
 // Installs features, and presents all their contributions to the rest of the server as one.
 
+import type { ListResources } from '../alerting/config/parts/parts-loader.ts'
 import type { ServerExtensions } from '../api/server.ts'
-import type { ListResources } from '../config/parts/parts-loader.ts'
-import type { TocsinEvent } from '../events/event.ts'
-import type { EventBus } from '../events/event-bus.ts'
+import type { TocsinEvent } from '../model/events/event.ts'
+import type { EventBus } from '../model/events/event-bus.ts'
 import type { Notification } from '../model/notification.ts'
-import type { Metric } from '../telemetry/metrics/exposition.ts'
+import type { Metric } from '../platform/telemetry/exposition.ts'
 import type { Contribution, Feature, Listeners, Tracer } from './feature.ts'
 
 export class InstalledFeatures implements AsyncDisposable {

@@ -2,15 +2,15 @@
 // add one, copy a small neighbour such as webex/, and add a line to registry.ts. Configuration, documentation and metrics
 // are derived from the registry.
 
-import type { Clock } from '../event-loop/clock.ts'
 import type { Delivery, DeliveryData, FailureReason } from '../model/notification.ts'
 import type { Duration, Instant } from '../model/time/instant.ts'
-import type { Field, Members } from '../schema/field.ts'
-import type { Decoded } from '../schema/fields/object.ts'
-import type { WriteText } from '../template/execute.ts'
+import type { Clock } from '../platform/event-loop/clock.ts'
+import type { HttpFailure, HttpRequest, HttpResponse } from '../platform/network/network.ts'
+import type { Field, Members } from '../platform/schema/field.ts'
+import type { Decoded } from '../platform/schema/fields/object.ts'
+import type { WriteText } from '../platform/template/execute.ts'
 import type { EntryConfig } from './entry-members.ts'
 import type { MailResult, MailServer, OutgoingMail } from './mail.ts'
-import type { HttpFailure, HttpRequest, HttpResponse } from './network.ts'
 import type { Payload } from './rendering/payload.ts'
 
 /**

@@ -1,9 +1,9 @@
 // Schema members that most integrations share, with the same meaning in each integration.
 
 import type { Duration } from '../model/time/instant.ts'
-import { type Member, member, optional } from '../schema/field.ts'
-import { boolean, goDuration, integer } from '../schema/fields/number-fields.ts'
-import { type HttpClientConfig, httpClient } from '../schema/http-client/http-client.ts'
+import { type Member, member, optional } from '../platform/schema/field.ts'
+import { boolean, goDuration, integer } from '../platform/schema/fields/number-fields.ts'
+import { type HttpClientConfig, httpClient } from '../platform/schema/http-client/http-client.ts'
 
 /** The options that decoded entries of all vendors have in common. */
 export interface EntryConfig {

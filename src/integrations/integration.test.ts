@@ -1,10 +1,16 @@
 import { describe, expect, test } from 'vitest'
 import { attempt, deliveredAlert, deliveryOf } from '../../test/support/delivery.ts'
 import { ManualClock, settle } from '../../test/support/manual-clock.ts'
-import { initialValues } from '../schema/fields/object.ts'
-import { Secret } from '../schema/secret.ts'
+import type {
+  HttpFailure,
+  HttpRequest,
+  HttpRequestOptions,
+  HttpResponse,
+  Network,
+} from '../platform/network/network.ts'
+import { initialValues } from '../platform/schema/fields/object.ts'
+import { Secret } from '../platform/schema/secret.ts'
 import { buildIntegration } from './integration.ts'
-import type { HttpFailure, HttpRequest, HttpRequestOptions, HttpResponse, Network } from './network.ts'
 import { integrations } from './registry.ts'
 import { webhookConfig } from './webhook/schema.ts'
 

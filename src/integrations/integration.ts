@@ -1,11 +1,13 @@
 // Builds the integrations through which the pipeline sends notifications. Each one combines a vendor's definition and a
 // configured entry with the network, the clock and the template renderers.
 
-import type { Clock } from '../event-loop/clock.ts'
-import type { Semaphore } from '../event-loop/semaphore.ts'
+import { errorMessage } from '../model/error-message.ts'
 import type { Delivery } from '../model/notification.ts'
 import type { Duration } from '../model/time/instant.ts'
-import { Budget } from '../template/budget.ts'
+import type { Clock } from '../platform/event-loop/clock.ts'
+import type { Semaphore } from '../platform/event-loop/semaphore.ts'
+import type { HttpRequest, Network } from '../platform/network/network.ts'
+import { Budget } from '../platform/template/budget.ts'
 import {
   type Attempt,
   type IntegrationDefinition,
@@ -14,9 +16,7 @@ import {
   type SendResult,
 } from './contract.ts'
 import type { EntryConfig } from './entry-members.ts'
-import { errorMessage } from './error-message.ts'
 import type { MailTransport } from './mail.ts'
-import type { HttpRequest, Network } from './network.ts'
 import { readOptionFile } from './read-option-file.ts'
 import { integrations } from './registry.ts'
 import { budgetFor, type CreateRenderers, type Renderers } from './rendering/renderers.ts'

@@ -1,8 +1,8 @@
 // The interface through which integrations submit mails. SmtpTransport implements it. Tests may pass their own
 // implementation.
 
-import type { Semaphore } from '../event-loop/semaphore.ts'
-import type { TlsConfig } from '../schema/http-client/tls.ts'
+import type { Semaphore } from '../platform/event-loop/semaphore.ts'
+import type { TlsConfig } from '../platform/schema/http-client/tls.ts'
 
 /** One mail with its envelope. */
 export interface OutgoingMail {

@@ -1,6 +1,6 @@
 // Alerts: how an update is merged with a stored alert, and the order of alerts in a notification.
 
-import { compareUtf8 } from '../go/text/compare-utf8.ts'
+import { compareUtf8 } from '../formats/go/text/compare-utf8.ts'
 import type { LabelSet } from './labels/label-set.ts'
 import { type Instant, type Timestamp, zeroTimestamp } from './time/instant.ts'
 

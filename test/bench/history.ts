@@ -6,8 +6,8 @@
 // Counts the CPU time of the thread, which is the time that a search takes on an idle machine. Exits with 1 if the 99th percentile of a search
 // is above 300 ms.
 
-import { HistoryDatabase } from '../../src/history/history-database.ts'
-import type { HistoryEntry, HistoryQuery } from '../../src/history/history-entry.ts'
+import { HistoryDatabase } from '../../src/features/history/history-database.ts'
+import type { HistoryEntry, HistoryQuery } from '../../src/features/history/history-entry.ts'
 import { LabelSet } from '../../src/model/labels/label-set.ts'
 import { day, hour, minute } from '../../src/model/time/instant.ts'
 import { randomNumbers } from '../support/random.ts'

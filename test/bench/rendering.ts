@@ -8,8 +8,8 @@
 
 import { execFileSync } from 'node:child_process'
 import { dirname, resolve } from 'node:path'
-import { defaultTemplateSet } from '../../src/config/template-files.ts'
-import { templateDataFromJson } from '../../src/template/data-from-json.ts'
+import { defaultTemplateSet } from '../../src/alerting/config/template-files.ts'
+import { templateDataFromJson } from '../../src/platform/template/data-from-json.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 
 const alerts = 100

@@ -2,7 +2,7 @@
 // The calendar, the form of a schedule, and the options of a silence, in Chromium against the built server.
 
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { backup, schedulesPath } from '../schedules/schedule-timeline.ts'
+import { backup, schedulesPath } from '../features/schedules/schedule-timeline.ts'
 import { accessibilityFaults, type PageFixture, pageFixture } from '../support/page-fixture.ts'
 
 let fixture: PageFixture

@@ -13,7 +13,7 @@ vi.mock(import('../../src/integrations/registry.ts'), async (importOriginal) => 
 // Test files share their modules: what reads the registry is loaded again here, and once more for the files after this one.
 vi.resetModules()
 afterAll(() => vi.resetModules())
-const { parseConfig } = await import('../../src/config/config.ts')
+const { parseConfig } = await import('../../src/alerting/config/config.ts')
 const { configJsonSchema } = await import('../support/generators/config-json-schema.ts')
 const { JsonSchemaValidator } = await import('../support/generators/json-schema-validator.ts')
 const { receiverReference } = await import('../support/generators/receiver-reference.ts')

@@ -20,21 +20,21 @@ interface Mutation {
 
 const mutations: Readonly<Record<string, Mutation>> = {
   'a silence is acknowledged without an fsync': {
-    file: 'src/storage/sqlite/sqlite-file.ts',
+    file: 'src/platform/storage/sqlite/sqlite-file.ts',
     sound: 'await writeToDisk(connection.log)',
     broken: '',
     test: 'a power loss damages nothing',
     failure: /power loss: .* silence \d+ is lost/,
   },
   'salvage takes deleted rows for live ones': {
-    file: 'src/storage/recovery/salvage-rows.ts',
+    file: 'src/platform/storage/recovery/salvage-rows.ts',
     sound: 'const use = pageUse(page)',
     broken: "const use = 'used'",
     test: 'a start with a recovery',
     failure: /kill: .* silence \d+ is back/,
   },
   'a torn end of the log is taken for damage': {
-    file: 'src/storage/recovery/wal-file.ts',
+    file: 'src/platform/storage/recovery/wal-file.ts',
     sound: '=> isSound && isCommit)',
     broken: '=> isCommit || !isSound)',
     test: 'a kill damages nothing',

@@ -1,7 +1,7 @@
 // Configuration files with a mistake near a secret. The server refuses them or warns about them, and no output shows the secret.
 
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { runCli } from '../../src/cli/run-cli.ts'
+import { runCli } from '../../src/app/cli/run-cli.ts'
 import { type AlertRouter, startRouter } from '../support/processes/alert-router.ts'
 import { type ScratchDirectory, scratchDirectory } from '../support/scratch-directory.ts'
 

@@ -3,7 +3,7 @@
 
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { runCli } from '../../src/cli/run-cli.ts'
+import { runCli } from '../../src/app/cli/run-cli.ts'
 import { type AlertRouter, type RouterKind, routerUnderTest, startRouter } from '../support/processes/alert-router.ts'
 import { run } from '../support/processes/child-process.ts'
 import { peer } from '../support/processes/peers.ts'

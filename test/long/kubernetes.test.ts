@@ -5,9 +5,9 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import type { WireOperation } from '../../src/api/tocsin/operation-schema.ts'
-import { apiVersion, resourcesPath } from '../../src/kubernetes/kubernetes-api.ts'
-import { openKubernetesClient } from '../../src/kubernetes/kubernetes-client.ts'
-import type { ResourceStatus } from '../../src/kubernetes/status-writer.ts'
+import { apiVersion, resourcesPath } from '../../src/features/kubernetes/kubernetes-api.ts'
+import { openKubernetesClient } from '../../src/features/kubernetes/kubernetes-client.ts'
+import type { ResourceStatus } from '../../src/features/kubernetes/status-writer.ts'
 import {
   type ApiServer,
   hasApiServer,

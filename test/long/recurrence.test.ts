@@ -3,8 +3,8 @@
 import { Cron } from 'croner'
 import { RRuleTemporal } from 'rrule-temporal'
 import { expect, test } from 'vitest'
+import { expandRecurrence } from '../../src/features/schedules/recurrence/expand-recurrence.ts'
 import { day, hour, type Instant, minute } from '../../src/model/time/instant.ts'
-import { expandRecurrence } from '../../src/schedules/recurrence/expand-recurrence.ts'
 import { type Random, randomNumbers } from '../support/random.ts'
 
 const zones = ['UTC', 'Europe/Berlin', 'America/New_York', 'America/Santiago', 'Australia/Lord_Howe', 'Asia/Kathmandu']

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import type { WireSilence } from '../../src/api/v2/schema.ts'
 import type { WireSchedule } from '../../src/features/schedules/schema.ts'
-import { backup, schedulesPath } from '../schedules/schedule-timeline.ts'
+import { backup, schedulesPath } from '../features/schedules/schedule-timeline.ts'
 import { type AlertRouter, startRouter } from '../support/processes/alert-router.ts'
 import { startProcess } from '../support/processes/child-process.ts'
 import { freePort } from '../support/processes/free-port.ts'

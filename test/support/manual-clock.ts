@@ -1,3 +1,3 @@
 // The clock of tests in virtual time. The server's simulations use it, too.
 
-export { ManualClock, settle } from '../../src/simulation/manual-clock.ts'
+export { ManualClock, settle } from '../../src/features/simulation/manual-clock.ts'

@@ -1,7 +1,7 @@
 // Turns posted alerts into the deliveries of their group, to compare them with recorded notifications of the
 // real Alertmanager.
 
-import { goQuote } from '../../src/go/text/quote.ts'
+import { goQuote } from '../../src/formats/go/text/quote.ts'
 import { type Alert, compareAlerts, isResolvedAt } from '../../src/model/alert.ts'
 import { LabelSet } from '../../src/model/labels/label-set.ts'
 import type { Delivery, NotificationReason } from '../../src/model/notification.ts'

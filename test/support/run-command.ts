@@ -1,7 +1,7 @@
 // Runs a command line in this process.
 
+import { runCli } from '../../src/app/cli/run-cli.ts'
 import type { Options } from '../../src/app/options.ts'
-import { runCli } from '../../src/cli/run-cli.ts'
 
 interface Outcome {
   readonly code: number

@@ -1,14 +1,14 @@
 // The metrics of a server without features, with given values for the gauges.
 
-import { accessMetrics } from '../../src/telemetry/metrics/access-metrics.ts'
-import type { ClusterSource } from '../../src/telemetry/metrics/cluster-metrics.ts'
-import { clusterMetrics } from '../../src/telemetry/metrics/cluster-metrics.ts'
-import type { CoreMetricsOptions } from '../../src/telemetry/metrics/core-metrics.ts'
-import { coreMetrics } from '../../src/telemetry/metrics/core-metrics.ts'
-import { httpMetrics } from '../../src/telemetry/metrics/http-metrics.ts'
-import { MetricRegistry } from '../../src/telemetry/metrics/metric-registry.ts'
-import type { StorageSource } from '../../src/telemetry/metrics/storage-metrics.ts'
-import { storageCounters, storageGauges } from '../../src/telemetry/metrics/storage-metrics.ts'
+import type { CoreMetricsOptions } from '../../src/alerting/telemetry/core-metrics.ts'
+import { coreMetrics } from '../../src/alerting/telemetry/core-metrics.ts'
+import { accessMetrics } from '../../src/api/access/access-metrics.ts'
+import { httpMetrics } from '../../src/api/http-metrics.ts'
+import type { ClusterSource } from '../../src/cluster/cluster-metrics.ts'
+import { clusterMetrics } from '../../src/cluster/cluster-metrics.ts'
+import type { StorageSource } from '../../src/platform/storage/storage-metrics.ts'
+import { storageCounters, storageGauges } from '../../src/platform/storage/storage-metrics.ts'
+import { MetricRegistry } from '../../src/platform/telemetry/metric-registry.ts'
 
 export interface ServerMetricsOptions extends CoreMetricsOptions {
   readonly sources: CoreMetricsOptions['sources'] & StorageSource

@@ -2,10 +2,10 @@
 
 import type { FastifyPluginCallback, FastifyReply, FastifyRequest } from 'fastify'
 import fastifyPlugin from 'fastify-plugin'
-import { every } from '../../event-loop/clock.ts'
-import type { Caller } from '../../identity/caller.ts'
 import { minute } from '../../model/time/instant.ts'
+import { every } from '../../platform/event-loop/clock.ts'
 import { isWrite } from '../api-route.ts'
+import type { Caller } from '../identity/caller.ts'
 import { sendTextResponse } from '../response/send-response.ts'
 import type { AccessPlugins } from '../server.ts'
 import { AccessControl, type AccessControlOptions } from './access-control.ts'

@@ -2,8 +2,8 @@
 // response. Behaves like ServeHTTP in exporter-toolkit's web/handler.go. If the file has the section `tocsin`, an Authorizer
 // takes the place of the password check.
 
-import { AttemptLimiter } from '../../identity/attempt-limiter.ts'
 import { isWrite } from '../api-route.ts'
+import { AttemptLimiter } from '../identity/attempt-limiter.ts'
 import { errorText, type TextResponse } from '../response/text-response.ts'
 import { BasicAuth } from '../web/basic-auth.ts'
 import { type ComparePassword, TooManyLoginsError } from '../web/password-queue.ts'

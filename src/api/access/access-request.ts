@@ -1,8 +1,8 @@
 // The input and the result of the decision whether a request is allowed.
 
-import type { Caller } from '../../identity/caller.ts'
-import type { ProxiedRequest } from '../../identity/trusted-proxy.ts'
 import type { Requirement } from '../api-route.ts'
+import type { Caller } from '../identity/caller.ts'
+import type { ProxiedRequest } from '../identity/trusted-proxy.ts'
 import type { TextResponse } from '../response/text-response.ts'
 
 /** The parts of a request that decide about access. */

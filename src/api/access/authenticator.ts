@@ -2,19 +2,19 @@
 // Authorization header, a session, or a client certificate. If these are wrong, the others are not tried.
 
 import { hash } from 'node:crypto'
-import type { Clock } from '../../event-loop/clock.ts'
-import type { EventBus } from '../../events/event-bus.ts'
-import type { AttemptLimiter } from '../../identity/attempt-limiter.ts'
-import { type AuthenticationFailure, type Identity, invalidCredentials } from '../../identity/identity.ts'
-import { networkOf } from '../../identity/network-of.ts'
-import type { Logouts } from '../../identity/oidc/logouts.ts'
-import type { OidcLogin } from '../../identity/oidc/oidc-login.ts'
-import type { Session } from '../../identity/oidc/sessions.ts'
-import { ProviderClient, type ProviderClientOptions } from '../../identity/provider/provider-client.ts'
-import type { IdentityConfig } from '../../identity/schema/identity-schema.ts'
-import type { ServiceAccounts } from '../../identity/service-accounts.ts'
-import { type ProxiedRequest, TrustedProxy } from '../../identity/trusted-proxy.ts'
+import type { EventBus } from '../../model/events/event-bus.ts'
 import { second } from '../../model/time/instant.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
+import type { AttemptLimiter } from '../identity/attempt-limiter.ts'
+import { type AuthenticationFailure, type Identity, invalidCredentials } from '../identity/identity.ts'
+import { networkOf } from '../identity/network-of.ts'
+import type { Logouts } from '../identity/oidc/logouts.ts'
+import type { OidcLogin } from '../identity/oidc/oidc-login.ts'
+import type { Session } from '../identity/oidc/sessions.ts'
+import { ProviderClient, type ProviderClientOptions } from '../identity/provider/provider-client.ts'
+import type { IdentityConfig } from '../identity/schema/identity-schema.ts'
+import type { ServiceAccounts } from '../identity/service-accounts.ts'
+import { type ProxiedRequest, TrustedProxy } from '../identity/trusted-proxy.ts'
 import { type BasicAuth, parseCredentials } from '../web/basic-auth.ts'
 import { TooManyLoginsError } from '../web/password-queue.ts'
 import type { AccessRequest } from './access-request.ts'
@@ -57,14 +57,14 @@ export class Authenticator implements AsyncDisposable {
     this.#proxy = trustedProxy && new TrustedProxy(trustedProxy)
     if (oidc !== undefined) {
       const client = this.#clients.use(new ProviderClient({ ...options, source: 'oidc', http: oidc.httpConfig }))
-      this.login = import('../../identity/oidc/oidc-login.ts').then(
+      this.login = import('../identity/oidc/oidc-login.ts').then(
         (loaded) => new loaded.OidcLogin({ config: oidc, clock, externalURL, client, bindings, logouts }),
       )
     }
     if (kubernetes !== undefined) {
       const http = kubernetes.httpConfig
       const client = this.#clients.use(new ProviderClient({ ...options, source: 'kubernetes', http }))
-      this.#serviceAccounts = import('../../identity/service-accounts.ts').then(
+      this.#serviceAccounts = import('../identity/service-accounts.ts').then(
         (loaded) => new loaded.ServiceAccounts(kubernetes, { clock, client }),
       )
     }

@@ -1,10 +1,10 @@
 // The routes of logins and logouts with OpenID Connect. They respond with 404 while it is not configured.
 
 import type { FastifyPluginCallback, FastifyReply, FastifyRequest } from 'fastify'
-import type { AuthenticationFailure } from '../../identity/identity.ts'
-import type { Navigation, OidcLogin } from '../../identity/oidc/oidc-login.ts'
 import type { ApiDeps } from '../api-deps.ts'
 import type { Requirement } from '../api-route.ts'
+import type { AuthenticationFailure } from '../identity/identity.ts'
+import type { Navigation, OidcLogin } from '../identity/oidc/oidc-login.ts'
 import { type ApiResponse, emptyResponse, jsonResponse } from '../response/api-response.ts'
 import { sendApiResponse, sendTextResponse } from '../response/send-response.ts'
 import { errorText, redirect } from '../response/text-response.ts'

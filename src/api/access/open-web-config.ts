@@ -1,7 +1,7 @@
 // The entry point to everything that --web.config.file enables. A server without that file never loads this module.
 
-import { Logouts } from '../../identity/oidc/logouts.ts'
-import type { RecordStore } from '../../records/record-store.ts'
+import type { RecordStore } from '../../platform/records/record-store.ts'
+import { Logouts } from '../identity/oidc/logouts.ts'
 import type { AccessPlugins } from '../server.ts'
 import { WebConfigFile } from '../web/web-config-file.ts'
 import { accessCheck } from './access-check.ts'

@@ -1,6 +1,6 @@
 // The response of GET /api/tocsin/v1/identity.
 
-import type { Caller } from '../../identity/caller.ts'
+import type { Caller } from '../identity/caller.ts'
 import type { WireIdentity } from '../tocsin/schema.ts'
 
 /** Describes a caller to itself. Without the section `tocsin` there is no caller, and every client may do everything. */

@@ -1,8 +1,8 @@
 // Summarizes the events of a short time in one small message, which has counts and the ids of a few silences.
 
-import type { TocsinEvent } from '../../events/event.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { withDeprecatedFields } from '../../model/deprecated-names.ts'
+import type { TocsinEvent } from '../../model/events/event.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { WireChange } from '../tocsin/schema.ts'
 

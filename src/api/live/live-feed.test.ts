@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { ManualClock, settle } from '../../../test/support/manual-clock.ts'
-import { EventBus } from '../../events/event-bus.ts'
 import type { Alert } from '../../model/alert.ts'
+import { EventBus } from '../../model/events/event-bus.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { hour, minute, second } from '../../model/time/instant.ts'
 import { LiveFeed, maxClients } from './live-feed.ts'

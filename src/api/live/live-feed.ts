@@ -1,9 +1,9 @@
 // Sends the live stream to its clients. The feed combines the events of a quarter of a second into one message for all clients, and buffers
 // the latest messages for clients that reconnect. Code that emits events never waits for the feed.
 
-import type { Clock, Timer } from '../../event-loop/clock.ts'
-import type { EventBus } from '../../events/event-bus.ts'
+import type { EventBus } from '../../model/events/event-bus.ts'
 import { type Duration, minute, second } from '../../model/time/instant.ts'
+import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
 import { ChangeCounter, liveEvents } from './change-counter.ts'
 import { LiveStream } from './live-stream.ts'
 

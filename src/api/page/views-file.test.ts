@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { scratchDirectory } from '../../../test/support/scratch-directory.ts'
-import { ConfigError } from '../../schema/config-error.ts'
+import { ConfigError } from '../../platform/schema/config-error.ts'
 import { parseViews, ViewsFile } from './views-file.ts'
 
 test('parses views', () => {

@@ -1,12 +1,12 @@
 // Reads the file of --web.views-file: the views of the Alerts page that everyone sees.
 
 import { statSync } from 'node:fs'
-import { decodeText, readConfigText } from '../../schema/decode-text.ts'
-import { type Infer, member, optional } from '../../schema/field.ts'
-import { list, listOrEmpty, mapOf } from '../../schema/fields/collection-fields.ts'
-import { checkLabelName, labelNames, matchers } from '../../schema/fields/label-fields.ts'
-import { object } from '../../schema/fields/object.ts'
-import { choice, regexp, text } from '../../schema/fields/text-fields.ts'
+import { decodeText, readConfigText } from '../../platform/schema/decode-text.ts'
+import { type Infer, member, optional } from '../../platform/schema/field.ts'
+import { list, listOrEmpty, mapOf } from '../../platform/schema/fields/collection-fields.ts'
+import { checkLabelName, labelNames, matchers } from '../../platform/schema/fields/label-fields.ts'
+import { object } from '../../platform/schema/fields/object.ts'
+import { choice, regexp, text } from '../../platform/schema/fields/text-fields.ts'
 import type { WireLabelStyle, WireViews } from '../tocsin/views-schema.ts'
 
 const states = ['active', 'silenced', 'inhibited', 'muted'] as const

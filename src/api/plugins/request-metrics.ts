@@ -2,7 +2,7 @@
 
 import type { FastifyPluginCallback } from 'fastify'
 import fastifyPlugin from 'fastify-plugin'
-import type { HttpObserver } from '../../telemetry/metrics/http-metrics.ts'
+import type { HttpObserver } from '../http-metrics.ts'
 
 declare module 'fastify' {
   interface FastifyContextConfig {

@@ -1,10 +1,10 @@
 // Holds a CachedAlert for every alert of the store. When the store receives alerts, the cache only marks them as dirty. The next response
 // updates the dirty alerts.
 
-import type { TimeBudget } from '../../event-loop/time-budget.ts'
 import type { Alert } from '../../model/alert.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import { type Matcher, tryMatchAll } from '../../model/matchers/matcher.ts'
+import type { TimeBudget } from '../../platform/event-loop/time-budget.ts'
 import type { AlertSources } from '../api-deps.ts'
 import type { AlertChunk } from './alert-chunk.ts'
 import { CachedAlert } from './cached-alert.ts'

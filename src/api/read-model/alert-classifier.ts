@@ -1,11 +1,11 @@
 // Remembers the severity and the suppression of the alerts of each group. A window counts all alerts, and even one lookup in a map for each of
 // them would take most of its time. So the results are stored by the position of an alert in its group.
 
-import type { TimeBudget } from '../../event-loop/time-budget.ts'
 import type { Alert } from '../../model/alert.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { type Severity, severityFrom } from '../../model/severity.ts'
 import { type Instant, zeroTimestamp } from '../../model/time/instant.ts'
+import type { TimeBudget } from '../../platform/event-loop/time-budget.ts'
 import type { AlertSources, GroupView } from '../api-deps.ts'
 import type { InputVersions } from './cached-alert.ts'
 

@@ -1,9 +1,9 @@
 // Determines the receivers of an alert and what suppresses the alert. The results are cached with the alert until the route tree, the
 // silences or the inhibiting alerts change.
 
-import { compareUtf8 } from '../../go/text/compare-utf8.ts'
+import { matchRoutes, type Route } from '../../alerting/routing/route.ts'
+import { compareUtf8 } from '../../formats/go/text/compare-utf8.ts'
 import type { Instant } from '../../model/time/instant.ts'
-import { matchRoutes, type Route } from '../../routing/route.ts'
 import type { AlertSources } from '../api-deps.ts'
 import { receiversJson, statusJson } from './alert-serializer.ts'
 import type { CachedAlert, InputVersions, Receivers, Suppression } from './cached-alert.ts'

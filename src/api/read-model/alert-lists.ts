@@ -1,9 +1,9 @@
 // The alerts in the orders in which responses list them. The lists are cached between responses, unless memory is short.
 
-import { sortWithinBudget } from '../../event-loop/sort-within-budget.ts'
-import type { TimeBudget } from '../../event-loop/time-budget.ts'
 import { type Alert, compareAlerts } from '../../model/alert.ts'
 import { type Matcher, tryMatchAll } from '../../model/matchers/matcher.ts'
+import { sortWithinBudget } from '../../platform/event-loop/sort-within-budget.ts'
+import type { TimeBudget } from '../../platform/event-loop/time-budget.ts'
 import type { AlertSources, GroupView } from '../api-deps.ts'
 import { AlertCache } from './alert-cache.ts'
 import { AlertChunk } from './alert-chunk.ts'

@@ -1,9 +1,9 @@
 // The view of all alerts for one response. The receivers, the suppression and the end of every alert are evaluated as of the same instant.
 
-import type { TimeBudget } from '../../event-loop/time-budget.ts'
 import type { Alert } from '../../model/alert.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
 import type { Instant } from '../../model/time/instant.ts'
+import type { TimeBudget } from '../../platform/event-loop/time-budget.ts'
 import type { GroupView } from '../api-deps.ts'
 import type { BodyPart } from '../response/chunk-buffer.ts'
 import type { AlertChunk, RenderContext } from './alert-chunk.ts'

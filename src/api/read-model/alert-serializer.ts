@@ -1,6 +1,6 @@
 // Serializes alerts for API v2, with the fields in the same order as in Alertmanager.
 
-import { goJsonLabels, goJsonString } from '../../go/json.ts'
+import { goJsonLabels, goJsonString } from '../../formats/go/json.ts'
 import type { Alert } from '../../model/alert.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { formatMillis } from '../../model/time/timestamp.ts'

@@ -1,8 +1,8 @@
 // An alert with the results that responses have cached: the alert's receivers, its suppression and its JSON.
 
+import type { Route } from '../../alerting/routing/route.ts'
 import { type Alert, compareAlerts } from '../../model/alert.ts'
 import { type Instant, zeroTimestamp } from '../../model/time/instant.ts'
-import type { Route } from '../../routing/route.ts'
 import type { AlertSerializer, RenderedAlert } from './alert-serializer.ts'
 
 /** The silences and the alerts that suppress an alert. */

@@ -1,11 +1,11 @@
 // Holds the groups in the order of GET /alerts/groups, each with its alerts in chunks. The chunks are cached, because most groups do not
 // change between two responses.
 
-import { mergeWithinBudget, sortWithinBudget } from '../../event-loop/sort-within-budget.ts'
-import type { TimeBudget } from '../../event-loop/time-budget.ts'
-import { goJsonLabels, goJsonString } from '../../go/json.ts'
-import { compareUtf8 } from '../../go/text/compare-utf8.ts'
+import { goJsonLabels, goJsonString } from '../../formats/go/json.ts'
+import { compareUtf8 } from '../../formats/go/text/compare-utf8.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
+import { mergeWithinBudget, sortWithinBudget } from '../../platform/event-loop/sort-within-budget.ts'
+import type { TimeBudget } from '../../platform/event-loop/time-budget.ts'
 import type { GroupView } from '../api-deps.ts'
 import type { BodyPart } from '../response/chunk-buffer.ts'
 import type { AlertCache } from './alert-cache.ts'

@@ -1,7 +1,7 @@
 // An inverted index from label values to alerts. A label is indexed when a filter first requires one of its values.
 
-import type { TimeBudget } from '../../event-loop/time-budget.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
+import type { TimeBudget } from '../../platform/event-loop/time-budget.ts'
 import type { CachedAlert } from './cached-alert.ts'
 
 /** The maximum number of indexed labels. When another label is indexed, the oldest index is evicted. */

@@ -1,12 +1,12 @@
 // Provides serialized alerts for API responses. The alerts are cached between responses, so a response serializes only the alerts that have
 // changed since the last one. docs/architecture/read-model.md explains the parts.
 
-import { budgets } from '../../event-loop/budgets.ts'
-import type { Timer } from '../../event-loop/clock.ts'
-import type { TimeBudget } from '../../event-loop/time-budget.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { type Matcher, tryMatchAll } from '../../model/matchers/matcher.ts'
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
+import { budgets } from '../../platform/event-loop/budgets.ts'
+import type { Timer } from '../../platform/event-loop/clock.ts'
+import type { TimeBudget } from '../../platform/event-loop/time-budget.ts'
 import type { AlertSources } from '../api-deps.ts'
 import { AlertClassifier } from './alert-classifier.ts'
 import { AlertEvaluator } from './alert-evaluator.ts'

@@ -1,6 +1,6 @@
 // Streams long JSON texts in chunks. Later chunks are serialized while earlier ones are sent, within the time budget of the request.
 
-import type { TimeBudget } from '../../event-loop/time-budget.ts'
+import type { TimeBudget } from '../../platform/event-loop/time-budget.ts'
 
 /** How many items are serialized between two checks of the time budget. */
 const itemsPerText = 64

@@ -1,6 +1,6 @@
 // Responses about collections of records.
 
-import type { TimeBudget } from '../../event-loop/time-budget.ts'
+import type { TimeBudget } from '../../platform/event-loop/time-budget.ts'
 import { refusal } from '../api-route.ts'
 import { type ApiResponse, errorResponse } from './api-response.ts'
 

@@ -1,7 +1,7 @@
 // Lets all clients that request the same within a short time share one response. Many people may have the same web page open.
 
-import type { Clock } from '../../event-loop/clock.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
 
 /** A response is shared for this many times as long as it took to make. So making responses takes at most a tenth of the time. */
 const lifetimeFactor = 10

@@ -1,11 +1,11 @@
 // GET /api/tocsin/v1/groups: the data of the web page's list of alerts. An alert of several groups appears only once.
 
-import type { TimeBudget } from '../../event-loop/time-budget.ts'
-import { compareUtf8 } from '../../go/text/compare-utf8.ts'
+import { compareUtf8 } from '../../formats/go/text/compare-utf8.ts'
 import { type Alert, compareAlerts } from '../../model/alert.ts'
 import { withDeprecatedFields } from '../../model/deprecated-names.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { Instant } from '../../model/time/instant.ts'
+import type { TimeBudget } from '../../platform/event-loop/time-budget.ts'
 import type { ApiContext } from '../api-context.ts'
 import type { ApiDeps, GroupView } from '../api-deps.ts'
 import type { AlertReader } from '../read-model/alert-reader.ts'

@@ -1,8 +1,8 @@
 // The results of notifications, in the format of Tocsin's own API.
 
-import type { IntegrationRecord, NotificationResult } from '../../history/last-results.ts'
 import type { DeliveryPolicy, DeliveryState } from '../../model/delivery-policy.ts'
 import type { ApiDeps } from '../api-deps.ts'
+import type { IntegrationRecord, NotificationResult } from '../read-model/last-results.ts'
 import { isoTime } from './iso-time.ts'
 import type { WireNotificationResult, WireReceiverRecord } from './schema.ts'
 

@@ -2,7 +2,7 @@
 
 import type { FastifyRequest } from 'fastify'
 import * as v from 'valibot'
-import { isJsonObject } from '../../go/json-object.ts'
+import { isJsonObject } from '../../formats/go/json-object.ts'
 import { Query } from '../query.ts'
 import type { Parsed } from '../response/api-response.ts'
 import { emptyResponse, invalid, problemResponse } from '../response/api-response.ts'

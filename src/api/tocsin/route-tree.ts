@@ -1,8 +1,8 @@
 // GET /api/tocsin/v1/routes: the route tree and the time intervals. With them, the web page finds the routes of an alert in the browser.
 
+import type { Route } from '../../alerting/routing/route.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
 import type { TimeInterval } from '../../model/time/time-interval.ts'
-import type { Route } from '../../routing/route.ts'
 import type { ApiDeps } from '../api-deps.ts'
 import type { WireMatcher } from '../v2/schema.ts'
 import type { WireRoute, WireRoutes, WireTimeInterval } from './schema.ts'

@@ -1,6 +1,6 @@
 // The parts of a request that the handlers of /api/v2 use.
 
-import type { Caller } from '../../identity/caller.ts'
+import type { Caller } from '../identity/caller.ts'
 import type { Query } from '../query.ts'
 
 export interface ApiRequest {

@@ -1,8 +1,8 @@
 // Limits the memory that request bodies take together. When the limit is reached, bodies wait: the server stops reading from their connections.
 // It does not refuse them at once, because clients such as Prometheus drop the alerts of a refused request, but do not notice a short delay.
 
-import type { Clock, Timer } from '../../event-loop/clock.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
+import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
 
 /** The connection that a body arrives on. */
 export interface BodySource {

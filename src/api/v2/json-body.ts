@@ -2,7 +2,7 @@
 // U+FFFD.
 
 import { isAscii, isUtf8 } from 'node:buffer'
-import { type JsonLimits, readJson } from '../../go/openapi/json-reader.ts'
+import { type JsonLimits, readJson } from '../../formats/go/openapi/json-reader.ts'
 import { type Parsed, type ParseFailure, problemResponse } from '../response/api-response.ts'
 
 /**

@@ -1,6 +1,6 @@
 // GET /api/v2/receivers.
 
-import { goJsonLabels, goJsonString } from '../../go/json.ts'
+import { goJsonLabels, goJsonString } from '../../formats/go/json.ts'
 import type { ApiDeps } from '../api-deps.ts'
 import type { ApiResponse } from '../response/api-response.ts'
 import { matchingReceivers } from './alerts/receiver-filter.ts'

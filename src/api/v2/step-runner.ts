@@ -1,9 +1,9 @@
 // Runs the steps in which a request with a body is handled. Small requests complete at once. Long requests yield to the event loop between
 // steps.
 
-import { runWithinBudget } from '../../event-loop/chunked.ts'
-import type { FairScheduler } from '../../event-loop/fair-scheduler.ts'
-import { Semaphore } from '../../event-loop/semaphore.ts'
+import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
+import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
+import { Semaphore } from '../../platform/event-loop/semaphore.ts'
 
 /** How many steps of a request run without yielding to the event loop. They are enough for a request with a thousand alerts. */
 const stepsAtOnce = 8

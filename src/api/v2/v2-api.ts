@@ -1,7 +1,7 @@
 // Serves the routes of Alertmanager's API v2, with the checks that run before every handler. The checks have the same order as in Alertmanager.
 
 import type { FastifyPluginCallback, RouteHandlerMethod } from 'fastify'
-import { RequestAborted } from '../../event-loop/time-budget.ts'
+import { RequestAborted } from '../../platform/event-loop/time-budget.ts'
 import type { ApiDeps } from '../api-deps.ts'
 import { v2Root } from '../api-route.ts'
 import { contentNegotiation } from '../plugins/content-negotiation.ts'

@@ -1,7 +1,7 @@
 // A token bucket, for the rate limits of the web configuration.
 
-import type { Clock } from '../../event-loop/clock.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
 
 export class RateLimiter {
   readonly #clock: Clock

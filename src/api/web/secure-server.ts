@@ -11,7 +11,7 @@ import {
 import { createServer as createHttpsServer } from 'node:https'
 import type { Socket } from 'node:net'
 import type { TLSSocket } from 'node:tls'
-import type { Clock } from '../../event-loop/clock.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { HttpLimits } from '../http-limits.ts'
 import { acceptsClient, asksForCertificate } from './tls.ts'
 import type { WebConfigFile } from './web-config-file.ts'

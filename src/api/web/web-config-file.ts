@@ -2,7 +2,7 @@
 
 import { statSync } from 'node:fs'
 import type { SecureContextOptions } from 'node:tls'
-import { readConfigText } from '../../schema/decode-text.ts'
+import { readConfigText } from '../../platform/schema/decode-text.ts'
 import { tlsFiles, tlsOptions } from './tls.ts'
 import { parseWebConfig, type TlsServerConfig, type WebConfig } from './web-config.ts'
 

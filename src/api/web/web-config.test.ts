@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { ConfigError } from '../../schema/config-error.ts'
+import { ConfigError } from '../../platform/schema/config-error.ts'
 import { parseWebConfig } from './web-config.ts'
 
 const hash = '$2y$10$X0h1gDsPszWURQaxFh.zoubFi6DXncSjhoQNJgRrnGs7EsimhC7zG'

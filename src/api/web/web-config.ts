@@ -1,14 +1,14 @@
 // The schema of the web configuration: TLS, users and headers, in the format that all Prometheus projects share (exporter-toolkit,
 // web/tls_config.go). tls.ts reads the certificates.
 
-import { checkIdentityConfig, identityConfig } from '../../identity/schema/identity-schema.ts'
-import { decodeText } from '../../schema/decode-text.ts'
-import { checked, type Field, type Infer, member, optional } from '../../schema/field.ts'
-import { listOrEmpty, mapOf } from '../../schema/fields/collection-fields.ts'
-import { boolean, goDuration, integer } from '../../schema/fields/number-fields.ts'
-import { initialValues, object } from '../../schema/fields/object.ts'
-import { choice, filePath, secret, text } from '../../schema/fields/text-fields.ts'
-import { tlsVersions } from '../../schema/http-client/tls.ts'
+import { decodeText } from '../../platform/schema/decode-text.ts'
+import { checked, type Field, type Infer, member, optional } from '../../platform/schema/field.ts'
+import { listOrEmpty, mapOf } from '../../platform/schema/fields/collection-fields.ts'
+import { boolean, goDuration, integer } from '../../platform/schema/fields/number-fields.ts'
+import { initialValues, object } from '../../platform/schema/fields/object.ts'
+import { choice, filePath, secret, text } from '../../platform/schema/fields/text-fields.ts'
+import { tlsVersions } from '../../platform/schema/http-client/tls.ts'
+import { checkIdentityConfig, identityConfig } from '../identity/schema/identity-schema.ts'
 import { cipherNames, curveNames } from './tls-names.ts'
 
 const clientAuthTypes = [

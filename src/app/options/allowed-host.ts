@@ -1,7 +1,7 @@
 // Checks a value of --receiver-test.allow.
 
 import { isIP } from 'node:net'
-import { CommandLineError } from './command-line.ts'
+import { CommandLineError } from '../../platform/command-line/command-line.ts'
 
 /** Returns the text if it is an IP address, a subnet or a host name. Throws a CommandLineError otherwise. */
 export function readAllowedHost(text: string): string {

@@ -1,7 +1,7 @@
 // The external URL of this server, and the prefix of its endpoints. Follows Alertmanager's app/url.go.
 
-import { formatGoUrl, type GoUrl, parseGoUrl } from '../../go/url.ts'
-import { CommandLineError } from './command-line.ts'
+import { formatGoUrl, type GoUrl, parseGoUrl } from '../../formats/go/url.ts'
+import { CommandLineError } from '../../platform/command-line/command-line.ts'
 
 export interface ExternalURLInput {
   /** The value of --web.external-url, or '' if the flag is absent. */

@@ -3,8 +3,8 @@
 
 import { storeDefaults } from '../../model/store-defaults.ts'
 import { hour, minute } from '../../model/time/instant.ts'
-import type { FlagValues } from './command-line.ts'
-import { bytes, choice, duration, number, text, texts, toggle } from './flag-kinds.ts'
+import type { FlagValues } from '../../platform/command-line/command-line.ts'
+import { bytes, choice, duration, number, text, texts, toggle } from '../../platform/command-line/flag-kinds.ts'
 import { kubernetesFlags } from './kubernetes-flags.ts'
 
 /** The values of --enable-feature. They are those of Alertmanager's featurecontrol/featurecontrol.go. */

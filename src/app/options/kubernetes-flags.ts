@@ -1,7 +1,7 @@
 // The flags with which Tocsin reads AlertmanagerConfig resources.
 
-import { CommandLineError, type FlagValues } from './command-line.ts'
-import { choice, duration, text, texts, toggle } from './flag-kinds.ts'
+import { CommandLineError, type FlagValues } from '../../platform/command-line/command-line.ts'
+import { choice, duration, text, texts, toggle } from '../../platform/command-line/flag-kinds.ts'
 
 export const kubernetesFlags = {
   'kubernetes.alertmanager-configs': toggle({

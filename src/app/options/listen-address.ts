@@ -1,6 +1,6 @@
 // The addresses to listen on: parsed from `:9093`, `[::1]:9093` or `host:9093`, or passed by systemd.
 
-import { CommandLineError } from './command-line.ts'
+import { CommandLineError } from '../../platform/command-line/command-line.ts'
 
 /**
  * An address to listen on, or a socket that is already open. If `host` is undefined, the server listens on all IPv4 and

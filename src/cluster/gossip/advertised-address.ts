@@ -1,7 +1,7 @@
 // Finds the IP address at which the other members can reach this one.
 
 import { isIP, isIPv4 } from 'node:net'
-import { type InterfaceAddress, interfaceAddresses } from '../../dns/interface-addresses.ts'
+import { type InterfaceAddress, interfaceAddresses } from '../../platform/network/dns/interface-addresses.ts'
 
 /**
  * Returns the address to advertise when the server listens on all interfaces. This is the first private address of the machine. If there is

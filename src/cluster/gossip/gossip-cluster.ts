@@ -1,12 +1,12 @@
 // A cluster of peers, which Alertmanagers can join. It finds the other members by their addresses, shares the state with them by gossip, and
 // lets them notify one after the other. Follows Alertmanager's cluster/cluster.go.
 
-import type { HostResolver } from '../../dns/host-resolver.ts'
-import { pause } from '../../event-loop/clock.ts'
-import { shareNextRun } from '../../event-loop/share-next-run.ts'
-import type { EventBus } from '../../events/event-bus.ts'
-import { type HostPort, joinHostPort } from '../../go/host-port.ts'
+import { type HostPort, joinHostPort } from '../../formats/go/host-port.ts'
+import type { EventBus } from '../../model/events/event-bus.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
+import { pause } from '../../platform/event-loop/clock.ts'
+import { shareNextRun } from '../../platform/event-loop/share-next-run.ts'
+import type { HostResolver } from '../../platform/network/dns/host-resolver.ts'
 import { ClosableClock } from '../closable-clock.ts'
 import type { Cluster, ClusterContext, ClusterMember, GossipFigures } from '../cluster.ts'
 import { clusterOfOne } from '../cluster-of-one.ts'

@@ -17,11 +17,11 @@
 // each of them waits for `--cluster.peer-timeout` times its position. The gossip of an Alertmanager can take seconds, so a Tocsin that has waited
 // first gets the notification log of the Alertmanagers.
 
-import type { Clock, Timer } from '../../event-loop/clock.ts'
-import { nextTurn } from '../../event-loop/next-turn.ts'
+import { integrationIn } from '../../alerting/notification-log/log-entry.ts'
+import type { Turns } from '../../alerting/pipeline/turns.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
-import { integrationIn } from '../../notification-log/log-entry.ts'
-import type { Turns } from '../../pipeline/turns.ts'
+import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
+import { nextTurn } from '../../platform/event-loop/next-turn.ts'
 import { evictUnused } from '../evict-unused.ts'
 import type { AttemptReport } from './tocsin-messages.ts'
 import { allReport, type TurnMember, turnOrder } from './turn-order.ts'

@@ -1,7 +1,7 @@
 // Emits an event for everything that a transport with TLS sends and receives.
 
-import type { EventOf } from '../../events/event.ts'
-import type { EventBus } from '../../events/event-bus.ts'
+import type { EventOf } from '../../model/events/event.ts'
+import type { EventBus } from '../../model/events/event-bus.ts'
 import type { openTransport } from '../memberlist/transport.ts'
 
 export function observedTransport(open: typeof openTransport, bus: EventBus): typeof openTransport {

@@ -2,9 +2,9 @@
 // delays no messages to the others. The other member has a connection of its own for the opposite direction.
 
 import type { Duplex } from 'node:stream'
-import type { Clock } from '../../event-loop/clock.ts'
-import { pause } from '../../event-loop/clock.ts'
 import type { Duration } from '../../model/time/instant.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
+import { pause } from '../../platform/event-loop/clock.ts'
 import { frameOf } from '../memberlist/stream-reader.ts'
 
 /** The maximum number of bytes that wait to be sent. Beyond it, the messages are dropped, and the members exchange their state instead. */

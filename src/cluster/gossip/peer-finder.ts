@@ -1,12 +1,12 @@
 // Finds the other members of the cluster at the addresses that the command line lists. Joins a member again after it was lost, or when its
 // host name has a new address. Follows Alertmanager's cluster/cluster.go.
 
-import type { HostResolver } from '../../dns/host-resolver.ts'
-import { type Clock, every, pause, type Timer } from '../../event-loop/clock.ts'
-import type { EventBus } from '../../events/event-bus.ts'
-import { type HostPort, joinHostPort } from '../../go/host-port.ts'
-import { errorMessage } from '../../integrations/error-message.ts'
+import { type HostPort, joinHostPort } from '../../formats/go/host-port.ts'
+import { errorMessage } from '../../model/error-message.ts'
+import type { EventBus } from '../../model/events/event-bus.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
+import { type Clock, every, pause, type Timer } from '../../platform/event-loop/clock.ts'
+import type { HostResolver } from '../../platform/network/dns/host-resolver.ts'
 import type { Memberlist } from '../memberlist/memberlist.ts'
 import type { MemberAddress } from '../memberlist/message.ts'
 

@@ -1,9 +1,9 @@
 // Shares a table among Tocsins only. A member first offers the keys and versions of its changed rows. The others request only
 // the rows that they need.
 
-import type { FairScheduler } from '../../event-loop/fair-scheduler.ts'
-import type { EventBus } from '../../events/event-bus.ts'
-import { errorMessage } from '../../integrations/error-message.ts'
+import { errorMessage } from '../../model/error-message.ts'
+import type { EventBus } from '../../model/events/event-bus.ts'
+import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { SharedTable } from '../cluster.ts'
 
 /** The names of the messages. */

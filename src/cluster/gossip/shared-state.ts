@@ -1,15 +1,15 @@
 // The messages with which members share their state. They have Alertmanager's format (cluster/clusterpb/cluster.proto): a message has the
 // name of a table, and rows. A change that gets lost on the way arrives with the next exchange of the whole state.
 
-import { ProtobufMessage } from '../../alertmanager-import/delimited-protobuf.ts'
-import { bytesField, messageField } from '../../alertmanager-import/protobuf-writer.ts'
-import type { Clock } from '../../event-loop/clock.ts'
-import { pause } from '../../event-loop/clock.ts'
-import type { FairScheduler } from '../../event-loop/fair-scheduler.ts'
-import { nextTurn } from '../../event-loop/next-turn.ts'
-import type { EventBus } from '../../events/event-bus.ts'
-import { errorMessage } from '../../integrations/error-message.ts'
+import { ProtobufMessage } from '../../formats/delimited-protobuf.ts'
+import { bytesField, messageField } from '../../formats/protobuf-writer.ts'
+import { errorMessage } from '../../model/error-message.ts'
+import type { EventBus } from '../../model/events/event-bus.ts'
 import type { Duration } from '../../model/time/instant.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
+import { pause } from '../../platform/event-loop/clock.ts'
+import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
+import { nextTurn } from '../../platform/event-loop/next-turn.ts'
 import type { SharedTable } from '../cluster.ts'
 import type { Application } from '../memberlist/memberlist.ts'
 

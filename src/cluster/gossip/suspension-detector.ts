@@ -1,8 +1,8 @@
 // Notices that this process did not run for some seconds: the machine was asleep, or had no processor time for it. In the meantime, the other
 // members may have notified without this one, and their messages may have got lost.
 
-import { type Clock, every } from '../../event-loop/clock.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
+import { type Clock, every } from '../../platform/event-loop/clock.ts'
 
 /** A process that did not run for this long was suspended. After some five seconds, the other members consider it dead. */
 const minSuspension: Duration = 3 * second

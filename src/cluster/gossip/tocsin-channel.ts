@@ -1,9 +1,9 @@
 // What the Tocsins of a cluster exchange beyond Alertmanager's gossip: reports about attempts to notify, the times of their clocks, and offers of
 // rows that Alertmanagers do not have. All of it goes over one persistent connection to each of them.
 
-import { type Clock, every, pause } from '../../event-loop/clock.ts'
-import { nextTurn } from '../../event-loop/next-turn.ts'
 import { type Duration, second } from '../../model/time/instant.ts'
+import { type Clock, every, pause } from '../../platform/event-loop/clock.ts'
+import { nextTurn } from '../../platform/event-loop/next-turn.ts'
 import type { ClusterContext, SharedTable } from '../cluster.ts'
 import { MemberClocks } from '../member-clocks.ts'
 import type { Member, MemberEvent } from '../memberlist/member-table.ts'

@@ -1,9 +1,9 @@
 // Finds out which members no longer answer. In each interval, this member pings another one. If no answer arrives, it asks further members
 // to ping that member, and tries a TCP connection itself. Only if all of this fails does it suspect the member.
 
-import { type Clock, every, type Timer } from '../../event-loop/clock.ts'
-import { nextTurn } from '../../event-loop/next-turn.ts'
 import type { Duration } from '../../model/time/instant.ts'
+import { type Clock, every, type Timer } from '../../platform/event-loop/clock.ts'
+import { nextTurn } from '../../platform/event-loop/next-turn.ts'
 import type { Member, MemberTable } from './member-table.ts'
 import {
   encodeIndirectPing,

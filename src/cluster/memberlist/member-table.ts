@@ -8,8 +8,8 @@
 // In addition, a member that restarts under its name at another address takes over as soon as the former address is suspect. memberlist waits
 // for the next exchange of the state, and until then, the member would notify on its own.
 
-import type { Clock, Timer } from '../../event-loop/clock.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
+import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
 import {
   type Accusation,
   encodeAccusation,

@@ -2,9 +2,9 @@
 // messages among them by gossip, and exchanges the whole state with one of them from time to time.
 
 import type { Duplex } from 'node:stream'
-import { type Clock, every, pause, type Timer } from '../../event-loop/clock.ts'
-import type { FairScheduler } from '../../event-loop/fair-scheduler.ts'
 import type { Duration } from '../../model/time/instant.ts'
+import { type Clock, every, pause, type Timer } from '../../platform/event-loop/clock.ts'
+import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import { BroadcastQueue, transmissionsFor } from './broadcast-queue.ts'
 import { FailureDetector } from './failure-detector.ts'
 import { type Member, type MemberEvent, MemberTable } from './member-table.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { compressLzw } from '../../../test/support/cluster/lzw-writer.ts'
 import { recordedPushPull } from '../../../test/support/cluster/recorded-gossip.ts'
-import { ProtobufMessage } from '../../alertmanager-import/delimited-protobuf.ts'
+import { ProtobufMessage } from '../../formats/delimited-protobuf.ts'
 import { encodeMessage, type KnownMember, messageType, protocolVersions } from './message.ts'
 import { encodeMsgpack } from './msgpack.ts'
 import { encodePushPull, type PushPull, readPushPull } from './push-pull.ts'

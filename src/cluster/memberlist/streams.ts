@@ -2,10 +2,10 @@
 // persistent connections, which carry any number of messages in one direction.
 
 import type { Duplex } from 'node:stream'
-import type { Clock, Timer } from '../../event-loop/clock.ts'
-import type { FairScheduler } from '../../event-loop/fair-scheduler.ts'
-import { errorMessage } from '../../integrations/error-message.ts'
+import { errorMessage } from '../../model/error-message.ts'
 import { type Duration, minute } from '../../model/time/instant.ts'
+import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
+import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import { encodeMessage, type MemberAddress, messageType } from './message.ts'
 import { labelHeader } from './packet.ts'
 import { readStreamMessage, type StreamMessage, StreamReader } from './stream-reader.ts'

@@ -1,8 +1,8 @@
 // Limits how long a server may take to answer.
 
-import type { Clock, Timer } from '../../event-loop/clock.ts'
-import { nextTurn } from '../../event-loop/next-turn.ts'
 import type { Duration } from '../../model/time/instant.ts'
+import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
+import { nextTurn } from '../../platform/event-loop/next-turn.ts'
 
 /**
  * The timeout has this many parts. While this process is busy or paused, it cannot read the answer, and the timer of the current part is late.

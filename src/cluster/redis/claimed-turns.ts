@@ -10,10 +10,10 @@
 //   database, and Alertmanagers, which never have it, do not notify as well.
 // - While the database is unavailable, the peers decide alone. Without peers, the members that were last seen take turns.
 
-import type { Clock, Timer } from '../../event-loop/clock.ts'
-import { runInNextTurn } from '../../event-loop/next-turn.ts'
+import type { Turns } from '../../alerting/pipeline/turns.ts'
 import { type Duration, millisecond, second } from '../../model/time/instant.ts'
-import type { Turns } from '../../pipeline/turns.ts'
+import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
+import { runInNextTurn } from '../../platform/event-loop/next-turn.ts'
 import type { SharedTable } from '../cluster.ts'
 import { evictUnused } from '../evict-unused.ts'
 import type { ClaimAnswer, ClaimHolder, RedisDatabase } from './redis-database.ts'

@@ -2,11 +2,11 @@
 // messages. Each member has everything on its own disk. So if the engine is unavailable or loses its data, a notification may be sent more
 // than once, but none is lost.
 
-import type { Clock } from '../../event-loop/clock.ts'
-import { pause } from '../../event-loop/clock.ts'
-import { EventBus } from '../../events/event-bus.ts'
+import type { Turns } from '../../alerting/pipeline/turns.ts'
+import { EventBus } from '../../model/events/event-bus.ts'
 import { type Duration, second } from '../../model/time/instant.ts'
-import type { Turns } from '../../pipeline/turns.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
+import { pause } from '../../platform/event-loop/clock.ts'
 import { ClosableClock } from '../closable-clock.ts'
 import type { Cluster, ClusterMember, GossipFigures, SharedTable } from '../cluster.ts'
 import { GossipTurns } from '../gossip/gossip-turns.ts'

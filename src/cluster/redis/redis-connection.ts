@@ -6,7 +6,7 @@
 import { createHash } from 'node:crypto'
 import type { ConnectionOptions } from 'node:tls'
 import type { Redis, RedisOptions } from 'ioredis'
-import type { HostPort } from '../../go/host-port.ts'
+import type { HostPort } from '../../formats/go/host-port.ts'
 import { type Duration, second } from '../../model/time/instant.ts'
 
 export interface RedisAddress {

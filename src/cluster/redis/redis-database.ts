@@ -10,8 +10,8 @@
 // All methods reject with the error of the connection.
 
 import { createHash } from 'node:crypto'
+import { integrationIn } from '../../alerting/notification-log/log-entry.ts'
 import { type Duration, type Instant, millisecond, second } from '../../model/time/instant.ts'
-import { integrationIn } from '../../notification-log/log-entry.ts'
 import type { SharedRow, SharedTable } from '../cluster.ts'
 import type { RedisConnection, Reply } from './redis-connection.ts'
 import {

@@ -1,10 +1,10 @@
 // Exchanges the rows of one table with the database. Each change is written at once. After an interruption, and from time to time, the versions
 // of all rows are compared, so that neither the members nor the database miss any.
 
-import type { FairScheduler } from '../../event-loop/fair-scheduler.ts'
-import { nextTurn } from '../../event-loop/next-turn.ts'
-import { errorMessage } from '../../integrations/error-message.ts'
+import { errorMessage } from '../../model/error-message.ts'
 import type { Instant } from '../../model/time/instant.ts'
+import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
+import { nextTurn } from '../../platform/event-loop/next-turn.ts'
 import type { SharedTable } from '../cluster.ts'
 import type { ChangedRow, RedisDatabase, StoredVersion } from './redis-database.ts'
 

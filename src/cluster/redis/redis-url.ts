@@ -4,7 +4,7 @@
 // - With `redis+sentinel:`, the hosts are sentinels. The name of the primary follows the hosts, and the number of the database may follow it.
 // - `rediss:`, `rediss+cluster:` and `rediss+sentinel:` use TLS.
 
-import { type HostPort, splitHostPort } from '../../go/host-port.ts'
+import { type HostPort, splitHostPort } from '../../formats/go/host-port.ts'
 import type { RedisAddress, RedisCredentials } from './redis-connection.ts'
 
 export interface RedisUrl {

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
-import { AlertStore } from '../../alerts/alert-store.ts'
-import { FairScheduler } from '../../event-loop/fair-scheduler.ts'
-import { EventBus } from '../../events/event-bus.ts'
+import { AlertStore } from '../../alerting/alerts/alert-store.ts'
 import type { Alert } from '../../model/alert.ts'
+import { EventBus } from '../../model/events/event-bus.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { type Duration, hour, type Instant, minute, second } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
-import { memoryStorage } from '../../storage/memory-storage.ts'
+import { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
+import { memoryStorage } from '../../platform/storage/memory-storage.ts'
 import { SharedAlerts } from './shared-alerts.ts'
 
 const { fingerprint } = LabelSet.fromRecord({ alertname: 'A' })

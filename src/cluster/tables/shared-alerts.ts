@@ -1,14 +1,14 @@
 // The alerts, as the members of a cluster share them. Prometheus sends each alert to all members, so usually every member has it already. This
 // table therefore announces a change with a delay, and `needs` compares what matters, so that only missing alerts are transferred.
 
-import type { AlertStore } from '../../alerts/alert-store.ts'
-import type { Clock, Timer } from '../../event-loop/clock.ts'
-import type { FairScheduler } from '../../event-loop/fair-scheduler.ts'
-import type { EventBus } from '../../events/event-bus.ts'
+import type { AlertStore } from '../../alerting/alerts/alert-store.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import type { EventBus } from '../../model/events/event-bus.ts'
 import { LabelSetParser } from '../../model/labels/label-set-parser.ts'
 import { type Duration, hour, type Instant, millisecond } from '../../model/time/instant.ts'
 import { parseTimestamp, timestampOf } from '../../model/time/timestamp.ts'
+import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
+import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { SharedRow, SharedTable } from '../cluster.ts'
 
 /** How long the table waits before it announces a change. In this time, the client usually sends the alert to the other members, too. */

@@ -1,11 +1,11 @@
 // The notification log, as the members of a cluster share it. A row has the format of Alertmanager's snapshots and of its gossip.
 
-import { eachDelimited } from '../../alertmanager-import/delimited-protobuf.ts'
-import { encodeLogEntry, logEntryIn } from '../../alertmanager-import/notification-log-snapshot.ts'
-import type { FairScheduler } from '../../event-loop/fair-scheduler.ts'
+import { entryVersion } from '../../alerting/notification-log/log-entry.ts'
+import type { NotificationLog } from '../../alerting/notification-log/notification-log.ts'
+import { encodeLogEntry, logEntryIn } from '../../alerting/notification-log/notification-log-snapshot.ts'
+import { eachDelimited } from '../../formats/delimited-protobuf.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
-import { entryVersion } from '../../notification-log/log-entry.ts'
-import type { NotificationLog } from '../../notification-log/notification-log.ts'
+import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { SharedTable } from '../cluster.ts'
 
 export interface SharedNotificationLogOptions {

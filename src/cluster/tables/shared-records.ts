@@ -1,10 +1,10 @@
 // The records, as the Tocsins of a cluster share them. A row is JSON, preceded by its length. Alertmanagers never receive one.
 
-import { eachDelimited } from '../../alertmanager-import/delimited-protobuf.ts'
-import { bytesField, delimited } from '../../alertmanager-import/protobuf-writer.ts'
-import type { FairScheduler } from '../../event-loop/fair-scheduler.ts'
-import { parseRow, versionOf } from '../../records/record-row.ts'
-import type { RecordStore } from '../../records/record-store.ts'
+import { eachDelimited } from '../../formats/delimited-protobuf.ts'
+import { bytesField, delimited } from '../../formats/protobuf-writer.ts'
+import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
+import { parseRow, versionOf } from '../../platform/records/record-row.ts'
+import type { RecordStore } from '../../platform/records/record-store.ts'
 import type { SharedTable } from '../cluster.ts'
 
 /** Connects all collections of a store with the cluster. */

@@ -1,12 +1,12 @@
 // The silences, as the members of a cluster share them. A row has the format of Alertmanager's snapshots and of its gossip.
 
-import { eachDelimited } from '../../alertmanager-import/delimited-protobuf.ts'
-import { encodeSilence, silenceRowIn, silenceVersionIn } from '../../alertmanager-import/silence-snapshot.ts'
-import type { FairScheduler } from '../../event-loop/fair-scheduler.ts'
-import { errorMessage } from '../../integrations/error-message.ts'
+import type { SilenceRow } from '../../alerting/silences/silence-row.ts'
+import { encodeSilence, silenceRowIn, silenceVersionIn } from '../../alerting/silences/silence-snapshot.ts'
+import type { SilenceStore } from '../../alerting/silences/silence-store.ts'
+import { eachDelimited } from '../../formats/delimited-protobuf.ts'
+import { errorMessage } from '../../model/error-message.ts'
 import { isLater, parseTimestamp } from '../../model/time/timestamp.ts'
-import type { SilenceRow } from '../../silences/silence-row.ts'
-import type { SilenceStore } from '../../silences/silence-store.ts'
+import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { SharedTable } from '../cluster.ts'
 
 export interface SharedSilencesOptions {

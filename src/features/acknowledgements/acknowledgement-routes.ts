@@ -1,19 +1,19 @@
 // GET, POST and DELETE /api/tocsin/v1/acknowledgements.
 
-import type { AcknowledgementStore } from '../../acknowledgements/acknowledgement-store.ts'
 import { invalidRequest, refusal } from '../../api/api-route.ts'
+import type { Caller } from '../../api/identity/caller.ts'
 import { type ApiResponse, emptyResponse, errorResponse } from '../../api/response/api-response.ts'
 import { listResponse, notOnDisk, unwrittenChange } from '../../api/response/record-responses.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import type { TocsinRoute } from '../../api/tocsin/tocsin-route.ts'
 import { defineRoute } from '../../api/tocsin/tocsin-route.ts'
 import * as w from '../../api/wire.ts'
-import type { Caller } from '../../identity/caller.ts'
 import type { Acknowledgement } from '../../model/acknowledgement.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { formatMatchers, matchAll } from '../../model/matchers/matcher.ts'
 import type { Services } from '../feature.ts'
+import type { AcknowledgementStore } from './acknowledgement-store.ts'
 import { parseAcknowledgement } from './posted-acknowledgement.ts'
 import { fingerprints, WireAcknowledgement, WirePostableAcknowledgement } from './schema.ts'
 

@@ -1,13 +1,13 @@
 // Acknowledgements: someone is working on a firing alert, so its notification is not repeated.
 
-import { acknowledgementNotices } from '../../acknowledgements/acknowledgement-notices.ts'
-import { AcknowledgementStore } from '../../acknowledgements/acknowledgement-store.ts'
+import { matchRoutes } from '../../alerting/routing/route.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
-import { matchRoutes } from '../../routing/route.ts'
-import { gauge } from '../../telemetry/metrics/instruments.ts'
+import { gauge } from '../../platform/telemetry/instruments.ts'
 import type { Contribution, Services } from '../feature.ts'
 import { acknowledgedText } from '../history/history-text.ts'
+import { acknowledgementNotices } from './acknowledgement-notices.ts'
 import { acknowledgementRoutes, wireAcknowledgement } from './acknowledgement-routes.ts'
+import { AcknowledgementStore } from './acknowledgement-store.ts'
 import { WireExplainedAcknowledgement } from './schema.ts'
 
 type Needs = Pick<

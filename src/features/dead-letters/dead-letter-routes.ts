@@ -7,10 +7,10 @@ import { isoTime } from '../../api/tocsin/iso-time.ts'
 import type { TocsinRoute } from '../../api/tocsin/tocsin-route.ts'
 import { defineRoute } from '../../api/tocsin/tocsin-route.ts'
 import * as w from '../../api/wire.ts'
-import type { DeadLetter } from '../../dead-letters/dead-letter.ts'
-import type { DeadLetterStore } from '../../dead-letters/dead-letter-store.ts'
-import type { FairScheduler } from '../../event-loop/fair-scheduler.ts'
 import { isResolvedAt } from '../../model/alert.ts'
+import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
+import type { DeadLetter } from './dead-letter.ts'
+import type { DeadLetterStore } from './dead-letter-store.ts'
 import { WireDeadLetter, WireResend, WireResendResult } from './schema.ts'
 
 const maxListedAlerts = 5

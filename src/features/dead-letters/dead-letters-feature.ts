@@ -1,11 +1,11 @@
 // Dead letters: notifications that a service has refused are kept, and can be sent again.
 
-import { DeadLetterStore } from '../../dead-letters/dead-letter-store.ts'
 import { integrationFields, integrationName } from '../../model/integration-name.ts'
 import type { Duration } from '../../model/time/instant.ts'
-import { Counter, gauge } from '../../telemetry/metrics/instruments.ts'
+import { Counter, gauge } from '../../platform/telemetry/instruments.ts'
 import type { Contribution, Services } from '../feature.ts'
 import { deadLetterRoutes, wireDeadLetter } from './dead-letter-routes.ts'
+import { DeadLetterStore } from './dead-letter-store.ts'
 import { WireExplainedDeadLetters } from './schema.ts'
 
 interface Needs

@@ -1,7 +1,7 @@
 // Alertmanager's event recorder, with its metrics (eventrecorder/metrics.go). The rest of this folder is loaded only if it is enabled.
 
-import { countOf, Throttle } from '../../telemetry/log/throttle.ts'
-import { Counter, gauge } from '../../telemetry/metrics/instruments.ts'
+import { Counter, gauge } from '../../platform/telemetry/instruments.ts'
+import { countOf, Throttle } from '../../platform/telemetry/throttle.ts'
 import type { Contribution, Services } from '../feature.ts'
 import type { StartEventRecorderOptions } from './start-event-recorder.ts'
 

@@ -1,17 +1,17 @@
 // Connects the event recorder with the rest of the server. Its outputs follow the configuration.
 
 import { hostname } from 'node:os'
-import type { EventOutput, SerializedEvent } from '../../event-recorder/event-output.ts'
-import { EventRecorder } from '../../event-recorder/event-recorder.ts'
-import type { EventRecorderConfig } from '../../event-recorder/event-recorder-schema.ts'
-import { KafkaOutput } from '../../event-recorder/kafka/kafka-output.ts'
-import { kafkaProducer } from '../../event-recorder/kafka/kafka-producer.ts'
-import { fileOutput, stdoutOutput } from '../../event-recorder/line-outputs.ts'
-import { WebhookOutput } from '../../event-recorder/webhook-output.ts'
+import type { EventRecorderConfig } from '../../alerting/config/schema/event-recorder-schema.ts'
+import { walkRoutes } from '../../alerting/routing/route.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
 import { memberPosition } from '../../model/member-position.ts'
-import { walkRoutes } from '../../routing/route.ts'
 import type { Services } from '../feature.ts'
+import type { EventOutput, SerializedEvent } from './event-output.ts'
+import { EventRecorder } from './event-recorder.ts'
+import { KafkaOutput } from './kafka/kafka-output.ts'
+import { kafkaProducer } from './kafka/kafka-producer.ts'
+import { fileOutput, stdoutOutput } from './line-outputs.ts'
+import { WebhookOutput } from './webhook-output.ts'
 
 export type StartEventRecorderOptions = Pick<
   Services,

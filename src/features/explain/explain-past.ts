@@ -1,15 +1,15 @@
 // Explains why receivers were or were not notified of an alert at a time in the past. The history says what was decided. The configuration of
 // that time says how the alert was routed.
 
+import type { ExplainedSuppression } from '../../alerting/coordinator/explain-alert.ts'
 import type { ApiDeps } from '../../api/api-deps.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
-import type { ExplainedSuppression } from '../../coordinator/explain-alert.ts'
-import type { HistoryKind, StoredEntry } from '../../history/history-entry.ts'
-import type { HistoryReader } from '../../history/searchable-history.ts'
 import { originOf } from '../../model/config-origin.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Instant } from '../../model/time/instant.ts'
+import type { HistoryKind, StoredEntry } from '../history/history-entry.ts'
 import { wireEntry } from '../history/history-routes.ts'
+import type { HistoryReader } from '../history/searchable-history.ts'
 import { causeText } from './explanation-text.ts'
 import type { PastRouting } from './past-configs.ts'
 import type { WireExplainedGroup, WireExplanation } from './schema.ts'

@@ -1,7 +1,7 @@
 // Says in sentences why receivers are or are not notified of an alert.
 
-import type { PartStatus } from '../../events/event.ts'
 import { formatOrigin } from '../../model/config-origin.ts'
+import type { PartStatus } from '../../model/events/event.ts'
 import { integrationName } from '../../model/integration-name.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { matchAll } from '../../model/matchers/matcher.ts'

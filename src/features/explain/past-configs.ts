@@ -1,18 +1,18 @@
 // Decodes the configurations of earlier times, which the history stores without their secrets.
 
-import { decodeAlertRules, type PastRules, type RuleOptions } from '../../config/alert-rules.ts'
-import type { ExplainedGroup, ExplainedSuppression } from '../../coordinator/explain-alert.ts'
-import { hypotheticalAlert, locateSuppression } from '../../coordinator/explain-alert.ts'
-import { groupKeyFor } from '../../dispatch/group.ts'
-import { runChunked } from '../../event-loop/chunked.ts'
-import type { HistoryStore, StoredConfig } from '../../history/history-entry.ts'
-import { Inhibitor } from '../../inhibition/inhibitor.ts'
+import { decodeAlertRules, type PastRules, type RuleOptions } from '../../alerting/config/alert-rules.ts'
+import type { ExplainedGroup, ExplainedSuppression } from '../../alerting/coordinator/explain-alert.ts'
+import { hypotheticalAlert, locateSuppression } from '../../alerting/coordinator/explain-alert.ts'
+import { groupKeyFor } from '../../alerting/dispatch/group.ts'
+import { Inhibitor } from '../../alerting/inhibition/inhibitor.ts'
+import type { Route } from '../../alerting/routing/route.ts'
+import { groupLabelsFor, matchRoutes } from '../../alerting/routing/route.ts'
+import type { RouteTrace } from '../../alerting/routing/trace-routes.ts'
+import { traceRoutes } from '../../alerting/routing/trace-routes.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Instant } from '../../model/time/instant.ts'
-import type { Route } from '../../routing/route.ts'
-import { groupLabelsFor, matchRoutes } from '../../routing/route.ts'
-import type { RouteTrace } from '../../routing/trace-routes.ts'
-import { traceRoutes } from '../../routing/trace-routes.ts'
+import { runChunked } from '../../platform/event-loop/chunked.ts'
+import type { HistoryStore, StoredConfig } from '../history/history-entry.ts'
 
 /** How an alert was routed by the configuration that was in force at a time in the past. */
 export interface PastRouting {

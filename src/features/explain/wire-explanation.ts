@@ -1,18 +1,18 @@
 // The parts of an explanation in the format of Tocsin's own API.
 
-import type { ApiDeps } from '../../api/api-deps.ts'
-import { isoTime } from '../../api/tocsin/iso-time.ts'
 import type {
   ExplainedFallback,
   ExplainedGroup,
   ExplainedIntegration,
   ExplainedSuppression,
-} from '../../coordinator/explain-alert.ts'
+} from '../../alerting/coordinator/explain-alert.ts'
+import type { RouteTrace } from '../../alerting/routing/trace-routes.ts'
+import type { ApiDeps } from '../../api/api-deps.ts'
+import { isoTime } from '../../api/tocsin/iso-time.ts'
 import { originOf } from '../../model/config-origin.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Silence } from '../../model/silence.ts'
 import { scheduleOf } from '../../model/silence-annotations.ts'
-import type { RouteTrace } from '../../routing/trace-routes.ts'
 import { groupSummary } from './explanation-text.ts'
 import type { WireExplainedGroup, WireRouteTrace } from './schema.ts'
 

@@ -1,14 +1,14 @@
 // Heartbeats: an alert fires while an expected one stays away, and a URL is requested while groups are flushed.
 
 import { isoTime } from '../../api/tocsin/iso-time.ts'
-import { Heartbeats } from '../../heartbeats/heartbeats.ts'
 import type { HeartbeatStates } from '../../model/heartbeat.ts'
 import { missingHeartbeatName } from '../../model/heartbeat.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { matchAll } from '../../model/matchers/matcher.ts'
 import { formatDuration } from '../../model/time/duration.ts'
-import { Counter, gauge } from '../../telemetry/metrics/instruments.ts'
+import { Counter, gauge } from '../../platform/telemetry/instruments.ts'
 import type { Contribution, Services } from '../feature.ts'
+import { Heartbeats } from './heartbeats.ts'
 import { WireHeartbeats } from './schema.ts'
 
 type Needs = Pick<

@@ -1,18 +1,18 @@
 // The history: what has happened is recorded in a database of its own, and can be searched. It only listens to events.
 
-import { writeSnapshot } from '../../config/parts/part-snapshots.ts'
-import { utilizationMeter } from '../../event-loop/clock.ts'
-import { WorkerPool } from '../../event-loop/workers/worker-pool.ts'
-import type { HistoryFile, HistoryStore } from '../../history/history-entry.ts'
-import { HistoryRecorder } from '../../history/history-recorder.ts'
-import { HistoryThread } from '../../history/history-thread.ts'
-import type { HistoryReader } from '../../history/searchable-history.ts'
-import { searchableHistory } from '../../history/searchable-history.ts'
-import { workerFile } from '../../package-files.ts'
-import { countOf, Throttle } from '../../telemetry/log/throttle.ts'
-import { gauge, readCounter } from '../../telemetry/metrics/instruments.ts'
+import { writeSnapshot } from '../../alerting/config/parts/part-snapshots.ts'
+import { utilizationMeter } from '../../platform/event-loop/clock.ts'
+import { WorkerPool } from '../../platform/event-loop/workers/worker-pool.ts'
+import { workerFile } from '../../platform/package-files.ts'
+import { gauge, readCounter } from '../../platform/telemetry/instruments.ts'
+import { countOf, Throttle } from '../../platform/telemetry/throttle.ts'
 import type { Contribution, Services } from '../feature.ts'
+import type { HistoryFile, HistoryStore } from './history-entry.ts'
+import { HistoryRecorder } from './history-recorder.ts'
 import { historyRoutes } from './history-routes.ts'
+import { HistoryThread } from './history-thread.ts'
+import type { HistoryReader } from './searchable-history.ts'
+import { searchableHistory } from './searchable-history.ts'
 
 export interface HistoryPorts {
   /** Opens the history, or creates it at the first write. By default, a worker thread has it. */

@@ -3,9 +3,9 @@ import { apiFixture } from '../../../test/support/api-fixture.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { encodeBatch, memoryHistory } from '../../../test/support/storage/history.ts'
 import { createServer } from '../../api/server.ts'
-import type { HistoryReader } from '../../history/searchable-history.ts'
 import { historyRoutes } from './history-routes.ts'
 import type { WireHistory } from './schema.ts'
+import type { HistoryReader } from './searchable-history.ts'
 
 function serverWith(history: HistoryReader | undefined) {
   const { deps } = apiFixture({ clock: new ManualClock(0) })

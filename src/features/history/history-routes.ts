@@ -12,12 +12,12 @@ import type { TocsinRequest, TocsinResponse, TocsinRoute } from '../../api/tocsi
 import { defineRoute, timeParameter } from '../../api/tocsin/tocsin-route.ts'
 import { alertParameters, parseFilter } from '../../api/v2/matcher-parameters.ts'
 import * as w from '../../api/wire.ts'
-import type { HistoryPage, HistoryPosition, HistoryQuery, StoredEntry } from '../../history/history-entry.ts'
-import type { HistoryReader } from '../../history/searchable-history.ts'
 import type { Duration } from '../../model/time/instant.ts'
 import { day, minute, second } from '../../model/time/instant.ts'
+import type { HistoryPage, HistoryPosition, HistoryQuery, StoredEntry } from './history-entry.ts'
 import { historyText } from './history-text.ts'
 import { historyKinds, WireHistory, type WireHistoryEntry, WireHistorySummary, WirePayload } from './schema.ts'
+import type { HistoryReader } from './searchable-history.ts'
 
 const maxLimit = 1000
 

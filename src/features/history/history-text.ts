@@ -1,6 +1,6 @@
 // Says what an entry of the history means, in one sentence. The command line and explanations show these sentences.
 
-import { type HistoryDetails, type StoredEntry, sentByOther } from '../../history/history-entry.ts'
+import { type HistoryDetails, type StoredEntry, sentByOther } from './history-entry.ts'
 
 /** Returns a sentence in the past tense, such as `webhook[0] of team was notified: first notification.` */
 export function historyText({ kind, receiver, integration, times, details = {} }: StoredEntry): string {

@@ -1,8 +1,8 @@
 // AlertmanagerConfig resources as parts of the configuration. The rest of this folder is loaded only with --kubernetes.alertmanager-configs.
 
-import type { KubernetesOptions } from '../../kubernetes/resource-controller.ts'
-import { gauge } from '../../telemetry/metrics/instruments.ts'
+import { gauge } from '../../platform/telemetry/instruments.ts'
 import type { Contribution, Services } from '../feature.ts'
+import type { KubernetesOptions } from './resource-controller.ts'
 
 interface Needs extends Pick<Services, 'clock' | 'bus' | 'logger' | 'coordinator'> {
   readonly options: { readonly kubernetes: KubernetesOptions | undefined }
@@ -17,7 +17,7 @@ export async function kubernetesFeature({ clock, bus, logger, coordinator, optio
     read: () => (isUp === undefined ? [] : Number(isUp)),
   })
   if (options.kubernetes === undefined) return { metrics: [up] }
-  const { watchResources } = await import('../../kubernetes/resource-controller.ts')
+  const { watchResources } = await import('./resource-controller.ts')
   const controller = await watchResources(options.kubernetes, { clock, bus })
   const dispose = (): Promise<void> => controller[Symbol.asyncDispose]()
   return {

@@ -5,12 +5,12 @@ import { errorResponse, problemResponse } from '../../api/response/api-response.
 import type { TocsinRoute } from '../../api/tocsin/tocsin-route.ts'
 import { defineRoute } from '../../api/tocsin/tocsin-route.ts'
 import * as w from '../../api/wire.ts'
-import { restrictedTransports } from '../../integrations/receiver-test/restricted-transports.ts'
-import { testReceiver } from '../../integrations/receiver-test/test-receiver.ts'
 import { integrationFields, integrationName } from '../../model/integration-name.ts'
-import { Counter } from '../../telemetry/metrics/instruments.ts'
+import { Counter } from '../../platform/telemetry/instruments.ts'
 import type { Contribution, Services } from '../feature.ts'
+import { restrictedTransports } from './restricted-transports.ts'
 import { WireReceiverTest, WireTestAttempt } from './schema.ts'
+import { testReceiver } from './test-receiver.ts'
 
 interface Needs
   extends Pick<

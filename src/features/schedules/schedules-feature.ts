@@ -1,14 +1,14 @@
 // Recurring silences: a schedule creates a silence for each of its occurrences. docs/architecture/schedules.md explains the parts.
 
 import { timestampOf } from '../../model/time/timestamp.ts'
-import type { Expand } from '../../schedules/recurrence/recurrence.ts'
-import { recurrenceWorker } from '../../schedules/recurrence/recurrence-worker.ts'
-import { ScheduleRunner } from '../../schedules/schedule-runner.ts'
-import { ScheduleStore } from '../../schedules/schedule-store.ts'
-import { Counter, gauge } from '../../telemetry/metrics/instruments.ts'
+import { Counter, gauge } from '../../platform/telemetry/instruments.ts'
 import type { Contribution, Services } from '../feature.ts'
 import { savedScheduleAdmission } from './api/schedule-admission.ts'
 import { scheduleRoutes } from './api/schedule-routes.ts'
+import type { Expand } from './recurrence/recurrence.ts'
+import { recurrenceWorker } from './recurrence/recurrence-worker.ts'
+import { ScheduleRunner } from './schedule-runner.ts'
+import { ScheduleStore } from './schedule-store.ts'
 
 export interface SchedulePorts {
   /** Computes the occurrences of schedules in tests in virtual time. By default, worker threads do. */

@@ -1,9 +1,9 @@
 // The upkeep of silences: idle ones expire, and receivers get reminders and notices of changes.
 
 import { formatDuration } from '../../model/time/duration.ts'
-import { SilenceUpkeep } from '../../silences/upkeep/silence-upkeep.ts'
-import { Counter } from '../../telemetry/metrics/instruments.ts'
+import { Counter } from '../../platform/telemetry/instruments.ts'
 import type { Contribution, Services } from '../feature.ts'
+import { SilenceUpkeep } from './silence-upkeep.ts'
 
 type Needs = Pick<
   Services,

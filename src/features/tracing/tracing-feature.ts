@@ -1,11 +1,11 @@
 // Alertmanager's traces. Each load of the configuration replaces the exporter, whose packages are loaded only if there is an endpoint.
 
-import { errorMessage } from '../../integrations/error-message.ts'
-import { usesSystemAuthorities } from '../../integrations/http-client/system-authorities.ts'
-import type { TraceExporter } from '../../tracing/span.ts'
-import { Tracing } from '../../tracing/tracing.ts'
-import type { TracingConfig } from '../../tracing/tracing-schema.ts'
+import type { TracingConfig } from '../../alerting/config/schema/tracing-schema.ts'
+import { errorMessage } from '../../model/error-message.ts'
+import { usesSystemAuthorities } from '../../platform/network/http-client/system-authorities.ts'
 import type { Contribution, Services } from '../feature.ts'
+import type { TraceExporter } from './span.ts'
+import { Tracing } from './tracing.ts'
 
 type Needs = Pick<Services, 'clock' | 'bus' | 'logger' | 'build' | 'connections' | 'coordinator'>
 
@@ -29,7 +29,7 @@ export function tracingFeature({ clock, bus, logger, build, connections, coordin
     if (connections === undefined) return undefined
     try {
       if (usesSystemAuthorities(settings.tlsConfig)) await connections.authorities.install()
-      const { openOtlpExporter } = await import('../../tracing/otlp-exporter.ts')
+      const { openOtlpExporter } = await import('./otlp-exporter.ts')
       return await openOtlpExporter(settings, { clock, version: build.compatibleWith, onFailure })
     } catch (error) {
       onFailure(errorMessage(error))

@@ -1,9 +1,9 @@
 // Composes messages in a worker thread.
 
-import type { CallBack, MoveBuffer } from '../../event-loop/workers/worker-protocol.ts'
 import type { Alert } from '../../model/alert.ts'
-import { TemplateSet } from '../../template/template-set.ts'
-import { fromCloneableConfig } from '../cloneable-config.ts'
+import type { CallBack, MoveBuffer } from '../../platform/event-loop/workers/worker-protocol.ts'
+import { fromCloneableConfig } from '../../platform/network/cloneable-config.ts'
+import { TemplateSet } from '../../platform/template/template-set.ts'
 import { IntegrationError, type RequestInput } from '../contract.ts'
 import type { IntegrationConfig } from '../integration.ts'
 import { integrations } from '../registry.ts'

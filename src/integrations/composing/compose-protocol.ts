@@ -2,8 +2,8 @@
 
 import type { FailureReason } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
-import type { NamedText } from '../../template/template-set.ts'
-import type { CloneableConfig } from '../cloneable-config.ts'
+import type { CloneableConfig } from '../../platform/network/cloneable-config.ts'
+import type { NamedText } from '../../platform/template/template-set.ts'
 import type { RequestInput } from '../contract.ts'
 import type { IntegrationConfig } from '../integration.ts'
 import type { RenderedRouteLabels } from '../rendering/render-route-labels.ts'

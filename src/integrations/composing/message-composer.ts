@@ -2,14 +2,14 @@
 // event loop, so a worker thread does it.
 
 import { randomUUID } from 'node:crypto'
-import { type JobOptions, WorkerEndedError } from '../../event-loop/workers/worker-pool.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Delivery, Notification } from '../../model/notification.ts'
 import { type Duration, minute } from '../../model/time/instant.ts'
-import { Budget } from '../../template/budget.ts'
-import type { TemplateSet } from '../../template/template-set.ts'
-import { abortReason } from '../abort-reason.ts'
-import { toCloneableConfig } from '../cloneable-config.ts'
+import { type JobOptions, WorkerEndedError } from '../../platform/event-loop/workers/worker-pool.ts'
+import { abortReason } from '../../platform/network/abort-reason.ts'
+import { toCloneableConfig } from '../../platform/network/cloneable-config.ts'
+import { Budget } from '../../platform/template/budget.ts'
+import type { TemplateSet } from '../../platform/template/template-set.ts'
 import { type IntegrationDefinition, IntegrationError, type RequestInput } from '../contract.ts'
 import type { Composer, IntegrationConfig } from '../integration.ts'
 import {

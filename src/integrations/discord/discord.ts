@@ -1,11 +1,11 @@
 // The Discord integration: posts a message with one embed to a webhook. Follows Alertmanager's notify/discord.
 
-import { parseGoUrl } from '../../go/url.ts'
+import { parseGoUrl } from '../../formats/go/url.ts'
+import type { HttpRequest } from '../../platform/network/network.ts'
 import { defineIntegration, type RequestInput } from '../contract.ts'
 import { overHttp } from '../http/over-http.ts'
 import { postJson } from '../http/post-json.ts'
 import { readWebhookUrl } from '../http/webhook-url.ts'
-import type { HttpRequest } from '../network.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
 import { payloadOf } from '../rendering/payload.ts'

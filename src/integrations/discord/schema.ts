@@ -1,9 +1,9 @@
 // The schema of one entry of discord_configs. Follows Alertmanager's notify/discord/config.go.
 
-import { type Infer, member } from '../../schema/field.ts'
-import { object } from '../../schema/fields/object.ts'
-import { templateText } from '../../schema/fields/template-fields.ts'
-import { text } from '../../schema/fields/text-fields.ts'
+import { type Infer, member } from '../../platform/schema/field.ts'
+import { object } from '../../platform/schema/fields/object.ts'
+import { templateText } from '../../platform/schema/fields/template-fields.ts'
+import { text } from '../../platform/schema/fields/text-fields.ts'
 import { httpConfigMember, sendResolvedMember } from '../entry-members.ts'
 import { requireWebhookUrl, webhookUrlMembers } from '../http/webhook-url.ts'
 

@@ -3,9 +3,9 @@
 
 import { randomBytes } from 'node:crypto'
 import { hostname } from 'node:os'
-import { joinHostPort } from '../../go/host-port.ts'
-import type { WriteText } from '../../template/execute.ts'
-import { abortReason } from '../abort-reason.ts'
+import { joinHostPort } from '../../formats/go/host-port.ts'
+import { abortReason } from '../../platform/network/abort-reason.ts'
+import type { WriteText } from '../../platform/template/execute.ts'
 import { defineIntegration, IntegrationError, type RequestInput } from '../contract.ts'
 import type { MailCredentials, MailServer, OutgoingMail } from '../mail.ts'
 import { namingOption, optionRenderer } from '../rendering/option-renderer.ts'

@@ -1,7 +1,7 @@
 // Quoted-printable encoding (RFC 2045) with nodemailer, for texts that arrive in parts.
 
 import { createRequire } from 'node:module'
-import type { WriteText } from '../../template/execute.ts'
+import type { WriteText } from '../../platform/template/execute.ts'
 
 /** One less than RFC 2045 allows, so that a soft line break fits behind any line. */
 const maxLineLength = 75

@@ -1,8 +1,8 @@
 // The schema field for the address of a mail server.
 
-import { type HostPort, joinHostPort, splitHostPort } from '../../go/host-port.ts'
-import type { Field } from '../../schema/field.ts'
-import { masked, parsedText } from '../../schema/fields/text-fields.ts'
+import { type HostPort, joinHostPort, splitHostPort } from '../../formats/go/host-port.ts'
+import type { Field } from '../../platform/schema/field.ts'
+import { masked, parsedText } from '../../platform/schema/fields/text-fields.ts'
 
 /**
  * The value is undefined if the key is absent or ''. IPv6 addresses need brackets, as in `[::1]:25`. Error messages do

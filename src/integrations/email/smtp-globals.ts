@@ -1,11 +1,11 @@
 // The SMTP keys in the `global` section, and how emails inherit them. Follows Config.UnmarshalYAML in Alertmanager's
 // config/config.go.
 
-import { member, optional } from '../../schema/field.ts'
-import { boolean } from '../../schema/fields/number-fields.ts'
-import { type Decoded, initialValues } from '../../schema/fields/object.ts'
-import { secret, text, workingDirectoryPath } from '../../schema/fields/text-fields.ts'
-import { workingDirectoryTlsConfig } from '../../schema/http-client/tls.ts'
+import { member, optional } from '../../platform/schema/field.ts'
+import { boolean } from '../../platform/schema/fields/number-fields.ts'
+import { type Decoded, initialValues } from '../../platform/schema/fields/object.ts'
+import { secret, text, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
+import { workingDirectoryTlsConfig } from '../../platform/schema/http-client/tls.ts'
 import type { ReportIssue } from '../contract.ts'
 import type { EmailConfig } from './schema.ts'
 import { smarthost } from './smarthost.ts'

@@ -3,8 +3,8 @@
 
 import type { FailureReason } from '../../model/notification.ts'
 import { type Duration, second } from '../../model/time/instant.ts'
+import type { HttpResponse } from '../../platform/network/network.ts'
 import type { SendResult } from '../contract.ts'
-import type { HttpResponse } from '../network.ts'
 
 /** How many characters of a response an error contains. Alertmanager's errors contain the whole body. */
 const maxExcerptLength = 1024

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
+import type { HttpResponse } from '../../platform/network/network.ts'
 import type { SendResult } from '../contract.ts'
-import type { HttpResponse } from '../network.ts'
 import { sendOnce } from './over-http.ts'
 
 const refused: SendResult = { sent: false, retry: false, reason: 'clientError', error: 'no ok' }

@@ -1,15 +1,15 @@
 // Sends notifications over HTTP. Most integrations make one request for each notification. One function builds the
 // request, and another one classifies the response as sent, to be retried, or failed.
 
-import type { Clock } from '../../event-loop/clock.ts'
 import { formatGoDuration } from '../../model/time/duration.ts'
 import type { Duration } from '../../model/time/instant.ts'
-import { abortReason } from '../abort-reason.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
+import { abortReason } from '../../platform/network/abort-reason.ts'
+import type { HttpFailure, HttpRequest, HttpResponse } from '../../platform/network/network.ts'
+import { secretsOfUrl } from '../../platform/network/secrets/find-secrets.ts'
+import { redact } from '../../platform/network/secrets/redact.ts'
 import type { Attempt, Compose, Send, SendResult } from '../contract.ts'
 import type { EntryConfig } from '../entry-members.ts'
-import type { HttpFailure, HttpRequest, HttpResponse } from '../network.ts'
-import { secretsOfUrl } from '../secrets/find-secrets.ts'
-import { redact } from '../secrets/redact.ts'
 import { classifyByStatus } from './classify-response.ts'
 
 /** How many characters of a body are searched for secrets and quoted in errors. Searching longer bodies would take too long. */

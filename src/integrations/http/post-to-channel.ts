@@ -1,10 +1,10 @@
 // Sends requests to chat services. Errors name the channel, because a template may choose a different channel for each
 // notification.
 
-import { goQuote } from '../../go/text/quote.ts'
+import { goQuote } from '../../formats/go/text/quote.ts'
+import type { HttpRequest } from '../../platform/network/network.ts'
 import type { Attempt } from '../contract.ts'
 import type { EntryConfig } from '../entry-members.ts'
-import type { HttpRequest } from '../network.ts'
 import { type RequestOutcome, type ResponseHandling, sendOnce } from './over-http.ts'
 
 /** Like sendOnce, but if the service refuses the message, the error names the channel. */

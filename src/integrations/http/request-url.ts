@@ -2,8 +2,8 @@
 // RawQuery of Go's url.URL.
 
 import { posix } from 'node:path'
-import { compareUtf8 } from '../../go/text/compare-utf8.ts'
-import { formatGoUrl, parseGoUrl } from '../../go/url.ts'
+import { compareUtf8 } from '../../formats/go/text/compare-utf8.ts'
+import { formatGoUrl, parseGoUrl } from '../../formats/go/url.ts'
 
 /**
  * Appends `path` to the path of the base URL. Escapes special characters in `path`, except for slashes.

@@ -1,9 +1,9 @@
 // `webhook_url` and `webhook_url_file`: the secret URL of a chat service's incoming webhook.
 
-import { member } from '../../schema/field.ts'
-import { workingDirectoryPath } from '../../schema/fields/text-fields.ts'
-import { secretHttpUrl } from '../../schema/fields/url-fields.ts'
-import type { Secret } from '../../schema/secret.ts'
+import { member } from '../../platform/schema/field.ts'
+import { workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
+import { secretHttpUrl } from '../../platform/schema/fields/url-fields.ts'
+import type { Secret } from '../../platform/schema/secret.ts'
 import type { RequestInput } from '../contract.ts'
 
 /** The schema members for `webhook_url` and `webhook_url_file`. */

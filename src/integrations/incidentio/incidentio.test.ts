@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { deliveredAlert, deliveryOf } from '../../../test/support/delivery.ts'
 import { attemptWith, readEntry } from '../../../test/support/integrations/vendor-entry.ts'
-import { writeYaml } from '../../schema/yaml/yaml-writer.ts'
+import { writeYaml } from '../../platform/schema/yaml/yaml-writer.ts'
 import { incidentio, incidentioRequest } from './incidentio.ts'
 
 const url = 'url: "http://x.example"'

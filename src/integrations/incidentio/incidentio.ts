@@ -1,11 +1,11 @@
 // The incident.io integration: posts the notification as JSON, in the format of the webhook integration. Follows
 // Alertmanager's notify/incidentio/incidentio.go.
 
+import { parseResponseObject } from '../../platform/network/http-client/response-object.ts'
+import type { HttpRequest, HttpResponse } from '../../platform/network/network.ts'
 import { defineIntegration, type RequestInput } from '../contract.ts'
 import { classifyByStatus } from '../http/classify-response.ts'
 import { overHttp } from '../http/over-http.ts'
-import { parseResponseObject } from '../http/response-object.ts'
-import type { HttpRequest, HttpResponse } from '../network.ts'
 import { type Payload, payloadJson, payloadOf } from '../rendering/payload.ts'
 import { type IncidentioConfig, incidentioConfig, withTokenAuthorization } from './schema.ts'
 

@@ -1,10 +1,10 @@
 // The schema of one entry of incidentio_configs. Follows Alertmanager's notify/incidentio/config.go.
 
-import { member } from '../../schema/field.ts'
-import { type Decoded, object, type ReportIssueIn } from '../../schema/fields/object.ts'
-import { secret, workingDirectoryPath } from '../../schema/fields/text-fields.ts'
-import { httpUrl } from '../../schema/fields/url-fields.ts'
-import type { HttpClientConfig } from '../../schema/http-client/http-client.ts'
+import { member } from '../../platform/schema/field.ts'
+import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/fields/object.ts'
+import { secret, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
+import { httpUrl } from '../../platform/schema/fields/url-fields.ts'
+import type { HttpClientConfig } from '../../platform/schema/http-client/http-client.ts'
 import { httpConfigMember, maxAlertsMember, sendResolvedMember, timeoutMember } from '../entry-members.ts'
 
 const members = {

@@ -1,10 +1,10 @@
 // The schema of an issue's summary and description. Each of them is a template, or an object with a template and
 // `enable_update`.
 
-import { type Field, type Infer, type Member, member, optional } from '../../schema/field.ts'
-import { boolean } from '../../schema/fields/number-fields.ts'
-import { object } from '../../schema/fields/object.ts'
-import { templateText } from '../../schema/fields/template-fields.ts'
+import { type Field, type Infer, type Member, member, optional } from '../../platform/schema/field.ts'
+import { boolean } from '../../platform/schema/fields/number-fields.ts'
+import { object } from '../../platform/schema/fields/object.ts'
+import { templateText } from '../../platform/schema/fields/template-fields.ts'
 
 function textObject(initial: string) {
   return object('a text of a jira integration', {

@@ -1,10 +1,10 @@
 // Builds the request that searches for a group's issue, and the fields of the issue. Follows Alertmanager's
 // notify/jira/jira.go.
 
-import type { JsonValue } from '../../go/json.ts'
-import { compareUtf8 } from '../../go/text/compare-utf8.ts'
-import { goQuote } from '../../go/text/quote.ts'
-import { parseGoUrl } from '../../go/url.ts'
+import type { JsonValue } from '../../formats/go/json.ts'
+import { compareUtf8 } from '../../formats/go/text/compare-utf8.ts'
+import { goQuote } from '../../formats/go/text/quote.ts'
+import { parseGoUrl } from '../../formats/go/url.ts'
 import { minute } from '../../model/time/instant.ts'
 import { IntegrationError } from '../contract.ts'
 import { joinUrl } from '../http/request-url.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { deliveredAlert, deliveryOf, resolvedAt } from '../../../test/support/delivery.ts'
 import { attemptWith, readEntry } from '../../../test/support/integrations/vendor-entry.ts'
-import type { HttpFailure, HttpRequest, HttpResponse } from '../network.ts'
+import type { HttpFailure, HttpRequest, HttpResponse } from '../../platform/network/network.ts'
 import { jira } from './jira.ts'
 
 const required = 'api_url: "http://h/rest/api/2", project: P, issue_type: T'

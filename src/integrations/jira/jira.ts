@@ -1,13 +1,13 @@
 // The Jira integration: creates, updates, resolves and reopens one issue for each group. A label identifies the group's
 // issue. Follows Alertmanager's notify/jira/jira.go.
 
-import { goJson, type JsonValue } from '../../go/json.ts'
-import { isJsonObject } from '../../go/json-object.ts'
+import { goJson, type JsonValue } from '../../formats/go/json.ts'
+import { isJsonObject } from '../../formats/go/json-object.ts'
+import { parseResponseObject } from '../../platform/network/http-client/response-object.ts'
+import type { HttpRequest } from '../../platform/network/network.ts'
 import { type Attempt, defineIntegration, type RequestInput, type SendResult } from '../contract.ts'
 import { sendOnce } from '../http/over-http.ts'
 import { joinUrl } from '../http/request-url.ts'
-import { parseResponseObject } from '../http/response-object.ts'
-import type { HttpRequest } from '../network.ts'
 import { type Deferred, deferError, unwrapDeferred } from '../rendering/deferred.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
 import { payloadOf } from '../rendering/payload.ts'

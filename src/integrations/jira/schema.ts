@@ -1,12 +1,12 @@
 // The schema of one entry of jira_configs. Follows Alertmanager's notify/jira/config.go.
 
-import { type Infer, member } from '../../schema/field.ts'
-import { anyMap } from '../../schema/fields/any-value.ts'
-import { listOrEmpty } from '../../schema/fields/collection-fields.ts'
-import { type Decoded, object, type ReportIssueIn } from '../../schema/fields/object.ts'
-import { templateText, withTemplates } from '../../schema/fields/template-fields.ts'
-import { choice, duration, text } from '../../schema/fields/text-fields.ts'
-import { httpUrl } from '../../schema/fields/url-fields.ts'
+import { type Infer, member } from '../../platform/schema/field.ts'
+import { anyMap } from '../../platform/schema/fields/any-value.ts'
+import { listOrEmpty } from '../../platform/schema/fields/collection-fields.ts'
+import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/fields/object.ts'
+import { templateText, withTemplates } from '../../platform/schema/fields/template-fields.ts'
+import { choice, duration, text } from '../../platform/schema/fields/text-fields.ts'
+import { httpUrl } from '../../platform/schema/fields/url-fields.ts'
 import { httpConfigMember, sendResolvedMember } from '../entry-members.ts'
 import { issueText } from './issue-text.ts'
 

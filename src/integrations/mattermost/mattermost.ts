@@ -1,8 +1,8 @@
 // The Mattermost integration: sends a post to an incoming webhook. Follows Alertmanager's notify/mattermost.
 
-import { member } from '../../schema/field.ts'
-import { workingDirectoryPath } from '../../schema/fields/text-fields.ts'
-import { secretHttpUrl } from '../../schema/fields/url-fields.ts'
+import { member } from '../../platform/schema/field.ts'
+import { workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
+import { secretHttpUrl } from '../../platform/schema/fields/url-fields.ts'
 import { defineIntegration } from '../contract.ts'
 import { postToChannel } from '../http/post-to-channel.ts'
 import { mattermostPost } from './post.ts'

@@ -1,10 +1,10 @@
 // The schema of one entry of mattermost_configs. Follows Alertmanager's notify/mattermost/config.go.
 
-import { type Infer, member, optional } from '../../schema/field.ts'
-import { listOfEntries } from '../../schema/fields/list-of-entries.ts'
-import { boolean } from '../../schema/fields/number-fields.ts'
-import { object } from '../../schema/fields/object.ts'
-import { templateText } from '../../schema/fields/template-fields.ts'
+import { type Infer, member, optional } from '../../platform/schema/field.ts'
+import { listOfEntries } from '../../platform/schema/fields/list-of-entries.ts'
+import { boolean } from '../../platform/schema/fields/number-fields.ts'
+import { object } from '../../platform/schema/fields/object.ts'
+import { templateText } from '../../platform/schema/fields/template-fields.ts'
 import { httpConfigMember, sendResolvedMember } from '../entry-members.ts'
 import { checkWebhookUrl, webhookUrlMembers } from '../http/webhook-url.ts'
 import { attachmentField } from '../rendering/attachment-field.ts'

@@ -1,12 +1,12 @@
 // The integration with Microsoft Teams through an Office 365 connector: posts a message card. The integration msteamsv2
 // is its successor. Follows Alertmanager's notify/msteams.
 
-import type { JsonValue } from '../../go/json.ts'
+import type { JsonValue } from '../../formats/go/json.ts'
+import type { HttpRequest } from '../../platform/network/network.ts'
 import { defineIntegration, type RequestInput } from '../contract.ts'
 import { overHttp } from '../http/over-http.ts'
 import { postJson } from '../http/post-json.ts'
 import { readWebhookUrl } from '../http/webhook-url.ts'
-import type { HttpRequest } from '../network.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
 import { payloadOf } from '../rendering/payload.ts'
 import { truncateToFit } from '../rendering/truncate.ts'

@@ -1,13 +1,13 @@
 // The integration with Microsoft Teams through a workflow of Power Automate: posts an adaptive card. Follows
 // Alertmanager's notify/msteamsv2.
 
-import type { JsonValue } from '../../go/json.ts'
-import type { HttpClientConfig } from '../../schema/http-client/http-client.ts'
+import type { JsonValue } from '../../formats/go/json.ts'
+import type { HttpRequest } from '../../platform/network/network.ts'
+import type { HttpClientConfig } from '../../platform/schema/http-client/http-client.ts'
 import { defineIntegration, type RequestInput } from '../contract.ts'
 import { overHttp } from '../http/over-http.ts'
 import { postJson } from '../http/post-json.ts'
 import { readWebhookUrl } from '../http/webhook-url.ts'
-import type { HttpRequest } from '../network.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
 import { payloadOf } from '../rendering/payload.ts'
 import { truncateToFit } from '../rendering/truncate.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { attemptWith, readEntry } from '../../../test/support/integrations/vendor-entry.ts'
-import { Secret } from '../../schema/secret.ts'
+import { Secret } from '../../platform/schema/secret.ts'
 import { opsgenie } from './opsgenie.ts'
 import { opsgenieRequests } from './requests.ts'
 

@@ -1,9 +1,9 @@
 // Builds the requests for one notification. Follows Alertmanager's notify/opsgenie/opsgenie.go.
 
-import { goJson, type JsonValue } from '../../go/json.ts'
+import { goJson, type JsonValue } from '../../formats/go/json.ts'
+import type { HttpRequest } from '../../platform/network/network.ts'
 import type { RequestInput } from '../contract.ts'
 import { appendPath } from '../http/request-url.ts'
-import type { HttpRequest } from '../network.ts'
 import { groupHash } from '../rendering/group-hash.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
 import { optionRenderer, type RenderOption } from '../rendering/option-renderer.ts'

@@ -1,14 +1,14 @@
 // The schema of one entry of opsgenie_configs. Follows Alertmanager's notify/opsgenie/config.go.
 
-import type { DecodeContext } from '../../schema/decode-context.ts'
-import { type Infer, member } from '../../schema/field.ts'
-import { listOrEmpty, mapOf } from '../../schema/fields/collection-fields.ts'
-import { boolean } from '../../schema/fields/number-fields.ts'
-import { type Decoded, object, type ReportIssueIn } from '../../schema/fields/object.ts'
-import { templateText } from '../../schema/fields/template-fields.ts'
-import { secret, workingDirectoryPath } from '../../schema/fields/text-fields.ts'
-import { httpUrl } from '../../schema/fields/url-fields.ts'
-import { syntaxProblem } from '../../template/check-syntax.ts'
+import type { DecodeContext } from '../../platform/schema/decode-context.ts'
+import { type Infer, member } from '../../platform/schema/field.ts'
+import { listOrEmpty, mapOf } from '../../platform/schema/fields/collection-fields.ts'
+import { boolean } from '../../platform/schema/fields/number-fields.ts'
+import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/fields/object.ts'
+import { templateText } from '../../platform/schema/fields/template-fields.ts'
+import { secret, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
+import { httpUrl } from '../../platform/schema/fields/url-fields.ts'
+import { syntaxProblem } from '../../platform/template/check-syntax.ts'
 import { httpConfigMember, sendResolvedMember } from '../entry-members.ts'
 
 const responderTypes: readonly string[] = ['team', 'teams', 'user', 'escalation', 'schedule']

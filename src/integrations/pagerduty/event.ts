@@ -1,9 +1,9 @@
 // Builds the event for one notification. The event is for Events API v1 if a service key is configured, and otherwise
 // for Events API v2. Follows Alertmanager's notify/pagerduty/pagerduty.go.
 
-import { goJson, type JsonValue } from '../../go/json.ts'
+import { goJson, type JsonValue } from '../../formats/go/json.ts'
+import type { HttpRequest } from '../../platform/network/network.ts'
 import { IntegrationError, type RequestInput } from '../contract.ts'
-import type { HttpRequest } from '../network.ts'
 import { groupHash } from '../rendering/group-hash.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
 import { optionRenderer, type RenderOption } from '../rendering/option-renderer.ts'

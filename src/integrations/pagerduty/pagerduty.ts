@@ -1,11 +1,11 @@
 // The PagerDuty integration: sends one event for each notification, to Events API v2 or v1. Follows Alertmanager's
 // notify/pagerduty.
 
+import { parseResponseObject } from '../../platform/network/http-client/response-object.ts'
+import type { HttpResponse } from '../../platform/network/network.ts'
 import { defineIntegration, type SendResult } from '../contract.ts'
 import { classifyByStatus } from '../http/classify-response.ts'
 import { overHttp } from '../http/over-http.ts'
-import { parseResponseObject } from '../http/response-object.ts'
-import type { HttpResponse } from '../network.ts'
 import { pagerdutyRequest, usesV1 } from './event.ts'
 import { pagerdutyGlobals } from './globals.ts'
 import { type PagerdutyConfig, pagerdutyConfig } from './schema.ts'

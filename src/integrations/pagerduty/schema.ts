@@ -1,14 +1,14 @@
 // The schema of one entry of pagerduty_configs. Follows Alertmanager's notify/pagerduty/config.go.
 
-import type { JsonValue } from '../../go/json.ts'
-import { member } from '../../schema/field.ts'
-import { type AnyValue, anyMap } from '../../schema/fields/any-value.ts'
-import { listOrEmpty } from '../../schema/fields/collection-fields.ts'
-import { type Decoded, object, type ReportIssueIn } from '../../schema/fields/object.ts'
-import { templateText, withTemplates } from '../../schema/fields/template-fields.ts'
-import { secret, workingDirectoryPath } from '../../schema/fields/text-fields.ts'
-import { httpUrl } from '../../schema/fields/url-fields.ts'
-import { yamlText } from '../../schema/yaml/yaml-value.ts'
+import type { JsonValue } from '../../formats/go/json.ts'
+import { member } from '../../platform/schema/field.ts'
+import { type AnyValue, anyMap } from '../../platform/schema/fields/any-value.ts'
+import { listOrEmpty } from '../../platform/schema/fields/collection-fields.ts'
+import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/fields/object.ts'
+import { templateText, withTemplates } from '../../platform/schema/fields/template-fields.ts'
+import { secret, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
+import { httpUrl } from '../../platform/schema/fields/url-fields.ts'
+import { yamlText } from '../../platform/schema/yaml/yaml-value.ts'
 import { httpConfigMember, sendResolvedMember, timeoutMember } from '../entry-members.ts'
 
 const image = object('an image', {

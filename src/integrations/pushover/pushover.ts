@@ -2,10 +2,10 @@
 // notify/pushover/pushover.go.
 
 import { type Duration, second } from '../../model/time/instant.ts'
+import type { HttpRequest } from '../../platform/network/network.ts'
 import { defineIntegration, type RequestInput } from '../contract.ts'
 import { overHttp } from '../http/over-http.ts'
 import { encodeQuery } from '../http/request-url.ts'
-import type { HttpRequest } from '../network.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
 import { truncateRunes } from '../rendering/truncate.ts'
 import { type PushoverConfig, pushoverConfig } from './schema.ts'

@@ -1,11 +1,11 @@
 // The schema of one entry of pushover_configs. Follows Alertmanager's notify/pushover/config.go.
 
 import { hour, minute } from '../../model/time/instant.ts'
-import { type Infer, member } from '../../schema/field.ts'
-import { boolean } from '../../schema/fields/number-fields.ts'
-import { type Decoded, object, type ReportIssueIn } from '../../schema/fields/object.ts'
-import { templateText } from '../../schema/fields/template-fields.ts'
-import { goDurationText, secret, workingDirectoryPath } from '../../schema/fields/text-fields.ts'
+import { type Infer, member } from '../../platform/schema/field.ts'
+import { boolean } from '../../platform/schema/fields/number-fields.ts'
+import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/fields/object.ts'
+import { templateText } from '../../platform/schema/fields/template-fields.ts'
+import { goDurationText, secret, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
 import { httpConfigMember, sendResolvedMember } from '../entry-members.ts'
 
 const members = {

@@ -1,10 +1,10 @@
 // The schema of a field in a message attachment. Chat services show the fields as a table with titles and values. Slack
 // defined this format, and Mattermost adopted it.
 
-import { member, optional } from '../../schema/field.ts'
-import { boolean } from '../../schema/fields/number-fields.ts'
-import { object } from '../../schema/fields/object.ts'
-import { templateText } from '../../schema/fields/template-fields.ts'
+import { member, optional } from '../../platform/schema/field.ts'
+import { boolean } from '../../platform/schema/fields/number-fields.ts'
+import { object } from '../../platform/schema/fields/object.ts'
+import { templateText } from '../../platform/schema/fields/template-fields.ts'
 
 const members = {
   title: member(templateText, 'The title.'),

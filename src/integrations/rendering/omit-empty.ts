@@ -1,6 +1,6 @@
 // Implements Go's `omitempty` for JSON objects.
 
-import type { JsonValue } from '../../go/json.ts'
+import type { JsonValue } from '../../formats/go/json.ts'
 
 /**
  * Returns `members` without those that are undefined, '', or an empty list or object.

@@ -1,7 +1,7 @@
 // The data of a notification, which templates can access and webhooks send. It corresponds to Data in Alertmanager's
 // template/template.go, and to Message in notify/webhook/webhook.go.
 
-import { goJsonLabels, goJsonString } from '../../go/json.ts'
+import { goJsonLabels, goJsonString } from '../../formats/go/json.ts'
 import { type Alert, type AlertStatus, isResolvedAt } from '../../model/alert.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Delivery, NotificationReason } from '../../model/notification.ts'

@@ -1,12 +1,12 @@
 // Renders the labels of a route for one group of alerts. The label values may be templates. Follows renderRouteLabels in
 // Alertmanager's dispatch/dispatch.go.
 
+import { errorMessage } from '../../model/error-message.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
-import type { Budget } from '../../template/budget.ts'
-import { templateData } from '../../template/data.ts'
-import type { TemplateSet } from '../../template/template-set.ts'
-import { errorMessage } from '../error-message.ts'
+import type { Budget } from '../../platform/template/budget.ts'
+import { templateData } from '../../platform/template/data.ts'
+import type { TemplateSet } from '../../platform/template/template-set.ts'
 import { payloadOf } from './payload.ts'
 
 /** A notification whose route labels are not rendered yet. */

@@ -1,6 +1,6 @@
 // Renders every template in a tree of configured values, like template.DeepCopyWithTemplate in Alertmanager 0.34.
 
-import type { JsonValue } from '../../go/json.ts'
+import type { JsonValue } from '../../formats/go/json.ts'
 import { parseRenderedValue } from './rendered-value.ts'
 
 /**

@@ -1,10 +1,10 @@
 // Parses the output of a template as YAML 1.1, like Go's yaml.v2, into a JSON value.
 
-import type { JsonValue } from '../../go/json.ts'
-import { acceptsTrailingText } from '../../schema/yaml/flow-tail.ts'
-import { isMergeKey, type MappingNode, type ScalarNode, type YamlNode } from '../../schema/yaml/yaml-node.ts'
-import { readYaml } from '../../schema/yaml/yaml-reader.ts'
-import { resolvePlain } from '../../schema/yaml/yaml-scalar.ts'
+import type { JsonValue } from '../../formats/go/json.ts'
+import { acceptsTrailingText } from '../../platform/schema/yaml/flow-tail.ts'
+import { isMergeKey, type MappingNode, type ScalarNode, type YamlNode } from '../../platform/schema/yaml/yaml-node.ts'
+import { readYaml } from '../../platform/schema/yaml/yaml-reader.ts'
+import { resolvePlain } from '../../platform/schema/yaml/yaml-scalar.ts'
 
 /**
  * Limits for the size and the depth of a value. Aliases can expand a short text into a huge value, and brackets can nest

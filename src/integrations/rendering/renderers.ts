@@ -1,12 +1,12 @@
 // Renders the templates of integrations with the data of a notification.
 
-import type { Value } from '../../go/value/value.ts'
+import type { Value } from '../../formats/go/value/value.ts'
 import type { Alert } from '../../model/alert.ts'
 import type { Instant } from '../../model/time/instant.ts'
-import { Budget } from '../../template/budget.ts'
-import { templateData } from '../../template/data.ts'
-import { HtmlTemplates } from '../../template/html/html-templates.ts'
-import type { TemplateSet } from '../../template/template-set.ts'
+import { Budget } from '../../platform/template/budget.ts'
+import { templateData } from '../../platform/template/data.ts'
+import { HtmlTemplates } from '../../platform/template/html/html-templates.ts'
+import type { TemplateSet } from '../../platform/template/template-set.ts'
 import type { RequestInput } from '../contract.ts'
 import type { Payload } from './payload.ts'
 

@@ -1,6 +1,6 @@
 // Truncates texts to the length limits of vendors, like Alertmanager's notify/util.go.
 
-import { goJson, type JsonValue } from '../../go/json.ts'
+import { goJson, type JsonValue } from '../../formats/go/json.ts'
 
 const ellipsis = '…'
 /**

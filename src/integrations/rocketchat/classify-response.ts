@@ -1,10 +1,10 @@
 // Classifies the responses of Rocket.Chat, which reports failures in the body of a response with status 200. Follows
 // Alertmanager's notify/rocketchat/rocketchat.go.
 
+import { parseResponseObject } from '../../platform/network/http-client/response-object.ts'
+import type { HttpResponse } from '../../platform/network/network.ts'
 import type { SendResult } from '../contract.ts'
 import { classifyByStatus, excerpt } from '../http/classify-response.ts'
-import { parseResponseObject } from '../http/response-object.ts'
-import type { HttpResponse } from '../network.ts'
 
 const byStatus = classifyByStatus()
 

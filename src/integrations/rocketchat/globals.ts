@@ -1,8 +1,8 @@
 // Rocket.Chat's keys in the `global` section.
 
-import { member, optional } from '../../schema/field.ts'
-import { nullableSecret, workingDirectoryPath } from '../../schema/fields/text-fields.ts'
-import { httpUrl } from '../../schema/fields/url-fields.ts'
+import { member, optional } from '../../platform/schema/field.ts'
+import { nullableSecret, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
+import { httpUrl } from '../../platform/schema/fields/url-fields.ts'
 
 export const rocketchatGlobals = {
   rocketchat_api_url: member(httpUrl, 'The URL of the Rocket.Chat server.', { initial: 'https://open.rocket.chat/' }),

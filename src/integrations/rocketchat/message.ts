@@ -1,10 +1,10 @@
 // Builds the message for one notification. Follows Alertmanager's notify/rocketchat/rocketchat.go.
 
-import type { Secret } from '../../schema/secret.ts'
+import type { HttpRequest } from '../../platform/network/network.ts'
+import type { Secret } from '../../platform/schema/secret.ts'
 import type { RequestInput } from '../contract.ts'
 import { postJson } from '../http/post-json.ts'
 import { appendPath, withTrailingSlash } from '../http/request-url.ts'
-import type { HttpRequest } from '../network.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
 import { truncateRunes } from '../rendering/truncate.ts'

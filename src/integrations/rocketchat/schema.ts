@@ -1,12 +1,12 @@
 // The schema of one entry of rocketchat_configs. Follows Alertmanager's notify/rocketchat/config.go.
 
-import { type Infer, member, optional } from '../../schema/field.ts'
-import { listOfEntries } from '../../schema/fields/list-of-entries.ts'
-import { boolean } from '../../schema/fields/number-fields.ts'
-import { type Decoded, object, type ReportIssueIn } from '../../schema/fields/object.ts'
-import { templateText } from '../../schema/fields/template-fields.ts'
-import { nullableSecret, text, workingDirectoryPath } from '../../schema/fields/text-fields.ts'
-import { httpUrl } from '../../schema/fields/url-fields.ts'
+import { type Infer, member, optional } from '../../platform/schema/field.ts'
+import { listOfEntries } from '../../platform/schema/fields/list-of-entries.ts'
+import { boolean } from '../../platform/schema/fields/number-fields.ts'
+import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/fields/object.ts'
+import { templateText } from '../../platform/schema/fields/template-fields.ts'
+import { nullableSecret, text, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
+import { httpUrl } from '../../platform/schema/fields/url-fields.ts'
 import { httpConfigMember, sendResolvedMember } from '../entry-members.ts'
 
 // Unlike elsewhere, the keys of fields and actions have no underscores, and empty values are printed. The reason is that

@@ -5,8 +5,8 @@ import { defaultRenderers } from '../../../test/support/integrations/default-ren
 import { HttpFixture } from '../../../test/support/integrations/http-network.ts'
 import { configuredEntry, defaultDelivery } from '../../../test/support/integrations/vendor-fixture.ts'
 import type { RecordingServer } from '../../../test/support/servers/recording-server.ts'
-import { SystemClock } from '../../event-loop/clock.ts'
-import { HttpNetwork } from '../http-client/http-network.ts'
+import { SystemClock } from '../../platform/event-loop/clock.ts'
+import { HttpNetwork } from '../../platform/network/http-client/http-network.ts'
 import { buildIntegration } from '../integration.ts'
 
 /** This secret looks different in URLs, in JSON, in HTML and in Base64. */

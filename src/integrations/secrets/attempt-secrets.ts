@@ -1,12 +1,12 @@
 // Removes secrets from the errors of one attempt to deliver a notification. The secrets come from the integration's configuration, including
 // the keys that it inherits from `global`, and from the files that the attempt reads.
 
-import { TemplateError } from '../../template/template-error.ts'
+import { partsOf, secretsIn } from '../../platform/network/secrets/find-secrets.ts'
+import { redact, redacted } from '../../platform/network/secrets/redact.ts'
+import { TemplateError } from '../../platform/template/template-error.ts'
 import { IntegrationError, type SendResult } from '../contract.ts'
 import type { EntryConfig } from '../entry-members.ts'
 import type { Renderers } from '../rendering/renderers.ts'
-import { partsOf, secretsIn } from './find-secrets.ts'
-import { redact, redacted } from './redact.ts'
 
 export class AttemptSecrets {
   readonly #config: EntryConfig

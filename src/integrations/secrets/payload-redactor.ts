@@ -1,9 +1,9 @@
 // Removes secrets from the payloads that are sent through one integration, for the history. Alerts and templates can contain secrets, and
 // some services expect their key in the body of the request.
 
+import { secretsIn } from '../../platform/network/secrets/find-secrets.ts'
+import { createRedactor, type Redactor } from '../../platform/network/secrets/redact.ts'
 import type { EntryConfig } from '../entry-members.ts'
-import { secretsIn } from './find-secrets.ts'
-import { createRedactor, type Redactor } from './redact.ts'
 
 /** The maximum length of the result, in characters. */
 const maxLength = 16_384

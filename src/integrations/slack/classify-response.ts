@@ -1,9 +1,9 @@
 // Classifies the responses of Slack, which reports failures in the body of a response with status 200. Follows
 // Alertmanager's notify/slack/slack.go.
 
+import type { HttpResponse } from '../../platform/network/network.ts'
 import type { SendResult } from '../contract.ts'
 import { classifyByStatus, excerpt } from '../http/classify-response.ts'
-import type { HttpResponse } from '../network.ts'
 import { deliveryDataFor } from './message.ts'
 
 const byStatus = classifyByStatus()

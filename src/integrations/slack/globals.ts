@@ -1,10 +1,10 @@
 // Slack's keys in the `global` section, and how entries inherit them. Follows Alertmanager's config/config.go.
 
-import { member } from '../../schema/field.ts'
-import type { Decoded } from '../../schema/fields/object.ts'
-import { filePath, secret, workingDirectoryPath } from '../../schema/fields/text-fields.ts'
-import { httpUrl, secretHttpUrl } from '../../schema/fields/url-fields.ts'
-import { Secret } from '../../schema/secret.ts'
+import { member } from '../../platform/schema/field.ts'
+import type { Decoded } from '../../platform/schema/fields/object.ts'
+import { filePath, secret, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
+import { httpUrl, secretHttpUrl } from '../../platform/schema/fields/url-fields.ts'
+import { Secret } from '../../platform/schema/secret.ts'
 import type { ReportIssue } from '../contract.ts'
 import type { SlackConfig } from './schema.ts'
 

@@ -1,10 +1,10 @@
 // Builds the message for one notification. Follows Alertmanager's notify/slack/slack.go.
 
-import type { JsonValue } from '../../go/json.ts'
+import type { JsonValue } from '../../formats/go/json.ts'
 import type { DeliveryData } from '../../model/notification.ts'
+import type { HttpRequest } from '../../platform/network/network.ts'
 import type { RequestInput } from '../contract.ts'
 import { postJson } from '../http/post-json.ts'
-import type { HttpRequest } from '../network.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
 import { optionRenderer, type RenderOption } from '../rendering/option-renderer.ts'
 import { truncateRunes } from '../rendering/truncate.ts'

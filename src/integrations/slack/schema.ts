@@ -1,13 +1,13 @@
 // The schema of one entry of slack_configs. Follows SlackConfig in Alertmanager's config/notifiers.go.
 
-import { type Infer, member, optional } from '../../schema/field.ts'
-import { list } from '../../schema/fields/collection-fields.ts'
-import { listOfEntries } from '../../schema/fields/list-of-entries.ts'
-import { boolean } from '../../schema/fields/number-fields.ts'
-import { type Decoded, object, type ReportIssueIn } from '../../schema/fields/object.ts'
-import { templateText } from '../../schema/fields/template-fields.ts'
-import { filePath, secret, text, workingDirectoryPath } from '../../schema/fields/text-fields.ts'
-import { httpUrl, secretHttpUrl } from '../../schema/fields/url-fields.ts'
+import { type Infer, member, optional } from '../../platform/schema/field.ts'
+import { list } from '../../platform/schema/fields/collection-fields.ts'
+import { listOfEntries } from '../../platform/schema/fields/list-of-entries.ts'
+import { boolean } from '../../platform/schema/fields/number-fields.ts'
+import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/fields/object.ts'
+import { templateText } from '../../platform/schema/fields/template-fields.ts'
+import { filePath, secret, text, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
+import { httpUrl, secretHttpUrl } from '../../platform/schema/fields/url-fields.ts'
 import { httpConfigMember, sendResolvedMember, timeoutMember } from '../entry-members.ts'
 import { attachmentField } from '../rendering/attachment-field.ts'
 

@@ -6,7 +6,7 @@ import {
   createFakeVendor,
   defaultDelivery,
 } from '../../../test/support/integrations/vendor-fixture.ts'
-import type { HttpClientConfig } from '../../schema/http-client/http-client.ts'
+import type { HttpClientConfig } from '../../platform/schema/http-client/http-client.ts'
 import type { SlackConfig } from './schema.ts'
 
 // test/compatibility/integrations/slack.json has requests of Alertmanager, and the responses after which it retries.

@@ -1,10 +1,10 @@
 // The Slack integration: posts a message with one attachment, through an incoming webhook or as an app. An app can also
 // update its message later. Follows Alertmanager's notify/slack.
 
+import type { HttpResponse } from '../../platform/network/network.ts'
 import { type Attempt, defineIntegration, type SendResult } from '../contract.ts'
 import type { RequestOutcome } from '../http/over-http.ts'
 import { postToChannel } from '../http/post-to-channel.ts'
-import type { HttpResponse } from '../network.ts'
 import { classifySlackResponse, saysNotUpdatable } from './classify-response.ts'
 import { checkSlackGlobals, inheritSlack, slackGlobals } from './globals.ts'
 import { type SlackMessage, type SlackRequest, slackMessage } from './message.ts'

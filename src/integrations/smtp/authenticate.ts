@@ -3,7 +3,7 @@
 // server asks.
 
 import { createHmac } from 'node:crypto'
-import { redact } from '../secrets/redact.ts'
+import { redact } from '../../platform/network/secrets/redact.ts'
 
 /** A credential, or the reason why it could not be read. `text` is '' if no credential is configured. */
 export type Credential = { readonly text: string } | { readonly error: string }

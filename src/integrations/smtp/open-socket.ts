@@ -2,8 +2,8 @@
 
 import { connect as connectTcp, isIP, type LookupFunction, type Socket } from 'node:net'
 import { type ConnectionOptions, connect as connectTls } from 'node:tls'
-import type { Clock } from '../../event-loop/clock.ts'
-import { addressTimeout, connectTimeout } from '../network.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
+import { addressTimeout, connectTimeout } from '../../platform/network/network.ts'
 
 /** The mail ports that have names. Go looks up such names in /etc/services. */
 const namedPorts: ReadonlyMap<string, number> = new Map([

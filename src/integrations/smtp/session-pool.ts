@@ -1,8 +1,8 @@
 // A pool of sessions with one mail server. All sessions use the same credentials. After a delivery, a session stays
 // open for further mails. The pool does not limit the number of sessions, because SmtpTransport does.
 
-import type { Clock, Timer } from '../../event-loop/clock.ts'
 import type { Duration } from '../../model/time/instant.ts'
+import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
 import type { OutgoingMail } from '../mail.ts'
 import { SessionError } from './session-error.ts'
 

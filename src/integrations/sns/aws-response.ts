@@ -1,6 +1,6 @@
 // Reads responses of AWS's query protocol. They are XML documents, of which Tocsin needs only a few elements.
 
-import type { HttpResponse } from '../network.ts'
+import type { HttpResponse } from '../../platform/network/network.ts'
 
 /** The error codes after which AWS's SDKs retry a request, regardless of the response's status. */
 const throttlingCodes: ReadonlySet<string> = new Set([

@@ -2,10 +2,10 @@
 // order, as in AWS's SDKs. Follows config/resolve_credentials.go of aws-sdk-go-v2.
 
 import { readFile } from 'node:fs/promises'
+import { parseResponseObject } from '../../platform/network/http-client/response-object.ts'
+import type { HttpRequest, HttpResponse } from '../../platform/network/network.ts'
 import { IntegrationError } from '../contract.ts'
 import { encodeQuery } from '../http/request-url.ts'
-import { parseResponseObject } from '../http/response-object.ts'
-import type { HttpRequest, HttpResponse } from '../network.ts'
 import { elementText } from './aws-response.ts'
 import type { SnsConfig } from './schema.ts'
 import { type AwsEnvironment, readSharedProfile } from './shared-profile.ts'

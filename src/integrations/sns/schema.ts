@@ -1,13 +1,13 @@
 // The schema of one entry of sns_configs. Follows Alertmanager's notify/sns/config.go, and sigv4_config.go of
 // prometheus/sigv4.
 
-import { type Infer, member } from '../../schema/field.ts'
-import { mapOf } from '../../schema/fields/collection-fields.ts'
-import { boolean } from '../../schema/fields/number-fields.ts'
-import { type Decoded, object, type ReportIssueIn } from '../../schema/fields/object.ts'
-import { templateText } from '../../schema/fields/template-fields.ts'
-import { secret, text } from '../../schema/fields/text-fields.ts'
-import { countSet } from '../../schema/http-client/tls.ts'
+import { type Infer, member } from '../../platform/schema/field.ts'
+import { mapOf } from '../../platform/schema/fields/collection-fields.ts'
+import { boolean } from '../../platform/schema/fields/number-fields.ts'
+import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/fields/object.ts'
+import { templateText } from '../../platform/schema/fields/template-fields.ts'
+import { secret, text } from '../../platform/schema/fields/text-fields.ts'
+import { countSet } from '../../platform/schema/http-client/tls.ts'
 import { httpConfigMember, sendResolvedMember } from '../entry-members.ts'
 
 const sigv4 = object(

@@ -3,7 +3,7 @@
 
 import { createHash, createHmac } from 'node:crypto'
 import type { Instant } from '../../model/time/instant.ts'
-import { parseTarget } from '../http-client/target.ts'
+import { parseTarget } from '../../platform/network/http-client/target.ts'
 
 export interface AwsCredentials {
   readonly accessKeyId: string

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { attemptWith, readEntry } from '../../../test/support/integrations/vendor-entry.ts'
 import { scratchDirectory } from '../../../test/support/scratch-directory.ts'
-import type { HttpFailure, HttpRequest, HttpResponse } from '../network.ts'
+import type { HttpFailure, HttpRequest, HttpResponse } from '../../platform/network/network.ts'
 import { publishParameters } from './publish.ts'
 import { publish, sns, snsMessage } from './sns.ts'
 

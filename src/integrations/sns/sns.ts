@@ -1,11 +1,11 @@
 // The AWS SNS integration: publishes a message to a topic, a phone number or a mobile platform. Follows Alertmanager's
 // notify/sns/sns.go.
 
+import type { HttpRequest, HttpResponse } from '../../platform/network/network.ts'
 import { type Attempt, defineIntegration, IntegrationError, type RequestInput, type SendResult } from '../contract.ts'
 import { classifyByStatus } from '../http/classify-response.ts'
 import { sendOnce } from '../http/over-http.ts'
 import { encodeQuery } from '../http/request-url.ts'
-import type { HttpRequest, HttpResponse } from '../network.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
 import { errorMessage, isThrottled } from './aws-response.ts'
 import {

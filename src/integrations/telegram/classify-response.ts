@@ -2,10 +2,10 @@
 // Alertmanager's notify/telegram/telegram.go uses.
 
 import { type Duration, second } from '../../model/time/instant.ts'
+import { parseResponseObject } from '../../platform/network/http-client/response-object.ts'
+import type { HttpResponse } from '../../platform/network/network.ts'
 import type { SendResult } from '../contract.ts'
 import { excerpt, failureReasonOf, retryAfter } from '../http/classify-response.ts'
-import { parseResponseObject } from '../http/response-object.ts'
-import type { HttpResponse } from '../network.ts'
 
 /** Classifies a response. Every failure is retried, as in Alertmanager. */
 export function classifyTelegramResponse(response: HttpResponse): SendResult {

@@ -1,11 +1,11 @@
 // The schema of one entry of telegram_configs. Follows Alertmanager's notify/telegram/config.go.
 
-import { type Infer, member } from '../../schema/field.ts'
-import { boolean, integer, longInteger } from '../../schema/fields/number-fields.ts'
-import { type Decoded, object, type ReportIssueIn } from '../../schema/fields/object.ts'
-import { templateText } from '../../schema/fields/template-fields.ts'
-import { secret, text, workingDirectoryPath } from '../../schema/fields/text-fields.ts'
-import { httpUrl } from '../../schema/fields/url-fields.ts'
+import { type Infer, member } from '../../platform/schema/field.ts'
+import { boolean, integer, longInteger } from '../../platform/schema/fields/number-fields.ts'
+import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/fields/object.ts'
+import { templateText } from '../../platform/schema/fields/template-fields.ts'
+import { secret, text, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
+import { httpUrl } from '../../platform/schema/fields/url-fields.ts'
 import { httpConfigMember, sendResolvedMember } from '../entry-members.ts'
 
 const parseModes: readonly string[] = ['', 'Markdown', 'MarkdownV2', 'HTML']

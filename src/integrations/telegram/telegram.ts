@@ -1,9 +1,9 @@
 // The Telegram integration: sends a message from a bot to a chat. Follows Alertmanager's notify/telegram.
 
+import type { HttpRequest } from '../../platform/network/network.ts'
 import { defineIntegration, IntegrationError, type RequestInput } from '../contract.ts'
 import { overHttp } from '../http/over-http.ts'
 import { postJson } from '../http/post-json.ts'
-import type { HttpRequest } from '../network.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
 import { truncateRunes } from '../rendering/truncate.ts'
 import { classifyTelegramResponse } from './classify-response.ts'

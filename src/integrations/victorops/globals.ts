@@ -1,8 +1,8 @@
 // VictorOps's keys in the `global` section.
 
-import { member } from '../../schema/field.ts'
-import { secret, workingDirectoryPath } from '../../schema/fields/text-fields.ts'
-import { httpUrl } from '../../schema/fields/url-fields.ts'
+import { member } from '../../platform/schema/field.ts'
+import { secret, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
+import { httpUrl } from '../../platform/schema/fields/url-fields.ts'
 
 export const victoropsGlobals = {
   victorops_api_url: member(httpUrl, 'The URL of the REST endpoint of VictorOps (Splunk On-Call).', {

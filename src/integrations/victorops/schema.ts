@@ -1,11 +1,11 @@
 // The schema of one entry of victorops_configs. Follows VictorOpsConfig in Alertmanager's config/notifiers.go.
 
-import { type Infer, member } from '../../schema/field.ts'
-import { mapOf } from '../../schema/fields/collection-fields.ts'
-import { type Decoded, object, type ReportIssueIn } from '../../schema/fields/object.ts'
-import { templateText } from '../../schema/fields/template-fields.ts'
-import { secret, workingDirectoryPath } from '../../schema/fields/text-fields.ts'
-import { httpUrl } from '../../schema/fields/url-fields.ts'
+import { type Infer, member } from '../../platform/schema/field.ts'
+import { mapOf } from '../../platform/schema/fields/collection-fields.ts'
+import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/fields/object.ts'
+import { templateText } from '../../platform/schema/fields/template-fields.ts'
+import { secret, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
+import { httpUrl } from '../../platform/schema/fields/url-fields.ts'
 import { httpConfigMember, sendResolvedMember } from '../entry-members.ts'
 
 /** Names that custom fields must not have. */

@@ -1,11 +1,11 @@
 // The integration with VictorOps, which is now called Splunk On-Call: sends one event for each notification. Follows
 // Alertmanager's notify/victorops/victorops.go.
 
-import { goJson, type JsonValue } from '../../go/json.ts'
+import { goJson, type JsonValue } from '../../formats/go/json.ts'
+import type { HttpRequest } from '../../platform/network/network.ts'
 import { defineIntegration, type RequestInput } from '../contract.ts'
 import { overHttp } from '../http/over-http.ts'
 import { appendPath, withTrailingSlash } from '../http/request-url.ts'
-import type { HttpRequest } from '../network.ts'
 import { groupHash } from '../rendering/group-hash.ts'
 import { optionRenderer, type RenderOption } from '../rendering/option-renderer.ts'
 import { type Payload, payloadOf } from '../rendering/payload.ts'

@@ -1,9 +1,9 @@
 // The schema of one entry of webex_configs. Follows WebexConfig in Alertmanager's config/notifiers.go.
 
-import { type Infer, member } from '../../schema/field.ts'
-import { object } from '../../schema/fields/object.ts'
-import { templateText } from '../../schema/fields/template-fields.ts'
-import { httpUrl } from '../../schema/fields/url-fields.ts'
+import { type Infer, member } from '../../platform/schema/field.ts'
+import { object } from '../../platform/schema/fields/object.ts'
+import { templateText } from '../../platform/schema/fields/template-fields.ts'
+import { httpUrl } from '../../platform/schema/fields/url-fields.ts'
 import { httpConfigMember, sendResolvedMember } from '../entry-members.ts'
 
 const members = {

@@ -1,11 +1,11 @@
 // The Webex integration: posts a message in Markdown to a room. Follows Alertmanager's notify/webex.
 
-import { member } from '../../schema/field.ts'
-import { httpUrl } from '../../schema/fields/url-fields.ts'
+import type { HttpRequest } from '../../platform/network/network.ts'
+import { member } from '../../platform/schema/field.ts'
+import { httpUrl } from '../../platform/schema/fields/url-fields.ts'
 import { defineIntegration, type RequestInput } from '../contract.ts'
 import { overHttp } from '../http/over-http.ts'
 import { postJson } from '../http/post-json.ts'
-import type { HttpRequest } from '../network.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
 import { truncateBytes } from '../rendering/truncate.ts'

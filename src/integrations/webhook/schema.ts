@@ -1,11 +1,11 @@
 // The schema of one entry of webhook_configs. Follows Alertmanager's notify/webhook/config.go.
 
-import type { JsonValue } from '../../go/json.ts'
-import { member, optional } from '../../schema/field.ts'
-import { anyValue } from '../../schema/fields/any-value.ts'
-import { type Decoded, object, type ReportIssueIn } from '../../schema/fields/object.ts'
-import { templateUrl, withTemplates } from '../../schema/fields/template-fields.ts'
-import { masked, workingDirectoryPath } from '../../schema/fields/text-fields.ts'
+import type { JsonValue } from '../../formats/go/json.ts'
+import { member, optional } from '../../platform/schema/field.ts'
+import { anyValue } from '../../platform/schema/fields/any-value.ts'
+import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/fields/object.ts'
+import { templateUrl, withTemplates } from '../../platform/schema/fields/template-fields.ts'
+import { masked, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
 import { httpConfigMember, maxAlertsMember, sendResolvedMember, timeoutMember } from '../entry-members.ts'
 
 const members = {

@@ -1,9 +1,9 @@
 // The webhook integration: posts the notification as JSON. Follows Alertmanager's notify/webhook/webhook.go.
 
-import { goJson, type JsonValue } from '../../go/json.ts'
+import { goJson, type JsonValue } from '../../formats/go/json.ts'
+import type { HttpRequest } from '../../platform/network/network.ts'
 import { defineIntegration, IntegrationError, type RequestInput } from '../contract.ts'
 import { overHttp } from '../http/over-http.ts'
-import type { HttpRequest } from '../network.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
 import { type Payload, payloadJson, payloadOf } from '../rendering/payload.ts'
 import { renderTree } from '../rendering/render-tree.ts'

@@ -1,10 +1,10 @@
 // Classifies the responses of WeChat, which reports failures as error codes in the body of a response with status 200.
 // Follows Alertmanager's notify/wechat/wechat.go.
 
+import { parseResponseObject } from '../../platform/network/http-client/response-object.ts'
+import type { HttpResponse } from '../../platform/network/network.ts'
 import type { SendResult } from '../contract.ts'
 import { excerpt, failureReasonOf, retryAfter } from '../http/classify-response.ts'
-import { parseResponseObject } from '../http/response-object.ts'
-import type { HttpResponse } from '../network.ts'
 
 /**
  * WeChat's error codes for an access token that it no longer accepts: invalid credential, invalid token, and expired token.

@@ -1,9 +1,9 @@
 // WeChat's keys in the `global` section, and how entries inherit them.
 
-import { member } from '../../schema/field.ts'
-import type { Decoded } from '../../schema/fields/object.ts'
-import { secret, text, workingDirectoryPath } from '../../schema/fields/text-fields.ts'
-import { httpUrl } from '../../schema/fields/url-fields.ts'
+import { member } from '../../platform/schema/field.ts'
+import type { Decoded } from '../../platform/schema/fields/object.ts'
+import { secret, text, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
+import { httpUrl } from '../../platform/schema/fields/url-fields.ts'
 import type { ReportIssue } from '../contract.ts'
 import { withTrailingSlash } from '../http/request-url.ts'
 import type { WechatConfig } from './schema.ts'

@@ -1,12 +1,12 @@
 // Builds the two requests for a notification. The first one gets an access token, and the second one sends the message.
 // Follows Alertmanager's notify/wechat/wechat.go.
 
-import type { JsonValue } from '../../go/json.ts'
-import { formatGoUrl, parseGoUrl } from '../../go/url.ts'
+import type { JsonValue } from '../../formats/go/json.ts'
+import { formatGoUrl, parseGoUrl } from '../../formats/go/url.ts'
+import type { HttpRequest } from '../../platform/network/network.ts'
 import type { RequestInput } from '../contract.ts'
 import { postJson } from '../http/post-json.ts'
 import { appendPath } from '../http/request-url.ts'
-import type { HttpRequest } from '../network.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
 import type { WechatConfig } from './schema.ts'

@@ -1,7 +1,7 @@
 // The WeChat Work (WeCom) integration: sends a message from an application. It needs an access token, which it caches.
 // Follows Alertmanager's notify/wechat.
 
-import type { JsonValue } from '../../go/json.ts'
+import type { JsonValue } from '../../formats/go/json.ts'
 import { hour, type Instant } from '../../model/time/instant.ts'
 import { defineIntegration, type Send } from '../contract.ts'
 import { sendOnce } from '../http/over-http.ts'

@@ -5,7 +5,7 @@
 // sorted label names, and the position of each name's value in the object. All label sets with the same layout share
 // one array of names.
 
-import { compareUtf8, sortUtf8 } from '../../go/text/compare-utf8.ts'
+import { compareUtf8, sortUtf8 } from '../../formats/go/text/compare-utf8.ts'
 import { LabelSet } from './label-set.ts'
 import { StringInterner } from './string-interner.ts'
 

@@ -1,7 +1,7 @@
 // A label set: the identity of an alert. Annotations, group labels and route labels are label sets, too.
 
-import { compareUtf8 } from '../../go/text/compare-utf8.ts'
-import { goQuote } from '../../go/text/quote.ts'
+import { compareUtf8 } from '../../formats/go/text/compare-utf8.ts'
+import { goQuote } from '../../formats/go/text/quote.ts'
 import { type Fingerprint, fingerprintOf } from './fingerprint.ts'
 
 /** The label that holds an alert's name (Prometheus: model.AlertNameLabel). */

@@ -1,7 +1,7 @@
 // Parses matchers in Alertmanager's UTF-8 syntax (matcher/parse/parse.go). A label name may be any text. A name with
 // reserved characters has to be in double quotes.
 
-import { goUnquote } from '../../go/text/unquote.ts'
+import { goUnquote } from '../../formats/go/text/unquote.ts'
 import { createMatcher, type Matcher, type MatchType } from './matcher.ts'
 import { MatcherSyntaxError } from './matcher-error.ts'
 import { MatcherLexer, type Token } from './matcher-lexer.ts'

@@ -1,7 +1,7 @@
 // A matcher: a label name, an operator, and a value or a regular expression. See matcher-parser.ts for its syntax.
 
-import { compareUtf8 } from '../../go/text/compare-utf8.ts'
-import { goQuote } from '../../go/text/quote.ts'
+import { compareUtf8 } from '../../formats/go/text/compare-utf8.ts'
+import { goQuote } from '../../formats/go/text/quote.ts'
 import type { LabelSet } from '../labels/label-set.ts'
 import { isReserved } from './matcher-characters.ts'
 import { Regexp, regexpSize } from './regexp.ts'

@@ -2,8 +2,8 @@
 // `1d12h`). A few options and messages use Go's format (time.Duration: `36h0m0s`). Command line flags use a third
 // format, see app/options.
 
-import { goQuote } from '../../go/text/quote.ts'
-import { formatNanoseconds, parseNanoseconds } from '../../go/time/duration.ts'
+import { goQuote } from '../../formats/go/text/quote.ts'
+import { formatNanoseconds, parseNanoseconds } from '../../formats/go/time/duration.ts'
 import type { Duration } from './instant.ts'
 
 const nanosecondsPerMillisecond = 1_000_000n

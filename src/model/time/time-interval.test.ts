@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { Location } from '../../go/time/location.ts'
+import { Location } from '../../formats/go/time/location.ts'
 import { containsTime, formatTimeInterval, type TimeInterval } from './time-interval.ts'
 import {
   parseDayOfMonthRange,

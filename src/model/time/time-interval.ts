@@ -1,7 +1,7 @@
 // A time interval, such as office hours on weekdays in Berlin. Its fields are parsed and printed in time-range.ts.
 
-import { type CivilTime, daysInMonth } from '../../go/time/civil-time.ts'
-import { Location } from '../../go/time/location.ts'
+import { type CivilTime, daysInMonth } from '../../formats/go/time/civil-time.ts'
+import { Location } from '../../formats/go/time/location.ts'
 import type { Instant } from './instant.ts'
 import {
   formatRange,

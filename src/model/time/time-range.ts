@@ -1,7 +1,7 @@
 // Parses and formats the fields of a time interval, such as `monday:friday`, `-3:-1` and `09:00`. The formats and the
 // error messages are those of Alertmanager's timeinterval/timeinterval.go.
 
-import { goQuote } from '../../go/text/quote.ts'
+import { goQuote } from '../../formats/go/text/quote.ts'
 
 /**
  * A range that includes both ends. Sunday is 0, January is 1, the first day of a month is 1, and the last one is -1.

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { type StoredEntry, sentByOther } from '../../features/history/history-entry.ts'
 import { historyText } from '../../features/history/history-text.ts'
 import { historyKinds } from '../../features/history/schema.ts'
-import { type StoredEntry, sentByOther } from '../../history/history-entry.ts'
 import { entryText } from './entry-text.ts'
 
 const plain = { createdBy: 'ana', comment: 'known', file: 'a.yml', attempts: 1 }

@@ -1,7 +1,7 @@
 // Explains to the user why a change failed, and what to do about it.
 
 import { t } from '@lingui/core/macro'
-import { errorMessage } from '../../integrations/error-message.ts'
+import { errorMessage } from '../../model/error-message.ts'
 import { policyRefusal } from '../../model/policy-override.ts'
 import { ApiError } from './client.ts'
 

@@ -1,6 +1,6 @@
 // The filter as a list of chips. A chip is either one matcher, or a text with a syntax error and the error's message.
 
-import { errorMessage } from '../../integrations/error-message.ts'
+import { errorMessage } from '../../model/error-message.ts'
 import { formatMatchers, type Matcher } from '../../model/matchers/matcher.ts'
 import { MatcherSyntaxError, parseMatcher, parseMatchers } from '../../model/matchers/matcher-parser.ts'
 

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { runCli } from '../../../src/cli/run-cli.ts'
+import { runCli } from '../../../src/app/cli/run-cli.ts'
 import { type ScratchDirectory, scratchDirectory } from '../../support/scratch-directory.ts'
 import recorded from './check-config.json' with { type: 'json' }
 import { checkLines, configFiles } from './command-lines.ts'

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { parseConfig } from '../../../src/config/config.ts'
+import { parseConfig } from '../../../src/alerting/config/config.ts'
 import { parseRenderedValue } from '../../../src/integrations/rendering/rendered-value.ts'
 import { JsonSchemaValidator } from '../../support/generators/json-schema-validator.ts'
 import { configCases } from './cases/all.ts'

@@ -2,10 +2,10 @@
 
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { SystemClock } from '../../../src/event-loop/clock.ts'
 import { email } from '../../../src/integrations/email/email.ts'
 import { bindIntegration } from '../../../src/integrations/integration.ts'
 import { SmtpTransport } from '../../../src/integrations/smtp/smtp-transport.ts'
+import { SystemClock } from '../../../src/platform/event-loop/clock.ts'
 import { decodeEmail, emailDelivery, noNetwork } from '../../support/integrations/email-fixture.ts'
 import { type ScratchDirectory, scratchDirectory } from '../../support/scratch-directory.ts'
 import { createCertificate } from '../../support/servers/certificates.ts'

@@ -1,7 +1,7 @@
 // Compares names, types and labels of the metrics with those of a real Alertmanager (record-metrics.ts).
 
 import { expect, test } from 'vitest'
-import { EventBus } from '../../../src/events/event-bus.ts'
+import { EventBus } from '../../../src/model/events/event-bus.ts'
 import { serverMetrics } from '../../support/server-metrics.ts'
 import { readFamilies } from './metric-families.ts'
 import recorded from './metrics.json' with { type: 'json' }

@@ -2,7 +2,7 @@
 // results of a real Alertmanager (record-model.ts).
 
 import { describe, expect, test } from 'vitest'
-import { Location } from '../../../src/go/time/location.ts'
+import { Location } from '../../../src/formats/go/time/location.ts'
 import { type Alert, mergeAlerts } from '../../../src/model/alert.ts'
 import { LabelSet } from '../../../src/model/labels/label-set.ts'
 import { Regexp } from '../../../src/model/matchers/regexp.ts'

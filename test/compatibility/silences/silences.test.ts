@@ -2,10 +2,10 @@
 
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { EventBus } from '../../../src/events/event-bus.ts'
+import { SilenceStore } from '../../../src/alerting/silences/silence-store.ts'
+import { EventBus } from '../../../src/model/events/event-bus.ts'
 import { hour } from '../../../src/model/time/instant.ts'
-import { SilenceStore } from '../../../src/silences/silence-store.ts'
-import { memoryStorage } from '../../../src/storage/memory-storage.ts'
+import { memoryStorage } from '../../../src/platform/storage/memory-storage.ts'
 import { apiFixture } from '../../support/api-fixture.ts'
 import { ManualClock } from '../../support/manual-clock.ts'
 import { type SilenceCase, silenceCases } from './silence-cases.ts'

@@ -1,10 +1,10 @@
 // Our default templates against what those of the real Alertmanager say (record-default-templates.ts).
 
 import { describe, expect, test } from 'vitest'
-import { templateDataFromJson } from '../../../src/template/data-from-json.ts'
-import { defaultTemplates } from '../../../src/template/defaults/default-templates.ts'
-import { HtmlTemplates } from '../../../src/template/html/html-templates.ts'
-import { TemplateSet } from '../../../src/template/template-set.ts'
+import { templateDataFromJson } from '../../../src/platform/template/data-from-json.ts'
+import { defaultTemplates } from '../../../src/platform/template/defaults/default-templates.ts'
+import { HtmlTemplates } from '../../../src/platform/template/html/html-templates.ts'
+import { TemplateSet } from '../../../src/platform/template/template-set.ts'
 import { notifications } from './default-template-data.ts'
 import recorded from './default-templates.json' with { type: 'json' }
 

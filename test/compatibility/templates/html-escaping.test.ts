@@ -1,11 +1,11 @@
 // Compares the escaping of HTML templates with recordings of the real amtool (record-html-escaping.ts).
 
 import { describe, expect, test } from 'vitest'
-import { templateDataFromJson } from '../../../src/template/data-from-json.ts'
-import { defaultTemplates } from '../../../src/template/defaults/default-templates.ts'
-import { HtmlTemplates } from '../../../src/template/html/html-templates.ts'
-import { TemplateError } from '../../../src/template/template-error.ts'
-import { TemplateSet } from '../../../src/template/template-set.ts'
+import { templateDataFromJson } from '../../../src/platform/template/data-from-json.ts'
+import { defaultTemplates } from '../../../src/platform/template/defaults/default-templates.ts'
+import { HtmlTemplates } from '../../../src/platform/template/html/html-templates.ts'
+import { TemplateError } from '../../../src/platform/template/template-error.ts'
+import { TemplateSet } from '../../../src/platform/template/template-set.ts'
 import recorded from './html-escaping.json' with { type: 'json' }
 import { escapingData, escapingTexts } from './html-escaping-cases.ts'
 

@@ -1,10 +1,10 @@
 // Compares the template engine, including its errors, with recordings of the real amtool (record-templates.ts).
 
 import { describe, expect, test } from 'vitest'
-import { defaultTemplateSet } from '../../../src/config/template-files.ts'
-import { templateDataFromJson } from '../../../src/template/data-from-json.ts'
-import { HtmlTemplates } from '../../../src/template/html/html-templates.ts'
-import { TemplateError } from '../../../src/template/template-error.ts'
+import { defaultTemplateSet } from '../../../src/alerting/config/template-files.ts'
+import { templateDataFromJson } from '../../../src/platform/template/data-from-json.ts'
+import { HtmlTemplates } from '../../../src/platform/template/html/html-templates.ts'
+import { TemplateError } from '../../../src/platform/template/template-error.ts'
 import { type DataName, templateData } from './cases/data.ts'
 import { htmlCases } from './cases/html-cases.ts'
 import { sharedTemplate } from './cases/shared-template.ts'

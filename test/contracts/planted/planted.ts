@@ -5,11 +5,11 @@ import { httpConfigMember, sendResolvedMember } from '../../../src/integrations/
 import { overHttp } from '../../../src/integrations/http/over-http.ts'
 import { postJson } from '../../../src/integrations/http/post-json.ts'
 import { optionRenderer } from '../../../src/integrations/rendering/option-renderer.ts'
-import { type Infer, member } from '../../../src/schema/field.ts'
-import { object } from '../../../src/schema/fields/object.ts'
-import { templateText } from '../../../src/schema/fields/template-fields.ts'
-import { secret } from '../../../src/schema/fields/text-fields.ts'
-import { httpUrl } from '../../../src/schema/fields/url-fields.ts'
+import { type Infer, member } from '../../../src/platform/schema/field.ts'
+import { object } from '../../../src/platform/schema/fields/object.ts'
+import { templateText } from '../../../src/platform/schema/fields/template-fields.ts'
+import { secret } from '../../../src/platform/schema/fields/text-fields.ts'
+import { httpUrl } from '../../../src/platform/schema/fields/url-fields.ts'
 
 const plantedConfig = object('a planted integration', {
   send_resolved: sendResolvedMember(false),

@@ -3,7 +3,7 @@
 import type { Cluster } from '../../../src/cluster/cluster.ts'
 import { clusterOfOne } from '../../../src/cluster/cluster-of-one.ts'
 import type { GossipOptions } from '../../../src/cluster/gossip/gossip-cluster.ts'
-import { joinHostPort } from '../../../src/go/host-port.ts'
+import { joinHostPort } from '../../../src/formats/go/host-port.ts'
 
 /** A port of `createApp`. */
 export async function openClusterOfOne({ peerName, listenAddress }: GossipOptions): Promise<Cluster> {

@@ -3,10 +3,10 @@
 import { openClusterEngine } from '../../../src/app/cluster-engine.ts'
 import type { Cluster } from '../../../src/cluster/cluster.ts'
 import { openEngineCluster } from '../../../src/cluster/redis/engine-cluster.ts'
-import { SystemClock } from '../../../src/event-loop/clock.ts'
-import { FairScheduler } from '../../../src/event-loop/fair-scheduler.ts'
-import { EventBus } from '../../../src/events/event-bus.ts'
+import { EventBus } from '../../../src/model/events/event-bus.ts'
 import { second } from '../../../src/model/time/instant.ts'
+import { SystemClock } from '../../../src/platform/event-loop/clock.ts'
+import { FairScheduler } from '../../../src/platform/event-loop/fair-scheduler.ts'
 import { TextTable } from './text-table.ts'
 
 export interface EngineMember extends AsyncDisposable {

@@ -1,9 +1,9 @@
 // Copies records from one store to another, as a cluster does.
 
 import { sharedRecords } from '../../../src/cluster/tables/shared-records.ts'
-import { SystemClock } from '../../../src/event-loop/clock.ts'
-import { FairScheduler } from '../../../src/event-loop/fair-scheduler.ts'
-import type { RecordStore } from '../../../src/records/record-store.ts'
+import { SystemClock } from '../../../src/platform/event-loop/clock.ts'
+import { FairScheduler } from '../../../src/platform/event-loop/fair-scheduler.ts'
+import type { RecordStore } from '../../../src/platform/records/record-store.ts'
 
 /** Offers all rows of `from` to `to`, and transfers those that it needs. */
 export async function replicate(from: RecordStore, to: RecordStore): Promise<void> {

@@ -4,9 +4,9 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Cluster, SharedTable } from '../../../src/cluster/cluster.ts'
 import { openEngineCluster } from '../../../src/cluster/redis/engine-cluster.ts'
 import { connectToRedis, type RedisConnection } from '../../../src/cluster/redis/redis-connection.ts'
-import { FairScheduler } from '../../../src/event-loop/fair-scheduler.ts'
-import { EventBus } from '../../../src/events/event-bus.ts'
+import { EventBus } from '../../../src/model/events/event-bus.ts'
 import { type Duration, second } from '../../../src/model/time/instant.ts'
+import { FairScheduler } from '../../../src/platform/event-loop/fair-scheduler.ts'
 import { ManualClock } from '../manual-clock.ts'
 
 /** The longest step of the virtual time. After each step, the server answers all commands. */

@@ -3,7 +3,7 @@
 import { Duplex } from 'node:stream'
 import type { MemberAddress } from '../../../src/cluster/memberlist/message.ts'
 import type { Transport, TransportHandlers } from '../../../src/cluster/memberlist/transport.ts'
-import type { Clock } from '../../../src/event-loop/clock.ts'
+import type { Clock } from '../../../src/platform/event-loop/clock.ts'
 
 /** How long a packet is under way, in milliseconds. */
 const latency = 1

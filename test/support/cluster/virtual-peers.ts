@@ -2,9 +2,9 @@
 
 import type { Cluster, SharedTable } from '../../../src/cluster/cluster.ts'
 import { type GossipOptions, openGossipCluster } from '../../../src/cluster/gossip/gossip-cluster.ts'
-import { FairScheduler } from '../../../src/event-loop/fair-scheduler.ts'
-import { EventBus } from '../../../src/events/event-bus.ts'
+import { EventBus } from '../../../src/model/events/event-bus.ts'
 import { hour, minute, second } from '../../../src/model/time/instant.ts'
+import { FairScheduler } from '../../../src/platform/event-loop/fair-scheduler.ts'
 import { ManualClock } from '../manual-clock.ts'
 import { randomNumbers } from '../random.ts'
 import { VirtualNetwork } from './virtual-network.ts'

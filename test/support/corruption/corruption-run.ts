@@ -5,8 +5,8 @@
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { EventBus } from '../../../src/events/event-bus.ts'
-import { openSqliteStorage } from '../../../src/storage/sqlite/sqlite-storage.ts'
+import { EventBus } from '../../../src/model/events/event-bus.ts'
+import { openSqliteStorage } from '../../../src/platform/storage/sqlite/sqlite-storage.ts'
 import { ManualClock } from '../manual-clock.ts'
 import { randomNumbers } from '../random.ts'
 import { memoryDirectory, scratchDirectory } from '../scratch-directory.ts'

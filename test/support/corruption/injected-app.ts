@@ -2,7 +2,7 @@
 
 import { type App, createApp } from '../../../src/app/create-app.ts'
 import { parseOptions } from '../../../src/app/options.ts'
-import { openSqliteStorage } from '../../../src/storage/sqlite/sqlite-storage.ts'
+import { openSqliteStorage } from '../../../src/platform/storage/sqlite/sqlite-storage.ts'
 import { openClusterOfOne } from '../cluster/cluster-of-one.ts'
 import { ManualClock } from '../manual-clock.ts'
 import { discardedHistory } from '../storage/history.ts'

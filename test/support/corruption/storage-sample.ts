@@ -4,9 +4,9 @@
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { EventBus } from '../../../src/events/event-bus.ts'
-import { openSqliteStorage } from '../../../src/storage/sqlite/sqlite-storage.ts'
-import type { Durability, Row, Storage, Table } from '../../../src/storage/storage.ts'
+import { EventBus } from '../../../src/model/events/event-bus.ts'
+import { openSqliteStorage } from '../../../src/platform/storage/sqlite/sqlite-storage.ts'
+import type { Durability, Row, Storage, Table } from '../../../src/platform/storage/storage.ts'
 import { ManualClock } from '../manual-clock.ts'
 import type { Random } from '../random.ts'
 import { memoryDirectory, type ScratchDirectory, scratchDirectory } from '../scratch-directory.ts'

@@ -1,4 +1,4 @@
-// Writes src/go/time/zone-abbreviations.gen.ts from the machine's time zone database, whose rules are public domain:
+// Writes src/formats/go/time/zone-abbreviations.gen.ts from the machine's time zone database, whose rules are public domain:
 //   node test/support/generators/generate-zone-abbreviations.ts
 // Intl knows every zone's offsets, but not the names that Go prints for them.
 
@@ -6,7 +6,7 @@ import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 
 const root = '/usr/share/zoneinfo'
-const output = join(import.meta.dirname, '../../../src/go/time/zone-abbreviations.gen.ts')
+const output = join(import.meta.dirname, '../../../src/formats/go/time/zone-abbreviations.gen.ts')
 /** Names that went out of use before are not worth keeping. */
 const since = Date.UTC(1990, 0, 1) / 1000
 

@@ -5,7 +5,7 @@ import * as v from 'valibot'
 import type { ResponseDescription, RouteDescription } from '../../../src/api/api-route.ts'
 import type * as w from '../../../src/api/wire.ts'
 import { deprecatedFields } from '../../../src/model/deprecated-names.ts'
-import { readBuildInfo } from '../../../src/version.ts'
+import { readBuildInfo } from '../../../src/platform/version.ts'
 import { securedServer } from '../identity/secured-server.ts'
 
 type JsonSchema = ReturnType<typeof toJsonSchema>

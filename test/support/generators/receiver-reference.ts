@@ -2,8 +2,8 @@
 
 import type { IntegrationDefinition } from '../../../src/integrations/contract.ts'
 import { integrations } from '../../../src/integrations/registry.ts'
-import type { Field, Member, Members, Shape } from '../../../src/schema/field.ts'
-import { httpClient } from '../../../src/schema/http-client/http-client.ts'
+import type { Field, Member, Members, Shape } from '../../../src/platform/schema/field.ts'
+import { httpClient } from '../../../src/platform/schema/http-client/http-client.ts'
 import { defaultOf } from './config-json-schema.ts'
 
 export function receiverReference(definitions: readonly IntegrationDefinition[] = integrations): string {

@@ -1,12 +1,12 @@
 // Generates docs/reference/web-config.gen.md from the schema of the section `tocsin`.
 
-import { identityConfig } from '../../../src/identity/schema/identity-schema.ts'
-import { httpClient } from '../../../src/schema/http-client/http-client.ts'
+import { identityConfig } from '../../../src/api/identity/schema/identity-schema.ts'
+import { httpClient } from '../../../src/platform/schema/http-client/http-client.ts'
 import { objectsIn, tablesOf } from './receiver-reference.ts'
 
 export function webConfigReference(): string {
   return [
-    '<!-- Written by `npm run generate` from the fields in src/identity/schema. -->',
+    '<!-- Written by `npm run generate` from the fields in src/api/identity/schema. -->',
     '# The web configuration',
     '',
     'The keys that Tocsin adds to the file of `--web.config.file`. [The guide](../guides/identity.md) has examples. `http_config` is',

@@ -1,10 +1,10 @@
 // Renderers with Alertmanager's default templates, for tests of integrations.
 
 import type { IntegrationContext } from '../../../src/integrations/integration.ts'
-import { templateData } from '../../../src/template/data.ts'
-import { defaultTemplates } from '../../../src/template/defaults/default-templates.ts'
-import { HtmlTemplates } from '../../../src/template/html/html-templates.ts'
-import { TemplateSet } from '../../../src/template/template-set.ts'
+import { templateData } from '../../../src/platform/template/data.ts'
+import { defaultTemplates } from '../../../src/platform/template/defaults/default-templates.ts'
+import { HtmlTemplates } from '../../../src/platform/template/html/html-templates.ts'
+import { TemplateSet } from '../../../src/platform/template/template-set.ts'
 
 /** For templates, the present time is the epoch. */
 export function defaultRenderers(): Required<Pick<IntegrationContext, 'createRenderers'>> {

@@ -3,16 +3,16 @@
 import { expect } from 'vitest'
 import { type EmailConfig, emailConfig } from '../../../src/integrations/email/schema.ts'
 import { inheritSmtp, type SmtpGlobals, smtpGlobals } from '../../../src/integrations/email/smtp-globals.ts'
-import type { Network } from '../../../src/integrations/network.ts'
 import type { Alert } from '../../../src/model/alert.ts'
 import { LabelSet } from '../../../src/model/labels/label-set.ts'
 import type { Delivery } from '../../../src/model/notification.ts'
 import { zeroTimestamp } from '../../../src/model/time/instant.ts'
 import { timestampOf } from '../../../src/model/time/timestamp.ts'
-import { DecodeContext } from '../../../src/schema/decode-context.ts'
-import { initialValues } from '../../../src/schema/fields/object.ts'
-import { SourceText } from '../../../src/schema/source-text.ts'
-import { readYaml } from '../../../src/schema/yaml/yaml-reader.ts'
+import type { Network } from '../../../src/platform/network/network.ts'
+import { DecodeContext } from '../../../src/platform/schema/decode-context.ts'
+import { initialValues } from '../../../src/platform/schema/fields/object.ts'
+import { SourceText } from '../../../src/platform/schema/source-text.ts'
+import { readYaml } from '../../../src/platform/schema/yaml/yaml-reader.ts'
 
 /** Of an empty `global` section. */
 export const smtpDefaults: SmtpGlobals = initialValues(smtpGlobals)

@@ -1,10 +1,10 @@
 // The production HTTP client against servers on loopback. Everything that a test opens is closed at its end.
 
-import { type Clock, SystemClock } from '../../../src/event-loop/clock.ts'
-import { HttpNetwork } from '../../../src/integrations/http-client/http-network.ts'
-import type { HttpFailure, HttpRequest, HttpResponse } from '../../../src/integrations/network.ts'
-import { initialValues } from '../../../src/schema/fields/object.ts'
-import { type HttpClientConfig, httpClient } from '../../../src/schema/http-client/http-client.ts'
+import { type Clock, SystemClock } from '../../../src/platform/event-loop/clock.ts'
+import { HttpNetwork } from '../../../src/platform/network/http-client/http-network.ts'
+import type { HttpFailure, HttpRequest, HttpResponse } from '../../../src/platform/network/network.ts'
+import { initialValues } from '../../../src/platform/schema/fields/object.ts'
+import { type HttpClientConfig, httpClient } from '../../../src/platform/schema/http-client/http-client.ts'
 import { type ScratchDirectory, scratchDirectory } from '../scratch-directory.ts'
 import { type RawServer, rawServer } from '../servers/raw-server.ts'
 import { type RecordingServer, recordingServer } from '../servers/recording-server.ts'

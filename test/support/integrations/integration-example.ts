@@ -6,12 +6,12 @@ import { parse } from 'yaml'
 import type { IntegrationDefinition } from '../../../src/integrations/contract.ts'
 import type { EntryConfig } from '../../../src/integrations/entry-members.ts'
 import type { IntegrationConfig } from '../../../src/integrations/integration.ts'
-import { DecodeContext } from '../../../src/schema/decode-context.ts'
-import type { Field, Members, Shape } from '../../../src/schema/field.ts'
-import { initialValues } from '../../../src/schema/fields/object.ts'
-import { httpClient } from '../../../src/schema/http-client/http-client.ts'
-import { SourceText } from '../../../src/schema/source-text.ts'
-import { readYaml } from '../../../src/schema/yaml/yaml-reader.ts'
+import { DecodeContext } from '../../../src/platform/schema/decode-context.ts'
+import type { Field, Members, Shape } from '../../../src/platform/schema/field.ts'
+import { initialValues } from '../../../src/platform/schema/fields/object.ts'
+import { httpClient } from '../../../src/platform/schema/http-client/http-client.ts'
+import { SourceText } from '../../../src/platform/schema/source-text.ts'
+import { readYaml } from '../../../src/platform/schema/yaml/yaml-reader.ts'
 
 /** An entry of a receiver, as JSON. */
 export type ExampleEntry = Readonly<Record<string, unknown>>

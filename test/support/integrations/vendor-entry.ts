@@ -1,10 +1,10 @@
 // For tests of one vendor: decodes an entry of its section, and makes an attempt from it.
 
 import type { Attempt, IntegrationDefinition } from '../../../src/integrations/contract.ts'
-import { DecodeContext } from '../../../src/schema/decode-context.ts'
-import { initialValues } from '../../../src/schema/fields/object.ts'
-import { SourceText } from '../../../src/schema/source-text.ts'
-import { readYaml } from '../../../src/schema/yaml/yaml-reader.ts'
+import { DecodeContext } from '../../../src/platform/schema/decode-context.ts'
+import { initialValues } from '../../../src/platform/schema/fields/object.ts'
+import { SourceText } from '../../../src/platform/schema/source-text.ts'
+import { readYaml } from '../../../src/platform/schema/yaml/yaml-reader.ts'
 import { deliveredAlert, deliveryOf } from '../delivery.ts'
 import { ManualClock } from '../manual-clock.ts'
 

@@ -1,11 +1,11 @@
 // For tests of vendors: a configured integration, and a network with canned responses.
 
-import { parseConfig } from '../../../src/config/config.ts'
+import { parseConfig } from '../../../src/alerting/config/config.ts'
 import type { SendResult } from '../../../src/integrations/contract.ts'
 import { buildIntegration, type IntegrationConfig } from '../../../src/integrations/integration.ts'
-import type { HttpFailure, HttpRequest, HttpResponse, Network } from '../../../src/integrations/network.ts'
 import type { Delivery } from '../../../src/model/notification.ts'
-import { ConfigError } from '../../../src/schema/config-error.ts'
+import type { HttpFailure, HttpRequest, HttpResponse, Network } from '../../../src/platform/network/network.ts'
+import { ConfigError } from '../../../src/platform/schema/config-error.ts'
 import { attempt, deliveredAlert, deliveryOf } from '../delivery.ts'
 import { ManualClock } from '../manual-clock.ts'
 import { defaultRenderers } from './default-renderers.ts'

@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net'
 import { buffer } from 'node:stream/consumers'
 import { gunzipSync } from 'node:zlib'
 import { type Metadata, Server, ServerCredentials } from '@grpc/grpc-js'
-import { ProtobufMessage } from '../../../src/alertmanager-import/delimited-protobuf.ts'
+import { ProtobufMessage } from '../../../src/formats/delimited-protobuf.ts'
 
 export type AttributeValue = string | number | boolean | readonly AttributeValue[] | undefined
 export type Attributes = Readonly<Record<string, AttributeValue>>

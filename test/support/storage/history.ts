@@ -1,10 +1,15 @@
 // Histories for tests, without a worker thread.
 
-import type { Clock } from '../../../src/event-loop/clock.ts'
-import { HistoryDatabase } from '../../../src/history/history-database.ts'
-import type { EncodedBatch, HistoryBatch, HistoryFile, HistoryStore } from '../../../src/history/history-entry.ts'
-import { decodeBatch, EntryEncoder } from '../../../src/history/queue/batch-format.ts'
-import { ByteQueue } from '../../../src/history/queue/byte-queue.ts'
+import { HistoryDatabase } from '../../../src/features/history/history-database.ts'
+import type {
+  EncodedBatch,
+  HistoryBatch,
+  HistoryFile,
+  HistoryStore,
+} from '../../../src/features/history/history-entry.ts'
+import { decodeBatch, EntryEncoder } from '../../../src/features/history/queue/batch-format.ts'
+import { ByteQueue } from '../../../src/features/history/queue/byte-queue.ts'
+import type { Clock } from '../../../src/platform/event-loop/clock.ts'
 
 /** Returns a batch as a HistoryStore expects it. Its entries must have consecutive ids. */
 export function encodeBatch({ entries, repetitions }: HistoryBatch): EncodedBatch {

@@ -3,10 +3,10 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { EventOf } from '../../../src/events/event.ts'
-import { EventBus } from '../../../src/events/event-bus.ts'
-import { openSqliteStorage, type SqliteStorageOptions } from '../../../src/storage/sqlite/sqlite-storage.ts'
-import type { Row, Storage, Table, TableOptions } from '../../../src/storage/storage.ts'
+import type { EventOf } from '../../../src/model/events/event.ts'
+import { EventBus } from '../../../src/model/events/event-bus.ts'
+import { openSqliteStorage, type SqliteStorageOptions } from '../../../src/platform/storage/sqlite/sqlite-storage.ts'
+import type { Row, Storage, Table, TableOptions } from '../../../src/platform/storage/storage.ts'
 import { ManualClock } from '../manual-clock.ts'
 
 export interface Note extends Row {

@@ -3,9 +3,9 @@
 
 import { writeSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
-import { SystemClock } from '../../../src/event-loop/clock.ts'
-import { EventBus } from '../../../src/events/event-bus.ts'
-import { openSqliteStorage } from '../../../src/storage/sqlite/sqlite-storage.ts'
+import { EventBus } from '../../../src/model/events/event-bus.ts'
+import { SystemClock } from '../../../src/platform/event-loop/clock.ts'
+import { openSqliteStorage } from '../../../src/platform/storage/sqlite/sqlite-storage.ts'
 import { noteOptions } from './note-directory.ts'
 
 const directory = process.argv[2] ?? ''

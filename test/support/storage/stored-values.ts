@@ -1,6 +1,6 @@
 // What a table has on disk, as its owner wrote it.
 
-import type { Row, Storage } from '../../../src/storage/storage.ts'
+import type { Row, Storage } from '../../../src/platform/storage/storage.ts'
 
 interface RawRow extends Row {
   readonly value: unknown

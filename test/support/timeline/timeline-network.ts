@@ -1,14 +1,14 @@
 // A Network that connects integrations with the receivers of a timeline, inside the process and in virtual time.
 
-import type { Clock } from '../../../src/event-loop/clock.ts'
+import type { Duration, Instant } from '../../../src/model/time/instant.ts'
+import type { Clock } from '../../../src/platform/event-loop/clock.ts'
 import type {
   HttpFailure,
   HttpRequest,
   HttpRequestOptions,
   HttpResponse,
   Network,
-} from '../../../src/integrations/network.ts'
-import type { Duration, Instant } from '../../../src/model/time/instant.ts'
+} from '../../../src/platform/network/network.ts'
 import type { ScriptedReceivers } from './timeline-receivers.ts'
 
 export class TimelineNetwork implements Network {

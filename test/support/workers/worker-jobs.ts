@@ -1,8 +1,8 @@
 // The jobs of the worker pool's own tests.
 
 import { threadId } from 'node:worker_threads'
-import { serveJobs } from '../../../src/event-loop/workers/serve-jobs.ts'
-import type { CallBack } from '../../../src/event-loop/workers/worker-protocol.ts'
+import { serveJobs } from '../../../src/platform/event-loop/workers/serve-jobs.ts'
+import type { CallBack } from '../../../src/platform/event-loop/workers/worker-protocol.ts'
 
 const jobs = {
   thread: () => threadId,

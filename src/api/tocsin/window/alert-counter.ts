@@ -1,9 +1,9 @@
 // Counts the alerts that match a request, by state and by severity.
 
+import type { Route } from '../../../alerting/routing/route.ts'
 import type { Fingerprint } from '../../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../../model/labels/label-set.ts'
 import type { Severity } from '../../../model/severity.ts'
-import type { Route } from '../../../routing/route.ts'
 import type { WireAlertWindow } from './window-schema.ts'
 
 /** The states of an alert, as bits, because an alert of several groups can be muted in one and active in another. */

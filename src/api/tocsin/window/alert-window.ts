@@ -1,10 +1,10 @@
 // Chooses which alerts the web page receives if there are too many to send it all of them: those that it would show first.
 
-import type { TimeBudget } from '../../../event-loop/time-budget.ts'
 import type { Alert } from '../../../model/alert.ts'
 import { tryMatchAll } from '../../../model/matchers/matcher.ts'
 import { severityFrom } from '../../../model/severity.ts'
 import type { Instant } from '../../../model/time/instant.ts'
+import type { TimeBudget } from '../../../platform/event-loop/time-budget.ts'
 import type { GroupView } from '../../api-deps.ts'
 import type { Classify } from '../../read-model/alert-classifier.ts'
 import type { WireGroupCounts } from '../schema.ts'

@@ -1,7 +1,7 @@
 // Counts the labels of many alerts, for the overview and the suggestions of a web page that does not have all alerts.
 
-import type { TimeBudget } from '../../../event-loop/time-budget.ts'
 import type { Alert } from '../../../model/alert.ts'
+import type { TimeBudget } from '../../../platform/event-loop/time-budget.ts'
 import { smallest } from './smallest.ts'
 import type { WireLabelCounts } from './window-schema.ts'
 

@@ -1,6 +1,6 @@
 // The alerts below one heading of the web page's list, and the order in which the page shows headings and alerts.
 
-import { compareUtf8 } from '../../../go/text/compare-utf8.ts'
+import { compareUtf8 } from '../../../formats/go/text/compare-utf8.ts'
 import { type Alert, compareAlerts } from '../../../model/alert.ts'
 import { severities, severityFrom } from '../../../model/severity.ts'
 import type { Instant } from '../../../model/time/instant.ts'

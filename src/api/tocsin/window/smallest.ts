@@ -1,6 +1,6 @@
 // Selects the first items of an order without sorting all of them, which would stall the event loop.
 
-import type { TimeBudget } from '../../../event-loop/time-budget.ts'
+import type { TimeBudget } from '../../../platform/event-loop/time-budget.ts'
 
 interface Selection<T> {
   readonly count: number

@@ -1,6 +1,6 @@
 // The parameters with which a client asks for a window of the alerts.
 
-import type { TimeBudget } from '../../../event-loop/time-budget.ts'
+import type { TimeBudget } from '../../../platform/event-loop/time-budget.ts'
 import { invalid, type Parsed } from '../../response/api-response.ts'
 import { type AlertFilter, parseAlertFilter } from '../../v2/alerts/alert-filter.ts'
 import { ReceiverFilter, type ReceiverSources } from '../../v2/alerts/receiver-filter.ts'

@@ -1,10 +1,10 @@
 // GET /api/v2/alerts/groups.
 
-import { sortWithinBudget } from '../../../event-loop/sort-within-budget.ts'
-import type { TimeBudget } from '../../../event-loop/time-budget.ts'
-import { compareUtf8 } from '../../../go/text/compare-utf8.ts'
+import { compareUtf8 } from '../../../formats/go/text/compare-utf8.ts'
 import type { Fingerprint } from '../../../model/labels/fingerprint.ts'
 import { tryMatchAll } from '../../../model/matchers/matcher.ts'
+import { sortWithinBudget } from '../../../platform/event-loop/sort-within-budget.ts'
+import type { TimeBudget } from '../../../platform/event-loop/time-budget.ts'
 import type { ApiContext } from '../../api-context.ts'
 import type { GroupView } from '../../api-deps.ts'
 import type { AlertReader } from '../../read-model/alert-reader.ts'

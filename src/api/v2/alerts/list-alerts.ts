@@ -1,7 +1,7 @@
 // GET /api/v2/alerts.
 
-import type { TimeBudget } from '../../../event-loop/time-budget.ts'
 import { tryMatchAll } from '../../../model/matchers/matcher.ts'
+import type { TimeBudget } from '../../../platform/event-loop/time-budget.ts'
 import type { ApiContext } from '../../api-context.ts'
 import type { AlertChunk } from '../../read-model/alert-chunk.ts'
 import type { CachedAlert } from '../../read-model/cached-alert.ts'

@@ -1,7 +1,7 @@
 // Checks which receivers match a filter. Each receiver is checked once for the whole response, not once for each alert.
 
-import type { TimeBudget } from '../../../event-loop/time-budget.ts'
 import { type Matcher, tryMatchAll } from '../../../model/matchers/matcher.ts'
+import type { TimeBudget } from '../../../platform/event-loop/time-budget.ts'
 import type { AlertSources } from '../../api-deps.ts'
 import type { AlertFilter } from './alert-filter.ts'
 

@@ -1,7 +1,7 @@
 // Converts posted alerts to alerts for the store. Labels, annotations and URLs that are already in memory are reused, so an alert that is
 // resent takes little additional memory.
 
-import { goQuote } from '../../../go/text/quote.ts'
+import { goQuote } from '../../../formats/go/text/quote.ts'
 import type { Alert } from '../../../model/alert.ts'
 import type { LabelSet } from '../../../model/labels/label-set.ts'
 import type { LabelSetParser } from '../../../model/labels/label-set-parser.ts'

@@ -1,9 +1,9 @@
 // POST /api/v2/alerts.
 
-import { TickBatcher } from '../../../event-loop/tick-batcher.ts'
-import { errorMessage } from '../../../integrations/error-message.ts'
 import type { Alert } from '../../../model/alert.ts'
+import { errorMessage } from '../../../model/error-message.ts'
 import { LabelSetParser } from '../../../model/labels/label-set-parser.ts'
+import { TickBatcher } from '../../../platform/event-loop/tick-batcher.ts'
 import type { ApiDeps } from '../../api-deps.ts'
 import { type ApiResponse, emptyResponse, errorResponse } from '../../response/api-response.ts'
 import type { ApiRequest } from '../api-request.ts'

@@ -1,17 +1,17 @@
 // Parses the body of POST /alerts, with the checks and error messages of Alertmanager's go-openapi layer. The parser reads the body only
 // once, because it has to be fast: every received alert passes through it.
 
-import { isJsonObject, type JsonObject } from '../../../go/json-object.ts'
-import { isRequestUri } from '../../../go/openapi/request-uri.ts'
-import { timestampParseError } from '../../../go/openapi/timestamp-parse-error.ts'
+import { isJsonObject, type JsonObject } from '../../../formats/go/json-object.ts'
+import { isRequestUri } from '../../../formats/go/openapi/request-uri.ts'
+import { timestampParseError } from '../../../formats/go/openapi/timestamp-parse-error.ts'
 import {
   jsonTypeName,
   keysByLowerCase,
   stringMapError,
   unmarshalTypeError,
   withExactKeys,
-} from '../../../go/openapi/unmarshal.ts'
-import { goQuote } from '../../../go/text/quote.ts'
+} from '../../../formats/go/openapi/unmarshal.ts'
+import { goQuote } from '../../../formats/go/text/quote.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
 import { type LabelSetParser, parseManyLabels } from '../../../model/labels/label-set-parser.ts'
 import { type Timestamp, zeroTimestamp } from '../../../model/time/instant.ts'

@@ -1,8 +1,9 @@
 // Parses the body of POST /silences, with the checks and error messages of Alertmanager's go-openapi layer. The silence store does all
 // other checks.
 
-import { isJsonObject, type JsonObject } from '../../../go/json-object.ts'
-import { timestampParseError } from '../../../go/openapi/timestamp-parse-error.ts'
+import type { MatcherInput, SilenceInput } from '../../../alerting/silences/silence-rules.ts'
+import { isJsonObject, type JsonObject } from '../../../formats/go/json-object.ts'
+import { timestampParseError } from '../../../formats/go/openapi/timestamp-parse-error.ts'
 import {
   isStringMap,
   jsonTypeName,
@@ -10,11 +11,10 @@ import {
   stringMapError,
   unmarshalTypeError,
   withExactKeys,
-} from '../../../go/openapi/unmarshal.ts'
+} from '../../../formats/go/openapi/unmarshal.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
 import type { Timestamp } from '../../../model/time/instant.ts'
 import { parseTimestamp } from '../../../model/time/timestamp.ts'
-import type { MatcherInput, SilenceInput } from '../../../silences/silence-rules.ts'
 import { type Parsed, type ParseFailure, problemResponse } from '../../response/api-response.ts'
 import { invalidBody } from '../json-body.ts'
 

@@ -1,15 +1,15 @@
 // Decides whether a caller may save or expire a silence: by the bounds of the caller's role, and by the silence policy.
 
-import type { TimeBudget } from '../../../event-loop/time-budget.ts'
-import { implies } from '../../../identity/silences/implies.ts'
-import { type AlertCounts, findViolations } from '../../../identity/silences/silence-policy.ts'
-import type { SilenceRights } from '../../../identity/silences/silence-rights.ts'
+import type { Admission, SilenceChange, SilenceRefusal } from '../../../alerting/silences/silence-change.ts'
+import type { SilenceDraft, SilenceInput } from '../../../alerting/silences/silence-rules.ts'
 import { isResolvedAt } from '../../../model/alert.ts'
 import { formatMatchers, type Matcher, matchAll } from '../../../model/matchers/matcher.ts'
 import { overrideAnnotation, policyRefusal } from '../../../model/policy-override.ts'
-import type { Admission, SilenceChange, SilenceRefusal } from '../../../silences/silence-change.ts'
-import type { SilenceDraft, SilenceInput } from '../../../silences/silence-rules.ts'
+import type { TimeBudget } from '../../../platform/event-loop/time-budget.ts'
 import type { ApiDeps } from '../../api-deps.ts'
+import { implies } from '../../identity/silences/implies.ts'
+import { type AlertCounts, findViolations } from '../../identity/silences/silence-policy.ts'
+import type { SilenceRights } from '../../identity/silences/silence-rights.ts'
 
 /** What is needed to count the alerts that a silence matches. */
 export type AdmissionDeps = Pick<ApiDeps, 'clock' | 'scheduler' | 'alerts' | 'slowMatches'>

@@ -1,9 +1,9 @@
 // The handlers of /api/v2/silences and /api/v2/silence/{silenceID}.
 
-import { goQuote } from '../../../go/text/quote.ts'
+import type { SilenceRefusal } from '../../../alerting/silences/silence-change.ts'
+import { goQuote } from '../../../formats/go/text/quote.ts'
 import type { Matcher } from '../../../model/matchers/matcher.ts'
 import { type Silence, type SilenceState, silenceState } from '../../../model/silence.ts'
-import type { SilenceRefusal } from '../../../silences/silence-change.ts'
 import type { ApiDeps } from '../../api-deps.ts'
 import {
   type ApiResponse,

@@ -1,6 +1,6 @@
 // Serializes silences for API v2, with the fields in the same order as in Alertmanager.
 
-import { goJsonLabels, goJsonString } from '../../../go/json.ts'
+import { goJsonLabels, goJsonString } from '../../../formats/go/json.ts'
 import type { Matcher } from '../../../model/matchers/matcher.ts'
 import type { Silence, SilenceState } from '../../../model/silence.ts'
 import type { Timestamp } from '../../../model/time/instant.ts'

@@ -1,5 +1,6 @@
 // The handlers that change schedules. They respond when the change is on disk, and the silences have followed it.
 
+import type { Caller } from '../../../api/identity/caller.ts'
 import {
   type ApiResponse,
   emptyResponse,
@@ -9,13 +10,12 @@ import {
 } from '../../../api/response/api-response.ts'
 import { attributeTo } from '../../../api/v2/silences/silence-admission.ts'
 import { refusalResponse } from '../../../api/v2/silences/silence-handlers.ts'
-import { Location } from '../../../go/time/location.ts'
-import type { Caller } from '../../../identity/caller.ts'
+import { Location } from '../../../formats/go/time/location.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
 import { timestampOf } from '../../../model/time/timestamp.ts'
-import type { RecordWrite } from '../../../records/record-collection.ts'
-import { parseZonedTime } from '../../../schedules/recurrence/zoned-time.ts'
-import type { Schedule, ScheduleDraft } from '../../../schedules/schedule.ts'
+import type { RecordWrite } from '../../../platform/records/record-collection.ts'
+import { parseZonedTime } from '../recurrence/zoned-time.ts'
+import type { Schedule, ScheduleDraft } from '../schedule.ts'
 import type { WirePostableSchedule, WireSkip } from '../schema.ts'
 import { parseSchedule } from './posted-schedule.ts'
 import type { ScheduleDeps } from './read-schedules.ts'

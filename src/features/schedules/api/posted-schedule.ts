@@ -1,15 +1,15 @@
 // Turns the schedules and recurrences of requests into those of the store. Rules and dates are checked when they are expanded, and matchers by the silence store.
 
+import type { MatcherInput } from '../../../alerting/silences/silence-rules.ts'
 import { invalid, type Parsed } from '../../../api/response/api-response.ts'
 import { jsonBody } from '../../../api/tocsin/read-request.ts'
 import type { BodyFormat } from '../../../api/tocsin/tocsin-route.ts'
-import { Location } from '../../../go/time/location.ts'
+import { Location } from '../../../formats/go/time/location.ts'
 import { parseDuration } from '../../../model/time/duration.ts'
 import { type Duration, day, type Instant, minute } from '../../../model/time/instant.ts'
-import type { Recurrence } from '../../../schedules/recurrence/recurrence.ts'
-import { formatZonedTime } from '../../../schedules/recurrence/zoned-time.ts'
-import type { ScheduleDraft } from '../../../schedules/schedule.ts'
-import type { MatcherInput } from '../../../silences/silence-rules.ts'
+import type { Recurrence } from '../recurrence/recurrence.ts'
+import { formatZonedTime } from '../recurrence/zoned-time.ts'
+import type { ScheduleDraft } from '../schedule.ts'
 import type { WirePostableSchedule, WireRecurrence } from '../schema.ts'
 
 class InvalidField extends Error {}

@@ -1,17 +1,17 @@
 // Applies bounds and the silence policy to schedules, by the same check as for silences: when a schedule is saved, and again whenever it
 // creates a silence.
 
+import type { SilenceRefusal } from '../../../alerting/silences/silence-change.ts'
+import { findSilenceRights, type SilenceRights } from '../../../api/identity/silences/silence-rights.ts'
 import { type AdmissionDeps, admissionFor } from '../../../api/v2/silences/silence-admission.ts'
 import type { WebConfigFile } from '../../../api/web/web-config-file.ts'
-import type { Attribution } from '../../../events/event.ts'
-import { findSilenceRights, type SilenceRights } from '../../../identity/silences/silence-rights.ts'
+import type { Attribution } from '../../../model/events/event.ts'
 import { formatDuration } from '../../../model/time/duration.ts'
 import { timestampOf } from '../../../model/time/timestamp.ts'
-import { silenceOf } from '../../../schedules/occurrence.ts'
-import type { Expansion } from '../../../schedules/recurrence/recurrence.ts'
-import { longestSeries } from '../../../schedules/recurrence/recurrence-limits.ts'
-import type { Schedule } from '../../../schedules/schedule.ts'
-import type { SilenceRefusal } from '../../../silences/silence-change.ts'
+import { silenceOf } from '../occurrence.ts'
+import type { Expansion } from '../recurrence/recurrence.ts'
+import { longestSeries } from '../recurrence/recurrence-limits.ts'
+import type { Schedule } from '../schedule.ts'
 
 interface AdmissionContext {
   /** Undefined if there are neither roles nor a policy. */

@@ -1,19 +1,19 @@
 // Checks and simulates uploaded configurations in child processes, with limits for their time and memory. A configuration can be as expensive as
 // its author wants, so the server only supplies the history. The processes run src/simulation-worker.ts.
 
+import type { Config } from '../../../alerting/config/config.ts'
+import { writeSnapshot } from '../../../alerting/config/parts/part-snapshots.ts'
 import type { ApiDeps } from '../../../api/api-deps.ts'
-import type { Config } from '../../../config/config.ts'
-import { writeSnapshot } from '../../../config/parts/part-snapshots.ts'
-import { WorkerPool, type WorkerPoolOptions } from '../../../event-loop/workers/worker-pool.ts'
-import type { CallBack } from '../../../event-loop/workers/worker-protocol.ts'
-import type { HistoryQuery } from '../../../history/history-entry.ts'
-import type { HistoryReader } from '../../../history/searchable-history.ts'
 import { isResolvedAt } from '../../../model/alert.ts'
 import type { MatcherMode } from '../../../model/matchers/matcher-parser.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import { type Duration, minute, second } from '../../../model/time/instant.ts'
-import { simulationWorkerFile } from '../../../package-files.ts'
+import { WorkerPool, type WorkerPoolOptions } from '../../../platform/event-loop/workers/worker-pool.ts'
+import type { CallBack } from '../../../platform/event-loop/workers/worker-protocol.ts'
+import { simulationWorkerFile } from '../../../platform/package-files.ts'
+import type { HistoryQuery } from '../../history/history-entry.ts'
 import type { WireHistoryEntry } from '../../history/schema.ts'
+import type { HistoryReader } from '../../history/searchable-history.ts'
 import type { WireConfigCheck, WireSimulation, WireSimulationProgress } from '../schema.ts'
 import { WorkerProcess } from './worker-process.ts'
 

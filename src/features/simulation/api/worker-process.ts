@@ -3,8 +3,8 @@
 
 import type { ChildProcess } from 'node:child_process'
 import { EventEmitter } from 'node:events'
-import type { PoolWorker } from '../../../event-loop/workers/worker-pool.ts'
-import type { ToWorker } from '../../../event-loop/workers/worker-protocol.ts'
+import type { PoolWorker } from '../../../platform/event-loop/workers/worker-pool.ts'
+import type { ToWorker } from '../../../platform/event-loop/workers/worker-protocol.ts'
 
 /** Of the environment, the process only gets the time zone. */
 export class WorkerProcess extends EventEmitter implements PoolWorker {

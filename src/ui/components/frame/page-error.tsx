@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro'
 import type { ErrorComponentProps } from '@tanstack/react-router'
 import { useEffect } from 'react'
-import { errorMessage } from '../../../integrations/error-message.ts'
+import { errorMessage } from '../../../model/error-message.ts'
 import { type Duration, second } from '../../../model/time/instant.ts'
 import { useServices } from '../../services.tsx'
 import classes from './page-error.module.css'

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
+import { parseConfig } from '../../../alerting/config/config.ts'
+import { walkRoutes } from '../../../alerting/routing/route.ts'
 import { routeTree } from '../../../api/tocsin/route-tree.ts'
 import type { WireRoutes } from '../../../api/tocsin/schema.ts'
-import { parseConfig } from '../../../config/config.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
-import { walkRoutes } from '../../../routing/route.ts'
 import { mutingText, ownOptions, routeAlert, routeText } from './route-text.ts'
 import { toRoutingTable } from './routing-table.ts'
 

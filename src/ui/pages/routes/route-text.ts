@@ -1,10 +1,10 @@
 // Routes an alert with the same code as the server, and describes routes with the terms of the configuration. All functions are pure.
 
 import { t } from '@lingui/core/macro'
+import { endOfMuting, mutedByTimes, type TimeIntervals } from '../../../alerting/pipeline/time-intervals.ts'
+import { groupLabelsFor, matchRoutes, type Route } from '../../../alerting/routing/route.ts'
 import type { LabelSet } from '../../../model/labels/label-set.ts'
 import type { Instant } from '../../../model/time/instant.ts'
-import { endOfMuting, mutedByTimes, type TimeIntervals } from '../../../pipeline/time-intervals.ts'
-import { groupLabelsFor, matchRoutes, type Route } from '../../../routing/route.ts'
 import { formatDuration } from '../../components/time/format-time.ts'
 import { formatList } from '../../i18n/formats.ts'
 import type { RoutingTable } from './routing-table.ts'

@@ -2,7 +2,7 @@
 
 import { plural, t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
-import type { Route } from '../../../routing/route.ts'
+import type { Route } from '../../../alerting/routing/route.ts'
 import { MatcherChip } from '../../components/labels/matcher-chip.tsx'
 import { quoteRegexp } from '../../filter/matchers-for-labels.ts'
 import { alertCountText } from '../../i18n/terms.ts'

@@ -1,12 +1,12 @@
 // Converts the API's response to the types that the server's routing code uses, because the page runs this code too. The functions
 // are pure.
 
+import type { TimeIntervals } from '../../../alerting/pipeline/time-intervals.ts'
+import { indexRoutes, type Route } from '../../../alerting/routing/route.ts'
 import type { WireRoute, WireRoutes, WireTimeInterval } from '../../../api/tocsin/schema.ts'
-import { Location } from '../../../go/time/location.ts'
+import { Location } from '../../../formats/go/time/location.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
 import type { TimeInterval } from '../../../model/time/time-interval.ts'
-import type { TimeIntervals } from '../../../pipeline/time-intervals.ts'
-import { indexRoutes, type Route } from '../../../routing/route.ts'
 import { fromWireMatcher } from '../../silences/wire-silence.ts'
 
 export interface RoutingTable {

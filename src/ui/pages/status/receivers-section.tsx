@@ -11,7 +11,7 @@ import { TextWithLinks } from '../../components/text/safe-link.tsx'
 import { Age } from '../../components/time/times.tsx'
 import { quoteRegexp } from '../../filter/matchers-for-labels.ts'
 import { useIdentity } from '../../identity/use-identity.ts'
-import { ReceiverTestDialog, type TestTarget } from './actions/receiver-test-dialog.tsx'
+import { ReceiverTestDialog, type TestTarget } from './deliveries/receiver-test-dialog.tsx'
 import { type ReceiverRow, receiverRows } from './receiver-rows.ts'
 import classes from './receivers-section.module.css'
 

@@ -2,8 +2,8 @@
 
 import { t } from '@lingui/core/macro'
 import { PageTitle } from '../../components/frame/page-title.tsx'
-import { DeadLettersSection } from './actions/dead-letters-section.tsx'
 import { ConfigSection } from './config-section.tsx'
+import { DeadLettersSection } from './deliveries/dead-letters-section.tsx'
 import { DeliveryPoliciesSection } from './delivery-policies-section.tsx'
 import { HeartbeatsSection } from './heartbeats-section.tsx'
 import { PartsSection } from './parts-section.tsx'

@@ -5,8 +5,8 @@ import { createServer } from 'node:http'
 import { promisify } from 'node:util'
 import { Pool } from 'undici'
 import { parse as parseYaml } from 'yaml'
-import { shareNextRun } from '../../../../src/event-loop/share-next-run.ts'
 import { fingerprintOf } from '../../../../src/model/labels/fingerprint.ts'
+import { shareNextRun } from '../../../../src/platform/event-loop/share-next-run.ts'
 
 /** Handles the body of a request. If the result is a Buffer, it becomes the body of the response. */
 type Step = (body: Buffer) => unknown

@@ -1,7 +1,7 @@
 // Notifications to vendors. record-integrations.ts records how Alertmanager sends them, and integrations.test.ts sends them with
 // Tocsin. Both use the configuration that this file builds.
 
-import { goQuote } from '../../../../src/go/text/quote.ts'
+import { goQuote } from '../../../../src/formats/go/text/quote.ts'
 import type { PostedAlert, PostedStep } from '../../../support/posted-alerts.ts'
 import type { RecordedRequest, Responder } from '../../../support/servers/recording-server.ts'
 import { yamlString } from '../../recorder.ts'

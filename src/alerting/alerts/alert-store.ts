@@ -1,0 +1,266 @@
+// Stores the received alerts in memory and on disk. Merges each update with the stored alert by Alertmanager's rules.
+
+import { type Alert, isResolvedAt, mergeAlerts } from '../../model/alert.ts'
+import type { EventBus } from '../../model/events/event-bus.ts'
+import type { Fingerprint } from '../../model/labels/fingerprint.ts'
+import { alertNameLabel } from '../../model/labels/label-set.ts'
+import { type Duration, type Instant, second, type Timestamp } from '../../model/time/instant.ts'
+import { timestampOf } from '../../model/time/timestamp.ts'
+import { type Clock, every, type Timer } from '../../platform/event-loop/clock.ts'
+import type { Storage } from '../../platform/storage/storage.ts'
+import { WriteBehindTable } from '../../platform/storage/write-behind-table.ts'
+import { alertSegments } from './alert-segments.ts'
+import { AlertnameLimit } from './alertname-limit.ts'
+
+/** The longest time until a resend or a deletion is written to disk. */
+const writeDelay: Duration = second
+
+/**
+ * If the clocks of a client and of Tocsin differ by less than this, the difference is not reported. A client may resend a resolved alert
+ * with the current time as its end, and the request takes a moment to arrive.
+ */
+const minClockDifference: Duration = 10 * second
+
+/** Called by `put` with the merged alerts, before `put` returns its promise. */
+export type AlertsListener = (alerts: readonly Alert[], now: Instant) => void
+
+export interface AlertStoreOptions {
+  readonly clock: Clock
+  readonly bus: EventBus
+  readonly storage: Storage
+  /** The interval at which the store removes resolved alerts. */
+  readonly gcInterval: Duration
+  /** The maximum number of alerts with the same alertname. 0 or less means no limit. */
+  readonly perAlertnameLimit: number
+}
+
+/** Returns the fingerprints of the alerts that groups still hold, or undefined if there are no groups yet. */
+export type ReferenceSource = () => ReadonlySet<Fingerprint> | undefined
+
+/**
+ * Holds the alerts by fingerprint. A new or changed alert survives a crash of the process once the promise of `put` has
+ * resolved.
+ */
+export class AlertStore implements AsyncDisposable {
+  readonly #clock: Clock
+  readonly #bus: EventBus
+  readonly #limit: AlertnameLimit | undefined
+  readonly #gcTimer: Timer
+  /** All alerts, including those in `#pendingResolves`. */
+  readonly #alerts: WriteBehindTable<Alert>
+  /**
+   * Resolved alerts that count as removed, although a group may still have to notify of their end. They stay on disk only so that this
+   * notification is not lost in a restart. `get` and `all` do not return them, and a new alert with the same labels is not merged with
+   * them.
+   */
+  readonly #pendingResolves = new Set<Fingerprint>()
+  /** The alerts that were loaded from disk at the start, and that no client has resent since. */
+  readonly #restored = new Set<Fingerprint>()
+  #referenceSource: ReferenceSource = () => new Set()
+  #version = 0
+  #listeners: readonly AlertsListener[] = []
+
+  constructor({ clock, bus, storage, gcInterval, perAlertnameLimit }: AlertStoreOptions) {
+    this.#clock = clock
+    this.#bus = bus
+    this.#limit = perAlertnameLimit > 0 ? new AlertnameLimit(perAlertnameLimit) : undefined
+    this.#gcTimer = every(clock, gcInterval, () => this.collectGarbage())
+    this.#alerts = new WriteBehindTable({
+      clock,
+      storage,
+      name: 'alert_journal',
+      format: alertSegments(),
+      delay: writeDelay,
+    })
+    this.#restore()
+  }
+
+  /**
+   * Merges received alerts with the stored ones, and calls the listeners with the results before it returns its
+   * promise. Drops an alert that exceeds the limit for its alertname, and emits an event about it.
+   *
+   * The promise resolves when new and changed alerts are on disk. It does not wait for resent alerts. If the write
+   * fails, the promise rejects with a StorageError. The alerts are processed nevertheless, and the store retries the
+   * write. Until a retry succeeds, the alerts would not survive a crash.
+   *
+   * Follows Alertmanager's provider/mem/mem.go (Put).
+   */
+  async put(alerts: readonly Alert[]): Promise<void> {
+    const now = this.#clock.now()
+    const hasListeners = this.#bus.hasListeners('alert changed')
+    const stored: Alert[] = []
+    let mustWait = false
+    for (const update of alerts) {
+      const { fingerprint } = update.labels
+      const previous = this.get(fingerprint)
+      if (update.endsAt.at <= now && arrivedEnded(previous)) this.#reportEnded(previous, update, now)
+      const alert = previous === undefined ? update : mergeAlerts(previous, update, now)
+      const alertname = alert.labels.get(alertNameLabel)
+      if (this.#limit !== undefined && !this.#limit.admit({ alertname, fingerprint, endsAt: alert.endsAt.at, now })) {
+        this.#bus.emit({ type: 'alert limited', alertname })
+        continue
+      }
+      stored.push(alert)
+      if (previous !== undefined && isHeartbeat(previous, alert, now) && this.#alerts.isWritten(fingerprint)) {
+        this.#alerts.touch(alert)
+      } else {
+        this.#alerts.set(alert)
+        mustWait = true
+      }
+      if (this.#pendingResolves.size > 0) this.#pendingResolves.delete(fingerprint)
+      const isConfirmedAfterRestart = this.#restored.size > 0 && this.#restored.delete(fingerprint)
+      if (hasListeners) this.#bus.emit({ type: 'alert changed', alert, previous, now, isConfirmedAfterRestart })
+    }
+    if (stored.length === 0) return
+    this.#version++
+    // The flush is requested before the listeners run. So the writes of the listeners are committed together with the alerts or later, but
+    // never earlier.
+    const written = mustWait ? this.#alerts.flush() : undefined
+    for (const listener of this.#listeners) listener(stored, now)
+    await written
+  }
+
+  get(fingerprint: Fingerprint): Alert | undefined {
+    return this.#isRemoved(fingerprint) ? undefined : this.#alerts.get(fingerprint)
+  }
+
+  /** Returns all alerts in no particular order, including resolved alerts that were not removed yet. */
+  all(): Iterable<Alert> {
+    return this.#pendingResolves.size === 0 ? this.#alerts.values() : this.#present()
+  }
+
+  get size(): number {
+    return this.#alerts.size - this.#pendingResolves.size
+  }
+
+  /** Like `get`, but also returns a removed alert whose resolve notification is pending. */
+  find(fingerprint: Fingerprint): Alert | undefined {
+    return this.#alerts.get(fingerprint)
+  }
+
+  /** Like `all`, but also returns removed alerts whose resolve notification is pending. */
+  includingPendingResolves(): Iterable<Alert> {
+    return this.#alerts.values()
+  }
+
+  /** Changes whenever the result of `all` changes. */
+  get version(): number {
+    return this.#version
+  }
+
+  /**
+   * Adjusts all alerts after the wall clock was changed by `by` milliseconds. Resolved alerts stay resolved, and all
+   * other alerts keep their remaining time. `updatedAt` changes, too, so that the next update of an alert is newer than
+   * the stored alert.
+   */
+  clockStepped(by: Duration): void {
+    const now = this.#clock.now()
+    this.#version++
+    for (const alert of this.#alerts.values()) {
+      const endsAt = alert.endsAt.at > Math.min(now, now - by) ? movedBy(alert.endsAt, by) : alert.endsAt
+      this.#alerts.touch({ ...alert, endsAt, updatedAt: movedBy(alert.updatedAt, by) })
+    }
+  }
+
+  /** True for an alert that was loaded from disk at the start, until a client resends it. */
+  isRestored(fingerprint: Fingerprint): boolean {
+    return this.#restored.has(fingerprint)
+  }
+
+  /**
+   * Sets the function that returns the alerts that groups still hold. These alerts stay on disk, even after the garbage
+   * collection has removed them.
+   */
+  setReferenceSource(source: ReferenceSource): void {
+    this.#referenceSource = source
+  }
+
+  /** Calls `listener` for each `put`. Returns a function that removes the listener. */
+  subscribe(listener: AlertsListener): () => void {
+    this.#listeners = [...this.#listeners, listener]
+    return () => {
+      this.#listeners = this.#listeners.filter((other) => other !== listener)
+    }
+  }
+
+  /** Removes resolved alerts. They stay on disk until their groups have notified of their end. */
+  collectGarbage(): void {
+    const now = this.#clock.now()
+    const resolved = [...this.all()].filter((alert) => isResolvedAt(alert, now))
+    if (resolved.length > 0) this.#version++
+    for (const alert of resolved) {
+      const { fingerprint } = alert.labels
+      this.#restored.delete(fingerprint)
+      this.#pendingResolves.add(fingerprint)
+      this.#bus.emit({ type: 'alert removed', alert })
+    }
+    this.#deleteUnreferenced()
+    this.#limit?.dropStale(now)
+  }
+
+  /** Stops the garbage collection, and writes the changes that are not on disk yet. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#gcTimer.cancel()
+    await this.#alerts[Symbol.asyncDispose]()
+  }
+
+  /** Reports an alert that had already ended when it arrived, and that was never received as firing. */
+  #reportEnded(previous: Alert | undefined, update: Alert, now: Instant): void {
+    const behind = now - update.endsAt.at
+    const isExtended =
+      previous !== undefined &&
+      previous.startsAt.at === update.startsAt.at &&
+      previous.endsAt.at < update.endsAt.at &&
+      behind >= minClockDifference
+    if (previous === undefined || isExtended) this.#bus.emit({ type: 'alert received ended', behind, isExtended })
+  }
+
+  #deleteUnreferenced(): void {
+    if (this.#pendingResolves.size === 0) return
+    const referenced = this.#referenceSource()
+    if (referenced === undefined) return
+    for (const fingerprint of this.#pendingResolves) {
+      if (referenced.has(fingerprint)) continue
+      this.#pendingResolves.delete(fingerprint)
+      this.#alerts.delete(fingerprint)
+    }
+  }
+
+  #isRemoved(fingerprint: Fingerprint): boolean {
+    return this.#pendingResolves.size > 0 && this.#pendingResolves.has(fingerprint)
+  }
+
+  *#present(): Generator<Alert> {
+    for (const alert of this.#alerts.values()) if (!this.#pendingResolves.has(alert.labels.fingerprint)) yield alert
+  }
+
+  /** Marks all alerts that were loaded from disk as restored, and counts them for the limit per alertname. */
+  #restore(): void {
+    const now = this.#clock.now()
+    for (const { labels, endsAt } of this.#alerts.values()) {
+      const { fingerprint } = labels
+      this.#restored.add(fingerprint)
+      this.#limit?.admit({ alertname: labels.get(alertNameLabel), fingerprint, endsAt: endsAt.at, now })
+    }
+  }
+}
+
+function movedBy({ at }: Timestamp, by: Duration): Timestamp {
+  return timestampOf(at + by)
+}
+
+/** True if an alert is unknown, or had already ended when it was last received. */
+function arrivedEnded(alert: Alert | undefined): boolean {
+  return alert === undefined || alert.endsAt.at <= alert.updatedAt.at
+}
+
+/** True if an alert was resent unchanged. Its end may have moved, but it is still firing, or still resolved. */
+function isHeartbeat(previous: Alert, alert: Alert, now: Instant): boolean {
+  return (
+    isResolvedAt(previous, now) === isResolvedAt(alert, now) &&
+    previous.startsAt.at === alert.startsAt.at &&
+    previous.timeout === alert.timeout &&
+    previous.generatorURL === alert.generatorURL &&
+    previous.annotations.equals(alert.annotations)
+  )
+}

@@ -1,0 +1,27 @@
+// The interface of the checks that run after a configuration has been decoded without errors. A check finds what will fail or have no
+// effect later. config-checks.ts lists all checks.
+
+import type { Duration, Instant } from '../../../model/time/instant.ts'
+import type { Finding } from '../../../platform/schema/diagnostics.ts'
+import type { TemplateSet } from '../../../platform/template/template-set.ts'
+import type { DecodedConfig } from '../config.ts'
+
+/** A decoded configuration, and the other inputs of the checks. */
+export interface CheckedConfig extends DecodedConfig {
+  /** The default templates, and those of the files that `templates` refers to. */
+  readonly templateSet: TemplateSet
+  readonly now: Instant
+  /** How long the notification log remembers notifications. Undefined if the configuration is only checked, and not used. */
+  readonly retention: Duration | undefined
+  /** False if the configuration is only checked, maybe on another machine than the one that will use it. */
+  readonly isForStart: boolean
+  /** True if environment variables were expanded. */
+  readonly isExpanded: boolean
+  /** The checks end after this many warnings. */
+  readonly maxWarnings?: number
+  /** True for a bounded part, whose authors must not be able to keep a server busy with its checks. */
+  readonly isBounded?: boolean
+}
+
+/** Yields a finding for each mistake that the check detects. The caller reports the findings as errors or as warnings. */
+export type ConfigCheck = (checked: CheckedConfig) => Iterable<Finding> | AsyncIterable<Finding>

@@ -1,0 +1,266 @@
+// Warnings about configurations that load, but do not do what their author expects.
+
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { ManualClock } from '../../../../test/support/manual-clock.ts'
+import { type ScratchDirectory, scratchDirectory } from '../../../../test/support/scratch-directory.ts'
+import { day } from '../../../model/time/instant.ts'
+import { summarizeProblem } from '../../../platform/schema/config-error.ts'
+import { loadConfig } from '../load-config.ts'
+
+let scratch: ScratchDirectory
+beforeAll(async () => {
+  scratch = await scratchDirectory()
+  await scratch.write('own.tmpl', '{{ define "own.title" }}{{ .Status }}{{ end }}')
+})
+afterAll(() => scratch[Symbol.asyncDispose]())
+
+/** Loads a configuration, and returns its warnings as `line:column: message. Hint.` */
+async function warningsOf(text: string): Promise<readonly string[]> {
+  const file = await scratch.write('am.yml', text)
+  const clock = new ManualClock(Date.UTC(2026, 5, 15))
+  const { warnings } = await loadConfig(file, { mode: 'fallback', clock, retention: 5 * day })
+  return warnings.map((warning) => summarizeProblem(warning).replaceAll(`${scratch.path}/`, '').replace('am.yml:', ''))
+}
+
+const base = 'receivers: [{name: a}]\nroute:\n  receiver: a\n'
+
+/** Returns a configuration with `text` as the text of a Slack message, in line 7. */
+function inSlack(text: string, more = ''): string {
+  return `route: {receiver: a}\nreceivers:\n- name: a\n  slack_configs:\n  - api_url: http://x.example\n    ${more}\n    text: ${text}\n`
+}
+
+type Row = readonly [name: string, text: string, ...warnings: string[]]
+
+const sections: readonly Row[] = [
+  ['the least', base],
+  ['tracing', `${base}tracing: {endpoint: x}\n`],
+  ['events for Kafka', `${base}event_recorder: {kafka_outputs: [{brokers: ['x:1'], topic: t}]}\n`],
+  ['the event recorder', `${base}event_recorder: {stdout_outputs: [{}]}\n`],
+  [
+    'a deprecated key',
+    `${base}mute_time_intervals: []\n`,
+    '4:1: mute_time_intervals is deprecated. Use time_intervals.',
+  ],
+  [
+    'a file that does not exist',
+    'receivers: [{name: a, webhook_configs: [{url_file: ./nowhere}]}]\nroute: {receiver: a}\n',
+    '1:52: cannot read the file ./nowhere: there is no such file. Notifications that need it will fail. Check the path and its permissions.',
+  ],
+  ['template files', `${base}templates: ['*.tmpl']\n`],
+  [
+    'template files that do not exist',
+    `${base}templates: ['*.tmpl', 'x/*.tmpl']\n`,
+    '4:23: there is no file that matches x/*.tmpl. Relative paths start at the folder of the configuration file. There is no ** for subfolders.',
+  ],
+  [
+    'a receiver without a route',
+    'receivers: [{name: a}, {name: b}]\nroute: {receiver: a}\n',
+    '1:31: no route uses the receiver "b". It is never notified. Add a route with this receiver, or remove the receiver.',
+  ],
+  [
+    'a time interval in the past',
+    `${base}time_intervals: [{name: move, time_intervals: [{years: [2024, "2025"]}, {years: ["2026"]}]}]\n`,
+    '4:56: this part of the time interval "move" is in the past. It has no effect any more. Change its years, or remove it.',
+  ],
+  [
+    'a month in the past',
+    `${base}time_intervals: [{name: move, time_intervals: [{years: ["2026"], months: [may]}, {years: ["2026"], months: [june]}]}]\n`,
+    '4:56: this part of the time interval "move" is in the past. It has no effect any more. Change its years, or remove it.',
+  ],
+]
+
+const values: readonly Row[] = [
+  [
+    'a token that is a placeholder',
+    'route: {receiver: a}\nreceivers:\n- name: a\n  telegram_configs: [{chat_id: 1, bot_token: "${TOKEN}"}]\n',
+    '4:47: environment variables, such as TOKEN, are not expanded. Start with --config.expand-env. Or put the value into a file, and use the key that ends in _file.',
+  ],
+  [
+    'a channel without quotes',
+    inSlack('x', 'channel: #alerts'),
+    `6:14: this channel is a comment, because it has no quotes. Write channel: '#alerts'.`,
+  ],
+]
+
+const matchers: readonly Row[] = [
+  [
+    'single quotes',
+    `${base}  routes: [{matchers: ["a = 'b c'"]}]\n`,
+    `4:24: in the matcher a = 'b c', the single quotes are a part of the value. Did you mean a="b c"? Matchers have double quotes.`,
+  ],
+  ['single quotes in double quotes', `${base}  routes: [{matchers: ['a="''b''"']}]\n`],
+  [
+    'a matcher that only the classic grammar accepts',
+    `${base}  routes: [{matchers: [a==b]}]\n`,
+    '4:24: the matcher a==b will be rejected by a later version. Write a="=b".',
+  ],
+]
+
+const routes: readonly Row[] = [
+  [
+    'routes that can all be reached',
+    `${base}  routes: [{matchers: [a=b]}, {matchers: [a=c]}, {matchers: [a=~"b|d"]}, {}]\n`,
+  ],
+  [
+    'a route after one that matches everything',
+    `${base}  routes:\n  - {}\n  - {matchers: [a=b]}\n`,
+    '6:16: no alert can reach this route, because the route in line 5 matches all of its alerts first. Move this route before the other one, or set continue: true there to notify both.',
+  ],
+  ['a route after one with continue', `${base}  routes: [{continue: true}, {matchers: [a=b]}]\n`],
+  [
+    'a route after one with fewer matchers',
+    `${base}  routes:\n  - matchers: [a=~"b|c"]\n  - matchers: [x=y, a=b]\n`,
+    '6:15: no alert can reach this route, because the route in line 5 matches all of its alerts first. Move this route before the other one, or set continue: true there to notify both.',
+  ],
+  ['a route after one with more matchers', `${base}  routes: [{matchers: [a=b, x=y]}, {matchers: [a=b]}]\n`],
+  [
+    'a route that contradicts its parent',
+    `${base}  routes: [{matchers: [a=b], routes: [{matchers: [a=c]}]}]\n`,
+    '4:50: no alert can reach this route, because the matchers of the label a contradict each other. An alert has to match {a="b",a="c"}, including the matchers of the parent routes.',
+  ],
+  [
+    'a repeat interval that is too short',
+    `${base}  repeat_interval: 1m\n  routes: [{matchers: [a=b]}]\n`,
+    '4:20: the repeat_interval 1m is shorter than the group_interval 5m. Notifications are repeated every group_interval. Shorten group_interval to repeat them sooner.',
+  ],
+  [
+    'a repeat interval that is too long',
+    `${base}  repeat_interval: 1w\n`,
+    '4:20: the repeat_interval 1w is longer than --data.retention. Notifications may be repeated sooner, because the notification log forgets them. Raise --data.retention.',
+  ],
+]
+
+const rules: readonly Row[] = [
+  ['a rule', `${base}inhibit_rules: [{source_matchers: [a=b], target_matchers: [a=c], equal: [x]}]\n`],
+  ['a rule without source matchers', `${base}inhibit_rules: [{target_matchers: [a=c]}]\n`],
+  [
+    'a rule that requires an equal label with different values',
+    `${base}inhibit_rules: [{source_matchers: [a=b], target_matchers: [a=~"c|d"], equal: [x, a]}]\n`,
+    '4:78: this rule inhibits nothing, because its source and its target never have the same a. Remove a from equal, or change the matchers of this label.',
+  ],
+  [
+    'a rule with contradictory matchers',
+    `${base}inhibit_rules: [{source_matchers: [a=b, a=c], target_matchers: [a=d]}]\n`,
+    '4:35: this rule inhibits nothing, because the source matchers of the label a contradict each other. An alert has to match all of them. Use =~ with a|b for one of several values.',
+  ],
+  [
+    'a rule with one kind of alerts',
+    `${base}inhibit_rules: [{source_matchers: [a=b], target_matchers: [a=b]}]\n`,
+    '4:59: this rule inhibits nothing, because its source and its target are the same alerts. Alerts do not inhibit others of their kind. Use different matchers for source and target.',
+  ],
+]
+
+const templates: readonly Row[] = [
+  [
+    'usual templates',
+    inSlack(
+      `'{{ range .Alerts }}{{ .Labels.x }}{{ .Annotations.summary }}{{ end }}{{ template "slack.default.text" . }}'`,
+    ),
+  ],
+  ['a template of a file', `${inSlack(`'{{ template "own.title" . }}'`)}templates: [own.tmpl]\n`],
+  [
+    'a template that is not defined',
+    inSlack(`'{{ template "team.title" . }}'`),
+    '7:25: this template fails: template "team.title" not defined. Define it with {{ define "team.title" }} in a file that templates refers to.',
+  ],
+  [
+    'a misspelled default template',
+    inSlack(`'{{ template "slack.default.txt" . }}'`),
+    '7:25: this template fails: template "slack.default.txt" not defined. Did you mean "slack.default.text"?',
+  ],
+  [
+    'an unfinished action',
+    inSlack('"{{ .Status"'),
+    '7:11: this template fails: unclosed action. The language is described at https://pkg.go.dev/text/template.',
+  ],
+  [
+    'a misspelled function',
+    inSlack('"x {{ .Status | toUper }}"'),
+    '7:27: this template fails: function "toUper" not defined. Did you mean "toUpper"?',
+  ],
+  [
+    'a function of a bridge',
+    inSlack('"{{ .Status | markdown }}"'),
+    '7:25: this template fails: function "markdown" not defined. It exists only in bridges such as prometheus-webhook-dingtalk. Write the markup of the service itself.',
+  ],
+  [
+    'a function of Helm',
+    inSlack('"{{ .Status | default 1 }}"'),
+    '7:25: this template fails: function "default" not defined. Use or: {{ or .CommonLabels.team "unknown" }}.',
+  ],
+  [
+    'a function that exists nowhere',
+    inSlack('"{{ frobnicate }}"'),
+    expect.stringMatching(
+      /^7:15: this template fails: function "frobnicate" not defined\. The functions are: and, append, .* urlquery\.$/,
+    ) as string,
+  ],
+  [
+    'a variable of alerting rules',
+    inSlack('"{{ $labels.instance }}"'),
+    '7:15: this template fails: undefined variable "$labels". It exists only in alerting rules. Use it in an annotation of the rule, and the annotation here.',
+  ],
+  [
+    'labels outside of an alert',
+    inSlack('"{{ .Labels.instance }}"'),
+    `7:16: this template fails: can't evaluate field Labels in type template.Data. Write .CommonLabels, or {{ range .Alerts }}{{ .Labels }}{{ end }}.`,
+  ],
+  [
+    'common labels inside of an alert',
+    inSlack('"{{ range .Alerts }}{{ .CommonLabels.x }}{{ end }}"'),
+    `7:35: this template fails: can't evaluate field CommonLabels in type template.Alert. Inside of range, write $.CommonLabels.`,
+  ],
+  [
+    'a field in lower case',
+    inSlack('"{{ .status }}"'),
+    `7:16: this template fails: can't evaluate field status in type template.Data. Did you mean .Status?`,
+  ],
+  ['a value that only real alerts have', inSlack('"{{ humanizeDuration .CommonAnnotations.age }}"')],
+  [
+    'a text that needs a firing alert',
+    inSlack('"{{ (index .Alerts.Firing 0).Labels }}"', 'send_resolved: true'),
+    expect.stringMatching(
+      /^7:11: this template fails when all alerts are resolved: .*index out of range\. Check first/,
+    ) as string,
+  ],
+  ['a text that needs a firing alert, and is sent only then', inSlack('"{{ (index .Alerts.Firing 0).Labels }}"')],
+  [
+    'a payload',
+    'route: {receiver: a}\nreceivers: [{name: a, webhook_configs: [{url: "http://x", payload: {a: ["{{ nope 1 }}"]}}]}]\n',
+    expect.stringMatching(/^2:77: this template fails: function "nope" not defined/) as string,
+  ],
+  [
+    'a subject',
+    'route: {receiver: a}\nreceivers: [{name: a, email_configs: [{to: a@b.c, from: a@b.c, smarthost: "b.c:25", headers: {subject: "{{ .X }}"}}]}]\n',
+    expect.stringMatching(/^2:109: this template fails: can't evaluate field X/) as string,
+  ],
+  [
+    'a label of a route',
+    `${base}  labels: {team: "{{ .X }}"}\n`,
+    expect.stringMatching(
+      /^4:23: this template fails: can't evaluate field X in type template.Data\. The fields are: /,
+    ) as string,
+  ],
+]
+
+describe.each([
+  ['sections', sections],
+  ['values', values],
+  ['matchers', matchers],
+  ['routes', routes],
+  ['inhibition rules', rules],
+  ['templates', templates],
+])('%s', (_, rows) => {
+  test.each(rows)('%s', async (_, text, ...expected) => {
+    expect(await warningsOf(text)).toEqual(expected)
+  })
+})
+
+test('a check on another machine does not expect the folders of this one', async () => {
+  const file = await scratch.write(
+    'am.yml',
+    'route: {receiver: a}\nreceivers: [{name: a, webhook_configs: [{url_file: /nowhere/url}, {url_file: nowhere}]}]\n',
+  )
+  const { warnings } = await loadConfig(file, { mode: 'fallback', clock: new ManualClock(), purpose: 'check' })
+  expect(warnings.map(({ column }) => column)).toEqual([78])
+})

@@ -1,0 +1,41 @@
+// All checks that find warnings.
+
+import type { Problem } from '../../../platform/schema/config-error.ts'
+import type { CheckedConfig, ConfigCheck } from './config-check.ts'
+import { checkFiles, checkTemplatePatterns } from './files.ts'
+import { checkInhibitRules } from './inhibit-rules.ts'
+import { checkRepeatIntervals, checkTimeIntervals } from './intervals.ts'
+import { checkReceiversInUse } from './receivers-in-use.ts'
+import { checkRoutes } from './routes.ts'
+import { checkTemplates } from './templates.ts'
+import { checkChannels, checkPlaceholders } from './values.ts'
+
+/** The checks that do not look at the file system. */
+export const checksOfText: readonly ConfigCheck[] = [
+  checkPlaceholders,
+  checkChannels,
+  checkTemplates,
+  checkReceiversInUse,
+  checkRoutes,
+  checkRepeatIntervals,
+  checkInhibitRules,
+  checkTimeIntervals,
+]
+
+const allChecks: readonly ConfigCheck[] = [...checksOfText, checkFiles, checkTemplatePatterns]
+
+/** The time of these grows much faster than the number of matchers. For bounded parts, only check-config runs them. */
+const slowChecks: readonly ConfigCheck[] = [checkRoutes, checkInhibitRules]
+
+/** Runs checks. Resolves with their findings as warnings, in the order of the checks. */
+export async function findWarnings(checked: CheckedConfig, checks = allChecks): Promise<readonly Problem[]> {
+  const warnings: Problem[] = []
+  for (const check of checks) {
+    if (checked.isBounded && checked.isForStart && slowChecks.includes(check)) continue
+    for await (const finding of check(checked)) {
+      warnings.push(checked.context.diagnostics.locate('warning', finding))
+      if (warnings.length === checked.maxWarnings) return warnings
+    }
+  }
+  return warnings
+}

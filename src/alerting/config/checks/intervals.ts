@@ -1,0 +1,63 @@
+// Finds time intervals in the past, and repeat intervals that do not have the expected effect.
+
+import { Location } from '../../../formats/go/time/location.ts'
+import { formatDuration } from '../../../model/time/duration.ts'
+import type { Instant } from '../../../model/time/instant.ts'
+import type { TimeInterval } from '../../../model/time/time-interval.ts'
+import type { Finding } from '../../../platform/schema/diagnostics.ts'
+import type { Route } from '../../routing/route.ts'
+import type { RouteConfig } from '../../routing/route-schema.ts'
+import type { CheckedConfig } from './config-check.ts'
+
+export function* checkTimeIntervals({ decoded, context, now }: CheckedConfig): Generator<Finding> {
+  for (const named of [...decoded.muteTimeIntervals, ...decoded.timeIntervals]) {
+    for (const interval of named.timeIntervals ?? []) {
+      if (!isPast(interval, now)) continue
+      yield {
+        range: context.positionOf(interval, 'years').range,
+        message: `this part of the time interval "${named.name}" is in the past`,
+        hint: 'It has no effect any more. Change its years, or remove it.',
+      }
+    }
+  }
+}
+
+function isPast({ years, months, location }: TimeInterval, now: Instant): boolean {
+  if (years === undefined || years.length === 0) return false
+  const current = (location ?? Location.utc).civilTimeAt(now)
+  const monthsArePast = months?.every(({ end }) => end < current.month) === true
+  return years.every(({ end }) => end < current.year || (end === current.year && monthsArePast))
+}
+
+export function* checkRepeatIntervals(checked: CheckedConfig): Generator<Finding> {
+  const { config, decoded } = checked
+  if (decoded.route !== undefined) yield* checkRepeats(config.route, decoded.route, checked)
+}
+
+/** Checks a route and its child routes. `route` has the values that it inherits. `decoded` has only the values that are in the file. */
+function* checkRepeats(route: Route, decoded: RouteConfig, checked: CheckedConfig): Generator<Finding> {
+  const { context, retention } = checked
+  const { groupInterval, repeatInterval } = route
+  const key = decoded.repeatInterval === undefined ? 'group_interval' : 'repeat_interval'
+  const { range } = context.positionOf(decoded, key)
+  // A child route that inherits both intervals would only repeat the warning of its parent.
+  const isOwn = decoded.repeatInterval !== undefined || decoded.groupInterval !== undefined
+  if (isOwn && repeatInterval < groupInterval) {
+    yield {
+      range,
+      message: `the repeat_interval ${formatDuration(repeatInterval)} is shorter than the group_interval ${formatDuration(groupInterval)}`,
+      hint: 'Notifications are repeated every group_interval. Shorten group_interval to repeat them sooner.',
+    }
+  }
+  if (decoded.repeatInterval !== undefined && retention !== undefined && repeatInterval > retention) {
+    yield {
+      range,
+      message: `the repeat_interval ${formatDuration(repeatInterval)} is longer than --data.retention`,
+      hint: 'Notifications may be repeated sooner, because the notification log forgets them. Raise --data.retention.',
+    }
+  }
+  for (const [index, child] of route.routes.entries()) {
+    const decodedChild = decoded.routes[index]
+    if (decodedChild !== undefined) yield* checkRepeats(child, decodedChild, checked)
+  }
+}

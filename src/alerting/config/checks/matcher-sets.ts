@@ -1,0 +1,28 @@
+// Determines which label values a list of matchers accepts, and whether one list accepts only what another list accepts. If this cannot be
+// determined, as for most regular expressions, the functions return false or undefined.
+
+import type { Matcher } from '../../../model/matchers/matcher.ts'
+
+/**
+ * Returns all values that a label can have if all matchers accept it. Returns undefined if the values cannot be listed. The list is empty
+ * if the matchers contradict each other.
+ */
+export function onlyValuesOf(name: string, matchers: readonly Matcher[]): readonly string[] | undefined {
+  const ofLabel = matchers.filter((matcher) => matcher.name === name)
+  const values = ofLabel.map(({ onlyValues }) => onlyValues).find((found) => found !== undefined)
+  return values?.filter((value) => ofLabel.every((matcher) => matcher.matches(value)))
+}
+
+/** Returns the name of a label whose matchers contradict each other, so that no alert matches. */
+export function contradictoryLabel(matchers: readonly Matcher[]): string | undefined {
+  return matchers.find(({ name }) => onlyValuesOf(name, matchers)?.length === 0)?.name
+}
+
+/** True if every label set that matches `matchers` also matches all of `others`. */
+export function imply(matchers: readonly Matcher[], others: readonly Matcher[]): boolean {
+  return others.every(
+    (other) =>
+      matchers.some((matcher) => matcher.equals(other)) ||
+      onlyValuesOf(other.name, matchers)?.every((value) => other.matches(value)) === true,
+  )
+}

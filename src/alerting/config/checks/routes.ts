@@ -1,0 +1,72 @@
+// Finds routes that no alert can reach.
+
+import { LabelSet } from '../../../model/labels/label-set.ts'
+import { formatMatchers, type Matcher } from '../../../model/matchers/matcher.ts'
+import type { DecodeContext } from '../../../platform/schema/decode-context.ts'
+import type { Finding } from '../../../platform/schema/diagnostics.ts'
+import type { Route } from '../../routing/route.ts'
+import type { RouteConfig } from '../../routing/route-schema.ts'
+import type { CheckedConfig } from './config-check.ts'
+import { contradictoryLabel, imply, onlyValuesOf } from './matcher-sets.ts'
+
+export function* checkRoutes({ config, decoded, context }: CheckedConfig): Generator<Finding> {
+  if (decoded.route !== undefined) yield* checkChildren(config.route, decoded.route, config.route.matchers, context)
+}
+
+/**
+ * Checks the child routes of a route, and their child routes.
+ * @param route the route in the built tree, which has the same shape as the decoded tree
+ * @param required the matchers of the route and its parents, all of which an alert has to match to reach the child routes
+ */
+function* checkChildren(
+  route: Route,
+  decoded: RouteConfig,
+  required: readonly Matcher[],
+  context: DecodeContext,
+): Generator<Finding> {
+  for (const [index, child] of route.routes.entries()) {
+    const decodedChild = decoded.routes[index]
+    if (decodedChild === undefined) continue
+    const matchers = [...required, ...child.matchers]
+    const problem = whyUnreachable(route, index, matchers, (at) =>
+      context.diagnostics.lineOf(context.positionOf(decoded.routes[at] as RouteConfig)),
+    )
+    if (problem === undefined) yield* checkChildren(child, decodedChild, matchers, context)
+    else yield { range: context.positionOf(decodedChild, 'matchers').range, ...problem }
+  }
+}
+
+function whyUnreachable(
+  parent: Route,
+  index: number,
+  matchers: readonly Matcher[],
+  lineOfSibling: (index: number) => number,
+): Omit<Finding, 'range'> | undefined {
+  const label = contradictoryLabel(matchers)
+  if (label !== undefined) {
+    const ofLabel = matchers.filter(({ name }) => name === label)
+    return {
+      message: `no alert can reach this route, because the matchers of the label ${label} contradict each other`,
+      hint: `An alert has to match ${formatMatchers(ofLabel)}, including the matchers of the parent routes.`,
+    }
+  }
+  const first = parent.routeIndex
+    .candidates(exampleOf(matchers))
+    .find((sibling) => !sibling.continue && imply(matchers, sibling.matchers))
+  const position = first === undefined ? index : parent.routes.indexOf(first)
+  if (position >= index) return undefined
+  return {
+    message: `no alert can reach this route, because the route in line ${lineOfSibling(position)} matches all of its alerts first`,
+    hint: 'Move this route before the other one, or set continue: true there to notify both.',
+  }
+}
+
+/** Returns labels that satisfy the matchers. Leaves out labels whose possible values cannot be listed. */
+function exampleOf(matchers: readonly Matcher[]): LabelSet {
+  const labels = new Map<string, string>()
+  for (const { name } of matchers) {
+    const value = onlyValuesOf(name, matchers)?.[0]
+    if (value !== undefined) labels.set(name, value)
+  }
+  return LabelSet.fromEntries(labels)
+}

@@ -1,0 +1,93 @@
+// Renders the templates of the configuration with sample data. A template that fails keeps its notification from being sent, so without
+// this check the mistake would become known when an alert is missed.
+
+import type { Struct } from '../../../formats/go/value/value.ts'
+import type { AlertStatus } from '../../../model/alert.ts'
+import { nextTurn } from '../../../platform/event-loop/next-turn.ts'
+import type { DecodeContext } from '../../../platform/schema/decode-context.ts'
+import type { Finding } from '../../../platform/schema/diagnostics.ts'
+import type { Range, ScalarNode } from '../../../platform/schema/yaml/yaml-node.ts'
+import { Budget } from '../../../platform/template/budget.ts'
+import { templateDataFromJson } from '../../../platform/template/data-from-json.ts'
+import { sampleData } from '../../../platform/template/sample-data.ts'
+import { TemplateError } from '../../../platform/template/template-error.ts'
+import type { ConfigFile } from '../schema/config-schema.ts'
+import { faultyName, templateHint } from '../template-hints.ts'
+import type { CheckedConfig } from './config-check.ts'
+
+/**
+ * Matches errors that the sample data may have caused, and not the template. For example, humanizeDuration fails for an annotation that the
+ * sample does not have. Errors of `index` and `slice`, such as an index out of range, count as mistakes in the template.
+ */
+const dependsOnData = /error calling (?!index|slice)/
+
+/** The template data of an invented group, and the status of this group. */
+interface Sample {
+  readonly status: AlertStatus
+  readonly data: Struct
+}
+
+export async function* checkTemplates(checked: CheckedConfig): AsyncGenerator<Finding> {
+  const { context, decoded, templateSet, now } = checked
+  const samples = (['firing', 'resolved'] as const).map((status) => ({
+    status,
+    data: templateDataFromJson(sampleData(now, status)),
+  }))
+  // The templates that were rendered without an error. They are not rendered again when another receiver has the same template.
+  const valid = new Set<string>()
+  for (const node of context.templates) {
+    if (valid.has(node.text)) continue
+    await nextTurn()
+    const budget = checked.isBounded ? Budget.forMainThread() : undefined
+    const failure = firstFailure(samples, ({ data }) => templateSet.renderText(node.text, data, now, budget))
+    if (failure === undefined || budget?.isExceeded) {
+      valid.add(node.text)
+      continue
+    }
+    const { status, error } = failure
+    if (status === 'resolved' && !isSentWhenResolved(node, decoded, context)) continue
+    const reason = withoutPlace(error)
+    yield {
+      range: rangeIn(node, error.message, context),
+      message: `this template fails${status === 'resolved' ? ' when all alerts are resolved' : ''}: ${reason}`,
+      hint: templateHint(reason, templateSet),
+    }
+  }
+}
+
+/** Returns the status of the first sample with which a template fails, and the error. Ignores errors that the sample may have caused. */
+function firstFailure(
+  samples: readonly Sample[],
+  render: (sample: Sample) => string,
+): { readonly status: AlertStatus; readonly error: TemplateError } | undefined {
+  for (const sample of samples) {
+    try {
+      render(sample)
+    } catch (error) {
+      if (!(error instanceof TemplateError)) throw error
+      if (!dependsOnData.test(error.message)) return { status: sample.status, error }
+    }
+  }
+  return undefined
+}
+
+/** Returns false for a template of an integration with `send_resolved: false`, which never renders a group without firing alerts. */
+function isSentWhenResolved({ range }: ScalarNode, { receivers }: ConfigFile, context: DecodeContext): boolean {
+  const entries = receivers.flatMap((receiver) => Object.values(receiver).filter(Array.isArray).flat())
+  const entry = entries.find((each) => {
+    const whole = context.rangeOf(each)
+    return whole !== undefined && whole.start <= range.start && range.end <= whole.end
+  })
+  return entry?.sendResolved !== false
+}
+
+/** Removes the position from Go's message. Keeps it if the error is in a named template that the checked template calls. */
+function withoutPlace({ message, template }: TemplateError): string {
+  return template === '' ? message.replace(/^template: :\d+(?::\d+)?: (?:executing .*? at <.*?>: )?/, '') : message
+}
+
+/** Returns the position of the function, template or field that a message names, or else of the whole text. */
+function rangeIn(node: ScalarNode, message: string, { diagnostics }: DecodeContext): Range {
+  const name = faultyName(message)
+  return (name !== undefined && diagnostics.find(name, node)) || node.range
+}

@@ -1,0 +1,211 @@
+// The type of the parsed configuration, and the functions that parse it from the text of a file.
+
+import { dirname } from 'node:path'
+import type { MatcherMode } from '../../model/matchers/matcher-parser.ts'
+import { type Chunked, runSync } from '../../platform/event-loop/chunked.ts'
+import { ConfigError, type Problem } from '../../platform/schema/config-error.ts'
+import { DecodeContext, type Substitute } from '../../platform/schema/decode-context.ts'
+import { SourceText } from '../../platform/schema/source-text.ts'
+import { readYamlChunked, type YamlDocument } from '../../platform/schema/yaml/yaml-reader.ts'
+import { writeYaml } from '../../platform/schema/yaml/yaml-writer.ts'
+import type { TemplateSet } from '../../platform/template/template-set.ts'
+import type { RouteConfig } from '../routing/route-schema.ts'
+import { type AlertRules, alertRulesOf } from './alert-rules.ts'
+import { checkReferences } from './check-references.ts'
+import { configHash } from './config-hash.ts'
+import { type Environment, EnvironmentVariables } from './environment-variables.ts'
+import { explainErrors } from './mistakes/explain-errors.ts'
+import { createKeyHint } from './mistakes/key-hints.ts'
+import type { PartOutcome } from './parts/part.ts'
+import { receiversInUse } from './receiver-references.ts'
+import { type ConfigFile, configFile } from './schema/config-schema.ts'
+import type { EventRecorderConfig } from './schema/event-recorder-schema.ts'
+import { defaultGlobalConfig, type GlobalConfig } from './schema/global-schema.ts'
+import type { HeartbeatConfig, OutboundHeartbeatConfig } from './schema/heartbeat-schema.ts'
+import { inheritGlobals, normalizeGlobals, type ReceiverConfig, receiverConfigOf } from './schema/receiver-schema.ts'
+import type { TracingConfig } from './schema/tracing-schema.ts'
+import type { UpkeepConfig } from './schema/upkeep-schema.ts'
+import { defaultTemplateSet } from './template-files.ts'
+
+/** A valid configuration, which never changes. A reload creates a new one. */
+export interface Config extends AlertRules, UpkeepConfig {
+  /** The path as given on the command line. */
+  readonly file: string
+  /** The file's text. */
+  readonly text: string
+  /** Returns the file's text without comments, and with `<secret>` in place of each secret. All lines keep their numbers. */
+  readonly textWithoutSecrets: () => string
+  /** The value of the metric alertmanager_config_hash. */
+  readonly hash: number
+  /**
+   * Returns the configuration as Alertmanager prints it, with defaults and without secrets. /api/v2/status returns this
+   * text as `config.original`.
+   */
+  readonly original: () => string
+  readonly global: GlobalConfig
+  /** The glob patterns of the template files. */
+  readonly templates: readonly string[]
+  /** The default templates. loadConfig adds the templates in the files that match `templates`. */
+  readonly templateSet: TemplateSet
+  readonly receivers: readonly ReceiverConfig[]
+  /** The names of the receivers that can be notified. The others are ignored, as in Alertmanager (app/reloader.go). */
+  readonly receiversInUse: ReadonlySet<string>
+  readonly heartbeats: readonly HeartbeatConfig[]
+  readonly outboundHeartbeat: OutboundHeartbeatConfig | undefined
+  readonly tracing: TracingConfig
+  readonly eventRecorder: EventRecorderConfig
+  /** Warnings about what will fail or have no effect. parseConfig finds fewer than loadConfig, because it reads no other files. */
+  readonly warnings: readonly Problem[]
+  /** The included files and resources. The other properties contain what is in force of them. parseConfig finds none. */
+  readonly parts: readonly PartOutcome[]
+}
+
+export interface ParseOptions {
+  /** The path of the file, for error messages and for resolving relative paths in the file. */
+  readonly file: string
+  readonly mode: MatcherMode
+  /** The default templates, if they have been parsed already. */
+  readonly defaultTemplates?: TemplateSet
+  /** The environment variables that replace `${NAME}` in values. If undefined, `${NAME}` stays as it is. */
+  readonly environment?: Environment | undefined
+  /** Replaces values before they are decoded. */
+  readonly substitute?: Substitute
+}
+
+/** Parses a configuration without reading other files. Throws a ConfigError with all problems. */
+export function parseConfig(text: string, options: ParseOptions): Config {
+  return runSync(decodeConfig(text, options)).config
+}
+
+/** A configuration with its decode context, for checks that report positions. */
+export interface DecodedConfig {
+  readonly config: Config
+  /** The decoded file. `context` knows the positions of its objects. */
+  readonly decoded: ConfigFile
+  readonly context: DecodeContext
+  readonly complete: CompleteFile
+  readonly options: ParseOptions
+  readonly variables: EnvironmentVariables | undefined
+}
+
+/** A valid file with the defaults of `global`, and with the keys that its receivers inherit. */
+export type CompleteFile = ConfigFile & { readonly global: GlobalConfig; readonly route: RouteConfig }
+
+/** Like parseConfig, but in chunks, because parsing a thousand routes takes a tenth of a second. */
+export function* decodeConfig(text: string, options: ParseOptions): Chunked<DecodedConfig> {
+  const { file, mode, defaultTemplates: templateSet = defaultTemplateSet() } = options
+  const variables = options.environment && new EnvironmentVariables(options.environment)
+  const document = yield* readYamlChunked(text, variables?.expand)
+  yield 'long'
+  const source = new SourceText(file, text)
+  const context = new DecodeContext({
+    source,
+    mode,
+    directory: dirname(file),
+    keyHint: createKeyHint(),
+    maskMessage: variables?.mask,
+    substitute: options.substitute,
+  })
+  const decoded = decodeFile(document, context)
+  yield 'long'
+  const inherited = decoded && withInherited(decoded, context)
+  const missing = variables?.missing ?? []
+  if (
+    decoded === undefined ||
+    inherited?.route === undefined ||
+    context.diagnostics.problemCount + missing.length > 0
+  ) {
+    explainErrors({ text, isYaml: document.root !== undefined, variables }, context.diagnostics)
+    throw new ConfigError(context.diagnostics.problems)
+  }
+  const complete = { ...inherited, route: inherited.route }
+  return {
+    config: configOf(complete, {
+      file,
+      text,
+      templateSet,
+      original: once(() => printConfig(complete, [variables])),
+      textWithoutSecrets: once(() => source.withoutSecrets()),
+      warnings: context.diagnostics.warnings,
+      lineOf: (value) => context.lineOf(value),
+    }),
+    decoded,
+    context,
+    complete,
+    options,
+    variables,
+  }
+}
+
+/** Prints a configuration as Alertmanager does, without the values of the variables that were expanded in its files. */
+export function printConfig(file: CompleteFile, expanded: readonly (EnvironmentVariables | undefined)[]): string {
+  const yaml = configFile.encode(file)
+  const variables = expanded.filter((each) => each !== undefined)
+  return writeYaml(variables.length === 0 ? yaml : EnvironmentVariables.union(variables).maskYaml(yaml))
+}
+
+function decodeFile({ root, problems }: YamlDocument, context: DecodeContext): ConfigFile | undefined {
+  for (const problem of problems) context.diagnostics.report(problem, problem.message, problem.hint)
+  if (problems.length > 0) return undefined
+  if (root === undefined) {
+    context.diagnostics.report(
+      { range: { start: 0, end: 1 } },
+      'the file is empty',
+      'Add at least a route and a receiver.',
+    )
+    return undefined
+  }
+  const decoded = context.decodeRoot(configFile, root)
+  if (decoded !== undefined) checkReferences(decoded, context)
+  return decoded
+}
+
+/** Returns the file with the defaults of `global`, and with the keys that its receivers inherit from `global`. */
+function withInherited(decoded: ConfigFile, context: DecodeContext): ConfigFile & { readonly global: GlobalConfig } {
+  const global = decoded.global ?? defaultGlobalConfig
+  const inUse = receiversInUse(decoded)
+  const receivers = decoded.receivers.map((receiver) =>
+    inheritGlobals(receiver, global, { context, inUse: inUse.has(receiver.name) }),
+  )
+  return { ...decoded, global: normalizeGlobals(global, decoded.receivers), receivers }
+}
+
+function configOf(
+  complete: CompleteFile,
+  {
+    lineOf,
+    ...source
+  }: Pick<Config, 'file' | 'text' | 'textWithoutSecrets' | 'templateSet' | 'original' | 'warnings'> & {
+    readonly lineOf: (value: object) => number
+  },
+): Config {
+  const { global, templates, route, tracing, eventRecorder, outboundHeartbeat: outbound } = complete
+  return Object.freeze({
+    ...source,
+    parts: [],
+    hash: configHash(source.text),
+    global,
+    templates,
+    ...alertRulesOf(complete, { route, lineOf }),
+    receivers: complete.receivers.map(receiverConfigOf),
+    receiversInUse: receiversInUse(complete),
+    heartbeats: complete.heartbeats,
+    outboundHeartbeat: outbound && { ...outbound, httpConfig: outbound.httpConfig ?? global.httpConfig },
+    silenceDefaults: complete.silenceDefaults,
+    silenceEvents: complete.silenceEvents,
+    tracing,
+    eventRecorder,
+  })
+}
+
+/**
+ * Returns a function that calls `make` only once, when its result is first needed. Printing a configuration takes as
+ * long as parsing it, and is rarely needed.
+ */
+export function once(make: () => string): () => string {
+  let made: string | undefined
+  return () => {
+    made ??= make()
+    return made
+  }
+}

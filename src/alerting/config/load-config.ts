@@ -1,0 +1,176 @@
+// Loads the configuration file, and the template and certificate files that it refers to.
+
+import type { MatcherMode } from '../../model/matchers/matcher-parser.ts'
+import type { Duration } from '../../model/time/instant.ts'
+import { runChunked } from '../../platform/event-loop/chunked.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
+import { ConfigError, type Problem } from '../../platform/schema/config-error.ts'
+import type { TemplateSet } from '../../platform/template/template-set.ts'
+import type { CheckedConfig } from './checks/config-check.ts'
+import { findWarnings } from './checks/config-checks.ts'
+import { checkHttpClients } from './checks/http-clients.ts'
+import { type Config, type DecodedConfig, decodeConfig } from './config.ts'
+import type { Environment } from './environment-variables.ts'
+import type { Inspect } from './parts/load-part.ts'
+import type { LastGoodVersions, ListResources, PartsLoader } from './parts/parts-loader.ts'
+import { readText } from './read-text.ts'
+import { defaultTemplateSet, loadTemplateFiles } from './template-files.ts'
+
+export interface LoadOptions {
+  readonly mode: MatcherMode
+  /**
+   * With 'start', the default, certificates that are invalid or missing are errors, because Alertmanager would not start. With 'check',
+   * they are warnings, because `amtool check-config` ignores them. Any other missing file causes a warning, but with 'check' only if its
+   * folder exists. Otherwise, the file is probably on another machine.
+   */
+  readonly purpose?: 'start' | 'check'
+  /** How long the notification log remembers notifications. If given, longer repeat intervals cause a warning. */
+  readonly retention?: Duration
+  readonly clock: Clock
+  /** The environment variables that replace `${NAME}` in values. If undefined, `${NAME}` stays as it is. */
+  readonly environment?: Environment | undefined
+}
+
+/** Loads a configuration file and its parts. Throws a ConfigError with the problems of any of them, also if the file cannot be read. */
+export async function loadConfig(file: string, options: LoadOptions): Promise<Config> {
+  return loadConfigText(await readText(file), file, options)
+}
+
+/** Like loadConfig, but for a text that has already been read. `file` is the path of the text, or another name for it. */
+export async function loadConfigText(text: string, file: string, options: LoadOptions): Promise<Config> {
+  const main = await checkFiles(await runChunked(decodeConfig(text, { ...options, file })), options)
+  return withValidParts(main, inspector(options))
+}
+
+export interface ReloadOptions extends LoadOptions {
+  /** The folder for the last good versions of the parts. Without it, an invalid part is left out. */
+  readonly partsDirectory?: string
+  /** Returns the source of the parts that are not files, if there is one. */
+  readonly resources?: () => ListResources | undefined
+}
+
+/** What a load reads again. With `resources`, the files count as they were at the last successful load. */
+export type LoadScope = 'all' | 'resources'
+
+/**
+ * Returns a function that loads the configuration for a server, and that can be called again for a reload. An invalid part is not an error:
+ * see `Config.parts`. If the text of the main file has not changed, a reload skips parsing it, which takes most of the time.
+ */
+export function configLoader(file: string, options: ReloadOptions): (scope?: LoadScope) => Promise<Config> {
+  const { partsDirectory } = options
+  const loadMain = mainFileLoader(file, options)
+  let lastGood: LastGoodVersions | undefined
+  let parts: PartsLoader | undefined
+  return async (scope) => {
+    if (scope === 'resources' && parts !== undefined) return parts.load()
+    const main = await loadMain()
+    const resources = options.resources?.()
+    if (main.decoded.include.length === 0 && resources === undefined && parts === undefined) return main.config
+    const module = await import('./parts/parts-loader.ts')
+    if (partsDirectory !== undefined) lastGood ??= await module.LastGoodVersions.open(partsDirectory)
+    const next = new module.PartsLoader({ main, inspect: inspector(options), lastGood, resources })
+    const config = await next.load()
+    parts = next
+    return config
+  }
+}
+
+function mainFileLoader(file: string, options: LoadOptions): () => Promise<DecodedConfig> {
+  const parseOptions = { ...options, file, defaultTemplates: defaultTemplateSet() }
+  let last: DecodedConfig | undefined
+  return async () => {
+    const text = await readText(file)
+    const decoded = last?.config.text === text ? last : await runChunked(decodeConfig(text, parseOptions))
+    // checkFiles may add problems to the context of `decoded`, so `decoded` is reused only if the checks pass.
+    last = undefined
+    const checked = await checkFiles(decoded, options)
+    last = decoded
+    return checked
+  }
+}
+
+/** Adds the included files to a configuration. Throws a ConfigError with the problems of all of them. */
+export async function withValidParts(main: DecodedConfig, inspect: Inspect = async () => []): Promise<Config> {
+  if (main.decoded.include.length === 0) return main.config
+  const module = await import('./parts/parts-loader.ts')
+  const config = await new module.PartsLoader({ main, inspect }).load()
+  const problems = config.parts.flatMap((part) => part.problems)
+  if (problems.length > 0) throw new ConfigError(problems)
+  return config
+}
+
+/** Loads a configuration, its parts and its templates, but does not look at certificates and files with secrets. Throws a ConfigError with all problems. */
+export async function loadWithoutCredentials(
+  file: string,
+  { mode, environment }: Pick<LoadOptions, 'mode' | 'environment'>,
+): Promise<DecodedConfig> {
+  const loaded = await runChunked(decodeConfig(await readText(file), { file, mode, environment }))
+  const { templateSet, problems } = await loadTemplates(loaded, loaded.config.templateSet)
+  const errors = [...loaded.context.diagnostics.problems, ...problems]
+  if (errors.length > 0) throw new ConfigError(errors)
+  return { ...loaded, config: await withValidParts({ ...loaded, config: { ...loaded.config, templateSet } }) }
+}
+
+/** Returns the templates, and the problems in their files. Reports invalid patterns to the context. */
+async function loadTemplates(
+  { config, decoded, context }: DecodedConfig,
+  defaults: TemplateSet,
+): Promise<{ readonly templateSet: TemplateSet; readonly problems: readonly Problem[] }> {
+  const { templates } = config
+  const { templates: templateSet, problems, badPatterns } = await loadTemplateFiles(templates, defaults)
+  for (const { index, message } of badPatterns) {
+    const at = context.positionOfItem(decoded, 'templates', index)
+    context.diagnostics.report(at, message, 'Use a file name or a pattern with * and ?.')
+  }
+  return { templateSet, problems }
+}
+
+/** Loads the template files, and checks the certificate files. Throws a ConfigError with all problems. */
+async function checkFiles(main: DecodedConfig, options: LoadOptions): Promise<DecodedConfig> {
+  const { diagnostics } = main.context
+  const { templateSet, problems } = await loadTemplates(main, main.config.templateSet)
+  const config = { ...main.config, templateSet }
+  const clientProblems = await findClientProblems(main, options)
+  const errors = [...diagnostics.problems, ...clientProblems.filter(isError), ...problems]
+  if (errors.length > 0) throw new ConfigError(errors)
+  const found = await findWarnings(toCheck({ ...main, config }, options))
+  const warnings = [...diagnostics.warnings, ...combine(clientProblems, found)].sort(byPosition)
+  return { ...main, config: Object.freeze({ ...config, warnings }) }
+}
+
+/** Returns the function that makes the same checks for a part. */
+function inspector(options: LoadOptions): Inspect {
+  return async (part, limits) =>
+    combine(await findClientProblems(part, options), await findWarnings({ ...toCheck(part, options), ...limits }))
+}
+
+async function findClientProblems(decoded: DecodedConfig, { purpose }: LoadOptions): Promise<readonly Problem[]> {
+  const severity = purpose === 'check' ? 'warning' : 'error'
+  return (await checkHttpClients(decoded)).map((finding) => decoded.context.diagnostics.locate(severity, finding))
+}
+
+function toCheck(decoded: DecodedConfig, { clock, retention, purpose, environment }: LoadOptions): CheckedConfig {
+  const { templateSet } = decoded.config
+  return {
+    ...decoded,
+    templateSet,
+    now: clock.now(),
+    retention,
+    isForStart: purpose !== 'check',
+    isExpanded: environment !== undefined,
+  }
+}
+
+/** A certificate that cannot be read is found by two checks. Only the problem of checkHttpClients is kept. */
+function combine(clientProblems: readonly Problem[], warnings: readonly Problem[]): readonly Problem[] {
+  const others = warnings.filter((warning) => clientProblems.every((problem) => byPosition(warning, problem) !== 0))
+  return [...clientProblems, ...others]
+}
+
+function isError({ severity }: Problem): boolean {
+  return severity === 'error'
+}
+
+function byPosition(a: Problem, b: Problem): number {
+  return a.line - b.line || a.column - b.column
+}

@@ -1,0 +1,175 @@
+// Hints for unknown keys that people carry over: from older versions of Alertmanager, from other sections of the file, or from the
+// documentation of a service.
+
+import type { KeyHint } from '../../../platform/schema/decode-context.ts'
+import type { Field, Shape } from '../../../platform/schema/field.ts'
+import { nearestName } from '../../../platform/schema/nearest-name.ts'
+import { configFile } from '../schema/config-schema.ts'
+
+const noHipchat = 'HipChat was shut down in 2019. Remove it.'
+const useBridge = 'There is no integration for this service. Use webhook_configs with a bridge that forwards to it.'
+const inHttpConfig = (key: string): string => `Write it below http_config: http_config: {${key}: …}.`
+const emailHeaders = 'Write it as a header: headers: {Subject: …}.'
+
+/** The hints for unknown keys, by the name of the object in which people write them. */
+const hints: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  'the configuration': {
+    alerting: 'This is a section of prometheus.yml.',
+    external_url: 'Use the flag --web.external-url.',
+    silences: 'Silences are created on the web page, with amtool or over the API.',
+  },
+  'a part': {
+    include: 'A part cannot include files. Add them to include in the main file.',
+    global: 'Only the main file has this section.',
+    route: 'Use routes, with a list of routes. They become children of the root route of the main file.',
+    mute_time_intervals: 'Use time_intervals.',
+  },
+  global: {
+    hipchat_api_url: noHipchat,
+    hipchat_url: noHipchat,
+    hipchat_auth_token: noHipchat,
+    external_url: 'Use the flag --web.external-url.',
+    opsgenie_api_host: 'Use opsgenie_api_url.',
+    scrape_interval: 'This is a key of prometheus.yml.',
+    evaluation_interval: 'This is a key of prometheus.yml.',
+    slack_webhook_url: 'Use slack_api_url.',
+    smtp_host: 'Use smtp_smarthost, with the port: smtp_smarthost: mail.example.org:587.',
+    smtp_port: 'Write it as a part of smtp_smarthost: smtp_smarthost: mail.example.org:587.',
+    smtp_to: 'Write the recipients as to in email_configs.',
+  },
+  'a receiver': {
+    hipchat_configs: noHipchat,
+    teams_configs: 'Use msteamsv2_configs.',
+    dingtalk_configs: useBridge,
+    feishu_configs: useBridge,
+    googlechat_configs: useBridge,
+    gotify_configs: useBridge,
+    line_configs: useBridge,
+    matrix_configs: useBridge,
+    ntfy_configs: useBridge,
+    signal_configs: useBridge,
+    sms_configs: useBridge,
+    twilio_configs: useBridge,
+    zulip_configs: useBridge,
+  },
+  'a route': {
+    severity: 'Write a matcher: matchers: [severity="critical"].',
+    match_regex: 'Use matchers, with the operator =~.',
+    inhibit_rules: 'Inhibition rules are a section of their own, at the top level.',
+  },
+  'an inhibition rule': {
+    equals: 'Use equal.',
+    source: 'Use source_matchers.',
+    target: 'Use target_matchers.',
+  },
+  'an email': {
+    subject: emailHeaders,
+    cc: 'Add the address to `to`, and write it as a header: headers: {Cc: …}.',
+    bcc: 'Add the address to `to`, and write the other recipients as a header: headers: {To: …}.',
+    reply_to: 'Write it as a header: headers: {Reply-To: …}.',
+    body: 'Use html, or text for plain text.',
+    template: 'Use html, or text for plain text.',
+    smtp_smarthost: 'Use smarthost.',
+    smtp_from: 'Use from.',
+    host: 'Use smarthost, with the port: smarthost: mail.example.org:587.',
+    password: 'Use auth_password.',
+    username: 'Use auth_username.',
+  },
+  'a slack integration': {
+    url: 'Use api_url.',
+    webhook_url: 'Use api_url.',
+    slack_api_url: 'Use api_url.',
+    message: 'Use text.',
+    icon: 'Use icon_emoji or icon_url.',
+    token: 'Use app_token.',
+    blocks: 'Blocks are not supported. Use title, text and fields.',
+    attachments: 'There is one attachment, which title, text and fields describe.',
+  },
+  'a webhook': {
+    webhook_url: 'Use url.',
+    api_url: 'Use url.',
+    headers: 'Use http_headers below http_config: http_config: {http_headers: {X-Name: {values: [value]}}}.',
+    method: 'Webhooks are always sent with POST.',
+    body: 'Use payload.',
+    title: 'Use payload, which replaces the whole body.',
+    subject: 'Use payload, which replaces the whole body.',
+    text: 'Use payload, which replaces the whole body.',
+    message: 'Use payload, which replaces the whole body.',
+    template: 'Use payload, which replaces the whole body.',
+  },
+  'an opsgenie integration': {
+    teams: 'Use responders: responders: [{type: team, name: …}].',
+    recipients: 'Use responders: responders: [{type: user, username: …}].',
+    alias: 'It is always made from the labels of the group.',
+  },
+  'a pagerduty integration': {
+    integration_key: 'Use routing_key for the Events API v2, or service_key for a "Prometheus" integration.',
+    api_key: 'Use routing_key for the Events API v2, or service_key for a "Prometheus" integration.',
+  },
+  'a telegram integration': {
+    token: 'Use bot_token.',
+    api_token: 'Use bot_token.',
+    text: 'Use message.',
+    channel: 'Use chat_id.',
+  },
+  'a discord integration': { url: 'Use webhook_url.', text: 'Use message.', api_url: 'Use webhook_url.' },
+  'an msteams integration': { url: 'Use webhook_url.', api_url: 'Use webhook_url.' },
+  'an msteamsv2 integration': { url: 'Use webhook_url.', api_url: 'Use webhook_url.' },
+  'a pushover integration': { user: 'Use user_key.', api_token: 'Use token.' },
+  http_config: {
+    insecure_skip_verify: 'Write it below tls_config: tls_config: {insecure_skip_verify: true}.',
+    ca_file: 'Write it below tls_config: tls_config: {ca_file: …}.',
+    headers: 'Use http_headers: http_headers: {X-Name: {values: [value]}}.',
+    username: 'Write it below basic_auth: basic_auth: {username: …, password_file: …}.',
+    password: 'Write it below basic_auth: basic_auth: {username: …, password_file: …}.',
+  },
+  'a time interval': { start_time: 'Write it below times: times: [{start_time: …, end_time: …}].' },
+  'a time range': { start: 'Use start_time.', end: 'Use end_time.' },
+}
+
+/** Keys that belong in http_config. In older versions of Alertmanager, some of them belonged directly in webhook_configs. */
+const httpKeys = ['basic_auth', 'bearer_token', 'bearer_token_file', 'authorization', 'tls_config', 'proxy_url']
+
+/** The objects that a hint can name as the right place for a key. Keys of other objects are too common for a useful hint. */
+const mainObjects: readonly string[] = ['the configuration', 'global', 'a route', 'a receiver', 'an inhibition rule']
+
+/** Returns a function that gives a hint for each unknown key. */
+export function createKeyHint(): KeyHint {
+  let owners: ReadonlyMap<string, readonly string[]> | undefined
+  return (key, object, known) => {
+    const hint =
+      Object.hasOwn(hints, object) && Object.hasOwn(hints[object] ?? {}, key) ? hints[object]?.[key] : undefined
+    if (hint !== undefined) return hint
+    if (known.includes('http_config') && httpKeys.includes(key)) return inHttpConfig(key)
+    const nearest = nearestName(key, known)
+    if (nearest !== undefined) return `Did you mean "${nearest}"?`
+    owners ??= findOwners()
+    const places = owners.get(key) ?? []
+    const others = places.filter((name) => mainObjects.includes(name))
+    if (others.length > 0) return `It belongs in ${others.join(' or in ')}. Check the indentation.`
+    if (object === 'a receiver' && places.length > 0) {
+      return 'It belongs in an entry of an integration, such as slack_configs or webhook_configs. Check the indentation.'
+    }
+    return `Known keys: ${known.join(', ')}.`
+  }
+}
+
+/** Returns, for each key of the configuration, the names of the objects that can contain the key. */
+function findOwners(): ReadonlyMap<string, readonly string[]> {
+  const owners = new Map<string, string[]>()
+  const seen = new Set<Shape>()
+  const visit = ({ shape }: Field<unknown>): void => {
+    if (seen.has(shape)) return
+    seen.add(shape)
+    if (shape.type === 'list') visit(shape.item)
+    if (shape.type === 'optional') visit(shape.field)
+    if (shape.type === 'lazy') visit(shape.field())
+    if (shape.type !== 'object') return
+    for (const [key, { field }] of Object.entries(shape.members)) {
+      owners.set(key, [...new Set([...(owners.get(key) ?? []), shape.name])])
+      visit(field)
+    }
+  }
+  visit(configFile)
+  return owners
+}

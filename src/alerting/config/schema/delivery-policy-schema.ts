@@ -1,0 +1,66 @@
+// The keys of a receiver for its fallback and its rate limit.
+
+import type { DeliveryPolicy } from '../../../model/delivery-policy.ts'
+import { type Duration, day, minute, second } from '../../../model/time/instant.ts'
+import { member, optional } from '../../../platform/schema/field.ts'
+import { integer } from '../../../platform/schema/fields/number-fields.ts'
+import { type Decoded, object, type ReportIssueIn } from '../../../platform/schema/fields/object.ts'
+import { duration, text } from '../../../platform/schema/fields/text-fields.ts'
+
+const defaultFallbackAfter: Duration = 2 * minute
+
+const rateLimitMembers = {
+  notifications: member(integer(), 'How many notifications each integration sends in one window. At least 1.'),
+  per: member(duration, 'The length of a window, from 1s to 1d. The digest is sent at its end.'),
+}
+
+const rateLimit = object<typeof rateLimitMembers, Decoded<typeof rateLimitMembers>>('a rate limit', rateLimitMembers, {
+  finish(value, report) {
+    if (value.notifications < 1)
+      report('notifications', 'a rate limit must allow at least one notification', 'Set notifications, such as 10.')
+    if (value.per < second || value.per > day)
+      report('per', 'the window of a rate limit must be from 1s to 1d', 'Set per, such as 10m.')
+    return value
+  },
+})
+
+export const deliveryPolicyMembers = {
+  fallback: member(
+    text,
+    'The receiver that is notified while an integration of this one fails. Alertmanager does not have this option.',
+    { isExtension: true },
+  ),
+  fallback_after: member(
+    optional(duration),
+    'How long a notification may remain undelivered before it goes to `fallback`. 2m by default; at least 1s.',
+    { isExtension: true },
+  ),
+  rate_limit: member(
+    optional(rateLimit),
+    'Limits the number of notifications. The alerts of further ones are sent together in a digest. Alertmanager does not have this option.',
+    { isExtension: true },
+  ),
+}
+
+export type DecodedDeliveryPolicy = Decoded<typeof deliveryPolicyMembers>
+
+/** Reports a `fallback_after` that is too short, or has no effect. */
+export function checkFallbackAfter(
+  { fallback, fallbackAfter }: DecodedDeliveryPolicy,
+  report: ReportIssueIn<typeof deliveryPolicyMembers>,
+): void {
+  if (fallbackAfter === undefined) return
+  if (fallback === '')
+    report('fallback_after', 'fallback_after needs a fallback', 'Add fallback with the name of a receiver.')
+  else if (fallbackAfter < second)
+    report('fallback_after', 'fallback_after must be at least 1s', 'Give the receiver time to answer, such as 2m.')
+}
+
+/** Returns the fallback and the rate limit, with their defaults. */
+export function deliveryPolicyOf({
+  fallback,
+  fallbackAfter: after = defaultFallbackAfter,
+  rateLimit,
+}: DecodedDeliveryPolicy): Omit<DeliveryPolicy, 'name'> {
+  return { ...(fallback && { fallback: { receiver: fallback, after } }), ...(rateLimit && { rateLimit }) }
+}

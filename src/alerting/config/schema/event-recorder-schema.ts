@@ -1,0 +1,106 @@
+// The schema of the `event_recorder` section of the configuration file.
+
+import { type Infer, member, optional } from '../../../platform/schema/field.ts'
+import { listOrEmpty } from '../../../platform/schema/fields/collection-fields.ts'
+import { boolean, integer } from '../../../platform/schema/fields/number-fields.ts'
+import { object } from '../../../platform/schema/fields/object.ts'
+import { duration, relativePath, text } from '../../../platform/schema/fields/text-fields.ts'
+import { secretHttpUrl } from '../../../platform/schema/fields/url-fields.ts'
+import { httpClient } from '../../../platform/schema/http-client/http-client.ts'
+import { tlsConfig } from '../../../platform/schema/http-client/tls.ts'
+import { secretMark } from '../../../platform/schema/secret.ts'
+
+const fileOutput = object(
+  'a file output',
+  { path: member(relativePath, 'File to append events to, as one JSON object per line.', { always: true }) },
+  {
+    finish(value, report) {
+      if (value.path === '') report('path', 'a file output needs a path', 'Add path.')
+      return value
+    },
+  },
+)
+
+const webhookOutput = object(
+  'a webhook output',
+  {
+    url: member(secretHttpUrl, 'URL to post events to.', { always: true }),
+    http_config: member(optional(httpClient), 'HTTP client settings.'),
+    timeout: member(duration, 'Timeout of a request. Defaults to 10s.'),
+    workers: member(integer(), 'Number of concurrent requests. Defaults to 4.'),
+    max_retries: member(integer(), 'Number of attempts for each event. Defaults to 3.'),
+    retry_backoff: member(duration, 'Delay before the first retry. Defaults to 500ms.'),
+    batch: member(boolean, 'Send several events in one request, as a JSON array. Since 0.34.'),
+    batch_max_events: member(integer(), 'Maximum number of events in a batch. Defaults to 100. Since 0.34.'),
+    batch_max_bytes: member(integer(), 'Approximate maximum size of a batch in bytes. Defaults to 1 MiB. Since 0.34.'),
+    batch_flush_interval: member(
+      duration,
+      'Maximum delay until an incomplete batch is sent. Defaults to 100ms. Since 0.34.',
+    ),
+  },
+  {
+    finish(value, report) {
+      if (value.url === undefined) report('url', 'a webhook output needs a url', 'Add url.')
+      else if (value.url.reveal() === secretMark)
+        report('url', `${secretMark} is a placeholder`, 'Write the URL itself.')
+      if (value.batchMaxEvents < 0) report('batch_max_events', 'batch_max_events cannot be negative', 'Use 1 or more.')
+      if (value.batchMaxBytes < 0) report('batch_max_bytes', 'batch_max_bytes cannot be negative', 'Use 1 or more.')
+      const batchOptions = value.batchMaxEvents !== 0 || value.batchMaxBytes !== 0 || value.batchFlushInterval !== 0
+      if (!value.batch && batchOptions)
+        report(undefined, 'the batch_ options need batch: true', 'Add batch: true, or remove them.')
+      return value
+    },
+  },
+)
+
+const acknowledgements: readonly string[] = ['', 'none', 'leader', 'all']
+const compressions: readonly string[] = ['', 'none', 'gzip', 'snappy', 'lz4', 'zstd']
+const formats: readonly string[] = ['json', 'protobuf']
+
+const kafkaOutput = object(
+  'a Kafka output',
+  {
+    brokers: member(listOrEmpty(text), 'Initial brokers, as `host:port`.', { always: true }),
+    topic: member(text, 'Topic.', { always: true }),
+    client_id: member(text, 'Client ID. Defaults to `alertmanager`.'),
+    format: member(text, 'Format of the events: `json` (default) or `protobuf`.'),
+    acks: member(text, 'Required acknowledgements: `none`, `leader` (default) or `all`.'),
+    compression: member(text, 'Compression: `none`, `gzip`, `snappy`, `lz4` or `zstd`.'),
+    buffer_size: member(integer(), 'Maximum number of waiting events. Defaults to 1024.'),
+    tls_config: member(optional(tlsConfig), 'TLS settings of the connections to the brokers.'),
+  },
+  {
+    finish(value, report) {
+      if (value.brokers.length === 0)
+        report('brokers', 'a Kafka output needs a broker', 'Add brokers, such as [localhost:9092].')
+      if (value.brokers.includes('')) report('brokers', 'a broker cannot be empty', 'Remove it, or write host:port.')
+      if (value.topic === '') report('topic', 'a Kafka output needs a topic', 'Add topic.')
+      const format = value.format === '' ? 'json' : value.format
+      for (const [key, chosen, known] of [
+        ['acks', value.acks, acknowledgements],
+        ['compression', value.compression, compressions],
+        ['format', format, formats],
+      ] as const) {
+        if (!known.includes(chosen))
+          report(key, `"${chosen}" is not supported`, `Use one of: ${known.filter((name) => name !== '').join(', ')}.`)
+      }
+      return { ...value, format }
+    },
+  },
+)
+
+const stdoutOutput = object('a stdout output', {})
+
+/** The schema of the section. Follows Alertmanager's eventrecorder/config.go. */
+export const eventRecorderConfig = object('event_recorder', {
+  file_outputs: member(listOrEmpty(fileOutput), 'Outputs to files.'),
+  webhook_outputs: member(listOrEmpty(webhookOutput), 'Outputs to webhooks.'),
+  kafka_outputs: member(listOrEmpty(kafkaOutput), 'Outputs to Kafka topics.'),
+  stdout_outputs: member(listOrEmpty(stdoutOutput), 'Outputs to the standard output. Since 0.34.'),
+})
+
+export type EventRecorderConfig = Infer<typeof eventRecorderConfig>
+
+export type KafkaOutputConfig = Infer<typeof kafkaOutput>
+
+export type WebhookOutputConfig = Infer<typeof webhookOutput>

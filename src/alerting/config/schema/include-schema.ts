@@ -1,0 +1,48 @@
+// The schema of `include`, which names the files that contain parts of the configuration, and sets their bounds.
+
+import { type Field, member } from '../../../platform/schema/field.ts'
+import { listOrEmpty } from '../../../platform/schema/fields/collection-fields.ts'
+import { matchers } from '../../../platform/schema/fields/label-fields.ts'
+import { type Decoded, object } from '../../../platform/schema/fields/object.ts'
+import { relativePath, text } from '../../../platform/schema/fields/text-fields.ts'
+
+const members = {
+  files: member(relativePath, 'The files of the parts. Patterns such as `conf.d/*.yml` are expanded.'),
+  matchers: member(matchers, 'Bounds the parts: their routes and inhibition rules apply only to alerts that match.'),
+  name_prefix: member(
+    text,
+    'Bounds the parts: the names of their receivers, time intervals and templates must begin with this text.',
+  ),
+  secrets_directory: member(
+    relativePath,
+    'Bounds the parts: keys such as `password_file` may name only files in this folder. By default, a bounded part may name none.',
+  ),
+} as const
+
+/** One entry of `include`. */
+export type Include = Decoded<typeof members>
+
+const withBounds = object('an entry of include', members, {
+  finish(value, report) {
+    if (value.files === '') report('files', 'this entry names no files', 'Add files, such as conf.d/*.yml.')
+    return value
+  },
+})
+
+const entry: Field<Include> = {
+  ...withBounds,
+  shape: { type: 'either', fields: [relativePath, withBounds] },
+  decode: (node, context) =>
+    node.kind === 'scalar'
+      ? { ...withBounds.zero, files: relativePath.decode(node, context) }
+      : withBounds.decode(node, context),
+}
+
+const entries = listOrEmpty(entry)
+
+/** A list of entries, or a single one. */
+export const includes: Field<readonly Include[]> = {
+  ...entries,
+  shape: { type: 'either', fields: [relativePath, withBounds, entries] },
+  decode: (node, context) => (node.kind === 'sequence' ? entries.decode(node, context) : [entry.decode(node, context)]),
+}

@@ -1,0 +1,52 @@
+// The schemas of `silence_defaults` and `silence_events` in the configuration file, which Alertmanager does not have.
+
+import { minute } from '../../../model/time/instant.ts'
+import { type Infer, member } from '../../../platform/schema/field.ts'
+import { listOrEmpty } from '../../../platform/schema/fields/collection-fields.ts'
+import { matchers } from '../../../platform/schema/fields/label-fields.ts'
+import { boolean } from '../../../platform/schema/fields/number-fields.ts'
+import { object } from '../../../platform/schema/fields/object.ts'
+import { choice, duration, text } from '../../../platform/schema/fields/text-fields.ts'
+
+const events = ['created', 'changed', 'expiring', 'expired'] as const
+
+/** What has happened to a silence. `expiring` is the reminder before its end. */
+export type SilenceEvent = (typeof events)[number]
+
+export const silenceDefaults = object('silence_defaults', {
+  expire_when_idle: member(
+    duration,
+    'Expires a silence when no alert has matched it for this long. Does not apply to the silences of schedules.',
+  ),
+  renotify: member(boolean, 'Whether alerts that still fire are sent again when their silence ends.'),
+})
+
+export const silenceSubscription = object(
+  'an entry of silence_events',
+  {
+    receiver: member(text, 'The receiver that is notified.'),
+    events: member(
+      listOrEmpty(choice(events, { what: 'silence event' })),
+      'What it is notified of. By default, everything.',
+    ),
+    matchers: member(matchers, 'Selects silences by the labels of their notices, such as `created_by`.'),
+    remind_before: member(duration, 'How long before the end of a silence `expiring` is sent.', {
+      initial: 15 * minute,
+    }),
+  },
+  {
+    finish(value, report) {
+      if (value.receiver === '') report('receiver', 'this entry of silence_events needs a receiver', 'Add receiver.')
+      return value
+    },
+  },
+)
+
+/** An entry of `silence_events`. */
+export type SilenceSubscription = Infer<typeof silenceSubscription>
+
+/** The part of the configuration that concerns silences. */
+export interface UpkeepConfig {
+  readonly silenceDefaults: Infer<typeof silenceDefaults> | undefined
+  readonly silenceEvents: readonly SilenceSubscription[]
+}

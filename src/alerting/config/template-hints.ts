@@ -1,0 +1,99 @@
+// Hints for errors in templates. People often use functions and fields that exist only in Prometheus's rules, in Helm charts or in other
+// programs.
+
+import { nearestName } from '../../platform/schema/nearest-name.ts'
+import type { TemplateSet } from '../../platform/template/template-set.ts'
+
+const fromRules = 'It exists only in alerting rules. Use it in an annotation of the rule, and the annotation here.'
+const arithmetic = 'Templates cannot calculate. Let the alerting rule do it, and put the result into an annotation.'
+
+/** Functions that other programs have, and what to use instead. */
+const foreignFunctions: Readonly<Record<string, string>> = {
+  markdown: 'It exists only in bridges such as prometheus-webhook-dingtalk. Write the markup of the service itself.',
+  default: 'Use or: {{ or .CommonLabels.team "unknown" }}.',
+  coalesce: 'Use or: {{ or .CommonLabels.team "unknown" }}.',
+  ternary: 'Use {{ if … }}…{{ else }}…{{ end }}.',
+  replace: 'Use reReplaceAll: {{ reReplaceAll "pattern" "replacement" .CommonLabels.team }}.',
+  contains: 'Use match: {{ if match "pattern" .CommonLabels.team }}.',
+  hasPrefix: 'Use match: {{ if match "^prefix" .CommonLabels.team }}.',
+  hasSuffix: 'Use match: {{ if match "suffix$" .CommonLabels.team }}.',
+  regexMatch: 'Use match: {{ if match "pattern" .CommonLabels.team }}.',
+  upper: 'Use toUpper.',
+  lower: 'Use toLower.',
+  trim: 'Use trimSpace.',
+  quote: 'Use {{ printf "%q" .CommonLabels.team }}.',
+  env: 'Templates cannot read environment variables.',
+  add: arithmetic,
+  sub: arithmetic,
+  mul: arithmetic,
+  div: arithmetic,
+  humanize: fromRules,
+  humanize1024: fromRules,
+  humanizePercentage: fromRules,
+  humanizeTimestamp: fromRules,
+  query: fromRules,
+  first: fromRules,
+  value: fromRules,
+  label: fromRules,
+}
+
+/** Fields of an alert that the data of a notification does not have. */
+const alertFields = ['Labels', 'Annotations', 'StartsAt', 'EndsAt', 'GeneratorURL', 'Fingerprint']
+
+/** Fields of the data of a notification that an alert does not have. */
+const notificationFields = [
+  'Alerts',
+  'Receiver',
+  'GroupLabels',
+  'CommonLabels',
+  'CommonAnnotations',
+  'ExternalURL',
+  'RouteLabels',
+  'NotificationReason',
+]
+
+/** Returns the function, template, variable or field that an error of Go's template language is about, if the error names it. */
+export function faultyName(message: string): string | undefined {
+  return /(?:function|template|variable) "([^"]+)"/.exec(message)?.[1] ?? /evaluate field (\w+)/.exec(message)?.[1]
+}
+
+/** Returns a hint for an error of Go's template language, such as `function "x" not defined`. */
+export function templateHint(message: string, templates: TemplateSet): string {
+  const functionName = /function "([^"]+)" not defined/.exec(message)?.[1]
+  if (functionName !== undefined) return functionHint(functionName, [...templates.functions.keys()])
+  const templateName = /template "([^"]+)" not defined/.exec(message)?.[1]
+  if (templateName !== undefined) {
+    const nearest = nearestName(templateName, templates.names)
+    if (nearest !== undefined) return `Did you mean "${nearest}"?`
+    return `Define it with {{ define "${templateName}" }} in a file that templates refers to.`
+  }
+  const variable = /undefined variable "(\$\w+)"/.exec(message)?.[1]
+  if (variable !== undefined) {
+    const isFromRules = ['$labels', '$value', '$externalLabels', '$externalURL'].includes(variable)
+    return isFromRules ? fromRules : `Set it first: {{ ${variable} := … }}.`
+  }
+  if (message.includes('index out of range')) return 'Check first that there is one: {{ if .Alerts.Firing }}…{{ end }}.'
+  const [, field = '', type = ''] = /can't evaluate field (\w+) in type template\.(\w+)/.exec(message) ?? []
+  return field === '' ? 'The language is described at https://pkg.go.dev/text/template.' : fieldHint(field, type)
+}
+
+function functionHint(name: string, known: readonly string[]): string {
+  const foreign = Object.hasOwn(foreignFunctions, name) ? foreignFunctions[name] : undefined
+  if (foreign !== undefined) return foreign
+  const nearest = nearestName(name, known)
+  return nearest === undefined ? `The functions are: ${known.toSorted().join(', ')}.` : `Did you mean "${nearest}"?`
+}
+
+function fieldHint(field: string, type: string): string {
+  const isAlert = type === 'Alert'
+  if (isAlert && notificationFields.includes(field)) return `Inside of range, write $.${field}.`
+  if (!isAlert && ['Labels', 'Annotations'].includes(field)) {
+    return `Write .Common${field}, or {{ range .Alerts }}{{ .${field} }}{{ end }}.`
+  }
+  if (!isAlert && alertFields.includes(field))
+    return `Only alerts have it: {{ range .Alerts }}{{ .${field} }}{{ end }}.`
+  const fields = isAlert ? ['Status', ...alertFields] : ['Status', ...notificationFields]
+  const nearest = fields.find((name) => name.toLowerCase() === field.toLowerCase()) ?? nearestName(field, fields)
+  if (nearest !== undefined) return `Did you mean .${nearest}?`
+  return `The fields are: ${fields.join(', ')}. Labels are in ${isAlert ? '.Labels' : '.CommonLabels'}.`
+}

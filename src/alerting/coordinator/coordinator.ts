@@ -1,0 +1,191 @@
+// Loads the configuration, and replaces the generation in force without losing an alert. Alerts, silences and the notification log do not depend
+// on the configuration, so the coordinator receives them as options. Alertmanager's config/coordinator.go has the same job.
+
+import type { Alert } from '../../model/alert.ts'
+import { errorMessage } from '../../model/error-message.ts'
+import type { Fingerprint } from '../../model/labels/fingerprint.ts'
+import type { Duration, Instant } from '../../model/time/instant.ts'
+import { minute } from '../../model/time/instant.ts'
+import { every } from '../../platform/event-loop/clock.ts'
+import { shareNextRun } from '../../platform/event-loop/share-next-run.ts'
+import type { Timer } from '../../platform/event-loop/timer-queue.ts'
+import { summarizeProblem } from '../../platform/schema/config-error.ts'
+import type { Config } from '../config/config.ts'
+import type { LoadScope } from '../config/load-config.ts'
+import { newlyRefused, statusOf } from '../config/parts/part-snapshots.ts'
+import { EndedSilences } from '../silences/ended-silences.ts'
+import type { DeliveryChainOptions } from './delivery-chain.ts'
+import { DeliveryChain } from './delivery-chain.ts'
+import type { GenerationOptions } from './generation.ts'
+import { Generation } from './generation.ts'
+
+/** Interval between removals of resolved alerts from the inhibitor. */
+const inhibitorGcInterval: Duration = 15 * minute
+
+export interface CoordinatorOptions extends GenerationOptions, DeliveryChainOptions {
+  /** Begins the span in which this number of alerts is routed. Returns undefined if nothing is traced. */
+  readonly traceDispatch?: (alerts: number) => { end(): void } | undefined
+  /** No group is flushed before this time. */
+  readonly startAt: Instant
+  /** The path of the configuration file, for messages. */
+  readonly configFile: string
+  /** Loads the configuration file. Throws an Error with all problems of the file. */
+  readonly loadConfig: (scope: LoadScope) => Promise<Config>
+}
+
+export class Coordinator {
+  readonly deliveries: DeliveryChain
+  readonly #options: CoordinatorOptions
+  readonly #unsubscribe: () => void
+  readonly #gcTimer: Timer
+  readonly #endedSilences: EndedSilences
+  /** No group is flushed before this time. */
+  #startAt: Instant
+  #current: Generation | undefined
+  /** The widest scope that the callers who share the next load have asked for. */
+  #nextScope: LoadScope = 'all'
+  readonly #shareNextLoad = shareNextRun(() => this.#load())
+
+  constructor(options: CoordinatorOptions) {
+    this.#options = options
+    this.#endedSilences = new EndedSilences(options)
+    this.#startAt = options.startAt
+    this.deliveries = new DeliveryChain(options)
+    this.#unsubscribe = options.alerts.subscribe((alerts, now) => this.#alertsChanged(alerts, now))
+    options.alerts.setReferenceSource(() => this.#alertsInGroups())
+    this.#gcTimer = every(options.clock, inhibitorGcInterval, () =>
+      this.#current?.inhibitor.dropResolved(options.clock.now()),
+    )
+  }
+
+  /**
+   * Loads the configuration file. If that fails, throws the error of `loadConfig`, and the previous configuration stays
+   * in force. Calls during a load share the next one.
+   */
+  load(scope: LoadScope = 'all'): Promise<void> {
+    if (scope === 'all') this.#nextScope = scope
+    return this.#shareNextLoad()
+  }
+
+  /** The generation in force. Throws an Error before the first load. */
+  get current(): Generation {
+    if (this.#current === undefined) throw new Error('no configuration is loaded yet')
+    return this.#current
+  }
+
+  /** The configuration in force. Throws an Error before the first load. */
+  get config(): Config {
+    return this.current.config
+  }
+
+  /**
+   * Adjusts the groups after the wall clock was changed by `by` milliseconds. Must be called after
+   * `AlertStore.clockStepped`.
+   */
+  clockStepped(by: Duration): void {
+    const { alerts, clock } = this.#options
+    const now = clock.now()
+    this.#startAt += by
+    if (this.#current === undefined) return
+    for (const alert of alerts.all()) this.#current.inhibitor.alertChanged(alert, now)
+    for (const group of this.#current.groups()) group.clockStepped(by, (fingerprint) => alerts.find(fingerprint))
+  }
+
+  /** Stops flushing groups and retrying notifications. Current attempts continue until `close`. */
+  stop(): void {
+    this.#unsubscribe()
+    this.#gcTimer.cancel()
+    this.#endedSilences[Symbol.dispose]()
+    this.deliveries.stop()
+    this.#current?.dispatcher.stop()
+  }
+
+  /** Aborts the current attempts. */
+  async close(): Promise<void> {
+    this.stop()
+    await this.deliveries.close()
+  }
+
+  /**
+   * Returns the fingerprints of all alerts in groups. Returns undefined during the start, when the alerts have been
+   * loaded from disk but the groups have not been opened yet.
+   */
+  #alertsInGroups(): ReadonlySet<Fingerprint> | undefined {
+    if (this.#current === undefined) return undefined
+    const found = new Set<Fingerprint>()
+    for (const group of this.#current.groups()) {
+      for (const { labels } of group.alerts) found.add(labels.fingerprint)
+    }
+    return found
+  }
+
+  #alertsChanged(alerts: readonly Alert[], now: Instant): void {
+    if (this.#current === undefined) return
+    const span = this.#options.traceDispatch?.(alerts.length)
+    for (const alert of alerts) this.#current.inhibitor.alertChanged(alert, now)
+    this.#current.dispatcher.dispatch(alerts, now)
+    span?.end()
+  }
+
+  async #load(): Promise<void> {
+    const { bus, clock, alerts } = this.#options
+    const scope = this.#nextScope
+    this.#nextScope = 'resources'
+    const reported = scope === 'all' ? [] : this.config.parts
+    const next = await this.#prepare(scope)
+    const { config } = next
+    const labelSets = Array.from(alerts.includingPendingResolves(), ({ labels }) => labels)
+    await next.computeSlowMatches(labelSets)
+    this.#swap(next)
+    bus.emit({
+      type: 'config loaded',
+      file: config.file,
+      hash: config.hash,
+      receivers: [...next.receivers.keys()],
+      integrations: [...next.receivers].flatMap(([receiver, integrations]) =>
+        integrations.map(({ name, index }) => ({ receiver, name, index })),
+      ),
+      inhibitRules: config.inhibitRules.length,
+      warnings: config.warnings.map(summarizeProblem),
+      parts: config.parts.map(statusOf),
+      isPartial: scope === 'resources',
+      at: clock.now(),
+    })
+    for (const part of newlyRefused(config.parts, reported)) bus.emit({ type: 'config part refused', part })
+  }
+
+  /**
+   * Loads a configuration, and builds everything that belongs to it. Everything that can fail happens here, before
+   * anything is replaced.
+   */
+  async #prepare(scope: LoadScope): Promise<Generation> {
+    const { bus, clock, configFile, loadConfig } = this.#options
+    try {
+      const lasting = {
+        deliveries: this.deliveries.entry,
+        endedSilences: this.#endedSilences,
+        startAt: () => this.#startAt,
+      }
+      return new Generation(await loadConfig(scope), { ...this.#options, ...lasting })
+    } catch (error) {
+      const message = errorMessage(error)
+      bus.emit({ type: 'config refused', file: configFile, error: message, at: clock.now() })
+      throw error
+    }
+  }
+
+  /**
+   * Replaces the configuration in force. The function is synchronous, so no alert can arrive in the meantime. The
+   * inhibitor receives all alerts before the first group can be flushed.
+   */
+  #swap(next: Generation): void {
+    const { alerts, clock } = this.#options
+    const now = clock.now()
+    const replaced = this.#current
+    for (const alert of alerts.all()) next.inhibitor.alertChanged(alert, now)
+    this.#endedSilences.setDefault(next.config.silenceDefaults?.renotify ?? false)
+    this.#current = next
+    this.deliveries.configure(next)
+    next.dispatcher.adoptGroups(replaced?.dispatcher, alerts.includingPendingResolves(), now)
+  }
+}

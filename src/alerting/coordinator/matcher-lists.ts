@@ -1,0 +1,20 @@
+// Lists all matchers that a configuration applies to alerts.
+
+import type { Matcher } from '../../model/matchers/matcher.ts'
+import { MatcherIndex } from '../../model/matchers/matcher-index.ts'
+import type { Config } from '../config/config.ts'
+import { walkRoutes } from '../routing/route.ts'
+
+/** The lists of matchers with which routes, heartbeats and inhibition rules match alerts. */
+export function matcherListsOf({ route, inhibitRules, heartbeats }: Config): MatcherIndex<readonly Matcher[]> {
+  const index = new MatcherIndex<readonly Matcher[]>()
+  const lists = [
+    ...Array.from(walkRoutes(route), ({ matchers }) => matchers),
+    ...heartbeats.map(({ matchers }) => matchers),
+    ...inhibitRules.flatMap(({ sourceMatchers, targetMatchers }) => [sourceMatchers, targetMatchers]),
+  ]
+  for (const [order, matchers] of lists.entries()) {
+    if (matchers.some(({ regexpSize }) => regexpSize > 0)) index.add(matchers, matchers, order)
+  }
+  return index
+}

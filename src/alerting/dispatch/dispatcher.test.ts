@@ -1,0 +1,226 @@
+import { expect, test } from 'vitest'
+import { ManualClock } from '../../../test/support/manual-clock.ts'
+import type { Alert } from '../../model/alert.ts'
+import { EventBus } from '../../model/events/event-bus.ts'
+import { LabelSet } from '../../model/labels/label-set.ts'
+import type { Notification } from '../../model/notification.ts'
+import { hour, minute, second } from '../../model/time/instant.ts'
+import { memoryStorage } from '../../platform/storage/memory-storage.ts'
+import { indexRoutes, type Route } from '../routing/route.ts'
+import { Dispatcher } from './dispatcher.ts'
+import { GroupTimers } from './group-timers.ts'
+
+const route: Route = {
+  index: 0,
+  line: 1,
+  id: '{}',
+  key: '{}',
+  receiver: 'team',
+  groupBy: ['alertname'],
+  groupByAll: false,
+  groupWait: 30 * second,
+  groupInterval: 5 * minute,
+  repeatInterval: 4 * hour,
+  notifyResolvedWhenMuted: false,
+  muteTimeIntervals: [],
+  activeTimeIntervals: [],
+  labels: LabelSet.empty,
+  matchers: [],
+  continue: false,
+  routes: [],
+  routeIndex: indexRoutes([]),
+}
+
+function setUp(
+  options: { startDelay?: number; route?: Partial<Route>; settling?: () => Promise<void> | undefined } = {},
+) {
+  const clock = new ManualClock()
+  const start = clock.now()
+  const notified: { at: number; alerts: string[] }[] = []
+  const state = { answer: (_: Notification): boolean | Promise<boolean> => true }
+  const bus = new EventBus()
+  const counts: number[] = []
+  bus.on('group opened', ({ groups }) => counts.push(groups))
+  bus.on('group closed', ({ groups }) => counts.push(groups))
+  const dispatcher = new Dispatcher({
+    clock,
+    bus,
+    route: { ...route, ...options.route },
+    timers: new GroupTimers({ clock, storage: memoryStorage() }),
+    retention: 4 * hour,
+    startAt: () => start + (options.startDelay ?? 0),
+    settling: options.settling,
+    onGroupStop: () => {},
+    notify: async (notification) => {
+      const alerts = notification.alerts.map(
+        ({ labels, endsAt }) => `${labels.get('n')}${endsAt.at < 0 ? '' : ' resolved'}`,
+      )
+      notified.push({ at: (notification.now - start) / second, alerts })
+      return state.answer(notification)
+    },
+  })
+  const send = (n: string, { started = 0, endsIn = hour }: { started?: number; endsIn?: number } = {}): void => {
+    const time = (at: number) => ({ at, text: new Date(at).toISOString() })
+    const now = clock.now()
+    const alert: Alert = {
+      labels: LabelSet.fromRecord({ alertname: 'Disk', n }),
+      annotations: LabelSet.empty,
+      startsAt: time(now - started),
+      endsAt: time(now + endsIn),
+      updatedAt: time(now),
+      generatorURL: '',
+      timeout: false,
+    }
+    dispatcher.dispatch([alert], now)
+  }
+  return { clock, dispatcher, notified, send, state, counts }
+}
+
+test('a group flushes after group_wait, then every group_interval', async () => {
+  const { clock, notified, send } = setUp()
+  send('1')
+  await clock.advance(20 * second)
+  send('2')
+  await clock.advance(11 * minute)
+  expect(notified).toEqual([
+    { at: 30, alerts: ['1', '2'] },
+    { at: 330, alerts: ['1', '2'] },
+    { at: 630, alerts: ['1', '2'] },
+  ])
+})
+
+test('a group opened by an alert that started more than group_wait ago flushes at once', async () => {
+  const { clock, notified, send } = setUp()
+  send('1', { started: 31 * second })
+  await clock.advance(0)
+  expect(notified).toEqual([{ at: 0, alerts: ['1'] }])
+})
+
+test('a group opened by an alert that started exactly group_wait ago waits', async () => {
+  const { clock, notified, send } = setUp()
+  send('1', { started: 30 * second })
+  await clock.advance(29 * second)
+  expect(notified).toEqual([])
+})
+
+test('no flush comes before the start delay has passed', async () => {
+  const { clock, notified, send } = setUp({ startDelay: 2 * minute })
+  send('1', { started: hour })
+  await clock.advance(3 * minute)
+  expect(notified).toEqual([{ at: 120, alerts: ['1'] }])
+})
+
+test('a resolved alert that cannot be notified leaves the group after the retention; firing ones stay', async () => {
+  const { clock, notified, send, state, dispatcher } = setUp()
+  state.answer = () => false
+  send('1', { endsIn: 10 * hour })
+  send('2', { endsIn: 10 * minute })
+  await clock.advance(4 * hour)
+  expect(notified.at(-1)?.alerts).toEqual(['1', '2 resolved'])
+  await clock.advance(20 * minute)
+  expect(notified.at(-1)?.alerts).toEqual(['1'])
+  await clock.advance(14 * hour)
+  expect(dispatcher.groupCount).toBe(0)
+})
+
+test('a resolved alert leaves the group once it is notified, and the empty group closes; the next alert opens another one', async () => {
+  const { clock, notified, send, dispatcher, counts } = setUp()
+  send('1')
+  await clock.advance(40 * second)
+  send('1', { endsIn: 0 })
+  await clock.advance(5 * minute)
+  expect(dispatcher.groupCount).toBe(0)
+  send('1')
+  await clock.advance(30 * second)
+  expect(notified.map(({ alerts }) => alerts)).toEqual([['1'], ['1 resolved'], ['1']])
+  expect(counts).toEqual([1, 0, 1])
+})
+
+test('a resolved alert stays in the group until it is notified', async () => {
+  const { clock, notified, send, state } = setUp()
+  state.answer = () => false
+  send('1', { endsIn: minute })
+  await clock.advance(6 * minute)
+  state.answer = () => true
+  await clock.advance(10 * minute)
+  expect(notified.map(({ alerts }) => alerts)).toEqual([['1'], ['1 resolved'], ['1 resolved']])
+})
+
+test('an alert that fires again while its resolve is being notified stays', async () => {
+  const { clock, notified, send, state } = setUp()
+  send('1', { endsIn: minute })
+  await clock.advance(40 * second)
+  state.answer = () => {
+    send('1')
+    return true
+  }
+  await clock.advance(5 * minute)
+  state.answer = () => true
+  await clock.advance(5 * minute)
+  expect(notified.map(({ alerts }) => alerts)).toEqual([['1'], ['1 resolved'], ['1']])
+})
+
+test('a flush that is not delivered yet does not delay the following ones', async () => {
+  const { clock, notified, send, state } = setUp({ route: { groupInterval: 10 * second } })
+  let finish: (isDelivered: boolean) => void = () => {}
+  state.answer = () => new Promise((resolve) => (finish = resolve))
+  send('1')
+  await clock.advance(45 * second)
+  expect(notified.map(({ at }) => at)).toEqual([30, 40])
+  state.answer = () => true
+  finish(true)
+  await clock.advance(15 * second)
+  expect(notified.map(({ at }) => at)).toEqual([30, 40, 50, 60])
+})
+
+test('an alert is unprocessed until a flush has included it', async () => {
+  const { clock, send, dispatcher } = setUp()
+  send('1')
+  await clock.advance(40 * second)
+  send('2')
+  const [group] = [...dispatcher.groups()]
+  expect([...(group?.alerts ?? [])].map(({ labels }) => group?.isUnprocessed(labels.fingerprint))).toEqual([
+    false,
+    true,
+  ])
+})
+
+test('a stopped dispatcher does not flush', async () => {
+  const { clock, notified, send, dispatcher } = setUp()
+  send('1')
+  dispatcher.stop()
+  await clock.advance(hour)
+  expect(notified).toEqual([])
+  expect(clock.pending).toBe(0)
+})
+
+test('a flush waits until the cluster has settled, and has the alerts as they are by then', async () => {
+  const { promise, resolve } = Promise.withResolvers<void>()
+  let settling: Promise<void> | undefined = promise
+  const { clock, send, notified } = setUp({ settling: () => settling })
+  send('1', { endsIn: second })
+  await clock.advance(32 * second)
+  send('1')
+  settling = undefined
+  resolve()
+  await clock.advance(0)
+  await clock.advance(5 * minute)
+  expect(notified).toEqual([
+    { at: 32, alerts: ['1'] },
+    { at: 330, alerts: ['1'] },
+  ])
+})
+
+test('the dispatcher reports that it flushes nothing while it catches up with the cluster', () => {
+  const { dispatcher } = setUp({ settling: () => new Promise(() => {}) })
+  expect(dispatcher.findProblem()).toBe('this instance is catching up with its cluster')
+})
+
+test('the dispatcher reports a flush that is more than a minute late', async () => {
+  const { clock, dispatcher, send } = setUp()
+  send('1')
+  clock.suspend(2 * minute)
+  expect(dispatcher.findProblem()).toContain('late')
+  await clock.advance(0)
+  expect(dispatcher.findProblem()).toBeUndefined()
+})

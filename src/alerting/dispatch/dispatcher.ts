@@ -1,0 +1,232 @@
+// Adds alerts to the groups of the routes that they match, and opens and closes these groups.
+
+import type { Alert } from '../../model/alert.ts'
+import type { GroupRef } from '../../model/events/event.ts'
+import type { EventBus } from '../../model/events/event-bus.ts'
+import type { LabelSet } from '../../model/labels/label-set.ts'
+import type { Notification } from '../../model/notification.ts'
+import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
+import { groupLabelsFor, matchRoutes, type Route } from '../routing/route.ts'
+import { routeIdentities } from '../routing/route-identity.ts'
+import { Group, type GroupOwner } from './group.ts'
+import { GroupIndex } from './group-index.ts'
+import type { GroupTimer, GroupTimers } from './group-timers.ts'
+import { type AdoptedGroup, type GroupAssignment, type PlannedGroup, planAdoption } from './plan-adoption.ts'
+
+export interface DispatcherOptions extends Pick<GroupOwner, 'settling'> {
+  readonly clock: Clock
+  readonly bus: EventBus
+  /** The root of the route tree. */
+  readonly route: Route
+  /**
+   * Returns the time before which no group is flushed (--dispatch.start-delay). This time changes when the wall clock
+   * is set.
+   */
+  readonly startAt: () => Instant
+  /** The saved timers of all groups. */
+  readonly timers: GroupTimers
+  /** How long a group keeps a resolved alert whose notification cannot be delivered. */
+  readonly retention: Duration
+  /** Sends a notification through the pipeline. Resolves with true if nothing is left to deliver. */
+  readonly notify: (notification: Notification, group: Group) => Promise<boolean>
+  /** Called with each group that has stopped. */
+  readonly onGroupStop: (group: Group) => void
+}
+
+/** Manages the groups of one configuration. A reload creates a new dispatcher, which adopts the groups. */
+export class Dispatcher {
+  readonly #options: DispatcherOptions
+  readonly #routeIdentities: ReadonlyMap<Route, string>
+  readonly #groups = new GroupIndex()
+  readonly #owner: GroupOwner
+
+  constructor(options: DispatcherOptions) {
+    this.#options = options
+    this.#routeIdentities = routeIdentities(options.route)
+    this.#owner = {
+      notify: (notification, group) => {
+        options.bus.emit({ type: 'group flushed', notification })
+        return options.notify(notification, group)
+      },
+      onTimerChange: (group) => options.timers.save(group.name, group.timer),
+      onResolved: (alerts, group) =>
+        options.bus.emit({ type: 'resolved alerts removed', alerts, group: referenceTo(group) }),
+      onEmpty: (group) => this.#close(group),
+      settling: options.settling,
+      onStop: options.onGroupStop,
+    }
+  }
+
+  /** Adds new and updated alerts to their groups. */
+  dispatch(alerts: Iterable<Alert>, now: Instant): void {
+    const { clock, bus, route: root } = this.#options
+    const startedAt = clock.now()
+    const isGroupingObserved = bus.hasListeners('alert grouped')
+    let routed = 0
+    for (const alert of alerts) {
+      for (const route of matchRoutes(root, alert.labels)) {
+        const group = this.#groups.find(route, alert.labels) ?? this.#openFor(alert, route, now)
+        group.insert(alert)
+        if (isGroupingObserved) bus.emit({ type: 'alert grouped', alert, group: referenceTo(group) })
+      }
+      routed++
+    }
+    bus.emit({ type: 'alerts routed', alerts: routed, took: clock.now() - startedAt })
+  }
+
+  /**
+   * Continues the groups of another dispatcher after a reload, or the groups of an earlier process after a restart. The
+   * groups keep their timers and keys, and undelivered notifications are sent again. `planAdoption` decides which
+   * groups continue.
+   * @param alerts all alerts, including resolved alerts that may still need a notification
+   */
+  adoptGroups(predecessor: Dispatcher | undefined, alerts: Iterable<Alert>, now: Instant): void {
+    const { timers } = this.#options
+    const groups = new Map([...(predecessor?.groups() ?? [])].map((group) => [group.name, group]))
+    const timerOf = (name: string): GroupTimer | undefined => timers.get(name)
+    const { adopted, opened } = planAdoption([...this.#assign(alerts)], { groups, timerOf }, now)
+    // Adopted groups come first, because a new group must not get the key of an adopted one.
+    for (const plan of adopted) this.#adopt(plan, now)
+    for (const plan of opened) this.#reopen(plan, now)
+    // The new configuration may have repaired a receiver, so undelivered notifications are sent again at once.
+    for (const { group } of adopted) group.resume(now)
+    predecessor?.stop()
+    timers.retain(new Set([...this.#groups].map(({ name }) => name)))
+  }
+
+  /** Returns all groups, route by route. The groups of a route are in the order in which they were opened. */
+  groups(): Iterable<Group> {
+    return this.#groups
+  }
+
+  /**
+   * Returns a group of a route, or undefined if there is none.
+   * @param labels the labels of the group or of any alert in the group
+   */
+  findGroup(route: Route, labels: LabelSet): Group | undefined {
+    return this.#groups.find(route, labels)
+  }
+
+  get groupCount(): number {
+    return this.#groups.size
+  }
+
+  /** Returns why groups are not being flushed, or undefined if they are. */
+  findProblem(): string | undefined {
+    const { clock, startAt, settling } = this.#options
+    const now = clock.now()
+    if (now < startAt()) return '--dispatch.start-delay has not elapsed'
+    if (settling?.() !== undefined) return 'this instance is catching up with its cluster'
+    for (const { nextFlush } of this.#groups) {
+      if (Math.max(nextFlush, startAt()) < now - minute) return 'the flush of a group is more than a minute late'
+    }
+    return undefined
+  }
+
+  /** Stops all groups except those that another dispatcher has adopted. */
+  stop(): void {
+    for (const group of this.#groups) if (group.owner === this.#owner) group.stop()
+  }
+
+  *#assign(alerts: Iterable<Alert>): Generator<GroupAssignment> {
+    for (const alert of alerts) {
+      for (const route of matchRoutes(this.#options.route, alert.labels)) {
+        const labels = groupLabelsFor(route, alert.labels)
+        yield { alert, route, labels, name: this.#nameFor(route, labels) }
+      }
+    }
+  }
+
+  #adopt({ group, route, name, alerts }: AdoptedGroup<Group>, now: Instant): void {
+    group.moveTo(route, { name, owner: this.#owner, now })
+    this.#groups.add(group)
+    this.#options.timers.save(name, group.timer)
+    this.#restoreAlerts(group, alerts, now)
+    group.retain(new Set(alerts.map(({ labels }) => labels.fingerprint)))
+  }
+
+  /**
+   * Opens a group, and continues its saved timer if there is one. If the route's interval has become shorter since the
+   * timer was saved, the next flush happens earlier than the timer says.
+   */
+  #reopen({ route, labels, name, alerts }: PlannedGroup, now: Instant): void {
+    const { timers, clock, startAt } = this.#options
+    const timer = timers.get(name)
+    const latest = now + (timer !== undefined && timer.flushes > 0 ? route.groupInterval : route.groupWait)
+    const group = this.#open({
+      route,
+      labels,
+      openedAt: now,
+      timer,
+      firstFlush: Math.min(timer?.nextFlush ?? latest, latest),
+    })
+    this.#restoreAlerts(group, alerts, now)
+    if (timer?.isDelivered === false) clock.at(Math.max(now, startAt()), () => group.resume(clock.now()))
+  }
+
+  /**
+   * Adds the alerts from before a restart or reload to a group. group_wait counts from the time at which an alert was
+   * received, so the restart or reload does not delay the group's first flush.
+   */
+  #restoreAlerts(group: Group, alerts: readonly Alert[], now: Instant): void {
+    for (const alert of alerts) {
+      group.restore(alert, Math.max(this.#firstFlush(alert, group.route, alert.updatedAt.at), now))
+    }
+  }
+
+  /**
+   * Returns the time of the first flush of a group that `alert` opens. If the alert started more than group_wait ago,
+   * the group is flushed at once. Follows Alertmanager's dispatch/dispatch.go (groupAlert).
+   */
+  #firstFlush(alert: Alert, route: Route, receivedAt: Instant): Instant {
+    const isOld = alert.startsAt.at + route.groupWait < receivedAt
+    return Math.max(isOld ? receivedAt : receivedAt + route.groupWait, this.#options.startAt())
+  }
+
+  #openFor(alert: Alert, route: Route, now: Instant): Group {
+    const labels = groupLabelsFor(route, alert.labels)
+    return this.#open({ route, labels, openedAt: alert.updatedAt.at, firstFlush: this.#firstFlush(alert, route, now) })
+  }
+
+  #open(opening: {
+    readonly route: Route
+    readonly labels: LabelSet
+    readonly openedAt: Instant
+    readonly firstFlush: Instant
+    readonly timer?: GroupTimer | undefined
+  }): Group {
+    const { route, labels, timer, ...instants } = opening
+    const { clock, bus, startAt, retention, timers } = this.#options
+    const group = new Group({
+      route,
+      labels,
+      name: this.#nameFor(route, labels),
+      key: timer?.groupKey ?? this.#groups.unusedKeyFor(route, labels),
+      clock,
+      owner: this.#owner,
+      ...instants,
+      notBefore: startAt(),
+      retention,
+      ...(timer && { timer }),
+    })
+    this.#groups.add(group)
+    timers.save(group.name, group.timer)
+    bus.emit({ type: 'group opened', groupKey: group.key, receiver: route.receiver, groups: this.groupCount })
+    return group
+  }
+
+  #close(group: Group): void {
+    this.#groups.delete(group)
+    this.#options.timers.forget(group.name)
+    this.#options.bus.emit({ type: 'group closed', groupKey: group.key, groups: this.groupCount })
+  }
+
+  #nameFor(route: Route, labels: LabelSet): string {
+    return `${this.#routeIdentities.get(route)}:${labels}`
+  }
+}
+
+function referenceTo({ key, labels, route }: Group): GroupRef {
+  return { groupKey: key, groupLabels: labels, receiver: route.receiver }
+}

@@ -1,0 +1,58 @@
+// An index of the groups of one configuration, by route and grouping labels.
+
+import type { LabelSet } from '../../model/labels/label-set.ts'
+import { groupingKeyFor, type Route } from '../routing/route.ts'
+import { type Group, groupKeyFor } from './group.ts'
+
+export class GroupIndex implements Iterable<Group> {
+  readonly #groups = new Map<Route, Map<string, Group>>()
+  /** Groups that a reload has moved from another route, and that have kept the key of the other route. */
+  readonly #withForeignKey = new Set<Group>()
+  #size = 0
+
+  get size(): number {
+    return this.#size
+  }
+
+  /** Iterates over the groups route by route. The groups of a route are in the order in which they were added. */
+  *[Symbol.iterator](): IterableIterator<Group> {
+    for (const groups of this.#groups.values()) yield* groups.values()
+  }
+
+  /**
+   * Returns a group of a route, or undefined if there is none.
+   * @param labels the labels of the group or of any alert in the group
+   */
+  find(route: Route, labels: LabelSet): Group | undefined {
+    return this.#groups.get(route)?.get(groupingKeyFor(route, labels))
+  }
+
+  add(group: Group): void {
+    const { route, labels } = group
+    const groups = this.#groups.get(route) ?? new Map<string, Group>()
+    this.#groups.set(route, groups)
+    groups.set(groupingKeyFor(route, labels), group)
+    if (group.hasForeignKey) this.#withForeignKey.add(group)
+    this.#size++
+  }
+
+  delete(group: Group): void {
+    this.#groups.get(group.route)?.delete(groupingKeyFor(group.route, group.labels))
+    this.#withForeignKey.delete(group)
+    this.#size--
+  }
+
+  /**
+   * Returns the key for a new group. If a group that came from another route already has this key and the same
+   * receiver, a number is added to the new key. Otherwise, the two groups would share their entries in the notification
+   * log.
+   */
+  unusedKeyFor(route: Route, labels: LabelSet): string {
+    const key = groupKeyFor(route, labels)
+    const used = new Set<string>()
+    for (const group of this.#withForeignKey) if (group.route.receiver === route.receiver) used.add(group.key)
+    let unused = key
+    for (let count = 2; used.has(unused); count++) unused = `${key} (${count})`
+    return unused
+  }
+}

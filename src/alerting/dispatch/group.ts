@@ -1,0 +1,350 @@
+// An aggregation group: the alerts of one route with equal grouping labels, which are notified together.
+//
+//   first alert          flush 1                 flush 2                 flush 3
+//   ├───── group_wait ─────┼──── group_interval ────┼──── group_interval ────┼─ ⋯
+//                          ├─ notifying ─┤
+//                                        └ delivered: alerts that had resolved by flush 1 leave the group
+//
+// At a flush, the group takes a snapshot of its alerts, and its owner notifies the receiver. The schedule does not wait
+// for the delivery. If the receiver is still down at flush 2, the notification of flush 2 replaces that of flush 1.
+// Once a notification is delivered, its resolved alerts leave the group. The group ends when it has no alerts left. The
+// next alert opens a new group.
+
+import { type Alert, compareAlerts, isResolvedAt } from '../../model/alert.ts'
+import type { Fingerprint } from '../../model/labels/fingerprint.ts'
+import type { LabelSet } from '../../model/labels/label-set.ts'
+import type { Notification } from '../../model/notification.ts'
+import { type Duration, type Instant, zeroTimestamp } from '../../model/time/instant.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
+import type { Route } from '../routing/route.ts'
+import { FlushSchedule } from './flush-schedule.ts'
+import { GroupAlerts } from './group-alerts.ts'
+import type { GroupTimer } from './group-timers.ts'
+
+/** The dispatcher that has opened or adopted the group. */
+export interface GroupOwner {
+  /** Returns a promise while the alerts may be outdated, because this instance catches up with its cluster. Flushes wait for it. */
+  readonly settling?: (() => Promise<void> | undefined) | undefined
+  /** Notifies the receiver. Resolves with true if nothing is left to deliver. */
+  notify(notification: Notification, group: Group): Promise<boolean>
+  /** Called when the `timer` of the group has changed. */
+  onTimerChange(group: Group): void
+  /** Called when resolved alerts have left the group, because the receiver was notified or needed no notification. */
+  onResolved(alerts: readonly Alert[], group: Group): void
+  /** Called when the group has stopped because its last alert has left. */
+  onEmpty(group: Group): void
+  /** Called when the group has stopped for any reason. */
+  onStop(group: Group): void
+}
+
+export interface GroupOptions {
+  readonly route: Route
+  readonly labels: LabelSet
+  readonly name: string
+  readonly key: string
+  readonly clock: Clock
+  readonly owner: GroupOwner
+  /** The time at which the first flush is due. See FlushSchedule. */
+  readonly firstFlush: Instant
+  /** The first flush does not happen before this time, even if it is due earlier. */
+  readonly notBefore: Instant
+  /** When the group was opened. The group does not have to notify of alerts that resolved before this time. */
+  readonly openedAt: Instant
+  /** How long the group keeps a resolved alert whose notification cannot be delivered. */
+  readonly retention: Duration
+  /** The timer that an earlier process saved for this group. */
+  readonly timer?: GroupTimer
+}
+
+export class Group {
+  readonly labels: LabelSet
+  /**
+   * Identifies the group to receivers. For example: `{}/{team="db"}:{alertname="X"}`. The key consists of the route's
+   * key and the group's labels. The group keeps its key when a reload moves it to another route. Keys are not unique,
+   * because two routes may have the same matchers.
+   */
+  readonly key: string
+  readonly #clock: Clock
+  readonly #retention: Duration
+  readonly #schedule: FlushSchedule
+  readonly #alerts: GroupAlerts
+  #route: Route
+  #name: string
+  #hasForeignKey: boolean
+  #owner: GroupOwner
+  /** The number of flushes, including those in earlier processes. */
+  #flushes: number
+  /** The receiver has been notified of all alerts that resolved up to this time. */
+  #resolvedNotifiedThrough: Instant
+  /** True if the last flush was delivered. */
+  #isDelivered: boolean
+  /** The number of flushes that are being delivered. There can be several while a receiver is slow or down. */
+  #inFlight = 0
+  #isStopped = false
+
+  constructor(options: GroupOptions) {
+    const { route, labels, name, key, clock, owner, firstFlush, notBefore, openedAt, retention, timer } = options
+    this.labels = labels
+    this.key = key
+    this.#clock = clock
+    this.#retention = retention
+    this.#route = route
+    this.#name = name
+    this.#hasForeignKey = key !== groupKeyFor(route, labels)
+    this.#owner = owner
+    this.#flushes = timer?.flushes ?? 0
+    this.#resolvedNotifiedThrough = timer?.resolvedNotifiedThrough ?? openedAt - 1
+    this.#isDelivered = timer?.isDelivered ?? true
+    this.#alerts = new GroupAlerts(this.#flushes > 0)
+    this.#schedule = new FlushSchedule({ clock, firstFlush, notBefore, flush: () => this.#flush(clock.now()) })
+  }
+
+  get route(): Route {
+    return this.#route
+  }
+
+  /** A unique name for the group. It is the same in every configuration that contains the group's route. */
+  get name(): string {
+    return this.#name
+  }
+
+  get owner(): GroupOwner {
+    return this.#owner
+  }
+
+  /** The state that is saved so that the group can continue after a restart. */
+  get timer(): GroupTimer {
+    return {
+      nextFlush: this.nextFlush,
+      flushes: this.#flushes,
+      resolvedNotifiedThrough: this.#resolvedNotifiedThrough,
+      isDelivered: this.#isDelivered,
+      ...(this.#hasForeignKey && { groupKey: this.key }),
+    }
+  }
+
+  /** True if the group came from another route and has kept the key of that route. */
+  get hasForeignKey(): boolean {
+    return this.#hasForeignKey
+  }
+
+  get nextFlush(): Instant {
+    return this.#schedule.nextFlush
+  }
+
+  /** The alerts in no particular order, including resolved alerts of which the receiver has not been notified yet. */
+  get alerts(): Iterable<Alert> {
+    return this.#alerts
+  }
+
+  get size(): number {
+    return this.#alerts.size
+  }
+
+  /** Grows whenever an alert is added or removed. Callers use it to invalidate their caches. */
+  get version(): number {
+    return this.#alerts.version
+  }
+
+  has(fingerprint: Fingerprint): boolean {
+    return this.#alerts.get(fingerprint) !== undefined
+  }
+
+  /** True until a flush has included the alert. */
+  isUnprocessed(fingerprint: Fingerprint): boolean {
+    return this.#alerts.isUnprocessed(fingerprint)
+  }
+
+  /** True if the notification comes from the latest flush, and the group has not stopped since. */
+  isCurrent(notification: Notification): boolean {
+    return !this.#isStopped && notification.flush === this.#flushes
+  }
+
+  /** Adds an alert, or replaces its previous version. */
+  insert(alert: Alert): void {
+    this.#alerts.set(alert)
+  }
+
+  /**
+   * Adds an alert from before a restart or reload. If the group has not been flushed yet, its first flush happens at
+   * `latest` or earlier.
+   */
+  restore(alert: Alert, latest: Instant): void {
+    const { fingerprint } = alert.labels
+    if (this.#alerts.get(fingerprint) === alert) return
+    this.insert(alert)
+    if (this.#flushes === 0) this.#bringFlushForward(latest)
+    else this.#alerts.markProcessed(fingerprint)
+  }
+
+  /** Removes all alerts that are not in `fingerprints`. */
+  retain(fingerprints: ReadonlySet<Fingerprint>): void {
+    for (const { labels } of [...this.#alerts]) {
+      if (!fingerprints.has(labels.fingerprint)) this.#alerts.delete(labels.fingerprint)
+    }
+  }
+
+  /**
+   * Moves the group to a route of another configuration. The next flush keeps its time, or happens earlier if the new
+   * route has a shorter interval.
+   */
+  moveTo(
+    route: Route,
+    { name, owner, now }: { readonly name: string; readonly owner: GroupOwner; readonly now: Instant },
+  ): void {
+    this.#route = route
+    this.#name = name
+    this.#hasForeignKey = this.key !== groupKeyFor(route, this.labels)
+    this.#owner = owner
+    this.#bringFlushForward(now + (this.#flushes === 0 ? route.groupWait : route.groupInterval))
+  }
+
+  /** If the last flush was not delivered, notifies the receiver again without waiting for the next flush. */
+  resume(now: Instant): void {
+    if (this.#isStopped || this.#isDelivered || this.#inFlight > 0) return
+    if (this.#postpone((later) => this.resume(later))) return
+    void this.#notify(this.#takeSnapshot(now))
+  }
+
+  /**
+   * Adjusts the group after the wall clock was changed by `by` milliseconds. The alert store has already adjusted the
+   * alerts, and `find` returns their new versions.
+   */
+  clockStepped(by: Duration, find: (fingerprint: Fingerprint) => Alert | undefined): void {
+    for (const alert of [...this.#alerts]) this.#alerts.set(find(alert.labels.fingerprint) ?? alert)
+    this.#schedule.clockStepped(by)
+    this.#resolvedNotifiedThrough += by
+    this.#owner.onTimerChange(this)
+  }
+
+  /** Ends all flushes and retries. An attempt that is under way is finished. */
+  stop(): void {
+    if (this.#isStopped) return
+    this.#isStopped = true
+    this.#schedule.stop()
+    this.#owner.onStop(this)
+  }
+
+  #bringFlushForward(latest: Instant): void {
+    if (!this.#isStopped && this.#schedule.bringForward(latest)) this.#owner.onTimerChange(this)
+  }
+
+  /**
+   * Flushes the group, even if the previous flush has not been delivered yet. Alertmanager waits for the previous flush
+   * (dispatch/dispatch.go, aggrGroup.run). An integration that hangs therefore delays all others in Alertmanager.
+   */
+  #flush(now: Instant): void {
+    if (this.#isStopped || this.#postpone((later) => this.#flush(later))) return
+    this.#schedule.advance(this.#route.groupInterval, now)
+    this.#alerts.markAllProcessed()
+    void this.#notify(this.#takeSnapshot(now))
+  }
+
+  /** If the owner is settling, runs `task` afterwards and returns true. */
+  #postpone(task: (now: Instant) => void): boolean {
+    const clock = this.#clock
+    const settling = this.#owner.settling?.()
+    // Timers share a time budget, so thousands of postponed flushes do not block the event loop.
+    void settling?.then(() => clock.at(clock.now(), () => task(clock.now())))
+    return settling !== undefined
+  }
+
+  async #notify(notification: Notification): Promise<void> {
+    this.#isDelivered = false
+    this.#owner.onTimerChange(this)
+    this.#inFlight++
+    let isDelivered = false
+    try {
+      isDelivered = await this.#owner.notify(notification, this)
+    } finally {
+      this.#inFlight--
+    }
+    if (this.#isStopped) return
+    if (isDelivered) this.#removeResolved(notification)
+    else this.#removeUndeliverable(notification)
+    if (this.#alerts.size === 0) {
+      this.stop()
+      this.#owner.onEmpty(this)
+      return
+    }
+    const isLatest = notification.flush === this.#flushes
+    if (isLatest) this.#isDelivered = isDelivered
+    this.#owner.onTimerChange(this)
+  }
+
+  #takeSnapshot(now: Instant): Notification {
+    return notificationOf(this.#route, {
+      groupKey: this.key,
+      groupLabels: this.labels,
+      now,
+      untilNextFlush: this.nextFlush - now,
+      flush: ++this.#flushes,
+      alerts: this.#alerts,
+    })
+  }
+
+  /** Removes the alerts that were resolved in a delivered notification, unless they have been updated since. */
+  #removeResolved({ alerts, now }: Notification): void {
+    // `now - 1` excludes alerts that resolve after the flush, but in the same millisecond. It also excludes alerts that
+    // resolved in this millisecond before the flush, so these may be flushed again after a restart. The notification
+    // log then prevents a second notification.
+    this.#resolvedNotifiedThrough = Math.max(this.#resolvedNotifiedThrough, now - 1)
+    const resolved = alerts.filter((alert) => isResolvedAt(alert, now))
+    if (resolved.length === 0) return
+    for (const alert of resolved) this.#removeUnlessUpdated(alert)
+    this.#owner.onResolved(resolved, this)
+  }
+
+  /**
+   * Removes the alerts that resolved longer ago than the retention. Otherwise, the alerts of a receiver that never
+   * recovers would fill the memory.
+   */
+  #removeUndeliverable({ alerts, now }: Notification): void {
+    for (const alert of alerts) {
+      const resolvedAt = Math.max(alert.endsAt.at, alert.updatedAt.at)
+      if (isResolvedAt(alert, now) && resolvedAt < now - this.#retention) this.#removeUnlessUpdated(alert)
+    }
+  }
+
+  #removeUnlessUpdated(alert: Alert): void {
+    const { fingerprint } = alert.labels
+    if (this.#alerts.get(fingerprint) === alert) this.#alerts.delete(fingerprint)
+  }
+}
+
+/** Returns the notification for one flush of a group. */
+export function notificationOf(
+  route: Route,
+  {
+    alerts,
+    ...flush
+  }: Pick<Notification, 'groupKey' | 'groupLabels' | 'now' | 'untilNextFlush' | 'flush'> & {
+    readonly alerts: Iterable<Alert>
+  },
+): Notification {
+  const snapshot: Alert[] = []
+  for (const alert of alerts) {
+    // An alert that is firing at `now` is sent as firing, even if it resolves before the notification is delivered.
+    snapshot.push(isResolvedAt(alert, flush.now) ? alert : { ...alert, endsAt: zeroTimestamp })
+  }
+  if (snapshot.length > 1) snapshot.sort(compareAlerts)
+  return {
+    ...flush,
+    routeId: route.id,
+    routeLabels: route.labels,
+    receiver: route.receiver,
+    repeatInterval: route.repeatInterval,
+    notifyResolvedWhenMuted: route.notifyResolvedWhenMuted,
+    muteTimeIntervals: route.muteTimeIntervals,
+    activeTimeIntervals: route.activeTimeIntervals,
+    alerts: snapshot,
+  }
+}
+
+/**
+ * Returns the key of a group that was opened by this route. Follows Alertmanager's dispatch/dispatch.go
+ * (aggrGroup.GroupKey).
+ */
+export function groupKeyFor(route: Route, labels: LabelSet): string {
+  return `${route.key}:${labels}`
+}

@@ -1,0 +1,92 @@
+// The entries of the notification log, their keys, and their format on disk.
+
+import type { IntegrationRef } from '../../model/events/event.ts'
+import type { DeliveryData } from '../../model/notification.ts'
+import type { Instant } from '../../model/time/instant.ts'
+import type { RowFormat } from '../../platform/storage/row-segments.ts'
+
+/** What one integration was last notified of for one group. */
+export interface LogEntry {
+  readonly key: string
+  readonly groupKey: string
+  readonly receiver: string
+  /** The name of the integration's type: webhook, email, … */
+  readonly integration: string
+  /** The position of the integration among the receiver's integrations with the same name, from 0. */
+  readonly index: number
+  /** When the group was flushed. */
+  readonly at: Instant
+  readonly expiresAt: Instant
+  /**
+   * The alerts that the notification listed as firing. Each alert is identified by its fingerprint. Entries that were imported from
+   * Alertmanager have Alertmanager's hash of the alert instead.
+   */
+  readonly firing: readonly string[]
+  /** The alerts that the notification listed as resolved, identified in the same way. */
+  readonly resolved: readonly string[]
+  /**
+   * Data that the integration needs for its next notification of the group, such as the id of a message. Alertmanager calls it
+   * receiver_data.
+   */
+  readonly data?: DeliveryData
+  /**
+   * The time that the other members of a cluster receive instead of `at`. They keep the entry with the latest time, and this entry or an
+   * earlier one came from a member whose clock is ahead. Undefined otherwise, and after a restart.
+   */
+  readonly version?: Instant
+  /** When the entry was received from another member of the cluster. Undefined for this instance's own entries, and after a restart. */
+  readonly receivedAt?: Instant
+  /** The name of the member that has notified. Undefined if that was an Alertmanager, and after a restart. */
+  readonly sender?: string
+  /** Encoded fields of a newer Alertmanager, which are passed on to the other members. Undefined after a restart. */
+  readonly unknown?: Buffer
+}
+
+/** Returns the time by which the members of a cluster decide which of two entries is newer. */
+export function entryVersion({ at, version }: LogEntry): Instant {
+  return Math.max(at, version ?? at)
+}
+
+/** Returns the key of the entry for a group and an integration, in the format of Alertmanager's stateKey (nflog/nflog.go). */
+export function entryKey(groupKey: string, { receiver, name, index }: IntegrationRef): string {
+  return `${groupKey}:${receiver}/${name}/${index}`
+}
+
+/** Returns the part of an entry's key that identifies the integration. */
+export function integrationIn(key: string): string {
+  return key.slice(key.lastIndexOf('}:') + 2)
+}
+
+/**
+ * The format of entries on disk. The field names that `encode` writes must not change when a field of LogEntry is renamed, because newer
+ * versions of Tocsin read the entries of older ones.
+ */
+export const entryFormat: RowFormat<LogEntry> = {
+  keyOf: ({ key }) => key,
+  // Sixteen fingerprints take about as much space as the rest of an entry.
+  lengthOf: ({ firing, resolved }) => 1 + Math.floor((firing.length + resolved.length) / 16),
+  encode: ({ key, groupKey, receiver, integration, index, at, expiresAt, firing, resolved, data }) => ({
+    key,
+    groupKey,
+    receiver,
+    integration,
+    index,
+    at,
+    expiresAt,
+    firing,
+    resolved,
+    ...(data && { data }),
+  }),
+  decode: (value) => {
+    const { key, groupKey, receiver, integration, index, at, expiresAt, firing, resolved, data } = value as LogEntry
+    if (![key, groupKey, receiver, integration].every((text) => typeof text === 'string')) return undefined
+    if (![index, at, expiresAt].every(Number.isFinite)) return undefined
+    if (!isListOfTexts(firing) || !isListOfTexts(resolved)) return undefined
+    // `data` is not validated, because only the integration that created it knows its format.
+    return { key, groupKey, receiver, integration, index, at, expiresAt, firing, resolved, ...(data && { data }) }
+  },
+}
+
+function isListOfTexts(value: unknown): boolean {
+  return Array.isArray(value) && value.every((item) => typeof item === 'string')
+}

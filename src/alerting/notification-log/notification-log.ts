@@ -1,0 +1,205 @@
+// Records what each integration was last notified of for each group, in memory and on disk. The pipeline reads these entries to decide
+// whether a notification is due (notification-reason.ts). They prevent a notification from being repeated early, even after a restart.
+
+import type { IntegrationRef } from '../../model/events/event.ts'
+import type { EventBus } from '../../model/events/event-bus.ts'
+import type { DeliveryData } from '../../model/notification.ts'
+import { type Duration, type Instant, millisecond, minute } from '../../model/time/instant.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
+import { rowSegments } from '../../platform/storage/row-segments.ts'
+import type { Storage } from '../../platform/storage/storage.ts'
+import { StorageError } from '../../platform/storage/storage-error.ts'
+import { WriteBehindTable } from '../../platform/storage/write-behind-table.ts'
+import { entryFormat, entryKey, entryVersion, type LogEntry } from './log-entry.ts'
+
+export type { LogEntry } from './log-entry.ts'
+
+/** How long changes by `merge` and `clockStepped` may wait before they are written. All other methods write their changes at once. */
+const writeDelay: Duration = 100 * millisecond
+
+/** A notification that was delivered. */
+export interface Delivered {
+  readonly groupKey: string
+  readonly integration: IntegrationRef
+  /** When the group was flushed. */
+  readonly at: Instant
+  /** The fingerprints of the alerts that were firing. `resolved` has those of the alerts that were resolved. */
+  readonly firing: readonly string[]
+  readonly resolved: readonly string[]
+  readonly repeatInterval: Duration
+  /** Data that the integration needs for its next notification of the group, such as the id of a message. */
+  readonly data?: DeliveryData
+}
+
+export interface NotificationLogOptions {
+  readonly clock: Clock
+  readonly bus: EventBus
+  readonly storage: Storage
+  /** The maximum time for which an entry is retained. */
+  readonly retention: Duration
+  /** The name of this instance in its cluster. The other members receive it with each entry. */
+  readonly member?: string | undefined
+}
+
+export class NotificationLog implements AsyncDisposable {
+  readonly #clock: Clock
+  readonly #bus: EventBus
+  readonly #retention: Duration
+  readonly #member: string | undefined
+  readonly #entries: WriteBehindTable<LogEntry>
+  #listener: (key: string) => void = () => undefined
+
+  /** Reads the existing entries from the storage. */
+  constructor({ clock, bus, storage, retention, member }: NotificationLogOptions) {
+    this.#clock = clock
+    this.#bus = bus
+    this.#retention = retention
+    this.#member = member
+    this.#entries = new WriteBehindTable({
+      clock,
+      storage,
+      name: 'notification_log',
+      format: rowSegments(entryFormat),
+      delay: writeDelay,
+      isNewer: (found, known) => known === undefined || known.at < found.at,
+    })
+  }
+
+  get size(): number {
+    return this.#entries.size
+  }
+
+  /**
+   * Returns the entry for a group and an integration. As in Alertmanager, an expired entry is returned until `gc` deletes it. An entry
+   * expires after two repeat intervals. When the group interval is longer than that, the next flush still needs the entry to notice that
+   * alerts have resolved.
+   */
+  find(groupKey: string, integration: IntegrationRef): LogEntry | undefined {
+    this.#bus.emit({ type: 'state queried', of: 'notification log', took: 0 })
+    return this.#entries.get(entryKey(groupKey, integration))
+  }
+
+  /**
+   * Adds an entry for a delivered notification. Resolves when the entry is on disk. Also resolves when the write fails, because the
+   * notification was already sent and the pipeline can continue. The failed write is retried.
+   */
+  async record(delivered: Delivered): Promise<void> {
+    const entry = this.#entryFor(delivered)
+    this.#entries.set(entry)
+    this.#listener(entry.key)
+    await this.#flush()
+  }
+
+  /** Keeps an entry from expiring although its notification is not repeated. Without it, the group would seem new. */
+  retain(key: string): void {
+    const entry = this.#entries.get(key)
+    const now = this.#clock.now()
+    if (entry === undefined || entry.expiresAt > now + this.#retention / 2) return
+    this.#entries.set({ ...entry, expiresAt: now + this.#retention })
+    this.#listener(key)
+  }
+
+  entries(): Iterable<LogEntry> {
+    return this.#entries.values()
+  }
+
+  get(key: string): LogEntry | undefined {
+    return this.#entries.get(key)
+  }
+
+  /** Calls `listener` with the key of each entry that `record` adds or replaces. There is one listener. */
+  subscribe(listener: (key: string) => void): () => void {
+    this.#listener = listener
+    return () => this.subscribe(() => undefined)
+  }
+
+  /**
+   * Adds the entries that another member of the cluster has sent, except those that are expired or not newer than the known entry. Returns
+   * the added entries. They are written to disk a little later. This method follows Alertmanager's nflog/nflog.go (merge).
+   */
+  merge(received: readonly LogEntry[]): readonly LogEntry[] {
+    const now = this.#clock.now()
+    const newer = received.filter((entry) => {
+      const known = this.#entries.get(entry.key)
+      return entry.expiresAt > now && (known === undefined || entryVersion(known) < entryVersion(entry))
+    })
+    for (const entry of newer) {
+      // After a restart, a time far in the future would prevent repeated notifications until then.
+      const times = entry.at > now + minute && { at: now, version: entryVersion(entry) }
+      this.#entries.set({ ...entry, ...times, receivedAt: now })
+    }
+    return newer
+  }
+
+  /**
+   * Adds entries from Alertmanager's notification log, except where an entry with the same key is as new. Resolves with the number of added
+   * entries. Rejects with a StorageError when they cannot be written.
+   */
+  async importEntries(entries: readonly LogEntry[]): Promise<number> {
+    const missing = entries.filter(({ key, at }) => at > (this.#entries.get(key)?.at ?? Number.NEGATIVE_INFINITY))
+    for (const entry of missing) this.#entries.set(entry)
+    await this.#entries.flush()
+    return missing.length
+  }
+
+  /** Shifts the times of all entries by `by`, a step of the wall clock, so that no notification is repeated early or late. */
+  clockStepped(by: Duration): void {
+    for (const entry of this.#entries.values()) {
+      this.#entries.set({ ...entry, at: entry.at + by, expiresAt: entry.expiresAt + by })
+    }
+  }
+
+  /** Deletes expired entries. Resolves with their number. */
+  async gc(): Promise<number> {
+    const now = this.#clock.now()
+    let removed = 0
+    for (const { key, expiresAt } of this.#entries.values()) {
+      if (expiresAt > now) continue
+      this.#entries.delete(key)
+      removed++
+    }
+    const error = await this.#flush()
+    const took = this.#clock.now() - now
+    this.#bus.emit({ type: 'state maintained', of: 'notification log', took, removed, ...(error && { error }) })
+    return removed
+  }
+
+  /** Writes the changes that are not on disk yet. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.#entries[Symbol.asyncDispose]()
+  }
+
+  /** Writes the changes that are not on disk yet. Resolves with the error message when that fails, and with undefined when it succeeds. */
+  async #flush(): Promise<string | undefined> {
+    try {
+      await this.#entries.flush()
+      return undefined
+    } catch (error) {
+      if (error instanceof StorageError) return error.message
+      throw error
+    }
+  }
+
+  #entryFor({ groupKey, integration, at, firing, resolved, repeatInterval, data }: Delivered): LogEntry {
+    // An entry lives for two repeat intervals, but never longer than the retention, as in Alertmanager (nflog/nflog.go, Log).
+    const lifetime = repeatInterval > 0 ? Math.min(2 * repeatInterval, this.#retention) : this.#retention
+    const { receiver, name, index } = integration
+    const key = entryKey(groupKey, integration)
+    const previous = this.#entries.get(key)
+    const version = previous === undefined ? at : entryVersion(previous) + 1
+    return {
+      key,
+      groupKey,
+      receiver,
+      integration: name,
+      index,
+      at,
+      ...(version > at && { version }),
+      expiresAt: at + lifetime,
+      firing,
+      resolved,
+      ...(data && { data }),
+      ...(this.#member !== undefined && { sender: this.#member }),
+    }
+  }
+}

@@ -1,0 +1,398 @@
+// Delivers the notifications of one group through one integration, and retries until the integration has received the
+// latest one.
+//
+// A delivery loop is always in one of these states:
+//
+// - idle: there is nothing to deliver. `notify` starts the loop, which then goes to comparing.
+// - comparing: the loop compares the notification with the integration's entry in the notification log. If the
+//   integration has already been notified of everything, the loop settles the notification and goes back to idle. If
+//   there are alerts to send, the loop acquires a permit of the integration and goes to sending. If no permit is free,
+//   it goes to waiting. If there are no alerts to send but the log entry has to change, it goes to recording. It does
+//   the same if a rate limit has put the alerts into a digest.
+// - awaiting its turn: in a cluster, other instances may notify before this one. When they have had their time,
+//   the loop compares again. By then, the notification log says whether one of them has notified.
+// - waiting: the loop waits for a permit of the integration. With the permit, it compares again and goes to sending.
+// - sending: one attempt is under way. After a success, the loop goes to recording. After a failure that may be
+//   temporary, it goes to backing off. After any other failure, it gives up the notification and goes back to
+//   comparing. The next flush of the group tries again.
+// - recording: the loop writes the entry in the notification log, and goes back to comparing.
+// - backing off: the loop waits before the next attempt, longer after each failure. Then it goes back to comparing.
+//
+// The loop conflates notifications: a newer notification replaces the one that waits for an attempt, but not the one
+// whose attempt is under way. So a loop holds at most two notifications, however long a receiver is down. The back-off
+// belongs to the loop and not to a notification, so flushes during an outage do not make the attempts more frequent.
+//
+// The loop enters sending only from comparing, and awaits nothing between the two. So an attempt never repeats what the
+// integration was notified of while the loop was waiting or backing off.
+
+import type { AttemptResult } from '../../../integrations/integration.ts'
+import type { EventOf, IntegrationRef } from '../../../model/events/event.ts'
+import type { EventBus } from '../../../model/events/event-bus.ts'
+import { integrationName } from '../../../model/integration-name.ts'
+import type { Delivery, DeliveryData, Notification } from '../../../model/notification.ts'
+import { type Duration, hour, type Instant } from '../../../model/time/instant.ts'
+import type { Clock } from '../../../platform/event-loop/clock.ts'
+import { entryKey } from '../../notification-log/log-entry.ts'
+import type { NotificationLog } from '../../notification-log/notification-log.ts'
+import type { TraceStage } from '../stage.ts'
+import type { Turns } from '../turns.ts'
+import { Backoff } from './backoff.ts'
+import { DeliveryTurn } from './delivery-turn.ts'
+import { type HoldUpdate, withoutDigest } from './held-update.ts'
+import { findUpdate, isOutdatedBy, type NotificationUpdate, senderOf } from './notification-update.ts'
+import type { Sender } from './sender.ts'
+
+/**
+ * The longest pause that a receiver can request with `Retry-After`. If it requests a longer one, the loop retries after
+ * this time.
+ */
+const maxRetryAfter: Duration = hour
+
+export interface DeliveryLoopOptions {
+  readonly clock: Clock
+  readonly bus: EventBus
+  /** Returns a number from 0 up to but not including 1, for the jitter of the back-off. */
+  readonly random: () => number
+  readonly log: NotificationLog
+  /** Whether all firing alerts of a notification are acknowledged. */
+  readonly isAcknowledged?: ((notification: Notification) => boolean) | undefined
+  readonly integration: IntegrationRef
+  /**
+   * Returns the sender of the integration in the current configuration, or undefined if a reload has removed the
+   * integration.
+   */
+  readonly findSender: () => Sender | undefined
+  /** Decides which member of the cluster makes the next attempt. */
+  readonly turns: Turns
+  readonly traceStage?: TraceStage | undefined
+  /** Applies the receiver's rate limit. */
+  readonly hold?: HoldUpdate | undefined
+  /** Called when the loop has become idle. An idle loop has no state worth keeping, so its owner can drop it. */
+  readonly onIdle: (loop: DeliveryLoop) => void
+}
+
+/** A notification that has not been delivered yet. */
+interface PendingNotification {
+  readonly notification: Notification
+  /** Resolves the promise of `notify`. */
+  readonly settle: (isDelivered: boolean) => void
+  /** True if the event `notification started` was emitted. */
+  isStarted: boolean
+  attempts: number
+  lastFailure: FailedAttempt | undefined
+}
+
+type FailedAttempt = Extract<AttemptResult, { sent: false }>
+
+/** The result of comparing: what to send, and what to write to the notification log. */
+interface PendingUpdate extends NotificationUpdate {
+  readonly pending: PendingNotification
+  readonly sender: Sender
+}
+
+type State =
+  | { readonly name: 'idle' | 'comparing' | 'waiting' }
+  | { readonly name: 'sending' | 'recording'; readonly current: PendingNotification }
+  | { readonly name: 'awaiting its turn'; readonly end: () => void }
+  | { readonly name: 'backing off'; readonly end: () => void; readonly until: Instant }
+
+export class DeliveryLoop {
+  readonly #options: DeliveryLoopOptions
+  readonly #backoff: Backoff
+  #state: State = { name: 'idle' }
+  /**
+   * The newest notification, until it is delivered or given up. While the loop sends this notification, it is also
+   * `current` in the state.
+   */
+  #latest: PendingNotification | undefined
+  readonly #turn: DeliveryTurn
+  #isCancelled = false
+  #running: Promise<void> = Promise.resolve()
+
+  constructor(options: DeliveryLoopOptions) {
+    this.#options = options
+    this.#backoff = new Backoff(options.random)
+    this.#turn = new DeliveryTurn(options)
+  }
+
+  get integration(): IntegrationRef {
+    return this.#options.integration
+  }
+
+  /**
+   * Delivers a notification, which replaces the one that waits for an attempt. Resolves with true if the integration
+   * was notified or needed no notification. Resolves with false if the loop gave up the notification, for example
+   * because a newer one replaced it.
+   */
+  notify(notification: Notification): Promise<boolean> {
+    return new Promise((settle) => {
+      this.drop()
+      this.#latest = { notification, settle, isStarted: false, attempts: 0, lastFailure: undefined }
+      if (this.#state.name === 'idle') this.#running = this.#run(this.#keyOf(this.#latest))
+    })
+  }
+
+  /** Gives up the notification that waits for an attempt. An attempt that is under way is finished, but not retried. */
+  drop(): void {
+    const dropped = this.#latest
+    this.#latest = undefined
+    if (dropped !== undefined && dropped !== this.#current) this.#giveUp(dropped)
+  }
+
+  /** Ends all retries. A notification that waits for a permit still gets one attempt. */
+  cancel(): void {
+    this.#isCancelled = true
+    if (this.#state.name !== 'waiting') this.drop()
+    if ('end' in this.#state) this.#state.end()
+  }
+
+  /** When the loop retries after a failed attempt. Undefined unless it is backing off. */
+  get nextAttempt(): Instant | undefined {
+    return this.#state.name === 'backing off' ? this.#state.until : undefined
+  }
+
+  /** The number of notifications that the loop holds: at most two. */
+  get size(): number {
+    const current = this.#current
+    return Number(this.#latest !== undefined) + Number(current !== undefined && current !== this.#latest)
+  }
+
+  /** Resolves when the loop is idle. */
+  drained(): Promise<void> {
+    return this.#running
+  }
+
+  /** The notification whose attempt is under way. */
+  get #current(): PendingNotification | undefined {
+    return 'current' in this.#state ? this.#state.current : undefined
+  }
+
+  async #run(key: string): Promise<void> {
+    try {
+      while (this.#latest !== undefined) {
+        const update = this.#compare(this.#latest)
+        if (update === undefined) continue
+        const wait = this.#turn.take(key)
+        if (wait !== undefined) {
+          this.#state = { name: 'awaiting its turn', end: wait.end }
+          await wait.done
+          continue
+        }
+        const held = this.#options.hold?.(update, update.pending.notification, this.integration)
+        if (held !== undefined) {
+          this.#state = { name: 'recording', current: update.pending }
+          // A digest that is not on disk would not survive a crash, so the group must not count as notified. Its next flush tries again.
+          await held.then((data) => (data ? this.#record(update, data) : this.#settle(update.pending, false)))
+          continue
+        }
+        this.#start(update.pending)
+        if (update.alerts.length === 0) {
+          await this.#record(update, update.previous)
+          continue
+        }
+        const permit = update.sender.acquire()
+        if (permit === undefined) await this.#send(update)
+        else await this.#sendWithPermit(permit, update.sender)
+      }
+    } finally {
+      this.#turn.release(key)
+      this.#becomeIdle()
+    }
+  }
+
+  /**
+   * Enters the state `comparing`. Returns what the integration has to be notified of. Returns undefined if there is
+   * nothing to do, and settles the notification in that case.
+   */
+  #compare(pending: PendingNotification): PendingUpdate | undefined {
+    this.#state = { name: 'comparing' }
+    const { bus, log, integration, findSender } = this.#options
+    const { notification } = pending
+    const sender = findSender()
+    if (sender === undefined || sender.isClosing) return this.#settle(pending, false)
+    const endSpan = this.#options.traceStage?.('duplicate', notification)
+    const last = log.find(notification.groupKey, integration)
+    const isAcknowledged = this.#options.isAcknowledged?.(notification) === true
+    const update = findUpdate(notification, { last, sendResolved: sender.sendResolved, isAcknowledged })
+    const isOutdated = update !== undefined && isOutdatedBy(last, notification)
+    endSpan?.(update === undefined || isOutdated ? notification.alerts.length : 0)
+    if (update !== undefined && !isOutdated) return { ...update, pending, sender }
+    this.#turn.end(this.#keyOf(pending))
+    if (isAcknowledged) log.retain(this.#keyOf(pending))
+    const alerts = notification.alerts.map((alert) => ({ fingerprint: alert.labels.fingerprint, by: [] }))
+    bus.emit({
+      type: 'notification stopped',
+      reason: 'duplicate',
+      notification,
+      alerts,
+      integration,
+      isAcknowledged,
+      ...senderOf(last),
+    })
+    return this.#settle(pending, !isOutdated)
+  }
+
+  #keyOf({ notification }: PendingNotification): string {
+    return entryKey(notification.groupKey, this.#options.integration)
+  }
+
+  #start(pending: PendingNotification): void {
+    if (pending.isStarted) return
+    pending.isStarted = true
+    const { bus, integration } = this.#options
+    bus.emit({ type: 'notification started', integration, notification: pending.notification })
+  }
+
+  /**
+   * Enters the state `waiting`. Once the loop has the permit, it compares again, because a newer notification may have replaced the one that
+   * had to wait.
+   */
+  async #sendWithPermit(permit: Promise<void>, sender: Sender): Promise<void> {
+    this.#state = { name: 'waiting' }
+    await permit
+    const update = this.#latest && this.#compare(this.#latest)
+    // The permit belongs to `sender`. If a reload has replaced the sender in the meantime, the permit is not valid for
+    // the new sender.
+    if (update?.sender === sender && update.alerts.length > 0) await this.#send(update)
+    else sender.release()
+  }
+
+  /** Enters the state `sending`. The loop must hold a permit of the sender. */
+  async #send(update: PendingUpdate): Promise<void> {
+    const { pending, sender, reason, alerts, previous, lastNotified } = update
+    const { notification } = pending
+    this.#state = { name: 'sending', current: pending }
+    this.#start(pending)
+    pending.attempts++
+    const delivery: Delivery = {
+      notification,
+      alerts,
+      reason,
+      logKey: this.#keyOf(pending),
+      ...(previous && { previous }),
+      ...(lastNotified !== undefined && { lastNotified }),
+    }
+    const startedAt = this.#options.clock.now()
+    const result = await sender.attempt(delivery, pending.attempts)
+    if (!result.sent) return this.#handleFailure(update, result, startedAt)
+    this.#backoff.reset()
+    const { integration, bus } = this.#options
+    const { attempts } = pending
+    const { insteadOf } = this.#turn
+    const took = this.#options.clock.now() - startedAt
+    bus.emit({
+      type: 'notification sent',
+      integration,
+      notification,
+      reason,
+      alerts,
+      attempts,
+      took,
+      ...(insteadOf !== undefined && { insteadOf }),
+      ...(result.payload && { payload: result.payload }),
+    })
+    await this.#record(update, result.data ?? withoutDigest(previous))
+  }
+
+  async #handleFailure({ pending, reason }: PendingUpdate, failure: FailedAttempt, startedAt: Instant): Promise<void> {
+    pending.lastFailure = failure
+    const { turns } = this.#options
+    const key = this.#keyOf(pending)
+    if (!failure.retry) {
+      this.#turn.fail(key, 0)
+      this.#backoff.reset()
+      this.#giveUp(pending, { notification: pending.notification, reason })
+      return
+    }
+    const isReplaced = this.#latest !== pending
+    if (isReplaced || this.#isCancelled) this.#giveUp(pending)
+    if (this.#isCancelled) {
+      this.#turn.fail(key, 0)
+      return
+    }
+    // The pause counts from the start of the attempt, as in Alertmanager. `took` is negative if the wall clock was set
+    // back during the attempt.
+    const took = this.#options.clock.now() - startedAt
+    const pause = this.#backoff.next(turns.failures(key)) - Math.max(0, took)
+    const wait = Math.max(0, pause, Math.min(failure.after ?? 0, maxRetryAfter))
+    this.#turn.fail(key, wait)
+    await this.#backOff(wait)
+  }
+
+  /** Enters the state `recording`. Writes to the notification log what the integration has been notified of. */
+  async #record({ pending, firing, resolved }: PendingUpdate, data: DeliveryData | undefined): Promise<void> {
+    this.#state = { name: 'recording', current: pending }
+    const { clock, log, integration } = this.#options
+    const { groupKey, notifyResolvedWhenMuted } = pending.notification
+    // The log usually removes an entry after two repeat intervals. With `notify_resolved_when_muted`, the entry may be needed for longer,
+    // because alerts can be muted for any length of time. With a repeat interval of 0, the log retains the entry as long as possible.
+    // The same goes for acknowledged alerts.
+    const repeatInterval =
+      notifyResolvedWhenMuted || this.#options.isAcknowledged?.(pending.notification)
+        ? 0
+        : pending.notification.repeatInterval
+    const at = clock.now()
+    const endSpan = this.#options.traceStage?.('record', pending.notification)
+    await log.record({ groupKey, integration, at, firing, resolved, repeatInterval, ...(data && { data }) })
+    endSpan?.(0)
+    this.#turn.end(this.#keyOf(pending))
+    this.#settle(pending, true)
+  }
+
+  /** Enters the state `backing off`. Resolves after `wait`, or earlier if the loop is cancelled. */
+  #backOff(wait: Duration): Promise<void> {
+    const { clock } = this.#options
+    return new Promise((resolve) => {
+      const until = clock.now() + wait
+      const timer = clock.at(until, resolve)
+      const end = (): void => {
+        timer.cancel()
+        resolve()
+      }
+      this.#state = { name: 'backing off', end, until }
+    })
+  }
+
+  #becomeIdle(): void {
+    // A notification can only be unsettled here after an exception, which is a bug. The next flush of the group tries
+    // again.
+    this.#current?.settle(false)
+    this.#latest?.settle(false)
+    this.#latest = undefined
+    this.#state = { name: 'idle' }
+    this.#options.onIdle(this)
+  }
+
+  #settle(pending: PendingNotification, isDelivered: boolean): undefined {
+    if (this.#latest === pending) this.#latest = undefined
+    pending.settle(isDelivered)
+    return undefined
+  }
+
+  /**
+   * Settles a notification that is not delivered. If there was an attempt, emits `notification failed` with the message
+   * of Alertmanager's notify/retry_stage.go.
+   */
+  #giveUp(pending: PendingNotification, refused?: EventOf<'notification failed'>['refused']): void {
+    this.#settle(pending, false)
+    const { bus, integration, findSender } = this.#options
+    // Failures of an integration that a reload has removed are not reported.
+    if (pending.lastFailure === undefined || findSender() === undefined) return
+    const { reason, error, payload } = pending.lastFailure
+    const { receiver, name, index } = integration
+    const { attempts, notification } = pending
+    const why = refused === undefined ? '' : ' due to unrecoverable error'
+    bus.emit({
+      type: 'notification failed',
+      integration,
+      groupKey: notification.groupKey,
+      alerts: notification.alerts,
+      reason,
+      error: `${receiver}/${integrationName({ name, index })}: notify retry canceled${why} after ${attempts} attempts: ${error}`,
+      lastError: error,
+      ...(refused && { refused }),
+      attempts,
+      ...(payload && { payload }),
+    })
+  }
+}

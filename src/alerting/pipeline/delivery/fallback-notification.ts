@@ -1,0 +1,28 @@
+// Turns the notification of a receiver into that of its fallback. The functions are pure.
+
+import type { Alert } from '../../../model/alert.ts'
+import { type Fallback, fallbackAnnotation, fallbackKey } from '../../../model/delivery-policy.ts'
+import { LabelSet } from '../../../model/labels/label-set.ts'
+import type { Notification } from '../../../model/notification.ts'
+
+/** Addresses a notification to a fallback. The alerts stay the same objects. */
+export function redirect(notification: Notification, { receiver }: Fallback): Notification {
+  return {
+    ...notification,
+    groupKey: fallbackKey(notification),
+    receiver,
+    fallbackFor: notification.fallbackFor ?? notification.receiver,
+    // This retains the entry in the notification log. It is needed until the alerts resolve, and no repeat renews it after the outage.
+    notifyResolvedWhenMuted: true,
+  }
+}
+
+/** Adds to each alert of a redirected notification for whom its receiver stands in. */
+export function annotate(notification: Notification): Notification {
+  const { alerts, fallbackFor = '' } = notification
+  const annotated = (alert: Alert): Alert => ({
+    ...alert,
+    annotations: LabelSet.fromEntries([...alert.annotations.entries(), [fallbackAnnotation, fallbackFor]]),
+  })
+  return { ...notification, alerts: alerts.map(annotated) }
+}

@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest'
+import { hour, minute } from '../../../model/time/instant.ts'
+import { type DedupInput, nextRepeat, notificationReason } from './notification-reason.ts'
+
+const now = 1_000_000_000
+const last = { at: now - minute, firing: ['a'], resolved: [] as string[] }
+
+const cases: readonly [string, Partial<DedupInput>, ReturnType<typeof notificationReason>][] = [
+  ['nothing was sent yet, something fires', { last: undefined, firing: ['a'] }, 'first notification'],
+  ['nothing was sent yet, everything is resolved', { last: undefined, resolved: ['a'] }, undefined],
+  ['unchanged', { firing: ['a'] }, undefined],
+  ['a new alert', { firing: ['a', 'b'] }, 'new alerts added'],
+  ['one of two alerts is missing (silenced, say)', { last: { ...last, firing: ['a', 'b'] }, firing: ['a'] }, undefined],
+  [
+    'fires again after all resolved',
+    { last: { ...last, firing: [], resolved: ['a'] }, firing: ['a'] },
+    'first notification',
+  ],
+  ['all resolved', { resolved: ['a'] }, 'all alerts resolved'],
+  ['all resolved, without send_resolved: for the log', { resolved: ['a'], sendResolved: false }, 'all alerts resolved'],
+  ['the resolve was sent', { last: { ...last, firing: [], resolved: ['a'] }, resolved: ['a'] }, undefined],
+  ['another resolved between flushes', { last: { ...last, firing: [], resolved: ['a'] }, resolved: ['b'] }, undefined],
+  ['some resolved', { last: { ...last, firing: ['a', 'b'] }, firing: ['a'], resolved: ['b'] }, 'some alerts resolved'],
+  [
+    'some resolved, without send_resolved',
+    { last: { ...last, firing: ['a', 'b'] }, firing: ['a'], resolved: ['b'], sendResolved: false },
+    undefined,
+  ],
+  ['the resolve of some was sent', { last: { ...last, resolved: ['b'] }, firing: ['a'], resolved: ['b'] }, undefined],
+  ['repeat interval elapsed', { last: { ...last, at: now - hour - 1 }, firing: ['a'] }, 'repeat interval elapsed'],
+  ['repeat interval just reached', { last: { ...last, at: now - hour }, firing: ['a'] }, undefined],
+  ['a new alert comes before the repeat', { last: { ...last, at: now - 2 * hour }, firing: ['b'] }, 'new alerts added'],
+]
+
+test.each(cases)('%s', (_name, input, expected) => {
+  const whole: DedupInput = {
+    last,
+    firing: [],
+    resolved: [],
+    repeatInterval: hour,
+    sendResolved: true,
+    now,
+    ...input,
+  }
+  expect(notificationReason(whole)).toBe(expected)
+})
+
+test.each([
+  ['the next flush may be early enough', now - hour - minute, now],
+  ['a flush exactly after the repeat interval is too early', now - hour, now + 5 * minute],
+  ['several flushes later', now - 1, now + hour],
+])('%s', (_name, lastAt, expected) => {
+  const group = { nextFlush: now, groupInterval: 5 * minute, repeatInterval: hour }
+  expect(nextRepeat(lastAt, group)).toBe(expected)
+  const input = { last: { ...last, at: lastAt }, firing: ['a'], resolved: [], repeatInterval: hour, sendResolved: true }
+  expect(notificationReason({ ...input, now: expected })).toBe('repeat interval elapsed')
+  expect(notificationReason({ ...input, now: expected - group.groupInterval })).toBeUndefined()
+})

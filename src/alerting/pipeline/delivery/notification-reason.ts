@@ -1,0 +1,74 @@
+// Decides whether an integration has to be notified, and why. Compares the current alerts of a group with the last
+// notification. The functions are pure.
+
+import type { NotificationReason } from '../../../model/notification.ts'
+import type { Duration, Instant } from '../../../model/time/instant.ts'
+
+/**
+ * The notification log's entry for one group and one integration. The identity of an alert is its fingerprint, or
+ * Alertmanager's hash of its labels if the entry was imported.
+ */
+export interface LastNotification {
+  readonly at: Instant
+  /**
+   * The identities of the alerts that were firing in the last notification. `resolved` has those of the resolved
+   * alerts.
+   */
+  readonly firing: readonly string[]
+  readonly resolved: readonly string[]
+}
+
+export interface DedupInput {
+  readonly last: LastNotification | undefined
+  /** The identities of the alerts that are firing now. `resolved` has those of the resolved alerts. */
+  readonly firing: readonly string[]
+  readonly resolved: readonly string[]
+  readonly repeatInterval: Duration
+  readonly sendResolved: boolean
+  /** See Notification. */
+  readonly silenceEndedAt?: Instant | undefined
+  readonly now: Instant
+}
+
+/**
+ * Returns the reason to notify, or undefined if there is none. Follows Alertmanager's notify/dedup_stage.go
+ * (needsUpdate).
+ */
+export function notificationReason({
+  last,
+  firing,
+  resolved,
+  repeatInterval,
+  sendResolved,
+  silenceEndedAt,
+  now,
+}: DedupInput): NotificationReason | undefined {
+  if (last === undefined) return firing.length > 0 ? 'first notification' : undefined
+  if (!isSubset(firing, last.firing)) return last.firing.length === 0 ? 'first notification' : 'new alerts added'
+  // This reason applies even with `send_resolved: false`, because the notification log must record that no alert is
+  // firing any more.
+  if (firing.length === 0) return last.firing.length > 0 ? 'all alerts resolved' : undefined
+  if (sendResolved && !isSubset(resolved, last.resolved)) return 'some alerts resolved'
+  if (silenceEndedAt !== undefined && last.at < silenceEndedAt) return 'silence ended'
+  return last.at < now - repeatInterval ? 'repeat interval elapsed' : undefined
+}
+
+/** Returns the first flush at which an unchanged notification is repeated, if the group is flushed at `nextFlush` and then regularly. */
+export function nextRepeat(
+  lastAt: Instant,
+  {
+    nextFlush,
+    groupInterval,
+    repeatInterval,
+  }: { readonly nextFlush: Instant; readonly groupInterval: Duration; readonly repeatInterval: Duration },
+): Instant {
+  // `notificationReason` requires that more than the repeat interval has passed.
+  const missing = Math.floor((lastAt + repeatInterval - nextFlush) / groupInterval) + 1
+  return nextFlush + Math.max(0, missing) * groupInterval
+}
+
+function isSubset(some: readonly string[], all: readonly string[]): boolean {
+  if (some.length === 0) return true
+  const known = new Set(all)
+  return some.every((identity) => known.has(identity))
+}

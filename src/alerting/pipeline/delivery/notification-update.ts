@@ -1,0 +1,131 @@
+// Finds out what an integration has not been notified of yet. Compares a group's notification with the integration's
+// entry in the notification log. The functions are pure.
+
+import { type Alert, isResolvedAt } from '../../../model/alert.ts'
+import type { LabelSet } from '../../../model/labels/label-set.ts'
+import type { DeliveryData, Notification, NotificationReason } from '../../../model/notification.ts'
+import type { Instant } from '../../../model/time/instant.ts'
+import { importedIdentity, isImported, portableIdentity } from '../../notification-log/notification-log-snapshot.ts'
+import { type LastNotification, notificationReason } from './notification-reason.ts'
+
+/** What to send to an integration, and what to write to the notification log afterwards. */
+export interface NotificationUpdate {
+  readonly reason: NotificationReason
+  /**
+   * The alerts to send. They do not include resolved alerts if the integration has `send_resolved: false`, so the list
+   * may be empty.
+   */
+  readonly alerts: readonly Alert[]
+  /**
+   * The data that the integration stored with its last notification of this group. Undefined for a first notification.
+   */
+  readonly previous: DeliveryData | undefined
+  /** When the integration was last notified of this group. Undefined if the notification log has no entry. */
+  readonly lastNotified: Instant | undefined
+  /** The identities of all firing alerts, for the notification log. `resolved` has those of all resolved alerts. */
+  readonly firing: readonly string[]
+  readonly resolved: readonly string[]
+}
+
+export interface LoggedNotification extends LastNotification {
+  readonly data?: DeliveryData
+  /** When this instance received the entry from another member of the cluster. Undefined if this instance wrote the entry itself. */
+  readonly receivedAt?: Instant
+  /** The name of the member that has notified, if it is known. */
+  readonly sender?: string
+}
+
+/** Says whether another member of the cluster sent the last notification, and which one. */
+export function senderOf(last: LoggedNotification | undefined): {
+  readonly isSentByOther: boolean
+  readonly sender?: string
+} {
+  if (last?.receivedAt === undefined) return { isSentByOther: false }
+  return { isSentByOther: true, ...(last.sender !== undefined && { sender: last.sender }) }
+}
+
+interface UpdateContext {
+  readonly last: LoggedNotification | undefined
+  readonly sendResolved: boolean
+  /** Whether all firing alerts are acknowledged. Then only changes are sent. */
+  readonly isAcknowledged?: boolean
+}
+
+/** Returns what an integration has to be notified of, or undefined if it has already been notified of everything. */
+export function findUpdate(
+  notification: Notification,
+  { last, sendResolved, isAcknowledged }: UpdateContext,
+): NotificationUpdate | undefined {
+  const { alerts, now } = notification
+  const repeatInterval = isAcknowledged ? Number.POSITIVE_INFINITY : notification.repeatInterval
+  const firing = alerts.filter((alert) => !isResolvedAt(alert, now))
+  const resolved = firing.length === alerts.length ? [] : alerts.filter((alert) => isResolvedAt(alert, now))
+  const identities = identify(firing, resolved, loggedIdentity(notification))
+  // An entry that was imported from Alertmanager identifies alerts by Alertmanager's hashes.
+  const compared =
+    !notification.isNotice && last !== undefined && isImported(last)
+      ? identify(firing, resolved, importedIdentity)
+      : identities
+  const reason = notificationReason({
+    last: last && inOwnTime(last),
+    ...compared,
+    silenceEndedAt: isAcknowledged ? undefined : notification.silenceEndedAt,
+    repeatInterval,
+    sendResolved,
+    now,
+  })
+  if (reason === undefined) return undefined
+  return {
+    reason,
+    alerts: sendResolved ? alerts : firing,
+    previous: reason === 'first notification' ? undefined : last?.data,
+    lastNotified: last?.at,
+    ...identities,
+  }
+}
+
+/** If another member with a fast clock has notified, its time would delay the next repeated notification, so the time of receipt counts. */
+function inOwnTime(last: LoggedNotification): LastNotification {
+  return last.receivedAt === undefined || last.receivedAt >= last.at ? last : { ...last, at: last.receivedAt }
+}
+
+/** Returns those alerts that were firing when the integration was last notified of the group. */
+export function notifiedAsFiring(
+  alerts: readonly Alert[],
+  last: Pick<LastNotification, 'firing' | 'resolved'> | undefined,
+): readonly Alert[] {
+  if (last === undefined) return []
+  const firing = new Set(last.firing)
+  const identityOf = isImported(last) ? importedIdentity : fingerprintOf
+  return alerts.filter(({ labels }) => firing.has(identityOf(labels)))
+}
+
+/**
+ * Whether another member of the cluster has notified of all these alerts since the group was flushed. That member may have sent newer
+ * states of the alerts, so the receiver must not get the older ones now. The group's next flush compares again.
+ */
+export function isOutdatedBy(last: LoggedNotification | undefined, { alerts, now }: Notification): boolean {
+  if (last?.receivedAt === undefined || last.receivedAt <= now) return false
+  const known = new Set([...last.firing, ...last.resolved])
+  const identityOf = isImported(last) ? importedIdentity : fingerprintOf
+  return alerts.every(({ labels }) => known.has(identityOf(labels)))
+}
+
+/** Returns how the notification log identifies the alerts of a notification. */
+export function loggedIdentity({ isNotice }: Notification): (labels: LabelSet) => string {
+  // The alerts of a notice are not in the alert store, so their labels are unknown when the entry is sent to other members.
+  return isNotice ? portableIdentity : fingerprintOf
+}
+
+function identify(
+  firing: readonly Alert[],
+  resolved: readonly Alert[],
+  identityOf: (labels: LabelSet) => string,
+): Pick<NotificationUpdate, 'firing' | 'resolved'> {
+  const identitiesOf = (alerts: readonly Alert[]): readonly string[] => alerts.map(({ labels }) => identityOf(labels))
+  return { firing: identitiesOf(firing), resolved: identitiesOf(resolved) }
+}
+
+function fingerprintOf(labels: LabelSet): string {
+  return labels.fingerprint
+}

@@ -1,0 +1,170 @@
+// Makes attempts to send notifications through one integration. Limits how many attempts run at once, and how long each
+// of them may take. delivery-loop.ts decides whether and when to retry.
+//
+// Each attempt needs a permit. A slow attempt gives its permit back before it ends, so that it does not delay the
+// notifications of other groups. It goes on without the permit.
+
+import type { SendResult } from '../../../integrations/contract.ts'
+import type { AttemptResult, Integration } from '../../../integrations/integration.ts'
+import { errorMessage } from '../../../model/error-message.ts'
+import type { IntegrationRef } from '../../../model/events/event.ts'
+import type { EventBus } from '../../../model/events/event-bus.ts'
+import type { Delivery, Notification } from '../../../model/notification.ts'
+import { type Duration, type Instant, second } from '../../../model/time/instant.ts'
+import type { Clock } from '../../../platform/event-loop/clock.ts'
+import { Semaphore } from '../../../platform/event-loop/semaphore.ts'
+
+/** The number of permits, unless the integration shares permits with others. */
+const maxPermits = 64
+
+/** After this time, an attempt counts as slow and gives its permit back. */
+const slowAfter: Duration = 10 * second
+
+/**
+ * The maximum number of attempts under way. When it is reached, slow attempts keep their permits. Otherwise, a service
+ * that hangs could use up all sockets of the process.
+ */
+const maxUnderWay = 1024
+
+/**
+ * An attempt may always take at least this long, even if the group is flushed again before that. Alertmanager has the
+ * same minimum.
+ */
+const minTimeLimit: Duration = 10 * second
+
+export interface SenderOptions {
+  readonly integration: Integration
+  readonly ref: IntegrationRef
+  readonly clock: Clock
+  readonly bus: EventBus
+}
+
+/** One integration of the current configuration, shared by the delivery loops of all groups. */
+export class Sender {
+  readonly ref: IntegrationRef
+  readonly #integration: Integration
+  readonly #clock: Clock
+  readonly #bus: EventBus
+  readonly #permits: Semaphore
+  /** The attempts under way. A Map would keep ended attempts in memory for longer: see docs/HAZARDS.md. */
+  readonly #underWay: { readonly abort: AbortController; readonly result: Promise<AttemptResult> }[] = []
+  #isClosing = false
+
+  constructor({ integration, ref, clock, bus }: SenderOptions) {
+    this.ref = ref
+    this.#integration = integration
+    this.#permits = integration.permits ?? new Semaphore(maxPermits)
+    this.#clock = clock
+    this.#bus = bus
+  }
+
+  get sendResolved(): boolean {
+    return this.#integration.sendResolved
+  }
+
+  /** True once the sender is drained or closed: no attempt may start any more. */
+  get isClosing(): boolean {
+    return this.#isClosing
+  }
+
+  /**
+   * Acquires the permit for one attempt. Returns undefined if a permit is free. Otherwise, returns a promise that
+   * resolves when the caller has a permit.
+   */
+  acquire(): Promise<void> | undefined {
+    return this.#permits.acquire()
+  }
+
+  /** Releases a permit that is not used for an attempt. */
+  release(): void {
+    this.#permits.release()
+  }
+
+  /**
+   * Makes one attempt, and releases the permit that the caller has acquired for it. Never rejects.
+   * @param attempt the number of this attempt, from 1
+   */
+  async attempt(delivery: Delivery, attempt: number): Promise<AttemptResult> {
+    const startedAt = this.#clock.now()
+    const abort = new AbortController()
+    const sending = { abort, result: this.#send(delivery, abort) }
+    this.#underWay.push(sending)
+    const result = await sending.result
+    this.#underWay.splice(this.#underWay.indexOf(sending), 1)
+    this.#emitAttempted({ delivery, result, attempt, startedAt })
+    return result
+  }
+
+  /** Allows no new attempts. Resolves when the attempts under way are finished and the integration is closed. */
+  async drain(): Promise<void> {
+    this.#isClosing = true
+    await Promise.all(this.#underWay.map(({ result }) => result))
+    await this.#integration.close()
+  }
+
+  /** Like `drain`, but aborts the attempts under way. They fail with the reason `contextCanceled`. */
+  close(): Promise<void> {
+    for (const { abort } of this.#underWay) abort.abort(new DOMException('the pipeline was closed', 'AbortError'))
+    return this.drain()
+  }
+
+  async #send(delivery: Delivery, abort: AbortController): Promise<AttemptResult> {
+    const stopTimers = this.#startTimers(delivery.notification, abort)
+    try {
+      return await this.#integration.send(delivery, abort.signal)
+    } catch (error) {
+      // `send` must not reject, so an exception is a bug in the integration. Only this notification fails.
+      const message = errorMessage(error)
+      return { sent: false, retry: false, reason: 'other', error: message }
+    } finally {
+      stopTimers()
+    }
+  }
+
+  /**
+   * Releases the permit of an attempt when the attempt is slow, and aborts the attempt at its time limit. Returns a
+   * function to call when the attempt has ended.
+   */
+  #startTimers(notification: Notification, abort: AbortController): () => void {
+    const startedAt = this.#clock.now()
+    let hasPermit = true
+    const releasePermit = (): void => {
+      if (hasPermit) this.#permits.release()
+      hasPermit = false
+    }
+    let timer = this.#clock.at(startedAt + slowAfter, () => {
+      if (this.#underWay.length < maxUnderWay) releasePermit()
+      // If the integration has a timeout, it ends the attempt itself.
+      if (this.#integration.timeout !== undefined) return
+      timer = this.#clock.at(startedAt + timeLimit(notification, startedAt), () =>
+        abort.abort(new DOMException('the attempt took too long', 'TimeoutError')),
+      )
+    })
+    return () => {
+      timer.cancel()
+      releasePermit()
+    }
+  }
+
+  #emitAttempted(attempted: { delivery: Delivery; result: SendResult; attempt: number; startedAt: Instant }): void {
+    const { delivery, result, attempt, startedAt } = attempted
+    this.#bus.emit({
+      type: 'notification attempted',
+      integration: this.ref,
+      groupKey: delivery.notification.groupKey,
+      alerts: delivery.alerts,
+      attempt,
+      took: this.#clock.now() - startedAt,
+      ...(result.sent ? {} : { error: result.error, retry: result.retry }),
+    })
+  }
+}
+
+/**
+ * Returns how long an attempt may take. As in Alertmanager, this is the time until the group's next flush
+ * (dispatch/dispatch.go, aggrGroup.run). If the wall clock was set back after the flush, the result is not longer than
+ * the time between two flushes.
+ */
+function timeLimit({ now: flushedAt, untilNextFlush }: Notification, startedAt: Instant): Duration {
+  return Math.max(minTimeLimit, untilNextFlush - Math.max(0, startedAt - flushedAt))
+}

@@ -1,0 +1,29 @@
+// The route option `notify_resolved_when_muted`. Without it, an incident whose alerts resolve while they are suppressed stays
+// open, because no receiver is notified that they have resolved.
+
+import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import type { Notification } from '../../model/notification.ts'
+
+/** The alerts to send, and whether the group must keep its resolved alerts for a later flush. */
+export interface Resolution {
+  readonly alerts: readonly Alert[]
+  readonly isPostponed: boolean
+}
+
+/**
+ * Returns the alerts that passed the stages, and also the suppressed alerts that have resolved. If no alert passed and a suppressed alert
+ * is still firing, returns no alerts yet: a notification of resolved alerts alone would close the incident.
+ *
+ * @param known the alerts that were firing when the receiver was last notified. Suppressed alerts that are not among them are ignored.
+ */
+export function addResolved(
+  { alerts, now }: Notification,
+  { passed, known }: { readonly passed: readonly Alert[]; readonly known: ReadonlySet<Alert> },
+): Resolution {
+  const notSuppressed = new Set(passed)
+  const suppressed = alerts.filter((alert) => known.has(alert) && !notSuppressed.has(alert))
+  const resolved = new Set(suppressed.filter((alert) => isResolvedAt(alert, now)))
+  if (resolved.size === 0) return { alerts: passed, isPostponed: false }
+  if (passed.length === 0 && resolved.size < suppressed.length) return { alerts: [], isPostponed: true }
+  return { alerts: alerts.filter((alert) => notSuppressed.has(alert) || resolved.has(alert)), isPostponed: false }
+}

@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest'
+import { Location } from '../../formats/go/time/location.ts'
+import type { TimeInterval } from '../../model/time/time-interval.ts'
+import { endOfMuting } from './time-intervals.ts'
+
+const always: TimeInterval = {
+  times: undefined,
+  weekdays: undefined,
+  daysOfMonth: undefined,
+  months: undefined,
+  years: undefined,
+  location: undefined,
+}
+
+/** A Saturday. */
+const saturday = '2026-11-21T12:00:30Z'
+
+test.each<[string, { readonly mute?: TimeInterval; readonly active?: TimeInterval }, string | undefined]>([
+  [
+    'a time range',
+    { mute: { ...always, times: [{ startMinute: 0, endMinute: 12 * 60 + 7 }] } },
+    '2026-11-21T12:07:00Z',
+  ],
+  ['weekdays', { mute: { ...always, weekdays: [{ begin: 6, end: 6 }] } }, '2026-11-22T00:00:00Z'],
+  [
+    'in a time zone that is not a whole hour from UTC',
+    { mute: { ...always, weekdays: [{ begin: 6, end: 6 }], location: Location.parse('Asia/Kathmandu') } },
+    '2026-11-21T18:15:00Z',
+  ],
+  ['until the route is active', { active: { ...always, weekdays: [{ begin: 1, end: 5 }] } }, '2026-11-23T00:00:00Z'],
+  ['without an end', { mute: always }, undefined],
+])('muting ends: %s', (_name, { mute, active }, expected) => {
+  const intervals = new Map(Object.entries({ mute, active }).flatMap(([name, each]) => (each ? [[name, [each]]] : [])))
+  const route = { muteTimeIntervals: mute ? ['mute'] : [], activeTimeIntervals: active ? ['active'] : [] }
+  const end = endOfMuting(route, intervals, Date.parse(saturday))
+  expect(end).toBe(expected && Date.parse(expected))
+})

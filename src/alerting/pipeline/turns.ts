@@ -1,0 +1,46 @@
+// What the delivery loops need to know about the other members of a cluster. src/cluster has the implementations.
+
+import type { Duration } from '../../model/time/instant.ts'
+
+/**
+ * Decides which member makes the next attempt to notify. The parameter `key` stands for a group and an integration. It is the key of their
+ * row in the notification log. All members have the same notifications to deliver, so each of them calls these methods with the same keys.
+ *
+ * A turn begins when `take` allows the attempt. It ends with `end` or `fail`, or when the other members learn that the member is gone.
+ */
+export interface Turns {
+  /**
+   * Returns a promise while this member catches up with the others, after its start or after it was suspended. Its alerts may be outdated until
+   * then, so no group is flushed. The promise never rejects.
+   */
+  settling?(): Promise<void> | undefined
+  /**
+   * Returns undefined if this member may make an attempt now. Otherwise, returns a promise, which never rejects. It resolves with true when
+   * this member may make an attempt. It resolves with false if the notification log may have changed: the caller then checks whether anything
+   * is left to send, and calls `take` again. A caller that gets the turn but no longer needs it calls `end`.
+   */
+  take(key: string): Promise<boolean> | undefined
+  /** Called when this member begins the attempt that `take` has allowed. It may still have to wait for other attempts of the same integration. */
+  begin(key: string): void
+  /** Called when the attempt has failed. The next attempt, by any member, is due after `retryAfter`. */
+  fail(key: string, retryAfter: Duration): void
+  /** Called when the integration was notified, which the notification log already says, or when it needs no notification. */
+  end(key: string): void
+  /** Returns how many attempts of all members have failed since the last success. The pauses between attempts grow with this number. */
+  failures(key: string): number
+  /** Returns the name of the member for which this one waits. Undefined if it does not wait, or if the member is not known. */
+  awaited?(key: string): string | undefined
+  /** Whether the awaited member has handed the turn over because it had nothing to send, as opposed to having failed. */
+  wasHandedOver?(key: string): boolean
+  /** Called by the implementations of the port when a row of the notification log has arrived from another member. */
+  notified?(key: string): void
+}
+
+/** The only member may always make the next attempt. `failures` returns 0, because the delivery loops also count their own failures. */
+export const soleTurns: Turns = {
+  take: () => undefined,
+  begin: () => undefined,
+  fail: () => undefined,
+  end: () => undefined,
+  failures: () => 0,
+}

@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest'
+import { LabelSet } from '../../model/labels/label-set.ts'
+import { Matcher } from '../../model/matchers/matcher.ts'
+import { buildRoute, walkRoutes } from './route.ts'
+import { routeIdentities } from './route-identity.ts'
+import type { RouteConfig } from './route-schema.ts'
+
+function route(receiver: string, { team, routes = [] }: { team?: string; routes?: RouteConfig[] } = {}): RouteConfig {
+  return {
+    receiver,
+    groupBy: undefined,
+    groupByAll: false,
+    groupWait: undefined,
+    groupInterval: undefined,
+    repeatInterval: undefined,
+    matchers: team === undefined ? [] : [new Matcher('=', 'team', team)],
+    continue: false,
+    routes,
+    muteTimeIntervals: [],
+    activeTimeIntervals: [],
+    labels: LabelSet.empty,
+  } as unknown as RouteConfig
+}
+
+const names = (config: RouteConfig): string[] => {
+  const tree = buildRoute(config, () => 1)
+  const identities = routeIdentities(tree)
+  return [...walkRoutes(tree)].map((each) => identities.get(each) ?? '')
+}
+
+test('a route is named by its matchers and its receiver, whatever its position', () => {
+  expect(names(route('all', { routes: [route('a', { team: 'a' }), route('b', { team: 'b' })] }))).toEqual([
+    '{} -> all',
+    '{}/{team="a"} -> a',
+    '{}/{team="b"} -> b',
+  ])
+  expect(names(route('all', { routes: [route('b', { team: 'b' }), route('a', { team: 'a' })] }))).toEqual([
+    '{} -> all',
+    '{}/{team="b"} -> b',
+    '{}/{team="a"} -> a',
+  ])
+})
+
+test('routes that share both are numbered', () => {
+  expect(names(route('all', { routes: [route('a', { team: 'a' }), route('a', { team: 'a' })] })).slice(1)).toEqual([
+    '{}/{team="a"} -> a',
+    '{}/{team="a"} -> a (2)',
+  ])
+})

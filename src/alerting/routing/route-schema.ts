@@ -1,0 +1,157 @@
+// The schema of a route in the configuration file. It corresponds to `Route` in Alertmanager's config/config.go.
+
+import type { ConfigOrigin } from '../../model/config-origin.ts'
+import { LabelSet } from '../../model/labels/label-set.ts'
+import type { Matcher } from '../../model/matchers/matcher.ts'
+import type { Duration } from '../../model/time/instant.ts'
+import { type Field, lazy, member, optional } from '../../platform/schema/field.ts'
+import { listOrEmpty, mapOf } from '../../platform/schema/fields/collection-fields.ts'
+import {
+  allMatchers,
+  checkLabelName,
+  labelNamesExcept,
+  matchers,
+  matchMap,
+  matchRegexpMap,
+} from '../../platform/schema/fields/label-fields.ts'
+import { boolean } from '../../platform/schema/fields/number-fields.ts'
+import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/fields/object.ts'
+import { withTemplates } from '../../platform/schema/fields/template-fields.ts'
+import { duration, text } from '../../platform/schema/fields/text-fields.ts'
+
+/** The entry of `group_by` that stands for all labels. */
+const allLabels = '...'
+
+const deprecatedMatch = 'use matchers'
+
+// The type of `routes` is derived from the other members, so the others are defined first. They are in two objects, because `routes` is
+// printed between them.
+const membersBeforeRoutes = {
+  receiver: member(text, 'The receiver to notify. Inherited. The root route must have one.'),
+  group_by: member(
+    labelNamesExcept(allLabels),
+    `Alerts with equal values in these labels are grouped into one notification; ['${allLabels}'] means all labels. Inherited.`,
+  ),
+  match: member(matchMap, 'Labels and the values that an alert must have.', { deprecated: deprecatedMatch }),
+  match_re: member(matchRegexpMap, 'Labels, and regular expressions that must match their whole values.', {
+    deprecated: deprecatedMatch,
+  }),
+  matchers: member(
+    matchers,
+    'Matchers for alerts, all of which must match. The root route matches every alert and must have none.',
+  ),
+  mute_time_intervals: member(
+    listOrEmpty(text),
+    'Names of time intervals during which the route does not notify. Not allowed in the root route, and not inherited.',
+  ),
+  active_time_intervals: member(
+    listOrEmpty(text),
+    'Names of time intervals outside of which the route does not notify. Not allowed in the root route, and not inherited.',
+  ),
+  continue: member(boolean, 'Whether an alert that matches this route is matched against the following ones as well.', {
+    always: true,
+  }),
+} as const
+
+const membersAfterRoutes = {
+  group_wait: member(
+    optional(duration),
+    'How long a new group waits for more alerts before its first notification. Inherited; 30s by default.',
+  ),
+  group_interval: member(
+    optional(duration),
+    'How long a group waits between notifications about changes. Inherited; 5m by default; must not be 0.',
+  ),
+  repeat_interval: member(
+    optional(duration),
+    'How long to wait before an unchanged notification is repeated. Inherited; 4h by default; must not be 0.',
+  ),
+  notify_resolved_when_muted: member(
+    optional(boolean),
+    'Whether to notify that alerts have resolved even if they are silenced, inhibited or muted. Concerns alerts that were notified as firing. Inherited; false by default. Alertmanager does not have this option.',
+    { isExtension: true },
+  ),
+  labels: member(
+    withTemplates(mapOf(text, { key: checkLabelName })),
+    'Labels of the route, for use in notifications. Added to those of the parent route. Since 0.34.',
+  ),
+} as const
+
+const noRoutes: readonly RouteConfig[] = []
+
+const members = {
+  ...membersBeforeRoutes,
+  routes: member(
+    listOrEmpty(lazy((): Field<RouteConfig> => routeConfig, undefined as unknown as RouteConfig)),
+    'Child routes. An alert goes to the first one that matches, and to this route if none does.',
+  ),
+  ...membersAfterRoutes,
+}
+
+type WrittenRoute = Decoded<typeof membersBeforeRoutes> &
+  Decoded<typeof membersAfterRoutes> & { readonly routes: readonly RouteConfig[] }
+
+/** A route with valid values. If a value is undefined or the receiver is '', the route inherits it from its parent. */
+export interface RouteConfig {
+  readonly receiver: string
+  /** Undefined if `group_by` is absent or `...`. */
+  readonly groupBy: readonly string[] | undefined
+  readonly groupByAll: boolean
+  /** The matchers of `match`, `match_re` and `matchers` together. */
+  readonly matchers: readonly Matcher[]
+  readonly muteTimeIntervals: readonly string[]
+  readonly activeTimeIntervals: readonly string[]
+  readonly continue: boolean
+  readonly routes: readonly RouteConfig[]
+  readonly groupWait: Duration | undefined
+  readonly groupInterval: Duration | undefined
+  readonly repeatInterval: Duration | undefined
+  readonly notifyResolvedWhenMuted: boolean | undefined
+  readonly labels: LabelSet
+  /** The values as written in the file. The configuration is printed from them. */
+  readonly written: WrittenRoute
+  /** Absent in the main file. */
+  readonly origin?: ConfigOrigin
+}
+
+export const routeConfig: Field<RouteConfig> = object<typeof members, RouteConfig>('a route', members, {
+  finish,
+  restore: (value) => value.written,
+})
+
+function finish(written: WrittenRoute, report: ReportIssueIn<typeof members>): RouteConfig {
+  if (written.groupBy !== undefined) checkGroupBy(written.groupBy, report)
+  if (written.groupInterval === 0)
+    report('group_interval', 'group_interval cannot be zero', 'Write how long a group waits, such as 5m.')
+  if (written.repeatInterval === 0)
+    report('repeat_interval', 'repeat_interval cannot be zero', 'Write after how long to repeat, such as 4h.')
+  const routes = written.routes.filter((route) => route !== undefined)
+  if (routes.length < written.routes.length) {
+    report('routes', 'this list has an empty entry', 'Remove it, or write the route after the dash.')
+  }
+  const groupByAll = written.groupBy?.includes(allLabels) ?? false
+  return {
+    ...written,
+    groupBy: groupByAll ? undefined : written.groupBy,
+    groupByAll,
+    matchers: allMatchers(written),
+    labels: written.labels.size === 0 ? LabelSet.empty : LabelSet.fromEntries(written.labels),
+    routes: routes.length === 0 ? noRoutes : routes,
+    written: routes.length === written.routes.length ? written : { ...written, routes },
+  }
+}
+
+function checkGroupBy(names: readonly string[], report: ReportIssueIn<typeof members>): void {
+  const labels = names.filter((name) => name !== allLabels)
+  if (labels.length < names.length && labels.length > 0) {
+    report(
+      'group_by',
+      `group_by cannot have both ${allLabels} and other labels`,
+      `Keep ['${allLabels}'] to group by all labels, or remove it.`,
+    )
+  }
+  const unseen = new Set(labels)
+  for (const name of new Set(labels.filter((label) => !unseen.delete(label)))) {
+    report('group_by', `"${name}" is in group_by twice`, 'Keep one of the two.')
+  }
+}

@@ -1,0 +1,392 @@
+// Creates, changes and expires silences, and finds those that match a label set. A silence becomes visible only after
+// it was written to disk. The rules are in silence-rules.ts, the search is in silence-index.ts.
+
+import { randomUUID } from 'node:crypto'
+import type { Attribution } from '../../model/events/event.ts'
+import type { EventBus } from '../../model/events/event-bus.ts'
+import type { LabelSet } from '../../model/labels/label-set.ts'
+import { Matcher } from '../../model/matchers/matcher.ts'
+import type { MatcherMode } from '../../model/matchers/matcher-parser.ts'
+import { isLargeRegexp } from '../../model/matchers/regexp.ts'
+import { type Silence, type SilenceState, silenceState } from '../../model/silence.ts'
+import { withScheduleOf } from '../../model/silence-annotations.ts'
+import type { Duration, Instant, Timestamp } from '../../model/time/instant.ts'
+import { isLater } from '../../model/time/timestamp.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
+import { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
+import type { SlowMatches } from '../../platform/event-loop/slow-matches.ts'
+import type { Storage, Table } from '../../platform/storage/storage.ts'
+import { StorageError } from '../../platform/storage/storage-error.ts'
+import { ChangeQueue } from './change-queue.ts'
+import { computeSlowMatches } from './compute-slow-matches.ts'
+import type { Admission, SetResult, SilenceRefusal, WriteContext } from './silence-change.ts'
+import { SilenceIndex } from './silence-index.ts'
+import { checkCount, checkSize, type SilenceLimits } from './silence-limits.ts'
+import { decodeSilence, encodeSilence, type SilenceRow, silenceRow, withLatestExpiry } from './silence-row.ts'
+import {
+  canUpdate,
+  createSilence,
+  expireSilence,
+  type MatcherInput,
+  type MatchersInput,
+  type Refused,
+  type SilenceDraft,
+  type SilenceInput,
+  updateTime,
+  validateMatchers,
+  validateSilence,
+} from './silence-rules.ts'
+import { SilenceTombstones } from './silence-tombstones.ts'
+import { sortSilences } from './sort-silences.ts'
+
+export interface SilenceStoreOptions {
+  readonly clock: Clock
+  readonly bus: EventBus
+  readonly storage: Storage
+  readonly limits: SilenceLimits
+  /** How long an expired silence is retained. */
+  readonly retention: Duration
+  /** The matcher mode, which determines the label names that a matcher may have. */
+  readonly mode?: MatcherMode
+  /** Shares the event loop between long jobs. Default: a scheduler of its own. */
+  readonly scheduler?: FairScheduler
+  /** Matches alerts with silences in a worker thread. Without it, silences whose expressions take long to match have no effect. */
+  readonly slowMatches?: SlowMatches
+  /** Runs the job `validateLargeMatchers` in a worker thread. */
+  readonly validateLargeMatchers?: (input: MatchersInput) => Promise<Refused | undefined>
+}
+
+const notFound: SilenceRefusal = { ok: false, code: 'not found', message: 'silence not found' }
+
+export class SilenceStore {
+  readonly #options: SilenceStoreOptions
+  readonly #table: Table<SilenceRow>
+  /** The silences that are on disk, in the order of their creation. */
+  readonly #rows = new Map<string, SilenceRow>()
+  readonly #tombstones: SilenceTombstones
+  readonly #index: SilenceIndex
+  readonly #scheduler: FairScheduler
+  readonly #pendingChanges = new ChangeQueue()
+  /** The sum of all changes to the wall clock since the start, in milliseconds. */
+  #clockSetBy: Duration = 0
+  #listener: (ids: readonly string[]) => void = () => undefined
+  /** The number of new silences that are being written. They count towards `maxSilences`. */
+  #pendingCreations = 0
+
+  /** Loads the silences from the storage. */
+  constructor(options: SilenceStoreOptions) {
+    this.#options = options
+    this.#scheduler = options.scheduler ?? new FairScheduler(options.clock)
+    this.#table = options.storage.table<SilenceRow>('silences', {
+      survives: 'power loss',
+      decode: decodeSilence,
+      encode: encodeSilence,
+      reconcile: (found) => this.#reconcile(found),
+    })
+    for (const row of this.#table.all()) this.#rows.set(row.key, row)
+    this.#tombstones = new SilenceTombstones(options.storage)
+    this.#index = new SilenceIndex(() => this.#silences(), options.clock)
+  }
+
+  /**
+   * Prepares `silencedBy` for the silences that were loaded from the storage, in short steps. Call this method after the start. Otherwise,
+   * the first query does all of this at once.
+   */
+  *prepareQueries(): Generator<void, void, void> {
+    while (this.#index.load(100)) yield
+  }
+
+  get size(): number {
+    return this.#rows.size
+  }
+
+  /**
+   * Changes whenever a result of `silencedBy` may have changed, because of an edit or because time has passed. Callers
+   * use it to invalidate their caches.
+   */
+  get version(): number {
+    return this.versionAt(this.#options.clock.now())
+  }
+
+  /** Like `version`, but for the time `now`, such as the time of a flush. */
+  versionAt(now: Instant): number {
+    return this.#index.versionAt(now)
+  }
+
+  get(id: string): Silence | undefined {
+    return this.#rows.get(id)?.silence
+  }
+
+  /** Whether a silence exists, or was ended early and has been deleted since. */
+  hasExisted(id: string): boolean {
+    return this.#rows.has(id) || this.#tombstones.has(id)
+  }
+
+  /** Returns all silences in the order in which the API lists them. */
+  list(): readonly Silence[] {
+    const { clock, bus } = this.#options
+    const now = clock.now()
+    const silences = sortSilences(this.#silences(), now)
+    bus.emit({ type: 'state queried', of: 'silences', took: clock.now() - now, scanned: silences.length })
+    return silences
+  }
+
+  count(state: SilenceState): number {
+    const now = this.#options.clock.now()
+    let count = 0
+    for (const silence of this.#silences()) if (silenceState(silence, now) === state) count++
+    return count
+  }
+
+  /**
+   * Returns the ids of the active silences that match `labels`, in the order of their creation. Leaves out silences whose
+   * regular expressions take long to match, until `computeSlowMatches` has computed the result.
+   * @param at the present, or any later time
+   * @param receiver the labels of the receiver. If absent, silences that only apply to some receivers are left out
+   */
+  silencedBy(labels: LabelSet, at: Instant, receiver?: LabelSet): readonly string[] {
+    return this.#index.silencedBy(labels, at, receiver)
+  }
+
+  /** False if no silence needs the regular expression engine. In that case, the results of `silencedBy` are always complete. */
+  get hasRegexps(): boolean {
+    return this.#index.hasRegexps
+  }
+
+  /** Makes the results of `silencedBy` complete for these label sets, and fast. Returns undefined if they are already. */
+  computeSlowMatches(labelSets: readonly LabelSet[]): Promise<void> | undefined {
+    const { slowMatches } = this.#options
+    return computeSlowMatches(this.#index, { labelSets, slowMatches, scheduler: this.#scheduler })
+  }
+
+  /**
+   * Creates a silence, or changes the silence with the given id. Resolves when the silence is on disk. If the change
+   * would alter what was silenced in the past, the old silence expires, and a new silence with another id replaces it.
+   * Follows Alertmanager's silence/silence.go (Set).
+   */
+  set(input: SilenceInput, admit?: Admission): Promise<SetResult> {
+    const id = input.id ?? ''
+    return id === '' ? this.#set(input, admit) : this.#pendingChanges.run(id, () => this.#set(input, admit))
+  }
+
+  /** Checks an input like `set`, but saves nothing. */
+  async validate(input: SilenceInput): Promise<SilenceDraft | Refused> {
+    return validateSilence(input, await this.#validateMatchers(input.matchers), this.#options.clock.now())
+  }
+
+  /** Adds a valid silence that has its id already, within the limits. Does nothing if the id has been used. */
+  add(silence: Silence, by: Attribution): Promise<SetResult> {
+    const { id } = silence
+    return this.#pendingChanges.run<SetResult>(id, async () =>
+      this.hasExisted(id) ? { ok: true, id } : this.#create(silence, undefined, { now: this.#options.clock.now(), by }),
+    )
+  }
+
+  /**
+   * Expires a silence now. A silence that has already expired does not change. Follows Alertmanager's
+   * silence/silence.go (Expire).
+   */
+  expire(id: string, admit?: Admission): Promise<'ok' | SilenceRefusal> {
+    return this.#pendingChanges.run(id, async () => {
+      const silence = this.get(id)
+      if (silence === undefined) return notFound
+      const admitted = admit === undefined ? {} : await admit({ draft: undefined, previous: silence })
+      if ('code' in admitted) return admitted
+      const expired = expireSilence(silence, this.#options.clock.now())
+      if (expired === undefined) return 'ok'
+      const refusal = await this.#persist([expired])
+      if (refusal !== undefined) return refusal
+      this.#options.bus.emit({ type: 'silence expired', silence: expired, ...admitted })
+      return 'ok'
+    })
+  }
+
+  /**
+   * Adds silences that were imported from Alertmanager, unless they exist already in the same or a newer version. Resolves with the
+   * number of added silences. Rejects with a StorageError if the write fails.
+   */
+  async importSilences(rows: readonly SilenceRow[]): Promise<number> {
+    const missing = rows.filter(({ key, silence }) => this.isNewer(key, silence.updatedAt))
+    await this.#table.put(missing)
+    for (const row of missing) this.#show(row)
+    return missing.length
+  }
+
+  /** The stored silences by id, in the order of their creation. */
+  get rows(): ReadonlyMap<string, SilenceRow> {
+    return this.#rows
+  }
+
+  /** Calls `listener` with the ids of silences that this instance has created or changed, once they are on disk. There is one listener. */
+  subscribe(listener: (ids: readonly string[]) => void): () => void {
+    this.#listener = listener
+    return () => this.subscribe(() => undefined)
+  }
+
+  /** Whether a received version of a silence, which was updated at `updatedAt`, is newer than the stored version. */
+  isNewer(id: string, updatedAt: Timestamp): boolean {
+    const known = this.get(id)
+    return known === undefined || isLater(updatedAt, known.updatedAt)
+  }
+
+  /**
+   * Takes over the silences of another cluster member that are newer than the known versions. They take effect at once, because the other member
+   * has them on disk. Resolves with these silences when they are on disk here, too, or when the write has failed: `#reconcile` then repeats it.
+   * Follows Alertmanager's silence/silence.go (merge).
+   */
+  async merge(received: readonly SilenceRow[]): Promise<readonly SilenceRow[]> {
+    // Local changes of these silences are finished first, because they may be newer than the received versions.
+    while (received.some(({ key }) => this.#pendingChanges.get(key) !== undefined)) {
+      await Promise.all(received.map(({ key }) => this.#pendingChanges.get(key)))
+    }
+    const { clock, bus } = this.#options
+    const now = clock.now()
+    const newer: SilenceRow[] = []
+    for (const version of received) {
+      if (version.expiresAt <= now || !this.isNewer(version.key, version.silence.updatedAt)) continue
+      const replacement = this.#tombstones.replacementFor(version, now)
+      const row = withLatestExpiry(replacement ?? version, this.#rows.get(version.key))
+      const previous = this.get(row.key)
+      newer.push(row)
+      this.#show(row)
+      bus.emit({ type: 'silence set', silence: row.silence, previous, isReplicated: true })
+      if (replacement !== undefined) this.#listener([row.key])
+    }
+    if (newer.length > 0) await this.#tryWriting(() => this.#table.put(newer))
+    return newer
+  }
+
+  /**
+   * Call this method after the wall clock was changed by `by` milliseconds. If the clock was set forward by mistake, silences seem to have
+   * expired. They must not be deleted, because they apply again once the clock is corrected.
+   */
+  clockStepped(by: Duration): void {
+    this.#clockSetBy += by
+  }
+
+  /**
+   * Deletes silences whose retention has passed. Resolves with the number of deleted silences, which is 0 if the write
+   * fails.
+   */
+  async gc(): Promise<number> {
+    const { clock, bus } = this.#options
+    const start = clock.now()
+    const latest = start - Math.max(this.#clockSetBy, 0)
+    const rows = [...this.#rows.values()].filter(({ expiresAt }) => expiresAt <= latest)
+    const ids = rows.map(({ key }) => key)
+    const refusal = await this.#tryWriting(async () => {
+      await this.#tombstones.update(rows, latest)
+      await this.#table.remove(ids)
+    })
+    const removed = refusal === undefined ? ids : []
+    for (const id of removed) {
+      this.#rows.delete(id)
+      this.#index.delete(id)
+      bus.emit({ type: 'silence removed', id })
+    }
+    const took = clock.now() - start
+    const error = refusal && { error: refusal.message }
+    bus.emit({ type: 'state maintained', of: 'silences', took, removed: removed.length, ...error })
+    return removed.length
+  }
+
+  async #set(input: SilenceInput, admit: Admission | undefined): Promise<SetResult> {
+    const matchers = await this.#validateMatchers(input.matchers)
+    const now = this.#options.clock.now()
+    const draft = validateSilence(input, matchers, now)
+    if ('refused' in draft) return { ok: false, code: 'invalid', message: draft.refused }
+    const id = input.id ?? ''
+    const previous = this.get(id)
+    if (id !== '' && previous === undefined) return notFound
+    const by = admit === undefined ? {} : await admit({ draft, previous })
+    if ('code' in by) return by
+    if (previous !== undefined && canUpdate(previous, draft, now)) return this.#update(previous, draft, { now, by })
+    return this.#create(createSilence(draft, { id: randomUUID(), now }), previous, { now, by })
+  }
+
+  async #validateMatchers(matchers: readonly MatcherInput[]): Promise<readonly Matcher[] | Refused> {
+    const { mode = 'fallback', validateLargeMatchers } = this.#options
+    const isLarge = isLargeRegexp(matchers.filter(({ type }) => type.endsWith('~')).map(({ value }) => value))
+    if (!isLarge || validateLargeMatchers === undefined) return validateMatchers({ matchers, mode })
+    const inputs = matchers.map(({ type, name, value }) => ({ type, name, value }))
+    const refused = await validateLargeMatchers({ matchers: inputs, mode })
+    return refused ?? inputs.map(({ type, name, value }) => Matcher.lazy(type, name, value))
+  }
+
+  async #update(previous: Silence, draft: SilenceDraft, { now, by }: WriteContext): Promise<SetResult> {
+    const { id } = previous
+    const updatedAt = updateTime(previous, now)
+    const silence: Silence = {
+      ...previous,
+      ...createSilence(draft, { id, now }),
+      updatedAt,
+      startsAt: draft.startsAt,
+      annotations: withScheduleOf(previous, draft.annotations),
+    }
+    const refusal = checkSize(silence, this.#options) ?? (await this.#persist([silence]))
+    if (refusal !== undefined) return refusal
+    this.#options.bus.emit({ type: 'silence set', silence, previous, ...by })
+    return { ok: true, id }
+  }
+
+  async #create(silence: Silence, replaced: Silence | undefined, { now, by }: WriteContext): Promise<SetResult> {
+    const { limits, bus } = this.#options
+    const count = this.#rows.size + this.#pendingCreations
+    const excess = checkCount(count, limits) ?? checkSize(silence, this.#options)
+    if (excess !== undefined) return excess
+    const expired = replaced && expireSilence(replaced, now)
+    this.#pendingCreations++
+    const refusal = await this.#persist(expired === undefined ? [silence] : [expired, silence]).finally(
+      () => this.#pendingCreations--,
+    )
+    if (refusal !== undefined) return refusal
+    if (expired !== undefined) bus.emit({ type: 'silence expired', silence: expired, ...by })
+    bus.emit({ type: 'silence set', silence, previous: undefined, ...by })
+    return { ok: true, id: silence.id }
+  }
+
+  /** Writes either all of the silences or none. Makes them visible after the write. */
+  async #persist(silences: readonly Silence[]): Promise<SilenceRefusal | undefined> {
+    const rows = silences.map((silence) =>
+      withLatestExpiry(silenceRow(silence, this.#options.retention), this.#rows.get(silence.id)),
+    )
+    const refusal = await this.#tryWriting(() => this.#table.put(rows))
+    if (refusal !== undefined) return refusal
+    for (const row of rows) this.#show(row)
+    this.#listener(rows.map(({ key }) => key))
+    return undefined
+  }
+
+  async #tryWriting(write: () => Promise<void>): Promise<SilenceRefusal | undefined> {
+    try {
+      await write()
+      return undefined
+    } catch (error) {
+      if (error instanceof StorageError) return { ok: false, code: 'storage', message: error.message }
+      throw error
+    }
+  }
+
+  #show(row: SilenceRow): void {
+    this.#rows.set(row.key, row)
+    this.#index.set(row.silence)
+  }
+
+  *#silences(): Generator<Silence> {
+    for (const { silence } of this.#rows.values()) yield silence
+  }
+
+  /**
+   * The storage calls this when it is usable again after a failure. `found` are the silences on disk. Of two versions
+   * of a silence, the one that was updated last wins. Returns the silences that have to be written to disk.
+   */
+  #reconcile(found: readonly SilenceRow[]): readonly SilenceRow[] {
+    const toWrite = new Map(this.#rows)
+    for (const row of found) {
+      const known = this.#rows.get(row.key)
+      if (known === undefined || known.updatedAt < row.updatedAt) this.#show(row)
+      if (known === undefined || known.updatedAt <= row.updatedAt) toWrite.delete(row.key)
+    }
+    return [...toWrite.values()]
+  }
+}

@@ -1,0 +1,141 @@
+// Alertmanager's metrics about notifications (notify/metrics.go), and one of our own.
+
+import type { IntegrationRef, StopReason } from '../../model/events/event.ts'
+import type { EventBus } from '../../model/events/event-bus.ts'
+import type { FailureReason } from '../../model/notification.ts'
+import type { MetricGroup } from '../../platform/telemetry/exposition.ts'
+import { Counter, gauge, Histogram } from '../../platform/telemetry/instruments.ts'
+
+/**
+ * Alertmanager's integrations. Unless the metrics have the label receiver_name, each integration has a series from the start, even if no
+ * receiver uses it.
+ */
+const integrationNames = [
+  'discord',
+  'email',
+  'incidentio',
+  'jira',
+  'mattermost',
+  'msteams',
+  'msteamsv2',
+  'opsgenie',
+  'pagerduty',
+  'pushover',
+  'rocketchat',
+  'slack',
+  'sns',
+  'telegram',
+  'victorops',
+  'webex',
+  'webhook',
+  'wechat',
+] as const
+
+const failureReasons: readonly FailureReason[] = [
+  'other',
+  'clientError',
+  'serverError',
+  'contextCanceled',
+  'contextDeadlineExceeded',
+  'authError',
+  'rateLimited',
+]
+
+/** Alertmanager's names for the reasons why alerts are suppressed (notify/mute.go). Deduplicated notifications are not counted. */
+export const suppressionReasons: Readonly<Record<Exclude<StopReason, 'duplicate'>, string>> = {
+  silenced: 'silence',
+  inhibited: 'inhibition',
+  muted: 'mute_time_interval',
+  inactive: 'active_time_interval',
+}
+
+/** The state that the gauge reads at each scrape. */
+export interface NotificationSource {
+  /** Returns the number of notifications that are waiting or being sent. */
+  pendingNotifications(): number
+}
+
+export interface NotificationMetricsOptions {
+  readonly bus: EventBus
+  readonly sources: NotificationSource
+  /** True to add the label receiver_name (--enable-feature=receiver-name-in-metrics). */
+  readonly receiverName: boolean
+}
+
+export function notificationMetrics({ bus, sources, receiverName }: NotificationMetricsOptions): MetricGroup {
+  const labels = receiverName ? ['integration', 'receiver_name'] : ['integration']
+  const notifications = new Counter({
+    name: 'alertmanager_notifications_total',
+    help: 'The total number of attempted notifications.',
+    labels,
+  })
+  const failures = new Counter({
+    name: 'alertmanager_notifications_failed_total',
+    help: 'The total number of failed notifications.',
+    labels: [...labels, 'reason'],
+  })
+  const requests = new Counter({
+    name: 'alertmanager_notification_requests_total',
+    help: 'The total number of attempted notification requests.',
+    labels,
+  })
+  const failedRequests = new Counter({
+    name: 'alertmanager_notification_requests_failed_total',
+    help: 'The total number of failed notification requests.',
+    labels,
+  })
+  const latency = new Histogram({
+    name: 'alertmanager_notification_latency_seconds',
+    help: 'The latency of notifications in seconds.',
+    labels,
+    buckets: [1, 5, 10, 15, 20],
+  })
+  const suppressed = new Counter({
+    name: 'alertmanager_notifications_suppressed_total',
+    help: 'The total number of notifications suppressed for being silenced, inhibited, outside of active time intervals or within muted time intervals.',
+    labels: ['reason'],
+    initial: Object.values(suppressionReasons).map((reason) => [reason]),
+  })
+  const pending = gauge({
+    name: 'tocsin_notifications_pending',
+    help: 'Notifications that are waiting or being sent: at most two per group and integration.',
+    read: () => sources.pendingNotifications(),
+  })
+
+  const byIntegration = [notifications, failures, requests, failedRequests, latency]
+  const labelValues = ({ name, receiver }: LabelledIntegration): readonly string[] =>
+    receiverName ? [name, receiver] : [name]
+  const showZero = (integration: LabelledIntegration): void => {
+    const values = labelValues(integration)
+    for (const counter of [notifications, requests, failedRequests]) counter.add(0, ...values)
+    for (const reason of failureReasons) failures.add(0, ...values, reason)
+    latency.show(...values)
+  }
+  if (!receiverName) for (const name of integrationNames) showZero({ name, receiver: '' })
+
+  return {
+    metrics: [...byIntegration, suppressed, pending],
+    unsubscribe: [
+      bus.on('config loaded', ({ integrations }) => {
+        if (!receiverName) return
+        // A reload restarts all series at 0, so that the series of removed receivers disappear. Alertmanager does the same
+        // (notify/metrics.go InitializeFor).
+        for (const metric of byIntegration) metric.clear()
+        for (const integration of integrations) showZero(integration)
+      }),
+      bus.on('notification started', ({ integration }) => notifications.add(1, ...labelValues(integration))),
+      bus.on('notification attempted', ({ integration, took, error }) => {
+        const values = labelValues(integration)
+        requests.add(1, ...values)
+        if (error !== undefined) failedRequests.add(1, ...values)
+        latency.observe(took / 1000, ...values)
+      }),
+      bus.on('notification failed', ({ integration, reason }) => failures.add(1, ...labelValues(integration), reason)),
+      bus.on('notification stopped', ({ reason, alerts }) => {
+        if (reason !== 'duplicate') suppressed.add(alerts.length, suppressionReasons[reason])
+      }),
+    ],
+  }
+}
+
+type LabelledIntegration = Pick<IntegrationRef, 'name' | 'receiver'>

@@ -1,0 +1,107 @@
+// The protocol between Tocsin and an OpenID provider: the authorization code flow with PKCE, and the URL of the provider's logout.
+
+import * as openid from 'openid-client'
+import type { Clock } from '../../../platform/event-loop/clock.ts'
+import type { ProviderClient } from '../provider/provider-client.ts'
+import { throttledLoad } from '../provider/throttled-load.ts'
+import type { TokenVerifier } from '../provider/token-verifier.ts'
+import { isSecureUrl } from '../schema/credential-fields.ts'
+import type { OidcConfig } from '../schema/oidc-schema.ts'
+
+/** The random values that tie the response of the provider to one login in one browser. */
+export interface LoginSecrets {
+  readonly state: string
+  readonly nonce: string
+  readonly codeVerifier: string
+}
+
+export interface OpenIdProviderOptions {
+  readonly config: OidcConfig
+  readonly clock: Clock
+  readonly client: ProviderClient
+  readonly verifier: TokenVerifier
+}
+
+/** The methods reject with a ProviderError, or with an error that has one as its cause, if the provider is down. */
+export class OpenIdProvider {
+  readonly #options: OpenIdProviderOptions
+  /** Each login asks for the metadata, so that Tocsin can say that the provider is down before it sends a browser there. */
+  readonly #discover: () => Promise<openid.Configuration>
+
+  constructor(options: OpenIdProviderOptions) {
+    this.#options = options
+    this.#discover = throttledLoad(options.clock, () => discover(options))
+  }
+
+  /** Returns where a browser logs in, and what `redeem` needs afterwards. */
+  async authorize(redirectUri: string): Promise<{ readonly url: string; readonly secrets: LoginSecrets }> {
+    const [state, nonce, codeVerifier] = [openid.randomState(), openid.randomNonce(), openid.randomPKCECodeVerifier()]
+    const url = openid.buildAuthorizationUrl(await this.#discover(), {
+      redirect_uri: redirectUri,
+      scope: [...new Set(['openid', ...this.#options.config.scopes])].join(' '),
+      code_challenge: await openid.calculatePKCECodeChallenge(codeVerifier),
+      code_challenge_method: 'S256',
+      state,
+      nonce,
+    })
+    return { url: url.href, secrets: { state, nonce, codeVerifier } }
+  }
+
+  /** Exchanges the code in the URL of the callback for the claims of the user. The tokens are not kept. */
+  async redeem(
+    callback: URL,
+    { state, nonce, codeVerifier }: LoginSecrets,
+  ): Promise<Readonly<Record<string, unknown>>> {
+    const { config, verifier } = this.#options
+    const provider = await this.#discover()
+    const checks = { expectedState: state, expectedNonce: nonce, pkceCodeVerifier: codeVerifier }
+    const tokens = await openid.authorizationCodeGrant(provider, callback, checks)
+    // openid-client checks the claims of the ID token, but relies on TLS instead of its signature.
+    const claims = await verifier.verify(tokens.id_token ?? '', ['sub', 'exp'])
+    const isComplete = config.usernameClaim in claims && config.groupsClaim in claims
+    if (isComplete || provider.serverMetadata().userinfo_endpoint === undefined) return claims
+    const info = await openid.fetchUserInfo(provider, tokens.access_token, String(claims.sub))
+    // `email_verified` must not vouch for an address from the other document.
+    const { email, email_verified } = 'email' in claims && claims.email !== info.email ? claims : { ...claims, ...info }
+    return { ...info, ...claims, email, email_verified }
+  }
+
+  /** Returns where a browser logs out of the provider, or undefined if the provider has no such page. */
+  async logoutUrl(returnTo: string): Promise<string | undefined> {
+    const provider = await this.#discover()
+    if (!isSecureUrl(provider.serverMetadata().end_session_endpoint ?? '')) return undefined
+    return openid.buildEndSessionUrl(provider, { post_logout_redirect_uri: returnTo }).href
+  }
+}
+
+async function discover({ config, client }: OpenIdProviderOptions): Promise<openid.Configuration> {
+  // openid-client checks each field when it uses it.
+  const metadata = (await client.discover(config.issuer)) as openid.ServerMetadata
+  const provider = new openid.Configuration(metadata, config.clientId, {}, clientAuthentication(config, metadata))
+  // The schema allows http only for loopback.
+  if (config.issuer.startsWith('http:')) openid.allowInsecureRequests(provider)
+  provider[openid.customFetch] = async (url, { method, headers, body }) => {
+    const response = await client.request(
+      method === 'POST' ? { url, method, headers, body: String(body) } : { url, method: 'GET', headers },
+    )
+    return new Response(response.body || null, response)
+  }
+  return provider
+}
+
+function clientAuthentication(config: OidcConfig, metadata: openid.ServerMetadata): openid.ClientAuth {
+  const secret = config.clientSecret?.reveal()
+  if (!secret) return openid.None()
+  const methods = config.clientAuthMethod ? [config.clientAuthMethod] : metadata.token_endpoint_auth_methods_supported
+  return methods?.includes('client_secret_post') ? openid.ClientSecretPost(secret) : openid.ClientSecretBasic(secret)
+}
+
+/** Says why `redeem` has failed. Anyone can put texts into the URL of the callback, so only an error code of OAuth is quoted. */
+export function describeLoginError(error: unknown): string {
+  if (error instanceof openid.WWWAuthenticateChallengeError)
+    return 'The identity provider does not accept Tocsin: check client_id and client_secret.'
+  if (error instanceof openid.AuthorizationResponseError || error instanceof openid.ResponseBodyError)
+    return `The identity provider has refused the login${/^[a-z_]{1,32}$/.test(error.error) ? `: ${error.error}` : ''}.`
+  const cause = error instanceof openid.ClientError && error.cause instanceof Error ? error.cause : error
+  return `The response of the identity provider is invalid: ${(cause as Error).message.slice(0, 200)}.`
+}

@@ -1,0 +1,120 @@
+// The schema of the section `tocsin` of the web configuration: who the clients are, and what they may do.
+
+import type { DecodeContext } from '../../../platform/schema/decode-context.ts'
+import { type Infer, member, optional } from '../../../platform/schema/field.ts'
+import { matchers } from '../../../platform/schema/fields/label-fields.ts'
+import { listOfEntries } from '../../../platform/schema/fields/list-of-entries.ts'
+import { boolean, integer, number } from '../../../platform/schema/fields/number-fields.ts'
+import { object } from '../../../platform/schema/fields/object.ts'
+import { choice, text } from '../../../platform/schema/fields/text-fields.ts'
+import { userSources } from '../identity.ts'
+import { roles } from '../role.ts'
+import { oidc } from './oidc-schema.ts'
+import { silenceRule } from './silence-rule-schema.ts'
+import { clientCertificate, kubernetes, token, trustedProxy } from './source-schemas.ts'
+
+const roleBinding = object(
+  'a role binding',
+  {
+    role: member(choice(roles, { what: 'role' }), 'The role to give.'),
+    source: member(choice(userSources, { what: 'source of users' }), 'Where the users and groups come from.'),
+    users: member(listOfEntries(text), 'The users who get the role.'),
+    groups: member(listOfEntries(text), 'The groups whose members get the role.'),
+    all_users: member(boolean, 'Whether every user of the source gets the role.'),
+    tokens: member(listOfEntries(text), 'The names of the tokens that get the role.'),
+    matchers: member(matchers, 'The bounds of a silencer: silences must imply them.'),
+    post_alerts: member(boolean, 'Also allows posting alerts, which otherwise only admins may.'),
+  },
+  {
+    finish(value, report, context) {
+      if (value.role === '') report('role', 'a role binding needs a role', `Add one of: ${roles.join(', ')}.`)
+      if (!namesUsers(value) && value.tokens.length === 0)
+        report(undefined, 'this role binding applies to no one', 'Add users, groups, tokens or all_users: true.')
+      const isBounded = value.matchers.length > 0
+      if (isBounded && (value.role === 'admin' || value.role === 'viewer'))
+        report('matchers', `matchers do not restrict the role ${value.role}`, 'Remove them, or use role: silencer.')
+      // A template that has produced no matchers by mistake must not allow everything.
+      if (!isBounded && context.hasKey(value, 'matchers'))
+        report('matchers', 'matchers is empty', 'Add a matcher, or remove the key to allow all silences.')
+      return value
+    },
+  },
+)
+
+export type RoleBinding = Infer<typeof roleBinding>
+
+const rateLimit = object(
+  'rate_limit',
+  {
+    requests_per_second: member(number, 'How many requests each identity, or else each address, may send.'),
+    burst: member(integer({ minimum: 1 }), 'How many requests it may send at once.', { initial: 100 }),
+    include_alerts: member(boolean, 'Whether the limit also applies to POST /api/v2/alerts.'),
+  },
+  {
+    finish(value, report) {
+      if (!(value.requestsPerSecond > 0 && Number.isFinite(value.requestsPerSecond)))
+        report('requests_per_second', 'requests_per_second must be a number above 0', 'Use one such as 20.')
+      return value
+    },
+  },
+)
+
+export const identityConfig = object('tocsin', {
+  tokens: member(listOfEntries(token), 'Bearer tokens.'),
+  oidc: member(optional(oidc), 'Login to the web page with OpenID Connect.'),
+  kubernetes: member(optional(kubernetes), 'Tokens of Kubernetes service accounts.'),
+  trusted_proxy: member(optional(trustedProxy), 'A reverse proxy whose headers say who the client is.'),
+  client_certificates: member(listOfEntries(clientCertificate), 'Users who have a TLS client certificate.'),
+  role_bindings: member(listOfEntries(roleBinding), 'Who has which role.'),
+  silence_policy: member(listOfEntries(silenceRule), 'Rules for new and changed silences.'),
+  rate_limit: member(optional(rateLimit), 'How many requests each client may send.'),
+})
+
+export type IdentityConfig = Infer<typeof identityConfig>
+
+/** What the section depends on in the rest of the web configuration. */
+export interface OtherWebSettings {
+  readonly hasPasswords: boolean
+  /** Whether client certificates are verified, and only by the configured authorities. */
+  readonly verifiesCertificates: boolean
+}
+
+/** Reports settings that contradict each other, and would lock everyone out or give a role to the wrong user. */
+export function checkIdentityConfig(config: IdentityConfig, others: OtherWebSettings, context: DecodeContext): void {
+  const isConfigured = {
+    basic_auth_users: others.hasPasswords,
+    oidc: config.oidc !== undefined,
+    kubernetes: config.kubernetes !== undefined,
+    trusted_proxy: Boolean(config.trustedProxy?.userHeader),
+    client_certificates: config.clientCertificates.length > 0,
+  }
+  const sources = userSources.filter((source) => isConfigured[source])
+  if (isConfigured.client_certificates && !others.verifiesCertificates) {
+    const hint = 'In tls_server_config, set client_ca_file and client_auth_type: VerifyClientCertIfGiven.'
+    context.reportAt(config, 'client_certificates', 'client_certificates are not verified', hint)
+  }
+  const needsBindings = config.tokens.length > 0 || sources.some((source) => source !== 'basic_auth_users')
+  if (needsBindings && config.roleBindings.length === 0)
+    context.reportAt(config, 'role_bindings', 'no one has a role', 'Add role_bindings.')
+  if (new Set(config.tokens.map(({ sha256 }) => sha256?.reveal().toLowerCase())).size < config.tokens.length)
+    context.reportAt(config, 'tokens', 'two tokens have the same sha256', 'Create a token for each client.')
+  for (const binding of config.roleBindings) {
+    // The name is not quoted, because it may be the token itself.
+    if (binding.tokens.some((name) => !config.tokens.some((known) => known.name === name)))
+      context.reportAt(binding, 'tokens', 'tokens has an unknown name', 'Use the names in tocsin.tokens.')
+    const problem = namesUsers(binding) ? findSourceProblem(binding.source, sources) : undefined
+    if (problem !== undefined) context.reportAt(binding, 'source', ...problem)
+  }
+}
+
+/** With several sources, someone who can choose a name at one of them could otherwise get the role of a user of another. */
+function findSourceProblem(source: string, configured: readonly string[]): readonly [string, string] | undefined {
+  if (configured.length === 0) return ['no users can log in', `Configure one of: ${userSources.join(', ')}.`]
+  const hint = `Set source to one of: ${configured.join(', ')}.`
+  if (source === '') return configured.length > 1 ? ['this role binding needs a source', hint] : undefined
+  return configured.includes(source) ? undefined : [`the source ${source} is not configured`, hint]
+}
+
+function namesUsers(binding: { users: readonly string[]; groups: readonly string[]; allUsers: boolean }): boolean {
+  return binding.allUsers || binding.users.length > 0 || binding.groups.length > 0
+}

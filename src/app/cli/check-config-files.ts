@@ -1,0 +1,128 @@
+// Checks configuration files, and prints their mistakes or a summary of their contents. The text output has the same format as amtool's.
+
+import type { Config } from '../../alerting/config/config.ts'
+import { type LoadOptions, loadConfig, loadConfigText } from '../../alerting/config/load-config.ts'
+import type { MatcherMode } from '../../model/matchers/matcher-parser.ts'
+import { CommandLineError } from '../../platform/command-line/command-line.ts'
+import { SystemClock } from '../../platform/event-loop/clock.ts'
+import { ConfigError, describeProblem, type Problem } from '../../platform/schema/config-error.ts'
+import type { CliIo } from './command.ts'
+import { findYamlFiles } from './find-yaml-files.ts'
+
+/** The result of checking one file. `config` is undefined if the file has errors. */
+interface CheckedFile {
+  readonly name: string
+  readonly config: Config | undefined
+  /** The errors of an invalid file, or the warnings of a valid one. */
+  readonly problems: readonly Problem[]
+}
+
+export interface CheckOptions {
+  /** Files, and folders whose YAML files are checked. If there are none, standard input is checked. */
+  readonly paths: readonly string[]
+  readonly mode: MatcherMode
+  /** Whether to print a list of all problems as JSON. */
+  readonly isJson: boolean
+  /** Whether warnings are failures. */
+  readonly isStrict: boolean
+  /** Whether to replace `${NAME}` by environment variables. */
+  readonly expandsEnvironment: boolean
+}
+
+/** Resolves with the exit code. With text output, throws a CommandLineError that states the reason instead of returning 1. */
+export async function checkConfigFiles(
+  { paths, mode, isJson, isStrict, expandsEnvironment }: CheckOptions,
+  io: CliIo,
+): Promise<number> {
+  const environment = expandsEnvironment ? io.environment : undefined
+  const options: LoadOptions = { mode, clock: new SystemClock(), purpose: 'check', environment }
+  const checked: CheckedFile[] = []
+  const files = await findYamlFiles(paths)
+  for await (const file of checkAll(files, io, options)) {
+    checked.push(file)
+    if (!isJson) print(file, io)
+  }
+  if (isJson) io.stdout(`${JSON.stringify(checked.flatMap(({ problems }) => problems).map(plain), undefined, 2)}\n`)
+  else if (files.some((file) => !paths.includes(file))) io.stdout(`${summarize(checked)}\n`)
+  return verdict(checked, { isStrict, isJson })
+}
+
+/** Checks the files one after the other, or standard input if there are none. */
+async function* checkAll(files: readonly string[], io: CliIo, options: LoadOptions): AsyncGenerator<CheckedFile> {
+  if (files.length > 0) {
+    for (const file of files) yield await check(file, () => loadConfig(file, options))
+    return
+  }
+  const input = await io.readStdin()
+  if (input === undefined) throw new CommandLineError('Failed to read from standard input')
+  yield await check('/dev/stdin', () => loadConfigText(input, '/dev/stdin', options))
+}
+
+async function check(name: string, load: () => Promise<Config>): Promise<CheckedFile> {
+  try {
+    const config = await load()
+    return { name, config, problems: config.warnings }
+  } catch (error) {
+    if (error instanceof ConfigError) return { name, config: undefined, problems: error.problems }
+    throw error
+  }
+}
+
+/** Prints a summary of the configuration and its warnings, or all its errors. */
+function print({ name, config, problems }: CheckedFile, io: CliIo): void {
+  if (config === undefined) {
+    io.stdout(`Checking '${name}'  FAILED:\n${new ConfigError(problems).withLines()}\n\n`)
+    return
+  }
+  io.stdout(`Checking '${name}'  SUCCESS\n${describe(config)}\n`)
+  for (const warning of problems) io.stderr(`${describeProblem(warning)}\n`)
+}
+
+function describe({ inhibitRules, receivers, templates, parts }: Config): string {
+  const lines = [
+    'Found:',
+    ' - global config',
+    ' - route',
+    ` - ${inhibitRules.length} inhibit rules`,
+    ` - ${receivers.length} receivers`,
+    ` - ${templates.length} templates`,
+    ...(templates.length > 0 ? ['  SUCCESS'] : []),
+    ...parts.map(({ source }) => ` - part ${source.name}`),
+  ]
+  return `${lines.join('\n')}\n`
+}
+
+/** The form of a problem in JSON. Lines and columns count from 1. `length` is the number of characters that the problem is about. */
+function plain({ severity, file, line, column, message, hint, source }: Problem): object {
+  return { severity, file, line, column, length: source?.width ?? 1, message, hint }
+}
+
+function summarize(checked: readonly CheckedFile[]): string {
+  const invalid = checked.filter(({ config }) => config === undefined).length
+  const warnings = countWarnings(checked)
+  return `${count(checked.length, 'file')}: ${checked.length - invalid} valid, ${invalid} with errors, ${count(warnings, 'warning')}`
+}
+
+function countWarnings(checked: readonly CheckedFile[]): number {
+  return checked.reduce((sum, { config }) => sum + (config?.warnings.length ?? 0), 0)
+}
+
+function count(number: number, what: string): string {
+  return `${number} ${what}${number === 1 ? '' : 's'}`
+}
+
+/** Returns the exit code. With text output, throws an error that states the reason instead of returning 1. */
+function verdict(
+  checked: readonly CheckedFile[],
+  { isStrict, isJson }: { isStrict: boolean; isJson: boolean },
+): number {
+  const invalid = checked.filter(({ config }) => config === undefined).length
+  const warnings = isStrict ? countWarnings(checked) : 0
+  if (invalid + warnings === 0) return 0
+  if (isJson) return 1
+  throw new CommandLineError(
+    invalid > 0
+      ? `failed to validate ${invalid} file(s)`
+      : `found ${count(warnings, 'warning')}, which --strict does not allow`,
+  )
+}

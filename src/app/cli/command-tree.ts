@@ -1,0 +1,47 @@
+// All commands that talk to a server or read its files: those of amtool, and Tocsin's own.
+
+import { type Command, defineGroup } from './command.ts'
+import { ack } from './commands/ack.ts'
+import { alertAdd } from './commands/alert-add.ts'
+import { alertQuery } from './commands/alert-query.ts'
+import { checkConfig } from './commands/check-config.ts'
+import { clusterShow } from './commands/cluster-show.ts'
+import { configRoutes } from './commands/config-routes.ts'
+import { configShow } from './commands/config-show.ts'
+import { deadLetter } from './commands/dead-letter.ts'
+import { explain } from './commands/explain.ts'
+import { receiver } from './commands/receiver.ts'
+import { silenceAdd } from './commands/silence-add.ts'
+import { silenceExpire } from './commands/silence-expire.ts'
+import { silenceImport } from './commands/silence-import.ts'
+import { silenceQuery } from './commands/silence-query.ts'
+import { silenceUpdate } from './commands/silence-update.ts'
+import { simulate } from './commands/simulate.ts'
+import { templateRender } from './commands/template-render.ts'
+import { test } from './commands/test.ts'
+import { scheduleCommands } from './schedule/schedule-commands.ts'
+
+/** The commands in the order in which --help lists them. */
+export const commandTree: readonly Command[] = [
+  defineGroup({ name: 'alert', summary: 'List and create alerts.', commands: [alertQuery, alertAdd] }),
+  defineGroup({
+    name: 'silence',
+    summary: 'List, create, change and expire silences.',
+    commands: [silenceQuery, silenceAdd, silenceUpdate, silenceExpire, silenceImport],
+  }),
+  scheduleCommands,
+  explain,
+  ack,
+  deadLetter,
+  receiver,
+  checkConfig,
+  test,
+  simulate,
+  defineGroup({
+    name: 'config',
+    summary: 'Print the configuration and its route tree.',
+    commands: [configShow, configRoutes],
+  }),
+  defineGroup({ name: 'cluster', summary: 'Print the state of the cluster.', commands: [clusterShow] }),
+  defineGroup({ name: 'template', summary: 'Render templates.', commands: [templateRender] }),
+]

@@ -1,0 +1,93 @@
+// The interface of a command such as `tocsin silence query`, and of its input and output.
+
+import {
+  CommandLineError,
+  type CommandSyntax,
+  type FlagTable,
+  type FlagValues,
+  readValues,
+  type Scanned,
+} from '../../platform/command-line/command-line.ts'
+import type { Options } from '../options.ts'
+import { type SharedFlags, sharedFlags } from './shared-flags.ts'
+
+/** The standard streams, the environment, and the function that runs the server. Tests pass their own implementation. */
+export interface CliIo {
+  /** Writes text without adding a newline. */
+  stdout(text: string): void
+  stderr(text: string): void
+  /** Which streams lead to a terminal. By default, none does. */
+  readonly terminals?: { readonly stdout: boolean; readonly stderr: boolean }
+  /** Reads all of standard input. Resolves with undefined if standard input is a terminal. */
+  readStdin(): Promise<string | undefined>
+  /** Runs the server until it is stopped. Resolves with the exit code. */
+  serve(options: Options): Promise<number>
+  /** The environment variables, as in process.env. */
+  readonly environment: Readonly<Record<string, string | undefined>>
+}
+
+/** The parsed command line of a command. */
+export interface Invocation<F extends FlagTable = Record<never, never>> {
+  readonly flags: FlagValues<Omit<SharedFlags, keyof F> & F>
+  readonly operands: readonly string[]
+  /**
+   * Whether to print JSON where amtool ignores --output. Scripts written for amtool rely on its output, so this is true only if the program
+   * was called as `tocsin`, with --output=json on the command line and not in a file of defaults.
+   */
+  readonly asksForJson: boolean
+  readonly io: CliIo
+}
+
+/** A command, or a group of commands such as `silence`. The parser, --help, completion and the reference documentation use it. */
+export interface Command extends CommandSyntax<Command> {
+  /** A description of one line. */
+  readonly summary: string
+  /** Examples and explanations, which --help shows below the summary. */
+  readonly details?: string
+  /** The name of the operands in --help, such as `matchers`. */
+  readonly operandName?: string
+  /** Runs the command. Resolves with the exit code. Throws a CommandLineError if a flag has an invalid value, or if the command fails. */
+  run(input: CommandInput): Promise<number>
+}
+
+/** The command line of a command, whose flags are still text. */
+export interface CommandInput extends Pick<Scanned, 'given' | 'operands'> {
+  /** Whether the program was called as `tocsin`, with --output on the command line. */
+  readonly isOutputExplicit: boolean
+  readonly io: CliIo
+}
+
+interface CommandDefinition<F extends FlagTable> extends Omit<Command, 'run' | 'commands' | 'flags'> {
+  /** The flags that other commands do not have. They may replace shared flags. */
+  readonly flags: F
+  readonly run: (invocation: Invocation<F>) => Promise<number>
+}
+
+/** Defines a command whose flags are `definition.flags` and those that all commands share. */
+export function defineCommand<F extends FlagTable>(definition: CommandDefinition<F>): Command {
+  const flags: Omit<SharedFlags, keyof F> & F = { ...sharedFlags, ...definition.flags }
+  return {
+    ...definition,
+    run({ given, operands, io, isOutputExplicit }) {
+      const asksForJson = isOutputExplicit && given.get('output')?.[0] === 'json'
+      return definition.run({ flags: readValues({ given }, flags), operands, io, asksForJson })
+    },
+  }
+}
+
+interface GroupDefinition extends Pick<Command, 'name' | 'summary' | 'isDefault'> {
+  readonly flags?: FlagTable
+  readonly commands: readonly Command[]
+}
+
+/** Defines a group of commands. Its flags may precede the name of a command in the group, which has to define them too. */
+export function defineGroup({ flags = {}, ...definition }: GroupDefinition): Command {
+  return {
+    ...definition,
+    flags,
+    run: async () => {
+      const names = definition.commands.map(({ name }) => name).join(', ')
+      throw new CommandLineError(`must select a subcommand of '${definition.name}' (${names})`)
+    },
+  }
+}

@@ -1,0 +1,112 @@
+// `ack`: acknowledges firing alerts, and lists and removes acknowledgements.
+
+import type { WireAlert } from '../../../api/v2/schema.ts'
+import type { WireAcknowledgement } from '../../../features/acknowledgements/schema.ts'
+import { formatMatchers } from '../../../model/matchers/matcher.ts'
+import { CommandLineError } from '../../../platform/command-line/command-line.ts'
+import { duration, text } from '../../../platform/command-line/flag-kinds.ts'
+import { SystemClock } from '../../../platform/event-loop/clock.ts'
+import { type AlertSelection, readAlertSelection } from '../alert-selection.ts'
+import { type ApiClient, connect } from '../client/api-client.ts'
+import { defineCommand, defineGroup, type Invocation } from '../command.ts'
+import { formatTable } from '../output/align-columns.ts'
+import { jsonLine, timeFormatter } from '../output/output-format.ts'
+import { printList } from '../output/terminal.ts'
+import { matcherMode, readTime, userName, wireTime } from '../read-arguments.ts'
+import { singleLine } from './single-line.ts'
+
+const path = 'api/tocsin/v1/acknowledgements'
+
+/** The number of alerts in one request. The server limits it, and proxies limit the length of URLs. */
+const batchSize = 200
+
+const selectsAlerts = { operandName: 'fingerprint or matchers', maxOperands: Number.POSITIVE_INFINITY }
+
+const add = defineCommand({
+  name: 'add',
+  isDefault: true,
+  summary: 'Acknowledge firing alerts, so that their notifications are not repeated.',
+  details: `  tocsin ack DiskFull instance=db-7 --comment='Deleting old backups' --duration=2h`,
+  ...selectsAlerts,
+  flags: {
+    author: text({
+      short: 'a',
+      placeholder: 'AUTHOR',
+      help: 'Who is working on the alerts. Your user name by default.',
+    }),
+    comment: text({ short: 'c', placeholder: 'COMMENT', help: 'A note for the others.' }),
+    duration: duration({
+      short: 'd',
+      default: '0s',
+      help: 'Duration, such as 30m or 4h. Until the alert resolves by default.',
+    }),
+    end: text({ placeholder: 'TIME', help: 'End, such as `2026-01-31T03:00:00Z`. Overrides --duration.' }),
+  },
+  run: async ({ flags, operands, io }) => {
+    const selection = readAlertSelection(operands, { mode: matcherMode(flags), command: 'ack' })
+    const endsAt =
+      readTime('end', flags.end) ??
+      (flags.duration === 0 ? undefined : wireTime(new SystemClock().now() + flags.duration))
+    await using api = await connect({ flags, io })
+    const fields = { createdBy: flags.author || userName(), comment: flags.comment, endsAt }
+    const made: WireAcknowledgement[] = []
+    for (const fingerprints of inBatches(await findFingerprints(api, selection)))
+      made.push(...(await api.post<readonly WireAcknowledgement[]>(path, { fingerprints, ...fields }, 'list')))
+    print(made, { flags, io })
+    return 0
+  },
+})
+
+const query = defineCommand({
+  name: 'query',
+  summary: 'List the acknowledged alerts.',
+  flags: {},
+  run: async ({ flags, io }) => {
+    await using api = await connect({ flags, io })
+    print(await api.get<readonly WireAcknowledgement[]>(path, 'list'), { flags, io })
+    return 0
+  },
+})
+
+const remove = defineCommand({
+  name: 'remove',
+  summary: 'Remove the acknowledgements of alerts, so that their notifications are repeated again.',
+  ...selectsAlerts,
+  flags: {},
+  run: async ({ flags, operands, io }) => {
+    const selection = readAlertSelection(operands, { mode: matcherMode(flags), command: 'ack remove' })
+    await using api = await connect({ flags, io })
+    for (const fingerprints of inBatches(await findFingerprints(api, selection)))
+      await api.delete(`${path}?${new URLSearchParams(fingerprints.map((each) => ['fingerprint', each]))}`)
+    return 0
+  },
+})
+
+export const ack = defineGroup({ name: 'ack', summary: 'Acknowledge alerts.', commands: [add, query, remove] })
+
+async function findFingerprints(api: ApiClient, selection: AlertSelection): Promise<readonly string[]> {
+  if ('fingerprint' in selection) return [selection.fingerprint]
+  const filter = selection.matchers.map((matcher) => ['filter', String(matcher)] as const)
+  const alerts = await api.get<readonly WireAlert[]>('api/v2/alerts', 'list', filter)
+  if (alerts.length === 0) throw new CommandLineError(`no firing alert matches ${formatMatchers(selection.matchers)}`)
+  return alerts.map(({ fingerprint }) => fingerprint)
+}
+
+function* inBatches(fingerprints: readonly string[]): Generator<readonly string[]> {
+  for (let start = 0; start < fingerprints.length; start += batchSize)
+    yield fingerprints.slice(start, start + batchSize)
+}
+
+function print(
+  acknowledgements: readonly WireAcknowledgement[],
+  { flags, io }: Pick<Invocation, 'flags' | 'io'>,
+): void {
+  const time = timeFormatter(flags)
+  const rows = acknowledgements.map(({ fingerprint, labels, createdBy, endsAt, comment }) =>
+    [fingerprint, labels.alertname ?? '', createdBy, endsAt === undefined ? 'resolved' : time(endsAt), comment].map(
+      singleLine,
+    ),
+  )
+  const header = ['Fingerprint', 'Alertname', 'Acknowledged By', 'Until', 'Comment']
+  printList(flags.output === 'json' ? jsonLine(acknowledgements) : formatTable(header, rows), { flags, io })
+}

@@ -1,0 +1,40 @@
+// `alert add`: sends an alert to the server.
+
+import type { WirePostableAlert } from '../../../api/v2/schema.ts'
+import { text, texts } from '../../../platform/command-line/flag-kinds.ts'
+import { connect } from '../client/api-client.ts'
+import { defineCommand } from '../command.ts'
+import { jsonLine } from '../output/output-format.ts'
+import { matcherMode, readPairs, readTime, withAlertName } from '../read-arguments.ts'
+
+export const alertAdd = defineCommand({
+  name: 'add',
+  summary: 'Create an alert, for example to test a receiver.',
+  details: `  tocsin alert add DiskFull instance=db-1 --annotation=summary='The disk is full' --end=+10m`,
+  operandName: 'labels',
+  maxOperands: Number.POSITIVE_INFINITY,
+  flags: {
+    'generator-url': text({ placeholder: 'URL', help: 'URL of the source of the alert.' }),
+    start: text({ placeholder: 'TIME', help: 'Start, such as `2026-01-31T03:00:00Z` or `-5m`. Now by default.' }),
+    end: text({
+      placeholder: 'TIME',
+      help: 'End. By default, the alert resolves after the resolve_timeout of the server.',
+    }),
+    annotation: texts({ placeholder: 'NAME=VALUE', help: 'Annotation. Repeatable.' }),
+  },
+  run: async ({ flags, operands, io, asksForJson }) => {
+    const mode = matcherMode(flags)
+    const [startsAt, endsAt] = [readTime('start', flags.start), readTime('end', flags.end)]
+    const alert: WirePostableAlert = {
+      labels: readPairs(withAlertName(operands, mode), { what: 'labels', mode }),
+      annotations: readPairs(flags.annotation, { what: 'annotations', mode }),
+      ...(startsAt !== undefined && { startsAt }),
+      ...(endsAt !== undefined && { endsAt }),
+      ...(flags['generator-url'] !== '' && { generatorURL: flags['generator-url'] }),
+    }
+    await using api = await connect({ flags, io })
+    await api.post('api/v2/alerts', [alert])
+    if (asksForJson) io.stdout(jsonLine(alert))
+    return 0
+  },
+})

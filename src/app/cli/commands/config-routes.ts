@@ -1,0 +1,64 @@
+// `config routes`: prints the route tree, and the receivers of a label set.
+
+import { text, toggle } from '../../../platform/command-line/flag-kinds.ts'
+import { defineCommand, defineGroup } from '../command.ts'
+import { jsonLine } from '../output/output-format.ts'
+import { matcherMode, readPairs } from '../read-arguments.ts'
+
+const routeFlags = {
+  'config.file': text({
+    placeholder: 'PATH',
+    help: 'Configuration file to read. By default, the configuration of the server at --alertmanager.url.',
+  }),
+}
+
+const show = defineCommand({
+  name: 'show',
+  isDefault: true,
+  summary: 'Print the route tree.',
+  flags: routeFlags,
+  run: async (invocation) => {
+    const { loadRoutes, formatRoutes, routeJson } = await import('../output/route-trees.ts')
+    const root = await loadRoutes(invocation)
+    invocation.io.stdout(invocation.asksForJson ? jsonLine(routeJson(root)) : formatRoutes(root))
+    return 0
+  },
+})
+
+const test = defineCommand({
+  name: 'test',
+  summary: 'Print the receivers of an alert with the given labels.',
+  details: `  tocsin config routes test --config.file=alertmanager.yml --verify.receivers=team-db team=db severity=critical`,
+  operandName: 'labels',
+  maxOperands: Number.POSITIVE_INFINITY,
+  flags: {
+    ...routeFlags,
+    'verify.receivers': text({
+      placeholder: 'NAMES',
+      help: 'Fail if these are not the receivers. Comma-separated, in the order of the route tree.',
+    }),
+    tree: toggle({ help: 'Print the routes that match, too.' }),
+  },
+  run: async (invocation) => {
+    const { flags, operands, io } = invocation
+    const labels = readPairs(operands, { what: 'labels', mode: matcherMode(flags) })
+    const { loadRoutes, formatMatchingRoutes, receiversOf } = await import('../output/route-trees.ts')
+    const root = await loadRoutes(invocation)
+    const receivers = receiversOf(root, labels)
+    const isExpected = ['', receivers.join(',')].includes(flags['verify.receivers'])
+    if (invocation.asksForJson) io.stdout(jsonLine({ receivers }))
+    else {
+      if (flags.tree) io.stdout(formatMatchingRoutes(root, labels))
+      io.stdout(`${receivers.join(',')}\n`)
+      if (!isExpected) io.stdout('WARNING: Expected receivers did not match resolved receivers.\n')
+    }
+    return isExpected ? 0 : 1
+  },
+})
+
+export const configRoutes = defineGroup({
+  name: 'routes',
+  summary: 'Print the route tree, and the receivers of a label set.',
+  flags: routeFlags,
+  commands: [show, test],
+})

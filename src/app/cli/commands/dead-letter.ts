@@ -1,0 +1,78 @@
+// `dead-letter`: lists the notifications that were refused permanently, and sends them again or discards them.
+
+import type { WireDeadLetter, WireResend, WireResendResult } from '../../../features/dead-letters/schema.ts'
+import { integrationName } from '../../../model/integration-name.ts'
+import { CommandLineError } from '../../../platform/command-line/command-line.ts'
+import { toggle } from '../../../platform/command-line/flag-kinds.ts'
+import { connect } from '../client/api-client.ts'
+import { defineCommand, defineGroup } from '../command.ts'
+import { formatTable } from '../output/align-columns.ts'
+import { jsonLine, timeFormatter } from '../output/output-format.ts'
+import { printList } from '../output/terminal.ts'
+import { singleLine } from './single-line.ts'
+
+const path = 'api/tocsin/v1/dead-letters'
+
+const takesIds = { operandName: 'ids', maxOperands: Number.POSITIVE_INFINITY, flags: {} }
+
+const query = defineCommand({
+  name: 'query',
+  isDefault: true,
+  summary: 'List the notifications that were refused, with the reasons.',
+  flags: { quiet: toggle({ short: 'q', help: 'Print only the ids.' }) },
+  run: async ({ flags, io }) => {
+    await using api = await connect({ flags, io })
+    const letters = await api.get<readonly WireDeadLetter[]>(path, 'list')
+    const rows = letters.map(({ id, refusedAt, receiver, integration: { name, index }, alerts, error }) => {
+      const names = [...new Set(alerts.map(({ labels }) => labels.alertname))].join(' ')
+      return [id, timeFormatter(flags)(refusedAt), `${receiver}/${integrationName({ name, index })}`, names, error].map(
+        singleLine,
+      )
+    })
+    const header = ['ID', 'Refused At', 'Integration', 'Alerts', 'Error']
+    if (flags.quiet) io.stdout(letters.map(({ id }) => `${id}\n`).join(''))
+    else printList(flags.output === 'json' ? jsonLine(letters) : formatTable(header, rows), { flags, io })
+    return 0
+  },
+})
+
+const resend = defineCommand({
+  name: 'resend',
+  summary: 'Send dead letters again. Fails if one of them is not accepted.',
+  details: '  tocsin dead-letter resend $(tocsin dead-letter query --quiet)',
+  ...takesIds,
+  run: async ({ flags, operands, io }) => {
+    await using api = await connect({ flags, io })
+    let exitCode = 0
+    for (const id of readIds(operands)) {
+      const result = await api.post<WireResendResult>(`${path}/resend`, { id } satisfies WireResend, { key: 'sent' })
+      const outcome = result.sent ? 'sent' : `not sent: ${singleLine(result.error ?? '')}`
+      io.stdout(flags.output === 'json' ? jsonLine({ id, ...result }) : `${id} ${outcome}\n`)
+      if (!result.sent) exitCode = 1
+    }
+    return exitCode
+  },
+})
+
+const discard = defineCommand({
+  name: 'discard',
+  summary: 'Delete dead letters without sending them.',
+  ...takesIds,
+  run: async ({ flags, operands, io }) => {
+    await using api = await connect({ flags, io })
+    for (const id of readIds(operands)) await api.delete(`${path}?${new URLSearchParams({ id })}`)
+    return 0
+  },
+})
+
+export const deadLetter = defineGroup({
+  name: 'dead-letter',
+  summary: 'List refused notifications, and send them again.',
+  commands: [query, resend, discard],
+})
+
+function readIds(operands: readonly string[]): readonly string[] {
+  if (operands.length === 0)
+    throw new CommandLineError('expected ids of dead letters, which `tocsin dead-letter query` lists')
+  return operands
+}

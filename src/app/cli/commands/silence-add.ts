@@ -1,0 +1,63 @@
+// `silence add`: creates a silence.
+
+import type { WirePostableSilence } from '../../../api/v2/schema.ts'
+import { CommandLineError } from '../../../platform/command-line/command-line.ts'
+import { text, texts, toggle } from '../../../platform/command-line/flag-kinds.ts'
+import { SystemClock } from '../../../platform/event-loop/clock.ts'
+import { connect } from '../client/api-client.ts'
+import { defineCommand } from '../command.ts'
+import { jsonLine } from '../output/output-format.ts'
+import {
+  matcherMode,
+  readMatcher,
+  readPairs,
+  readTime,
+  userName,
+  wireMatcher,
+  wireTime,
+  withAlertName,
+} from '../read-arguments.ts'
+import { endOfSilence } from '../silence-period.ts'
+
+export const silenceAdd = defineCommand({
+  name: 'add',
+  summary: 'Create a silence, and print its id.',
+  details: `  tocsin silence add DiskFull instance=~'db-.*' --comment='The new disks are on their way' --duration=4h`,
+  operandName: 'matchers',
+  maxOperands: Number.POSITIVE_INFINITY,
+  flags: {
+    author: text({ short: 'a', placeholder: 'AUTHOR', help: 'Author of the silence. Your user name by default.' }),
+    'require-comment': toggle({ default: 'true', hidden: true, help: 'Whether --comment is required.' }),
+    duration: text({ short: 'd', default: '1h', help: 'Duration of the silence, such as 30m, 4h or 1d12h.' }),
+    start: text({ placeholder: 'TIME', help: 'Start, such as `2026-01-31T03:00:00Z` or `+2h`. Now by default.' }),
+    end: text({ placeholder: 'TIME', help: 'End. Overrides --duration.' }),
+    comment: text({ short: 'c', placeholder: 'COMMENT', help: 'Comment, such as the reason for the silence.' }),
+    annotation: texts({ placeholder: 'NAME=VALUE', help: 'Annotation. Repeatable.' }),
+  },
+  run: async ({ flags, operands, io, asksForJson }) => {
+    const mode = matcherMode(flags)
+    const matchers = withAlertName(operands, mode).map((each) => readMatcher(each, mode))
+    if (matchers.length === 0) throw new CommandLineError('no matchers specified')
+    const startsAt = readTime('start', flags.start) ?? wireTime(new SystemClock().now())
+    const endsAt = endOfSilence({ startsAt, end: flags.end, duration: flags.duration })
+    if (flags['require-comment'] && flags.comment === '') {
+      throw new CommandLineError('a comment is required: add --comment="the reason"')
+    }
+    const silence: WirePostableSilence = {
+      matchers: matchers.map(wireMatcher),
+      startsAt,
+      endsAt,
+      createdBy: flags.author || userName(),
+      comment: flags.comment,
+      ...(flags.annotation.length > 0 && {
+        annotations: readPairs(flags.annotation, { what: 'annotations', mode }),
+      }),
+    }
+    await using api = await connect({ flags, io })
+    const { silenceID } = await api.post<{ readonly silenceID: string }>('api/v2/silences', silence, {
+      key: 'silenceID',
+    })
+    io.stdout(asksForJson ? jsonLine({ silenceID }) : `${silenceID}\n`)
+    return 0
+  },
+})

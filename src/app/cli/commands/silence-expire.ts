@@ -1,0 +1,22 @@
+// `silence expire`: ends silences.
+
+import { CommandLineError } from '../../../platform/command-line/command-line.ts'
+import { connect } from '../client/api-client.ts'
+import { defineCommand } from '../command.ts'
+import { jsonLine } from '../output/output-format.ts'
+
+export const silenceExpire = defineCommand({
+  name: 'expire',
+  summary: 'End silences now.',
+  details: `  tocsin silence expire $(tocsin silence query -q DiskFull)`,
+  operandName: 'ids',
+  maxOperands: Number.POSITIVE_INFINITY,
+  flags: {},
+  run: async ({ flags, operands, io, asksForJson }) => {
+    if (operands.length === 0) throw new CommandLineError('no silence IDs specified')
+    await using api = await connect({ flags, io })
+    for (const id of operands) await api.delete(`api/v2/silence/${encodeURIComponent(id)}`)
+    if (asksForJson) io.stdout(jsonLine(operands.map((silenceID) => ({ silenceID }))))
+    return 0
+  },
+})

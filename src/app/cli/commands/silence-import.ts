@@ -1,0 +1,97 @@
+// `silence import`: creates silences from the output of `silence query --output=json`.
+
+import { readFile } from 'node:fs/promises'
+import type { WireSilence } from '../../../api/v2/schema.ts'
+import { isJsonObject } from '../../../formats/go/json-object.ts'
+import { CommandLineError } from '../../../platform/command-line/command-line.ts'
+import { number, toggle } from '../../../platform/command-line/flag-kinds.ts'
+import { type ApiClient, ApiError, connect } from '../client/api-client.ts'
+import { type CliIo, defineCommand } from '../command.ts'
+import { jsonLine } from '../output/output-format.ts'
+import { showProgress } from '../output/terminal.ts'
+import { postable } from './silence-update.ts'
+
+export const silenceImport = defineCommand({
+  name: 'import',
+  summary: 'Create silences from a JSON file or from standard input, and print their ids.',
+  details: `  tocsin silence query -o json --alertmanager.url=http://old:9093 > silences.json
+  tocsin silence import silences.json
+
+A silence whose id exists already is updated.`,
+  operandName: 'file',
+  maxOperands: 1,
+  flags: {
+    force: toggle({ short: 'f', help: 'Create new silences even for ids that exist already.' }),
+    worker: number({ short: 'w', default: '8', whole: true, help: 'Maximum number of concurrent requests.' }),
+  },
+  run: async ({ flags, operands: [file], io, asksForJson }) => {
+    const silences = parseSilences(await readInput(file, io))
+    const waiting = silences.values()
+    await using api = await connect({ flags, io })
+    const results: ImportResult[] = []
+    const work = async (): Promise<void> => {
+      for (const silence of waiting) {
+        const result = await importSilence(flags.force ? withoutId(silence) : silence, api).then(
+          (silenceID) => ({ silenceID }),
+          failureOf,
+        )
+        results.push({ id: silence.id, ...result })
+        showProgress(io, '')
+        if ('error' in result) io.stderr(`Error adding silence id='${silence.id ?? ''}': ${result.error}\n`)
+        else if (!asksForJson) io.stdout(`${result.silenceID}\n`)
+        showProgress(io, `${results.length} of ${silences.length} silences`)
+      }
+    }
+    await Promise.all(Array.from({ length: Math.max(flags.worker, 1) }, work))
+    showProgress(io, '')
+    if (asksForJson) io.stdout(jsonLine(results))
+    const failures = results.filter((result) => 'error' in result).length
+    if (failures > 0) throw new CommandLineError(`couldn't import ${failures} out of ${silences.length} silences`)
+    return 0
+  },
+})
+
+/** A silence in the file. The server checks its fields, not this command. */
+type ImportedSilence = Partial<WireSilence>
+
+/** The id that a silence has in the file, with its id on the server or the reason why it was not imported. */
+type ImportResult = { readonly id: string | undefined } & ({ readonly silenceID: string } | { readonly error: string })
+
+function failureOf(error: unknown): { readonly error: string } {
+  if (error instanceof CommandLineError) return { error: error.message }
+  throw error
+}
+
+async function readInput(file: string | undefined, io: CliIo): Promise<string> {
+  if (file === undefined) return (await io.readStdin()) ?? ''
+  return readFile(file, 'utf8').catch((error: Error) => {
+    throw new CommandLineError(error.message)
+  })
+}
+
+function parseSilences(text: string): readonly ImportedSilence[] {
+  let parsed: unknown
+  try {
+    parsed = JSON.parse(text)
+  } catch (error) {
+    throw new CommandLineError(`couldn't unmarshal input data, is it JSON?: ${(error as Error).message}`)
+  }
+  if (Array.isArray(parsed) && parsed.every(isJsonObject)) return parsed.map(postable<ImportedSilence>)
+  throw new CommandLineError('the input must be a list of silences, as `silence query --output=json` prints it')
+}
+
+/** Creates or updates a silence on the server, and returns its id. If the server does not know the id in the file, the silence gets a new one. */
+async function importSilence(silence: ImportedSilence, api: ApiClient): Promise<string> {
+  const post = async (body: object): Promise<string> =>
+    (await api.post<{ readonly silenceID: string }>('api/v2/silences', body, { key: 'silenceID' })).silenceID
+  try {
+    return await post(silence)
+  } catch (error) {
+    if (error instanceof ApiError && error.status === 404) return post(withoutId(silence))
+    throw error
+  }
+}
+
+function withoutId({ id: _, ...silence }: ImportedSilence): ImportedSilence {
+  return silence
+}

@@ -1,0 +1,57 @@
+// `silence query`: lists silences.
+
+import type { WireSilence } from '../../../api/v2/schema.ts'
+import type { Instant } from '../../../model/time/instant.ts'
+import { duration, text, toggle } from '../../../platform/command-line/flag-kinds.ts'
+import { SystemClock } from '../../../platform/event-loop/clock.ts'
+import { connect } from '../client/api-client.ts'
+import { defineCommand } from '../command.ts'
+import { formatSilences } from '../output/format-silences.ts'
+import { printList } from '../output/terminal.ts'
+import { matcherMode, withAlertName } from '../read-arguments.ts'
+
+export const silenceQuery = defineCommand({
+  name: 'query',
+  isDefault: true,
+  summary: 'List silences.',
+  details: `  tocsin silence query                        silences that have not expired
+  tocsin silence query DiskFull               silences with the matcher alertname="DiskFull"
+  tocsin silence query --within=8h            silences that expire within 8 hours
+  tocsin silence query --expired --within=2h  silences that have expired in the last 2 hours`,
+  operandName: 'matchers',
+  maxOperands: Number.POSITIVE_INFINITY,
+  flags: {
+    expired: toggle({ help: 'List expired silences instead of the others.' }),
+    quiet: toggle({ short: 'q', help: 'Print only the ids.' }),
+    'created-by': text({ placeholder: 'AUTHOR', help: 'List only the silences of this author.' }),
+    id: text({ placeholder: 'ID', help: 'List only the silence with this id.' }),
+    within: duration({
+      default: '0s',
+      help: 'List only silences that expire within this time or, with --expired, have expired within it.',
+    }),
+  },
+  run: async ({ flags, operands, io }) => {
+    const filters = withAlertName(operands, matcherMode(flags)).map((filter) => ['filter', filter] as const)
+    await using api = await connect({ flags, io })
+    const silences = await api.get<readonly WireSilence[]>('api/v2/silences', 'list', filters)
+    const now = new SystemClock().now()
+    const selected = silences.filter(
+      (silence) =>
+        endsInRange(silence, flags, now) &&
+        (flags['created-by'] === '' || silence.createdBy === flags['created-by']) &&
+        (flags.id === '' || silence.id === flags.id),
+    )
+    printList(formatSilences(selected, flags), { io, flags })
+    return 0
+  },
+})
+
+function endsInRange(
+  { endsAt }: WireSilence,
+  { expired, within }: { readonly expired: boolean; readonly within: number },
+  now: Instant,
+): boolean {
+  const end = Date.parse(endsAt)
+  const distance = expired ? now - end : end - now
+  return distance >= 0 && (within <= 0 || distance <= within)
+}

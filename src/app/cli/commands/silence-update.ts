@@ -1,0 +1,61 @@
+// `silence update`: changes the time or the comment of silences.
+
+import type { WireSilence } from '../../../api/v2/schema.ts'
+import { CommandLineError } from '../../../platform/command-line/command-line.ts'
+import { text, toggle } from '../../../platform/command-line/flag-kinds.ts'
+import { connect } from '../client/api-client.ts'
+import { defineCommand } from '../command.ts'
+import { formatSilences } from '../output/format-silences.ts'
+import { printList } from '../output/terminal.ts'
+import { readTime } from '../read-arguments.ts'
+import { checkPeriod, endOfSilence } from '../silence-period.ts'
+
+export const silenceUpdate = defineCommand({
+  name: 'update',
+  summary: 'Change the time or the comment of silences.',
+  details: `  tocsin silence update 0f2a4c1e-8d39-4c52-9a0e-6f1f3b7a52d1 --duration=8h`,
+  operandName: 'ids',
+  maxOperands: Number.POSITIVE_INFINITY,
+  flags: {
+    quiet: toggle({ short: 'q', help: 'Print only the ids.' }),
+    duration: text({ short: 'd', placeholder: 'DURATION', help: 'New duration, counted from the start.' }),
+    start: text({ placeholder: 'TIME', help: 'New start, such as `2026-01-31T03:00:00Z` or `+2h`.' }),
+    end: text({ placeholder: 'TIME', help: 'New end. Overrides --duration.' }),
+    comment: text({ short: 'c', placeholder: 'COMMENT', help: 'New comment.' }),
+  },
+  run: async ({ flags, operands, io }) => {
+    if (operands.length === 0) throw new CommandLineError('no silence IDs specified')
+    await using api = await connect({ flags, io })
+    const updated: WireSilence[] = []
+    for (const operand of operands) {
+      const silence = await api.get<WireSilence>(`api/v2/silence/${encodeURIComponent(operand)}`, { key: 'matchers' })
+      const changed = { ...silence, ...changesOf(silence, flags) }
+      const { silenceID } = await api.post<{ readonly silenceID: string }>('api/v2/silences', postable(changed), {
+        key: 'silenceID',
+      })
+      updated.push({ ...changed, id: silenceID })
+    }
+    printList(formatSilences(updated, flags), { io, flags })
+    return 0
+  },
+})
+
+interface Changes {
+  readonly start: string
+  readonly end: string
+  readonly duration: string
+  readonly comment: string
+}
+
+function changesOf(silence: WireSilence, { start, end, duration, comment }: Changes): Partial<WireSilence> {
+  const startsAt = readTime('start', start) ?? silence.startsAt
+  const endsAt = end === '' && duration === '' ? silence.endsAt : endOfSilence({ startsAt, end, duration })
+  checkPeriod(startsAt, endsAt)
+  return { startsAt, endsAt, ...(comment !== '' && { comment }) }
+}
+
+/** Returns a silence with only the fields that POST /silences accepts. */
+export function postable<S extends Partial<WireSilence>>(silence: S): Omit<S, 'status' | 'updatedAt'> {
+  const { status: _, updatedAt: __, ...others } = silence
+  return others
+}

@@ -1,0 +1,54 @@
+// `simulate`: what another configuration would have sent.
+
+import { CommandLineError } from '../../../platform/command-line/command-line.ts'
+import { duration, text } from '../../../platform/command-line/flag-kinds.ts'
+import { serverFlags } from '../../options/flag-table.ts'
+import { connect } from '../client/api-client.ts'
+import { defineCommand } from '../command.ts'
+import { matcherMode, readTime } from '../read-arguments.ts'
+
+export const simulate = defineCommand({
+  name: 'simulate',
+  summary:
+    'Replay the history with another configuration, and show how the notifications would differ. Nothing is sent.',
+  details: `  tocsin simulate --config.file=new.yml                               the last day of the server
+  tocsin simulate --config.file=new.yml --last=7d --history.file=h.db  the last week in a file
+
+The simulation runs in this process. The server only supplies its history.`,
+  flags: {
+    'config.file': text({ placeholder: 'PATH', help: 'The configuration to simulate.' }),
+    'config.expand-env': serverFlags['config.expand-env'],
+    'history.file': text({
+      placeholder: 'PATH',
+      help: 'Read the history from this file instead of a server: an export in lines of JSON, or a history.db.',
+    }),
+    last: duration({ default: '1d', positive: true, help: 'Length of the time range.' }),
+    to: text({
+      placeholder: 'TIME',
+      help: 'End of the time range, such as `2026-01-31T03:00:00Z` or `-2h`. By default, the end of the history.',
+    }),
+    timeout: duration({
+      default: '5m',
+      positive: true,
+      help: 'After this time, the simulation ends with what it has found.',
+    }),
+  },
+  run: async ({ flags, io }) => {
+    if (!flags['config.file'])
+      throw new CommandLineError('expected a configuration, such as: tocsin simulate --config.file=new.yml')
+    const to = readTime('to', flags.to)
+    const { runSimulation } = await import('../simulation/run-simulation.ts')
+    const options = {
+      configFile: flags['config.file'],
+      mode: matcherMode(flags),
+      environment: flags['config.expand-env'] ? io.environment : undefined,
+      historyFile: flags['history.file'],
+      connect: () => connect({ flags, io }),
+      last: flags.last,
+      to: to === undefined ? Number.POSITIVE_INFINITY : Date.parse(to),
+      timeout: flags.timeout,
+      isJson: flags.output === 'json',
+    }
+    return runSimulation(options, io)
+  },
+})

@@ -1,0 +1,67 @@
+// The configuration files of amtool, which contain values for flags.
+
+import { existsSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { isJsonObject } from '../../formats/go/json-object.ts'
+import { CommandLineError, type FlagTable } from '../../platform/command-line/command-line.ts'
+import type { CliIo } from './command.ts'
+
+/** An older name of a flag, which amtool still accepts in its files. */
+const renamedFlags: Readonly<Record<string, string>> = { comment_required: 'require-comment' }
+
+/**
+ * Returns the values that the files contain for `flags`. If several files have the same flag, the first one counts. Throws a
+ * CommandLineError if a file or a value is invalid.
+ */
+export async function readFlagFiles(
+  flags: FlagTable,
+  environment: CliIo['environment'],
+): Promise<ReadonlyMap<string, readonly string[]>> {
+  const values = new Map<string, readonly string[]>()
+  for (const file of flagFiles(environment)) {
+    const written = await readFlags(file)
+    for (const [key, value] of Object.entries(written)) {
+      const name = renamedFlags[key] ?? key
+      if (name !== key && Object.hasOwn(written, name)) continue
+      const flag = Object.hasOwn(flags, name) ? flags[name] : undefined
+      if (flag === undefined || values.has(name)) continue
+      try {
+        flag.read([value])
+      } catch (error) {
+        throw new CommandLineError(`${file}: ${key}: ${(error as Error).message}`)
+      }
+      values.set(name, [value])
+    }
+  }
+  return values
+}
+
+/** The files in the order of their precedence. Debian's amtool has other paths than the original. */
+function flagFiles({ HOME }: CliIo['environment']): readonly string[] {
+  const ofUser =
+    HOME === undefined ? [] : ['amtool/config.yml', 'prometheus/amtool.yml'].map((file) => join(HOME, '.config', file))
+  return [...ofUser, '/etc/amtool/config.yml', '/etc/prometheus/amtool.yml']
+}
+
+async function readFlags(file: string): Promise<Readonly<Record<string, string>>> {
+  // As amtool does (cli/config/config.go), this skips a file in a folder that cannot be entered, such as the home of the user before `sudo`.
+  if (!existsSync(file)) return {}
+  const text = await readFile(file, 'utf8').catch((error: Error) => {
+    throw new CommandLineError(`could not load config file: ${error.message}`)
+  })
+  if (text === '') return {}
+  const { parse } = await import('yaml')
+  let parsed: unknown
+  try {
+    // This schema leaves all values as text.
+    parsed = parse(text, { schema: 'failsafe' })
+  } catch (error) {
+    throw new CommandLineError(`could not load config file: ${file}: ${(error as Error).message}`)
+  }
+  const flags = parsed ?? {}
+  if (isJsonObject(flags) && Object.values(flags).every((value) => typeof value === 'string')) {
+    return flags as Readonly<Record<string, string>> // The line above has checked the values.
+  }
+  throw new CommandLineError(`could not load config file: ${file}: expected lines such as "output: extended"`)
+}

@@ -1,0 +1,22 @@
+// What the output of all commands has in common: the flags that select the format, times, and JSON.
+
+import { formatTime } from '../../../formats/go/time/format-time.ts'
+import { GoTime } from '../../../formats/go/time/go-time.ts'
+import type { Invocation } from '../command.ts'
+
+/** The flags --output and --date.format. */
+export type OutputFlags = Pick<Invocation['flags'], 'output' | 'date.format'>
+
+/** Returns a function that formats times of the API, which are in RFC 3339 format, by --date.format. */
+export function timeFormatter({ 'date.format': layout }: OutputFlags): (text: string) => string {
+  return (text) => formatTime(GoTime.from({ text }), layout)
+}
+
+/** Formats a response of the API as JSON in one line. Like amtool, keeps the order of keys and escapes the same characters as Go. */
+export function jsonLine(value: unknown): string {
+  const escaped = JSON.stringify(value).replace(
+    /[<>&\u2028\u2029]/g,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  )
+  return `${escaped}\n`
+}

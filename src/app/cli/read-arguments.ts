@@ -1,0 +1,97 @@
+// Parses what several commands accept: matchers, pairs of names and values, and times. Follows amtool, and accepts relative times too.
+
+import { userInfo } from 'node:os'
+import type { WireMatcher } from '../../api/v2/schema.ts'
+import { goQuote } from '../../formats/go/text/quote.ts'
+import { formatTime } from '../../formats/go/time/format-time.ts'
+import { parseTime } from '../../formats/go/time/parse-time.ts'
+import { errorMessage } from '../../model/error-message.ts'
+import type { Matcher } from '../../model/matchers/matcher.ts'
+import { type MatcherMode, parseMatcher } from '../../model/matchers/matcher-parser.ts'
+import { CommandLineError } from '../../platform/command-line/command-line.ts'
+import { readDuration } from '../../platform/command-line/flag-kinds.ts'
+import { SystemClock } from '../../platform/event-loop/clock.ts'
+import { readFeatures } from '../options/features.ts'
+
+/** The grammar of matchers that --enable-feature selects. */
+export function matcherMode(flags: { readonly 'enable-feature': string }): MatcherMode {
+  return readFeatures(flags['enable-feature']).matcherMode
+}
+
+/** If the first operand is not a matcher, it is the name of an alert. Returns the operands with a matcher in its place: `alertname="NAME"`. */
+export function withAlertName(operands: readonly string[], mode: MatcherMode): readonly string[] {
+  const [first, ...rest] = operands
+  if (first === undefined || isMatcher(first, mode)) return operands
+  return [`alertname=${goQuote(first)}`, ...rest]
+}
+
+function isMatcher(text: string, mode: MatcherMode): boolean {
+  try {
+    parseMatcher(text, mode)
+    return true
+  } catch {
+    return false
+  }
+}
+
+export function readMatcher(text: string, mode: MatcherMode): Matcher {
+  return orCommandLineError(() => parseMatcher(text, mode))
+}
+
+/** Converts a matcher to the format of the API. */
+export function wireMatcher({ name, value, type }: Matcher): WireMatcher {
+  return { name, value, isRegex: type.endsWith('~'), isEqual: type.startsWith('=') }
+}
+
+/**
+ * Parses `name=value` texts.
+ * @param what the name of the pairs in the error message, such as `labels`
+ */
+export function readPairs(
+  texts: readonly string[],
+  { what, mode }: { readonly what: string; readonly mode: MatcherMode },
+): Readonly<Record<string, string>> {
+  const matchers = texts.map((text) => readMatcher(text, mode))
+  if (matchers.some(({ type }) => type !== '=')) {
+    throw new CommandLineError(`${what} must be specified as key=value pairs`)
+  }
+  return Object.fromEntries(matchers.map(({ name, value }) => [name, value]))
+}
+
+/**
+ * Parses the time of a flag, such as `2026-01-31T03:00:00Z`, or `-2h` for two hours ago.
+ * @param flag the name of the flag, for the error message
+ * @returns the time in RFC 3339 format with milliseconds, or undefined if the text is empty
+ */
+export function readTime(flag: string, text: string): string | undefined {
+  if (text === '') return undefined
+  try {
+    if (/^[+-]/.test(text)) return wireTime(new SystemClock().now() + readDuration(text))
+    return formatTime(parseTime('2006-01-02T15:04:05Z07:00', text), '2006-01-02T15:04:05.000Z07:00')
+  } catch {
+    throw new CommandLineError(`--${flag}: "${text}" is not a time such as 2026-01-31T03:00:00Z, +2h or -30m`)
+  }
+}
+
+/** Formats a time in milliseconds since the epoch for the API. */
+export function wireTime(instant: number): string {
+  return new Date(instant).toISOString()
+}
+
+/** Runs a parser, and turns its error into a CommandLineError with the same message. */
+export function orCommandLineError<T>(parse: () => T): T {
+  try {
+    return parse()
+  } catch (error) {
+    throw new CommandLineError(errorMessage(error))
+  }
+}
+
+/** Returns the name of the user who runs this process. Containers often run as a user without a name, for which amtool sends ''. */
+export function userName(): string {
+  try {
+    return userInfo().username
+  } catch {
+    return ''
+  }
+}

@@ -1,0 +1,89 @@
+// Asks a running server to explain alerts.
+
+import type { WireAlert } from '../../api/v2/schema.ts'
+import type { WireExplanation } from '../../features/explain/schema.ts'
+import type { WireHistory } from '../../features/history/schema.ts'
+import { formatMatchers, type Matcher } from '../../model/matchers/matcher.ts'
+import { CommandLineError } from '../../platform/command-line/command-line.ts'
+import type { AlertSelection } from './alert-selection.ts'
+import { type ApiClient, ApiError, type Parameters } from './client/api-client.ts'
+
+export interface ExplanationRequest {
+  readonly api: ApiClient
+  readonly alerts: AlertSelection
+  /** A time in RFC 3339 format. Undefined means now. */
+  readonly at: string | undefined
+}
+
+/** How many alerts are explained at most. */
+const maxAlerts = 20
+
+/** How many alerts that have ended are explained at most, if none that matches is firing. */
+const maxEndedAlerts = 5
+
+/** Returns an explanation for each alert. Throws a CommandLineError if the server refuses a request, or cannot be reached. */
+export async function requestExplanations({
+  api,
+  alerts,
+  at,
+}: ExplanationRequest): Promise<readonly WireExplanation[]> {
+  const time: Parameters = at === undefined ? [] : [['at', at]]
+  const explain = (...parameters: Parameters): Promise<WireExplanation> =>
+    api.get<WireExplanation>('api/tocsin/v1/explain', { key: 'summary' }, [...parameters, ...time])
+  if ('fingerprint' in alerts) return [await explain(['fingerprint', alerts.fingerprint])]
+  const { matchers } = alerts
+  const fingerprints = await findAlerts(api, matchers, at)
+  if (fingerprints.length > maxAlerts) {
+    throw new CommandLineError(`${fingerprints.length} alerts match: add matchers until there are at most ${maxAlerts}`)
+  }
+  if (fingerprints.length > 0)
+    return Promise.all(fingerprints.map((fingerprint) => explain(['fingerprint', fingerprint])))
+  // People mostly ask after an incident, when its alerts have ended.
+  const lately = at === undefined ? await findInHistory(api, matchers, []).catch(withoutHistory) : []
+  const ended = await Promise.all(lately.slice(0, maxEndedAlerts).map((each) => explain(['fingerprint', each])))
+  const other = matchers.find(({ type }) => type !== '=')
+  if (other === undefined) {
+    const invented = await explain(['labels', formatMatchers(matchers)])
+    return ended.some(({ fingerprint }) => fingerprint === invented.fingerprint) ? ended : [...ended, invented]
+  }
+  if (ended.length > 0) return ended
+  throw new CommandLineError(
+    `no alert matches ${formatMatchers(matchers)}. To find out what would happen to one, use = instead of ${other}`,
+  )
+}
+
+/** Returns the fingerprints of the alerts that match now, or that began to fire before `at`. */
+async function findAlerts(
+  api: ApiClient,
+  matchers: readonly Matcher[],
+  at: string | undefined,
+): Promise<readonly string[]> {
+  if (at !== undefined) return findInHistory(api, matchers, [['to', at]])
+  const alerts = await api.get<readonly WireAlert[]>('api/v2/alerts', 'list', filterOf(matchers))
+  return alerts.map(({ fingerprint }) => fingerprint)
+}
+
+/** Returns the fingerprints of the matching alerts that have fired, the latest first. */
+async function findInHistory(
+  api: ApiClient,
+  matchers: readonly Matcher[],
+  range: Parameters,
+): Promise<readonly string[]> {
+  const { entries } = await api.get<WireHistory>('api/tocsin/v1/history', { key: 'entries' }, [
+    ...filterOf(matchers),
+    ...range,
+    ['kind', 'alert firing'],
+    ['limit', '1000'],
+  ])
+  return [...new Set(entries.flatMap(({ alerts }) => alerts.map(({ fingerprint }) => fingerprint)))]
+}
+
+/** A server whose history is off, or cannot be read, still explains the present. */
+function withoutHistory(error: unknown): readonly string[] {
+  if (error instanceof ApiError) return []
+  throw error
+}
+
+function filterOf(matchers: readonly Matcher[]): Parameters {
+  return matchers.map((matcher) => ['filter', String(matcher)])
+}

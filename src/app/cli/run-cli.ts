@@ -1,0 +1,105 @@
+// Runs the server or the command that the command line names, and prints an error if the command line is invalid.
+
+import { readFileSync } from 'node:fs'
+import { CommandLineError, scanCommandLine } from '../../platform/command-line/command-line.ts'
+import { ConfigError } from '../../platform/schema/config-error.ts'
+import { describeBuild, readBuildInfo } from '../../platform/version.ts'
+import { serverFlags } from '../options/flag-table.ts'
+import { parseOptions } from '../options.ts'
+import type { CliIo, Command } from './command.ts'
+import { commandTree } from './command-tree.ts'
+import { completionOutput } from './completion.ts'
+import { readFlagFiles } from './flag-files.ts'
+import { painter } from './output/terminal.ts'
+import { sharedFlags } from './shared-flags.ts'
+import { commandUsage, programUsage } from './usage.ts'
+
+export type { CliIo } from './command.ts'
+
+/** The name by which the program was called. As amtool, it has no server. */
+export type Program = 'tocsin' | 'amtool'
+
+/**
+ * Runs the server or a command. Resolves with the exit code.
+ * @param argv the arguments without the program's name. `amtool` as the first one makes the rest a command line of amtool.
+ */
+export async function runCli(argv: readonly string[], io: CliIo): Promise<number> {
+  const program = argv[0] === 'amtool' ? 'amtool' : 'tocsin'
+  try {
+    return await dispatch(program === 'amtool' ? argv.slice(1) : argv, program, io)
+  } catch (error) {
+    const prefix = `${program}: ${painter(io, 'stderr')('red', 'error:')}`
+    if (error instanceof CommandLineError) io.stderr(`${prefix} ${error.message}\n`)
+    else if (error instanceof ConfigError) io.stderr(`${prefix} ${error.withLines()}\n`)
+    else throw error
+    return 1
+  }
+}
+
+async function dispatch(argv: readonly string[], program: Program, io: CliIo): Promise<number> {
+  const [word, ...rest] = argv
+  if (word === 'help')
+    return rest.length === 0 ? runCommand([], program, io) : dispatch([...rest, '--help'], program, io)
+  if (word === 'version') return showVersion(io)
+  const completion = completionOutput(argv, { program, commands: commandTree })
+  if (completion !== undefined) {
+    io.stdout(completion)
+    return 0
+  }
+  if (program === 'tocsin') {
+    if (word === 'serve') return serve(rest, io)
+    if (isForServer(word)) return serve(argv, io)
+  }
+  return runCommand(argv, program, io)
+}
+
+/**
+ * Alertmanager has no commands, so an empty command line runs the server, as does one that starts with a flag of the server or with an
+ * `@file`, which contains flags.
+ */
+function isForServer(first: string | undefined): boolean {
+  if (first === undefined || first.startsWith('@')) return true
+  if (!first.startsWith('-')) return false
+  const name = /^--(?:no-)?([^=]*)/.exec(first)?.[1]
+  return !Object.entries(sharedFlags).some(
+    ([flag, { short }]) =>
+      !Object.hasOwn(serverFlags, flag) && (name === undefined ? short === first[1] : flag === name),
+  )
+}
+
+async function serve(args: readonly string[], io: CliIo): Promise<number> {
+  const parsed = parseOptions(args)
+  if (parsed.ok) return io.serve(parsed.options)
+  if (parsed.exitCode === 0) io.stdout(`${parsed.message}\n`)
+  else io.stderr(`${parsed.message}\n`)
+  return parsed.exitCode
+}
+
+/** Runs the command that the command line names, or prints help if it names none. */
+async function runCommand(argv: readonly string[], program: Program, io: CliIo): Promise<number> {
+  const readArguments = (path: string): string => readFileSync(path, 'utf8')
+  const scanned = scanCommandLine(argv, { flags: sharedFlags, commands: commandTree, readFile: readArguments })
+  const { commands, given, namedCommands, operands, problem } = scanned
+  if (problem !== undefined) throw problem
+  if (given.has('version')) return showVersion(io)
+  const command = commands.at(-1)
+  if (given.has('help') || command === undefined) {
+    io.stdout(`${usageOf(commands.slice(0, namedCommands), program)}\n`)
+    return 0
+  }
+  const configured = await readFlagFiles({ ...sharedFlags, ...command.flags }, io.environment)
+  const isOutputExplicit = program === 'tocsin' && given.has('output')
+  return command.run({ given: new Map([...configured, ...given]), operands, io, isOutputExplicit })
+}
+
+/** @param commands a command after its parents. If there are none, returns the help of the program. */
+function usageOf(commands: readonly Command[], program: Program): string {
+  const command = commands.at(-1)
+  if (command === undefined) return programUsage(commandTree, program)
+  return commandUsage({ path: commands.map(({ name }) => name).join(' '), command }, program)
+}
+
+function showVersion(io: CliIo): number {
+  io.stdout(`${describeBuild(readBuildInfo())}\n`)
+  return 0
+}

@@ -1,0 +1,133 @@
+// `schedule`: the commands for recurring silences.
+
+import type { WireOccurrence, WirePeriod, WireSchedule, WireSkip } from '../../../features/schedules/schema.ts'
+import { CommandLineError } from '../../../platform/command-line/command-line.ts'
+import { text, toggle } from '../../../platform/command-line/flag-kinds.ts'
+import { type ApiClient, connect } from '../client/api-client.ts'
+import { defineCommand, defineGroup } from '../command.ts'
+import { jsonLine } from '../output/output-format.ts'
+import { matcherMode, readMatcher, userName, wireMatcher, withAlertName } from '../read-arguments.ts'
+import { formatOccurrences, formatSchedules } from './format-schedules.ts'
+import { recurrenceFields, recurrenceFlags, scheduleFlags, withFlags } from './schedule-flags.ts'
+
+const root = 'api/tocsin/v1/schedules'
+
+const query = defineCommand({
+  name: 'query',
+  summary: 'List schedules.',
+  isDefault: true,
+  flags: {},
+  run: async ({ flags, io }) => {
+    await using api = await connect({ flags, io })
+    io.stdout(formatSchedules(await api.get<readonly WireSchedule[]>(root, 'list'), flags))
+    return 0
+  },
+})
+
+const add = defineCommand({
+  name: 'add',
+  summary: 'Create a schedule, and print its id.',
+  details: `  tocsin schedule add team=db --cron='0 22 * * SAT' --time-zone=Europe/Berlin --duration=4h --comment='Weekly backup'`,
+  operandName: 'matchers',
+  maxOperands: Number.POSITIVE_INFINITY,
+  flags: {
+    ...scheduleFlags,
+    author: text({ short: 'a', placeholder: 'AUTHOR', help: 'Author of the silences. Your user name by default.' }),
+  },
+  run: async ({ flags, operands, io, asksForJson }) => {
+    const mode = matcherMode(flags)
+    const matchers = withAlertName(operands, mode).map((each) => wireMatcher(readMatcher(each, mode)))
+    if (matchers.length === 0) throw new CommandLineError('no matchers specified')
+    if (flags.comment === '') throw new CommandLineError('a comment is required: add --comment="the reason"')
+    const schedule = withFlags({ matchers, createdBy: flags.author || userName(), comment: '', duration: '' }, flags)
+    await using api = await connect({ flags, io })
+    const saved = await api.post<WireSchedule>(root, schedule, { key: 'id' })
+    io.stdout(asksForJson ? jsonLine(saved) : `${saved.id}\n`)
+    if (saved.problem !== undefined) io.stderr(`The schedule is saved, but cannot create silences: ${saved.problem}\n`)
+    return 0
+  },
+})
+
+const update = defineCommand({
+  name: 'update',
+  summary: 'Change a schedule, and replace its silences.',
+  details: '  tocsin schedule update ID --duration=6h --except=2026-12-26',
+  operandName: 'id',
+  maxOperands: 1,
+  flags: scheduleFlags,
+  run: async ({ flags, operands: [id], io }) => {
+    await using api = await connect({ flags, io })
+    const saved = await api.post<WireSchedule>(root, withFlags(await getSchedule(api, id), flags), { key: 'id' })
+    io.stdout(formatSchedules([saved], flags))
+    return 0
+  },
+})
+
+const preview = defineCommand({
+  name: 'preview',
+  summary: 'Print the next ten occurrences of a schedule, or of a rule that is not saved.',
+  details: `  tocsin schedule preview --rrule='FREQ=MONTHLY;BYDAY=2TU;BYHOUR=22' --duration=3h`,
+  operandName: 'id',
+  maxOperands: 1,
+  flags: recurrenceFlags,
+  run: async ({ flags, operands: [id], io }) => {
+    const rule = [...recurrenceFields(flags), ...flags.except.map((each) => ['exceptions', each] as const)]
+    if (id !== undefined && rule.length > 0) throw new CommandLineError('specify either a schedule ID or a rule')
+    await using api = await connect({ flags, io })
+    const occurrences =
+      id === undefined
+        ? await api.get<readonly WirePeriod[]>(`${root}/preview`, 'list', rule)
+        : (await getSchedule(api, id)).next
+    io.stdout(formatOccurrences(occurrences, flags))
+    return 0
+  },
+})
+
+const skip = defineCommand({
+  name: 'skip',
+  summary: 'Skip one occurrence of a schedule.',
+  details: '  tocsin schedule skip ID --at=2026-12-26',
+  operandName: 'id',
+  maxOperands: 1,
+  flags: {
+    at: text({ placeholder: 'DATE', help: 'Day or time at which it begins. By default, the current or next one.' }),
+    undo: toggle({ help: 'Restore the occurrence instead.' }),
+  },
+  run: async ({ flags, operands: [id], io }) => {
+    await using api = await connect({ flags, io })
+    const schedule = await getSchedule(api, id)
+    const startsAt = flags.at || schedule.next[0]?.startsAt
+    if (startsAt === undefined) throw new CommandLineError('the schedule has no more occurrences')
+    const body: WireSkip = { scheduleID: schedule.id, startsAt, isSkipped: !flags.undo }
+    io.stdout(formatOccurrences([await api.post<WireOccurrence>(`${root}/skip`, body, { key: 'state' })], flags))
+    return 0
+  },
+})
+
+const remove = defineCommand({
+  name: 'delete',
+  summary: 'Delete a schedule, and expire its silences.',
+  operandName: 'id',
+  maxOperands: 1,
+  flags: {},
+  run: async ({ flags, operands: [id], io }) => {
+    await using api = await connect({ flags, io })
+    await api.delete(pathOf(id))
+    return 0
+  },
+})
+
+export const scheduleCommands = defineGroup({
+  name: 'schedule',
+  summary: 'List, create, change and skip recurring silences.',
+  commands: [query, add, update, preview, skip, remove],
+})
+
+function pathOf(id: string | undefined): string {
+  if (!id) throw new CommandLineError('no schedule ID specified: `tocsin schedule` lists them')
+  return `api/tocsin/v1/schedule/${encodeURIComponent(id)}`
+}
+
+function getSchedule(api: ApiClient, id: string | undefined): Promise<WireSchedule> {
+  return api.get<WireSchedule>(pathOf(id), { key: 'next' })
+}

@@ -1,0 +1,36 @@
+// Computes the end of a silence from the flags of `silence add` and `silence update`.
+
+import { parseDuration } from '../../model/time/duration.ts'
+import { CommandLineError } from '../../platform/command-line/command-line.ts'
+import { readTime, wireTime } from './read-arguments.ts'
+
+/**
+ * Returns the end in RFC 3339 format.
+ * @param period.startsAt the start in RFC 3339 format
+ * @param period.end the value of --end, which has precedence. '' if the flag is absent.
+ * @param period.duration the value of --duration
+ */
+export function endOfSilence(period: {
+  readonly startsAt: string
+  readonly end: string
+  readonly duration: string
+}): string {
+  const endsAt = readTime('end', period.end) ?? afterStart(period)
+  checkPeriod(period.startsAt, endsAt)
+  return endsAt
+}
+
+function afterStart({ startsAt, duration }: { readonly startsAt: string; readonly duration: string }): string {
+  try {
+    const length = parseDuration(duration)
+    if (length > 0) return wireTime(Date.parse(startsAt) + length)
+  } catch {
+    // The message below covers this case, too.
+  }
+  throw new CommandLineError(`--duration: "${duration}" is not a duration above zero, such as 30m, 1h30m or 2d`)
+}
+
+export function checkPeriod(startsAt: string, endsAt: string): void {
+  if (Date.parse(startsAt) > Date.parse(endsAt))
+    throw new CommandLineError('silence cannot start after it ends: check --start and --end')
+}

@@ -1,0 +1,68 @@
+// Runs test files, and prints their results.
+
+import { writeFile } from 'node:fs/promises'
+import { Coverage } from '../../../features/simulation/testing/coverage.ts'
+import { coverageReport, lcovReport } from '../../../features/simulation/testing/coverage-report.ts'
+import {
+  hasPassed,
+  jsonReport,
+  junitReport,
+  tapReport,
+  textReport,
+} from '../../../features/simulation/testing/test-report.ts'
+import {
+  type FileResult,
+  TestRunner,
+  type TestRunnerOptions,
+} from '../../../features/simulation/testing/test-runner.ts'
+import { CommandLineError } from '../../../platform/command-line/command-line.ts'
+import { SystemClock } from '../../../platform/event-loop/clock.ts'
+import type { CliIo } from '../command.ts'
+import { findTestFiles } from './find-test-files.ts'
+import { progressPrinter } from './progress-printer.ts'
+
+export interface RunTestsOptions extends Omit<TestRunnerOptions, 'coverage' | 'onProgress'> {
+  /** Test files, folders and patterns. */
+  readonly paths: readonly string[]
+  readonly output: 'simple' | 'extended' | 'json' | 'junit' | 'tap'
+  readonly showsCoverage: boolean
+  /** The file for the results in the format of JUnit, or ''. */
+  readonly junitFile: string
+  /** The file for the coverage in the format of lcov, or ''. */
+  readonly lcovFile: string
+}
+
+/** Resolves with the exit code: 0 if all files are valid, and all tests have passed. */
+export async function runTests(
+  { paths, output, showsCoverage, junitFile, lcovFile, ...options }: RunTestsOptions,
+  io: CliIo,
+): Promise<number> {
+  const coverage = showsCoverage || lcovFile !== '' ? new Coverage() : undefined
+  const print = progressPrinter(io, new SystemClock())
+  const runner = new TestRunner({
+    ...options,
+    coverage,
+    onProgress: ({ file, done, total }) => print(`Running ${file}: ${done} of ${total} tests`),
+  })
+  const isText = output === 'simple' || output === 'extended'
+  const results: FileResult[] = []
+  for (const file of await findTestFiles(paths)) {
+    const result = await runner.run(file)
+    results.push(result)
+    if (options.isRecording && result.error === undefined)
+      io.stderr(`Recorded the expectations in ${file}. Review them before you commit.\n`)
+    if (isText) io[result.error === undefined ? 'stdout' : 'stderr'](textReport(result))
+  }
+  if (!isText) io.stdout({ json: jsonReport, junit: junitReport, tap: tapReport }[output](results, coverage?.files))
+  const covered = coverage?.files ?? []
+  if (showsCoverage && output !== 'json') io[isText ? 'stdout' : 'stderr'](covered.map(coverageReport).join(''))
+  if (junitFile !== '') await writeReport(junitFile, junitReport(results))
+  if (lcovFile !== '') await writeReport(lcovFile, covered.map(lcovReport).join(''))
+  return results.every(hasPassed) ? 0 : 1
+}
+
+async function writeReport(file: string, text: string): Promise<void> {
+  await writeFile(file, text).catch((error: Error) => {
+    throw new CommandLineError(`cannot write the report: ${error.message}`)
+  })
+}

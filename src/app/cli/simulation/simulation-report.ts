@@ -1,0 +1,85 @@
+// Formats the result of `tocsin simulate` for people.
+
+import type { WireAffectedAlerts, WireNotificationCounts, WireSimulation } from '../../../features/simulation/schema.ts'
+import { LabelSet } from '../../../model/labels/label-set.ts'
+import { formatTable } from '../output/align-columns.ts'
+
+const maxListedAlerts = 20
+
+const stops = {
+  flood:
+    'The simulation was stopped there, because the configuration causes a flood of notifications. Check group_interval and repeat_interval.',
+  timeout: 'The simulation was stopped there, because it took too long. Check group_interval, or raise --timeout.',
+}
+
+const caveats = {
+  'config changed':
+    'The server has loaded a configuration in this time or the day before. If it had changes, they are among the differences.',
+  'receivers failed': 'Receivers failed in this time. In the simulation, they accept everything at once.',
+  cluster: 'Notifications that other members of the cluster have sent are not in this history, and count as added.',
+  'older alerts': 'Some alerts were firing before the replay begins. Their notifications may be at other times.',
+}
+
+/** The summary, and then the differences from the most to the least important. */
+export function simulationReport(result: WireSimulation): string {
+  const { from, to, events, stopped, total, receivers, hours, failures } = result
+  const summary = [
+    `Replayed ${events} events from ${from} to ${to}.`,
+    ...(stopped === undefined ? [] : [stops[stopped]]),
+    `Notifications: ${total.sent} were sent, ${total.simulated} would have been sent${describeChange(total)}.`,
+    ...(differs(total) || failures.length > 0 ? [] : ['No difference.']),
+  ]
+  const sections = [
+    summary,
+    failures.map(
+      ({ receiver, integration, count, error }) =>
+        `${integration} of ${receiver} could not compose ${count} of its messages: ${error}`,
+    ),
+    alertLines('Alerts that no receiver would have been notified of', result.noLongerNotified),
+    alertLines('Alerts that a receiver would newly have been notified of', result.newlyNotified),
+    tableLines(
+      'Receiver',
+      receivers.map((counts) => [counts.receiver, counts]),
+    ),
+    tableLines(
+      'Hour with differences',
+      hours.filter(differs).map((counts) => [`${counts.at.slice(0, 16)}Z`, counts]),
+    ),
+    differs(total) ? result.caveats.map((caveat) => `Note: ${caveats[caveat]}`) : [],
+  ]
+  // The names of labels come from outside, and must not control the terminal.
+  const printable = (line: string): string => `${line.trimEnd().replaceAll(/\p{Cc}/gu, ' ')}\n`
+  return sections
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.map(printable).join(''))
+    .join('\n')
+}
+
+function differs({ sent, simulated, added, removed, moved }: WireNotificationCounts): boolean {
+  return sent !== simulated || added + removed + moved > 0
+}
+
+function describeChange({ sent, simulated }: WireNotificationCounts): string {
+  const change = Math.abs(simulated - sent)
+  if (change === 0 || sent === 0) return ''
+  return `: ${change} ${simulated < sent ? 'fewer' : 'more'} (${Math.round((100 * change) / sent)} %)`
+}
+
+function alertLines(title: string, { count, alerts }: WireAffectedAlerts): readonly string[] {
+  if (count === 0) return []
+  return [
+    `${title}: ${count}`,
+    ...alerts
+      .slice(0, maxListedAlerts)
+      .map(({ labels, at, receivers }) => `  ${LabelSet.fromRecord(labels)} at ${at}, to ${receivers.join(', ')}`),
+    ...(count > maxListedAlerts ? [`  … and ${count - maxListedAlerts} more`] : []),
+  ]
+}
+
+function tableLines(title: string, rows: readonly (readonly [string, WireNotificationCounts])[]): readonly string[] {
+  if (rows.length === 0) return []
+  const cells = rows.map(([name, { sent, simulated, removed, added, moved }]) =>
+    [name, sent, simulated, removed, added, moved].map(String),
+  )
+  return formatTable([title, 'Sent', 'Simulated', 'Removed', 'Added', 'At another time'], cells).trimEnd().split('\n')
+}

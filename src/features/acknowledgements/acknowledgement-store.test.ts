@@ -1,0 +1,57 @@
+// Most of the behaviour is in test/features/acknowledging.test.ts.
+
+import { expect, test } from 'vitest'
+import { replicate } from '../../../test/support/cluster/replicate-records.ts'
+import { ManualClock } from '../../../test/support/manual-clock.ts'
+import { AlertStore } from '../../alerting/alerts/alert-store.ts'
+import type { Alert } from '../../model/alert.ts'
+import { EventBus } from '../../model/events/event-bus.ts'
+import { LabelSet } from '../../model/labels/label-set.ts'
+import { hour, minute } from '../../model/time/instant.ts'
+import { timestampOf } from '../../model/time/timestamp.ts'
+import { RecordStore } from '../../platform/records/record-store.ts'
+import { memoryStorage } from '../../platform/storage/memory-storage.ts'
+import { AcknowledgementStore } from './acknowledgement-store.ts'
+
+const labels = LabelSet.fromRecord({ alertname: 'A' })
+
+function openMember(clock: ManualClock, settling: () => Promise<void> | undefined) {
+  const context = { clock, bus: new EventBus(), storage: memoryStorage() }
+  const records = new RecordStore(context)
+  const alerts = new AlertStore({ ...context, gcInterval: minute, perAlertnameLimit: 0 })
+  const store = new AcknowledgementStore({ ...context, records, alerts, settling, announce: async () => {} })
+  return { records, alerts, store }
+}
+
+/** An alert that a client has posted without a start. */
+function postedAt(now: number): Alert {
+  const times = { startsAt: timestampOf(now), updatedAt: timestampOf(now), endsAt: timestampOf(now + hour) }
+  return { labels, annotations: LabelSet.empty, ...times, generatorURL: '', timeout: false }
+}
+
+test.each([
+  { outcome: 'keeps it if the others know an earlier start', hasEarlierStart: true },
+  { outcome: 'ends it afterwards if the alert has fired again', hasEarlierStart: false },
+])('a member that receives an acknowledgement while it catches up $outcome', async ({ hasEarlierStart }) => {
+  const clock = new ManualClock()
+  const first = postedAt(clock.now())
+  const old = openMember(clock, () => undefined)
+  await old.alerts.put([first])
+  await old.store.acknowledge([first], { createdBy: 'ada', comment: '', endsAt: undefined })
+  await clock.advance(minute)
+
+  const settled = Promise.withResolvers<void>()
+  let settling: Promise<void> | undefined = settled.promise
+  const fresh = openMember(clock, () => settling)
+  await replicate(old.records, fresh.records)
+  fresh.store.gc()
+  const again = postedAt(clock.now())
+  await fresh.alerts.put([again])
+  if (hasEarlierStart) await fresh.alerts.put([{ ...again, startsAt: first.startsAt }])
+  settling = undefined
+  settled.resolve()
+  await clock.advance(1)
+
+  await replicate(fresh.records, old.records)
+  expect(old.store.find(labels.fingerprint) !== undefined).toBe(hasEarlierStart)
+})

@@ -1,0 +1,118 @@
+// Keeps the acknowledgements by the fingerprints of their alerts, and ends them when these resolve.
+
+import type { AlertStore } from '../../alerting/alerts/alert-store.ts'
+import { isJsonObject } from '../../formats/go/json-object.ts'
+import { type Acknowledgement, appliesTo } from '../../model/acknowledgement.ts'
+import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import type { EventBus } from '../../model/events/event-bus.ts'
+import type { Fingerprint } from '../../model/labels/fingerprint.ts'
+import type { Notification } from '../../model/notification.ts'
+import { type Instant, isInstant } from '../../model/time/instant.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
+import type { RecordCollection, RecordWrite } from '../../platform/records/record-collection.ts'
+import type { RecordStore } from '../../platform/records/record-store.ts'
+
+/** What a person says when acknowledging. */
+export type AcknowledgementInput = Pick<Acknowledgement, 'createdBy' | 'comment' | 'endsAt'>
+
+interface AcknowledgementStoreOptions {
+  readonly clock: Clock
+  readonly bus: EventBus
+  readonly records: RecordStore
+  readonly alerts: Pick<AlertStore, 'get' | 'subscribe'>
+  /** Returns a promise while this instance catches up with the other members of its cluster. */
+  readonly settling: () => Promise<void> | undefined
+  /** Notifies receivers of alerts that were acknowledged at this instance. Never rejects. */
+  readonly announce: (alerts: readonly Alert[], input: AcknowledgementInput) => Promise<void>
+}
+
+/** The acknowledgements of all members of the cluster. */
+export class AcknowledgementStore {
+  readonly #options: AcknowledgementStoreOptions
+  readonly #records: RecordCollection<Acknowledgement>
+
+  constructor(options: AcknowledgementStoreOptions) {
+    this.#options = options
+    const { bus, records, alerts } = options
+    this.#records = records.collection({ name: 'acknowledgements', decode })
+    this.#records.subscribe(({ key: fingerprint, value, previous, isReplicated }) => {
+      if (value !== undefined) bus.emit({ type: 'alert acknowledged', fingerprint, acknowledgement: value })
+      else if (previous !== undefined && isReplicated)
+        bus.emit({ type: 'acknowledgement ended', fingerprint, acknowledgement: previous })
+    })
+    const endOutdated = (changed: readonly Alert[]): void => {
+      if (!this.#records.isEmpty) for (const { labels } of changed) this.#endIfOutdated(labels.fingerprint)
+    }
+    alerts.subscribe(endOutdated)
+    // The alert store reports nothing when an alert expires, but the next flush of its group does.
+    bus.on('resolved alerts removed', (event) => endOutdated(event.alerts))
+  }
+
+  /** Returns the acknowledgement that applies to an alert, by default now. */
+  find(fingerprint: Fingerprint, at: Instant = this.#options.clock.now()): Acknowledgement | undefined {
+    const acknowledgement = this.#records.get(fingerprint)
+    const alert = acknowledgement && this.#options.alerts.get(fingerprint)
+    return acknowledgement && alert && appliesTo(acknowledgement, alert, at) ? acknowledgement : undefined
+  }
+
+  /** Yields the acknowledgements that apply now, with their alerts. */
+  *list(): Generator<{ readonly alert: Alert; readonly acknowledgement: Acknowledgement }> {
+    const { alerts, clock } = this.#options
+    for (const [fingerprint, acknowledgement] of this.#records.entries()) {
+      const alert = alerts.get(fingerprint)
+      if (alert !== undefined && appliesTo(acknowledgement, alert, clock.now())) yield { alert, acknowledgement }
+    }
+  }
+
+  /** Whether a notification has firing alerts, and all of them are acknowledged. */
+  covers({ alerts, now }: Notification): boolean {
+    if (this.#records.isEmpty) return false
+    const firing = alerts.filter((alert) => !isResolvedAt(alert, now))
+    return firing.length > 0 && firing.every(({ labels }) => this.find(labels.fingerprint, now) !== undefined)
+  }
+
+  /** Acknowledges firing alerts, or replaces their acknowledgements. A change of only the note or the end is not announced. */
+  async acknowledge(alerts: readonly Alert[], input: AcknowledgementInput): RecordWrite {
+    const { clock, announce } = this.#options
+    const createdAt = clock.now()
+    const taken = alerts.filter(({ labels }) => this.find(labels.fingerprint)?.createdBy !== input.createdBy)
+    const writes = alerts.map(({ labels, startsAt }) => {
+      const acknowledgement = { ...input, createdAt, alertStartsAt: startsAt.at }
+      return this.#records.set(labels.fingerprint, acknowledgement, { expiresAt: input.endsAt })
+    })
+    await announce(taken, input)
+    return (await Promise.all(writes)).find(Boolean)
+  }
+
+  /** Ends the acknowledgement of an alert, if it has one. @param author the authenticated user who asks for it */
+  async end(fingerprint: Fingerprint, author?: string): RecordWrite {
+    const acknowledgement = this.#records.get(fingerprint)
+    if (acknowledgement === undefined) return undefined
+    const written = this.#records.delete(fingerprint)
+    this.#options.bus.emit({ type: 'acknowledgement ended', fingerprint, acknowledgement, author })
+    return written
+  }
+
+  /** Ends the acknowledgements of alerts that no longer exist, which a crash can leave behind. */
+  gc(): void {
+    if (this.#options.settling() !== undefined) return
+    for (const [fingerprint] of this.#records.entries())
+      if (this.#options.alerts.get(fingerprint) === undefined) void this.end(fingerprint)
+  }
+
+  #endIfOutdated(fingerprint: Fingerprint): void {
+    if (this.#records.get(fingerprint) === undefined || this.find(fingerprint) !== undefined) return
+    // A member that still catches up may take the alert for a new episode, and would end the acknowledgement for the whole cluster.
+    const settling = this.#options.settling()
+    if (settling === undefined) void this.end(fingerprint)
+    else void settling.then(() => this.#endIfOutdated(fingerprint))
+  }
+}
+
+function decode(json: unknown): Acknowledgement | undefined {
+  if (!isJsonObject(json)) return undefined
+  const { createdBy, comment, createdAt, endsAt, alertStartsAt } = json
+  if (typeof createdBy !== 'string' || typeof comment !== 'string') return undefined
+  if (!isInstant(createdAt) || !isInstant(alertStartsAt)) return undefined
+  return { createdBy, comment, createdAt, alertStartsAt, endsAt: isInstant(endsAt) ? endsAt : undefined }
+}

@@ -1,0 +1,27 @@
+// What the event recorder expects of its outputs.
+
+import { type Duration, second } from '../../model/time/instant.ts'
+
+/** How long `close` waits for deliveries. Alertmanager waits for 30 s, after which Kubernetes kills a process that has to stop. */
+export const maxCloseTime: Duration = 5 * second
+
+/** A recorded event. */
+export interface SerializedEvent {
+  /** The name of the event's type in Alertmanager's metrics, such as `alert_created`. */
+  readonly type: string
+  /** The event as a JSON object in one line. */
+  readonly json: string
+}
+
+/** A destination of events. */
+export interface EventOutput {
+  /** Identifies the output in metrics and logs. Contains no secrets. */
+  readonly name: string
+  /**
+   * Writes events, or accepts them for a later delivery. The recorder waits for the promise before it writes the next events.
+   * Resolves with the number of bytes that were written for each event. Rejects if the events could not be written.
+   */
+  write(events: readonly SerializedEvent[]): Promise<readonly number[]>
+  /** Delivers the accepted events, and frees all resources. */
+  close(): Promise<void>
+}

@@ -1,0 +1,218 @@
+// Selects the events of the bus that Alertmanager's event recorder has, and describes them as its messages (notify/event.go and
+// eventrecorder/events.go).
+
+import { randomUUID } from 'node:crypto'
+import type { InhibitRuleConfig } from '../../alerting/inhibition/rule-schema.ts'
+import { groupHash } from '../../integrations/rendering/group-hash.ts'
+import { isResolvedAt } from '../../model/alert.ts'
+import type { EventOf, GroupRef } from '../../model/events/event.ts'
+import type { EventBus } from '../../model/events/event-bus.ts'
+import type { Fingerprint } from '../../model/labels/fingerprint.ts'
+import type { LabelSet } from '../../model/labels/label-set.ts'
+import type { Matcher } from '../../model/matchers/matcher.ts'
+import type { NotificationReason } from '../../model/notification.ts'
+import type { Silence } from '../../model/silence.ts'
+import type { Instant } from '../../model/time/instant.ts'
+import {
+  alertMessage,
+  alertReference,
+  durationText,
+  fingerprintText,
+  groupedAlertMessage,
+  inhibitRuleMessage,
+  integerText,
+  labelSetMessage,
+  type Message,
+  matcherMessage,
+  message,
+  mutedAlertMessage,
+  silenceMessage,
+} from './event-message.ts'
+
+/** What the events refer to, but do not contain. */
+export interface EventSources {
+  readonly clock: { now(): Instant }
+  /** Returns the matchers of a route of the configuration in force. */
+  matchersOf(routeId: string): readonly Matcher[]
+  /** Returns the keys of all open groups. */
+  groupKeys(): Iterable<string>
+  findSilence(id: string): Silence | undefined
+  /** Returns the rule by which an alert with these labels is inhibited at `now`, if there is one. */
+  findInhibitRule(labels: LabelSet, now: Instant): InhibitRuleConfig | undefined
+}
+
+export interface RecordedEvent {
+  /** The name of the type in Alertmanager's metrics. */
+  readonly type: string
+  /** Returns the field `data` of the event. This function is called later, because describing an event takes long. */
+  readonly describe: () => Message
+}
+
+const reasons: Readonly<Record<NotificationReason, string>> = {
+  'first notification': 'NOTIFY_REASON_FIRST_NOTIFICATION',
+  'new alerts added': 'NOTIFY_REASON_NEW_ALERTS_IN_GROUP',
+  'some alerts resolved': 'NOTIFY_REASON_NEW_RESOLVED_ALERTS',
+  'all alerts resolved': 'NOTIFY_REASON_ALL_ALERTS_RESOLVED',
+  'repeat interval elapsed': 'NOTIFY_REASON_REPEAT_INTERVAL_ELAPSED',
+  // Alertmanager's format has no such reason.
+  'silence ended': 'NOTIFY_REASON_REPEAT_INTERVAL_ELAPSED',
+}
+
+/** Calls `record` for each event. Returns a function that unsubscribes from the bus. */
+export function observeEvents(
+  bus: EventBus,
+  sources: EventSources,
+  record: (event: RecordedEvent) => void,
+): () => void {
+  const { clock } = sources
+  const suppressed = new SuppressedAlerts()
+  /** A group that closes and opens again has the same key, but another UUID. As in Alertmanager, only notifications have it. */
+  const uuids = new Map<string, string>()
+  const forget = (groupKey: string): void => {
+    uuids.delete(groupKey)
+    suppressed.forget(groupKey)
+  }
+  const unsubscribe = [
+    bus.on('alert changed', ({ alert, previous, now }) => {
+      if (previous !== undefined) return
+      record({ type: 'alert_created', describe: () => ({ alertCreated: { alert: alertMessage(alert, now) } }) })
+    }),
+    bus.on('alert grouped', ({ alert, group }) => {
+      const now = clock.now()
+      record({
+        type: 'alert_grouped',
+        describe: () => ({ alertGrouped: { alert: groupedAlertMessage(alert, now), groupInfo: groupMessage(group) } }),
+      })
+    }),
+    bus.on('resolved alerts removed', ({ alerts, group }) => {
+      const now = clock.now()
+      for (const alert of alerts) {
+        const describe = (): Message => ({
+          alertResolved: { alert: groupedAlertMessage(alert, now), groupInfo: groupMessage(group) },
+        })
+        record({ type: 'alert_resolved', describe })
+      }
+    }),
+    bus.on('group flushed', ({ notification }) => suppressed.forget(notification.groupKey)),
+    bus.on('group opened', ({ groupKey }) => uuids.set(groupKey, randomUUID())),
+    bus.on('group closed', ({ groupKey }) => forget(groupKey)),
+    // A reload drops the groups that no route leads to any more, without closing them.
+    bus.on('config loaded', () => {
+      const open = new Set(sources.groupKeys())
+      for (const groupKey of uuids.keys()) if (!open.has(groupKey)) forget(groupKey)
+    }),
+    bus.on('notification stopped', (event) => {
+      if (event.reason !== 'silenced' && event.reason !== 'inhibited') return
+      suppressed.add(event)
+      for (const each of suppressionsIn(event, sources)) record(each)
+    }),
+    bus.on('notification sent', (event) => {
+      const { notification } = event
+      const muted = suppressed.of(notification.groupKey)
+      const matchers = sources.matchersOf(notification.routeId)
+      const groupUuid = uuids.get(notification.groupKey)
+      const describe = (): Message => ({ notification: notificationMessage(event, { muted, matchers, groupUuid }) })
+      record({ type: 'notification', describe })
+    }),
+    bus.on('silence set', ({ silence, previous, isReplicated }) => {
+      if (isReplicated) return
+      const described = (): Message => ({ silence: silenceMessage(silence) })
+      if (previous === undefined) record({ type: 'silence_created', describe: () => ({ silenceCreated: described() }) })
+      else record({ type: 'silence_updated', describe: () => ({ silenceUpdated: described() }) })
+    }),
+  ]
+  return () => {
+    for (const each of unsubscribe) each()
+  }
+}
+
+/** The labels of the alerts that the latest flush of each group has left out, because they are silenced or inhibited. */
+class SuppressedAlerts {
+  readonly #byGroup = new Map<string, readonly LabelSet[]>()
+
+  add({ notification, alerts }: EventOf<'notification stopped'>): void {
+    const { groupKey } = notification
+    const stopped = new Set<Fingerprint>(alerts.map(({ fingerprint }) => fingerprint))
+    const labels = notification.alerts.map((alert) => alert.labels).filter((each) => stopped.has(each.fingerprint))
+    this.#byGroup.set(groupKey, [...this.of(groupKey), ...labels])
+  }
+
+  of(groupKey: string): readonly LabelSet[] {
+    return this.#byGroup.get(groupKey) ?? []
+  }
+
+  forget(groupKey: string): void {
+    this.#byGroup.delete(groupKey)
+  }
+}
+
+/** Returns an event for each alert that is inhibited, or for each pair of a silence and an alert. */
+function* suppressionsIn(
+  { reason, alerts, notification }: EventOf<'notification stopped'>,
+  { findSilence, findInhibitRule }: EventSources,
+): Generator<RecordedEvent> {
+  const labelSets = new Map(notification.alerts.map(({ labels }) => [labels.fingerprint, labels]))
+  for (const { fingerprint, by } of alerts) {
+    const labels = labelSets.get(fingerprint)
+    if (labels === undefined) continue
+    if (reason === 'inhibited') {
+      const rule = findInhibitRule(labels, notification.now)
+      yield {
+        type: 'inhibition_muted_alert',
+        describe: () => ({
+          inhibitionMutedAlert: message({
+            inhibitRules: rule === undefined ? [] : [inhibitRuleMessage(rule)],
+            mutedAlert: mutedAlertMessage(labels),
+            inhibitingFingerprints: by.map(fingerprintText),
+          }),
+        }),
+      }
+      continue
+    }
+    for (const id of by) {
+      const silence = findSilence(id)
+      if (silence === undefined) continue
+      yield {
+        type: 'silence_muted_alert',
+        describe: () => ({
+          silenceMutedAlert: { silence: silenceMessage(silence), mutedAlert: mutedAlertMessage(labels) },
+        }),
+      }
+    }
+  }
+}
+
+interface NotifiedGroup {
+  readonly muted: readonly LabelSet[]
+  readonly matchers: readonly Matcher[]
+  /** Undefined for notices and for the notifications of fallbacks, which belong to no open group. */
+  readonly groupUuid: string | undefined
+}
+
+function notificationMessage(
+  { notification, alerts, reason, integration }: EventOf<'notification sent'>,
+  { muted, matchers, groupUuid }: NotifiedGroup,
+): Message {
+  const { now, repeatInterval, flush } = notification
+  const isResolved = (alert: (typeof alerts)[number]): boolean => isResolvedAt(alert, now)
+  return message({
+    alerts: alerts.map((alert) => groupedAlertMessage(alert, now)),
+    firingAlerts: notification.alerts.filter((alert) => !isResolved(alert)).map(({ labels }) => alertReference(labels)),
+    resolvedAlerts: notification.alerts.filter(isResolved).map(({ labels }) => alertReference(labels)),
+    mutedAlerts: muted.map(alertReference),
+    groupInfo: { ...groupMessage(notification), ...message({ matchers: matchers.map(matcherMessage), groupUuid }) },
+    repeatInterval: durationText(repeatInterval),
+    reason: reasons[reason],
+    flushId: integerText(flush),
+    integration: message({ name: integration.name, index: integerText(integration.index) }),
+  })
+}
+
+function groupMessage({ groupKey, groupLabels, receiver }: GroupRef): Message {
+  return message({
+    groupKey,
+    groupLabels: labelSetMessage(groupLabels),
+    groupId: groupHash(groupKey),
+    receiverName: receiver,
+  })
+}

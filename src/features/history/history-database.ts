@@ -1,0 +1,365 @@
+// Stores the history in a SQLite file of its own. Nothing else depends on this file, so it can be deleted at any time. All methods block
+// until SQLite has finished, so the server uses this class in a worker thread (history-thread.ts).
+
+import { deflateRawSync, inflateRawSync } from 'node:zlib'
+import Database from 'better-sqlite3'
+import type { Duration, Instant } from '../../model/time/instant.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
+import { HistoryBacklog } from './history-backlog.ts'
+import type {
+  EncodedBatch,
+  HistoryAlert,
+  HistoryBatch,
+  HistoryDetails,
+  HistoryEntry,
+  HistoryFile,
+  HistoryFileStatus,
+  HistoryPage,
+  HistoryQuery,
+  HistorySummary,
+  HistorySummaryQuery,
+  StoredConfig,
+  TextPairs,
+} from './history-entry.ts'
+import { migrations } from './migrations.ts'
+import { indexText, searchHistory } from './search-history.ts'
+import { summarizeHistory } from './summarize-history.ts'
+
+export interface HistoryDatabaseOptions extends HistoryFile {
+  readonly clock: Pick<Clock, 'now'>
+}
+
+/** Thrown when the file was written by a newer version of Tocsin. */
+export class NewerHistoryError extends Error {
+  override readonly name = 'NewerHistoryError'
+}
+
+/** How long the text of a block gets, in characters. Larger blocks are hardly smaller on disk, and take longer to read. */
+const payloadBlockLength = 65_536
+
+/** The maximum number of entries that are deleted at once. A batch never adds more entries than this, so deletion keeps up. */
+const deletedAtOnce = 5000
+
+/** The share of its maximum size that a full history is reduced to, so that not every write has to delete. */
+const shareAfterDeletion = 0.9
+
+export class HistoryDatabase implements Disposable {
+  readonly #database: Database.Database
+  readonly #retention: Duration
+  readonly #maxSize: number
+  readonly #clock: Pick<Clock, 'now'>
+  readonly #statements: ReturnType<typeof prepareStatements>
+  readonly #backlog: HistoryBacklog
+
+  /**
+   * Opens or creates the file.
+   * @throws NewerHistoryError
+   * @throws SqliteError when the file is damaged, is not a database, or cannot be opened
+   */
+  constructor({ path, retention, maxSize, clock }: HistoryDatabaseOptions) {
+    this.#retention = retention
+    this.#maxSize = maxSize
+    this.#clock = clock
+    this.#database = new Database(path)
+    this.#backlog = new HistoryBacklog(this.#database)
+    try {
+      this.#database.pragma('locking_mode = EXCLUSIVE')
+      this.#database.pragma('journal_mode = WAL')
+      // Each batch waits for the disk (fsync), so a power loss only loses the entries since the last batch.
+      this.#database.pragma('synchronous = FULL')
+      // 4 MiB of cached pages instead of 16. The operating system caches the file too, and gives that memory up when it is needed.
+      this.#database.pragma('cache_size = -4096')
+      this.#emptyLog()
+      this.#createSchema(path)
+      this.#statements = prepareStatements(this.#database)
+    } catch (error) {
+      this.#database.close()
+      throw error
+    }
+  }
+
+  get status(): HistoryFileStatus {
+    const pragma = (name: string): number => Number(this.#database.pragma(name, { simple: true }))
+    return {
+      lastId: Math.max(this.#statements.lastId.get() ?? 0, this.#backlog.lastId),
+      backlog: this.#backlog.size,
+      size: (pragma('page_count') - pragma('freelist_count')) * pragma('page_size'),
+    }
+  }
+
+  /** Writes a batch in one transaction, and deletes old entries. */
+  write(batch: HistoryBatch): HistoryFileStatus {
+    this.#indexBacklog()
+    this.#database.transaction(() => this.#insertBatch(batch)).immediate()
+    return this.status
+  }
+
+  /** Writes a batch to the backlog. It is indexed by `indexOldest`, or else before the next `write` or search. */
+  append(batch: EncodedBatch): HistoryFileStatus {
+    this.#backlog.append(batch)
+    return this.status
+  }
+
+  /** Moves the oldest batch of the backlog into the tables, and deletes old entries. */
+  indexOldest(): HistoryFileStatus {
+    this.#backlog.moveOldest((batch) => this.#insertBatch(batch))
+    return this.status
+  }
+
+  search(query: HistoryQuery): HistoryPage {
+    this.#indexForReader()
+    return searchHistory(this.#database, query, this.#clock)
+  }
+
+  summarize(query: HistorySummaryQuery): HistorySummary {
+    this.#indexForReader()
+    return summarizeHistory(this.#database, query, this.#clock)
+  }
+
+  configAt(time: Instant): StoredConfig | undefined {
+    this.#indexForReader()
+    return this.#statements.configAt.get(time)
+  }
+
+  payloadOf(id: number): string | undefined {
+    const found = this.#statements.payloadOf.get(id)
+    return (
+      found &&
+      inflateRawSync(found.text)
+        .toString()
+        .slice(found.start, found.start + found.length)
+    )
+  }
+
+  [Symbol.dispose](): void {
+    this.#database.close()
+  }
+
+  /**
+   * Moves the entries in the write-ahead log of an earlier process into the database. SQLite only does this at the second write of a process, so
+   * the log would grow forever if every process was killed before that.
+   */
+  #emptyLog(): void {
+    try {
+      this.#database.pragma('wal_checkpoint(TRUNCATE)')
+    } catch {
+      // The disk may be full or read-only. The history can still be read, and the next write reports the problem.
+    }
+  }
+
+  #createSchema(path: string): void {
+    const version = Number(this.#database.pragma('user_version', { simple: true }))
+    if (version > migrations.length) {
+      throw new NewerHistoryError(
+        `${path} was written by a newer version of Tocsin: start that version, or move the file away to begin a new history`,
+      )
+    }
+    if (version === migrations.length) return
+    this.#database
+      .transaction(() => {
+        for (const statements of migrations.slice(version)) this.#database.exec(statements)
+        this.#database.pragma(`user_version = ${migrations.length}`)
+      })
+      .immediate()
+  }
+
+  #indexBacklog(): void {
+    for (let { batches } = this.#backlog.size; batches > 0; batches--) this.indexOldest()
+  }
+
+  #indexForReader(): void {
+    try {
+      this.#indexBacklog()
+      // A quiet server writes nothing, so its old entries would stay.
+      this.#database.transaction(() => this.#deleteExpired())()
+    } catch {
+      // The disk may be full. The earlier entries can still be read, and the next write reports the problem.
+    }
+  }
+
+  #insertBatch({ entries, repetitions }: HistoryBatch): void {
+    const statements = this.#statements
+    // A batch arrives a second time if its thread has ended between the commit and the reply.
+    const lastId = statements.lastId.get() ?? 0
+    const added = entries.filter(({ id }) => id > lastId)
+    for (const entry of added) this.#insert(entry)
+    this.#insertPayloads(added)
+    for (const { id, until, times } of repetitions) statements.repeat.run(until, times, id)
+    this.#deleteExpired()
+    this.#deleteExcess()
+  }
+
+  #deleteExpired(): void {
+    const deleteBefore = this.#clock.now() - this.#retention
+    this.#delete(this.#statements.endedBefore.all(deleteBefore, deleteBefore, deletedAtOnce))
+  }
+
+  /** Deletes a share of the entries that corresponds to the excess. A fixed number would empty a small history completely. */
+  #deleteExcess(): void {
+    const { size } = this.status
+    if (size <= this.#maxSize) return
+    const { firstId, lastId, oldest } = this.#statements
+    const entries = (lastId.get() ?? 0) - (firstId.get() ?? 0)
+    const excess = Math.ceil(entries * (1 - (shareAfterDeletion * this.#maxSize) / size))
+    this.#delete(oldest.all(Math.min(excess, deletedAtOnce)))
+  }
+
+  #insert(entry: HistoryEntry): void {
+    const { id, at, kind, groupKey, receiver, integration, alerts = [], annotations } = entry
+    const details = annotations
+      ? { ...entry.details, annotations: Object.fromEntries(pairsOf(annotations)) }
+      : entry.details
+    const { insertEntry, insertEntryAlert, insertEntryText } = this.#statements
+    const group = groupKey === undefined ? null : this.#groupId(groupKey)
+    const json = details === undefined ? null : JSON.stringify(details)
+    insertEntry.run(id, at, at, kind, group, receiver ?? null, integration ?? null, alerts.length, json)
+    const text = searchableText(receiver, details)
+    let isIndexed = text === ''
+    for (const alert of alerts) {
+      const known = this.#statements.findAlert.get(alert.fingerprint)
+      const isNew = alert.labels !== undefined && known?.hasLabels !== 1
+      insertEntryAlert.run(
+        isNew ? this.#insertAlert(alert, known?.id, text) : (known?.id ?? this.#insertAlert(alert)),
+        at,
+        id,
+      )
+      isIndexed ||= isNew
+    }
+    if (!isIndexed) insertEntryText.run(id, indexText(text))
+    if (kind === 'config loaded') this.#insertConfig(entry)
+  }
+
+  /** Stores the payloads in blocks. Each block has the id of its first entry. */
+  #insertPayloads(entries: readonly HistoryEntry[]): void {
+    const { insertPayload, insertPayloadBlock } = this.#statements
+    let block = 0
+    let text = ''
+    const finishBlock = (): void => {
+      if (text !== '') insertPayloadBlock.run(block, deflateRawSync(text, { level: 3 }))
+      text = ''
+    }
+    for (const { id, payload } of entries) {
+      if (payload === undefined) continue
+      if (text === '') block = id
+      insertPayload.run(id, block, text.length, payload.length)
+      text += payload
+      if (text.length >= payloadBlockLength) finishBlock()
+    }
+    finishBlock()
+  }
+
+  /** Stores a loaded configuration, and deletes those that were replaced before the retention. */
+  #insertConfig({ at, details: { file = '', hash = 0 } = {}, configText }: HistoryEntry): void {
+    const statements = this.#statements
+    if (configText !== undefined) statements.insertConfigText.run(hash, configText)
+    statements.insertConfigLoad.run(at, hash, file)
+    statements.deleteConfigLoads.run(this.#clock.now() - this.#retention)
+    statements.deleteConfigTexts.run()
+  }
+
+  #groupId(text: string): number | bigint {
+    const { findGroup, insertGroup } = this.#statements
+    return findGroup.get(text) ?? insertGroup.run(text).lastInsertRowid
+  }
+
+  /**
+   * Stores an alert, and returns its id.
+   * @param knownId the id of the alert if it is stored without its labels
+   * @param text the text of its first entry. It is indexed together with the labels, because an index takes most of the time of an insertion.
+   */
+  #insertAlert({ fingerprint, labels }: HistoryAlert, knownId?: number, text = ''): number | bigint {
+    const { insertAlert, setAlertLabels, insertAlertText } = this.#statements
+    const pairs = labels === undefined ? [] : pairsOf(labels)
+    const json = labels === undefined ? '' : JSON.stringify(Object.fromEntries(pairs))
+    const id = knownId ?? insertAlert.run(fingerprint, json).lastInsertRowid
+    if (knownId !== undefined) setAlertLabels.run(json, id)
+    if (labels !== undefined) insertAlertText.run(id, indexText([...pairs.flat(), text].join('\n')))
+    return id
+  }
+
+  /** Deletes entries, and also the alerts and group keys that no remaining entry refers to. */
+  #delete(ids: readonly number[]): void {
+    const statements = this.#statements
+    const alerts = new Set<number>()
+    const groups = new Set<number | null>()
+    for (const id of ids) {
+      for (const alert of statements.alertsOf.all(id)) alerts.add(alert)
+      groups.add(statements.groupOf.get(id) ?? null)
+      statements.deleteEntryAlerts.run(id)
+      statements.deleteEntryText.run(id)
+      statements.deletePayload.run(id)
+      statements.deleteEntry.run(id)
+    }
+    for (const alert of alerts) {
+      if (statements.deleteAlert.run(alert).changes > 0) statements.deleteAlertText.run(alert)
+    }
+    for (const group of groups) if (group !== null) statements.deleteGroup.run(group)
+    if (ids.length > 0) statements.deletePayloadBlocks.run()
+  }
+}
+
+function pairsOf({ names, values }: TextPairs): readonly (readonly [string, string])[] {
+  return names.map((name, i) => [name, values[i] ?? ''])
+}
+
+/** Returns the text by which the full-text search finds an entry. The labels of its alerts have an index of their own. */
+function searchableText(receiver: string | undefined, details: HistoryDetails = {}): string {
+  const { annotations = {}, error, comment, createdBy, author, matchers = [], silence, schedule, by = [] } = details
+  const texts = [receiver, ...Object.values(annotations), error, comment, createdBy, ...matchers, silence, ...by]
+  return [...texts, author, schedule].filter((text) => text !== undefined && text !== '').join('\n')
+}
+
+function prepareStatements(database: Database.Database) {
+  const prepare = <P extends unknown[], R = unknown>(sql: string) => database.prepare<P, R>(sql)
+  return {
+    lastId: prepare<[], number | null>('SELECT max(id) FROM entries').pluck() as Database.Statement<[], number | null>,
+    firstId: prepare<[], number | null>('SELECT min(id) FROM entries').pluck() as Database.Statement<[], number | null>,
+    insertEntry: prepare('INSERT INTO entries VALUES (?, ?, ?, 1, ?, ?, ?, ?, ?, ?)'),
+    insertEntryAlert: prepare('INSERT OR IGNORE INTO entry_alerts VALUES (?, ?, ?)'),
+    insertEntryText: prepare('INSERT INTO entry_text (rowid, text) VALUES (?, ?)'),
+    insertConfigText: prepare('INSERT OR IGNORE INTO config_texts VALUES (?, ?)'),
+    insertConfigLoad: prepare('INSERT OR REPLACE INTO config_loads VALUES (?, ?, ?)'),
+    deleteConfigLoads: prepare('DELETE FROM config_loads WHERE at < (SELECT max(at) FROM config_loads WHERE at <= ?)'),
+    deleteConfigTexts: prepare('DELETE FROM config_texts WHERE hash NOT IN (SELECT hash FROM config_loads)'),
+    configAt: prepare<[number], StoredConfig>(
+      'SELECT at, file, hash, text FROM config_loads JOIN config_texts USING (hash) WHERE at <= ? ORDER BY at DESC LIMIT 1',
+    ),
+    repeat: prepare('UPDATE entries SET until = ?, times = ? WHERE id = ?'),
+    findGroup: prepare<[string], number>('SELECT id FROM group_keys WHERE text = ?').pluck(),
+    insertGroup: prepare('INSERT INTO group_keys (text) VALUES (?)'),
+    findAlert: prepare<[string], { id: number; hasLabels: number }>(
+      "SELECT id, labels <> '' AS hasLabels FROM alerts WHERE fingerprint = ?",
+    ),
+    insertAlert: prepare('INSERT INTO alerts (fingerprint, labels) VALUES (?, ?)'),
+    setAlertLabels: prepare('UPDATE alerts SET labels = ? WHERE id = ?'),
+    insertAlertText: prepare('INSERT INTO alert_text (rowid, text) VALUES (?, ?)'),
+    endedBefore: prepare<[number, number, number], number>(
+      'SELECT id FROM entries WHERE at < ? AND until < ? ORDER BY at, id LIMIT ?',
+    ).pluck(),
+    oldest: prepare<[number], number>('SELECT id FROM entries ORDER BY at, id LIMIT ?').pluck(),
+    alertsOf: prepare<[number], number>('SELECT alert FROM entry_alerts WHERE entry = ?').pluck(),
+    groupOf: prepare<[number], number | null>(
+      'SELECT group_key FROM entries WHERE id = ?',
+    ).pluck() as Database.Statement<[number], number | null>,
+    deleteGroup: prepare(
+      'DELETE FROM group_keys AS g WHERE id = ? AND NOT EXISTS (SELECT 1 FROM entries WHERE group_key = g.id)',
+    ),
+    deleteEntry: prepare('DELETE FROM entries WHERE id = ?'),
+    deleteEntryAlerts: prepare('DELETE FROM entry_alerts WHERE entry = ?'),
+    insertPayload: prepare('INSERT INTO payloads VALUES (?, ?, ?, ?)'),
+    insertPayloadBlock: prepare('INSERT INTO payload_blocks VALUES (?, ?)'),
+    payloadOf: prepare<[number], { text: Buffer; start: number; length: number }>(
+      'SELECT text, start, length FROM payloads JOIN payload_blocks ON payload_blocks.id = block WHERE entry = ?',
+    ),
+    deletePayload: prepare('DELETE FROM payloads WHERE entry = ?'),
+    // Entries are deleted in their order, so only blocks before that of the first remaining payload can be unused.
+    deletePayloadBlocks: prepare(
+      'DELETE FROM payload_blocks WHERE id < ifnull((SELECT block FROM payloads ORDER BY entry LIMIT 1), 9e15)',
+    ),
+    deleteEntryText: prepare('DELETE FROM entry_text WHERE rowid = ?'),
+    deleteAlert: prepare(
+      'DELETE FROM alerts AS a WHERE id = ? AND NOT EXISTS (SELECT 1 FROM entry_alerts WHERE alert = a.id)',
+    ),
+    deleteAlertText: prepare('DELETE FROM alert_text WHERE rowid = ?'),
+  }
+}

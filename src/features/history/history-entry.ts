@@ -1,0 +1,211 @@
+// The entries of the history: what has happened to alerts, groups, notifications, silences and the configuration.
+
+import type { Fingerprint } from '../../model/labels/fingerprint.ts'
+import { type Duration, day, type Instant } from '../../model/time/instant.ts'
+import type { WireHistoryDetails, WireHistoryEntry, WireHistorySummary } from './schema.ts'
+
+/** The reason of a `notification unnecessary` if another member of the cluster has sent the notification. */
+export const sentByOther = 'sent by another member'
+
+export type HistoryKind = WireHistoryEntry['kind']
+
+/** An alert that an entry is about. Only entries about receiving it have the labels. Other entries refer to them by the fingerprint. */
+export interface HistoryAlert {
+  readonly fingerprint: Fingerprint
+  readonly labels?: TextPairs
+}
+
+/** Labels or annotations: the names, and the values in the same order. */
+export interface TextPairs {
+  readonly names: readonly string[]
+  readonly values: readonly string[]
+}
+
+/** What an entry says besides the fields that all entries have. Which fields are present depends on the kind. */
+export type HistoryDetails = WireHistoryDetails
+
+/** An entry before it is written. */
+export interface HistoryEntry {
+  /** Greater than the ids of all earlier entries. */
+  readonly id: number
+  readonly at: Instant
+  readonly kind: HistoryKind
+  readonly groupKey?: string
+  readonly receiver?: string
+  /** The name and the index of the integration, as in `webhook[0]`. */
+  readonly integration?: string
+  readonly alerts?: readonly HistoryAlert[]
+  readonly details?: HistoryDetails
+  /** The annotations of the alert. They are stored as `details.annotations`. */
+  readonly annotations?: TextPairs
+  /** The text of the loaded configuration, without its secrets. Undefined if an earlier entry has the same text. */
+  readonly configText?: string
+  /** What was sent to the integration, without secrets. */
+  readonly payload?: string
+}
+
+/** What an entry says about its event. The queue adds the other fields. */
+export type EntryFields = Omit<HistoryEntry, 'id' | 'at' | 'kind' | 'payload'>
+
+/**
+ * The longest time that one entry covers. If something repeats for longer, a new entry begins. A search for a time range therefore only has
+ * to look this far before the start of the range.
+ */
+export const maxEntrySpan: Duration = day
+
+/**
+ * Extends the entry with this id up to the time `until`, because the same thing has happened again. A group whose alerts do not change
+ * therefore needs no new entry for each flush.
+ */
+export interface HistoryRepetition {
+  readonly id: number
+  readonly until: Instant
+  /** How often the same thing has happened so far, including the first time. */
+  readonly times: number
+}
+
+/** What the recorder writes in one transaction: new entries, and repetitions of existing ones. */
+export interface HistoryBatch {
+  readonly entries: readonly HistoryEntry[]
+  readonly repetitions: readonly HistoryRepetition[]
+}
+
+/** A batch whose entries are bytes, which the backlog stores without reading them. `decodeBatch` reads them. */
+export interface EncodedBatch extends Pick<HistoryBatch, 'repetitions'> {
+  /** The id of the first entry. The others have the following ids. */
+  readonly firstId: number
+  readonly entryCount: number
+  /** Valid only during the write. */
+  readonly bytes: Uint8Array
+}
+
+/** How much is on disk, but not indexed yet. */
+export interface BacklogSize {
+  readonly batches: number
+  readonly entries: number
+  readonly bytes: number
+}
+
+/** The file of the history, and how much it may contain. */
+export interface HistoryFile {
+  /** The path, or `:memory:`. */
+  readonly path: string
+  /** How long entries are kept. */
+  readonly retention: Duration
+  /** The maximum size of the data, in bytes. When it is exceeded, the oldest entries are deleted. */
+  readonly maxSize: number
+}
+
+/** The last entry of the history, and the size of its data. */
+export interface HistoryStatus {
+  /** The id of the last entry; 0 when there is none. */
+  readonly lastId: number
+  /** In bytes. */
+  readonly size: number
+}
+
+/** The status, with the size of the file's backlog. */
+export interface HistoryFileStatus extends HistoryStatus {
+  readonly backlog: BacklogSize
+}
+
+/** Selects entries. All conditions have to be met. */
+export interface HistoryQuery {
+  /** Matchers for the labels of an alert: at least one alert of the entry matches all of them. */
+  readonly matchers?: readonly {
+    readonly type: '=' | '!=' | '=~' | '!~'
+    readonly name: string
+    readonly value: string
+  }[]
+  readonly fingerprint?: Fingerprint
+  /** Words to search for. Each has to be the start of a word in the entry or in the labels of its alerts. */
+  readonly text?: string
+  readonly kinds?: readonly HistoryKind[]
+  readonly groupKey?: string
+  readonly receiver?: string
+  readonly integration?: string
+  readonly from?: Instant
+  readonly to?: Instant
+  /** Selects only entries that are older than the one at this position, for the next page. */
+  readonly before?: HistoryPosition
+  /** Whether entries have all their alerts instead of the first ones. A page with thousands of alerts then ends before `limit`. */
+  readonly hasAllAlerts?: boolean
+  /** The maximum number of entries. */
+  readonly limit: number
+}
+
+/** The position of an entry. Entries are ordered by time, and those of the same time by id. */
+export interface HistoryPosition {
+  readonly at: Instant
+  readonly id: number
+}
+
+/** An entry as it is stored. */
+export interface StoredEntry extends Omit<HistoryEntry, 'alerts' | 'annotations' | 'configText' | 'payload'> {
+  /** The time of the last repetition. Equal to `at` if there was none. */
+  readonly until: Instant
+  readonly times: number
+  /** The first alerts of the entry, with their labels. */
+  readonly alerts: readonly { readonly fingerprint: Fingerprint; readonly labels: Readonly<Record<string, string>> }[]
+  /** The number of all alerts of the entry. */
+  readonly alertCount: number
+  /** Whether `payloadOf` returns what was sent. */
+  readonly hasPayload: boolean
+}
+
+export interface HistoryPage {
+  /** Newest first. */
+  readonly entries: readonly StoredEntry[]
+  /**
+   * Where the next page starts. Undefined when there are no older entries that match. If the search took too long, there may be fewer
+   * entries than `limit`, although more follow.
+   */
+  readonly next?: HistoryPosition
+  /** Why the search was refused. Undefined if it was not. The page of a refused search has no entries. */
+  readonly refusal?: string
+}
+
+/** An alert is flapping if it began to fire this often within an hour. */
+export const minFlaps = 3
+
+export interface HistorySummaryQuery {
+  readonly from: Instant
+  readonly to: Instant
+  /** Counts only the notifications of this receiver. */
+  readonly receiver?: string
+  /** Counts only what concerns alerts that match all of these. */
+  readonly matchers?: HistoryQuery['matchers']
+}
+
+/** What has happened in a time range. */
+export interface HistorySummary extends Omit<WireHistorySummary, 'from' | 'firstHour'> {
+  readonly from: Instant
+  readonly firstHour: Instant
+}
+
+export type IntegrationSummary = HistorySummary['integrations'][number]
+
+/** A configuration that was in force. */
+export interface StoredConfig {
+  /** When it was loaded. */
+  readonly at: Instant
+  readonly file: string
+  readonly hash: number
+  /** The text of the file, without its secrets. All lines have their numbers. */
+  readonly text: string
+}
+
+/** Writes and searches the history. Implemented by HistoryDatabase, and by HistoryThread in a worker thread. */
+export interface HistoryStore extends AsyncDisposable {
+  /** The path of the file. */
+  readonly path: string
+  status(): Promise<HistoryStatus>
+  /** Rejects when the batch could not be written. None of it is stored in that case. */
+  write(batch: EncodedBatch): Promise<HistoryStatus>
+  search(query: HistoryQuery): Promise<HistoryPage>
+  summarize(query: HistorySummaryQuery): Promise<HistorySummary>
+  /** Returns the configuration that was in force at a time. Undefined if the history does not go back so far. */
+  configAt(time: Instant): Promise<StoredConfig | undefined>
+  /** Returns what was sent to an integration. Undefined if the entry does not exist, or has no payload. */
+  payloadOf(id: number): Promise<string | undefined>
+}

@@ -1,0 +1,349 @@
+// Listens to the event bus, and turns the events that are worth keeping into entries of the history.
+
+import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import type { EventOf, IntegrationRef } from '../../model/events/event.ts'
+import type { EventBus } from '../../model/events/event-bus.ts'
+import { integrationName } from '../../model/integration-name.ts'
+import type { Fingerprint } from '../../model/labels/fingerprint.ts'
+import type { LabelSet } from '../../model/labels/label-set.ts'
+import type { Notification } from '../../model/notification.ts'
+import { type Duration, hour, type Instant } from '../../model/time/instant.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
+import {
+  type EntryFields,
+  type HistoryAlert,
+  type HistoryKind,
+  type HistoryStore,
+  maxEntrySpan,
+  sentByOther,
+  type TextPairs,
+} from './history-entry.ts'
+import { recordInterventions } from './intervention-entries.ts'
+import { HistoryQueue, type QueuedEntry } from './queue/history-queue.ts'
+import { scheduleDetails, silenceDetails } from './silence-entries.ts'
+
+/**
+ * For this long, further changes of an alert's annotations only extend the entry of the first one. An annotation that contains a measured value
+ * changes with each resend.
+ */
+const changeSpan: Duration = hour
+
+/** The maximum length of the error report about a configuration, in characters. A configuration may have hundreds of errors. */
+const maxConfigError = 4000
+
+export interface HistoryRecorderOptions {
+  readonly clock: Clock
+  readonly bus: EventBus
+  readonly store: HistoryStore
+  /** Returns the text of the configuration in force, without its secrets. */
+  readonly configText: () => string
+  /** Whether to record what is sent to the integrations. */
+  readonly hasPayloads: boolean
+}
+
+/**
+ * An entry about a group. It is a repetition of the last entry with the same subject if both have the same content, and their positions are
+ * consecutive.
+ */
+interface RepeatableEntry {
+  readonly kind: HistoryKind
+  readonly groupKey: string
+  readonly subject: string
+  readonly content: string
+  /** The number of the flush or of the attempt. */
+  readonly position: number
+  /** Returns the other fields of the entry. Only called if the entry is not a repetition. */
+  readonly fields: () => EntryFields
+}
+
+interface LastEntry {
+  readonly entry: QueuedEntry
+  readonly content: string
+  position: number
+}
+
+export class HistoryRecorder implements AsyncDisposable {
+  readonly #options: HistoryRecorderOptions
+  readonly #unsubscribe: readonly (() => void)[]
+  readonly #queue: HistoryQueue
+  /** The entry about the last change of each alert that has changed since it started firing. */
+  readonly #lastChanges = new Map<Fingerprint, QueuedEntry>()
+  /** The last entries about each group, by group key and then by the subject of the entry. */
+  readonly #lastOfGroups = new Map<string, Map<string, LastEntry>>()
+  /** The alerts whose expiry is recorded. An alert can leave several groups, and the store. */
+  readonly #expired = new WeakSet<Alert>()
+  #lastConfigHash: number | undefined
+
+  constructor(options: HistoryRecorderOptions) {
+    this.#options = options
+    this.#queue = new HistoryQueue(options)
+    const { bus } = options
+    this.#unsubscribe = [
+      bus.on('alert changed', (event) => this.#alertChanged(event)),
+      bus.on('alert removed', ({ alert }) => {
+        this.#lastChanges.delete(alert.labels.fingerprint)
+        this.#recordExpiry(alert)
+      }),
+      bus.on('resolved alerts removed', ({ alerts }) => {
+        for (const alert of alerts) this.#recordExpiry(alert)
+      }),
+      ...recordInterventions(bus, (kind, fields) => this.#record(kind, fields)),
+      bus.on('group opened', ({ groupKey, receiver }) => this.#record('group opened', { groupKey, receiver })),
+      bus.on('group closed', ({ groupKey }) => {
+        this.#lastOfGroups.delete(groupKey)
+        this.#record('group closed', { groupKey })
+      }),
+      bus.on('deliveries ended', ({ groupKey }) => this.#lastOfGroups.delete(groupKey)),
+      bus.on('notice queued', ({ type, groupKey, receiver, alert }) =>
+        this.#record(type, {
+          groupKey,
+          receiver,
+          alerts: [withLabels(alert)],
+          annotations: textPairsOf(alert.annotations),
+        }),
+      ),
+      bus.on('notification held', ({ type, integration, groupKey, alerts, reason }) =>
+        this.#record(type, { groupKey, ...fieldsOf(integration), alerts: referencesTo(alerts), details: { reason } }),
+      ),
+      bus.on('fallback started', ({ type, receiver, fallback }) =>
+        this.#record(type, { receiver, details: { fallback } }),
+      ),
+      bus.on('fallback ended', ({ type, receiver, fallback }) =>
+        this.#record(type, { receiver, details: { fallback } }),
+      ),
+      bus.on('notification stopped', (event) => this.#notificationStopped(event)),
+      bus.on('notification attempted', (event) => this.#attempted(event)),
+      bus.on('notification sent', (event) => this.#sent(event)),
+      bus.on('notification failed', ({ integration, groupKey, alerts, reason, lastError, attempts, payload }) =>
+        this.#recordWithPayload(
+          'notification failed',
+          {
+            groupKey,
+            alerts: referencesTo(alerts),
+            ...fieldsOf(integration),
+            details: { reason, error: lastError, attempts },
+          },
+          payload,
+        ),
+      ),
+      bus.on('schedule changed', (event) =>
+        this.#record(`schedule ${event.change}`, { details: scheduleDetails(event) }),
+      ),
+      bus.on('schedule failed', (event) => this.#record('schedule failed', { details: scheduleDetails(event) })),
+      bus.on('silence set', (event) =>
+        this.#record(event.previous ? 'silence changed' : 'silence created', { details: silenceDetails(event) }),
+      ),
+      bus.on('silence expired', (event) => this.#record('silence expired', { details: silenceDetails(event) })),
+      bus.on('config loaded', ({ file, hash }) => this.#configLoaded(file, hash)),
+      bus.on('config part refused', ({ part: { name, error = '' } }) =>
+        this.#record('config refused', { details: { file: name, error: error.slice(0, maxConfigError) } }),
+      ),
+      bus.on('config refused', ({ file, error }) =>
+        this.#record('config refused', { details: { file, error: error.slice(0, maxConfigError) } }),
+      ),
+    ]
+  }
+
+  /** The number of entries of each kind since the start, including dropped ones. */
+  get recorded(): ReadonlyMap<HistoryKind, number> {
+    return this.#queue.added
+  }
+
+  /** The number of entries that were dropped since the start. */
+  get dropped(): number {
+    return this.#queue.dropped
+  }
+
+  /** The size of the data on disk after the last write, in bytes. */
+  get size(): number {
+    return this.#queue.size
+  }
+
+  /** Writes all entries that are not on disk yet. Resolves even if the write fails. */
+  flush(): Promise<void> {
+    return this.#queue.flush()
+  }
+
+  /** Stops listening, and writes the remaining entries. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    for (const unsubscribe of this.#unsubscribe) unsubscribe()
+    await this.#queue[Symbol.asyncDispose]()
+  }
+
+  /** Adds an entry about a notification, with what was sent if payloads are recorded. */
+  #recordWithPayload(kind: HistoryKind, fields: EntryFields, payload: (() => string) | undefined): void {
+    const { clock, hasPayloads } = this.#options
+    this.#queue.add(clock.now(), kind, fields, hasPayloads ? payload?.() : undefined)
+  }
+
+  #sent(event: EventOf<'notification sent'>): void {
+    const { notification, reason, attempts, took, insteadOf } = event
+    const { fallbackFor, isNotice } = notification
+    const details = insteadOf === undefined ? { reason, attempts, took } : { reason, attempts, took, insteadOf }
+    const fields = {
+      groupKey: notification.groupKey,
+      receiver: event.integration.receiver,
+      integration: integrationText(event.integration),
+      alerts: isNotice ? event.alerts.map(withLabels) : referencesTo(event.alerts),
+      details: fallbackFor === undefined ? details : { ...details, fallbackFor },
+    }
+    this.#recordWithPayload('notification sent', fields, event.payload)
+  }
+
+  #configLoaded(file: string, hash: number): void {
+    const isNew = hash !== this.#lastConfigHash
+    const configText = isNew ? { configText: this.#options.configText() } : {}
+    const entry = this.#record('config loaded', { details: { file, hash }, ...configText })
+    if (entry !== undefined) this.#lastConfigHash = hash
+  }
+
+  /** Records an alert that has started firing, has resolved, or has other annotations. Alerts that are only resent are not recorded. */
+  #alertChanged({ alert, previous, now }: EventOf<'alert changed'>): void {
+    const isResolved = isResolvedAt(alert, now)
+    if (previous !== undefined && isResolvedAt(previous, now)) this.#recordExpiry(previous)
+    if (previous === undefined || isResolvedAt(previous, now) !== isResolved) {
+      if (previous !== undefined) this.#lastChanges.delete(alert.labels.fingerprint)
+      this.#queue.addAlert(now, isResolved ? 'alert resolved' : 'alert firing', alert)
+    } else if (!isResolved && !previous.annotations.equals(alert.annotations)) {
+      this.#annotationsChanged(alert, now)
+    }
+  }
+
+  #annotationsChanged(alert: Alert, now: Instant): void {
+    const { fingerprint } = alert.labels
+    const last = this.#lastChanges.get(fingerprint)
+    if (last !== undefined && now - last.at < changeSpan) {
+      this.#queue.repeat(last, now)
+      return
+    }
+    const entry = this.#queue.add(now, 'alert changed', alert)
+    if (entry !== undefined) this.#lastChanges.set(fingerprint, entry)
+  }
+
+  /** Records an alert that has ended although no client has resolved it. No event marks that moment, so the entry is added later. */
+  #recordExpiry(alert: Alert): void {
+    const { labels, startsAt, endsAt, updatedAt } = alert
+    if (endsAt.at <= updatedAt.at || this.#expired.has(alert)) return
+    this.#expired.add(alert)
+    this.#queue.add(endsAt.at, 'alert expired', {
+      alerts: [{ fingerprint: labels.fingerprint }],
+      details: { startsAt: startsAt.text, endsAt: endsAt.text },
+    })
+  }
+
+  #notificationStopped({
+    reason,
+    notification,
+    alerts,
+    integration,
+    isAcknowledged,
+    isSentByOther,
+    sender,
+  }: EventOf<'notification stopped'>): void {
+    if (reason === 'duplicate') {
+      const fingerprints = alerts.map(({ fingerprint }) => fingerprint)
+      const by = sender === undefined ? [] : [sender]
+      const byOther = isSentByOther === true ? { details: { reason: sentByOther, by } } : {}
+      const details = isAcknowledged === true ? { details: { reason: 'acknowledged', by: [] } } : byOther
+      this.#recordFlush(notification, { kind: 'notification unnecessary', integration, fingerprints, ...details })
+      return
+    }
+    for (const [text, stopped] of Map.groupBy(alerts, ({ by }) => by.join('\n'))) {
+      const fingerprints = stopped.map(({ fingerprint }) => fingerprint)
+      const by = text === '' ? [] : text.split('\n')
+      this.#recordFlush(notification, { kind: 'alerts suppressed', fingerprints, details: { reason, by } })
+    }
+  }
+
+  /** Records the outcome of a flush. Extends the entry of the previous flush if the outcome is the same. */
+  #recordFlush(
+    { groupKey, receiver, flush }: Notification,
+    {
+      kind,
+      integration,
+      fingerprints,
+      details,
+    }: {
+      readonly kind: HistoryKind
+      readonly integration?: IntegrationRef | undefined
+      readonly fingerprints: readonly Fingerprint[]
+      readonly details?: { readonly reason: string; readonly by: readonly string[] }
+    },
+  ): void {
+    const fields = integration === undefined ? { receiver } : fieldsOf(integration)
+    this.#recordRepeatable({
+      subject: [kind, fields.receiver, integrationText(integration), details?.reason, ...(details?.by ?? [])].join(
+        '\n',
+      ),
+      content: fingerprints.join(),
+      position: flush,
+      kind,
+      groupKey,
+      fields: () => ({
+        ...fields,
+        alerts: fingerprints.map((fingerprint) => ({ fingerprint })),
+        ...(details && { details }),
+      }),
+    })
+  }
+
+  /** Records a failed attempt that is retried. Other entries record that a notification was sent, or has finally failed. */
+  #attempted({ integration, groupKey, alerts, attempt, error, retry }: EventOf<'notification attempted'>): void {
+    if (error === undefined || retry !== true) return
+    this.#recordRepeatable({
+      subject: ['attempt failed', integration.receiver, integrationText(integration)].join('\n'),
+      content: error,
+      position: attempt,
+      kind: 'attempt failed',
+      groupKey,
+      fields: () => ({
+        ...fieldsOf(integration),
+        alerts: referencesTo(alerts),
+        details: { error },
+      }),
+    })
+  }
+
+  /** Adds an entry about a group. If it is a repetition of an earlier entry, extends that entry instead. */
+  #recordRepeatable({ kind, groupKey, subject, content, position, fields }: RepeatableEntry): void {
+    const ofGroup = this.#lastOfGroups.get(groupKey) ?? new Map<string, LastEntry>()
+    this.#lastOfGroups.set(groupKey, ofGroup)
+    const last = ofGroup.get(subject)
+    const now = this.#options.clock.now()
+    const isRepetition = last?.content === content && last.position === position - 1
+    if (isRepetition && now - last.entry.at < maxEntrySpan) {
+      last.position = position
+      this.#queue.repeat(last.entry, now)
+      return
+    }
+    const entry = this.#record(kind, { groupKey, ...fields() })
+    if (entry !== undefined) ofGroup.set(subject, { entry, content, position })
+  }
+
+  /** Adds an entry. Returns undefined if it was dropped. */
+  #record(kind: HistoryKind, fields: EntryFields): QueuedEntry | undefined {
+    return this.#queue.add(this.#options.clock.now(), kind, fields)
+  }
+}
+
+/** Identifies alerts in an entry. Their labels are in earlier entries. */
+function referencesTo(alerts: readonly Alert[]): readonly HistoryAlert[] {
+  return alerts.map(({ labels }) => ({ fingerprint: labels.fingerprint }))
+}
+
+/** Identifies an alert in an entry that may be the first one about it. */
+function withLabels({ labels }: Alert): HistoryAlert {
+  return { fingerprint: labels.fingerprint, labels: textPairsOf(labels) }
+}
+
+function textPairsOf({ names, values }: LabelSet): TextPairs {
+  return { names, values }
+}
+
+function fieldsOf(integration: IntegrationRef): { readonly receiver: string; readonly integration: string } {
+  return { receiver: integration.receiver, integration: integrationText(integration) }
+}
+
+function integrationText(integration: IntegrationRef | undefined): string {
+  return integration === undefined ? '' : integrationName(integration)
+}

@@ -1,0 +1,378 @@
+// Searches the history in steps, from the newest entries to the oldest. A search stops after a time limit, so that no query can occupy the
+// thread for long. If an index can find the entries of an alert, a group or a word, each step reads only those.
+
+import type Database from 'better-sqlite3'
+import { LabelSet } from '../../model/labels/label-set.ts'
+import { Matcher, matchAll } from '../../model/matchers/matcher.ts'
+import type { Duration } from '../../model/time/instant.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
+import {
+  type HistoryDetails,
+  type HistoryKind,
+  type HistoryPage,
+  type HistoryPosition,
+  type HistoryQuery,
+  maxEntrySpan,
+  type StoredEntry,
+} from './history-entry.ts'
+
+/** The maximum number of alerts that a result contains for each entry. */
+const maxAlertsPerEntry = 20
+
+/** With `hasAllAlerts`, a page ends once it has this many alerts, so that the thread that receives it is not blocked for long. */
+const maxAlertsPerPage = 2000
+
+/** If the matchers select alerts with at most this many entries, the search reads those entries in a single step. */
+const maxSelected = 5000
+
+/** How many entries are read between two checks of the time limit. */
+const entriesPerStep = 2000
+
+/** Like `entriesPerStep`, for a search that finds the entries of a step with the full-text indexes. It skips most of the entries. */
+const entriesPerTextStep = 50_000
+
+/** A search whose matchers take longer than this is refused. */
+const maxMatchTime: Duration = 2000
+
+/** After this time, a search returns the entries that it has found so far, and the position at which the next search can continue. */
+const maxSearchTime: Duration = 200
+
+interface EntryRow {
+  readonly id: number
+  readonly at: number
+  readonly until: number
+  readonly times: number
+  readonly kind: HistoryKind
+  readonly groupKey: string | null
+  readonly receiver: string | null
+  readonly integration: string | null
+  readonly alertCount: number
+  readonly details: string | null
+  readonly hasPayload: 0 | 1
+}
+
+/** An SQL expression with the values of its parameters. */
+interface Condition {
+  readonly sql: string
+  readonly values: readonly (string | number)[]
+}
+
+class SlowMatchersError extends Error {}
+
+/** Searches the database of a HistoryDatabase. */
+export function searchHistory(
+  database: Database.Database,
+  query: HistoryQuery,
+  clock: Pick<Clock, 'now'>,
+): HistoryPage {
+  try {
+    return search(database, query, clock)
+  } catch (error) {
+    if (!(error instanceof SlowMatchersError)) throw error
+    return { entries: [], refusal: 'the regular expressions take too long to match: add a matcher with =' }
+  }
+}
+
+function search(database: Database.Database, query: HistoryQuery, clock: Pick<Clock, 'now'>): HistoryPage {
+  const matchers = (query.matchers ?? []).map(({ type, name, value }) => new Matcher(type, name, value))
+  registerMatchers(database, matchers, clock)
+  const source = sourceOf(database, query, matchers)
+  const conditions = [...fieldConditions(query), ...(source.isComplete ? [] : alertConditions(query, matchers))]
+  return scan(database, query, { source, conditions, clock })
+}
+
+/**
+ * Defines the SQL function `matches`, which tests the labels of an alert. It throws a SlowMatchersError when `maxMatchTime` is exceeded.
+ * `maxSearchTime` is not sufficient, because it is only checked between two steps of a search.
+ */
+function registerMatchers(database: Database.Database, matchers: readonly Matcher[], clock: Pick<Clock, 'now'>): void {
+  const deadline = clock.now() + maxMatchTime
+  const known = new Map<unknown, number>()
+  database.function('matches', (alert: unknown, labels: unknown) => {
+    const cached = known.get(alert)
+    if (cached !== undefined) return cached
+    if (clock.now() > deadline) throw new SlowMatchersError()
+    const matches = labels !== '' && matchAll(matchers, LabelSet.fromRecord(JSON.parse(String(labels))))
+    known.set(alert, Number(matches))
+    return Number(matches)
+  })
+}
+
+function* fieldConditions({ kinds, groupKey, receiver, integration, from, to }: HistoryQuery): Generator<Condition> {
+  if (kinds !== undefined) yield { sql: `e.kind IN (${kinds.map(() => '?').join(', ')})`, values: kinds }
+  if (groupKey !== undefined)
+    yield { sql: 'e.group_key = (SELECT id FROM group_keys WHERE text = ?)', values: [groupKey] }
+  if (receiver !== undefined) yield { sql: 'e.receiver = ?', values: [receiver] }
+  if (integration !== undefined) yield { sql: 'e.integration = ?', values: [integration] }
+  if (from !== undefined) yield { sql: 'e.at >= ? AND e.until >= ?', values: [from - maxEntrySpan, from] }
+  if (to !== undefined) yield { sql: 'e.at <= ?', values: [to] }
+}
+
+/** The conditions for the alerts of an entry. A single alert has to meet all of them. */
+function* alertConditions({ fingerprint, text }: HistoryQuery, matchers: readonly Matcher[]): Generator<Condition> {
+  const ofAlert: Condition[] = []
+  if (fingerprint !== undefined) ofAlert.push({ sql: 'a.fingerprint = ?', values: [fingerprint] })
+  if (matchers.length > 0) ofAlert.push({ sql: 'matches(a.id, a.labels)', values: [] })
+  const words = wordQuery(text)
+  if (words !== undefined) {
+    const inEntry: Condition = {
+      sql: 'EXISTS (SELECT 1 FROM entry_text WHERE entry_text MATCH ? AND rowid = e.id)',
+      values: [words],
+    }
+    const inAlert: Condition = {
+      sql: 'EXISTS (SELECT 1 FROM alert_text WHERE alert_text MATCH ? AND rowid = a.id)',
+      values: [words],
+    }
+    if (ofAlert.length === 0) {
+      yield either(inEntry, hasAlert([inAlert]))
+      return
+    }
+    ofAlert.push(either(inEntry, inAlert))
+  }
+  if (ofAlert.length > 0) yield hasAlert(ofAlert)
+}
+
+function hasAlert(conditions: readonly Condition[]): Condition {
+  const { sql, values } = all(conditions)
+  return {
+    sql: `EXISTS (SELECT 1 FROM entry_alerts l JOIN alerts a ON a.id = l.alert WHERE l.entry = e.id AND ${sql})`,
+    values,
+  }
+}
+
+function all(conditions: readonly Condition[]): Condition {
+  return {
+    sql: conditions.map(({ sql }) => sql).join(' AND ') || 'TRUE',
+    values: conditions.flatMap(({ values }) => values),
+  }
+}
+
+function either(one: Condition, other: Condition): Condition {
+  return { sql: `(${one.sql} OR ${other.sql})`, values: [...one.values, ...other.values] }
+}
+
+/** A part of the history: the entries from `end` up to but not including `before`. Without `end`, it goes back to the oldest entry. */
+interface Step {
+  readonly before: HistoryPosition
+  readonly end: HistoryPosition | undefined
+}
+
+/** The entries among which a search looks for results. */
+interface Source {
+  /** Selects the positions of all entries of the source, as the columns `at` and `id`. */
+  readonly positions: Condition
+  readonly entriesPerStep: number
+  /** Selects the entries of one step, by the columns of the table `entries e`. */
+  readonly inStep: (step: Step) => Condition
+  /** Whether the source already takes the alerts and words of the query into account. */
+  readonly isComplete: boolean
+}
+
+/** Returns the smallest source that an index can read in the order of time. */
+function sourceOf(
+  database: Database.Database,
+  { fingerprint, groupKey, text }: HistoryQuery,
+  matchers: readonly Matcher[],
+): Source {
+  if (fingerprint !== undefined) return sourceOfAlert(fingerprint)
+  if (groupKey !== undefined) {
+    const sql = 'SELECT at, id FROM entries WHERE group_key = (SELECT id FROM group_keys WHERE text = ?)'
+    return { ...allEntries, positions: { sql, values: [groupKey] } }
+  }
+  const phrases = matchers.flatMap((matcher) => phraseOf(matcher) ?? [])
+  if (phrases.length > 0) return sourceWithLabels(database, phrases.join(' AND ')) ?? allEntries
+  const words = matchers.length === 0 ? wordQuery(text) : undefined
+  return words === undefined ? allEntries : sourceWithWords(database, words)
+}
+
+const allEntries: Source = {
+  positions: { sql: 'SELECT at, id FROM entries WHERE TRUE', values: [] },
+  entriesPerStep,
+  inStep: (step) => between('e.at, e.id', step),
+  isComplete: false,
+}
+
+function sourceOfAlert(fingerprint: string): Source {
+  const sql = 'SELECT at, entry AS id FROM entry_alerts WHERE alert = (SELECT id FROM alerts WHERE fingerprint = ?)'
+  return {
+    ...allEntries,
+    positions: { sql, values: [fingerprint] },
+    inStep(step) {
+      const range = between('at, entry', step)
+      return { sql: `e.id IN (SELECT id FROM (${sql} AND ${range.sql}))`, values: [fingerprint, ...range.values] }
+    },
+  }
+}
+
+/** Finds the entries of alerts with certain labels, all in one step. Returns undefined if there are too many. */
+function sourceWithLabels(database: Database.Database, phrases: string): Source | undefined {
+  const { sql, values } = entriesOf(rowsWith('alert_text', phrases))
+  if (database.prepare(`${sql} LIMIT ?`).all(...values, maxSelected + 1).length > maxSelected) return undefined
+  return {
+    ...allEntries,
+    positions: { sql: 'SELECT at, id FROM entries WHERE FALSE', values: [] },
+    inStep: (step) => all([{ sql: `e.id IN (${sql})`, values }, allEntries.inStep(step)]),
+  }
+}
+
+/** Finds the entries of each step that have certain words, or whose alerts have them. */
+function sourceWithWords(database: Database.Database, words: string): Source {
+  const idRange = database.prepare<(string | number)[], { first: number; last: number }>(
+    'SELECT min(id) AS first, max(id) AS last FROM entries e WHERE (e.at, e.id) < (?, ?) AND (e.at, e.id) >= (?, ?)',
+  )
+  const [entries, alerts] = [rowsWith('entry_text', words), rowsWith('alert_text', words)]
+  const isFrequent = database.prepare(`${alerts.sql} LIMIT ?`).all(...alerts.values, 1001).length > 1000
+  return {
+    ...allEntries,
+    isComplete: true,
+    // With a frequent word, a few entries fill the page.
+    entriesPerStep: isFrequent ? entriesPerStep : entriesPerTextStep,
+    inStep({ before, end = { at: Number.NEGATIVE_INFINITY, id: 0 } }) {
+      const { first = 0, last = 0 } = idRange.get(before.at, before.id, end.at, end.id) ?? {}
+      const withWords: Condition = {
+        sql: `e.id IN (
+          ${entries.sql} AND rowid BETWEEN ? AND ?
+          UNION ALL ${entriesOf(alerts).sql} AND at BETWEEN ? AND ?
+        )`,
+        values: [...entries.values, first, last, ...alerts.values, end.at, before.at],
+      }
+      return all([withWords, allEntries.inStep({ before, end })])
+    },
+  }
+}
+
+/** Limits a pair of columns, a time and an id, to a step. */
+function between(columns: string, { before, end }: Step): Condition {
+  const older = { sql: `(${columns}) < (?, ?)`, values: [before.at, before.id] }
+  return end === undefined ? older : all([older, { sql: `(${columns}) >= (?, ?)`, values: [end.at, end.id] }])
+}
+
+/** Selects the rows of a full-text index that match a full-text query. */
+function rowsWith(index: 'alert_text' | 'entry_text', text: string): Condition {
+  return { sql: `SELECT rowid FROM ${index} WHERE ${index} MATCH ?`, values: [text] }
+}
+
+/** @param alerts selects the ids of alerts */
+function entriesOf(alerts: Condition): Condition {
+  return { sql: `SELECT entry FROM entry_alerts WHERE alert IN (${alerts.sql})`, values: alerts.values }
+}
+
+/**
+ * Returns a full-text query that finds all alerts that the matcher accepts, and perhaps others. Returns undefined if there is no such query.
+ * The index contains the name of each label directly before its value, so the query searches for both as one phrase.
+ */
+function phraseOf({ type, name, value }: Matcher): string | undefined {
+  return type === '=' && hasWords(name) && hasWords(value) ? quoted(`${name} ${value}`) : undefined
+}
+
+/** Returns a full-text query that requires all words of a text. Returns undefined if the text has no words. */
+function wordQuery(text = ''): string | undefined {
+  const words = text.split(/\s+/).filter(hasWords)
+  return words.length === 0 ? undefined : words.map((word) => `${quoted(word)} *`).join(' AND ')
+}
+
+/** Whether SQLite's tokenizer finds a word in a text. Only letters and digits are parts of words. */
+function hasWords(text: string): boolean {
+  return /[\p{L}\p{N}]/u.test(text)
+}
+
+/**
+ * Returns a text in which SQLite finds the words. Chinese and Japanese have no spaces, so a whole sentence would be one word; each of their
+ * characters becomes a word instead. NUL would end the text. Both what is indexed and what is searched for need this.
+ */
+export function indexText(text: string): string {
+  return text.replaceAll('\0', ' ').replace(/[\u3040-\u30ff\u3400-\u9fff]/g, ' $& ')
+}
+
+function quoted(text: string): string {
+  return `"${indexText(text).replaceAll('"', '""')}"`
+}
+
+/** Reads the entries step by step until the page is full or the time limit is reached. */
+function scan(
+  database: Database.Database,
+  { from, to, before: start, limit, hasAllAlerts = false }: HistoryQuery,
+  {
+    source,
+    conditions,
+    clock,
+  }: { readonly source: Source; readonly conditions: readonly Condition[]; readonly clock: Pick<Clock, 'now'> },
+): HistoryPage {
+  const { positions, inStep } = source
+  const endOfStep = database.prepare<(string | number)[], HistoryPosition>(
+    `SELECT at, id FROM (${positions.sql}) WHERE (at, id) < (?, ?) ORDER BY at DESC, id DESC LIMIT 1 OFFSET ${source.entriesPerStep - 1}`,
+  )
+  const deadline = clock.now() + maxSearchTime
+  const oldest = from === undefined ? Number.NEGATIVE_INFINITY : from - maxEntrySpan
+  const entries: StoredEntry[] = []
+  let before = start ?? { at: to ?? Number.MAX_SAFE_INTEGER, id: Number.MAX_SAFE_INTEGER }
+  for (;;) {
+    const end = endOfStep.get(...positions.values, before.at, before.id)
+    const page = readPage(database, [inStep({ before, end }), ...conditions], {
+      limit: limit - entries.length,
+      hasAllAlerts,
+    })
+    entries.push(...page.entries)
+    if (page.next !== undefined) return { entries, next: page.next }
+    if (end === undefined || end.at < oldest) return { entries }
+    const isFull = entries.length === limit || (hasAllAlerts && countFitting(entries) < entries.length)
+    if (isFull || clock.now() >= deadline) return { entries, next: end }
+    before = end
+  }
+}
+
+function readPage(
+  database: Database.Database,
+  conditions: readonly Condition[],
+  { limit, hasAllAlerts }: Required<Pick<HistoryQuery, 'limit' | 'hasAllAlerts'>>,
+): HistoryPage {
+  const { sql, values } = all(conditions)
+  const rows = database
+    .prepare<unknown[], EntryRow>(
+      `SELECT e.id, e.at, e.until, e.times, e.kind, g.text AS groupKey, e.receiver, e.integration,
+        e.alert_count AS alertCount, e.details,
+        EXISTS (SELECT 1 FROM payloads WHERE entry = e.id) AS hasPayload
+      FROM entries e LEFT JOIN group_keys g ON g.id = e.group_key
+      WHERE ${sql} ORDER BY e.at DESC, e.id DESC LIMIT ?`,
+    )
+    .all(...values, limit + 1)
+  const count = hasAllAlerts ? Math.min(limit, countFitting(rows)) : limit
+  const last = rows.length > count ? rows[count - 1] : undefined
+  const alertsOf = database.prepare<[number, number], AlertRow>(
+    'SELECT a.fingerprint, a.labels FROM entry_alerts l JOIN alerts a ON a.id = l.alert WHERE l.entry = ? LIMIT ?',
+  )
+  return {
+    entries: rows
+      .slice(0, count)
+      .map((row) => storedEntry(row, alertsOf.all(row.id, hasAllAlerts ? row.alertCount : maxAlertsPerEntry))),
+    ...(last && { next: { at: last.at, id: last.id } }),
+  }
+}
+
+/** Returns how many of the first entries fill a page with their alerts. */
+function countFitting(entries: readonly { readonly alertCount: number }[]): number {
+  let alerts = 0
+  for (const [index, { alertCount }] of entries.entries()) {
+    alerts += alertCount
+    if (alerts >= maxAlertsPerPage) return index + 1
+  }
+  return entries.length
+}
+
+interface AlertRow {
+  readonly fingerprint: string
+  readonly labels: string
+}
+
+function storedEntry(row: EntryRow, alerts: readonly AlertRow[]): StoredEntry {
+  const { groupKey, receiver, integration, details, hasPayload, ...fields } = row
+  return {
+    ...fields,
+    hasPayload: hasPayload === 1,
+    ...(groupKey !== null && { groupKey }),
+    ...(receiver !== null && { receiver }),
+    ...(integration !== null && { integration }),
+    ...(details !== null && { details: JSON.parse(details) as HistoryDetails }),
+    alerts: alerts.map(({ fingerprint, labels }) => ({ fingerprint, labels: labels === '' ? {} : JSON.parse(labels) })),
+  }
+}

@@ -1,0 +1,188 @@
+// Counts what has happened in a time range, for an overview: the notifications of each hour, how reliable and how fast each integration was,
+// and the alerts that fired again and again.
+
+import type Database from 'better-sqlite3'
+import { LabelSet } from '../../model/labels/label-set.ts'
+import { Matcher, matchAll } from '../../model/matchers/matcher.ts'
+import { type Duration, hour, type Instant } from '../../model/time/instant.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
+import {
+  type HistoryKind,
+  type HistorySummary,
+  type HistorySummaryQuery,
+  type IntegrationSummary,
+  minFlaps,
+} from './history-entry.ts'
+
+/** After this time, the summary ends with the entries that were read so far, which are the newest. */
+const maxTime: Duration = 500
+
+/** How many entries are read between two checks of the time limit. */
+const entriesPerCheck = 500
+
+const kinds: readonly HistoryKind[] = ['alert firing', 'notification sent', 'attempt failed', 'notification failed']
+
+interface Row {
+  readonly at: number
+  readonly times: number
+  readonly kind: HistoryKind
+  readonly receiver: string | null
+  readonly integration: string | null
+  readonly took: number | null
+  /** The ids of the entry's alerts, separated by commas. Null if there are none. */
+  readonly alerts: string | null
+}
+
+interface SummarizedAlert {
+  readonly fingerprint: string
+  readonly name: string
+  readonly severity: string
+  /** Whether the alert matches the matchers of the query. */
+  readonly isCounted: boolean
+}
+
+/** How many values of the label `severity` are counted apart. Alerts with other values count as alerts without the label. */
+const maxSeverities = 20
+
+/** Summarizes the database of a HistoryDatabase. */
+export function summarizeHistory(
+  database: Database.Database,
+  { from, to, receiver, matchers = [] }: HistorySummaryQuery,
+  clock: Pick<Clock, 'now'>,
+): HistorySummary {
+  const rows = database
+    .prepare<(string | number)[], Row>(
+      `SELECT e.at, e.times, e.kind, e.receiver, e.integration, e.details ->> 'took' AS took,
+        (SELECT group_concat(alert) FROM entry_alerts WHERE entry = e.id) AS alerts
+      FROM entries e
+      WHERE e.at >= ? AND e.at < ? AND e.kind IN (${kinds.map(() => '?').join(', ')})
+        ${receiver === undefined ? '' : "AND (e.receiver = ? OR e.kind = 'alert firing')"}
+      ORDER BY e.at DESC, e.id DESC`,
+    )
+    .iterate(from, to, ...kinds, ...(receiver === undefined ? [] : [receiver]))
+  const deadline = clock.now() + maxTime
+  const summary = new SummaryBuilder(from, to)
+  const alertOf = alertReader(
+    database,
+    matchers.map(({ type, name, value }) => new Matcher(type, name, value)),
+  )
+  let count = 0
+  for (const row of rows) {
+    const alerts = (row.alerts?.split(',').map(alertOf) ?? []).filter(({ isCounted }) => isCounted)
+    if (alerts.length > 0 || matchers.length === 0) summary.add(row, alerts)
+    const isCheckDue = ++count % (matchers.length === 0 ? entriesPerCheck : 1) === 0
+    if (isCheckDue && clock.now() > deadline) return summary.build(row.at)
+  }
+  return summary.build(from)
+}
+
+/** Returns a function that reads an alert by its id. It remembers the alerts, because most of them occur in many entries. */
+function alertReader(database: Database.Database, matchers: readonly Matcher[]): (id: string) => SummarizedAlert {
+  const find = database.prepare<[string], Omit<SummarizedAlert, 'isCounted'> & { readonly labels: string }>(
+    `SELECT fingerprint, iif(labels = '', '{}', labels) AS labels,
+      iif(labels = '', '', coalesce(labels ->> 'alertname', '')) AS name,
+      iif(labels = '', '', coalesce(labels ->> 'severity', '')) AS severity
+    FROM alerts WHERE id = ?`,
+  )
+  const known = new Map<string, SummarizedAlert>()
+  return (id) => {
+    const cached = known.get(id)
+    if (cached !== undefined) return cached
+    const { labels, ...found } = find.get(id) ?? { fingerprint: '', labels: '{}', name: '', severity: '' }
+    // A label set is only made if it is needed, because that takes longer than everything else here.
+    const isCounted = matchers.length === 0 || matchAll(matchers, LabelSet.fromRecord(JSON.parse(labels)))
+    const alert = { ...found, isCounted }
+    known.set(id, alert)
+    return alert
+  }
+}
+
+class SummaryBuilder {
+  readonly #firstHour: number
+  readonly #hours: number
+  readonly #notifications = new Map<string, number[]>()
+  readonly #severities = new Map<string, number[]>()
+  readonly #integrations = new Map<string, IntegrationSummary & { readonly durations: number[] }>()
+  /** The times at which each alert began to fire, newest first. */
+  readonly #starts = new Map<string, { readonly name: string; readonly times: Instant[] }>()
+
+  constructor(from: Instant, to: Instant) {
+    this.#firstHour = Math.floor(from / hour)
+    this.#hours = Math.ceil(to / hour) - this.#firstHour
+  }
+
+  add({ at, times, kind, receiver, integration, took }: Row, alerts: readonly SummarizedAlert[]): void {
+    if (kind === 'alert firing') {
+      for (const alert of alerts) this.#addFiring(alert, at)
+      return
+    }
+    const key = JSON.stringify([receiver, integration])
+    const known = this.#integrations.get(key) ?? {
+      receiver: receiver ?? '',
+      integration: integration ?? '',
+      sent: 0,
+      failedAttempts: 0,
+      durations: [],
+    }
+    const isSent = kind === 'notification sent'
+    this.#integrations.set(key, {
+      ...known,
+      sent: known.sent + Number(isSent),
+      failedAttempts: known.failedAttempts + (isSent ? 0 : times),
+    })
+    if (!isSent) return
+    if (took !== null) known.durations.push(took)
+    for (const name of new Set(alerts.map(({ name }) => name))) this.#countIn(this.#notifications, name, at)
+  }
+
+  #addFiring({ fingerprint, name, severity }: SummarizedAlert, at: Instant): void {
+    const known = this.#starts.get(fingerprint)
+    if (known === undefined) this.#starts.set(fingerprint, { name, times: [at] })
+    else known.times.push(at)
+    const isCountedApart = this.#severities.has(severity) || this.#severities.size < maxSeverities
+    this.#countIn(this.#severities, isCountedApart ? severity : '', at)
+  }
+
+  /** Adds one to the number of a name in the hour of `at`. */
+  #countIn(countsByName: Map<string, number[]>, name: string, at: Instant): void {
+    const counts = countsByName.get(name) ?? Array.from({ length: this.#hours }, () => 0)
+    const index = Math.floor(at / hour) - this.#firstHour
+    counts[index] = (counts[index] ?? 0) + 1
+    countsByName.set(name, counts)
+  }
+
+  /** @param from the time of the oldest entry that was read */
+  build(from: Instant): HistorySummary {
+    return {
+      from,
+      firstHour: this.#firstHour * hour,
+      notifications: [...this.#notifications].map(([alertname, hours]) => ({ alertname, hours })),
+      firing: [...this.#severities].map(([severity, hours]) => ({ severity, hours })),
+      integrations: [...this.#integrations.values()].map(({ durations, ...integration }) => ({
+        ...integration,
+        ...durationsOf(durations),
+      })),
+      flapping: [...this.#starts].flatMap(([fingerprint, { name, times }]) => {
+        const perHour = mostWithinAnHour(times)
+        return perHour < minFlaps ? [] : [{ fingerprint, alertname: name, perHour }]
+      }),
+    }
+  }
+}
+
+function durationsOf(durations: readonly Duration[]): Pick<IntegrationSummary, 'medianTime' | 'longestTime'> {
+  const sorted = durations.toSorted((a, b) => a - b)
+  const [median, longest] = [sorted[Math.floor(sorted.length / 2)], sorted.at(-1)]
+  return median === undefined || longest === undefined ? {} : { medianTime: median, longestTime: longest }
+}
+
+/** Returns the largest number of `times` that lie within one hour. @param times newest first */
+export function mostWithinAnHour(times: readonly Instant[]): number {
+  let most = 0
+  let newest = 0
+  for (const [oldest, at] of times.entries()) {
+    while ((times[newest] as Instant) - at >= hour) newest++
+    most = Math.max(most, oldest - newest + 1)
+  }
+  return most
+}

@@ -1,0 +1,49 @@
+// Sends a sample alert through a real integration. Routes, silences, the notification log and the metrics of notifications are not involved.
+
+import { buildIntegration, type IntegrationConfig, type IntegrationContext } from '../../integrations/integration.ts'
+import type { AlertStatus } from '../../model/alert.ts'
+import type { DeliveryData } from '../../model/notification.ts'
+import { type Duration, second } from '../../model/time/instant.ts'
+import { ResponseRecorder } from './response-recorder.ts'
+import { type Sample, sampleDelivery } from './sample-delivery.ts'
+import type { WireTestAttempt } from './schema.ts'
+
+/** How long each attempt may take. A person is waiting. */
+const timeLimit: Duration = 10 * second
+
+/** Sends the alert as firing. If that is accepted and the integration has `send_resolved`, sends it as resolved too. Never rejects. */
+export async function testIntegration(
+  entry: IntegrationConfig,
+  { sample, ...context }: IntegrationContext & { readonly sample: Sample },
+): Promise<readonly WireTestAttempt[]> {
+  const { clock } = context
+  const recorder = new ResponseRecorder(context.network, entry.config)
+  const integration = buildIntegration(entry, { ...context, network: recorder, readFile: recorder.readFile })
+  const statuses: readonly AlertStatus[] = entry.sendResolved ? ['firing', 'resolved'] : ['firing']
+  const attempts: WireTestAttempt[] = []
+  let previous: DeliveryData | undefined
+  for (const status of statuses) {
+    const startedAt = clock.now()
+    const abort = new AbortController()
+    const timer = clock.at(startedAt + timeLimit, () => abort.abort(new DOMException('timed out', 'TimeoutError')))
+    const result = await integration.send(
+      { ...sampleDelivery(sample, status), ...(previous && { previous }) },
+      abort.signal,
+    )
+    timer.cancel()
+    const response = recorder.take(result.sent)
+    attempts.push({
+      name: entry.name,
+      index: entry.index,
+      status,
+      took: clock.now() - startedAt,
+      ...(!result.sent && { error: result.error }),
+      ...(result.payload && { payload: result.payload() }),
+      ...(response && { response }),
+    })
+    if (!result.sent) break
+    previous = result.data
+  }
+  await integration.close()
+  return attempts
+}

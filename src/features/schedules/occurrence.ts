@@ -1,0 +1,57 @@
+// Derives the silence of an occurrence. It depends on neither the time nor the instance, so all members of a cluster create the same silence
+// without coordination, and a member that is late cannot undo what a user has done to it. The functions are pure.
+
+import { hash } from 'node:crypto'
+import { LabelSet } from '../../model/labels/label-set.ts'
+import type { Silence } from '../../model/silence.ts'
+import { silenceAnnotations } from '../../model/silence-annotations.ts'
+import type { Instant } from '../../model/time/instant.ts'
+import { timestampOf } from '../../model/time/timestamp.ts'
+import { matchersOf, type Schedule, type Skip } from './schedule.ts'
+
+/** One time that a schedule applies. */
+export interface Occurrence {
+  readonly schedule: Schedule
+  readonly startsAt: Instant
+  readonly skip: Skip | undefined
+}
+
+/** Returns a UUID of version 8 (RFC 9562). It changes with the schedule and the skip, because an expired silence cannot be used again. */
+export function silenceIdOf({ schedule, startsAt, skip }: Occurrence): string {
+  const digits = hash('sha256', [schedule.id, schedule.updatedAt, startsAt, skip?.updatedAt].join())
+  return digits.replace(/^(.{8})(.{4})(.{3})(.{3})(.{12}).*/, '$1-$2-8$3-8$4-$5')
+}
+
+/** When a user last changed something about an occurrence. */
+export function changedAt({ schedule, skip }: Occurrence): Instant {
+  return Math.max(schedule.updatedAt, skip?.updatedAt ?? 0)
+}
+
+/** Returns the silence. Like any other, it does not begin before it was asked for. */
+export function silenceOf(occurrence: Occurrence): Silence {
+  const { schedule, startsAt } = occurrence
+  const endsAt = startsAt + schedule.recurrence.duration
+  return {
+    id: silenceIdOf(occurrence),
+    matchers: matchersOf(schedule),
+    startsAt: timestampOf(Math.min(Math.max(startsAt, changedAt(occurrence)), endsAt)),
+    endsAt: timestampOf(endsAt),
+    updatedAt: timestampOf(changedAt(occurrence)),
+    createdBy: schedule.createdBy,
+    comment: schedule.comment,
+    annotations: LabelSet.fromRecord({
+      ...schedule.annotations,
+      [silenceAnnotations.schedule]: schedule.id,
+      [silenceAnnotations.occurrence]: timestampOf(startsAt).text,
+    }),
+  }
+}
+
+/**
+ * Whether the schedule was changed or deleted, or the occurrence skipped, since the silence was last updated. A newer silence is left alone,
+ * because it can arrive from another member before the change that has caused it.
+ */
+export function isObsolete(silence: Silence, occurrence: Occurrence): boolean {
+  if (occurrence.schedule.isDeleted === true) return true
+  return silence.id !== silenceIdOf(occurrence) && silence.updatedAt.at <= changedAt(occurrence)
+}

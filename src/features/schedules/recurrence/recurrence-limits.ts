@@ -1,0 +1,59 @@
+// Finds recurrences that are valid, but would flood the list of silences or hide alerts permanently. The functions are pure.
+
+import { type Duration, day, type Instant } from '../../../model/time/instant.ts'
+import type { Expansion, RecurrenceProblem } from './recurrence.ts'
+
+/** How many occurrences are computed ahead. At the highest frequency, they last five days. */
+export const maxOccurrences = 500
+
+/** How far ahead occurrences are computed. Leap days can be eight years apart. */
+export const searchedYears = 10
+
+const maxPerDay = 96
+const maxOverlapping = 10
+
+/** Less than all of the time, because a daily silence of 24 hours pauses for an hour when daylight saving time ends. */
+const maxCoverage = 0.99
+
+/** The problem of a rule whose computation was stopped. */
+export function tooExpensive(cause: string): RecurrenceProblem {
+  return { problem: `the rule could not be computed (${cause}): simplify it, or use a later start` }
+}
+
+/** Says why there are too many occurrences. Undefined if there are not. */
+export function findExcess({ starts }: Expansion, duration: Duration): string | undefined {
+  const exceeds = (count: number, within: Duration): boolean =>
+    starts.some((start, index) => (starts[index + count] ?? Number.POSITIVE_INFINITY) - start < within)
+  if (exceeds(maxPerDay, day))
+    return `the schedule has more than ${maxPerDay} occurrences a day: use fewer, longer ones`
+  if (exceeds(maxOverlapping, duration))
+    return `more than ${maxOverlapping} occurrences overlap: shorten the duration, or repeat less often`
+  return undefined
+}
+
+/** Says why a schedule with these occurrences cannot be saved. Undefined if it can. */
+export function findMistake(expansion: Expansion, duration: Duration): string | undefined {
+  const { starts, completeUntil } = expansion
+  const [first, last] = [starts[0], starts.at(-1)]
+  if (first === undefined || last === undefined)
+    return `the schedule has no occurrence in the next ${searchedYears} years: check its rule, start, until and exceptions`
+  let covered = 0
+  for (const [index, start] of starts.entries()) covered += Math.min(duration, (starts[index + 1] ?? start) - start)
+  if (last + duration > completeUntil && covered > (last - first) * maxCoverage)
+    return 'the schedule would silence all the time: shorten the duration, or create an ordinary silence'
+  return findExcess(expansion, duration)
+}
+
+/**
+ * Returns how long the longest series of occurrences lasts. A pause ends a series only if it has half the length of an occurrence. Otherwise,
+ * pauses of a minute would be a way around the `max_duration` of a silence policy.
+ */
+export function longestSeries(starts: readonly Instant[], duration: Duration): Duration {
+  let [longest, begin, end] = [duration, 0, Number.NEGATIVE_INFINITY]
+  for (const start of starts) {
+    if (start - end >= duration / 2) begin = start
+    end = start + duration
+    longest = Math.max(longest, end - begin)
+  }
+  return longest
+}

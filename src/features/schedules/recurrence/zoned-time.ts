@@ -1,0 +1,41 @@
+// Reads the dates and times of a schedule, which are in its time zone unless they have an offset.
+
+import type { Location } from '../../../formats/go/time/location.ts'
+import { day, type Instant, second } from '../../../model/time/instant.ts'
+
+const pattern = /^(\d{4}-\d\d-\d\d)(?:T(\d\d:\d\d(?::\d\d(?:\.0+)?)?)(Z|[+-]\d\d:\d\d)?)?$/
+
+/** The first and the last instant of a day. For a time, they are equal. */
+export interface TimeSpan {
+  readonly first: Instant
+  readonly last: Instant
+}
+
+/** Parses `2026-01-31`, `2026-01-31T22:00` or `2026-01-31T22:00:00+01:00`. Returns undefined for anything else. */
+export function parseZonedTime(text: string, zone: Location): TimeSpan | undefined {
+  const [, date = '', time, offset] = pattern.exec(text) ?? []
+  const local = Date.parse(`${date}T${time ?? '00:00'}Z`)
+  // Date.parse accepts the 30th of February.
+  if (date === '' || Number.isNaN(local) || !new Date(local).toISOString().startsWith(date)) return undefined
+  const first = offset === undefined ? instantOf(local, zone) : Date.parse(text)
+  if (Number.isNaN(first)) return undefined
+  return { first, last: time === undefined ? instantOf(local + day, zone) - 1 : first }
+}
+
+/** Formats an instant as the clocks of a zone show it: `2026-01-31T22:00:00`. */
+export function formatZonedTime(at: Instant, zone: Location): string {
+  return new Date(at + offsetAt(at, zone)).toISOString().slice(0, 19)
+}
+
+/**
+ * A time that is skipped or repeated has the offset from before the change (RFC 5545, section 3.3.5).
+ * @param local the local time, read as if it were in UTC
+ */
+function instantOf(local: number, zone: Location): Instant {
+  const [before, after] = [local - offsetAt(local - day, zone), local - offsetAt(local + day, zone)]
+  return [before, after].find((at) => at + offsetAt(at, zone) === local) ?? before
+}
+
+function offsetAt(at: Instant, zone: Location): number {
+  return zone.offsetAt(Math.floor(at / second)) * second
+}

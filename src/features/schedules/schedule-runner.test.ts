@@ -1,0 +1,112 @@
+// Two members that exchange their schedules and silences late, and in any order.
+
+import { expect, test } from 'vitest'
+import { replicate } from '../../../test/support/cluster/replicate-records.ts'
+import { ManualClock } from '../../../test/support/manual-clock.ts'
+import { SilenceStore } from '../../alerting/silences/silence-store.ts'
+import { EventBus } from '../../model/events/event-bus.ts'
+import { day, hour, minute } from '../../model/time/instant.ts'
+import { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
+import { RecordStore } from '../../platform/records/record-store.ts'
+import { memoryStorage } from '../../platform/storage/memory-storage.ts'
+import { expandRecurrence } from './recurrence/expand-recurrence.ts'
+import { ScheduleRunner } from './schedule-runner.ts'
+import { ScheduleStore } from './schedule-store.ts'
+
+const draft = {
+  matchers: [{ type: '=', name: 'team', value: 'db' }],
+  recurrence: { cron: '0 13 * * *', timeZone: 'UTC', duration: hour, exceptions: [] },
+  createdBy: 'ada',
+  comment: 'first',
+  annotations: {},
+} as const
+
+function member(clock: ManualClock) {
+  const shared = { clock, bus: new EventBus(), storage: memoryStorage(), scheduler: new FairScheduler(clock) }
+  const records = new RecordStore(shared)
+  const silences = new SilenceStore({ ...shared, retention: day, limits: { maxSilences: 0, maxSilenceSizeBytes: 0 } })
+  const store = new ScheduleStore({ ...shared, records })
+  new ScheduleRunner({
+    ...shared,
+    store,
+    silences,
+    admit: async () => ({}),
+    expand: async (input) => expandRecurrence(input),
+  })
+  return { records, silences, store }
+}
+
+/** Only `a` has the schedule at first. `pending` lists day and comment of the silences, on which both members must agree. */
+async function pair() {
+  const clock = new ManualClock()
+  const [a, b] = [member(clock), member(clock)]
+  const schedule = a.store.nextVersion(draft, undefined)
+  await a.store.set(schedule)
+  await clock.advance(minute)
+  const exchange = async (...kinds: readonly ('records' | 'silences')[]): Promise<void> => {
+    for (const kind of kinds) {
+      await clock.advance(minute)
+      for (const [from, to] of [
+        [a, b],
+        [b, a],
+      ] as const)
+        await (kind === 'records'
+          ? replicate(from.records, to.records)
+          : to.silences.merge([...from.silences.rows.values()]))
+      await clock.advance(minute)
+    }
+  }
+  const pending = (): string => {
+    const [ofA = [], ofB] = [a, b].map(({ silences }) =>
+      silences.list().filter(({ endsAt }) => endsAt.at > clock.now()),
+    )
+    expect(ofA.map(({ id }) => id)).toEqual(ofB?.map(({ id }) => id))
+    return ofA.map(({ startsAt, comment }) => `${startsAt.text.slice(8, 10)} ${comment}`).join(', ')
+  }
+  return { a, b, clock, schedule, exchange, pending }
+}
+
+test('members create the same silences without hearing from each other', async () => {
+  const { a, clock, exchange, pending } = await pair()
+  await exchange('records')
+  await clock.advance(3 * hour)
+  expect(pending()).toBe('06 first, 07 first, 08 first')
+  await exchange('silences')
+  expect(a.silences.size).toBe(4)
+})
+
+test('a late member does not bring back a silence that a user has expired', async () => {
+  const { a, exchange, pending } = await pair()
+  await a.silences.expire(a.silences.list()[0]?.id ?? '')
+  await exchange('records', 'silences')
+  expect(pending()).toBe('06 first, 07 first')
+})
+
+test('silences that arrive before their version of the schedule are kept', async () => {
+  const { a, schedule, exchange, pending } = await pair()
+  await exchange('silences', 'records')
+  await a.store.set(a.store.nextVersion({ ...draft, comment: 'second' }, schedule))
+  await exchange('silences', 'silences', 'records')
+  expect(pending()).toBe('05 second, 06 second, 07 second')
+})
+
+test('of two concurrent edits the later one wins, and both concurrent skips apply', async () => {
+  const { a, b, clock, schedule, exchange, pending } = await pair()
+  await exchange('records')
+  for (const [index, { store }] of [a, b].entries()) {
+    await store.set(store.nextVersion({ ...draft, comment: `edit ${index}` }, schedule))
+    await store.setSkip(store.occurrence(schedule, Date.UTC(2026, 0, 5 + index, 13)), { isSkipped: true })
+    await clock.advance(minute)
+  }
+  await exchange('silences', 'records', 'silences')
+  expect(pending()).toBe('07 edit 1')
+})
+
+test('what a member creates before it learns of a deletion is expired', async () => {
+  const { a, clock, schedule, exchange, pending } = await pair()
+  await exchange('records')
+  await a.store.delete(schedule, undefined)
+  await clock.advance(3 * hour)
+  await exchange('silences', 'silences')
+  expect(pending()).toBe('')
+})

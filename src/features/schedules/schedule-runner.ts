@@ -1,0 +1,168 @@
+// Keeps the silences in line with the schedules: creates those of the next occurrences, and expires obsolete ones. It runs after each change
+// and once a minute, and persists nothing of its own, so it continues after any failure by running again.
+
+import { ChangeQueue } from '../../alerting/silences/change-queue.ts'
+import type { SilenceRefusal } from '../../alerting/silences/silence-change.ts'
+import type { SilenceStore } from '../../alerting/silences/silence-store.ts'
+import type { Attribution } from '../../model/events/event.ts'
+import type { EventBus } from '../../model/events/event-bus.ts'
+import { scheduleOf, silenceAnnotations } from '../../model/silence-annotations.ts'
+import { type Duration, day, type Instant, minute } from '../../model/time/instant.ts'
+import { type Clock, every, type Timer } from '../../platform/event-loop/clock.ts'
+import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
+import { shareNextRun } from '../../platform/event-loop/share-next-run.ts'
+import { isObsolete, silenceIdOf, silenceOf } from './occurrence.ts'
+import type { Expand, Expansion, RecurrenceProblem } from './recurrence/recurrence.ts'
+import { findExcess } from './recurrence/recurrence-limits.ts'
+import { referenceTo, type Schedule } from './schedule.ts'
+import type { ScheduleStore } from './schedule-store.ts'
+
+/** A silence is created this long before it begins, unless the schedule already has `maxPending` pending ones. */
+const leadTime: Duration = 7 * day
+const maxPending = 3
+
+export interface ScheduleRunnerOptions {
+  readonly clock: Clock
+  readonly bus: EventBus
+  readonly scheduler: FairScheduler
+  readonly store: ScheduleStore
+  readonly silences: Pick<SilenceStore, 'rows' | 'hasExisted' | 'add' | 'expire'>
+  readonly expand: Expand
+  /** Checks a schedule against the current roles and the current silence policy. */
+  readonly admit: (schedule: Schedule, expansion: Expansion) => Promise<SilenceRefusal | Attribution>
+}
+
+interface CachedExpansion {
+  readonly at: Instant
+  readonly result: Expansion | RecurrenceProblem
+}
+
+/** Has no timer while there are no schedules. */
+export class ScheduleRunner implements Disposable {
+  readonly #options: ScheduleRunnerOptions
+  /** Each version of a schedule is another object, so a change invalidates its entry. */
+  readonly #expansions = new WeakMap<Schedule, CachedExpansion>()
+  /** Has an entry for each version that was processed. */
+  readonly #problems = new WeakMap<Schedule, string | undefined>()
+  readonly #queue = new ChangeQueue()
+  readonly #unsubscribe: () => void
+  #timer: Timer | undefined
+  #isClosed = false
+
+  /** Resolves when the silences agree with all changes up to now, as far as that is possible. */
+  readonly run = shareNextRun(() => this.#run())
+
+  constructor(options: ScheduleRunnerOptions) {
+    this.#options = options
+    this.#unsubscribe = options.bus.on('schedule changed', () => void this.run())
+  }
+
+  /** Like `run`, but for one schedule. A request thus does not wait while the rules of all others are expanded. */
+  async runFor(id: string): Promise<void> {
+    const schedule = this.#options.store.get(id)
+    if (schedule !== undefined) await this.#process(schedule)
+    await this.#expireObsolete()
+  }
+
+  /** The occurrences of a schedule, of which the first may have ended. Undefined if they are not computed yet, or cannot be. */
+  expansionOf(schedule: Schedule): Expansion | undefined {
+    const result = this.#expansions.get(schedule)?.result
+    return result === undefined || 'problem' in result ? undefined : result
+  }
+
+  /** Why the schedule lacks a silence that it should have by now. */
+  problemOf(schedule: Schedule): string | undefined {
+    return this.#problems.get(schedule)
+  }
+
+  [Symbol.dispose](): void {
+    this.#isClosed = true
+    this.#unsubscribe()
+    this.#timer?.cancel()
+  }
+
+  async #run(): Promise<void> {
+    const { clock, store, scheduler } = this.#options
+    this.#timer?.cancel()
+    if (store.isEmpty || this.#isClosed) return
+    this.#timer = every(clock, minute, () => void this.run())
+    const budget = scheduler.startJob()
+    for (const schedule of store.list()) {
+      if (budget.countItem()) await budget.yield()
+      if (this.#isClosed) return
+      await this.#process(schedule)
+    }
+    await this.#expireObsolete()
+  }
+
+  #process(schedule: Schedule): Promise<void> {
+    return this.#queue.run(schedule.id, async () => {
+      if (this.#options.store.get(schedule.id) === schedule)
+        this.#report(schedule, await this.#createSilences(schedule))
+    })
+  }
+
+  /** Resolves with the reason if a silence could not be created. */
+  async #createSilences(schedule: Schedule): Promise<string | undefined> {
+    const { clock, store, silences, admit } = this.#options
+    const expansion = await this.#expand(schedule)
+    if ('problem' in expansion) return expansion.problem
+    const missing = dueStarts(expansion, { duration: schedule.recurrence.duration, now: clock.now() })
+      .map((startsAt) => store.occurrence(schedule, startsAt))
+      .filter((occurrence) => !occurrence.skip?.isSkipped && !silences.hasExisted(silenceIdOf(occurrence)))
+    if (missing.length === 0) return undefined
+    const admitted = await admit(schedule, expansion)
+    if ('code' in admitted) return admitted.message
+    if (this.#isClosed) return undefined
+    const results = await Promise.all(missing.map((occurrence) => silences.add(silenceOf(occurrence), admitted)))
+    return results.find((result) => !result.ok)?.message
+  }
+
+  async #expand(schedule: Schedule): Promise<Expansion | RecurrenceProblem> {
+    const now = this.#options.clock.now()
+    const cached = this.#expansions.get(schedule)
+    if (cached !== undefined && isFresh(cached, now)) return cached.result
+    const { recurrence } = schedule
+    const expanded = await this.#options.expand({ recurrence, now })
+    // A rule may become too frequent only after the occurrences that were checked when it was saved.
+    const excess = 'problem' in expanded ? undefined : findExcess(expanded, recurrence.duration)
+    const result = excess === undefined ? expanded : { problem: excess }
+    this.#expansions.set(schedule, { at: now, result })
+    return result
+  }
+
+  /** Waits with a new version until it was processed, so that alerts stay silenced while a silence is replaced. */
+  async #expireObsolete(): Promise<void> {
+    const { clock, store, silences, scheduler } = this.#options
+    const now = clock.now()
+    const budget = scheduler.startJob()
+    for (const { silence } of silences.rows.values()) {
+      if (budget.countItem()) await budget.yield()
+      const schedule = silence.endsAt.at > now ? store.getEvenIfDeleted(scheduleOf(silence) ?? '') : undefined
+      if (schedule === undefined || !(schedule.isDeleted || this.#problems.has(schedule))) continue
+      const startsAt = Date.parse(silence.annotations.get(silenceAnnotations.occurrence))
+      if (isObsolete(silence, store.occurrence(schedule, startsAt)) && !this.#isClosed)
+        await silences.expire(silence.id)
+    }
+  }
+
+  #report(schedule: Schedule, error: string | undefined): void {
+    const wasFailing = this.#problems.get(schedule) !== undefined
+    this.#problems.set(schedule, error)
+    if (error === undefined || wasFailing || this.#isClosed) return
+    this.#options.bus.emit({ type: 'schedule failed', schedule: referenceTo(schedule), error })
+  }
+}
+
+function isFresh({ at, result }: CachedExpansion, now: Instant): boolean {
+  return at <= now && now < at + ('problem' in result ? 10 * minute : day)
+}
+
+function dueStarts(
+  { starts }: Expansion,
+  { duration, now }: { readonly duration: Duration; readonly now: Instant },
+): readonly Instant[] {
+  const active = starts.filter((start) => start <= now && now < start + duration)
+  const pending = starts.filter((start) => now < start && start <= now + leadTime)
+  return [...active, ...pending.slice(0, maxPending)]
+}

@@ -1,0 +1,98 @@
+// Persists schedules and skips, and emits an event for each change. ScheduleRunner turns them into silences.
+
+import { randomUUID } from 'node:crypto'
+import type { Identity } from '../../api/identity/identity.ts'
+import type { EventOf } from '../../model/events/event.ts'
+import type { EventBus } from '../../model/events/event-bus.ts'
+import { type Duration, day, type Instant } from '../../model/time/instant.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
+import type { RecordCollection, RecordWrite } from '../../platform/records/record-collection.ts'
+import type { RecordStore } from '../../platform/records/record-store.ts'
+import { changedAt, type Occurrence } from './occurrence.ts'
+import { decodeSchedule, decodeSkip, referenceTo, type Schedule, type ScheduleDraft, type Skip } from './schedule.ts'
+
+/** How long a deleted schedule and a past skip are retained, for members that were down. */
+const retention: Duration = 90 * day
+
+export interface ScheduleStoreOptions {
+  readonly clock: Clock
+  readonly bus: EventBus
+  readonly records: RecordStore
+}
+
+/** The schedules of a cluster. */
+export class ScheduleStore {
+  readonly #options: ScheduleStoreOptions
+  readonly #schedules: RecordCollection<Schedule>
+  readonly #skips: RecordCollection<Skip>
+
+  constructor(options: ScheduleStoreOptions) {
+    this.#options = options
+    this.#schedules = options.records.collection({ name: 'schedules', decode: decodeSchedule })
+    this.#skips = options.records.collection({ name: 'schedule skips', decode: decodeSkip })
+    this.#schedules.subscribe(({ value, previous }) => {
+      if (value === undefined) return
+      const change = value.isDeleted ? 'deleted' : previous === undefined ? 'created' : 'changed'
+      this.#emit(value, { change, author: value.savedBy?.name })
+    })
+    this.#skips.subscribe(({ value }) => {
+      const schedule = value && this.get(value.scheduleId)
+      if (value === undefined || schedule === undefined) return
+      const { isSkipped, startsAt, author } = value
+      this.#emit(schedule, { change: isSkipped ? 'skipped' : 'restored', startsAt, author })
+    })
+  }
+
+  /** True if there is no schedule, not even a deleted one. */
+  get isEmpty(): boolean {
+    return this.#schedules.isEmpty
+  }
+
+  list(): readonly Schedule[] {
+    return this.#schedules.values().filter(({ isDeleted }) => !isDeleted)
+  }
+
+  get(id: string): Schedule | undefined {
+    const schedule = this.getEvenIfDeleted(id)
+    return schedule?.isDeleted ? undefined : schedule
+  }
+
+  getEvenIfDeleted(id: string): Schedule | undefined {
+    return this.#schedules.get(id)
+  }
+
+  occurrence(schedule: Schedule, startsAt: Instant): Occurrence {
+    return { schedule, startsAt, skip: this.#skips.get(`${schedule.id}/${startsAt}`) }
+  }
+
+  /** Returns the version that follows `previous`, or a new schedule. It is not stored yet. */
+  nextVersion(draft: ScheduleDraft & Pick<Schedule, 'savedBy'>, previous: Schedule | undefined): Schedule {
+    return { ...draft, id: previous?.id ?? randomUUID(), updatedAt: this.#timeAfter(previous?.updatedAt ?? 0) }
+  }
+
+  set(schedule: Schedule): RecordWrite {
+    return this.#schedules.set(schedule.id, schedule)
+  }
+
+  delete(schedule: Schedule, savedBy: Identity | undefined): RecordWrite {
+    const deleted = { ...this.nextVersion(schedule, schedule), savedBy, isDeleted: true }
+    return this.#schedules.set(schedule.id, deleted, { expiresAt: deleted.updatedAt + retention })
+  }
+
+  /** Skips an occurrence, or restores it. */
+  setSkip(occurrence: Occurrence, change: Pick<Skip, 'isSkipped' | 'author'>): RecordWrite {
+    const { schedule, startsAt } = occurrence
+    const skip = { ...change, scheduleId: schedule.id, startsAt, updatedAt: this.#timeAfter(changedAt(occurrence)) }
+    const expiresAt = startsAt + schedule.recurrence.duration + retention
+    return this.#skips.set(`${schedule.id}/${startsAt}`, skip, { expiresAt })
+  }
+
+  /** The previous change may come from a member whose clock is ahead. */
+  #timeAfter(previous: Instant): Instant {
+    return Math.max(Math.floor(this.#options.clock.now()), previous + 1)
+  }
+
+  #emit(schedule: Schedule, fields: Omit<EventOf<'schedule changed'>, 'type' | 'schedule'>): void {
+    this.#options.bus.emit({ type: 'schedule changed', schedule: referenceTo(schedule), ...fields })
+  }
+}

@@ -1,0 +1,70 @@
+// A schedule creates a silence for each occurrence of its recurrence. Schedules and skips are plain data, and are stored as they are, so
+// their field names must not change.
+
+import type { MatcherInput } from '../../alerting/silences/silence-rules.ts'
+import type { Identity } from '../../api/identity/identity.ts'
+import type { ScheduleRef } from '../../model/events/event.ts'
+import { isMatchType, Matcher } from '../../model/matchers/matcher.ts'
+import { type Instant, isInstant } from '../../model/time/instant.ts'
+import type { Recurrence } from './recurrence/recurrence.ts'
+
+/** What a user says about a schedule. */
+export interface ScheduleDraft {
+  readonly matchers: readonly MatcherInput[]
+  readonly recurrence: Recurrence
+  readonly createdBy: string
+  readonly comment: string
+  readonly annotations: Readonly<Record<string, string>>
+}
+
+/** One version of a schedule. */
+export interface Schedule extends ScheduleDraft {
+  readonly id: string
+  readonly updatedAt: Instant
+  /** Who has saved this version. Silences are created with the rights that this user has at the time. */
+  readonly savedBy?: Identity | undefined
+  /** A deleted schedule is retained, so that a member can distinguish it from one that it has not received yet. */
+  readonly isDeleted?: boolean
+}
+
+/** Whether a user has skipped or restored one occurrence. It is a record of its own, so concurrent changes at two members both apply. */
+export interface Skip {
+  readonly scheduleId: string
+  readonly startsAt: Instant
+  readonly isSkipped: boolean
+  readonly updatedAt: Instant
+  readonly author?: string | undefined
+}
+
+/** Returns the matchers, which were validated when the schedule was saved. */
+export function matchersOf({ matchers }: ScheduleDraft): readonly Matcher[] {
+  return matchers.map(({ type, name, value }) => Matcher.lazy(type, name, value))
+}
+
+/** Returns what events say about a schedule. */
+export function referenceTo(schedule: Schedule): ScheduleRef {
+  const { id, createdBy, comment } = schedule
+  return { id, createdBy, comment, matchers: matchersOf(schedule).map(String) }
+}
+
+/** Checks a stored schedule. For any other value, returns undefined or throws. */
+export function decodeSchedule(json: unknown): Schedule | undefined {
+  // The fields are checked below, and the rule is checked whenever it is expanded.
+  const schedule = json as Schedule
+  const { id, matchers, recurrence, createdBy, comment, annotations, updatedAt } = schedule
+  const texts = [id, createdBy, comment, recurrence.timeZone, ...recurrence.exceptions, ...Object.values(annotations)]
+  const isValid =
+    [...texts, ...matchers.flatMap(({ name, value }) => [name, value])].every((text) => typeof text === 'string') &&
+    [updatedAt, updatedAt + recurrence.duration].every(isInstant) &&
+    matchers.length > 0 &&
+    matchers.every(({ type }) => isMatchType(type))
+  return isValid ? schedule : undefined
+}
+
+/** Checks a stored skip. For any other value, returns undefined or throws. */
+export function decodeSkip(json: unknown): Skip | undefined {
+  // The fields are checked below.
+  const skip = json as Skip
+  const hasTimes = [skip.startsAt, skip.updatedAt].every(isInstant)
+  return hasTimes && typeof skip.scheduleId === 'string' && typeof skip.isSkipped === 'boolean' ? skip : undefined
+}

@@ -1,0 +1,96 @@
+// Reads a history from a file: an export in lines of JSON, or the database from a data directory.
+
+import { existsSync } from 'node:fs'
+import { chmod, copyFile, mkdtemp, open, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { isJsonObject } from '../../../formats/go/json-object.ts'
+import type { Instant } from '../../../model/time/instant.ts'
+import type { Clock } from '../../../platform/event-loop/clock.ts'
+import { historyKinds, type WireHistoryEntry } from '../../history/schema.ts'
+import { never } from '../simulated-server.ts'
+import { type EntrySelection, type HistorySource, searchAll, UnusableHistoryError } from './history-source.ts'
+
+export interface OpenedHistory extends HistorySource, AsyncDisposable {
+  /** The time up to which the history is complete. */
+  readonly end: Instant
+}
+
+const howToExport = "Export the history with: curl 'http://localhost:9093/api/tocsin/v1/history?format=jsonl'"
+
+/** Opens a file, and never changes it. Rejects with an UnusableHistoryError if it cannot be read, or has no entries. */
+export async function openHistoryFile(path: string, clock: Pick<Clock, 'now'>): Promise<OpenedHistory> {
+  await using opened = new AsyncDisposableStack()
+  try {
+    const entries: HistorySource['entries'] = (await isDatabase(path))
+      ? await openCopy(path, { opened, clock })
+      : (selection) => readLines(path, selection)
+    for await (const { at, until = at } of entries({ kinds: historyKinds, from: 0, to: never })) {
+      const resources = opened.move()
+      return { entries, end: Date.parse(until), [Symbol.asyncDispose]: () => resources.disposeAsync() }
+    }
+  } catch (error) {
+    if (error instanceof UnusableHistoryError) throw error
+    throw new UnusableHistoryError(`cannot read the history in ${path}: ${(error as Error).message}`)
+  }
+  throw new UnusableHistoryError(`${path} has no entries. ${howToExport}`)
+}
+
+async function isDatabase(path: string): Promise<boolean> {
+  await using file = await open(path)
+  const { buffer } = await file.read({ buffer: Buffer.alloc(15) })
+  return buffer.toString() === 'SQLite format 3'
+}
+
+/** Opening a database locks it and may write to it, so a copy is opened. */
+async function openCopy(
+  path: string,
+  { opened, clock }: { readonly opened: AsyncDisposableStack; readonly clock: Pick<Clock, 'now'> },
+): Promise<HistorySource['entries']> {
+  const { HistoryDatabase } = await import('../../history/history-database.ts')
+  const folder = opened.adopt(await mkdtemp(join(tmpdir(), 'tocsin-')), (made) => rm(made, { recursive: true }))
+  const copy = join(folder, 'history.db')
+  for (const suffix of ['', '-wal'].filter((each) => existsSync(path + each))) {
+    await copyFile(path + suffix, copy + suffix)
+    await chmod(copy + suffix, 0o600)
+  }
+  const database = opened.use(
+    new HistoryDatabase({ path: copy, retention: never, maxSize: Number.MAX_SAFE_INTEGER, clock }),
+  )
+  while (database.status.backlog.batches > 0) database.indexOldest()
+  return (selection) => searchAll(async (query) => database.search(query), selection)
+}
+
+async function* readLines(path: string, { kinds, from, to }: EntrySelection): AsyncGenerator<WireHistoryEntry> {
+  await using file = await open(path)
+  let [number, previous] = [0, never]
+  // Lines are decoded after they are split, because Node.js would also split at U+2028, which a label may contain.
+  for await (const line of file.readLines({ encoding: 'latin1' })) {
+    number++
+    if (line === '') continue
+    const entry = parseEntry(Buffer.from(line, 'latin1').toString())
+    if (entry === undefined)
+      throw new UnusableHistoryError(`${path}:${number}: this is not a complete entry of a history. ${howToExport}`)
+    const at = Date.parse(entry.at)
+    if (at > previous)
+      throw new UnusableHistoryError(`${path}:${number}: this entry is out of order. The newest must come first.`)
+    previous = at
+    if (at >= from && at <= to && kinds.includes(entry.kind)) yield entry
+  }
+}
+
+function parseEntry(line: string): WireHistoryEntry | undefined {
+  const isTexts = (value: unknown): boolean =>
+    isJsonObject(value) && Object.values(value).every((each) => typeof each === 'string')
+  try {
+    const entry = JSON.parse(line) as WireHistoryEntry // Checked below. Other types throw, or fail a comparison.
+    const { at, until = at, startsAt = at, endsAt = at, took = 0, alerts, alertCount, annotations = {} } = entry
+    const hasTimes =
+      Number.isFinite(took) && [at, until, startsAt, endsAt].every((time) => Number.isFinite(Date.parse(time)))
+    const hasAlerts =
+      alerts.length === alertCount && isTexts(annotations) && alerts.every(({ labels }) => isTexts(labels))
+    return hasTimes && hasAlerts ? entry : undefined
+  } catch {
+    return undefined
+  }
+}

@@ -1,0 +1,141 @@
+// Integrations that compose their messages like real ones, but read no files and send nothing.
+
+import {
+  buildIntegration,
+  type Integration,
+  type IntegrationConfig,
+  type IntegrationContext,
+} from '../../integrations/integration.ts'
+import type { CreateRenderers } from '../../integrations/rendering/renderers.ts'
+import type { SnsConfig } from '../../integrations/sns/schema.ts'
+import type { Delivery } from '../../model/notification.ts'
+import type { Instant } from '../../model/time/instant.ts'
+import type { HttpResponse } from '../../platform/network/network.ts'
+import { secretsIn } from '../../platform/network/secrets/find-secrets.ts'
+import { redact } from '../../platform/network/secrets/redact.ts'
+import { Secret } from '../../platform/schema/secret.ts'
+
+/** An attempt that a real server would have made. */
+export interface SimulatedAttempt {
+  readonly at: Instant
+  readonly receiver: string
+  readonly integration: IntegrationConfig
+  readonly delivery: Delivery
+  /** The bodies of its requests, or the parts of its mail. They may contain secrets. */
+  readonly bodies: readonly (string | Uint8Array)[]
+  /** Why it failed. Undefined if it succeeded. */
+  readonly error: string | undefined
+  /**
+   * The error that the configuration has caused, mostly by a template. The attempt may have succeeded nevertheless: like Alertmanager, some
+   * integrations then send their message without texts.
+   */
+  readonly configError: string | undefined
+}
+
+/** The services behind all integrations. */
+export interface SimulatedServices {
+  /** Returns the HTTP status with which a service refuses requests at a time. Undefined if the service works. */
+  readonly outage?: (attempt: Pick<SimulatedAttempt, 'at' | 'receiver' | 'integration'>) => number | undefined
+  readonly onAttempt: (attempt: SimulatedAttempt) => void
+}
+
+/**
+ * What a service that works responds. The fields are those by which the integrations recognize a success: `ok` of Slack and Telegram,
+ * `errcode` and `access_token` of WeChat, `success` of Rocket.Chat, and the issues of Jira.
+ */
+const acceptance: HttpResponse = {
+  status: 200,
+  headers: { 'content-type': 'application/json' },
+  body: JSON.stringify({
+    ok: true,
+    success: true,
+    errcode: 0,
+    access_token: 'simulated-token',
+    result: { message_id: 1 },
+    issues: [],
+    key: 'SIMULATED-1',
+  }),
+}
+
+/** Stands for a secret. It is a URL, because some secrets must be one. */
+export const simulatedSecret = 'https://simulated.example/'
+
+/** Builds the integration of a configured entry, which reports its attempts to `services`. */
+export function simulatedIntegration(
+  integration: IntegrationConfig,
+  context: Omit<IntegrationContext, 'network'>,
+  { outage, onAttempt }: SimulatedServices,
+): Integration {
+  const { name, index, sendResolved } = integration
+  return {
+    name,
+    index,
+    sendResolved,
+    async send(delivery, signal) {
+      const attempt = { at: context.clock.now(), receiver: delivery.notification.receiver, integration }
+      const status = outage?.(attempt)
+      const bodies: (string | Uint8Array)[] = []
+      let isRefused = false
+      let templateError: string | undefined
+      const { createRenderers } = context
+      const result = await buildIntegration(withOwnCredentials(integration), {
+        ...context,
+        ...(createRenderers && {
+          createRenderers: observeErrors(createRenderers, (message) => {
+            templateError ??= redact(message, secretsIn(integration.config))
+          }),
+        }),
+        readFile: async (option) => (option === 'chat_id_file' ? '1' : simulatedSecret),
+        network: {
+          async request({ body }) {
+            if (body !== undefined) bodies.push(body)
+            isRefused = status !== undefined
+            return status === undefined ? acceptance : { status, headers: {}, body: 'outage' }
+          },
+        },
+        mail: {
+          async send({ data }) {
+            bodies.push(...data)
+            isRefused = status !== undefined
+            return status === undefined ? { sent: true } : { sent: false, retry: status >= 500, error: 'outage' }
+          },
+        },
+      }).send(delivery, signal)
+      const error = result.sent ? undefined : result.error
+      onAttempt({ ...attempt, delivery, bodies, error, configError: (isRefused ? undefined : error) ?? templateError })
+      return result
+    },
+    close: async () => {},
+  }
+}
+
+function observeErrors(create: CreateRenderers, onError: (message: string) => void): CreateRenderers {
+  const observed =
+    <P extends unknown[], R>(render: (...parameters: P) => R) =>
+    (...parameters: P): R => {
+      try {
+        return render(...parameters)
+      } catch (error) {
+        onError((error as Error).message)
+        throw error
+      }
+    }
+  return (options) => {
+    const { render, renderHtml, writeHtml } = create(options)
+    return { render: observed(render), renderHtml: observed(renderHtml), writeHtml: observed(writeHtml) }
+  }
+}
+
+/** Gives an entry for SNS a key and a region. Without them, it would look for them in the environment and in files. */
+function withOwnCredentials(entry: IntegrationConfig): IntegrationConfig {
+  if (entry.name !== 'sns') return entry
+  const config = entry.config as SnsConfig // The name determines the type.
+  const credentials = {
+    region: 'simulated',
+    accessKey: 'simulated',
+    secretKey: new Secret(simulatedSecret),
+    roleArn: '',
+  }
+  const own: SnsConfig = { ...config, sigv4: { ...config.sigv4, ...credentials } }
+  return { ...entry, config: own }
+}

@@ -1,0 +1,63 @@
+// Runs a test of a configuration, and explains its failures.
+
+import { alertNameLabel } from '../../../model/labels/label-set.ts'
+import { formatDuration } from '../../../model/time/duration.ts'
+import { type Comparison, compareNotifications, type Difference } from './compare-notifications.ts'
+import { type PlayedTest, type PlayOptions, playTest } from './play-test.ts'
+import { alertsOf, type ConfigTest } from './test-file-schema.ts'
+
+/** How many failures of a test are explained, and how many alerts for each. */
+const maxExplained = 5
+
+export interface TestResult extends Pick<Comparison, 'met'>, Pick<PlayedTest, 'notifications' | 'stopped'> {
+  readonly test: ConfigTest
+  /** The line of the test file at which the test begins. */
+  readonly line: number
+  /** Empty if the test has passed. */
+  readonly failures: readonly TestFailure[]
+}
+
+export interface TestFailure extends Omit<Difference, 'explain'> {
+  /** The line at which the expectation begins, or else the test. */
+  readonly line: number
+  /** Why the receivers were or were not notified, for each alert that the failure is about. */
+  readonly explanations: readonly string[]
+}
+
+export interface RunOptions extends PlayOptions {
+  /** Returns the line at which a part of the test begins. */
+  readonly lineOf: (value: object) => number
+}
+
+/** Runs a test in virtual time. */
+export async function runConfigTest(test: ConfigTest, options: RunOptions): Promise<TestResult> {
+  const { notifications, stopped } = await playTest(test, test.until, options)
+  const { differences, met }: Comparison =
+    stopped === undefined
+      ? await compareNotifications(test, notifications)
+      : { differences: [{ message: stopped }], met: new Map() }
+  const failures: TestFailure[] = []
+  for (const { explain, ...failure } of differences) {
+    const explanations =
+      explain === undefined || failures.length >= maxExplained ? [] : await explainAlerts(test, explain, options)
+    failures.push({ ...failure, line: options.lineOf(failure.expectation ?? test), explanations })
+  }
+  return { test, line: options.lineOf(test), failures, notifications, stopped, met }
+}
+
+/** Plays the test again up to `at`, and explains why receivers are or are not notified of its alerts at that time. */
+async function explainAlerts(
+  test: ConfigTest,
+  { at, names }: NonNullable<Difference['explain']>,
+  options: PlayOptions,
+): Promise<readonly string[]> {
+  const { server } = await playTest(test, at, { ...options, coverage: undefined })
+  const alerts = alertsOf(test).filter(
+    (alert) => alert.at <= at && (names.length === 0 || names.includes(alert.labels.get(alertNameLabel))),
+  )
+  const latest = new Map(alerts.map((alert) => [alert.labels.fingerprint, alert]))
+  return [...latest.values()].slice(0, maxExplained).map(({ labels, until }) => {
+    const end = until !== undefined && until <= at ? `It resolved at ${formatDuration(until)}. ` : ''
+    return `${labels} at ${formatDuration(at)}: ${end}${server.explain(labels)}`.trimEnd()
+  })
+}

@@ -1,0 +1,114 @@
+// The notifications of a test, and whether they are the expected ones.
+
+import { isResolvedAt } from '../../../model/alert.ts'
+import { integrationName } from '../../../model/integration-name.ts'
+import { alertNameLabel } from '../../../model/labels/label-set.ts'
+import { formatDuration } from '../../../model/time/duration.ts'
+import { type Duration, type Instant, second } from '../../../model/time/instant.ts'
+import { secretsIn } from '../../../platform/network/secrets/find-secrets.ts'
+import { redact } from '../../../platform/network/secrets/redact.ts'
+import type { SimulatedAttempt } from '../simulated-integration.ts'
+import { type MessageFields, messageFields, messageText, valuesAt } from './message-fields.ts'
+import type { Expectation } from './test-file-schema.ts'
+
+/** How much of a field a failure quotes, in characters. */
+const maxQuoted = 200
+
+/** A notification that was sent, or that has failed. */
+export class TestNotification {
+  readonly attempt: SimulatedAttempt
+  /** Counted from the start of the test, and rounded to seconds. */
+  readonly at: Duration
+  readonly status: 'firing' | 'resolved'
+  /** The `alertname` of each alert, sorted. */
+  readonly names: readonly string[]
+  readonly #exactlyAt: Duration
+  #fields: Promise<MessageFields> | undefined
+
+  constructor(attempt: SimulatedAttempt, start: Instant) {
+    const { alerts, notification } = attempt.delivery
+    this.attempt = attempt
+    this.#exactlyAt = attempt.at - start
+    this.at = Math.round(this.#exactlyAt / second) * second
+    this.status = alerts.every((alert) => isResolvedAt(alert, notification.now)) ? 'resolved' : 'firing'
+    this.names = alerts.map(({ labels }) => labels.get(alertNameLabel)).sort()
+  }
+
+  /**
+   * Whether the notification is as expected, apart from its text.
+   * @param listed whether the expectation lists `all` alerts of the notification, or `some`
+   */
+  fits(expectation: Expectation, listed: 'all' | 'some'): boolean {
+    const { at, after = 0, before = Number.POSITIVE_INFINITY, status, alerts } = expectation
+    const time = this.#exactlyAt
+    const isInTime = at === undefined ? time >= after && time < before : Math.abs(time - at) < second
+    if (!isInTime || !isAddressed(expectation, this.attempt) || (status !== '' && status !== this.status)) return false
+    if (listed === 'some') return alerts.every((name) => this.names.includes(name))
+    return alerts.length === 0 || alerts.toSorted().join('\0') === this.names.join('\0')
+  }
+
+  /** The fields of its message. */
+  fields(): Promise<MessageFields> {
+    this.#fields ??= messageFields(this.attempt)
+    return this.#fields
+  }
+
+  /** Says how the message differs from the expected texts. Empty if it does not. */
+  async textDifferences({ text, contains }: Expectation): Promise<readonly string[]> {
+    if (text.size + contains.length === 0) return []
+    const fields = await this.fields()
+    const texts = [messageText(this.attempt), ...fields.values()]
+    const differences = contains
+      .filter((part) => !texts.some((each) => each.includes(part)))
+      .map((part) => `it does not contain ${JSON.stringify(part)}`)
+    for (const [path, { matches }] of text) {
+      const values = valuesAt(fields, path)
+      const [first] = values
+      if (first === undefined) differences.push(`it has no field ${path}, only ${[...fields.keys()].join(', ')}`)
+      else if (!values.some(matches))
+        differences.push(`${path} is ${JSON.stringify(this.#redact(first).slice(0, maxQuoted))}`)
+    }
+    return differences
+  }
+
+  /** Describes the notification in a line: `at 30s, to pager, by pagerduty, firing, DiskFull (first notification)`. */
+  toString(): string {
+    const { receiver, integration, delivery, configError, error = configError } = this.attempt
+    const by = integration.index === 0 ? integration.name : integrationName(integration)
+    const names = [...Map.groupBy(this.names, String)].map(([name, { length }]) =>
+      length === 1 ? name : `${length}×${name}`,
+    )
+    const result = error === undefined ? delivery.reason : `failed: ${error}`
+    return `at ${formatDuration(this.at)}, to ${receiver}, by ${by}, ${this.status}, ${names.join(' ')} (${result})`
+  }
+
+  /** The notification in the output of `--output=json`. */
+  toJSON(): object {
+    const { receiver, integration, delivery, error } = this.attempt
+    return {
+      at: this.at / second,
+      receiver,
+      integration: integration.name,
+      status: this.status,
+      reason: delivery.reason,
+      alerts: delivery.alerts.map(({ labels }) => labels),
+      text: this.#redact(messageText(this.attempt)),
+      error,
+    }
+  }
+
+  #redact(text: string): string {
+    return redact(text, secretsIn(this.attempt.integration.config))
+  }
+}
+
+/** Whether an attempt goes to the receiver and the integration that a test names. An empty name stands for all. */
+export function isAddressed(
+  { receiver, integration }: Pick<Expectation, 'receiver' | 'integration'>,
+  attempt: Pick<SimulatedAttempt, 'receiver' | 'integration'>,
+): boolean {
+  return (
+    ['', attempt.receiver].includes(receiver) &&
+    ['', attempt.integration.name, integrationName(attempt.integration)].includes(integration)
+  )
+}

@@ -1,0 +1,36 @@
+// The events about notices, fallbacks, rate limits and heartbeats. They are a part of TocsinEvent.
+
+import type { Alert } from '../alert.ts'
+import type { IntegrationRef, NotificationReason } from '../notification.ts'
+import type { Instant } from '../time/instant.ts'
+
+export type DeliveryEvent =
+  | { readonly type: 'notice queued'; readonly groupKey: string; readonly receiver: string; readonly alert: Alert }
+  | {
+      readonly type: 'notice dropped'
+      readonly groupKey: string
+      readonly receiver: string
+      readonly reason: 'unknown receiver' | 'expired'
+    }
+  /** Like `group closed`, for the group key of a notice or of a fallback. */
+  | { readonly type: 'deliveries ended'; readonly groupKey: string }
+  /** Emitted when a fallback stands in for the first group of a receiver. */
+  | { readonly type: 'fallback started'; readonly receiver: string; readonly fallback: string }
+  /** Emitted when it stands in for no group any more: the receiver has recovered, or there is nothing left to send. */
+  | { readonly type: 'fallback ended'; readonly receiver: string; readonly fallback: string }
+  | {
+      /** Emitted when the alerts of a notification go into a digest, which is due at `until`. */
+      readonly type: 'notification held'
+      readonly integration: IntegrationRef
+      readonly groupKey: string
+      readonly alerts: readonly Alert[]
+      readonly reason: NotificationReason
+      readonly until: Instant
+    }
+  | { readonly type: 'heartbeat changed'; readonly name: string; readonly isMissing: boolean }
+  | {
+      readonly type: 'outbound heartbeat attempted'
+      /** `withheld` means that no request was made, because groups are not being flushed. */
+      readonly result: 'sent' | 'failed' | 'withheld'
+      readonly problem: string | undefined
+    }

@@ -1,0 +1,34 @@
+// The events about what people do with alerts and receivers: acknowledgements, dead letters and tests.
+
+import type { Acknowledgement } from '../acknowledgement.ts'
+import type { Fingerprint } from '../labels/fingerprint.ts'
+import type { IntegrationRef } from '../notification.ts'
+
+/** `author` is the authenticated user who has asked for it at this instance. */
+export type InterventionEvent = { readonly author?: string | undefined } & (
+  | {
+      readonly type: 'alert acknowledged'
+      readonly fingerprint: Fingerprint
+      readonly acknowledgement: Acknowledgement
+    }
+  /** Emitted when an acknowledgement is removed, or its alert resolves, but not when it reaches its own end. */
+  | {
+      readonly type: 'acknowledgement ended'
+      readonly fingerprint: Fingerprint
+      readonly acknowledgement: Acknowledgement
+    }
+  /** Emitted when any member of the cluster has added, replaced or removed a dead letter. */
+  | { readonly type: 'dead letters changed' }
+  /** Emitted when a refused notification is not kept, because there are too many dead letters. */
+  | { readonly type: 'dead letter dropped' }
+  | {
+      readonly type: 'dead letter handled'
+      /** For `resent`, the result follows as `notification sent` or `notification failed`. */
+      readonly action: 'resent' | 'discarded'
+      readonly integration: IntegrationRef
+      readonly groupKey: string
+      readonly fingerprints: readonly Fingerprint[]
+    }
+  /** Emitted for each integration of a tested receiver. */
+  | { readonly type: 'receiver tested'; readonly integration: IntegrationRef; readonly error: string | undefined }
+)

@@ -1,0 +1,35 @@
+// How much work may run before it yields to the event loop. This table has all such limits of the process.
+
+import type { Duration } from '../../model/time/instant.ts'
+
+export const budgets = {
+  /** How long a long job may run in one event loop turn, and so the longest time that it delays a new request. */
+  longJob: 2 satisfies Duration,
+  /**
+   * How long due timers may run in one event loop turn. The limit is low, so that thousands of groups that are due at once are flushed about
+   * as fast as their notifications are sent. With 2 ms, some 2,000 notifications would wait in memory, and the garbage collector would copy
+   * all of them.
+   */
+  timers: 0.25 satisfies Duration,
+  /**
+   * How long short jobs may run in one event loop turn. This limit is higher than the two above, because frequent yields lower the
+   * throughput of a burst of small requests.
+   */
+  shortJobs: 5 satisfies Duration,
+  /**
+   * The number of short steps that a chunked computation runs in one event loop turn. They take a few milliseconds together. Counting steps
+   * is cheaper than reading the clock before each step.
+   */
+  shortSteps: 2000,
+  /** The maximum number of rows in one commit. SQLite blocks the event loop for a few milliseconds while it writes them. */
+  rowsPerCommit: 500,
+  /**
+   * The maximum work of one job that matches regular expressions in a worker thread, in the unit of `matchWork`. Such a job takes up to
+   * half a second, and the jobs of other callers have to wait for it. A single match may exceed the limit.
+   */
+  matchJob: 25_000_000,
+  /**
+   * The number of short items that a long job processes between two readings of the clock. Reading the clock costs about as much as one item.
+   */
+  itemsPerClockReading: 64,
+}

@@ -1,0 +1,129 @@
+// The only source of time and timers. All other code receives a `Clock` as a parameter.
+
+import { performance as nodePerformance } from 'node:perf_hooks'
+import type { Duration, Instant } from '../../model/time/instant.ts'
+import { type Timer, TimerQueue } from './timer-queue.ts'
+
+export type { Timer } from './timer-queue.ts'
+
+/** Reads the time and runs tasks at points in time. */
+export interface Clock {
+  now(): Instant
+  /** Runs `task` once at `when`, or in the next event loop turn when `when` is past. `when` may be years away. */
+  at(when: Instant, task: () => void): Timer
+  /**
+   * Registers a listener for steps of the wall clock. A step occurs when someone sets the clock, or when the machine sleeps. The listener
+   * runs before any other code reads the new time. Its parameter is the step in milliseconds, which is negative when the clock was set
+   * back. A step does not move timers: a timer that was due in a minute is still due in a minute.
+   */
+  onStep(listener: (by: Duration) => void): void
+}
+
+/**
+ * A step is a change of the difference between wall clock and monotonic clock by at least this much, in milliseconds. Slewing (NTP) and
+ * rounding cause much smaller changes.
+ */
+const minStep: Duration = 1000
+
+/** How often the clock checks for a step when no code reads the time. */
+const stepCheckInterval: Duration = 1000
+
+/** The two clocks of the operating system that `SystemClock` reads. Tests replace them. */
+export interface TimeSource {
+  /** Returns the time of the wall clock, in milliseconds since the epoch. An administrator or NTP may set the wall clock. */
+  wall(): Instant
+  /**
+   * Returns the time of the monotonic clock, in milliseconds since an arbitrary instant. No one can set the monotonic clock. It stands still
+   * while the machine sleeps.
+   */
+  monotonic(): Duration
+}
+
+const machine: TimeSource = { wall: () => Date.now(), monotonic: () => performance.now() }
+
+/**
+ * The clock of this machine. `now` returns the time of the wall clock. Timers run by the monotonic clock, so a step of the wall clock does
+ * not move them.
+ */
+export class SystemClock implements Clock {
+  readonly #source: TimeSource
+  readonly #listeners: ((by: Duration) => void)[] = []
+  readonly #timers: TimerQueue
+  /** How far the wall clock is ahead of the monotonic clock. */
+  #offset: Duration
+
+  constructor(source: TimeSource = machine) {
+    this.#source = source
+    this.#timers = new TimerQueue(source.monotonic)
+    this.#offset = source.wall() - source.monotonic()
+  }
+
+  now(): Instant {
+    const wall = this.#source.wall()
+    const by = wall - this.#source.monotonic() - this.#offset
+    if (Math.abs(by) >= minStep) this.#stepped(by)
+    return wall
+  }
+
+  at(when: Instant, task: () => void): Timer {
+    return this.#timers.set(this.#source.monotonic() + when - this.now(), task)
+  }
+
+  onStep(listener: (by: Duration) => void): void {
+    if (this.#listeners.push(listener) > 1) return
+    // `unref` allows the process to exit although this interval never ends.
+    setInterval(() => this.now(), stepCheckInterval).unref()
+  }
+
+  /** Stores the new offset before it calls the listeners. A listener that reads the time would otherwise detect the same step again. */
+  #stepped(by: Duration): void {
+    this.#offset += by
+    for (const listener of this.#listeners) listener(by)
+  }
+}
+
+/**
+ * Calls `task` at every multiple of `interval` since the epoch, until the returned timer is cancelled. A restart of the process therefore
+ * does not shift these times.
+ */
+export function every(clock: Clock, interval: Duration, task: () => void): Timer {
+  // A timer that fires slightly early must not fire a second time for the same multiple.
+  const tolerance = Math.min(minStep, interval / 2)
+  let timer = clock.at(next(), run)
+  function next(): Instant {
+    const now = clock.now() + tolerance
+    return now + interval - (now % interval)
+  }
+  function run(): void {
+    timer = clock.at(next(), run)
+    task()
+  }
+  return { cancel: () => timer.cancel() }
+}
+
+/** Resolves when `work` is finished, or after `timeout` at the latest. */
+export function withTimeout(timeout: Duration, work: Promise<void>, clock: Clock): Promise<void> {
+  return new Promise((resolve) => {
+    const timer = clock.at(clock.now() + timeout, resolve)
+    void work.then(() => {
+      timer.cancel()
+      resolve()
+    })
+  })
+}
+
+/** Returns a function that returns the share of the time since its last call, from 0 to 1, in which the event loop was not idle. */
+export function utilizationMeter(): () => number {
+  const { eventLoopUtilization } = nodePerformance
+  let last = eventLoopUtilization()
+  return () => {
+    const before = last
+    last = eventLoopUtilization()
+    return eventLoopUtilization(last, before).utilization
+  }
+}
+
+/** Resolves after `time`, and after the timers that are due by then. Never resolves if the clock is closed during the pause. */
+export function pause(clock: Clock, time: Duration): Promise<void> {
+  return new Promise((resolve) => clock.at(clock.now() + time, resolve))
+}

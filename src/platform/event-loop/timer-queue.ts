@@ -1,0 +1,155 @@
+// Timers that run by the monotonic clock. When many timers are due together, they run in the order in which they became due. Only as many
+// run in one event loop turn as the time budget allows.
+
+import type { Duration } from '../../model/time/instant.ts'
+import { budgets } from './budgets.ts'
+import { runInNextTurn } from './next-turn.ts'
+
+/** A timer that was set. `cancel` does nothing when the timer has already run or was already cancelled. */
+export interface Timer {
+  cancel(): void
+}
+
+/** The longest delay that setTimeout supports, in milliseconds (24.8 days). With a longer delay, Node.js would run the timer after 1 ms. */
+const maxTimeout = 2 ** 31 - 1
+
+/**
+ * Sets timers, and runs those that are due. All of them share one timeout of Node.js. Each alert group always has a timer, and a timeout of its
+ * own would take several times the memory.
+ */
+export class TimerQueue {
+  readonly #monotonic: () => Duration
+  readonly #timers = new TimerHeap()
+  #lastOrder = 0
+  #timeout: NodeJS.Timeout | undefined
+  /** When `#runDue` is called next. Negative infinity stands for the next turn, and positive infinity for never. */
+  #wakeUpAt = Number.POSITIVE_INFINITY
+
+  /** @param monotonic returns the time of the monotonic clock, in milliseconds */
+  constructor(monotonic: () => Duration) {
+    this.#monotonic = monotonic
+  }
+
+  /** Runs `task` once at `due`, a time of the monotonic clock. If `due` is past, `task` runs in the next event loop turn. */
+  set(due: Duration, task: () => void): Timer {
+    const now = this.#monotonic()
+    const timer = new QueuedTimer(this.#remove, {
+      // Math.max would let NaN into the heap, which would then lose its order.
+      due: due > now ? due : now,
+      order: ++this.#lastOrder,
+      task,
+    })
+    this.#timers.add(timer)
+    if (timer.due < this.#wakeUpAt) this.#sleepUntil(timer.due)
+    return timer
+  }
+
+  readonly #remove = (timer: QueuedTimer): void => {
+    this.#timers.delete(timer)
+    // Without timers, the timeout must not keep the process alive.
+    if (this.#timers.first === undefined && Number.isFinite(this.#wakeUpAt)) this.#sleepUntil(Number.POSITIVE_INFINITY)
+  }
+
+  #sleepUntil(time: Duration): void {
+    clearTimeout(this.#timeout)
+    const wait = time - this.#monotonic()
+    this.#wakeUpAt = wait > 0 ? time : Number.NEGATIVE_INFINITY
+    // setTimeout would delay a timer that is already due by at least a millisecond.
+    if (wait <= 0) runInNextTurn(this.#runDue)
+    else if (Number.isFinite(wait)) this.#timeout = setTimeout(this.#runDue, Math.min(wait, maxTimeout))
+  }
+
+  /** Runs due timers until the budget is exhausted. There may be none, for example because setTimeout can fire a millisecond early. */
+  readonly #runDue = (): void => {
+    this.#wakeUpAt = Number.NEGATIVE_INFINITY
+    const start = this.#monotonic()
+    // Timers that are set during this loop run in a later turn.
+    const lastOrder = this.#lastOrder
+    try {
+      do {
+        const timer = this.#timers.first
+        if (timer === undefined || timer.due > start || timer.order > lastOrder) break
+        this.#timers.delete(timer)
+        timer.task()
+      } while (this.#monotonic() - start < budgets.timers)
+    } finally {
+      this.#sleepUntil(this.#timers.first?.due ?? Number.POSITIVE_INFINITY)
+    }
+  }
+}
+
+class QueuedTimer implements Timer {
+  /** A time of the monotonic clock. */
+  readonly due: Duration
+  /** Decides between timers that are due at the same time. */
+  readonly order: number
+  readonly task: () => void
+  /** Its index in the heap, or -1 when it has run or was cancelled. */
+  index = -1
+  readonly #remove: (timer: QueuedTimer) => void
+
+  constructor(remove: (timer: QueuedTimer) => void, { due, order, task }: Pick<QueuedTimer, 'due' | 'order' | 'task'>) {
+    this.#remove = remove
+    this.due = due
+    this.order = order
+    this.task = task
+  }
+
+  cancel(): void {
+    if (this.index >= 0) this.#remove(this)
+  }
+
+  precedes(other: QueuedTimer): boolean {
+    return this.due < other.due || (this.due === other.due && this.order < other.order)
+  }
+}
+
+/** A binary min-heap from which any timer can be deleted in logarithmic time. */
+class TimerHeap {
+  readonly #timers: QueuedTimer[] = []
+
+  get first(): QueuedTimer | undefined {
+    return this.#timers[0]
+  }
+
+  add(timer: QueuedTimer): void {
+    timer.index = this.#timers.push(timer) - 1
+    this.#siftUp(timer)
+  }
+
+  delete(timer: QueuedTimer): void {
+    const last = this.#timers.at(-1) ?? timer
+    this.#swap(timer, last)
+    this.#timers.pop()
+    timer.index = -1
+    if (last === timer) return
+    this.#siftUp(last)
+    this.#siftDown(last)
+  }
+
+  #siftUp(timer: QueuedTimer): void {
+    while (timer.index > 0) {
+      const parent = this.#timers[(timer.index - 1) >> 1]
+      if (parent === undefined || parent.precedes(timer)) return
+      this.#swap(timer, parent)
+    }
+  }
+
+  #siftDown(timer: QueuedTimer): void {
+    for (;;) {
+      const left = this.#timers[2 * timer.index + 1]
+      const right = this.#timers[2 * timer.index + 2]
+      const child = left !== undefined && right?.precedes(left) ? right : left
+      if (child === undefined || timer.precedes(child)) return
+      this.#swap(timer, child)
+    }
+  }
+
+  #swap(one: QueuedTimer, other: QueuedTimer): void {
+    const { index } = one
+    one.index = other.index
+    other.index = index
+    this.#timers[one.index] = one
+    this.#timers[other.index] = other
+  }
+}

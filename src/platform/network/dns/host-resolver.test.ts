@@ -1,0 +1,118 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterEach, describe, expect, test } from 'vitest'
+import { scratchDirectory } from '../../../../test/support/scratch-directory.ts'
+import { type DnsServer, startDnsServer } from '../../../../test/support/servers/dns-server.ts'
+import { SystemClock } from '../../event-loop/clock.ts'
+import { HostResolver } from './host-resolver.ts'
+
+const open: AsyncDisposable[] = []
+afterEach(async () => {
+  for (const each of open.splice(0)) await each[Symbol.asyncDispose]()
+})
+
+type Answers = Readonly<Record<string, readonly string[] | 'silent'>>
+
+/** A resolver whose only DNS server gives these answers; all other names are unknown. */
+async function resolverWith(
+  answers: Answers,
+  { hosts = '', options = '', ttl = 60 } = {},
+): Promise<{ resolver: HostResolver; server: DnsServer; addressesOf: (host: string) => Promise<readonly string[]> }> {
+  const server = await startDnsServer((query) => answers[query] ?? answers[query.split(' ')[1] ?? ''] ?? 'unknown', {
+    ttl,
+  })
+  const directory = await scratchDirectory()
+  open.push(server, directory)
+  const hostsFile = join(directory.path, 'hosts')
+  const resolvConf = join(directory.path, 'resolv.conf')
+  writeFileSync(hostsFile, hosts)
+  writeFileSync(resolvConf, `options timeout:1 attempts:1\n${options}`)
+  const clock = new SystemClock()
+  const resolver = new HostResolver({ clock, hostsFile, resolvConf, servers: [`127.0.0.1:${server.port}`] })
+  const addressesOf = async (host: string): Promise<readonly string[]> =>
+    (await resolver.resolve(host)).map(({ address }) => address).toSorted()
+  return { resolver, server, addressesOf }
+}
+
+describe('HostResolver', () => {
+  test.each([
+    ['an IPv4 address', '192.0.2.1', ['192.0.2.1']],
+    ['an IPv6 address', '2001:db8::1', ['2001:db8::1']],
+    ['a name in the hosts file', 'DB', ['192.0.2.7']],
+    ['localhost', 'localhost', ['127.0.0.1', '::1']],
+    ['a name below localhost', 'a.localhost', ['127.0.0.1', '::1']],
+    ['both families', 'both.example.org', ['192.0.2.2', '2001:db8::2']],
+    ['IPv4 alone', 'v4.example.org', ['192.0.2.3']],
+    ['a short name with a search domain', 'web.monitoring', ['192.0.2.4']],
+    ['an absolute name', 'v4.example.org.', ['192.0.2.3']],
+  ])('resolves %s', async (_, host, expected) => {
+    const { addressesOf } = await resolverWith(
+      {
+        'A both.example.org': ['192.0.2.2'],
+        'AAAA both.example.org': ['2001:db8::2'],
+        'A v4.example.org': ['192.0.2.3'],
+        'AAAA v4.example.org': [],
+        'A web.monitoring.svc.cluster.local': ['192.0.2.4'],
+      },
+      { hosts: '192.0.2.7 db # the database', options: 'options ndots:5\nsearch svc.cluster.local cluster.local' },
+    )
+    expect(await addressesOf(host)).toEqual(expected)
+  })
+
+  test('one name without an answer delays no other name', async () => {
+    const { resolver, addressesOf } = await resolverWith({
+      'dead.example.org': 'silent',
+      'A live.example.org': ['192.0.2.1'],
+    })
+    const dead = Promise.all(
+      Array.from({ length: 50 }, () => resolver.resolve('dead.example.org').catch(({ code }) => code)),
+    )
+    const started = performance.now()
+    expect(await addressesOf('live.example.org')).toEqual(['192.0.2.1'])
+    expect(performance.now() - started).toBeLessThan(900)
+    expect(new Set(await dead)).toEqual(new Set(['ETIMEDOUT']))
+  })
+
+  test('simultaneous lookups of one name share a query', async () => {
+    const { server, addressesOf } = await resolverWith({ 'A live.example.org': ['192.0.2.1'] })
+    await Promise.all(Array.from({ length: 20 }, () => addressesOf('live.example.org')))
+    expect(server.queries.toSorted()).toEqual(['A live.example.org', 'AAAA live.example.org'])
+  })
+
+  test('a family without an answer does not delay the other one', async () => {
+    const { addressesOf } = await resolverWith({
+      'A half.example.org': ['192.0.2.1'],
+      'AAAA half.example.org': 'silent',
+    })
+    const started = performance.now()
+    expect(await addressesOf('half.example.org')).toEqual(['192.0.2.1'])
+    expect(performance.now() - started).toBeLessThan(900)
+  })
+
+  test.each([
+    ['is cached for its time to live', 60, 1],
+    ['is not cached when its time to live is 0', 0, 2],
+  ])('an answer %s', async (_, ttl, queries) => {
+    const { server, addressesOf } = await resolverWith({ 'A live.example.org': ['192.0.2.1'] }, { ttl })
+    await addressesOf('live.example.org')
+    await addressesOf('live.example.org')
+    expect(server.queries.filter((query) => query.startsWith('A '))).toHaveLength(queries)
+  })
+
+  test('names an unknown host in its error', async () => {
+    const { resolver } = await resolverWith({})
+    await expect(resolver.resolve('missing.invalid')).rejects.toThrow('lookup missing.invalid: no such host')
+  })
+
+  test.each([
+    [{ all: true }, [{ address: '192.0.2.1', family: 4 }], undefined],
+    [{ all: false }, '192.0.2.1', 4],
+    [{ all: false, family: 4 }, '192.0.2.1', 4],
+  ])('answers net.connect with %j', async (options, expected, family) => {
+    const { resolver } = await resolverWith({ 'A live.example.org': ['192.0.2.1'] })
+    const answer = await new Promise((resolve) => {
+      resolver.lookup('live.example.org', options, (error, address, found) => resolve([error, address, found]))
+    })
+    expect(answer).toEqual([null, expected, family])
+  })
+})

@@ -1,0 +1,127 @@
+// Implements Network with real connections. Each integration has its own HttpClient, which supports every option of
+// http_config.
+
+import type { LookupFunction } from 'node:net'
+import { errorMessage } from '../../../model/error-message.ts'
+import type { Clock } from '../../event-loop/clock.ts'
+import { initialValues } from '../../schema/fields/object.ts'
+import { type HttpClientConfig, httpClient } from '../../schema/http-client/http-client.ts'
+import type { OAuth2Config } from '../../schema/http-client/oauth2.ts'
+import { compatibleWith } from '../../version.ts'
+import { abortMessage } from '../abort-reason.ts'
+import type { HttpFailure, HttpRequest, HttpRequestOptions, HttpResponse, Network } from '../network.ts'
+import { secretsOfUrl } from '../secrets/find-secrets.ts'
+import { redact, redacted } from '../secrets/redact.ts'
+import { AgentPool, type CheckRoute } from './agent-pool.ts'
+import { HttpClient } from './http-client.ts'
+import { TokenSource } from './oauth2/token-source.ts'
+import { createProxyChooser } from './proxy/proxy.ts'
+import { SystemAuthorities } from './system-authorities.ts'
+import { checkTls } from './tls.ts'
+
+export class HttpNetwork implements Network {
+  readonly #clock: Clock
+  readonly #userAgent: string
+  readonly #lookup: LookupFunction | undefined
+  readonly #checkRoute: CheckRoute | undefined
+  readonly #environment: Readonly<Record<string, string | undefined>>
+  readonly #authorities: SystemAuthorities
+  readonly #defaults: HttpClientConfig = initialValues(httpClient.members)
+  readonly #clients = new Map<object, HttpClient>()
+
+  /**
+   * @param options.version Tocsin's version, for the User-Agent header.
+   * @param options.lookup resolves host names. The default is Node's dns.lookup.
+   * @param options.checkRoute is asked before each request, including redirects and requests for tokens.
+   * @param options.environment the variables for `proxy_from_environment`, such as HTTP_PROXY. The default is
+   *   process.env.
+   * @param options.authorities the certificate authorities that are trusted if there is no tls_config. The default is
+   *   those of the operating system.
+   */
+  constructor(options: {
+    readonly clock: Clock
+    readonly version: string
+    readonly lookup?: LookupFunction
+    readonly checkRoute?: CheckRoute
+    readonly environment?: Readonly<Record<string, string | undefined>>
+    readonly authorities?: SystemAuthorities
+  }) {
+    this.#clock = options.clock
+    this.#lookup = options.lookup
+    this.#checkRoute = options.checkRoute
+    this.#environment = options.environment ?? process.env
+    this.#authorities = options.authorities ?? new SystemAuthorities(this.#environment)
+    // Some services expect Alertmanager's name in this header. The comment in parentheses (RFC 9110, 10.1.5) contains
+    // the real name.
+    this.#userAgent = `Alertmanager/${compatibleWith} (Tocsin ${options.version})`
+  }
+
+  async request(request: HttpRequest, options: HttpRequestOptions): Promise<HttpResponse | HttpFailure> {
+    const secrets = new Set<string>()
+    try {
+      const client = this.#clientOf(options.owner, options.http ?? this.#defaults)
+      return await client.send(request, options.signal, secrets)
+    } catch (error) {
+      const operation = request.method[0] + request.method.slice(1).toLowerCase()
+      const cause = options.signal.aborted ? abortMessage(options.signal) : errorMessage(error)
+      return { error: `${operation} "${redacted}": ${redact(cause, [...secretsOfUrl(request.url), ...secrets])}` }
+    }
+  }
+
+  async prepare(): Promise<void> {
+    await import('./open-agent.ts')
+  }
+
+  check(http: HttpClientConfig | undefined): void {
+    checkTls(http?.tlsConfig)
+    checkTls(http?.oauth2?.tlsConfig)
+  }
+
+  async release(owner: object): Promise<void> {
+    const client = this.#clients.get(owner)
+    this.#clients.delete(owner)
+    await client?.close()
+  }
+
+  #clientOf(owner: object, http: HttpClientConfig): HttpClient {
+    const existing = this.#clients.get(owner)
+    if (existing !== undefined) return existing
+    const client = new HttpClient({
+      http,
+      agents: this.#createAgentPool(http, http.enableHttp2),
+      tokens: http.oauth2 && this.#createTokenSource(http.oauth2),
+      userAgent: this.#userAgent,
+    })
+    this.#clients.set(owner, client)
+    return client
+  }
+
+  /**
+   * Creates the source of access tokens. Requests for tokens have their own connections, because `oauth2` has its own
+   * tls_config and proxy.
+   */
+  #createTokenSource(oauth2: OAuth2Config): TokenSource {
+    const client = new HttpClient({
+      http: this.#defaults,
+      agents: this.#createAgentPool(oauth2, false),
+      tokens: undefined,
+      userAgent: this.#userAgent,
+    })
+    return new TokenSource({ oauth2, clock: this.#clock, client })
+  }
+
+  #createAgentPool(options: HttpClientConfig | OAuth2Config, http2: boolean): AgentPool {
+    return new AgentPool({
+      clock: this.#clock,
+      authorities: this.#authorities,
+      tls: options.tlsConfig,
+      http2,
+      lookup: this.#lookup,
+      checkRoute: this.#checkRoute,
+      chooseProxy: createProxyChooser(options, this.#environment),
+      proxyConnectHeader: [...options.proxyConnectHeader].flatMap(([name, values]) =>
+        values.flatMap((value) => [name, value?.reveal() ?? '']),
+      ),
+    })
+  }
+}

@@ -1,0 +1,128 @@
+// Up to schema version 2, the database files had other names. A Tocsin of that time would find no files in today's directory, start empty, and
+// notify of silenced alerts. So each old name keeps a placeholder: an empty database of the current version, which that Tocsin refuses.
+
+import { existsSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import Database from 'better-sqlite3'
+import type { EventBus } from '../../../model/events/event-bus.ts'
+import type { Clock } from '../../event-loop/clock.ts'
+import { assertSoundHeaders, isRegularFile } from '../recovery/file-headers.ts'
+import { quarantineFile } from '../recovery/quarantine-file.ts'
+import { renameDurably } from '../recovery/rename-durably.ts'
+import { countRows, salvageRows } from '../recovery/salvage-rows.ts'
+import { StorageError, storageErrorOf } from '../storage-error.ts'
+import { sizeOf } from './data-directory.ts'
+import { type DataFile, dataFiles } from './data-files.ts'
+import { markAsCurrent } from './schema.ts'
+
+/** A placeholder has one page of SQLite's smallest size, in bytes. Every real database is larger. */
+const placeholderSize = 512
+
+/**
+ * The files of a database, in the order in which they are renamed. The database itself comes last: if the process is killed in between, the
+ * next start finds it under its old name, and renames the rest.
+ */
+const suffixes = ['-wal', '-journal', ''] as const
+
+interface DirectoryOptions {
+  readonly directory: string
+  readonly bus: EventBus
+  readonly clock: Clock
+  /** How long to wait for another process to release a file, in milliseconds. */
+  readonly lockTimeout: number
+}
+
+/**
+ * Gives the databases that have their old names the new ones.
+ * @throws StorageError if that fails, or if a database has rows under its old name although it exists under the new one, too. Starting would
+ * ignore these rows.
+ */
+export function renameOldFiles(options: DirectoryOptions): void {
+  const { directory, lockTimeout } = options
+  const old = Object.values(dataFiles)
+    .map(({ oldName, name }) => ({ from: join(directory, oldName), to: join(directory, name) }))
+    .filter(({ from }) => mayHaveRows(from))
+  const doubled = old.filter(({ from, to }) => existsSync(to) && hasRows(from, options))
+  if (doubled.length > 0) {
+    // An old Tocsin has run here while there were no placeholders. Each state is a log of changes to itself, so they cannot be merged.
+    const list = (key: 'from' | 'to'): string => doubled.map((paths) => paths[key]).join(' and ')
+    throw new StorageError(
+      'two states',
+      `${directory} has two states: an older Tocsin has written ${list('from')}, and a newer one ${list('to')}: ` +
+        'move one of the states, with its -wal files, to another directory. "Upgrade" in docs/guides/operating.md says how to keep the silences of both',
+    )
+  }
+  for (const { from, to } of old.filter(({ to }) => !existsSync(to))) {
+    whileLocked(from, lockTimeout, () => {
+      for (const suffix of suffixes) {
+        if (existsSync(from + suffix) && !existsSync(to + suffix)) renameDurably(from + suffix, to + suffix)
+      }
+    })
+  }
+}
+
+/** Quarantines a file that is so damaged that no row is left, because a person may still find something in it. */
+function hasRows(file: string, { bus, clock, lockTimeout }: DirectoryOptions): boolean {
+  return whileLocked(file, lockTimeout, (error) => {
+    if (countRows(salvageRows(file).rows) > 0) return true
+    if (error !== undefined)
+      bus.emit({ type: 'storage quarantined', file, to: quarantineFile(file, clock.now()), error, recoveredRows: 0 })
+    return false
+  })
+}
+
+/** Writes the placeholders that are missing, in place of empty databases if there are any. Call `renameOldFiles` first. */
+export function writePlaceholders(directory: string): void {
+  for (const file of Object.values(dataFiles)) {
+    const oldPath = join(directory, file.oldName)
+    try {
+      if (!existsSync(join(directory, file.name)) || sizeOf(oldPath) === placeholderSize) continue
+      for (const suffix of suffixes) rmSync(oldPath + suffix, { force: true })
+      writeFileSync(oldPath, placeholderOf(file), { flush: true })
+    } catch {
+      // The directory cannot be written, which the next write of a row reports. The next start tries again.
+    }
+  }
+}
+
+function placeholderOf(file: DataFile): Buffer {
+  const database = new Database(':memory:')
+  try {
+    database.pragma(`page_size = ${placeholderSize}`)
+    markAsCurrent(database, file)
+    return database.serialize()
+  } finally {
+    database.close()
+  }
+}
+
+/** False for a placeholder, also for one that a power loss has left incomplete. */
+function mayHaveRows(path: string): boolean {
+  return isRegularFile(path) && (sizeOf(path) > placeholderSize || sizeOf(`${path}-wal`) > 0)
+}
+
+/**
+ * A damaged file cannot be locked. `use` is called all the same, with a description of the damage.
+ * @throws StorageError
+ */
+function whileLocked<T>(path: string, timeout: number, use: (damage: string | undefined) => T): T {
+  let database: Database.Database | undefined
+  let damage: string | undefined
+  try {
+    try {
+      assertSoundHeaders(path)
+      database = new Database(path, { timeout })
+      database.pragma('locking_mode = EXCLUSIVE')
+      database.pragma('user_version')
+    } catch (thrown) {
+      const error = storageErrorOf(thrown, path)
+      if (error.code !== 'corrupt') throw error
+      damage = error.message
+    }
+    return use(damage)
+  } catch (thrown) {
+    throw storageErrorOf(thrown, path)
+  } finally {
+    database?.close()
+  }
+}

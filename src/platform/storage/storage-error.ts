@@ -1,0 +1,106 @@
+// The error class of the storage, and the conversion of errors from SQLite and the file system.
+
+import { accessSync, constants, statfsSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { errorMessage } from '../../model/error-message.ts'
+
+/**
+ * `in use`: another process has locked the file. `newer`: a newer version of Tocsin has written the file. `full`: the disk has no space
+ * left. `unwritable`: a write has failed for any other reason. `corrupt`: the file is damaged, or is not a database. `closed`: the storage
+ * was disposed of. `two states`: a database has rows under its old name and under its new one.
+ */
+export type StorageErrorCode = 'in use' | 'newer' | 'full' | 'unwritable' | 'corrupt' | 'closed' | 'two states'
+
+/** An error of the storage. The message names the file and the reason, and says what the user can do. */
+export class StorageError extends Error {
+  override readonly name = 'StorageError'
+  readonly code: StorageErrorCode
+
+  constructor(code: StorageErrorCode, message: string, cause?: unknown) {
+    super(message, { cause })
+    this.code = code
+  }
+}
+
+/** The codes for errors of SQLite and of the file system. */
+type SystemErrorCode = Extract<StorageErrorCode, 'in use' | 'full' | 'unwritable' | 'corrupt'>
+
+/** Returns the error for data whose format only a later Tocsin knows. @param subject names the file */
+export function newerFormatError(
+  subject: string,
+  { format, supported }: { readonly format: number; readonly supported: number },
+): StorageError {
+  const advice = 'start the newer version, or restore a backup from before the upgrade'
+  return new StorageError(
+    'newer',
+    `${subject} has version ${format}, and this program supports up to ${supported}: ${advice}`,
+  )
+}
+
+/** Converts an error that SQLite or the file system has thrown for `file`. */
+export function storageErrorOf(thrown: unknown, file: string): StorageError {
+  if (thrown instanceof StorageError) return thrown
+  const directory = dirname(file)
+  const code = codeOf(thrown)
+  if (code === 'unwritable' && hasNoInodes(directory)) {
+    const reason = 'it has no free inodes, because there are too many files'
+    return new StorageError('full', messageFor('full', { file, directory, reason }), thrown)
+  }
+  // SQLite often reports only "disk I/O error". The file system can say more, for example that permissions are missing.
+  const reason = (code === 'unwritable' ? accessErrorOf(directory) : undefined) ?? messageWithCode(thrown)
+  return new StorageError(code, messageFor(code, { file, directory, reason }), thrown)
+}
+
+/** Whether the disk has no room for another file. In this case, SQLite only reports that it cannot open a file. */
+function hasNoInodes(directory: string): boolean {
+  try {
+    const { files, ffree } = statfsSync(directory)
+    // Some file systems do not limit the number of files. They report 0 for both numbers.
+    return files > 0 && ffree === 0
+  } catch {
+    return false
+  }
+}
+
+function accessErrorOf(directory: string): string | undefined {
+  try {
+    accessSync(directory, constants.W_OK)
+    return undefined
+  } catch (error) {
+    return errorMessage(error)
+  }
+}
+
+function messageFor(code: SystemErrorCode, at: { file: string; directory: string; reason: string }): string {
+  switch (code) {
+    case 'in use':
+      return `storage directory ${at.directory} is in use by another process (${at.reason}): stop that process, or give each its own --storage.path`
+    case 'full':
+      return `cannot write ${at.file}: no space left on the disk (${at.reason}): free some space in ${at.directory}; writes succeed as soon as there is some`
+    case 'unwritable':
+      return `cannot write ${at.file}: ${at.reason}: make ${at.directory} a directory that this process may write to; writes succeed as soon as it is`
+    case 'corrupt':
+      return `${at.file} is not a usable database (${at.reason})`
+    default:
+      return code satisfies never
+  }
+}
+
+function systemCodeOf(thrown: unknown): string {
+  if (!(thrown instanceof Error) || !('code' in thrown) || typeof thrown.code !== 'string') return ''
+  return thrown.code
+}
+
+function messageWithCode(thrown: unknown): string {
+  const message = errorMessage(thrown)
+  const code = systemCodeOf(thrown)
+  return code === '' || message.includes(code) ? message : `${code}: ${message}`
+}
+
+function codeOf(thrown: unknown): SystemErrorCode {
+  const code = systemCodeOf(thrown)
+  if (code === 'SQLITE_NOTADB' || code.startsWith('SQLITE_CORRUPT')) return 'corrupt'
+  if (code.startsWith('SQLITE_BUSY') || code.startsWith('SQLITE_LOCKED')) return 'in use'
+  if (code === 'SQLITE_FULL' || code === 'ENOSPC' || code === 'EDQUOT') return 'full'
+  return 'unwritable'
+}

@@ -1,0 +1,254 @@
+// A table whose rows are in memory and are written to disk a little later. Reads and changes never wait for the disk, and one commit writes
+// many changes. Use this class for state that changes often. State that must be on disk before anyone sees it belongs in a plain Table.
+
+import { type Duration, second } from '../../model/time/instant.ts'
+import type { Clock, Timer } from '../event-loop/clock.ts'
+import { CompactedLog, maxSegmentRows, type Patch, type Segment, type SegmentFormat } from './compacted-log.ts'
+import type { Storage } from './storage.ts'
+import { StorageError } from './storage-error.ts'
+
+/** The time after which a failed write is retried, unless `flush` is called earlier. */
+const retryInterval: Duration = 10 * second
+
+/** The time between a write and the compaction of the log. It is long enough for a burst of requests to end first. */
+const compactionDelay: Duration = 10 * second
+
+/**
+ * The time between the start and the compaction of a log that is already too long, because the previous process was killed before it could
+ * compact the log. It is short: if every process is killed within seconds, the log must not grow forever.
+ */
+const firstCompactionDelay: Duration = second
+
+export interface WriteBehindTableOptions<T> {
+  readonly clock: Clock
+  readonly storage: Storage
+  /** The name of the table in the storage. */
+  readonly name: string
+  readonly format: SegmentFormat<T>
+  /** How long a change waits before it is written, unless `flush` is called earlier. Later changes can join the same commit. */
+  readonly delay: Duration
+  /**
+   * Called for each row on disk when the storage is usable again after an error. Returns whether the row on disk, `found`, replaces the row
+   * in memory, `known`. Without this function, the rows in memory always win.
+   */
+  readonly isNewer?: (found: T, known: T | undefined) => boolean
+}
+
+/** A map of rows that persists itself. The table retries failed writes, and the storage reports them. */
+export class WriteBehindTable<T> implements AsyncDisposable {
+  readonly #clock: Clock
+  readonly #delay: Duration
+  readonly #format: SegmentFormat<T>
+  readonly #isNewer: (found: T, known: T | undefined) => boolean
+  readonly #log: CompactedLog<T>
+  readonly #rows: Map<string, T>
+  /** Keys of rows that were set or deleted and are not written yet. They are written in the order of this set. */
+  readonly #unwritten = new Set<string>()
+  /** Keys of rows that `touch` has changed and that are not written yet. All their other fields are on disk. */
+  readonly #touched = new Set<string>()
+  /**
+   * The number of keys that were ever added to `#unwritten`. `#left` counts those that were written and removed from it again.
+   * `flush` compares the two numbers.
+   */
+  #entered = 0
+  #left = 0
+  /**
+   * The commit that was requested and has not begun yet. It will write everything that is unwritten when it begins. Undefined when no
+   * commit is requested.
+   */
+  #nextCommit: Promise<void> | undefined
+  #writeTimer: Timer | undefined
+  #compactionTimer: Timer | undefined
+  #isClosed = false
+
+  /** Reads the existing rows from the storage. */
+  constructor(options: WriteBehindTableOptions<T>) {
+    const { clock, format, delay, isNewer = () => false } = options
+    this.#clock = clock
+    this.#delay = delay
+    this.#format = format
+    this.#isNewer = isNewer
+    this.#log = new CompactedLog({ ...options, onReturn: (rows) => this.#reconcile(rows) })
+    this.#rows = this.#log.load()
+    this.#compactWithin(firstCompactionDelay)
+  }
+
+  get size(): number {
+    return this.#rows.size
+  }
+
+  get(key: string): T | undefined {
+    return this.#rows.get(key)
+  }
+
+  has(key: string): boolean {
+    return this.#rows.has(key)
+  }
+
+  /** All rows, in the order in which their keys were first set. */
+  values(): MapIterator<T> {
+    return this.#rows.values()
+  }
+
+  /** Adds a row, or replaces the row with the same key. */
+  set(row: T): void {
+    const key = this.#format.keyOf(row)
+    this.#rows.set(key, row)
+    this.#changed(key)
+  }
+
+  /**
+   * Replaces a row of which only the format's `touchedFields` have changed. Only these fields are written, which takes much less work than
+   * `set`.
+   */
+  touch(row: T): void {
+    const key = this.#format.keyOf(row)
+    this.#rows.set(key, row)
+    if (this.#format.touchedFields === undefined) this.#changed(key)
+    else if (!this.#unwritten.has(key)) this.#touched.add(key)
+    this.#writeWithin(this.#delay)
+  }
+
+  delete(key: string): void {
+    if (this.#rows.delete(key)) this.#changed(key)
+  }
+
+  /** Whether the last `set` or `delete` of this key is on disk. Changes by `touch` do not count. */
+  isWritten(key: string): boolean {
+    return !this.#unwritten.has(key)
+  }
+
+  /**
+   * Writes all changes that `set` and `delete` made before this call. Changes by `touch` are written too if they fit into the same commit.
+   * Rejects with a StorageError when the write fails. The table then retries the write on its own.
+   */
+  async flush(): Promise<void> {
+    const last = this.#entered
+    while (this.#left < last) await this.#commit()
+  }
+
+  /** Writes all pending changes. Resolves even when the write fails, because the storage reports the error. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#isClosed = true
+    this.#writeTimer?.cancel()
+    this.#compactionTimer?.cancel()
+    await this.#writeAll()
+  }
+
+  #changed(key: string): void {
+    if (!this.#unwritten.has(key)) {
+      this.#unwritten.add(key)
+      this.#entered++
+    }
+    if (this.#touched.size > 0) this.#touched.delete(key)
+    this.#writeWithin(this.#delay)
+  }
+
+  #writeWithin(delay: Duration): void {
+    if (this.#isClosed) return
+    this.#writeTimer ??= this.#clock.at(this.#clock.now() + delay, () => {
+      this.#writeTimer = undefined
+      void this.#writeAll()
+    })
+  }
+
+  async #writeAll(): Promise<void> {
+    try {
+      while (this.#unwritten.size > 0 || this.#touched.size > 0) await this.#commit()
+    } catch (error) {
+      ignoreStorageError(error)
+    }
+  }
+
+  /** Requests a commit. All calls before the commit begins share it. */
+  #commit(): Promise<void> {
+    this.#nextCommit ??= this.#append()
+    return this.#nextCommit
+  }
+
+  async #append(): Promise<void> {
+    let unwritten: readonly string[] = []
+    let touched: readonly string[] = []
+    const collect = (): Segment<T> => {
+      this.#nextCommit = undefined
+      unwritten = firstOf(this.#unwritten, maxSegmentRows)
+      touched = firstOf(this.#touched, maxSegmentRows - unwritten.length)
+      return this.#segmentOf(unwritten, touched)
+    }
+    const written = (): void => {
+      for (const key of unwritten) this.#unwritten.delete(key)
+      for (const key of touched) this.#touched.delete(key)
+      this.#left += unwritten.length
+      this.#compactWithin(compactionDelay)
+    }
+    try {
+      await this.#log.append(collect, written)
+    } catch (error) {
+      // `collect` also does this, but a closed storage rejects without calling `collect`.
+      this.#nextCommit = undefined
+      this.#writeWithin(retryInterval)
+      throw error
+    }
+  }
+
+  #segmentOf(unwritten: readonly string[], touched: readonly string[]): Segment<T> {
+    const rows: T[] = []
+    const deleted: string[] = []
+    for (const key of unwritten) {
+      const row = this.#rows.get(key)
+      if (row === undefined) deleted.push(key)
+      else rows.push(row)
+    }
+    const patches: Patch<T>[] = []
+    for (const key of touched) {
+      const row = this.#rows.get(key)
+      const fields = row && this.#format.touchedFields?.(row)
+      if (fields !== undefined) patches.push({ key, fields })
+    }
+    return { rows, patches, deleted }
+  }
+
+  #compactWithin(delay: Duration): void {
+    if (this.#isClosed || !this.#log.needsCompaction) return
+    this.#compactionTimer ??= this.#clock.at(this.#clock.now() + delay, () => {
+      this.#compactionTimer = undefined
+      void this.#compact()
+    })
+  }
+
+  /** Compacts the log until it is short enough. After an error, the next write schedules another compaction. */
+  async #compact(): Promise<void> {
+    try {
+      while (this.#log.needsCompaction && !this.#isClosed) await this.#log.compact((key) => this.#rows.get(key))
+    } catch (error) {
+      ignoreStorageError(error)
+    }
+  }
+
+  /**
+   * Merges the rows on disk into memory, and writes everything again, because the file on disk may now be an older copy or a different
+   * file.
+   */
+  #reconcile(found: ReadonlyMap<string, T>): void {
+    for (const [key, row] of found) {
+      if (this.#isNewer(row, this.#rows.get(key))) this.#rows.set(key, row)
+    }
+    for (const key of new Set([...found.keys(), ...this.#rows.keys()])) this.#changed(key)
+    void this.#writeAll()
+  }
+}
+
+function firstOf(keys: ReadonlySet<string>, count: number): readonly string[] {
+  if (keys.size <= count) return [...keys]
+  const first: string[] = []
+  for (const key of keys) {
+    if (first.length === count) break
+    first.push(key)
+  }
+  return first
+}
+
+/** Ignores a StorageError, because the storage has already reported it. Rethrows any other error. */
+function ignoreStorageError(error: unknown): void {
+  if (!(error instanceof StorageError)) throw error
+}

@@ -1,0 +1,101 @@
+// The metrics that /metrics returns: Alertmanager's, with the same names and labels, and a few of our own. Counters listen to the event bus.
+// Gauges read the current state at each scrape.
+
+import { deprecatedMetrics } from '../../model/deprecated-names.ts'
+import type { BuildInfo } from '../version.ts'
+import type { Metric, MetricGroup } from './exposition.ts'
+import { formatMetrics } from './exposition.ts'
+import { gauge } from './instruments.ts'
+
+interface Exposition {
+  readonly contentType: string
+  readonly body: string
+}
+
+export class MetricRegistry implements Disposable {
+  readonly #groups: MetricGroup[] = []
+  readonly #formatProcessMetrics: () => Promise<string>
+  /** All clients that ask while the metrics are being formatted receive the same text. */
+  #formatting: Promise<Exposition> | undefined
+
+  /** @param hasProcessMetrics true to include the process_* and nodejs_* metrics. Only one caller per process may set it. */
+  constructor(build: BuildInfo, hasProcessMetrics: boolean) {
+    this.#formatProcessMetrics = hasProcessMetrics ? loadAtFirstScrape() : async () => ''
+    this.add({ metrics: buildInfo(build) })
+  }
+
+  add(...groups: readonly (Pick<MetricGroup, 'metrics'> & Partial<MetricGroup>)[]): void {
+    for (const { metrics, unsubscribe = [] } of groups)
+      this.#groups.push({ metrics: withDeprecatedNames(metrics), unsubscribe })
+  }
+
+  /** Returns all metrics in the text format 0.0.4. Like Alertmanager, it does so even if the client requests another text format. */
+  expose(): Promise<Exposition> {
+    this.#formatting ??= this.#format().finally(() => {
+      this.#formatting = undefined
+    })
+    return this.#formatting
+  }
+
+  /** Stops listening to the bus. */
+  [Symbol.dispose](): void {
+    for (const unsubscribe of this.#groups.flatMap((group) => group.unsubscribe)) unsubscribe()
+  }
+
+  async #format(): Promise<Exposition> {
+    const body =
+      (await formatMetrics(this.#groups.flatMap(({ metrics }) => metrics))) + (await this.#formatProcessMetrics())
+    return { contentType: 'text/plain; version=0.0.4; charset=utf-8; escaping=underscores', body }
+  }
+}
+
+function withDeprecatedNames(metrics: readonly Metric[]): readonly Metric[] {
+  const copies = Object.entries(deprecatedMetrics).flatMap(([old, current]) =>
+    metrics
+      .filter(({ name }) => name === current)
+      .map((metric) => ({
+        name: old,
+        help: `Deprecated: use ${current}.`,
+        type: metric.type,
+        samples: () => metric.samples(),
+      })),
+  )
+  return [...metrics, ...copies]
+}
+
+function loadAtFirstScrape(): () => Promise<string> {
+  let loading: Promise<() => Promise<string>> | undefined
+  return async () => {
+    loading ??= import('./process-metrics.ts').then(({ observeProcess }) => observeProcess())
+    return (await loading)()
+  }
+}
+
+function buildInfo({ version, compatibleWith, runtime, os, architecture }: BuildInfo): readonly Metric[] {
+  return [
+    // Clients such as karma read Alertmanager's version from this metric, so `version` is the version that Tocsin is compatible with.
+    gauge({
+      name: 'alertmanager_build_info',
+      help: "A metric with a constant '1' value labeled by the version of the Alertmanager that this program is compatible with, and by what it runs on.",
+      read: () => [
+        {
+          labels: {
+            branch: '',
+            goarch: architecture,
+            goos: os,
+            goversion: runtime,
+            revision: '',
+            tags: '',
+            version: compatibleWith,
+          },
+          value: 1,
+        },
+      ],
+    }),
+    gauge({
+      name: 'tocsin_build_info',
+      help: "A metric with a constant '1' value labeled by the version of Tocsin and of Node.js.",
+      read: () => [{ labels: { version, runtime }, value: 1 }],
+    }),
+  ]
+}

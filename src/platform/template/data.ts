@@ -1,0 +1,95 @@
+// Converts the contents of a notification to the data of a template.
+
+import { GoTime } from '../../formats/go/time/go-time.ts'
+import {
+  GoMap,
+  type MapEntries,
+  Pointer,
+  Slice,
+  Struct,
+  type StructValue,
+  type Value,
+} from '../../formats/go/value/value.ts'
+import type { Alert, AlertStatus } from '../../model/alert.ts'
+import type { LabelSet } from '../../model/labels/label-set.ts'
+import { alertsType, alertType, dataType, kvType } from './data-types.ts'
+
+/** The contents of a notification that templates can use. */
+export interface NotificationData {
+  readonly receiver: string
+  readonly status: AlertStatus
+  readonly alerts: readonly { readonly status: AlertStatus; readonly alert: Alert }[]
+  readonly reason: string
+  readonly groupLabels: LabelSet
+  readonly commonLabels: LabelSet
+  readonly commonAnnotations: LabelSet
+  readonly routeLabels: LabelSet
+  readonly externalURL: string
+}
+
+const positions: ReadonlyMap<string, number> = new Map(dataType.fields?.map(({ name }, index) => [name, index]))
+
+/**
+ * Returns the data for the templates of a notification. It is a pointer, like Go's *template.Data.
+ * @param options.areRouteLabelsRendered false if route labels are still templates, which the template function `routeLabels` renders
+ */
+export function templateData(
+  data: NotificationData,
+  options: { readonly areRouteLabelsRendered: boolean } = { areRouteLabelsRendered: true },
+): Pointer {
+  const { receiver, status, reason, groupLabels, commonLabels, commonAnnotations, routeLabels, externalURL } = data
+  return new Pointer(
+    new Struct(dataType, [
+      receiver,
+      status,
+      new Slice(
+        alertsType,
+        data.alerts.map((each) => alertValue(each)),
+      ),
+      reason,
+      kv(groupLabels),
+      kv(commonLabels),
+      kv(commonAnnotations),
+      kv(routeLabels),
+      externalURL,
+      options.areRouteLabelsRendered,
+    ]),
+  )
+}
+
+/** Returns the route labels of a template's data, and whether their values are already rendered. */
+export function routeLabelsOf(data: Value): {
+  readonly labels: Pick<MapEntries, 'get'>
+  readonly areRendered: boolean
+} {
+  const struct = data instanceof Pointer ? data.target : data
+  if (!(struct instanceof Struct) || struct.type !== dataType) return { labels: new Map(), areRendered: true }
+  return {
+    labels: (fieldOf(struct, 'RouteLabels') as GoMap).entries,
+    areRendered: fieldOf(struct, 'routeLabelsRendered') === true,
+  }
+}
+
+function fieldOf(struct: StructValue, name: string): Value {
+  return struct.values[positions.get(name) as number]
+}
+
+function alertValue({ status, alert }: NotificationData['alerts'][number]): Struct {
+  return new Struct(alertType, [
+    status,
+    kv(alert.labels),
+    kv(alert.annotations),
+    GoTime.from(alert.startsAt),
+    GoTime.from(alert.endsAt),
+    alert.generatorURL,
+    alert.labels.fingerprint,
+  ])
+}
+
+/** A label set with more labels than this is converted to a Map, because a LabelSet searches the list of its names. */
+const maxSearched = 32
+
+/** Labels are not copied if possible, because a notification may be about thousands of alerts. */
+function kv(labels: LabelSet): GoMap {
+  return GoMap.sorted(kvType, labels.size > maxSearched ? new Map(labels) : labels, labels.names)
+}

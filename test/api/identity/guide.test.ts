@@ -1,0 +1,28 @@
+// A server starts with each example of the guide.
+
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { codeBlocks } from '../../support/generators/markdown.ts'
+import { securedServer } from '../../support/identity/secured-server.ts'
+import { sessionSecret } from '../../support/identity/token-issuer.ts'
+import { protocols } from '../../support/servers/status-clients.ts'
+
+const guide = readFileSync(new URL('../../../docs/guides/identity.md', import.meta.url), 'utf8')
+const examples = codeBlocks(guide)
+  .filter(({ language }) => language === 'yaml')
+  .map(({ text, line }) => ({ text, heading: guide.split('\n', line).findLast((each) => each.startsWith('##')) }))
+
+test('the guide has an example for each way to log in', () => {
+  const headings = examples.map(({ heading }) => heading).join()
+  expect(headings).toMatch(/Passwords.*Tokens.*Keycloak.*Dex.*Google.*oauth2-proxy.*Kubernetes.*certificates/)
+})
+
+test.each(examples)('$heading', async ({ text }) => {
+  const files = { 'client.secret': 'secret', 'session.secret': sessionSecret, token: 'token' }
+  await using server = await securedServer(text.replaceAll('/var/run/secrets/kubernetes.io/serviceaccount/', ''), {
+    files,
+  })
+  using send = protocols[text.includes('tls_server_config') ? 'HTTP/2' : 'HTTP/1.1'].open(server.port)
+  const status = await send({ method: 'GET', path: '/api/v2/silences', headers: {} })
+  expect(status).toBe(text.includes('role_bindings') ? 401 : 200)
+})

@@ -1,6 +1,6 @@
 // What docs/ARCHITECTURE.md and the style promise about the sources, checked on the sources themselves.
 
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { scratchDirectory } from './support/scratch-directory.ts'
@@ -18,7 +18,7 @@ import {
 const project = join(import.meta.dirname, '..')
 const sources = join(project, 'src')
 const document = readFileSync(join(project, 'docs/ARCHITECTURE.md'), 'utf8')
-const table = readImportTable(document)
+const table = readImportTable(document, 'Folder')
 
 describe('the import table', () => {
   test('is kept', () => {
@@ -30,16 +30,31 @@ describe('the import table', () => {
     expect([...table.keys()].filter((row) => !stations.has(row))).toEqual([])
   })
 
-  test('has no cycle', () => {
-    expect(importCycles(table)).toEqual([])
+  test('has at most ten folders, each of which imports only those before it', () => {
+    const folders = [...table.keys()].filter((row) => existsSync(join(sources, row)))
+    expect(folders.length).toBeLessThanOrEqual(10)
+    const later = folders.flatMap((folder, index) =>
+      folders.slice(index + 1).filter((each) => table.get(folder)?.includes(each)),
+    )
+    expect(later).toEqual([])
+  })
+
+  test.each(['platform', 'alerting'])('of %s is kept, without a cycle', (folder) => {
+    const inner = join(sources, folder)
+    expect(forbiddenImports(inner, readImportTable(document, `In \`${folder}\``), true)).toEqual([])
+    expect(importCycles(folderImports(fileImports(inner)))).toEqual([])
   })
 
   test.each([
-    ['model/planted.ts', `import { Group } from '../dispatch/group.ts'`, 'model may not import dispatch/group'],
-    ['model/planted.ts', `import type { Group } from '../dispatch/group.ts'`, 'model may not import dispatch/group'],
-    ['model/deep/planted.ts', `export * from '../../dispatch/group.ts'`, 'model may not import dispatch/group'],
-    ['go/planted.ts', `const { Group } = await import("../dispatch/group.ts")`, 'go may not import dispatch/group'],
-    ['cli/planted.ts', `import '../app/engine.ts'`, 'cli may not import app/engine'],
+    ['model/planted.ts', `import { Group } from '../alerting/group.ts'`, 'model may not import alerting/group'],
+    ['model/planted.ts', `import type { Group } from '../alerting/group.ts'`, 'model may not import alerting/group'],
+    ['model/deep/planted.ts', `export * from '../../alerting/group.ts'`, 'model may not import alerting/group'],
+    [
+      'formats/planted.ts',
+      `const { Group } = await import("../alerting/group.ts")`,
+      'formats may not import alerting/group',
+    ],
+    ['ui/planted.ts', `import '../alerting/dispatch/group.ts'`, 'ui may not import alerting/dispatch/group'],
     ['model/planted.ts', `import x from '../../test/support/x.ts'`, 'model may not import ../test/support/x'],
     ['newcomer/planted.ts', '', 'the table has no row for newcomer'],
   ])('finds a planted import: %s: %s', async (file, line, message) => {
@@ -49,6 +64,33 @@ describe('the import table', () => {
     writeFileSync(join(scratch.path, file), `${line}\n`)
     expect(forbiddenImports(scratch.path, table).filter((each) => each.startsWith(file))).toEqual([
       `${file}: ${message}`,
+    ])
+  })
+})
+
+describe('features', () => {
+  const folderOf = (file: string): string | undefined => /^features\/([^/]+)\//.exec(file)?.[1]
+  const uses = [...fileImports(sources)].flatMap(([file, imports]) =>
+    imports
+      .filter((target) => ![undefined, folderOf(file)].includes(folderOf(target)))
+      .map((target) => ({ file, target })),
+  )
+
+  test('are imported only by their list, the entry points of workers, the page and the commands', () => {
+    const users = uses.map(({ file }) => file).filter((file) => !folderOf(file) && !/^(?:ui|app\/cli)\//.test(file))
+    expect(new Set(users)).toEqual(new Set(['features/feature-list.ts', 'worker.ts', 'simulation-worker.ts']))
+  })
+
+  test('use no other feature, with these exceptions', () => {
+    const pairs = uses
+      .filter(({ file }) => folderOf(file))
+      .map(({ file, target }) => `${folderOf(file)} → ${folderOf(target)}`)
+    expect([...new Set(pairs)].sort()).toEqual([
+      'acknowledgements → history',
+      'explain → history',
+      'simulation → acknowledgements',
+      'simulation → explain',
+      'simulation → history',
     ])
   })
 })
@@ -135,7 +177,7 @@ describe('the style', () => {
   })
 
   test('only interface-addresses.ts lists the network interfaces, which a sandbox may forbid', () => {
-    const allowed = { 'dns/interface-addresses.ts': 'it has another way' }
+    const allowed = { 'platform/network/dns/interface-addresses.ts': 'it has another way' }
     expect(placesOf(/\bnetworkInterfaces\b/, sources, allowed)).toEqual([])
   })
 
@@ -149,14 +191,14 @@ describe('the style', () => {
 
 /** Files that may read time or set timers, each with its reason. */
 const readersOfTime = {
-  'event-loop/clock.ts': 'it is the one that does',
-  'event-loop/timer-queue.ts': 'it sets the timers of the clock',
+  'platform/event-loop/clock.ts': 'it is the one that does',
+  'platform/event-loop/timer-queue.ts': 'it sets the timers of the clock',
   'ui/page-clock.ts': 'it is the one of the browser',
 }
 
 /** Files that may yield by themselves, each with its reason. */
 const yieldingFiles = {
-  'event-loop/next-turn.ts': 'it is the one that does',
+  'platform/event-loop/next-turn.ts': 'it is the one that does',
   'ui/components/shortcuts/command-palette.tsx': 'it runs in a browser',
 }
 

@@ -4,20 +4,20 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 
-/** The allowed imports of each folder, or file without its extension, directly under src/. */
+/** The allowed imports of each folder, or file without its extension, in one folder. Those of one row may import each other. */
 export type ImportTable = ReadonlyMap<string, readonly string[]>
 
-/** Reads the table headed `Folder | … | May import` from docs/ARCHITECTURE.md. */
-export function readImportTable(markdown: string): ImportTable {
+/** Reads the table headed `HEADING | … | May import` from docs/ARCHITECTURE.md. */
+export function readImportTable(markdown: string, heading: string): ImportTable {
   const lines = markdown.split('\n')
-  const head = lines.findIndex((line) => /^\| Folder \|.*\| May import \|$/.test(line))
-  if (head < 0) throw new Error('the document has no table headed `Folder | … | May import`')
+  const head = lines.findIndex((line) => line.startsWith(`| ${heading} |`) && line.endsWith('| May import |'))
+  if (head < 0) throw new Error(`the document has no table headed ${heading} | … | May import`)
   const table = new Map<string, readonly string[]>()
   for (const line of lines.slice(head + 2)) {
     if (!line.startsWith('|')) break
     const cells = line.split('|').slice(1, -1)
-    const [folder] = codeIn(cells[0] ?? '')
-    if (folder !== undefined) table.set(folder, codeIn(cells.at(-1) ?? ''))
+    const folders = codeIn(cells[0] ?? '')
+    for (const folder of folders) table.set(folder, [...folders, ...codeIn(cells.at(-1) ?? '')])
   }
   return table
 }
@@ -27,8 +27,11 @@ export function codeIn(text: string): string[] {
   return [...text.matchAll(/`([^`]+)`/g)].map(([, code]) => code as string) // the group takes part in every match
 }
 
-/** Finds imports that the table does not allow, and folders that are missing in the table. */
-export function forbiddenImports(sources: string, table: ImportTable): string[] {
+/**
+ * Finds imports that the table does not allow, and folders that are missing in the table.
+ * @param isInner whether imports that leave `sources` are the concern of another table
+ */
+export function forbiddenImports(sources: string, table: ImportTable, isInner = false): string[] {
   const found: string[] = []
   for (const file of sourceFiles(sources)) {
     const folder = stationOf(file)
@@ -39,7 +42,7 @@ export function forbiddenImports(sources: string, table: ImportTable): string[] 
     }
     for (const specifier of importsOf(join(sources, file))) {
       const target = join(dirname(file), specifier).replace(/\.tsx?$/, '')
-      if (stationOf(target) === folder) continue
+      if (isInner && target.startsWith('..')) continue
       if (!allowed.some((each) => target === each || target.startsWith(`${each}/`))) {
         found.push(`${file}: ${folder} may not import ${target}`)
       }

@@ -198,6 +198,23 @@ export class AlertStore implements AsyncDisposable {
     this.#limit?.dropStale(now)
   }
 
+  /**
+   * Deletes the alerts that were last received before `time`, without a notification. Must be called before the groups are opened. Resolves when
+   * the change is on disk, and rejects with a StorageError if it cannot be written.
+   */
+  async forgetOlderThan(time: Instant): Promise<void> {
+    const outdated = [...this.#alerts.values()].filter(({ updatedAt }) => updatedAt.at < time)
+    if (outdated.length === 0) return
+    this.#version++
+    for (const {
+      labels: { fingerprint },
+    } of outdated) {
+      this.#restored.delete(fingerprint)
+      this.#alerts.delete(fingerprint)
+    }
+    await this.#alerts.flush()
+  }
+
   /** Stops the garbage collection, and writes the changes that are not on disk yet. */
   async [Symbol.asyncDispose](): Promise<void> {
     this.#gcTimer.cancel()

@@ -4,6 +4,7 @@
 
 import { readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
+import type { AlertStore } from '../../alerting/alerts/alert-store.ts'
 import type { NotificationLog } from '../../alerting/notification-log/notification-log.ts'
 import { readLogSnapshot } from '../../alerting/notification-log/notification-log-snapshot.ts'
 import { readSilenceSnapshot } from '../../alerting/silences/silence-snapshot.ts'
@@ -21,6 +22,7 @@ export interface ImportOptions {
   readonly bus: EventBus
   readonly logger: Logger
   readonly storage: Storage
+  readonly alerts: Pick<AlertStore, 'forgetOlderThan'>
   readonly silences: SilenceStore
   readonly notificationLog: NotificationLog
   /** The directory that contains the snapshots, from --storage.path. */
@@ -32,7 +34,7 @@ export interface ImportOptions {
  * storage cannot be written, the next start tries again.
  */
 export async function importSnapshots(options: ImportOptions): Promise<void> {
-  const { storage, silences, notificationLog } = options
+  const { storage, alerts, silences, notificationLog } = options
   const imported = storage.table<Row>('taken_over', { survives: 'power loss', decode: (value) => value as Row })
   const context = { ...options, imported, importTimes: new Map(imported.all().map((row) => [row.key, row.updatedAt])) }
   // What is older than the last import may have been deleted here since, and must not come back.
@@ -42,7 +44,13 @@ export async function importSnapshots(options: ImportOptions): Promise<void> {
   })
   await importFile('nflog', context, (bytes, since) => {
     const { entries, gaps } = readLogSnapshot(bytes)
-    return { problems: [], gaps, write: () => notificationLog.importEntries(entries.filter(({ at }) => at > since)) }
+    const added = entries.filter(({ at }) => at > since)
+    const write = async (): Promise<number> => {
+      // Alertmanager has notified since the stored alerts were received. Compared with its log, they would cause false notifications.
+      await alerts.forgetOlderThan(added.reduce((last, { at }) => Math.max(last, at), Number.NEGATIVE_INFINITY))
+      return notificationLog.importEntries(added)
+    }
+    return { problems: [], gaps, write }
   })
 }
 

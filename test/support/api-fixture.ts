@@ -147,7 +147,7 @@ export function fixtureConfig(): ApiConfig {
   }
 }
 
-const bareRoute: Route = {
+export const bareRoute: Route = {
   index: 0,
   line: 1,
   id: '',

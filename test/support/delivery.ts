@@ -39,22 +39,7 @@ export function deliveryOf(alerts: readonly Alert[], more: Partial<Notification>
     reason: 'first notification',
     alerts,
     logKey: `${groupKey}:team/webhook/0`,
-    notification: {
-      groupKey,
-      groupLabels,
-      routeId: '{}',
-      routeLabels: LabelSet.empty,
-      receiver: 'team',
-      repeatInterval: 3_600_000,
-      notifyResolvedWhenMuted: false,
-      muteTimeIntervals: [],
-      activeTimeIntervals: [],
-      now,
-      untilNextFlush: 300_000,
-      flush: 1,
-      alerts,
-      ...more,
-    },
+    notification: notificationWith({ groupKey, groupLabels, repeatInterval: 3_600_000, now, alerts, ...more }),
   }
 }
 
@@ -62,4 +47,24 @@ export function deliveryOf(alerts: readonly Alert[], more: Partial<Notification>
 export async function attempt(integration: Integration, delivery: Delivery, signal: AbortSignal): Promise<SendResult> {
   const { payload: _, ...result } = await integration.send(delivery, signal)
   return result as SendResult // `payload` is all that the result of an attempt has in addition
+}
+
+/** A notification without alerts for the receiver `team`, except for the given fields. */
+export function notificationWith(fields: Partial<Notification>): Notification {
+  return {
+    groupKey: '{}:{}',
+    groupLabels: LabelSet.empty,
+    routeId: '{}',
+    routeLabels: LabelSet.empty,
+    receiver: 'team',
+    repeatInterval: 0,
+    notifyResolvedWhenMuted: false,
+    muteTimeIntervals: [],
+    activeTimeIntervals: [],
+    now: 0,
+    untilNextFlush: 300_000,
+    flush: 1,
+    alerts: [],
+    ...fields,
+  }
 }

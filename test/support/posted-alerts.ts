@@ -7,6 +7,7 @@ import { LabelSet } from '../../src/model/labels/label-set.ts'
 import type { Delivery, NotificationReason } from '../../src/model/notification.ts'
 import { type Instant, zeroTimestamp } from '../../src/model/time/instant.ts'
 import { parseTimestamp } from '../../src/model/time/timestamp.ts'
+import { notificationWith } from './delivery.ts'
 
 /** An alert as a client posts it. */
 export interface PostedAlert {
@@ -52,21 +53,14 @@ export function postedDeliveries({ receiver, label, groupBy, sendResolved, steps
       reason,
       alerts: alerts.filter((each) => sendResolved || !isResolvedAt(each, now)),
       logKey: label,
-      notification: {
+      notification: notificationWith({
         groupKey: `{}/{case=${goQuote(label)}}:${groupLabels}`,
         groupLabels,
         routeId: '',
-        routeLabels: LabelSet.empty,
         receiver,
-        repeatInterval: 0,
-        notifyResolvedWhenMuted: false,
-        muteTimeIntervals: [],
-        activeTimeIntervals: [],
         now,
-        untilNextFlush: 300_000,
-        flush: 1,
         alerts,
-      },
+      }),
     }
   })
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { bareRoute } from '../../../test/support/api-fixture.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
 import type { Alert } from '../../model/alert.ts'
 import { EventBus } from '../../model/events/event-bus.ts'
@@ -6,29 +7,17 @@ import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
 import { hour, minute, second } from '../../model/time/instant.ts'
 import { memoryStorage } from '../../platform/storage/memory-storage.ts'
-import { indexRoutes, type Route } from '../routing/route.ts'
+import type { Route } from '../routing/route.ts'
 import { Dispatcher } from './dispatcher.ts'
 import { GroupTimers } from './group-timers.ts'
 
 const route: Route = {
-  index: 0,
-  line: 1,
+  ...bareRoute,
   id: '{}',
-  key: '{}',
   receiver: 'team',
-  groupBy: ['alertname'],
-  groupByAll: false,
   groupWait: 30 * second,
   groupInterval: 5 * minute,
   repeatInterval: 4 * hour,
-  notifyResolvedWhenMuted: false,
-  muteTimeIntervals: [],
-  activeTimeIntervals: [],
-  labels: LabelSet.empty,
-  matchers: [],
-  continue: false,
-  routes: [],
-  routeIndex: indexRoutes([]),
 }
 
 function setUp(

@@ -1,10 +1,9 @@
 import { expect, test } from 'vitest'
+import { notificationWith } from '../../../test/support/delivery.ts'
 import type { ServerMetricsOptions } from '../../../test/support/server-metrics.ts'
 import { serverMetrics } from '../../../test/support/server-metrics.ts'
 import type { TocsinEvent } from '../../model/events/event.ts'
 import { EventBus } from '../../model/events/event-bus.ts'
-import { LabelSet } from '../../model/labels/label-set.ts'
-import type { Notification } from '../../model/notification.ts'
 import { MetricRegistry } from '../../platform/telemetry/metric-registry.ts'
 import { readBuildInfo } from '../../platform/version.ts'
 
@@ -19,21 +18,7 @@ const sources: ServerMetricsOptions['sources'] = {
   pendingNotifications: () => 3,
 }
 const hook = { receiver: 'team', name: 'webhook', index: 0 }
-const notification: Notification = {
-  groupKey: '{}:{}',
-  groupLabels: LabelSet.empty,
-  routeId: '{}',
-  routeLabels: LabelSet.empty,
-  receiver: 'team',
-  repeatInterval: 0,
-  notifyResolvedWhenMuted: false,
-  muteTimeIntervals: [],
-  activeTimeIntervals: [],
-  now: 0,
-  untilNextFlush: 300_000,
-  flush: 1,
-  alerts: [],
-}
+const notification = notificationWith({})
 const two = [
   { fingerprint: '1', by: [] },
   { fingerprint: '2', by: [] },

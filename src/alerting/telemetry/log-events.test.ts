@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
+import { notificationWith } from '../../../test/support/delivery.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
 import type { Alert } from '../../model/alert.ts'
 import type { TocsinEvent } from '../../model/events/event.ts'
 import { EventBus } from '../../model/events/event-bus.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { Matcher } from '../../model/matchers/matcher.ts'
-import type { Notification } from '../../model/notification.ts'
 import type { Silence } from '../../model/silence.ts'
 import { zeroTimestamp } from '../../model/time/instant.ts'
 import { Logger, type LogLevel } from '../../platform/telemetry/logger.ts'
@@ -21,21 +21,7 @@ const alert: Alert = {
   updatedAt: zeroTimestamp,
   timeout: false,
 }
-const notification: Notification = {
-  groupKey: '{}:{}',
-  groupLabels: LabelSet.empty,
-  routeId: '{}',
-  routeLabels: LabelSet.empty,
-  receiver: 'team',
-  repeatInterval: 0,
-  notifyResolvedWhenMuted: false,
-  muteTimeIntervals: [],
-  activeTimeIntervals: [],
-  now: 0,
-  untilNextFlush: 300_000,
-  flush: 3,
-  alerts: [alert],
-}
+const notification = notificationWith({ flush: 3, alerts: [alert] })
 const silence: Silence = {
   id: 'id-1',
   matchers: [new Matcher('=', 'a', 'b'), new Matcher('=~', 'c', 'd|e')],

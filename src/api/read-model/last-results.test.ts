@@ -1,28 +1,14 @@
 import { expect, test } from 'vitest'
+import { notificationWith } from '../../../test/support/delivery.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { EventBus } from '../../model/events/event-bus.ts'
-import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
 import { LastResults } from './last-results.ts'
 
 const integration = { receiver: 'team', name: 'webhook', index: 0 }
 
 function notificationOf(groupKey: string, now: number): Notification {
-  return {
-    groupKey,
-    groupLabels: LabelSet.empty,
-    routeId: '{}',
-    routeLabels: LabelSet.empty,
-    receiver: 'team',
-    repeatInterval: 0,
-    notifyResolvedWhenMuted: false,
-    muteTimeIntervals: [],
-    activeTimeIntervals: [],
-    now,
-    untilNextFlush: 300_000,
-    flush: 1,
-    alerts: [],
-  }
+  return notificationWith({ groupKey, now })
 }
 
 function setUp(capacity?: number) {

@@ -4,6 +4,7 @@ import PQueue from 'p-queue'
 import type { WebhookOutputConfig } from '../../alerting/config/schema/event-recorder-schema.ts'
 import { type Duration, second } from '../../model/time/instant.ts'
 import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
+import { withDeadline } from '../../platform/event-loop/clock.ts'
 import type { Network } from '../../platform/network/network.ts'
 import { type EventOutput, maxCloseTime, type SerializedEvent } from './event-output.ts'
 
@@ -112,13 +113,14 @@ export class WebhookOutput implements EventOutput {
   async #post(body: string): Promise<string | undefined> {
     const { config, clock, network } = this.#options
     const { url, timeout } = this.#settings
-    const aborter = new AbortController()
-    const timer = clock.at(clock.now() + timeout, () => aborter.abort(new Error(`no response within ${timeout} ms`)))
-    const { status, ...response } = await network.request(
-      { method: 'POST', url, headers: { 'Content-Type': 'application/json' }, body },
-      { owner: this, http: config.httpConfig, signal: AbortSignal.any([aborter.signal, this.#deadline.signal]) },
+    const request = { method: 'POST', url, headers: { 'Content-Type': 'application/json' }, body } as const
+    const { status, ...response } = await withDeadline(clock, timeout, `no response within ${timeout} ms`, (signal) =>
+      network.request(request, {
+        owner: this,
+        http: config.httpConfig,
+        signal: AbortSignal.any([signal, this.#deadline.signal]),
+      }),
     )
-    timer.cancel()
     if (status === undefined) return 'error' in response ? response.error : 'no response'
     return status >= 200 && status < 300 ? undefined : `the webhook responded with status ${status}`
   }

@@ -127,3 +127,15 @@ export function utilizationMeter(): () => number {
 export function pause(clock: Clock, time: Duration): Promise<void> {
   return new Promise((resolve) => clock.at(clock.now() + time, resolve))
 }
+
+/** Runs `work` with a signal that aborts after `timeout`, with an Error that has this message. */
+export async function withDeadline<T>(
+  clock: Clock,
+  timeout: Duration,
+  message: string,
+  work: (signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  const aborter = new AbortController()
+  const timer = clock.at(clock.now() + timeout, () => aborter.abort(new Error(message)))
+  return work(aborter.signal).finally(() => timer.cancel())
+}

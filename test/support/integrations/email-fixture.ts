@@ -13,6 +13,7 @@ import { DecodeContext } from '../../../src/platform/schema/decode-context.ts'
 import { initialValues } from '../../../src/platform/schema/fields/object.ts'
 import { SourceText } from '../../../src/platform/schema/source-text.ts'
 import { readYaml } from '../../../src/platform/schema/yaml/yaml-reader.ts'
+import { notificationWith } from '../delivery.ts'
 
 /** Of an empty `global` section. */
 export const smtpDefaults: SmtpGlobals = initialValues(smtpGlobals)
@@ -51,21 +52,7 @@ export function emailDelivery(labels: Readonly<Record<string, string>>, groupKey
     reason: 'first notification',
     alerts: [alert],
     logKey: groupKey,
-    notification: {
-      groupKey,
-      groupLabels: LabelSet.empty,
-      routeId: '',
-      routeLabels: LabelSet.empty,
-      receiver: 'mail',
-      repeatInterval: 0,
-      notifyResolvedWhenMuted: false,
-      muteTimeIntervals: [],
-      activeTimeIntervals: [],
-      now,
-      untilNextFlush: 300_000,
-      flush: 1,
-      alerts: [alert],
-    },
+    notification: notificationWith({ groupKey, routeId: '', receiver: 'mail', now, alerts: [alert] }),
   }
 }
 

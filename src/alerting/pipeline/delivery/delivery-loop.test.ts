@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { notificationWith } from '../../../../test/support/delivery.ts'
 import { ManualClock, settle } from '../../../../test/support/manual-clock.ts'
 import { faultyStorage } from '../../../../test/support/storage/faulty-storage.ts'
 import type { SendResult } from '../../../integrations/contract.ts'
@@ -88,21 +89,7 @@ function notification(names: readonly string[], now: number): Notification {
       timeout: false,
     }
   })
-  return {
-    groupKey: '{}:{}',
-    groupLabels: LabelSet.empty,
-    routeId: '{}',
-    routeLabels: LabelSet.empty,
-    receiver: 'team',
-    repeatInterval: 4 * hour,
-    notifyResolvedWhenMuted: false,
-    muteTimeIntervals: [],
-    activeTimeIntervals: [],
-    now,
-    untilNextFlush: 300_000,
-    flush: 1,
-    alerts,
-  }
+  return notificationWith({ repeatInterval: 4 * hour, now, alerts })
 }
 
 const accept = async (): Promise<SendResult> => accepted

@@ -5,6 +5,7 @@ import type { EventOf } from '../../../model/events/event.ts'
 import type { EventBus } from '../../../model/events/event-bus.ts'
 import { second } from '../../../model/time/instant.ts'
 import type { Clock } from '../../../platform/event-loop/clock.ts'
+import { withDeadline } from '../../../platform/event-loop/clock.ts'
 import type { HttpRequest, HttpResponse, Network } from '../../../platform/network/network.ts'
 import { initialValues } from '../../../platform/schema/fields/object.ts'
 import { type HttpClientConfig, httpClient } from '../../../platform/schema/http-client/http-client.ts'
@@ -46,10 +47,9 @@ export class ProviderClient implements AsyncDisposable {
   async request(request: HttpRequest): Promise<HttpResponse> {
     const { clock, network } = this.#options
     if (!isSecureUrl(request.url)) throw this.report('the provider names an endpoint without https')
-    const aborter = new AbortController()
-    const timer = clock.at(clock.now() + timeout, () => aborter.abort(new Error(`no response within ${timeout} ms`)))
-    const response = await network.request(request, { owner: this, http: this.#http, signal: aborter.signal })
-    timer.cancel()
+    const response = await withDeadline(clock, timeout, `no response within ${timeout} ms`, (signal) =>
+      network.request(request, { owner: this, http: this.#http, signal }),
+    )
     if (response.status === undefined) throw this.report(`${request.url}: ${response.error}`)
     if (response.status >= 500) throw this.report(`${request.url} responded with status ${response.status}`)
     return response

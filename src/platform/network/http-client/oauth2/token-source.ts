@@ -3,6 +3,7 @@
 
 import { type Duration, type Instant, second } from '../../../../model/time/instant.ts'
 import type { Clock } from '../../../event-loop/clock.ts'
+import { withDeadline } from '../../../event-loop/clock.ts'
 import { jwtBearerGrant, type OAuth2Config } from '../../../schema/http-client/oauth2.ts'
 import type { HttpRequest } from '../../network.ts'
 import { secretsOfUrl } from '../../secrets/find-secrets.ts'
@@ -102,17 +103,17 @@ export class TokenSource implements AuthorizationSource {
   }
 
   async #request(request: HttpRequest, secret: string): Promise<AccessToken> {
-    const timeout = new AbortController()
-    const timer = this.#clock.at(this.#clock.now() + fetchTimeout, () => timeout.abort(new Error('no answer in time')))
     const { tokenUrl, endpointParams } = this.#oauth2
     const secrets = new Set([secret, ...secretsOfUrl(tokenUrl), ...endpointParams.values(), ...(request.secrets ?? [])])
     try {
-      return parseToken(await this.#client.send(request, timeout.signal, secrets))
+      return parseToken(
+        await withDeadline(this.#clock, fetchTimeout, 'no answer in time', (signal) =>
+          this.#client.send(request, signal, secrets),
+        ),
+      )
     } catch (error) {
       const message = redact((error as Error).message, secrets)
       throw new Error(message.startsWith('oauth2: ') ? message : `oauth2: cannot fetch token: ${message}`)
-    } finally {
-      timer.cancel()
     }
   }
 }

@@ -15,16 +15,8 @@ export function deliveredAlert(
   } = {},
 ): Alert {
   const startsAt = { at: Date.UTC(2026, 0, 5, 12), text: '2026-01-05T12:00:00Z' }
-  return {
-    startsAt,
-    endsAt: zeroTimestamp,
-    generatorURL: '',
-    updatedAt: startsAt,
-    timeout: false,
-    ...more,
-    labels: LabelSet.fromRecord(labels),
-    annotations: LabelSet.fromRecord(more.annotations ?? {}),
-  }
+  const sets = { labels: LabelSet.fromRecord(labels), annotations: LabelSet.fromRecord(more.annotations ?? {}) }
+  return sampleAlert({ startsAt, updatedAt: startsAt, ...more, ...sets })
 }
 
 /** The end for a resolved alert: five minutes before the flush. */
@@ -67,4 +59,10 @@ export function notificationWith(fields: Partial<Notification>): Notification {
     alerts: [],
     ...fields,
   }
+}
+
+/** An alert without annotations and times, except for the given fields. */
+export function sampleAlert(fields: Partial<Alert> & Pick<Alert, 'labels'>): Alert {
+  const times = { startsAt: zeroTimestamp, endsAt: zeroTimestamp, updatedAt: zeroTimestamp }
+  return { annotations: LabelSet.empty, ...times, generatorURL: '', timeout: false, ...fields }
 }

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { sampleAlert } from '../../../test/support/delivery.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
 import type { Alert } from '../../model/alert.ts'
 import type { TocsinEvent } from '../../model/events/event.ts'
@@ -18,15 +19,13 @@ function setUp(perAlertnameLimit = 0, { clock = new ManualClock(), storage = mem
     times: { start?: number; end?: number; timeout?: boolean } = {},
   ): Alert => {
     const time = (at: number) => ({ at, text: new Date(at).toISOString() })
-    return {
+    return sampleAlert({
       labels: LabelSet.fromRecord(labels),
-      annotations: LabelSet.empty,
       startsAt: time(clock.now() + (times.start ?? 0)),
       endsAt: time(clock.now() + (times.end ?? 5 * minute)),
       updatedAt: time(clock.now()),
-      generatorURL: '',
       timeout: times.timeout ?? true,
-    }
+    })
   }
   const ended: TocsinEvent[] = []
   bus.on('alert received ended', (event) => ended.push(event))

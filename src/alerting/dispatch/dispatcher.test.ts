@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { bareRoute } from '../../../test/support/api-fixture.ts'
+import { sampleAlert } from '../../../test/support/delivery.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
-import type { Alert } from '../../model/alert.ts'
 import { EventBus } from '../../model/events/event-bus.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
@@ -51,15 +51,12 @@ function setUp(
   const send = (n: string, { started = 0, endsIn = hour }: { started?: number; endsIn?: number } = {}): void => {
     const time = (at: number) => ({ at, text: new Date(at).toISOString() })
     const now = clock.now()
-    const alert: Alert = {
+    const alert = sampleAlert({
       labels: LabelSet.fromRecord({ alertname: 'Disk', n }),
-      annotations: LabelSet.empty,
       startsAt: time(now - started),
       endsAt: time(now + endsIn),
       updatedAt: time(now),
-      generatorURL: '',
-      timeout: false,
-    }
+    })
     dispatcher.dispatch([alert], now)
   }
   return { clock, dispatcher, notified, send, state, counts }

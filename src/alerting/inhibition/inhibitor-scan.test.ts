@@ -1,11 +1,12 @@
 // Compares the inhibitor, which uses indexes, with a plain scan, which tries every rule with every alert as the source.
 
 import { expect, test } from 'vitest'
+import { sampleAlert } from '../../../test/support/delivery.ts'
 import { type Random, randomNumbers } from '../../../test/support/random.ts'
 import { pick, randomLabels, randomMatchers } from '../../../test/support/random-labels.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
-import { LabelSet } from '../../model/labels/label-set.ts'
+import type { LabelSet } from '../../model/labels/label-set.ts'
 import { matchAll } from '../../model/matchers/matcher.ts'
 import { type Instant, minute } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
@@ -23,15 +24,12 @@ function randomRule(random: Random): InhibitRule {
 }
 
 function randomAlert(random: Random, now: Instant): Alert {
-  return {
+  return sampleAlert({
     labels: randomLabels(random, { n: `${random(3)}` }),
-    annotations: LabelSet.empty,
     startsAt: timestampOf(begin),
     endsAt: timestampOf(now + (random(8) - 2) * minute + random(1_000_000) / 100),
     updatedAt: timestampOf(now),
-    generatorURL: '',
-    timeout: false,
-  }
+  })
 }
 
 function scan(

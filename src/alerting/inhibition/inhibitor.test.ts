@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { sampleAlert } from '../../../test/support/delivery.ts'
 import type { Alert } from '../../model/alert.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { parseMatchers } from '../../model/matchers/matcher-parser.ts'
@@ -10,15 +11,12 @@ const now = Date.UTC(2026, 0, 5)
 
 function alert(labels: Record<string, string>, endsIn = 5 * minute): Alert {
   const time = (at: number) => ({ at, text: new Date(at).toISOString() })
-  return {
+  return sampleAlert({
     labels: LabelSet.fromRecord(labels),
-    annotations: LabelSet.empty,
     startsAt: time(now - minute),
     endsAt: time(now + endsIn),
     updatedAt: time(now),
-    generatorURL: '',
-    timeout: false,
-  }
+  })
 }
 
 function rule(source: string, target: string, equal: string[] = []): InhibitRule {

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
-import { notificationWith } from '../../../test/support/delivery.ts'
+import { notificationWith, sampleAlert } from '../../../test/support/delivery.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
-import type { Alert } from '../../model/alert.ts'
 import type { TocsinEvent } from '../../model/events/event.ts'
 import { EventBus } from '../../model/events/event-bus.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
@@ -12,15 +11,7 @@ import { Logger, type LogLevel } from '../../platform/telemetry/logger.ts'
 import { logEvents } from './log-events.ts'
 
 const labels = LabelSet.fromRecord({ alertname: 'Down', job: 'db' })
-const alert: Alert = {
-  labels,
-  annotations: LabelSet.empty,
-  startsAt: zeroTimestamp,
-  endsAt: zeroTimestamp,
-  generatorURL: '',
-  updatedAt: zeroTimestamp,
-  timeout: false,
-}
+const alert = sampleAlert({ labels })
 const notification = notificationWith({ flush: 3, alerts: [alert] })
 const silence: Silence = {
   id: 'id-1',

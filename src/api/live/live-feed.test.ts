@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { sampleAlert } from '../../../test/support/delivery.ts'
 import { ManualClock, settle } from '../../../test/support/manual-clock.ts'
 import type { Alert } from '../../model/alert.ts'
 import { EventBus } from '../../model/events/event-bus.ts'
@@ -13,15 +14,13 @@ function setUp() {
   const feed = new LiveFeed({ clock, bus })
   const alertOf = (name: string, { ends = hour, annotation = '' } = {}): Alert => {
     const time = (at: number) => ({ at, text: new Date(at).toISOString() })
-    return {
+    return sampleAlert({
       labels: LabelSet.fromRecord({ name }),
       annotations: LabelSet.fromRecord({ annotation }),
       startsAt: time(0),
       endsAt: time(clock.now() + ends),
       updatedAt: time(clock.now()),
-      generatorURL: '',
-      timeout: false,
-    }
+    })
   }
   const change = (alert: Alert, previous?: Alert): void =>
     bus.emit({ type: 'alert changed', alert, previous, now: clock.now() })

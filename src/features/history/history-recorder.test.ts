@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { sampleAlert } from '../../../test/support/delivery.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
 import type { TocsinEvent } from '../../model/events/event.ts'
 import { EventBus } from '../../model/events/event-bus.ts'
@@ -37,15 +38,13 @@ function setUp({ lastId = 0 } = {}) {
   const fire = (alertname: string, summary = ''): void => {
     const now = clock.now()
     const startsAt = { at: now, text: 'now' }
-    const alert = {
+    const alert = sampleAlert({
       labels: LabelSet.fromRecord({ alertname }),
       annotations: LabelSet.fromRecord({ summary }),
       startsAt,
       endsAt: { at: now + day, text: 'tomorrow' },
       updatedAt: startsAt,
-      generatorURL: '',
-      timeout: false,
-    }
+    })
     bus.emit({ type: 'alert changed', alert, previous: undefined, now })
   }
   const failAttempt = (attempt: number): void =>

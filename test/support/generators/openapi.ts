@@ -60,6 +60,7 @@ function operationOf(route: RouteDescription, components: Components): object {
       return { name, in: 'query', description, schema }
     }),
   ]
+  const isJson = bodyFormat === undefined || bodyFormat.contentType === 'application/json'
   const contentOf = ({ schema, contentType }: Omit<ResponseDescription, 'description'>): object | undefined => {
     const converted = schema && components.convert(schema)
     if (contentType === undefined) return converted && { 'application/json': { schema: converted } }
@@ -70,7 +71,7 @@ function operationOf(route: RouteDescription, components: Components): object {
     summary,
     security: [{}, ...Object.keys(securitySchemes).map((scheme) => ({ [scheme]: [permission] }))],
     ...(parameters.length > 0 && { parameters }),
-    ...(body && { requestBody: { required: true, content: contentOf(bodyFormat ?? { schema: body }) } }),
+    ...(body && { requestBody: { required: true, content: contentOf(isJson ? { schema: body } : bodyFormat) } }),
     responses: Object.fromEntries(
       Object.entries(responses).map(([status, { description, ...body }]) => [
         status,

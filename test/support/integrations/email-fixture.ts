@@ -3,17 +3,15 @@
 import { expect } from 'vitest'
 import { type EmailConfig, emailConfig } from '../../../src/integrations/email/schema.ts'
 import { inheritSmtp, type SmtpGlobals, smtpGlobals } from '../../../src/integrations/email/smtp-globals.ts'
-import type { Alert } from '../../../src/model/alert.ts'
 import { LabelSet } from '../../../src/model/labels/label-set.ts'
 import type { Delivery } from '../../../src/model/notification.ts'
-import { zeroTimestamp } from '../../../src/model/time/instant.ts'
 import { timestampOf } from '../../../src/model/time/timestamp.ts'
 import type { Network } from '../../../src/platform/network/network.ts'
 import { DecodeContext } from '../../../src/platform/schema/decode-context.ts'
 import { initialValues } from '../../../src/platform/schema/fields/object.ts'
 import { SourceText } from '../../../src/platform/schema/source-text.ts'
 import { readYaml } from '../../../src/platform/schema/yaml/yaml-reader.ts'
-import { notificationWith } from '../delivery.ts'
+import { notificationWith, sampleAlert } from '../delivery.ts'
 
 /** Of an empty `global` section. */
 export const smtpDefaults: SmtpGlobals = initialValues(smtpGlobals)
@@ -39,15 +37,11 @@ export function decodeEmail(yaml: string, globals: Partial<SmtpGlobals> = {}): E
 /** A notification about one alert. */
 export function emailDelivery(labels: Readonly<Record<string, string>>, groupKey = '{}:{}'): Delivery {
   const now = Date.UTC(2026, 0, 5, 12)
-  const alert: Alert = {
+  const alert = sampleAlert({
     labels: LabelSet.fromRecord(labels),
-    annotations: LabelSet.empty,
     startsAt: timestampOf(now),
-    endsAt: zeroTimestamp,
-    generatorURL: '',
     updatedAt: timestampOf(now),
-    timeout: false,
-  }
+  })
   return {
     reason: 'first notification',
     alerts: [alert],

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { notificationWith } from '../../../../test/support/delivery.ts'
+import { notificationWith, sampleAlert } from '../../../../test/support/delivery.ts'
 import { ManualClock, settle } from '../../../../test/support/manual-clock.ts'
 import { faultyStorage } from '../../../../test/support/storage/faulty-storage.ts'
 import type { SendResult } from '../../../integrations/contract.ts'
@@ -8,7 +8,7 @@ import type { Alert } from '../../../model/alert.ts'
 import { EventBus } from '../../../model/events/event-bus.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
 import type { Notification } from '../../../model/notification.ts'
-import { day, hour, minute, second, zeroTimestamp } from '../../../model/time/instant.ts'
+import { day, hour, minute, second } from '../../../model/time/instant.ts'
 import { Semaphore } from '../../../platform/event-loop/semaphore.ts'
 import { RecordStore } from '../../../platform/records/record-store.ts'
 import { memoryStorage } from '../../../platform/storage/memory-storage.ts'
@@ -79,15 +79,7 @@ function notification(names: readonly string[], now: number): Notification {
   const alerts: Alert[] = names.map((n) => {
     const at = { at: now, text: new Date(now).toISOString() }
     const labels = LabelSet.fromRecord({ alertname: 'A', n })
-    return {
-      labels,
-      annotations: LabelSet.empty,
-      startsAt: at,
-      endsAt: zeroTimestamp,
-      generatorURL: '',
-      updatedAt: at,
-      timeout: false,
-    }
+    return sampleAlert({ labels, startsAt: at, updatedAt: at })
   })
   return notificationWith({ repeatInterval: 4 * hour, now, alerts })
 }

@@ -1,5 +1,6 @@
 import { serialize } from 'node:v8'
 import { expect, test } from 'vitest'
+import { sampleAlert } from '../../../../test/support/delivery.ts'
 import type { Alert } from '../../../model/alert.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
 import type { HistoryEntry } from '../history-entry.ts'
@@ -8,15 +9,13 @@ import { ByteQueue } from './byte-queue.ts'
 
 function alertWith(labels: Record<string, string>, annotations: Record<string, string> = {}): Alert {
   const startsAt = { at: 0, text: 'start' }
-  return {
+  return sampleAlert({
     labels: LabelSet.fromRecord(labels),
     annotations: LabelSet.fromRecord(annotations),
     startsAt,
     endsAt: { at: 1, text: 'end' },
     updatedAt: startsAt,
-    generatorURL: '',
-    timeout: false,
-  }
+  })
 }
 
 function firing(id: number, { labels, annotations }: Alert): HistoryEntry {

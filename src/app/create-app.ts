@@ -82,8 +82,8 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   let { externalURL } = options.web
   const basics = { clock, bus, logger, scheduler, build, network, mail, connections, externalURL: () => externalURL }
 
-  const metrics = opened.use(new MetricRegistry(build, ports.processMetrics))
-  metrics.add(storageCounters(bus))
+  const metrics = opened.use(new MetricRegistry(bus, build, ports.processMetrics))
+  metrics.add(storageCounters())
   const lastResults = opened.use(new LastResults(basics))
   const operation = opened.use(new OperationalState(basics))
   const live = opened.use(new LiveFeed(basics))
@@ -150,8 +150,8 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     silenceChangeWritten: installed.hooks.silenceChangeWritten,
     traceRequest: installed.tracer.traceRequest,
   }
-  metrics.add(...coreMetrics({ bus, ...options.alerts, features: options.features, sources: metricSources(parts) }))
-  metrics.add(storageGauges(storage), accessMetrics(bus), membershipMetrics(options, parts), http)
+  metrics.add(...coreMetrics({ ...options.alerts, features: options.features, sources: metricSources(parts) }))
+  metrics.add(storageGauges(storage), accessMetrics(), ...membershipMetrics(options, membership), http)
 
   await installed.install(features, { ...parts, api, webConfig: web.file, installed, options, ports })
   metrics.add(installed)

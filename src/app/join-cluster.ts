@@ -4,6 +4,7 @@ import { hostname } from 'node:os'
 import type { Cluster, ClusterContext, SharedTable } from '../cluster/cluster.ts'
 import { clusterMetrics } from '../cluster/cluster-metrics.ts'
 import { clusterOfOne } from '../cluster/cluster-of-one.ts'
+import type { Membership } from '../cluster/membership.ts'
 import { announceToAll } from '../cluster/redis/announce-to-all.ts'
 import { SharedAlerts } from '../cluster/tables/shared-alerts.ts'
 import { sharedNotificationLog } from '../cluster/tables/shared-notification-log.ts'
@@ -74,9 +75,6 @@ export function sharedTables(
 }
 
 /** Returns the metrics of the cluster. Only one of them exists if the flags disable clustering. */
-export function membershipMetrics(
-  { cluster, engine }: Options,
-  { bus, membership }: Pick<Services, 'bus' | 'membership'>,
-): MetricGroup {
-  return clusterMetrics(bus, cluster || engine ? () => membership.cluster : undefined)
+export function membershipMetrics({ cluster, engine }: Options, membership: Membership): readonly MetricGroup[] {
+  return clusterMetrics(cluster || engine ? () => membership.cluster : undefined)
 }

@@ -1,7 +1,6 @@
 // Alertmanager's metrics about the cluster (cluster/cluster.go, delegate.go and channel.go).
 
 import type { EventOf } from '../model/events/event.ts'
-import type { EventBus } from '../model/events/event-bus.ts'
 import { memberPosition } from '../model/member-position.ts'
 import { type Duration, second } from '../model/time/instant.ts'
 import type { Metric, MetricGroup } from '../platform/telemetry/exposition.ts'
@@ -25,25 +24,22 @@ export interface ClusterSource {
 }
 
 /** @param read undefined if clustering is disabled */
-export function clusterMetrics(bus: EventBus, read: (() => ClusterSource) | undefined): MetricGroup {
+export function clusterMetrics(read: (() => ClusterSource) | undefined): readonly MetricGroup[] {
   const enabled = gauge({
     name: 'alertmanager_cluster_enabled',
     help: 'Indicates whether the clustering is enabled or not.',
     read: () => (read === undefined || read().state === 'disabled' ? 0 : 1),
   })
-  if (read === undefined) return { metrics: [enabled], unsubscribe: [] }
+  if (read === undefined) return [{ metrics: [enabled] }]
   const counters = [
-    memberCounters(bus),
-    messageCounters(bus),
-    turnCounters(bus),
-    rowCounter(bus),
-    tlsCounters(bus),
-    engineMetrics(bus, read),
+    memberCounters(),
+    messageCounters(),
+    turnCounters(),
+    rowCounter(),
+    tlsCounters(),
+    engineMetrics(read),
   ]
-  return {
-    metrics: [enabled, ...clusterGauges(read), ...counters.flatMap(({ metrics }) => metrics), ...oversizedMetrics()],
-    unsubscribe: counters.flatMap(({ unsubscribe }) => unsubscribe),
-  }
+  return [{ metrics: [enabled, ...clusterGauges(read)] }, ...counters, { metrics: oversizedMetrics() }]
 }
 
 function clusterGauges(read: () => ClusterSource): readonly Metric[] {
@@ -95,7 +91,7 @@ function clusterGauges(read: () => ClusterSource): readonly Metric[] {
 }
 
 /** Without an engine, these metrics have no values. */
-function engineMetrics(bus: EventBus, read: () => ClusterSource): MetricGroup {
+function engineMetrics(read: () => ClusterSource): MetricGroup {
   const answers = new Histogram({
     name: 'tocsin_engine_command_duration_seconds',
     help: 'How long the engine of the cluster took to answer commands.',
@@ -112,13 +108,13 @@ function engineMetrics(bus: EventBus, read: () => ClusterSource): MetricGroup {
   })
   return {
     metrics: [up, answers],
-    unsubscribe: [
-      bus.on('cluster engine answered', ({ took, isError }) => answers.observe(took / 1000, isError ? 'error' : 'ok')),
-    ],
+    counts: {
+      'cluster engine answered': ({ took, isError }) => answers.observe(took / 1000, isError ? 'error' : 'ok'),
+    },
   }
 }
 
-function memberCounters(bus: EventBus): MetricGroup {
+function memberCounters(): MetricGroup {
   const count = (name: string, help: string): Counter => new Counter({ name: `alertmanager_cluster_${name}`, help })
   const joined = count('peers_joined_total', 'A counter of the number of peers that have joined.')
   const left = count('peers_left_total', 'A counter of the number of peers that have left.')
@@ -152,16 +148,16 @@ function memberCounters(bus: EventBus): MetricGroup {
   const byAttempt = { reconnect: [notReconnected, reconnected], refresh: [notRefreshed, refreshed] } as const
   return {
     metrics: [joined, left, updated, conflicts, reconnected, notReconnected, refreshed, notRefreshed, alive, pings],
-    unsubscribe: [
-      bus.on('cluster changed', ({ change }) => byChange[change].add(1)),
-      bus.on('cluster join attempted', ({ because, isJoined }) => byAttempt[because][isJoined ? 1 : 0].add(1)),
-      bus.on('cluster peer alive', ({ peer }) => alive.add(1, peer)),
-      bus.on('cluster peer answered', ({ peer, took }) => pings.observe(took / 1000, peer)),
-    ],
+    counts: {
+      'cluster changed': ({ change }) => byChange[change].add(1),
+      'cluster join attempted': ({ because, isJoined }) => byAttempt[because][isJoined ? 1 : 0].add(1),
+      'cluster peer alive': ({ peer }) => alive.add(1, peer),
+      'cluster peer answered': ({ peer, took }) => pings.observe(took / 1000, peer),
+    },
   }
 }
 
-function messageCounters(bus: EventBus): MetricGroup {
+function messageCounters(): MetricGroup {
   const labels = ['msg_type']
   const initial = [['full_state'], ['update']]
   const count = (name: string, help: string): Counter =>
@@ -191,11 +187,11 @@ function messageCounters(bus: EventBus): MetricGroup {
         help: 'Total number of cluster messages pruned.',
       }),
     ],
-    unsubscribe: [bus.on('gossip exchanged', exchanged), bus.on('gossip invalid', () => invalid.add(1))],
+    counts: { 'gossip exchanged': exchanged, 'gossip invalid': () => invalid.add(1) },
   }
 }
 
-function turnCounters(bus: EventBus): MetricGroup {
+function turnCounters(): MetricGroup {
   const turns = new Counter({
     name: 'tocsin_cluster_turns_total',
     help: 'Attempts to notify that this instance began (self), and notifications that another member sent while this one waited (other).',
@@ -210,11 +206,11 @@ function turnCounters(bus: EventBus): MetricGroup {
     turns.add(1, by)
     if (isTakeover) takeovers.add(1)
   }
-  return { metrics: [turns, takeovers], unsubscribe: [bus.on('turn taken', count)] }
+  return { metrics: [turns, takeovers], counts: { 'turn taken': count } }
 }
 
 /** Alertmanager's metrics about TLS between the members. They stay at 0 without `--cluster.tls-config`. */
-function tlsCounters(bus: EventBus): MetricGroup {
+function tlsCounters(): MetricGroup {
   const count = (name: string, help: string, labels: readonly string[] = []): Counter =>
     new Counter({ name: `alertmanager_tls_transport_${name}`, help, labels })
   const counters = {
@@ -246,11 +242,11 @@ function tlsCounters(bus: EventBus): MetricGroup {
   }
   return {
     metrics: [...Object.values(counters), readErrors, writeErrors],
-    unsubscribe: [bus.on('cluster tls used', used)],
+    counts: { 'cluster tls used': used },
   }
 }
 
-function rowCounter(bus: EventBus): MetricGroup {
+function rowCounter(): MetricGroup {
   const kinds = ['silences', 'notification_log', 'alerts']
   const rows = new Counter({
     name: 'tocsin_cluster_rows_total',
@@ -263,7 +259,7 @@ function rowCounter(bus: EventBus): MetricGroup {
   })
   const count = ({ kind, direction, count }: EventOf<'rows shared'>): void =>
     rows.add(count, kind.replace(' ', '_'), direction)
-  return { metrics: [rows], unsubscribe: [bus.on('rows shared', count)] }
+  return { metrics: [rows], counts: { 'rows shared': count } }
 }
 
 /** Alertmanager's short names for the state that its peers gossip: the notification log and the silences. */

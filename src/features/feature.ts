@@ -16,8 +16,7 @@ import type { WebConfigFile } from '../api/web/web-config-file.ts'
 import type * as w from '../api/wire.ts'
 import type { Membership } from '../cluster/membership.ts'
 import type { MailTransport } from '../integrations/mail.ts'
-import type { EventOf, TocsinEvent } from '../model/events/event.ts'
-import type { EventBus } from '../model/events/event-bus.ts'
+import type { EventBus, Listeners } from '../model/events/event-bus.ts'
 import type { LabelSet } from '../model/labels/label-set.ts'
 import type { Notification } from '../model/notification.ts'
 import type { Instant } from '../model/time/instant.ts'
@@ -67,9 +66,6 @@ export interface Services {
     of<Result extends Contribution>(feature: Feature<never, Result>): Result
   }
 }
-
-/** A function for each type of event to listen to. */
-export type Listeners = { readonly [Type in TocsinEvent['type']]?: (event: EventOf<Type>) => void }
 
 /** What a feature adds to the server. All of it is optional. */
 export interface Contribution {

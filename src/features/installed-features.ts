@@ -2,11 +2,10 @@
 
 import type { ListResources } from '../alerting/config/parts/parts-loader.ts'
 import type { ServerExtensions } from '../api/server.ts'
-import type { TocsinEvent } from '../model/events/event.ts'
 import type { EventBus } from '../model/events/event-bus.ts'
 import type { Notification } from '../model/notification.ts'
 import type { Metric } from '../platform/telemetry/exposition.ts'
-import type { Contribution, Feature, Listeners, Tracer } from './feature.ts'
+import type { Contribution, Feature, Tracer } from './feature.ts'
 
 export class InstalledFeatures implements AsyncDisposable {
   readonly #bus: EventBus
@@ -43,8 +42,8 @@ export class InstalledFeatures implements AsyncDisposable {
       this.#byFeature.set(feature, contribution)
       this.#all.push(contribution)
       this.#tracer ??= contribution.tracer
-      this.#listen(contribution.counts)
-      this.#listen(contribution.logLines)
+      this.#opened.defer(this.#bus.listen(contribution.counts))
+      this.#opened.defer(this.#bus.listen(contribution.logLines))
       this.#opened.defer(() => contribution.dispose?.())
     }
   }
@@ -82,12 +81,5 @@ export class InstalledFeatures implements AsyncDisposable {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.#opened.disposeAsync()
-  }
-
-  #listen(listeners: Listeners = {}): void {
-    // The type Listeners pairs each type of event with a function for it.
-    for (const [type, listener] of Object.entries(listeners) as [TocsinEvent['type'], () => void][]) {
-      this.#opened.defer(this.#bus.on(type, listener))
-    }
   }
 }

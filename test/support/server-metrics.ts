@@ -6,11 +6,13 @@ import { accessMetrics } from '../../src/api/access/access-metrics.ts'
 import { httpMetrics } from '../../src/api/http-metrics.ts'
 import type { ClusterSource } from '../../src/cluster/cluster-metrics.ts'
 import { clusterMetrics } from '../../src/cluster/cluster-metrics.ts'
+import type { EventBus } from '../../src/model/events/event-bus.ts'
 import type { StorageSource } from '../../src/platform/storage/storage-metrics.ts'
 import { storageCounters, storageGauges } from '../../src/platform/storage/storage-metrics.ts'
 import { MetricRegistry } from '../../src/platform/telemetry/metric-registry.ts'
 
 export interface ServerMetricsOptions extends CoreMetricsOptions {
+  readonly bus: EventBus
   readonly sources: CoreMetricsOptions['sources'] & StorageSource
   readonly cluster: (() => ClusterSource) | undefined
 }
@@ -18,16 +20,17 @@ export interface ServerMetricsOptions extends CoreMetricsOptions {
 export function serverMetrics(options: ServerMetricsOptions) {
   const { bus, sources, cluster } = options
   const registry = new MetricRegistry(
+    bus,
     { version: '1.2.3', compatibleWith: '0.34.0', runtime: 'node24', os: 'linux', architecture: 'amd64' },
     false,
   )
   const http = httpMetrics()
   registry.add(
     ...coreMetrics(options),
-    storageCounters(bus),
+    storageCounters(),
     storageGauges(sources),
-    accessMetrics(bus),
-    clusterMetrics(bus, cluster),
+    accessMetrics(),
+    ...clusterMetrics(cluster),
     http,
   )
   return Object.assign(registry, { http: http.observer })

@@ -1,7 +1,6 @@
 // Alertmanager's metrics about alerts and groups (api/metrics, provider/mem, dispatch/metric.go).
 
 import type { AlertState, AlertStateCounts } from '../../model/alert-state.ts'
-import type { EventBus } from '../../model/events/event-bus.ts'
 import type { Labels, MetricGroup, Sample } from '../../platform/telemetry/exposition.ts'
 import { Counter, gauge, Summary, zeroCounter } from '../../platform/telemetry/instruments.ts'
 
@@ -16,7 +15,6 @@ export interface AlertSources {
 }
 
 export interface AlertMetricsOptions {
-  readonly bus: EventBus
   readonly sources: AlertSources
   /** The value of --alerts.per-alertname-limit. 0 means that there is no limit. */
   readonly perAlertnameLimit: number
@@ -27,7 +25,7 @@ export interface AlertMetricsOptions {
 }
 
 export function alertMetrics(options: AlertMetricsOptions): MetricGroup {
-  const { bus, sources, perAlertnameLimit, alertNames, groupKeys } = options
+  const { sources, perAlertnameLimit, alertNames, groupKeys } = options
   const alerts = gauge({
     name: 'alertmanager_alerts',
     help: 'How many alerts by state.',
@@ -92,20 +90,20 @@ export function alertMetrics(options: AlertMetricsOptions): MetricGroup {
       processing,
       ...groupLimitCounters,
     ],
-    unsubscribe: [
-      bus.on('alerts received', ({ firing, resolved, apiVersion }) => {
+    counts: {
+      'alerts received': ({ firing, resolved, apiVersion }) => {
         received.add(firing, 'firing', apiVersion)
         received.add(resolved, 'resolved', apiVersion)
-      }),
-      bus.on('alert invalid', ({ apiVersion }) => invalid.add(1, apiVersion)),
-      bus.on('alert received ended', () => ended.add(1)),
-      bus.on('alert limited', ({ alertname }) => limited.add(1, ...(alertNames ? [alertname] : []))),
-      bus.on('alerts routed', ({ alerts: count, took }) => {
+      },
+      'alert invalid': ({ apiVersion }) => invalid.add(1, apiVersion),
+      'alert received ended': () => ended.add(1),
+      'alert limited': ({ alertname }) => limited.add(1, ...(alertNames ? [alertname] : [])),
+      'alerts routed': ({ alerts: count, took }) => {
         subscriberWrites.add(count, 'dispatcher')
         subscriberWrites.add(count, 'inhibitor')
         processing.observe(took / 1000, count)
-      }),
-    ],
+      },
+    },
   }
 }
 

@@ -1,11 +1,10 @@
 // Alertmanager's metrics about the configuration (config/coordinator.go, app/metrics.go), and Tocsin's about its parts.
 
 import type { EventOf, PartStatus } from '../../model/events/event.ts'
-import type { EventBus } from '../../model/events/event-bus.ts'
 import type { MetricGroup } from '../../platform/telemetry/exposition.ts'
 import { gauge } from '../../platform/telemetry/instruments.ts'
 
-export function configMetrics(bus: EventBus): MetricGroup {
+export function configMetrics(): MetricGroup {
   let current: EventOf<'config loaded'> | undefined
   let isLastReloadSuccessful = false
   const byPart = (holds: (part: PartStatus) => boolean) =>
@@ -54,14 +53,14 @@ export function configMetrics(bus: EventBus): MetricGroup {
   ]
   return {
     metrics,
-    unsubscribe: [
-      bus.on('config loaded', (event) => {
+    counts: {
+      'config loaded': (event) => {
         current = event
         if (!event.isPartial) isLastReloadSuccessful = true
-      }),
-      bus.on('config refused', () => {
+      },
+      'config refused': () => {
         isLastReloadSuccessful = false
-      }),
-    ],
+      },
+    },
   }
 }

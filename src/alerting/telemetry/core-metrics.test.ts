@@ -293,7 +293,7 @@ test('closed metrics do not listen to the bus', async () => {
 })
 
 test('metrics of the process and of Node.js are included', async () => {
-  const metrics = new MetricRegistry(readBuildInfo(), true)
+  const metrics = new MetricRegistry(new EventBus(), readBuildInfo(), true)
   for (const name of ['process_start_time_seconds', 'process_cpu_seconds_total', 'process_resident_memory_bytes']) {
     expect(await value(metrics, name), name).toBeGreaterThan(0)
   }

@@ -1,6 +1,5 @@
 // The metrics of the alerts' way through the server, from their arrival to their notification.
 
-import type { EventBus } from '../../model/events/event-bus.ts'
 import type { MetricGroup } from '../../platform/telemetry/exposition.ts'
 import type { AlertSources } from './alert-metrics.ts'
 import { alertMetrics } from './alert-metrics.ts'
@@ -12,7 +11,6 @@ import type { StateSources } from './state-metrics.ts'
 import { notificationLogMetrics, silenceMetrics } from './state-metrics.ts'
 
 export interface CoreMetricsOptions {
-  readonly bus: EventBus
   /** The state that gauges read at each scrape. */
   readonly sources: AlertSources & NotificationSource & StateSources
   readonly features: {
@@ -23,20 +21,18 @@ export interface CoreMetricsOptions {
   readonly perAlertnameLimit: number
 }
 
-/** Starts to count events. Earlier events are not counted. */
-export function coreMetrics({ bus, sources, features, perAlertnameLimit }: CoreMetricsOptions): readonly MetricGroup[] {
+export function coreMetrics({ sources, features, perAlertnameLimit }: CoreMetricsOptions): readonly MetricGroup[] {
   return [
     alertMetrics({
-      bus,
       sources,
       perAlertnameLimit,
       alertNames: features.alertNamesInMetrics,
       groupKeys: features.groupKeyInMetrics,
     }),
-    notificationMetrics({ bus, sources, receiverName: features.receiverNameInMetrics }),
-    deliveryMetrics(bus),
-    silenceMetrics(bus, sources),
-    notificationLogMetrics(bus, sources),
-    configMetrics(bus),
+    notificationMetrics({ sources, receiverName: features.receiverNameInMetrics }),
+    deliveryMetrics(),
+    ...silenceMetrics(sources),
+    notificationLogMetrics(sources),
+    configMetrics(),
   ]
 }

@@ -1,10 +1,9 @@
 // The metrics about notices, fallbacks and rate limits. They have no series unless these are used.
 
-import type { EventBus } from '../../model/events/event-bus.ts'
 import type { MetricGroup } from '../../platform/telemetry/exposition.ts'
 import { Counter, gauge } from '../../platform/telemetry/instruments.ts'
 
-export function deliveryMetrics(bus: EventBus): MetricGroup {
+export function deliveryMetrics(): MetricGroup {
   const notices = new Counter({
     name: 'tocsin_notices_total',
     help: 'The total number of notices that this instance has queued or dropped.',
@@ -23,12 +22,12 @@ export function deliveryMetrics(bus: EventBus): MetricGroup {
   })
   return {
     metrics: [notices, held, active],
-    unsubscribe: [
-      bus.on('notice queued', () => notices.add(1, 'queued')),
-      bus.on('notice dropped', () => notices.add(1, 'dropped')),
-      bus.on('notification held', ({ integration }) => held.add(1, integration.receiver)),
-      bus.on('fallback started', ({ receiver }) => fallbacks.set(receiver, 1)),
-      bus.on('fallback ended', ({ receiver }) => fallbacks.set(receiver, 0)),
-    ],
+    counts: {
+      'notice queued': () => notices.add(1, 'queued'),
+      'notice dropped': () => notices.add(1, 'dropped'),
+      'notification held': ({ integration }) => held.add(1, integration.receiver),
+      'fallback started': ({ receiver }) => fallbacks.set(receiver, 1),
+      'fallback ended': ({ receiver }) => fallbacks.set(receiver, 0),
+    },
   }
 }

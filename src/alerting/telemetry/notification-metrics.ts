@@ -1,7 +1,6 @@
 // Alertmanager's metrics about notifications (notify/metrics.go), and one of our own.
 
 import type { IntegrationRef, StopReason } from '../../model/events/event.ts'
-import type { EventBus } from '../../model/events/event-bus.ts'
 import type { FailureReason } from '../../model/notification.ts'
 import type { MetricGroup } from '../../platform/telemetry/exposition.ts'
 import { Counter, gauge, Histogram } from '../../platform/telemetry/instruments.ts'
@@ -56,13 +55,12 @@ export interface NotificationSource {
 }
 
 export interface NotificationMetricsOptions {
-  readonly bus: EventBus
   readonly sources: NotificationSource
   /** True to add the label receiver_name (--enable-feature=receiver-name-in-metrics). */
   readonly receiverName: boolean
 }
 
-export function notificationMetrics({ bus, sources, receiverName }: NotificationMetricsOptions): MetricGroup {
+export function notificationMetrics({ sources, receiverName }: NotificationMetricsOptions): MetricGroup {
   const labels = receiverName ? ['integration', 'receiver_name'] : ['integration']
   const notifications = new Counter({
     name: 'alertmanager_notifications_total',
@@ -115,26 +113,26 @@ export function notificationMetrics({ bus, sources, receiverName }: Notification
 
   return {
     metrics: [...byIntegration, suppressed, pending],
-    unsubscribe: [
-      bus.on('config loaded', ({ integrations }) => {
+    counts: {
+      'config loaded': ({ integrations }) => {
         if (!receiverName) return
         // A reload restarts all series at 0, so that the series of removed receivers disappear. Alertmanager does the same
         // (notify/metrics.go InitializeFor).
         for (const metric of byIntegration) metric.clear()
         for (const integration of integrations) showZero(integration)
-      }),
-      bus.on('notification started', ({ integration }) => notifications.add(1, ...labelValues(integration))),
-      bus.on('notification attempted', ({ integration, took, error }) => {
+      },
+      'notification started': ({ integration }) => notifications.add(1, ...labelValues(integration)),
+      'notification attempted': ({ integration, took, error }) => {
         const values = labelValues(integration)
         requests.add(1, ...values)
         if (error !== undefined) failedRequests.add(1, ...values)
         latency.observe(took / 1000, ...values)
-      }),
-      bus.on('notification failed', ({ integration, reason }) => failures.add(1, ...labelValues(integration), reason)),
-      bus.on('notification stopped', ({ reason, alerts }) => {
+      },
+      'notification failed': ({ integration, reason }) => failures.add(1, ...labelValues(integration), reason),
+      'notification stopped': ({ reason, alerts }) => {
         if (reason !== 'duplicate') suppressed.add(alerts.length, suppressionReasons[reason])
-      }),
-    ],
+      },
+    },
   }
 }
 

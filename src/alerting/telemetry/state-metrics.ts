@@ -1,6 +1,5 @@
 // Alertmanager's metrics about silences and the notification log (silence/silence.go, nflog/nflog.go).
 
-import type { EventBus } from '../../model/events/event-bus.ts'
 import type { SilenceState } from '../../model/silence.ts'
 import type { MetricGroup } from '../../platform/telemetry/exposition.ts'
 import {
@@ -19,7 +18,7 @@ export interface StateSources {
   notificationLogSize(): number
 }
 
-export function silenceMetrics(bus: EventBus, sources: StateSources): MetricGroup {
+export function silenceMetrics(sources: StateSources): readonly MetricGroup[] {
   const count = (): number => {
     const { active, expired, pending } = sources.silencesByState()
     return active + expired + pending
@@ -36,8 +35,8 @@ export function silenceMetrics(bus: EventBus, sources: StateSources): MetricGrou
     name: 'alertmanager_silences_gc_errors_total',
     help: 'How many silence GC errors were encountered.',
   })
-  const shared = storeMetrics(bus, { of: 'silences', prefix: 'alertmanager_silences', helps: silenceHelps })
-  return {
+  const shared = storeMetrics({ of: 'silences', prefix: 'alertmanager_silences', helps: silenceHelps })
+  const own: MetricGroup = {
     metrics: [
       gauge({
         name: 'alertmanager_silences',
@@ -69,24 +68,23 @@ export function silenceMetrics(bus: EventBus, sources: StateSources): MetricGrou
       scanned,
       skipped,
       gcErrors,
-      ...shared.metrics,
     ],
-    unsubscribe: [
-      ...shared.unsubscribe,
-      bus.on('state queried', (event) => {
+    counts: {
+      'state queried': (event) => {
         if (event.of !== 'silences') return
         scanned.add(event.scanned ?? 0)
         skipped.add(event.skipped ?? 0)
-      }),
-      bus.on('state maintained', ({ of, error }) => {
+      },
+      'state maintained': ({ of, error }) => {
         if (of === 'silences' && error !== undefined) gcErrors.add(1)
-      }),
-    ],
+      },
+    },
   }
+  return [own, shared]
 }
 
-export function notificationLogMetrics(bus: EventBus, sources: StateSources): MetricGroup {
-  const { metrics, unsubscribe } = storeMetrics(bus, {
+export function notificationLogMetrics(sources: StateSources): MetricGroup {
+  const { metrics, counts = {} } = storeMetrics({
     of: 'notification log',
     prefix: 'alertmanager_nflog',
     helps: notificationLogHelps,
@@ -96,7 +94,7 @@ export function notificationLogMetrics(bus: EventBus, sources: StateSources): Me
     help: 'Entries in the notification log.',
     read: () => sources.notificationLogSize(),
   })
-  return { metrics: [entries, ...metrics], unsubscribe }
+  return { metrics: [entries, ...metrics], counts }
 }
 
 interface StoreMetricsOptions {
@@ -106,7 +104,7 @@ interface StoreMetricsOptions {
 }
 
 /** Creates the metrics that silences and the notification log have in common. */
-function storeMetrics(bus: EventBus, { of, prefix, helps }: StoreMetricsOptions): MetricGroup {
+function storeMetrics({ of, prefix, helps }: StoreMetricsOptions): MetricGroup {
   const maintenances = new Counter({ name: `${prefix}_maintenance_total`, help: helps.maintenances })
   const maintenanceErrors = new Counter({
     name: `${prefix}_maintenance_errors_total`,
@@ -137,20 +135,20 @@ function storeMetrics(bus: EventBus, { of, prefix, helps }: StoreMetricsOptions)
         help: 'Number of received gossip messages that have been further gossiped.',
       }),
     ],
-    unsubscribe: [
-      bus.on('state queried', (event) => {
+    counts: {
+      'state queried': (event) => {
         if (event.of !== of) return
         queries.add(1)
         if (event.error !== undefined) queryErrors.add(1)
         queryDuration.observe(event.took / 1000)
-      }),
-      bus.on('state maintained', (event) => {
+      },
+      'state maintained': (event) => {
         if (event.of !== of) return
         maintenances.add(1)
         if (event.error !== undefined) maintenanceErrors.add(1)
         gcDuration.observe(event.took / 1000)
-      }),
-    ],
+      },
+    },
   }
 }
 

@@ -1,11 +1,10 @@
 // The metrics about the section `tocsin` of the web configuration. They have no series until something is counted.
 
-import type { EventBus } from '../../model/events/event-bus.ts'
 import type { MetricGroup } from '../../platform/telemetry/exposition.ts'
 import { Counter } from '../../platform/telemetry/instruments.ts'
 
 /** Counts refused requests, and failures of identity providers. */
-export function accessMetrics(bus: EventBus): MetricGroup {
+export function accessMetrics(): MetricGroup {
   const denied = new Counter({
     name: 'tocsin_access_denied_total',
     help: 'The total number of requests that were refused because of their credentials, their role or their rate.',
@@ -18,9 +17,9 @@ export function accessMetrics(bus: EventBus): MetricGroup {
   })
   return {
     metrics: [denied, failures],
-    unsubscribe: [
-      bus.on('access denied', ({ reason }) => denied.add(1, reason)),
-      bus.on('identity provider failed', ({ source }) => failures.add(1, source)),
-    ],
+    counts: {
+      'access denied': ({ reason }) => denied.add(1, reason),
+      'identity provider failed': ({ source }) => failures.add(1, source),
+    },
   }
 }

@@ -47,4 +47,16 @@ export class EventBus {
       else this.#byType.set(type, others)
     }
   }
+
+  /** Like `on`, for several types of events. */
+  listen(listeners: Listeners = {}): () => void {
+    // The type Listeners pairs each type of event with a function for it.
+    const removers = (Object.entries(listeners) as [TocsinEvent['type'], Listener][]).map((each) => this.on(...each))
+    return () => {
+      for (const remove of removers) remove()
+    }
+  }
 }
+
+/** A function for each type of event to listen to. */
+export type Listeners = { readonly [Type in TocsinEvent['type']]?: (event: EventOf<Type>) => void }

@@ -1,7 +1,6 @@
 // Metrics about the files and tables in which Tocsin persists its state. Alertmanager has no equivalent.
 
 import { basename } from 'node:path'
-import type { EventBus } from '../../model/events/event-bus.ts'
 import type { MetricGroup } from '../telemetry/exposition.ts'
 import { Counter, gauge } from '../telemetry/instruments.ts'
 
@@ -11,7 +10,7 @@ export interface StorageSource {
 }
 
 /** Call it before the storage is opened, because that is when most damage is found. */
-export function storageCounters(bus: EventBus): MetricGroup {
+export function storageCounters(): MetricGroup {
   const failures = new Counter({
     name: 'tocsin_storage_failures_total',
     help: 'Failed reads and writes of state, by table, or by file when the file could not be opened.',
@@ -23,16 +22,16 @@ export function storageCounters(bus: EventBus): MetricGroup {
   })
   return {
     metrics: [failures, quarantined],
-    unsubscribe: [
-      bus.on('storage failed', ({ file, tables }) => {
+    counts: {
+      'storage failed': ({ file, tables }) => {
         for (const table of tables.length === 0 ? [basename(file)] : tables) failures.add(1, table)
-      }),
-      bus.on('storage quarantined', () => quarantined.add(1)),
-    ],
+      },
+      'storage quarantined': () => quarantined.add(1),
+    },
   }
 }
 
-export function storageGauges(source: StorageSource): Pick<MetricGroup, 'metrics'> {
+export function storageGauges(source: StorageSource): MetricGroup {
   const files = gauge({
     name: 'tocsin_storage_quarantined_files',
     help: 'Quarantined files that are still in the storage directory.',

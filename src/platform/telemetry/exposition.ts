@@ -1,5 +1,7 @@
 // Prometheus' text format 0.0.4: https://prometheus.io/docs/instrumenting/exposition_formats/
 
+import type { Listeners } from '../../model/events/event-bus.ts'
+
 /** The values of labels by name. */
 export type Labels = Readonly<Record<string, string>>
 
@@ -24,8 +26,8 @@ export interface Metric {
 export interface MetricGroup {
   /** The metrics in the order in which /metrics lists them. */
   readonly metrics: readonly Metric[]
-  /** Functions that each remove one listener from the event bus. */
-  readonly unsubscribe: readonly (() => void)[]
+  /** Updates the metrics. */
+  readonly counts?: Listeners
 }
 
 /** Formats metrics with their help, type and samples. */

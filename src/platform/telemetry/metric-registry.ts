@@ -2,6 +2,7 @@
 // Gauges read the current state at each scrape.
 
 import { deprecatedMetrics } from '../../model/deprecated-names.ts'
+import type { EventBus } from '../../model/events/event-bus.ts'
 import type { BuildInfo } from '../version.ts'
 import type { Metric, MetricGroup } from './exposition.ts'
 import { formatMetrics } from './exposition.ts'
@@ -13,20 +14,24 @@ interface Exposition {
 }
 
 export class MetricRegistry implements Disposable {
-  readonly #groups: MetricGroup[] = []
+  readonly #bus: EventBus
+  readonly #metrics: Metric[] = []
+  readonly #listening = new DisposableStack()
   readonly #formatProcessMetrics: () => Promise<string>
   /** All clients that ask while the metrics are being formatted receive the same text. */
   #formatting: Promise<Exposition> | undefined
 
   /** @param hasProcessMetrics true to include the process_* and nodejs_* metrics. Only one caller per process may set it. */
-  constructor(build: BuildInfo, hasProcessMetrics: boolean) {
+  constructor(bus: EventBus, build: BuildInfo, hasProcessMetrics: boolean) {
+    this.#bus = bus
     this.#formatProcessMetrics = hasProcessMetrics ? loadAtFirstScrape() : async () => ''
     this.add({ metrics: buildInfo(build) })
   }
 
-  add(...groups: readonly (Pick<MetricGroup, 'metrics'> & Partial<MetricGroup>)[]): void {
-    for (const { metrics, unsubscribe = [] } of groups)
-      this.#groups.push({ metrics: withDeprecatedNames(metrics), unsubscribe })
+  /** Starts to count events for these metrics. Earlier events are not counted. */
+  add(...groups: readonly MetricGroup[]): void {
+    this.#metrics.push(...withDeprecatedNames(groups.flatMap(({ metrics }) => metrics)))
+    for (const { counts } of groups) this.#listening.defer(this.#bus.listen(counts))
   }
 
   /** Returns all metrics in the text format 0.0.4. Like Alertmanager, it does so even if the client requests another text format. */
@@ -39,12 +44,11 @@ export class MetricRegistry implements Disposable {
 
   /** Stops listening to the bus. */
   [Symbol.dispose](): void {
-    for (const unsubscribe of this.#groups.flatMap((group) => group.unsubscribe)) unsubscribe()
+    this.#listening.dispose()
   }
 
   async #format(): Promise<Exposition> {
-    const body =
-      (await formatMetrics(this.#groups.flatMap(({ metrics }) => metrics))) + (await this.#formatProcessMetrics())
+    const body = (await formatMetrics(this.#metrics)) + (await this.#formatProcessMetrics())
     return { contentType: 'text/plain; version=0.0.4; charset=utf-8; escaping=underscores', body }
   }
 }

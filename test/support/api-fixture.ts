@@ -58,20 +58,13 @@ export function apiFixture(given: ApiFixtureOptions = {}): ApiFixture {
   const events: TocsinEvent[] = []
   for (const type of ['alerts received', 'alert invalid'] as const) bus.on(type, (event) => events.push(event))
   const storage = given.storage ?? memoryStorage()
-  const alerts = new AlertStore({ clock, bus, storage, gcInterval: 30 * minute, perAlertnameLimit: 0 })
+  const shared = { clock, bus, storage, retention: 120 * hour }
+  const alerts = new AlertStore({ ...shared, gcInterval: 30 * minute, perAlertnameLimit: 0 })
   const options = { ...defaults, ...given.options }
   const limits = { maxSilences: 0, maxSilenceSizeBytes: 0 }
   const matchTexts = createMatchTexts()
   const slowMatches = new SlowMatches(async (input) => matchTexts(input))
-  const silences = new SilenceStore({
-    slowMatches,
-    clock,
-    bus,
-    storage,
-    limits,
-    retention: 120 * hour,
-    mode: options.matcherMode,
-  })
+  const silences = new SilenceStore({ ...shared, slowMatches, limits, mode: options.matcherMode })
   const config = given.config ?? fixtureConfig()
   const identities = new Map<string, object>()
   const deps: ApiDeps = {

@@ -40,11 +40,8 @@ export interface ExplainedGroup {
   /** The integrations of the receiver. */
   readonly integrations: readonly ExplainedIntegration[]
   /** The receiver's fallback, followed by the fallbacks of that fallback. */
-  readonly fallbacks: readonly ExplainedFallback[]
+  readonly fallbacks: readonly FallbackPreview[]
 }
-
-/** What a fallback does for a group. */
-export type ExplainedFallback = FallbackPreview
 
 export interface ExplainedSuppression {
   readonly reason: StopReason

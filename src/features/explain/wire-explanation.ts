@@ -1,11 +1,11 @@
 // The parts of an explanation in the format of Tocsin's own API.
 
 import type {
-  ExplainedFallback,
   ExplainedGroup,
   ExplainedIntegration,
   ExplainedSuppression,
 } from '../../alerting/coordinator/explain-alert.ts'
+import type { FallbackPreview } from '../../alerting/pipeline/delivery/fallbacks.ts'
 import type { RouteTrace } from '../../alerting/routing/trace-routes.ts'
 import type { ApiDeps } from '../../api/api-deps.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
@@ -100,7 +100,7 @@ function wireIntegration(
   }
 }
 
-function wireFallback(context: ExplanationContext, { receiver, groupKey, dueAt, integrations }: ExplainedFallback) {
+function wireFallback(context: ExplanationContext, { receiver, groupKey, dueAt, integrations }: FallbackPreview) {
   return {
     receiver,
     ...(dueAt !== undefined && { dueAt: isoTime(dueAt) }),
@@ -112,7 +112,7 @@ function wireFallback(context: ExplanationContext, { receiver, groupKey, dueAt, 
 function lastDelivery(
   { lastResult }: ExplanationContext,
   groupKey: string,
-  { integration, lastNotified, digestAt }: ExplainedFallback['integrations'][number],
+  { integration, lastNotified, digestAt }: FallbackPreview['integrations'][number],
 ) {
   const result = lastResult(groupKey, integration)
   return {

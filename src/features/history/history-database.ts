@@ -10,7 +10,6 @@ import type {
   EncodedBatch,
   HistoryAlert,
   HistoryBatch,
-  HistoryDetails,
   HistoryEntry,
   HistoryFile,
   HistoryFileStatus,
@@ -22,6 +21,7 @@ import type {
   TextPairs,
 } from './history-entry.ts'
 import { migrations } from './migrations.ts'
+import type { WireHistoryDetails } from './schema.ts'
 import { indexText, searchHistory } from './search-history.ts'
 import { summarizeHistory } from './summarize-history.ts'
 
@@ -303,7 +303,7 @@ function pairsOf({ names, values }: TextPairs): readonly (readonly [string, stri
 }
 
 /** Returns the text by which the full-text search finds an entry. The labels of its alerts have an index of their own. */
-function searchableText(receiver: string | undefined, details: HistoryDetails = {}): string {
+function searchableText(receiver: string | undefined, details: WireHistoryDetails = {}): string {
   const { annotations = {}, error, comment, createdBy, author, matchers = [], silence, schedule, by = [] } = details
   const texts = [receiver, ...Object.values(annotations), error, comment, createdBy, ...matchers, silence, ...by]
   return [...texts, author, schedule].filter((text) => text !== undefined && text !== '').join('\n')

@@ -21,9 +21,6 @@ export interface TextPairs {
   readonly values: readonly string[]
 }
 
-/** What an entry says besides the fields that all entries have. Which fields are present depends on the kind. */
-export type HistoryDetails = WireHistoryDetails
-
 /** An entry before it is written. */
 export interface HistoryEntry {
   /** Greater than the ids of all earlier entries. */
@@ -35,7 +32,7 @@ export interface HistoryEntry {
   /** The name and the index of the integration, as in `webhook[0]`. */
   readonly integration?: string
   readonly alerts?: readonly HistoryAlert[]
-  readonly details?: HistoryDetails
+  readonly details?: WireHistoryDetails
   /** The annotations of the alert. They are stored as `details.annotations`. */
   readonly annotations?: TextPairs
   /** The text of the loaded configuration, without its secrets. Undefined if an earlier entry has the same text. */

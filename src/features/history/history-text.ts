@@ -1,6 +1,7 @@
 // Says what an entry of the history means, in one sentence. The command line and explanations show these sentences.
 
-import { type HistoryDetails, type StoredEntry, sentByOther } from './history-entry.ts'
+import { type StoredEntry, sentByOther } from './history-entry.ts'
+import type { WireHistoryDetails } from './schema.ts'
 
 /** Returns a sentence in the past tense, such as `webhook[0] of team was notified: first notification.` */
 export function historyText({ kind, receiver, integration, times, details = {} }: StoredEntry): string {
@@ -93,7 +94,7 @@ export function historyText({ kind, receiver, integration, times, details = {} }
 }
 
 /** Says who has acknowledged an alert, until when, and with which note. */
-export function acknowledgedText({ createdBy, comment, endsAt }: HistoryDetails): string {
+export function acknowledgedText({ createdBy, comment, endsAt }: WireHistoryDetails): string {
   return `${createdBy} acknowledged the alert${endsAt === undefined ? '' : ` until ${endsAt}`}${comment ? `: ${comment}` : '.'}`
 }
 

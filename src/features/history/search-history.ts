@@ -7,7 +7,6 @@ import { Matcher, matchAll } from '../../model/matchers/matcher.ts'
 import type { Duration } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import {
-  type HistoryDetails,
   type HistoryKind,
   type HistoryPage,
   type HistoryPosition,
@@ -15,6 +14,7 @@ import {
   maxEntrySpan,
   type StoredEntry,
 } from './history-entry.ts'
+import type { WireHistoryDetails } from './schema.ts'
 
 /** The maximum number of alerts that a result contains for each entry. */
 const maxAlertsPerEntry = 20
@@ -372,7 +372,7 @@ function storedEntry(row: EntryRow, alerts: readonly AlertRow[]): StoredEntry {
     ...(groupKey !== null && { groupKey }),
     ...(receiver !== null && { receiver }),
     ...(integration !== null && { integration }),
-    ...(details !== null && { details: JSON.parse(details) as HistoryDetails }),
+    ...(details !== null && { details: JSON.parse(details) as WireHistoryDetails }),
     alerts: alerts.map(({ fingerprint, labels }) => ({ fingerprint, labels: labels === '' ? {} : JSON.parse(labels) })),
   }
 }

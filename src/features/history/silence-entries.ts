@@ -4,10 +4,10 @@ import type { EventOf } from '../../model/events/event.ts'
 import { scheduleOf, silenceAnnotations } from '../../model/silence-annotations.ts'
 import { formatDuration } from '../../model/time/duration.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
-import type { HistoryDetails } from './history-entry.ts'
+import type { WireHistoryDetails } from './schema.ts'
 
 /** Returns the details of an entry about a silence. */
-export function silenceDetails(event: EventOf<'silence set' | 'silence expired'>): HistoryDetails {
+export function silenceDetails(event: EventOf<'silence set' | 'silence expired'>): WireHistoryDetails {
   const { author, overrideReason, idleFor } = event
   const { id, matchers, startsAt, endsAt, createdBy, comment, annotations } = event.silence
   const { renotify } = silenceAnnotations
@@ -29,7 +29,7 @@ export function silenceDetails(event: EventOf<'silence set' | 'silence expired'>
 }
 
 /** Returns the details of an entry about a schedule. */
-export function scheduleDetails(event: EventOf<'schedule changed' | 'schedule failed'>): HistoryDetails {
+export function scheduleDetails(event: EventOf<'schedule changed' | 'schedule failed'>): WireHistoryDetails {
   const { id: schedule, ...fields } = event.schedule
   if (event.type === 'schedule failed') return { schedule, ...fields, error: event.error }
   const { author, startsAt } = event

@@ -58,7 +58,7 @@ async function run(
   }: { readonly clock: Clock; readonly logger: Logger; readonly shutdown: Promise<NodeJS.Signals> },
 ): Promise<void> {
   try {
-    // The error can be ignored, because the engine emits an event about a refused configuration, and this event is
+    // The error can be ignored, because the coordinator emits an event about a refused configuration, and this event is
     // logged.
     process.on('SIGHUP', () => void app.reload().catch(() => {}))
     await flushOverdueGroups(clock)

@@ -11,7 +11,7 @@ export interface ReceiverOptions extends Pick<IntegrationContext, 'clock' | 'tra
   /** Composes a large message in a worker thread. If undefined, all messages are composed in the main thread. */
   readonly runComposeJob: RunComposeJob | undefined
   /**
-   * Returns the external URL. The engine calls this for each notification, because the default URL is final only after
+   * Returns the external URL. The coordinator calls this for each notification, because the default URL is final only after
    * the server has started to listen.
    */
   readonly externalURL: () => string

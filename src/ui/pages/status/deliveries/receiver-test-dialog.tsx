@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { WireReceiverTest, WireTestAttempt } from '../../../../features/receiver-test/schema.ts'
+import { integrationName as nameInApi } from '../../../../model/integration-name.ts'
 import { parseMatchers } from '../../../../model/matchers/matcher-parser.ts'
 import { integrationName } from '../../../alerts/integration-name.ts'
 import { Button } from '../../../components/button/button.tsx'
@@ -21,7 +22,7 @@ export interface TestTarget {
 }
 
 export function ReceiverTestDialog({ receiver, integration, onClose }: TestTarget & { readonly onClose: () => void }) {
-  const own = integrationName(integration)
+  const own = nameInApi(integration)
   const [scope, setScope] = useState(own)
   const choices = [
     { value: own, text: integrationName(integration) },

@@ -13,14 +13,15 @@ let fixture: PageFixture
 
 beforeAll(async () => {
   fixture = await pageFixture({ configuration })
+  // The ages that are shown are not whole minutes, because the clock of the page may be a moment behind.
   await fixture.fire(
     {
       labels: { alertname: 'DiskFull', severity: 'critical', instance: 'a' },
       annotations: { summary: '95 %' },
-      age: 14,
+      age: 14.1,
     },
     { labels: { alertname: 'DiskFull', severity: 'critical', instance: 'b' }, age: 70 },
-    { labels: { alertname: 'Lag', severity: 'warning', instance: 'c' }, age: 1 },
+    { labels: { alertname: 'Lag', severity: 'warning', instance: 'c' }, age: 1.1 },
     ...Array.from({ length: 30 }, (_, index) => ({
       labels: { alertname: `Many${index}`, severity: 'info' },
       age: 600,

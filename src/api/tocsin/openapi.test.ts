@@ -22,5 +22,5 @@ test('the document defines every schema that it refers to', async () => {
   const { components } = JSON.parse(body) as { readonly components: { readonly schemas: object } }
   const references = new Set(Array.from(body.matchAll(/#\/components\/schemas\/(\w+)/g), ([, name]) => name))
   expect(references.size).toBeGreaterThan(20)
-  expect(Object.keys(components.schemas)).toEqual(expect.arrayContaining([...references]))
+  expect(Object.keys(components.schemas)).toEqual(expect.arrayContaining([...references, 'Logout', 'Recurrence']))
 })

@@ -21,7 +21,8 @@ export const recurrenceFields = {
   until: w.optional(WireDateOrTime, 'No occurrence begins later. A date includes the whole day.'),
   exceptions: w.optional(w.list(WireDateOrTime), 'The days on which, and the times at which, no occurrence begins.'),
 }
-export type WireRecurrence = w.Json<ReturnType<typeof w.object<typeof recurrenceFields>>>
+export const WireRecurrence = w.component('Recurrence', 'When silences begin: either `cron` or `rrule`.', recurrenceFields)
+export type WireRecurrence = w.Json<typeof WireRecurrence>
 
 const annotations = w.textMap((map) => {
   if (map === undefined) return 'must be an object'

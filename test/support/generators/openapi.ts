@@ -3,7 +3,9 @@
 import { toJsonSchema } from '@valibot/to-json-schema'
 import * as v from 'valibot'
 import type { ResponseDescription, RouteDescription } from '../../../src/api/api-route.ts'
+import { WireLogout } from '../../../src/api/tocsin/schema.ts'
 import type * as w from '../../../src/api/wire.ts'
+import { WireRecurrence } from '../../../src/features/schedules/schema.ts'
 import { deprecatedFields } from '../../../src/model/deprecated-names.ts'
 import { readBuildInfo } from '../../../src/platform/version.ts'
 import { securedServer } from '../identity/secured-server.ts'
@@ -35,6 +37,8 @@ export async function openApiDocument(): Promise<string> {
     const path = route.path.replace(/:(\w+)/, '{$1}')
     paths[path] = { ...paths[path], [route.method.toLowerCase()]: operationOf(route, components) }
   }
+  // No route refers to these, but generated clients have types with their names.
+  for (const schema of [WireLogout, WireRecurrence]) components.convert(schema)
   const info = {
     title: 'Tocsin',
     version: readBuildInfo().version,

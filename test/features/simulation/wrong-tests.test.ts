@@ -119,6 +119,7 @@ test.each<[message: string, ...keys: string[]]>([
     'expect_none: [{ receiver: pager }]',
   ],
   ['ends before its alerts', 'silences: [{ matchers: [team="db"], for: 1m }]', late, noMail],
+  ['passes without its silences', 'silences: [{ at: 1m, matchers: [team="db"] }]', 'expect_none: [{ after: 1m }]'],
   ['would refuse this silence', `silences: [{ matchers: ['team=~".*"'] }]`, 'expect_nothing_else: true'],
 ])('%s: %s', async (message, ...keys) => {
   const { code, output } = await runFolder({ 'wrong.yml': fileWith(...keys) })
@@ -160,6 +161,7 @@ test.each<string[]>([
   [both, 'expect_none: [{ alerts: [Disk, Lag] }]', apart],
   [pages, noMail, joining, 'until: 2m', 'expect_nothing_else: true'],
   [pages, 'silences: [{ matchers: [cluster="eu"] }]'],
+  ['silences: [{ at: 1m, matchers: [team="db"] }]', 'expect_none: [{ after: 1m }]', 'until: 5h'],
   ['expect: [{ before: 2h }]', 'until: 1m', resolving],
   ['expect_none: [{ text: { runbook: /./ } }, { contains: [/alerts/] }, { contains: [RESOLVED] }]'],
   [pages, 'expect_none: [{ at: 1m, receiver: pager }]'],

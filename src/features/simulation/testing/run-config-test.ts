@@ -39,13 +39,29 @@ export async function runConfigTest(test: ConfigTest, options: RunOptions): Prom
       ? await compareNotifications(test, notifications)
       : { differences: [{ message: stopped }], met: new Map() }
   const blindSpots = stopped === undefined ? await findBlindSpots(test, played, met) : []
+  const found = [...differences, ...blindSpots]
   const failures: TestFailure[] = []
-  for (const { explain, place, ...failure } of [...differences, ...blindSpots]) {
+  for (const { explain, place, ...failure } of found.length > 0 ? found : await findIdleSilences(test, options)) {
     const explanations =
       explain === undefined || failures.length >= maxExplained ? [] : await explainAlerts(test, explain, options)
     failures.push({ ...failure, line: options.lineOf(failure.expectation ?? place ?? test), explanations })
   }
   return { test, line: options.lineOf(test), failures, notifications, stopped, met }
+}
+
+/**
+ * A test that only says what is not sent must fail without its silences, or it shows nothing about them. One that expects notifications
+ * may show that a silence does not apply.
+ */
+async function findIdleSilences(test: ConfigTest, options: PlayOptions): Promise<readonly Difference[]> {
+  const [place] = test.silences
+  if (place === undefined || test.expect.length > 0) return []
+  const unsilenced = { ...test, silences: [] }
+  const { notifications } = await playTest(unsilenced, test.until, { ...options, coverage: undefined })
+  if ((await compareNotifications(unsilenced, notifications)).differences.length > 0) return []
+  const message =
+    'this test passes without its silences, too. Let a silence begin before the notification that it prevents, give the test a later `until`, or remove the silences.'
+  return [{ place, message }]
 }
 
 /** Plays the test again up to `at`, and explains why receivers are or are not notified of its alerts at that time. */

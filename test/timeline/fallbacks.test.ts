@@ -191,7 +191,7 @@ test.each([
   [
     '1m',
     '',
-    'b (webhook), fallback for a: waiting. Next: notification at 2026-01-05T12:02:30.000Z, unless the receiver recovers.',
+    'b (webhook), fallback for a: waiting. Next: notification at 2026-01-05T12:02:30.000Z, unless the failing receiver recovers.',
   ],
   ['3m', '', 'b (webhook), fallback for a: notified at 2026-01-05T12:02:30.000Z.'],
   ['9m', '&at=2026-01-05T12:03:00Z', 'b (webhook), fallback for a: notified at 2026-01-05T12:02:30.000Z.'],

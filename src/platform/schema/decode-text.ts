@@ -20,6 +20,8 @@ export interface YamlSource {
   readonly file: string
   /** For a file that Alertmanager reads, too. A second document is then a warning, and not an error. */
   readonly warn?: Warn | undefined
+  /** True for a kind of file that has no secrets. Errors then quote its lines as they are. */
+  readonly isPublic?: boolean
 }
 
 /**
@@ -37,7 +39,11 @@ export function decodeWithContext<T>(
 ): { readonly value: T; readonly context: DecodeContext } {
   const { text, file } = source
   checkSingleDocument(source)
-  const context = new DecodeContext({ source: new SourceText(file, text), mode: 'fallback', directory: dirname(file) })
+  const context = new DecodeContext({
+    source: new SourceText(file, text, source),
+    mode: 'fallback',
+    directory: dirname(file),
+  })
   const { root, problems } = readYaml(text)
   for (const problem of problems) context.diagnostics.report(problem, problem.message, problem.hint)
   if (problems.length > 0) throw new ConfigError(context.diagnostics.problems)
@@ -48,10 +54,14 @@ export function decodeWithContext<T>(
 }
 
 /** Reports a second document in a text: to `warn` if there is one, and otherwise by throwing a ConfigError. */
-export function checkSingleDocument({ text, file, warn }: YamlSource): void {
+export function checkSingleDocument(source: YamlSource): void {
+  const { text, file, warn } = source
   const second = findSecondDocument(text)
   if (second === undefined) return
-  const problem = new Diagnostics(new SourceText(file, text)).locate(warn === undefined ? 'error' : 'warning', second)
+  const problem = new Diagnostics(new SourceText(file, text, source)).locate(
+    warn === undefined ? 'error' : 'warning',
+    second,
+  )
   if (warn === undefined) throw new ConfigError([problem])
   warn(summarizeProblem(problem))
 }

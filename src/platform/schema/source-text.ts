@@ -27,9 +27,12 @@ export class SourceText {
   readonly text: string
   readonly #lineStarts: readonly number[]
   readonly #secrets: Range[] = []
+  readonly #isPublic: boolean
   #showsValues = false
 
-  constructor(file: string, text: string) {
+  /** @param options.isPublic true for a kind of file that has no secrets, whose lines are quoted as they are */
+  constructor(file: string, text: string, { isPublic = false }: { readonly isPublic?: boolean | undefined } = {}) {
+    this.#isPublic = isPublic
     this.file = file
     this.text = text
     const starts = [0]
@@ -51,7 +54,7 @@ export class SourceText {
 
   /** Masks a part of the text in all lines that `lineAt` returns from now on. */
   mask(range: Range): void {
-    this.#secrets.push(range)
+    if (!this.#isPublic) this.#secrets.push(range)
   }
 
   /** Removes the value at this range from a message if the value is masked. Messages may quote all other values. */
@@ -78,6 +81,7 @@ export class SourceText {
     const next = this.#lineStarts[index + 1]
     const end = next === undefined ? this.text.length : next - 1
     let line = this.text.slice(start, end).replace(/\r$/, '')
+    if (this.#isPublic) return line
     for (const secret of this.#secrets) {
       const from = Math.max(secret.start - start, 0)
       const to = Math.min(secret.end - start, line.length)

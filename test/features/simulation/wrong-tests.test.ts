@@ -104,7 +104,6 @@ test.each<[message: string, ...keys: string[]]>([
   ['has the label "taem"', 'silences: [{ matchers: [taem="db"] }]', pages],
   ['matches no alert', 'silences: [{ matchers: [team="web"] }]', noMail],
   ['no group is flushed at 1m', 'expect_none: [{ at: 1m, receiver: pager }]'],
-  ['only a part of it', "expect_none: [{ text: { summary: '.*Disk.*' } }]"],
   ['only a part of it', 'expect_none: [{ text: { summary: FIRING } }]'],
   ['has the words of', "expect_none: [{ contains: ['Disk*'] }]"],
   ['has the words of', 'expect_none: [{ contains: [disk] }]'],
@@ -120,6 +119,14 @@ test.each<[message: string, ...keys: string[]]>([
   ],
   ['ends before its alerts', 'silences: [{ matchers: [team="db"], for: 1m }]', late, noMail],
   ['passes without its silences', 'silences: [{ at: 1m, matchers: [team="db"] }]', 'expect_none: [{ after: 1m }]'],
+  ['5ms are milliseconds', 'expect_none: [{ receiver: pager, before: 5ms }]'],
+  ['a notification to any receiver', 'expect: [{ receiver: pager }, { status: resolved }]', resolving],
+  ['the value "nonne"', 'alerts: [{ labels: { alertname: Disk, team: nonne } }]', 'expect_none: [{ receiver: pager }]'],
+  ['compared as a plain text', "expect_none: [{ text: { summary: '.*Disk.*' } }]"],
+  ['searched as a plain text', "expect_none: [{ contains: ['FIRING.*Disk'] }]"],
+  ['any one of its characters', "expect: [{ text: { summary: '/[FIRING:2]/' } }]"],
+  ['this outage has no effect', 'outages: [{ at: 5m, for: 2m, receiver: pager }]', pages],
+  ['until is one of the labels', 'alerts: [{ labels: { alertname: Disk, team: db, until: 20m } }]', pages],
   ['would refuse this silence', `silences: [{ matchers: ['team=~".*"'] }]`, 'expect_nothing_else: true'],
 ])('%s: %s', async (message, ...keys) => {
   const { code, output } = await runFolder({ 'wrong.yml': fileWith(...keys) })
@@ -162,6 +169,8 @@ test.each<string[]>([
   [pages, noMail, joining, 'until: 2m', 'expect_nothing_else: true'],
   [pages, 'silences: [{ matchers: [cluster="eu"] }]'],
   ['silences: [{ at: 1m, matchers: [team="db"] }]', 'expect_none: [{ after: 1m }]', 'until: 5h'],
+  [String.raw`expect: [{ text: { summary: '/^\[FIRING:[0-9]\] [a-zA-Z]+[[:space:]]/' } }]`],
+  ['expect_none: [{ receiver: pager }]', 'alerts: [{ labels: { alertname: Disk, team: dba } }]'],
   ['expect: [{ before: 2h }]', 'until: 1m', resolving],
   ['expect_none: [{ text: { runbook: /./ } }, { contains: [/alerts/] }, { contains: [RESOLVED] }]'],
   [pages, 'expect_none: [{ at: 1m, receiver: pager }]'],
@@ -170,6 +179,13 @@ test.each<string[]>([
     code: 0,
     output: 'correct.yml: 1 test, passed\nother.yml: 1 test, passed\n',
   })
+})
+
+test('an error quotes the line of a test as it is, but not that of a configuration', async () => {
+  const { output } = await runFolder({ 'wrong.yml': fileWith('expect:', '  - text:', '      channel: #web') })
+  expect(output).toContain('channel: #web')
+  const named = await runFolder({ 'am.txt': 'global: { slack_api_url: hunter2 }' }, 'am.txt')
+  expect(named.output).toMatch(/global: \*+\n/)
 })
 
 test('files that are not tests are skipped, and a test with another name runs if it is named', async () => {

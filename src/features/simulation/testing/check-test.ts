@@ -2,7 +2,6 @@
 // can never be met or can never fail.
 
 import type { Config } from '../../../alerting/config/config.ts'
-import type { Route } from '../../../alerting/routing/route.ts'
 import { integrationName } from '../../../model/integration-name.ts'
 import { alertNameLabel, LabelSet } from '../../../model/labels/label-set.ts'
 import { matchAll } from '../../../model/matchers/matcher.ts'
@@ -14,7 +13,7 @@ import { covers, exclusionOf, hasExcludedAlerts } from './exclusion.ts'
 import { alertsOf, type ConfigTest, type Expectation, type TestAlert } from './test-file-schema.ts'
 
 /** The decoded object with the mistake, the key in it, what is wrong, and how to correct it. */
-type Mistake = readonly [value: object, key: string | undefined, message: string, hint: string]
+export type Mistake = readonly [value: object, key: string | undefined, message: string, hint: string]
 
 const countsFromStart = 'All times count from the start of the test.'
 
@@ -61,9 +60,7 @@ export function* checkExpectations(test: ConfigTest, configs: readonly Config[])
   for (const excluded of expectNone) {
     yield* checkNotifiable(excluded, configs)
     yield* checkReach(excluded, test)
-    yield* checkPatterns(excluded, names)
   }
-  if (expect.length === 0) yield* checkLabels(test, configs)
   for (const silence of test.silences) yield* checkSilence(silence, test)
   for (const expectation of expect) {
     if (expectNone.some((excluded) => excludes(excluded, expectation, expect)))
@@ -106,53 +103,6 @@ function* checkReach(excluded: Expectation, { until }: ConfigTest): Generator<Mi
   const message = `the test ends at ${formatDuration(until)}, so the time after that is not checked`
   if (before > until || after === until)
     yield [excluded, before > until ? 'before' : 'after', message, 'Give the test a later `until`.']
-}
-
-/** Finds regular expressions that would be taken for plain texts, which no message has. */
-function* checkPatterns(excluded: Expectation, alertNames: ReadonlySet<string>): Generator<Mistake> {
-  for (const { source } of excluded.text.values()) {
-    if (/^\/.+\/(?:i|g|gi)$/.test(source))
-      yield [
-        excluded,
-        'text',
-        `${source} is no regular expression, because of its flags`,
-        'To ignore case, write /(?i)…/.',
-      ]
-  }
-  for (const part of excluded.contains) {
-    // A path such as /alerts/ is a plain text.
-    const inner = /^\/(.+)\/i?$/.exec(part)?.[1]
-    if (inner !== undefined && (alertNames.has(inner) || /[*+|^$\\]/.test(inner)))
-      yield [
-        excluded,
-        'contains',
-        `${part} is searched with its slashes`,
-        'Remove them, or use `text` for a regular expression.',
-      ]
-  }
-}
-
-/** An alert with a misspelled label misses its route, and so is not sent where the test says that it must not be. */
-function* checkLabels({ alerts }: ConfigTest, configs: readonly Config[]): Generator<Mistake> {
-  const namesIn = ({ matchers, routes }: Route): readonly string[] => [
-    ...matchers.map(({ name }) => name),
-    ...routes.flatMap(namesIn),
-  ]
-  const routed = [...new Set(configs.flatMap(({ route }) => namesIn(route)))]
-  for (const alert of alerts) {
-    const absent = routed.filter((name) => !alert.labels.has(name))
-    for (const name of alert.labels.keys()) {
-      const meant = routed.includes(name) ? undefined : absent.find((each) => isSlip(name, each))
-      if (meant !== undefined)
-        yield [alert, 'labels', `no route looks at the label ${JSON.stringify(name)}`, `Did you mean "${meant}"?`]
-    }
-  }
-}
-
-/** Whether two names have the same letters, or are long and similar. Short similar names, such as `job` and `pod`, are too often meant. */
-function isSlip(one: string, other: string): boolean {
-  const letters = (name: string): string => [...name.toLowerCase()].sort().join('')
-  return letters(one) === letters(other) || (one.length > 5 && nearestName(one, [other]) !== undefined)
 }
 
 /** A test that expects notifications may show that a silence does not apply, so there only a misspelled label is a mistake. */

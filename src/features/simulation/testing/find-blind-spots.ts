@@ -31,7 +31,7 @@ export async function findBlindSpots(
     ]
     found.push(...messages.map((message) => ({ message, place: excluded })))
   }
-  for (const place of test.expectNone.length > 0 ? idleOutages : [])
+  for (const place of idleOutages)
     found.push({
       place,
       message:

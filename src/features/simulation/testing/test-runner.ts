@@ -7,6 +7,7 @@ import { loadWithoutCredentials } from '../../../alerting/config/load-config.ts'
 import { CommandLineError } from '../../../platform/command-line/command-line.ts'
 import { ConfigError } from '../../../platform/schema/config-error.ts'
 import { decodeWithContext, readConfigText } from '../../../platform/schema/decode-text.ts'
+import { checkSpelling } from './check-spelling.ts'
 import { checkEvents, checkExpectations } from './check-test.ts'
 import type { Coverage } from './coverage.ts'
 import type { PlayOptions } from './play-test.ts'
@@ -63,13 +64,17 @@ export class TestRunner {
     source: { readonly file: string; readonly text: string },
     purpose: 'record' | 'verify',
   ): Promise<readonly TestResult[]> {
-    const { value, context } = decodeWithContext(testFile, source)
+    // A configuration that is named by mistake has secrets.
+    const isPublic = /^\s*config_file:/m.test(source.text) && !/^\s*(?:global|receivers):/m.test(source.text)
+    const { value, context } = decodeWithContext(testFile, { ...source, isPublic })
     const runs: { readonly test: ConfigTest; readonly configs: PlayOptions['configs'] }[] = []
     for (const test of value.tests) {
       const configs: [Config, ...Config[]] = [await this.#load(value.configFile, value.overlayFile)]
       for (const { configFile } of test.reloads) configs.push(await this.#load(configFile, value.overlayFile))
       for (const mistake of checkEvents(test, configs)) context.reportAt(...mistake)
-      if (purpose === 'verify') for (const mistake of checkExpectations(test, configs)) context.reportAt(...mistake)
+      const mistakes =
+        purpose === 'verify' ? [...checkExpectations(test, configs), ...checkSpelling(test, configs)] : []
+      for (const mistake of mistakes) context.reportAt(...mistake)
       runs.push({ test, configs })
     }
     if (context.diagnostics.problemCount > 0) throw new ConfigError(context.diagnostics.problems)

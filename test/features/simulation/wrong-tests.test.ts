@@ -126,7 +126,16 @@ test.each<[message: string, ...keys: string[]]>([
   ['searched as a plain text', "expect_none: [{ contains: ['FIRING.*Disk'] }]"],
   ['any one of its characters', "expect: [{ text: { summary: '/[FIRING:2]/' } }]"],
   ['this outage has no effect', 'outages: [{ at: 5m, for: 2m, receiver: pager }]', pages],
-  ['until is one of the labels', 'alerts: [{ labels: { alertname: Disk, team: db, until: 20m } }]', pages],
+  ['until is one of these labels', 'alerts: [{ labels: { alertname: Disk, team: db, until: 20m } }]', pages],
+  [
+    'the label "taem"',
+    'alerts: [{ labels: { alertname: Disk, taem: db } }]',
+    'expect: [{}]',
+    'expect_none: [{ receiver: pager }]',
+  ],
+  ['matches every text', "expect: [{ text: { summary: '/Lag|Load|/' } }]"],
+  ['does not stand for any text', `silences: [{ matchers: ['alertname=~"Di*"'] }]`, pages],
+  ['a field of a message with its value', "expect_none: [{ contains: ['severity: error'] }]"],
   ['would refuse this silence', `silences: [{ matchers: ['team=~".*"'] }]`, 'expect_nothing_else: true'],
 ])('%s: %s', async (message, ...keys) => {
   const { code, output } = await runFolder({ 'wrong.yml': fileWith(...keys) })

@@ -17,11 +17,12 @@ export function* checkSpelling(test: ConfigTest, configs: readonly Config[]): Ge
   const { expect, expectNone } = test
   const alertNames = new Set(alertsOf(test).map(({ labels }) => labels.get(alertNameLabel)))
   for (const excluded of expectNone) yield* checkPlainTexts(excluded, alertNames)
-  for (const expectation of [...expect, ...expectNone]) yield* checkBrackets(expectation)
+  for (const expectation of [...expect, ...expectNone]) yield* checkExpressions(expectation)
+  yield* checkGlobs(test)
   yield* checkDashes(expect)
   yield* checkUnits(test)
   yield* checkIndentation(test)
-  if (expect.length === 0) yield* checkLabels(test, configs)
+  if (expect.length === 0 || expectNone.length > 0) yield* checkLabels(test, configs)
 }
 
 /** Finds regular expressions that would be taken for plain texts, which no message has. */
@@ -52,9 +53,12 @@ function* checkPlainTexts(excluded: Expectation, alertNames: ReadonlySet<string>
   }
 }
 
-/** A set of characters has no reason to list a letter twice, but a word such as FIRING or RESOLVED does. */
-function* checkBrackets(expectation: Expectation): Generator<Mistake> {
+/** Finds regular expressions that match far more than they seem to. */
+function* checkExpressions(expectation: Expectation): Generator<Mistake> {
   for (const { source } of expectation.text.values()) {
+    if (/^\/(?:\|.*|.*[^\\]\|(?:\|.*)?)\/$/s.test(source))
+      yield [expectation, 'text', `${source} matches every text`, 'Remove the | that has nothing on one side.']
+    // A set of characters has no reason to list a letter twice, but a word such as FIRING or RESOLVED does.
     const word = /^\/.*?(?<![\\[])(\[[A-Za-z]*([A-Za-z])[A-Za-z]*\2[^\]-]*\]).*\/$/s.exec(source)?.[1]
     if (word !== undefined)
       yield [
@@ -63,6 +67,17 @@ function* checkBrackets(expectation: Expectation): Generator<Mistake> {
         `${word} matches any one of its characters`,
         'Write \\[ and \\] for the brackets themselves.',
       ]
+  }
+}
+
+/** Finds matchers such as `alertname=~"Disk*"`, whose star repeats the last letter. */
+function* checkGlobs(test: ConfigTest): Generator<Mistake> {
+  for (const silence of test.silences) {
+    for (const { name, value } of silence.matchers) {
+      const start = /^([\w-]+)\*$/.exec(value)?.[1]
+      if (start !== undefined && alertsOf(test).some(({ labels }) => labels.get(name).startsWith(start)))
+        yield [silence, 'matchers', `the star in ${value} does not stand for any text`, `Write ${name}=~"${start}.*".`]
+    }
   }
 }
 
@@ -103,7 +118,7 @@ function* checkIndentation({ alerts }: ConfigTest): Generator<Mistake> {
     for (const section of ['labels', 'annotations'] as const) {
       const key = ['at', 'until'].find((name) => /^(?:\d+[smhd])+$/.test(alert[section].get(name) ?? ''))
       if (key !== undefined)
-        yield [alert, section, `${key} is one of the ${section} here`, `Put it beside \`${section}\`.`]
+        yield [alert, section, `${key} is one of these ${section}`, `Put it beside \`${section}\`.`]
     }
   }
 }

@@ -39,6 +39,8 @@ async function* nearMissesIn(notification: TestNotification, excluded: Expectati
         yield `a message contains ${quoted}, but this item excludes only one with all of its texts. Give each text an item of its own.`
     } else if (labels.some(([name, value]) => asWords(`${name} ${value}`) === asWords(part)))
       yield `${quoted} is a label of an alert that is sent, but the message writes it differently. Use \`text\`, or \`alerts\`.`
+    else if ([...fields].some(([path, value]) => asWords(`${namesIn(path).at(-1)} ${value}`) === asWords(part)))
+      yield `${quoted} is a field of a message with its value, which \`contains\` does not find. Use \`text\`.`
     else if (isLoosely(part) && fields.values().some((value) => hasWords(value, part)))
       yield `a message has the words of ${quoted}, but \`contains\` searches for the exact text, with its case and its signs. Write it as it is sent, or use a /regular expression/ in \`text\`.`
   }

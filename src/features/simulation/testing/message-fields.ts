@@ -27,7 +27,7 @@ function requestFields(body: string): Iterable<readonly [string, string]> {
   try {
     return flatten(JSON.parse(body), [])
   } catch {
-    return new URLSearchParams(body)
+    return /^[\w.%+~*-]+=\S*$/.test(body) ? new URLSearchParams(body) : [['body', body]]
   }
 }
 

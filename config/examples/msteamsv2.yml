@@ -5,5 +5,5 @@ route:
 receivers:
   - name: msteamsv2
     msteamsv2_configs:
-      - webhook_url: https://prod-01.westeurope.logic.azure.com/workflows/a-secret-path
+      - webhook_url: https://example.environment.api.powerplatform.com/powerautomate/automations/direct/workflows/a-secret-path
         title: '{{ template "msteamsv2.default.title" . }}'

@@ -11,7 +11,7 @@ alertmanager:
       repository: tocsin
       tag: 0.2.0
     # The compatible version of Alertmanager. Without it, the chart passes on the tag, which the Operator refuses: nothing is updated any more.
-    version: v0.34.0
+    version: v0.35.0
     resources:
       requests: { memory: 200Mi }
       limits: { memory: 256Mi }

@@ -20,6 +20,11 @@ test.each(['--history.retention=0', '--history.max-size=0'])('%s turns the histo
   expect(options([flag]).history).toBeUndefined()
 })
 
+test('the memory flags of Alertmanager 0.35 are accepted, with a warning', () => {
+  const { warnings } = options(['--auto-gomemlimit', '--auto-gomemlimit.refresh-interval=1m'])
+  expect(warnings.join()).toContain('auto-gomemlimit')
+})
+
 test('the defaults are those of Alertmanager', () => {
   expect(options([])).toMatchObject({
     configFile: 'alertmanager.yml',

@@ -3,6 +3,7 @@
 import type { Config } from '../alerting/config/config.ts'
 import type { CoordinatorOptions } from '../alerting/coordinator/coordinator.ts'
 import type { Services } from '../features/feature.ts'
+import type { EmailConfig } from '../integrations/email/schema.ts'
 import { buildIntegration } from '../integrations/integration.ts'
 import { WorkerPool } from '../platform/event-loop/workers/worker-pool.ts'
 import { workerFile } from '../platform/package-files.ts'
@@ -37,8 +38,12 @@ export function openTransports(
  * then.
  */
 export function prepareToSend({ receivers, outboundHeartbeat }: Config, { network, mail }: Ports): Promise<unknown> {
-  const names = new Set(receivers.flatMap(({ integrations }) => integrations.map(({ name }) => name)))
-  const forMail = names.delete('email') && mail.prepare?.()
-  const forHttp = (names.size > 0 || outboundHeartbeat !== undefined) && network.prepare?.()
+  const entries = receivers.flatMap(({ integrations }) => integrations)
+  const forMail = entries.some(({ name }) => name === 'email') && mail.prepare?.()
+  // The name determines the type.
+  const usesHttp = entries.some(
+    ({ name, config }) => name !== 'email' || (config as EmailConfig).authXoauth2 !== undefined,
+  )
+  const forHttp = (usesHttp || outboundHeartbeat !== undefined) && network.prepare?.()
   return Promise.allSettled([forMail, forHttp])
 }

@@ -8,6 +8,8 @@ import type { Clock } from '../platform/event-loop/clock.ts'
 import type { HttpFailure, HttpRequest, HttpResponse } from '../platform/network/network.ts'
 import type { Field, Members } from '../platform/schema/field.ts'
 import type { Decoded } from '../platform/schema/fields/object.ts'
+import type { HttpClientConfig } from '../platform/schema/http-client/http-client.ts'
+import type { OAuth2Grant } from '../platform/schema/http-client/oauth2.ts'
 import type { WriteText } from '../platform/template/execute.ts'
 import type { EntryConfig } from './entry-members.ts'
 import type { MailResult, MailServer, OutgoingMail } from './mail.ts'
@@ -40,6 +42,8 @@ interface IntegrationTraits<C, G> {
    * the permits of that server.
    */
   mailServer?(config: C): string
+  /** Returns the HTTP client options of an entry, if they are not just its `http_config`. */
+  httpConfigOf?(config: C): HttpClientConfig | undefined
   /**
    * The key of `global` that holds the base URL of the vendor's API. If an entry without its own `api_url` uses this URL,
    * the printed configuration shows it with a trailing slash, like Alertmanager's.
@@ -120,6 +124,8 @@ export interface Attempt<C> extends RequestInput<C> {
   /** Aborts when the attempt takes too long, and at shutdown. */
   readonly signal: AbortSignal
   request(request: HttpRequest, signal: AbortSignal): Promise<HttpResponse | HttpFailure>
+  /** See Network.accessToken. Throws an IntegrationError that allows a retry. */
+  accessToken(grant: OAuth2Grant, refused?: string): Promise<string>
   submitMail(mail: OutgoingMail, server: MailServer): Promise<MailResult>
 }
 

@@ -6,6 +6,7 @@ import type { Delivery } from '../model/notification.ts'
 import type { Duration } from '../model/time/instant.ts'
 import type { Clock } from '../platform/event-loop/clock.ts'
 import type { Semaphore } from '../platform/event-loop/semaphore.ts'
+import { abortReason } from '../platform/network/abort-reason.ts'
 import type { HttpRequest, Network } from '../platform/network/network.ts'
 import { Budget } from '../platform/template/budget.ts'
 import {
@@ -132,7 +133,8 @@ export function bindIntegration<C extends EntryConfig, G, M>(
 ): Integration {
   const { network, mail: transport, clock, readFile = readOptionFile } = context
   const { config } = entry
-  const { httpConfig: http, timeout } = config
+  const { timeout } = config
+  const http = definition.httpConfigOf?.(config) ?? config.httpConfig
   const permits = definition.mailServer && transport?.permits?.(definition.mailServer(config))
   if (entry.isChecked !== true) network.check?.(http)
   const owner = {}
@@ -169,6 +171,13 @@ export function bindIntegration<C extends EntryConfig, G, M>(
             const traced =
               trace === undefined ? request : { ...request, headers: { ...request.headers, ...trace.headers } }
             return network.request(traced, { owner, http, signal: requestSignal })
+          },
+          async accessToken(grant, refused) {
+            if (network.accessToken === undefined) throw new IntegrationError('no source of tokens is available')
+            const token = await network.accessToken(grant, { owner, signal, refused }).catch((error) => {
+              throw new IntegrationError(errorMessage(error), { retry: true, reason: abortReason(signal) })
+            })
+            return secrets.add(token)
           },
           async submitMail(mail, server) {
             if (transport === undefined) throw new IntegrationError('no mail transport is available')

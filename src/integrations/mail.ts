@@ -47,7 +47,11 @@ export interface MailCredentials {
   password(): Promise<string>
   /** Reads the shared secret for CRAM-MD5. Resolves and rejects like `password`. */
   secret(): Promise<string>
+  /** The access token for XOAUTH2. With it, no other mechanism is tried. */
+  readonly token?: string | undefined
 }
+
+export type Refusal = 'login' | 'mail'
 
 /** The outcome of a submission. */
 export type MailResult =
@@ -56,6 +60,8 @@ export type MailResult =
       readonly sent: false
       /** Whether another attempt may succeed. */
       readonly retry: boolean
+      /** What the server has refused, if it has: the login, or, with a 5xx, a recipient or the content. */
+      readonly refused?: Refusal
       /** The error message for the log, without secrets. */
       readonly error: string
     }

@@ -39,9 +39,7 @@ export interface Silence {
 }
 
 /**
- * Returns the state of a silence. A silence is active from startsAt until just before endsAt. In Alertmanager, a
- * silence is still active at endsAt itself (silence/silence.go, getState), which lasts only a nanosecond. Tocsin's
- * clock counts milliseconds, so a silence that a user has just expired would stay active until the next millisecond.
+ * Returns the state of a silence. A silence is active from startsAt until just before endsAt, as in Alertmanager since 0.35.
  */
 export function silenceState(silence: Pick<Silence, 'startsAt' | 'endsAt'>, now: Instant): SilenceState {
   if (now < silence.startsAt.at) return 'pending'

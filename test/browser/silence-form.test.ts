@@ -122,8 +122,7 @@ describe('a new silence', () => {
     await using opened = await fixture.open('/silences/new')
     const { page } = opened
     await button(page).click()
-    for (const text of ['Enter at least one matcher', 'Enter your name', 'Enter a comment'])
-      await page.getByText(text).waitFor()
+    await page.getByText('Enter at least one matcher').waitFor()
     await page.getByRole('combobox', { name: 'Matchers' }).fill('instance=~"("')
     await page.getByLabel('Creator').fill('Ann')
     await page.getByText('Correct or remove the invalid matcher').waitFor()

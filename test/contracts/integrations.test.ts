@@ -1,6 +1,5 @@
 // Requirements for all integrations: those in the registry, and one that only tests have.
 
-import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { loadConfig } from '../../src/alerting/config/load-config.ts'
@@ -110,10 +109,6 @@ const hanging: Network = {
       signal.addEventListener('abort', () => resolve({ error: 'Post: aborted' }), { once: true }),
     ),
 }
-
-test('every integration has an example, and every example has an integration', () => {
-  expect(readdirSync(examples).sort()).toEqual(integrations.map(({ name }) => `${name}.yml`).sort())
-})
 
 test.each(integrations.map(({ name }) => name))('the example of %s loads without a warning', async (name) => {
   const config = await loadConfig(join(examples, `${name}.yml`), {

@@ -175,13 +175,13 @@ describe('rejected messages', () => {
       'one recipient of two',
       { onRcptTo: ({ address }, _, done) => done(address.startsWith('second') ? refusal(550) : undefined) },
       {},
-      { retry: true, error: '127.0.0.1:PORT: RCPT was refused: 550 not today' },
+      { retry: false, reason: 'clientError', error: '127.0.0.1:PORT: RCPT was refused: 550 not today' },
     ],
     [
       'the mail itself',
       { onData: (stream, _, done) => stream.resume().on('end', () => done(refusal(554))) },
       {},
-      { retry: true, error: '127.0.0.1:PORT: the mail was refused: 554 not today' },
+      { retry: false, reason: 'clientError', error: '127.0.0.1:PORT: the mail was refused: 554 not today' },
     ],
     [
       'no STARTTLS',

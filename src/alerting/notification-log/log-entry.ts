@@ -38,7 +38,7 @@ export interface LogEntry {
   readonly receivedAt?: Instant
   /** The name of the member that has notified. Undefined if that was an Alertmanager, and after a restart. */
   readonly sender?: string
-  /** Encoded fields of a newer Alertmanager, which are passed on to the other members. Undefined after a restart. */
+  /** Encoded fields of Alertmanager that Tocsin does not use, such as `muted_alerts`. They are passed on to the other members. */
   readonly unknown?: Buffer
 }
 
@@ -65,7 +65,7 @@ export const entryFormat: RowFormat<LogEntry> = {
   keyOf: ({ key }) => key,
   // Sixteen fingerprints take about as much space as the rest of an entry.
   lengthOf: ({ firing, resolved }) => 1 + Math.floor((firing.length + resolved.length) / 16),
-  encode: ({ key, groupKey, receiver, integration, index, at, expiresAt, firing, resolved, data }) => ({
+  encode: ({ key, groupKey, receiver, integration, index, at, expiresAt, firing, resolved, data, unknown }) => ({
     key,
     groupKey,
     receiver,
@@ -76,6 +76,7 @@ export const entryFormat: RowFormat<LogEntry> = {
     firing,
     resolved,
     ...(data && { data }),
+    ...(unknown && { unknown: unknown.toString('base64') }),
   }),
   decode: (value) => {
     const { key, groupKey, receiver, integration, index, at, expiresAt, firing, resolved, data } = value as LogEntry
@@ -83,7 +84,20 @@ export const entryFormat: RowFormat<LogEntry> = {
     if (![index, at, expiresAt].every(Number.isFinite)) return undefined
     if (!isListOfTexts(firing) || !isListOfTexts(resolved)) return undefined
     // `data` is not validated, because only the integration that created it knows its format.
-    return { key, groupKey, receiver, integration, index, at, expiresAt, firing, resolved, ...(data && { data }) }
+    const entry = {
+      key,
+      groupKey,
+      receiver,
+      integration,
+      index,
+      at,
+      expiresAt,
+      firing,
+      resolved,
+      ...(data && { data }),
+    }
+    const { unknown } = value as { readonly unknown?: unknown }
+    return typeof unknown === 'string' ? { ...entry, unknown: Buffer.from(unknown, 'base64') } : entry
   },
 }
 

@@ -16,12 +16,13 @@ export interface TimedRoute {
 }
 
 /**
- * Returns the names of the time intervals that mute a route at `now`. If the route has active intervals and none of
- * them contains `now`, returns all active intervals. Otherwise, returns the mute intervals that contain `now`.
+ * Returns the names of the time intervals that mute a route at `now`: all its active intervals if none of them contains `now`, and the
+ * mute intervals that contain `now`. Since 0.35, Alertmanager's API names both kinds together.
  */
 export function mutedByTimes(route: TimedRoute, intervals: TimeIntervals, now: Instant): readonly string[] {
   const inactive = inactiveBy(route.activeTimeIntervals, intervals, now)
-  return inactive.length > 0 ? inactive : mutedBy(route.muteTimeIntervals, intervals, now)
+  const muting = mutedBy(route.muteTimeIntervals, intervals, now)
+  return inactive.length === 0 ? muting : [...new Set([...inactive, ...muting])]
 }
 
 /** How far ahead `endOfMuting` searches, in minutes. */

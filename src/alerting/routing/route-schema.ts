@@ -73,7 +73,7 @@ const membersAfterRoutes = {
   ),
   labels: member(
     withTemplates(mapOf(text, { key: checkLabelName })),
-    'Labels of the route, for use in notifications. Added to those of the parent route. Since 0.34.',
+    'Labels of the route, for use in notifications. Added to those of the parent route.',
   ),
 } as const
 

@@ -30,6 +30,8 @@ const warnings: Readonly<Record<FeatureName, string>> = {
   'auto-gomemlimit':
     'No effect: auto-gomemlimit (Tocsin does not run on Go; to limit its memory, set NODE_OPTIONS=--max-old-space-size)',
   'event-recorder': 'The event recorder is enabled (experimental)',
+  'muted-alerts-in-nflog':
+    'No effect: muted-alerts-in-nflog (Tocsin only passes on the muted alerts that Alertmanagers record)',
 }
 
 /** Parses the value of --enable-feature. Throws a CommandLineError if the value is invalid. */

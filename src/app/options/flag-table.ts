@@ -16,6 +16,7 @@ export const featureNames = [
   'utf8-strict-mode',
   'auto-gomemlimit',
   'event-recorder',
+  'muted-alerts-in-nflog',
 ] as const
 
 export type FeatureName = (typeof featureNames)[number]

@@ -1,4 +1,4 @@
-// Event messages in the JSON format of Alertmanager's event recorder: the messages of eventrecorder/eventrecorderpb/eventrecorder.proto, as
+// Event messages in the JSON format of Alertmanager's event recorder: the messages of eventrecorder.proto (v1) and events.proto (v2), as
 // Protocol Buffers' JSON mapping writes them (https://protobuf.dev/programming-guides/json/). That mapping leaves out empty texts, empty
 // lists, false and 0, and writes 64-bit numbers as texts.
 
@@ -10,6 +10,7 @@ import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Matcher, MatchType } from '../../model/matchers/matcher.ts'
 import type { Silence } from '../../model/silence.ts'
 import { type Duration, type Instant, second, type Timestamp } from '../../model/time/instant.ts'
+import type { EventSchema } from './event-output.ts'
 
 export type Message = Readonly<Record<string, unknown>>
 
@@ -28,48 +29,52 @@ function isDefault(value: unknown): boolean {
   )
 }
 
-export function labelSetMessage(labels: LabelSet): Message {
-  return message({ labels: Array.from(labels, ([key, value]) => message({ key, value })) })
+/** In v1, labels are a list. In v2, they are a map, which is left out if it is empty. */
+export function labelSetMessage(labels: LabelSet, schema: EventSchema): Message | undefined {
+  if (schema === 'v1') return message({ labels: Array.from(labels, ([key, value]) => message({ key, value })) })
+  return labels.size === 0 ? undefined : Object.fromEntries(labels)
 }
 
 /** @param now the time of the event, which decides whether the alert counts as resolved */
-export function alertMessage(alert: Alert, now: Instant): Message {
+export function alertMessage(alert: Alert, now: Instant, schema: EventSchema): Message {
   return message({
     fingerprint: fingerprintText(alert.labels.fingerprint),
     name: alert.labels.get('alertname'),
-    labels: labelSetMessage(alert.labels),
-    annotations: labelSetMessage(alert.annotations),
+    labels: labelSetMessage(alert.labels, schema),
+    annotations: labelSetMessage(alert.annotations, schema),
     startsAt: timestampText(alert.startsAt),
     endsAt: timestampText(alert.endsAt),
     resolved: isResolvedAt(alert, now),
   })
 }
 
-export function groupedAlertMessage(alert: Alert, now: Instant): Message {
-  return message({ hash: hashText(alert.labels), details: alertMessage(alert, now) })
+export function groupedAlertMessage(alert: Alert, now: Instant, schema: EventSchema): Message {
+  return { ...alertReference(alert.labels, schema), details: alertMessage(alert, now, schema) }
 }
 
-/** A reference to an alert by its hash. */
-export function alertReference(labels: LabelSet): Message {
-  return message({ hash: hashText(labels) })
+/** A reference to an alert: by its hash in the notification log in v1, and by its fingerprint in v2. */
+export function alertReference(labels: LabelSet, schema: EventSchema): Message {
+  return schema === 'v1' ? { hash: String(alertHash(labels)) } : { fingerprint: fingerprintText(labels.fingerprint) }
 }
 
-export function mutedAlertMessage(labels: LabelSet): Message {
-  return message({ labels: labelSetMessage(labels), fingerprint: fingerprintText(labels.fingerprint) })
+export function mutedAlertMessage(labels: LabelSet, schema: EventSchema): Message {
+  return message({ labels: labelSetMessage(labels, schema), fingerprint: fingerprintText(labels.fingerprint) })
 }
 
-export function silenceMessage(silence: Silence): Message {
-  const matchers = silence.matchers.map(matcherMessage)
-  const alternatives = (silence.extension?.alternatives ?? []).map((set) => set.map(matcherMessage))
+export function silenceMessage(silence: Silence, schema: EventSchema): Message {
+  const { alternatives = [], receivers = [] } = silence.extension ?? {}
+  const setMessage = (set: readonly Matcher[]): Message => message({ matchers: set.map(matcherMessage) })
   return message({
     id: silence.id,
-    matchers,
+    matchers: silence.matchers.map(matcherMessage),
+    annotations: schema === 'v1' ? undefined : labelSetMessage(silence.annotations, schema),
     startsAt: timestampText(silence.startsAt),
     endsAt: timestampText(silence.endsAt),
     updatedAt: timestampText(silence.updatedAt),
     createdBy: silence.createdBy,
     comment: silence.comment,
-    matcherSets: [matchers, ...alternatives].map((set) => message({ matchers: set })),
+    matcherSets: [silence.matchers, ...alternatives].map(setMessage),
+    receiverMatcherSets: schema === 'v1' ? [] : receivers.map(setMessage),
   })
 }
 
@@ -109,10 +114,6 @@ export function timestampText({ at, text }: Timestamp): string {
   const digits = /\.(\d+)/.exec(text)?.[1] ?? ''
   const fraction = digits.padEnd(Math.ceil(digits.length / 3) * 3, '0')
   return `${new Date(Math.floor(at / second) * second).toISOString().slice(0, -5)}${fraction && `.${fraction}`}Z`
-}
-
-function hashText(labels: LabelSet): string {
-  return String(alertHash(labels))
 }
 
 /** Formats a fingerprint as a decimal number. */

@@ -1,11 +1,18 @@
 import { expect, test } from 'vitest'
 import { deliveredAlert, deliveryOf } from '../../../test/support/delivery.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
+import { eventRecorderConfig } from '../../alerting/config/schema/event-recorder-schema.ts'
+import { readDelimited } from '../../formats/delimited-protobuf.ts'
+import { delimited } from '../../formats/protobuf-writer.ts'
 import type { TocsinEvent } from '../../model/events/event.ts'
 import { EventBus } from '../../model/events/event-bus.ts'
+import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
 import { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
-import type { EventOutput } from './event-output.ts'
+import { decodeText } from '../../platform/schema/decode-text.ts'
+import type { EventOutput, EventSchema } from './event-output.ts'
 import { EventRecorder } from './event-recorder.ts'
+import { encodeEvent } from './kafka/event-protobuf.ts'
+import { fileOutput, stdoutOutput } from './line-outputs.ts'
 
 /** A recorder on a bus of its own. The test emits events, and reads what the bus reports about the recorder. */
 function open() {
@@ -32,10 +39,14 @@ function open() {
   return { bus, recorder, reports }
 }
 
-function memoryOutput(name = 'memory'): EventOutput & { readonly lines: string[]; isClosed: boolean } {
+function memoryOutput(
+  name = 'memory',
+  schema: EventSchema = 'v1',
+): EventOutput & { readonly lines: string[]; isClosed: boolean } {
   const lines: string[] = []
   return {
     name,
+    schema,
     lines,
     isClosed: false,
     async write(events) {
@@ -85,6 +96,76 @@ test('an output that fails does not affect the others', async () => {
     output: 'failing',
     bytes: undefined,
   })
+})
+
+// events/v2/events.proto of Alertmanager 0.35.
+test('each output gets its schema, in JSON and in Protocol Buffers', async () => {
+  const { recorder, bus } = open()
+  const outputs = [memoryOutput('old'), memoryOutput('new', 'v2')]
+  recorder.setOutputs(outputs)
+  const [disk, load] = [deliveredAlert({ alertname: 'Disk' }), deliveredAlert({ alertname: 'Load' })]
+  const { notification, alerts, reason } = deliveryOf([disk])
+  const [whole, silenced] = [
+    { ...notification, alerts: [disk, load] },
+    [{ fingerprint: load.labels.fingerprint, by: [] }],
+  ]
+  // The recorder needs no further fields of these events.
+  bus.emit({
+    type: 'notification stopped',
+    reason: 'silenced',
+    notification: whole,
+    alerts: silenced,
+  } as unknown as TocsinEvent)
+  bus.emit({
+    type: 'notification sent',
+    notification,
+    alerts,
+    reason,
+    integration: { name: 'webhook', index: 0 },
+  } as TocsinEvent)
+  await recorder[Symbol.asyncDispose]()
+  const [first, second] = outputs.map(({ lines }) => JSON.parse(lines[1] as string))
+  const [diskId, loadId] = [disk, load].map(({ labels }) => String(BigInt(`0x${labels.fingerprint}`)))
+  expect(first.clusterPosition).toBe(1)
+  expect(first.data.notification.alerts).toMatchObject([
+    { hash: expect.any(String), details: { labels: { labels: [{ key: 'alertname', value: 'Disk' }] } } },
+  ])
+  expect(second.clusterPosition).toBe('1')
+  expect(second.data.notification).toMatchObject({
+    alerts: [
+      { fingerprint: diskId, details: { labels: { alertname: 'Disk' } } },
+      { fingerprint: loadId, details: { labels: { alertname: 'Load' } } },
+    ],
+    firingAlerts: [{ fingerprint: diskId }],
+    mutedAlerts: [{ fingerprint: loadId }],
+    groupInfo: { groupLabels: { alertname: 'Disk' } },
+  })
+  expect(second.data.notification.alerts[0].details).not.toHaveProperty('annotations')
+  const job = new FairScheduler(new ManualClock()).startJob()
+  const bytes = await runWithinBudget(encodeEvent(JSON.stringify(second), 'v2'), job)
+  const [grouped] = readDelimited(delimited(bytes), (event) => event.message(3)?.message(6)?.messages(1)[0]).found
+  expect(grouped?.unsigned64(1).map(String)).toEqual([diskId])
+  expect(
+    grouped
+      ?.message(2)
+      ?.messages(3)
+      .map((pair) => [pair.text(1), pair.text(2)]),
+  ).toEqual([['alertname', 'Disk']])
+})
+
+// eventrecorder/config.go of Alertmanager 0.35.
+test('an output with a name has it in metrics, and gets v2', () => {
+  const decode = (text: string) => decodeText(eventRecorderConfig, { text, file: 'events.yml' })
+  const { fileOutputs, stdoutOutputs } = decode(
+    '{ file_outputs: [{ name: a, path: /a }, { path: /b }], stdout_outputs: [{ name: a }] }',
+  )
+  expect([...fileOutputs.map(fileOutput), ...stdoutOutputs.map(stdoutOutput)]).toMatchObject([
+    { name: 'file:a', schema: 'v2' },
+    { name: 'file:/b', schema: 'v1' },
+    { name: 'stdout:a', schema: 'v2' },
+  ])
+  expect(() => decode('stdout_outputs: [{ name: a }, { name: a }]')).toThrow('two outputs have the name "a"')
+  expect(() => decode('stdout_outputs: [{ name: a/b }]')).toThrow('not a valid name')
 })
 
 test('a group has its UUID until it closes', async () => {

@@ -6,8 +6,8 @@ import type { Instant } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
-import { message, timestampText } from './event-message.ts'
-import type { EventOutput, SerializedEvent } from './event-output.ts'
+import { integerText, message, timestampText } from './event-message.ts'
+import type { EventOutput, EventSchema, SerializedEvent } from './event-output.ts'
 import { type EventSources, observeEvents, type RecordedEvent } from './observe-events.ts'
 
 /** How many events can wait to be written. Further events are dropped. As in Alertmanager. */
@@ -94,14 +94,30 @@ export class EventRecorder implements AsyncDisposable {
     // The events of one event loop turn are written together.
     await budget.yield()
     while (this.#waiting.length > 0) {
-      const events: SerializedEvent[] = []
-      for (const event of this.#waiting.splice(0, maxBatch)) {
-        events.push({ type: event.type, json: this.#serialize(event) })
-        if (budget.countItem()) await budget.yield()
+      const batch = this.#waiting.splice(0, maxBatch)
+      // A reload may replace the outputs meanwhile, and the new ones may need another schema.
+      const serialized = new Map<EventSchema, readonly SerializedEvent[]>()
+      for (
+        let schema = this.#missingSchema(serialized);
+        schema !== undefined;
+        schema = this.#missingSchema(serialized)
+      ) {
+        const events: SerializedEvent[] = []
+        for (const event of batch) {
+          events.push({ type: event.type, json: this.#serialize(event, schema) })
+          if (budget.countItem()) await budget.yield()
+        }
+        serialized.set(schema, events)
       }
-      await Promise.all((this.#outputs ?? []).map((output) => this.#writeTo(output, events)))
+      await Promise.all(
+        (this.#outputs ?? []).map((output) => this.#writeTo(output, serialized.get(output.schema) ?? [])),
+      )
     }
     this.#writing = undefined
+  }
+
+  #missingSchema(serialized: ReadonlyMap<EventSchema, unknown>): EventSchema | undefined {
+    return this.#outputs?.find(({ schema }) => !serialized.has(schema))?.schema
   }
 
   async #writeTo(output: EventOutput, events: readonly SerializedEvent[]): Promise<void> {
@@ -117,13 +133,13 @@ export class EventRecorder implements AsyncDisposable {
     }
   }
 
-  #serialize({ at, clusterPosition, describe }: WaitingEvent): string {
+  #serialize({ at, clusterPosition, describe }: WaitingEvent, schema: EventSchema): string {
     return JSON.stringify(
       message({
         '@timestamp': timestampText(timestampOf(at)),
         instance: this.#options.instance,
-        data: describe(),
-        clusterPosition,
+        data: describe(schema),
+        clusterPosition: schema === 'v1' ? clusterPosition : integerText(clusterPosition),
       }),
     )
   }

@@ -1,20 +1,20 @@
 // The outputs that write each event as a line: files and the standard output.
 
 import { appendFile } from 'node:fs/promises'
-import type { EventOutput, SerializedEvent } from './event-output.ts'
+import { type EventOutput, identifyOutput, type SerializedEvent } from './event-output.ts'
 
 /**
  * Returns an output that appends to a file. It opens the file for each write. So it creates the file again after programs such as logrotate
  * have renamed it.
  */
-export function fileOutput(path: string): EventOutput {
-  return lineOutput(`file:${path}`, (text) => appendFile(path, text))
+export function fileOutput({ name, path }: { readonly name: string; readonly path: string }): EventOutput {
+  return lineOutput(identifyOutput('file', name, `file:${path}`), (text) => appendFile(path, text))
 }
 
 /** Returns an output that writes to the standard output, for containers whose output is collected. */
-export function stdoutOutput(): EventOutput {
+export function stdoutOutput({ name }: { readonly name: string }): EventOutput {
   return lineOutput(
-    'stdout',
+    identifyOutput('stdout', name, 'stdout'),
     (text) =>
       new Promise((resolve, reject) =>
         process.stdout.write(text, (error) => (error instanceof Error ? reject(error) : resolve())),
@@ -22,9 +22,12 @@ export function stdoutOutput(): EventOutput {
   )
 }
 
-function lineOutput(name: string, append: (text: string) => Promise<void>): EventOutput {
+function lineOutput(
+  identity: Pick<EventOutput, 'name' | 'schema'>,
+  append: (text: string) => Promise<void>,
+): EventOutput {
   return {
-    name,
+    ...identity,
     async write(events: readonly SerializedEvent[]): Promise<readonly number[]> {
       const lines = events.map(({ json }) => `${json}\n`)
       await append(lines.join(''))

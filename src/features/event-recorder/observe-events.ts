@@ -4,7 +4,7 @@
 import { randomUUID } from 'node:crypto'
 import type { InhibitRuleConfig } from '../../alerting/inhibition/rule-schema.ts'
 import { groupHash } from '../../integrations/rendering/group-hash.ts'
-import { isResolvedAt } from '../../model/alert.ts'
+import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { EventOf, GroupRef } from '../../model/events/event.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
@@ -28,6 +28,7 @@ import {
   mutedAlertMessage,
   silenceMessage,
 } from './event-message.ts'
+import type { EventSchema } from './event-output.ts'
 
 /** What the events refer to, but do not contain. */
 export interface EventSources {
@@ -45,7 +46,7 @@ export interface RecordedEvent {
   /** The name of the type in Alertmanager's metrics. */
   readonly type: string
   /** Returns the field `data` of the event. This function is called later, because describing an event takes long. */
-  readonly describe: () => Message
+  readonly describe: (schema: EventSchema) => Message
 }
 
 const reasons: Readonly<Record<NotificationReason, string>> = {
@@ -75,20 +76,25 @@ export function observeEvents(
   const unsubscribe = [
     bus.on('alert changed', ({ alert, previous, now }) => {
       if (previous !== undefined) return
-      record({ type: 'alert_created', describe: () => ({ alertCreated: { alert: alertMessage(alert, now) } }) })
+      record({
+        type: 'alert_created',
+        describe: (schema) => ({ alertCreated: { alert: alertMessage(alert, now, schema) } }),
+      })
     }),
     bus.on('alert grouped', ({ alert, group }) => {
       const now = clock.now()
       record({
         type: 'alert_grouped',
-        describe: () => ({ alertGrouped: { alert: groupedAlertMessage(alert, now), groupInfo: groupMessage(group) } }),
+        describe: (schema) => ({
+          alertGrouped: { alert: groupedAlertMessage(alert, now, schema), groupInfo: groupMessage(group, schema) },
+        }),
       })
     }),
     bus.on('resolved alerts removed', ({ alerts, group }) => {
       const now = clock.now()
       for (const alert of alerts) {
-        const describe = (): Message => ({
-          alertResolved: { alert: groupedAlertMessage(alert, now), groupInfo: groupMessage(group) },
+        const describe = (schema: EventSchema): Message => ({
+          alertResolved: { alert: groupedAlertMessage(alert, now, schema), groupInfo: groupMessage(group, schema) },
         })
         record({ type: 'alert_resolved', describe })
       }
@@ -111,14 +117,17 @@ export function observeEvents(
       const muted = suppressed.of(notification.groupKey)
       const matchers = sources.matchersOf(notification.routeId)
       const groupUuid = uuids.get(notification.groupKey)
-      const describe = (): Message => ({ notification: notificationMessage(event, { muted, matchers, groupUuid }) })
+      const describe = (schema: EventSchema): Message => ({
+        notification: notificationMessage(event, { muted, matchers, groupUuid }, schema),
+      })
       record({ type: 'notification', describe })
     }),
     bus.on('silence set', ({ silence, previous, isReplicated }) => {
       if (isReplicated) return
-      const described = (): Message => ({ silence: silenceMessage(silence) })
-      if (previous === undefined) record({ type: 'silence_created', describe: () => ({ silenceCreated: described() }) })
-      else record({ type: 'silence_updated', describe: () => ({ silenceUpdated: described() }) })
+      const described = (schema: EventSchema): Message => ({ silence: silenceMessage(silence, schema) })
+      if (previous === undefined)
+        record({ type: 'silence_created', describe: (schema) => ({ silenceCreated: described(schema) }) })
+      else record({ type: 'silence_updated', describe: (schema) => ({ silenceUpdated: described(schema) }) })
     }),
   ]
   return () => {
@@ -126,18 +135,18 @@ export function observeEvents(
   }
 }
 
-/** The labels of the alerts that the latest flush of each group has left out, because they are silenced or inhibited. */
+/** The alerts that the latest flush of each group has left out, because they are silenced or inhibited. */
 class SuppressedAlerts {
-  readonly #byGroup = new Map<string, readonly LabelSet[]>()
+  readonly #byGroup = new Map<string, readonly Alert[]>()
 
   add({ notification, alerts }: EventOf<'notification stopped'>): void {
     const { groupKey } = notification
     const stopped = new Set<Fingerprint>(alerts.map(({ fingerprint }) => fingerprint))
-    const labels = notification.alerts.map((alert) => alert.labels).filter((each) => stopped.has(each.fingerprint))
-    this.#byGroup.set(groupKey, [...this.of(groupKey), ...labels])
+    const muted = notification.alerts.filter(({ labels }) => stopped.has(labels.fingerprint))
+    this.#byGroup.set(groupKey, [...this.of(groupKey), ...muted])
   }
 
-  of(groupKey: string): readonly LabelSet[] {
+  of(groupKey: string): readonly Alert[] {
     return this.#byGroup.get(groupKey) ?? []
   }
 
@@ -159,10 +168,10 @@ function* suppressionsIn(
       const rule = findInhibitRule(labels, notification.now)
       yield {
         type: 'inhibition_muted_alert',
-        describe: () => ({
+        describe: (schema) => ({
           inhibitionMutedAlert: message({
             inhibitRules: rule === undefined ? [] : [inhibitRuleMessage(rule)],
-            mutedAlert: mutedAlertMessage(labels),
+            mutedAlert: mutedAlertMessage(labels, schema),
             inhibitingFingerprints: by.map(fingerprintText),
           }),
         }),
@@ -174,8 +183,11 @@ function* suppressionsIn(
       if (silence === undefined) continue
       yield {
         type: 'silence_muted_alert',
-        describe: () => ({
-          silenceMutedAlert: { silence: silenceMessage(silence), mutedAlert: mutedAlertMessage(labels) },
+        describe: (schema) => ({
+          silenceMutedAlert: {
+            silence: silenceMessage(silence, schema),
+            mutedAlert: mutedAlertMessage(labels, schema),
+          },
         }),
       }
     }
@@ -183,7 +195,7 @@ function* suppressionsIn(
 }
 
 interface NotifiedGroup {
-  readonly muted: readonly LabelSet[]
+  readonly muted: readonly Alert[]
   readonly matchers: readonly Matcher[]
   /** Undefined for notices and for the notifications of fallbacks, which belong to no open group. */
   readonly groupUuid: string | undefined
@@ -192,15 +204,22 @@ interface NotifiedGroup {
 function notificationMessage(
   { notification, alerts, reason, integration }: EventOf<'notification sent'>,
   { muted, matchers, groupUuid }: NotifiedGroup,
+  schema: EventSchema,
 ): Message {
   const { now, repeatInterval, flush } = notification
-  const isResolved = (alert: (typeof alerts)[number]): boolean => isResolvedAt(alert, now)
+  const references = (some: readonly Alert[]): readonly Message[] =>
+    some.map(({ labels }) => alertReference(labels, schema))
+  // v1 has the details of the alerts that were sent, and v2 those of all alerts of the flush.
+  const detailed = schema === 'v1' ? alerts : [...notification.alerts, ...muted]
   return message({
-    alerts: alerts.map((alert) => groupedAlertMessage(alert, now)),
-    firingAlerts: notification.alerts.filter((alert) => !isResolved(alert)).map(({ labels }) => alertReference(labels)),
-    resolvedAlerts: notification.alerts.filter(isResolved).map(({ labels }) => alertReference(labels)),
-    mutedAlerts: muted.map(alertReference),
-    groupInfo: { ...groupMessage(notification), ...message({ matchers: matchers.map(matcherMessage), groupUuid }) },
+    alerts: detailed.map((alert) => groupedAlertMessage(alert, now, schema)),
+    firingAlerts: references(notification.alerts.filter((alert) => !isResolvedAt(alert, now))),
+    resolvedAlerts: references(notification.alerts.filter((alert) => isResolvedAt(alert, now))),
+    mutedAlerts: references(muted),
+    groupInfo: {
+      ...groupMessage(notification, schema),
+      ...message({ matchers: matchers.map(matcherMessage), groupUuid }),
+    },
     repeatInterval: durationText(repeatInterval),
     reason: reasons[reason],
     flushId: integerText(flush),
@@ -208,10 +227,10 @@ function notificationMessage(
   })
 }
 
-function groupMessage({ groupKey, groupLabels, receiver }: GroupRef): Message {
+function groupMessage({ groupKey, groupLabels, receiver }: GroupRef, schema: EventSchema): Message {
   return message({
     groupKey,
-    groupLabels: labelSetMessage(groupLabels),
+    groupLabels: labelSetMessage(groupLabels, schema),
     groupId: groupHash(groupKey),
     receiverName: receiver,
   })

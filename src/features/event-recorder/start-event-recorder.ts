@@ -47,7 +47,7 @@ export function startEventRecorder(options: StartEventRecorderOptions): EventRec
 
 function openOutputs(config: EventRecorderConfig, options: StartEventRecorderOptions): readonly EventOutput[] {
   return [
-    ...config.fileOutputs.map(({ path }) => fileOutput(path)),
+    ...config.fileOutputs.map(fileOutput),
     ...config.webhookOutputs.map((webhook) => openWebhook(webhook, options)),
     ...config.kafkaOutputs.map(
       (kafka) => new KafkaOutput({ ...options, config: kafka, producer: kafkaProducer(kafka, hostname()) }),

@@ -9,6 +9,7 @@ import { WebhookOutput } from './webhook-output.ts'
 const accepted: HttpResponse = { status: 204, headers: {}, body: '' }
 
 const unset: WebhookOutputConfig = {
+  name: '',
   url: new Secret('https://user:password@events.example/secret?key=1'),
   httpConfig: undefined,
   timeout: 0,

@@ -6,7 +6,13 @@ import { type Duration, second } from '../../model/time/instant.ts'
 import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
 import { withDeadline } from '../../platform/event-loop/clock.ts'
 import type { Network } from '../../platform/network/network.ts'
-import { type EventOutput, maxCloseTime, type SerializedEvent } from './event-output.ts'
+import {
+  type EventOutput,
+  type EventSchema,
+  identifyOutput,
+  maxCloseTime,
+  type SerializedEvent,
+} from './event-output.ts'
 
 /** How many events can wait for their delivery. Further events are dropped. */
 const maxWaiting = 1024
@@ -25,6 +31,7 @@ export interface WebhookOutputOptions {
 
 export class WebhookOutput implements EventOutput {
   readonly name: string
+  readonly schema: EventSchema
   readonly #options: WebhookOutputOptions
   readonly #settings: WebhookSettings
   readonly #requests: PQueue
@@ -41,8 +48,10 @@ export class WebhookOutput implements EventOutput {
     const { config } = options
     this.#options = options
     this.#settings = settingsOf(config)
-    // Alertmanager also includes the path, but the path of a webhook's URL is often secret.
-    this.name = `webhook:${new URL(this.#settings.url).origin}`
+    // The path of a webhook's URL is often secret.
+    const { name, schema } = identifyOutput('webhook', config.name, `webhook:${new URL(this.#settings.url).origin}`)
+    this.name = name
+    this.schema = schema
     this.#requests = new PQueue({ concurrency: this.#settings.workers })
   }
 

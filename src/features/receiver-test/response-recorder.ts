@@ -14,6 +14,7 @@ import { partsOf, secretsOfUrl } from '../../platform/network/secrets/find-secre
 
 /** Passes the requests of one integration on to another network. */
 export class ResponseRecorder implements Network {
+  readonly accessToken: Network['accessToken']
   readonly #network: Network
   readonly #redactor: PayloadRedactor
   /** The secrets that are not in the configuration. */
@@ -22,6 +23,7 @@ export class ResponseRecorder implements Network {
 
   constructor(network: Network, config: EntryConfig) {
     this.#network = network
+    this.accessToken = network.accessToken?.bind(network)
     this.#redactor = new PayloadRedactor(config)
   }
 

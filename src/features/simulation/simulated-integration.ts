@@ -8,6 +8,7 @@ import {
 } from '../../integrations/integration.ts'
 import type { CreateRenderers } from '../../integrations/rendering/renderers.ts'
 import type { SnsConfig } from '../../integrations/sns/schema.ts'
+import type { WebhookConfig } from '../../integrations/webhook/schema.ts'
 import type { Delivery } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { HttpResponse } from '../../platform/network/network.ts'
@@ -78,7 +79,7 @@ export function simulatedIntegration(
       let isRefused = false
       let templateError: string | undefined
       const { createRenderers } = context
-      const result = await buildIntegration(withOwnCredentials(integration), {
+      const result = await buildIntegration(selfContained(integration), {
         ...context,
         ...(createRenderers && {
           createRenderers: observeErrors(createRenderers, (message) => {
@@ -87,6 +88,7 @@ export function simulatedIntegration(
         }),
         readFile: async (option) => (option === 'chat_id_file' ? '1' : simulatedSecret),
         network: {
+          accessToken: async () => simulatedSecret,
           async request({ body }) {
             if (body !== undefined) bodies.push(body)
             isRefused = status !== undefined
@@ -126,8 +128,15 @@ function observeErrors(create: CreateRenderers, onError: (message: string) => vo
   }
 }
 
-/** Gives an entry for SNS a key and a region. Without them, it would look for them in the environment and in files. */
-function withOwnCredentials(entry: IntegrationConfig): IntegrationConfig {
+/**
+ * Gives an entry for SNS a key and a region, for which it would look in the environment and in files. Takes from a webhook the conditions on
+ * its response, which only the real service meets.
+ */
+function selfContained(entry: IntegrationConfig): IntegrationConfig {
+  if (entry.name === 'webhook') {
+    const own: WebhookConfig = { ...(entry.config as WebhookConfig), response: undefined } // The name determines the type.
+    return { ...entry, config: own }
+  }
   if (entry.name !== 'sns') return entry
   const config = entry.config as SnsConfig // The name determines the type.
   const credentials = {

@@ -19,7 +19,7 @@ test.each([
     entry: '{webhook_url: "http://d.example/x", title: "{{ .Status }}", message: m}',
   })
   expect(await discord.send(deliveryOf([deliveredAlert({ alertname: 'Disk' }, more)]))).toEqual({ sent: true })
-  expect(discord.requests).toMatchObject([{ method: 'POST', url: 'http://d.example/x' }])
+  expect(discord.requests).toMatchObject([{ method: 'POST', url: 'http://d.example/x?wait=true' }])
   expect(bodyOf(discord.requests[0])).toEqual({ content: '', embeds: [{ title: status, description: 'm', color }] })
 })
 
@@ -49,4 +49,14 @@ test('an unreadable file is not retried', async () => {
     retry: false,
     error: expect.stringContaining('read webhook_url_file'),
   })
+})
+
+// "Execute Webhook" in Discord's documentation: without it, a message that is not saved returns no error.
+test.each([
+  ['http://d.example/x?thread_id=1#a', 'http://d.example/x?thread_id=1&wait=true'],
+  ['http://d.example/x?wait=false', 'http://d.example/x?wait=false'],
+])('%s waits for the confirmation, unless it says otherwise', async (configured, url) => {
+  const discord = createFakeVendor({ vendor, entry: `{webhook_url: "${configured}"}` })
+  await discord.send()
+  expect(discord.requests).toMatchObject([{ url }])
 })

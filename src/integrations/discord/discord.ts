@@ -31,11 +31,17 @@ export async function discordRequest(input: RequestInput<DiscordConfig>): Promis
   const title = truncateRunes(render('title', config.title), maxLength.title)
   const description = truncateRunes(render('message', config.message), maxLength.message)
   const content = truncateRunes(render('content', config.content), maxLength.content)
-  return postJson(await readWebhookUrl(input), {
+  return postJson(withWait(await readWebhookUrl(input)), {
     content,
     embeds: [{ title, description, color: colors[payload.status] }],
     ...omitEmpty({ username: config.username, avatar_url: isUrl(config.avatarUrl) ? config.avatarUrl : '' }),
   })
+}
+
+/** Without `wait=true`, Discord reports no error for a message that it has not saved (its documentation, "Execute Webhook"). */
+function withWait(url: string): string {
+  const [sent = ''] = url.split('#')
+  return /[?&]wait=/.test(sent) ? url : `${sent}${sent.includes('?') ? '&' : '?'}wait=true`
 }
 
 function isUrl(text: string): boolean {

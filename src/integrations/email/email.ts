@@ -6,7 +6,7 @@ import { hostname } from 'node:os'
 import { joinHostPort } from '../../formats/go/host-port.ts'
 import { abortReason } from '../../platform/network/abort-reason.ts'
 import type { WriteText } from '../../platform/template/execute.ts'
-import { defineIntegration, IntegrationError, type RequestInput } from '../contract.ts'
+import { type Attempt, defineIntegration, IntegrationError, type RequestInput, type SendResult } from '../contract.ts'
 import type { MailCredentials, MailServer, OutgoingMail } from '../mail.ts'
 import { namingOption, optionRenderer } from '../rendering/option-renderer.ts'
 import { payloadOf } from '../rendering/payload.ts'
@@ -28,11 +28,20 @@ export const email = defineIntegration({
   },
   mailServer: ({ smarthost }) => (smarthost === undefined ? '' : joinHostPort(smarthost)),
   compose: (input) => buildMail(input, createMetadata(input.now)),
-  async send(attempt, mail) {
-    const result = await attempt.submitMail(mail, mailServerOf(attempt))
-    return result.sent ? result : { ...result, reason: abortReason(attempt.signal) }
-  },
+  send,
 })
+
+/** Submits a mail. A server may refuse an access token before its end, so the mail gets a second try with a new one. */
+async function send(attempt: Attempt<EmailConfig>, mail: OutgoingMail): Promise<SendResult> {
+  const grant = attempt.config.authXoauth2
+  const token = grant && (await attempt.accessToken(grant))
+  let result = await attempt.submitMail(mail, mailServerOf(attempt, token))
+  if (grant !== undefined && !result.sent && result.refused === 'login')
+    result = await attempt.submitMail(mail, mailServerOf(attempt, await attempt.accessToken(grant, token)))
+  if (result.sent) return result
+  const { retry, error, refused } = result
+  return { sent: false, retry, error, reason: refused === 'mail' ? 'clientError' : abortReason(attempt.signal) }
+}
 
 /** Renders the mail for a notification. Throws an IntegrationError if a template fails or an address is invalid. */
 export function buildMail(input: RequestInput<EmailConfig>, metadata: MailMetadata): OutgoingMail {
@@ -63,7 +72,10 @@ export function buildMail(input: RequestInput<EmailConfig>, metadata: MailMetada
  * Returns the mail server of an entry in email_configs. Unless configured otherwise, the connection uses implicit TLS
  * on port 465, and STARTTLS on all other ports.
  */
-export function mailServerOf(input: Pick<RequestInput<EmailConfig>, 'config' | 'readFile'>): MailServer {
+export function mailServerOf(
+  input: Pick<RequestInput<EmailConfig>, 'config' | 'readFile'>,
+  token?: string,
+): MailServer {
   const { config } = input
   const { smarthost } = config
   if (smarthost === undefined) throw new IntegrationError('smarthost is not set')
@@ -74,7 +86,7 @@ export function mailServerOf(input: Pick<RequestInput<EmailConfig>, 'config' | '
     hello: config.hello || 'localhost',
     encryption: isImplicitTls ? 'implicit' : (config.requireTls ?? true) ? 'starttls' : 'none',
     tls: config.tlsConfig,
-    credentials: config.authUsername === '' ? undefined : credentialsOf(input),
+    credentials: config.authUsername === '' ? undefined : { ...credentialsOf(input), token },
   }
 }
 

@@ -6,6 +6,7 @@ import { boolean } from '../../platform/schema/fields/number-fields.ts'
 import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/fields/object.ts'
 import { templateText } from '../../platform/schema/fields/template-fields.ts'
 import { masked, secret, text, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
+import { xoauth2 } from '../../platform/schema/http-client/oauth2.ts'
 import { workingDirectoryTlsConfig } from '../../platform/schema/http-client/tls.ts'
 import { sendResolvedMember } from '../entry-members.ts'
 import { canonicalHeaderName } from './header-name.ts'
@@ -37,6 +38,11 @@ const members = {
     'A file that contains the secret, read for each notification. White space is not trimmed. Has precedence over `auth_secret`.',
   ),
   auth_identity: member(text, 'The authorization identity, for PLAIN. Defaults to `global.smtp_auth_identity`.'),
+  auth_xoauth2: member(
+    optional(xoauth2),
+    'How to obtain the access token with which `auth_username` logs in by XOAUTH2. Defaults to `global.smtp_auth_xoauth2`, unless the email has a password or a secret of its own.',
+    { isExtension: true },
+  ),
   headers: member(
     masked(mapOf(templateText)),
     'Headers of the mail. Values are templates. `Subject`, `To` and `From` have defaults.',

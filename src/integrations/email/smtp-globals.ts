@@ -5,7 +5,8 @@ import { member, optional } from '../../platform/schema/field.ts'
 import { boolean } from '../../platform/schema/fields/number-fields.ts'
 import { type Decoded, initialValues } from '../../platform/schema/fields/object.ts'
 import { secret, text, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
-import { workingDirectoryTlsConfig } from '../../platform/schema/http-client/tls.ts'
+import { xoauth2 } from '../../platform/schema/http-client/oauth2.ts'
+import { countSet, workingDirectoryTlsConfig } from '../../platform/schema/http-client/tls.ts'
 import type { ReportIssue } from '../contract.ts'
 import { inheritSecret } from '../inherit-secret.ts'
 import type { EmailConfig } from './schema.ts'
@@ -24,6 +25,7 @@ export const smtpGlobals = {
   smtp_auth_secret: member(secret, 'The secret, for CRAM-MD5.'),
   smtp_auth_secret_file: member(workingDirectoryPath, 'A file that contains the secret, read for each notification.'),
   smtp_auth_identity: member(text, 'The authorization identity, for PLAIN.'),
+  smtp_auth_xoauth2: member(optional(xoauth2), 'How to obtain the access token for XOAUTH2.', { isExtension: true }),
   smtp_require_tls: member(boolean, 'Whether to require TLS by STARTTLS.', {
     initial: true,
     always: true,
@@ -52,6 +54,8 @@ export function inheritSmtp(config: EmailConfig, globals: SmtpGlobals, report: R
     [config.authSecret, config.authSecretFile],
     [globals.smtpAuthSecret, globals.smtpAuthSecretFile],
   )
+  const hasOwnSecret =
+    countSet(config.authPassword, config.authPasswordFile, config.authSecret, config.authSecretFile) > 0
   const inherited: EmailConfig = {
     ...config,
     from: config.from || globals.smtpFrom,
@@ -63,6 +67,7 @@ export function inheritSmtp(config: EmailConfig, globals: SmtpGlobals, report: R
     authSecret,
     authSecretFile,
     authIdentity: config.authIdentity || globals.smtpAuthIdentity,
+    authXoauth2: config.authXoauth2 ?? (hasOwnSecret ? undefined : globals.smtpAuthXoauth2),
     requireTls: config.requireTls ?? globals.smtpRequireTls,
     tlsConfig: config.tlsConfig ?? globals.smtpTlsConfig,
     forceImplicitTls: config.forceImplicitTls ?? globals.smtpForceImplicitTls,
@@ -70,5 +75,11 @@ export function inheritSmtp(config: EmailConfig, globals: SmtpGlobals, report: R
   if (inherited.smarthost === undefined)
     report('smarthost', 'this email has no mail server', 'Add smarthost here, or smtp_smarthost to global.')
   if (inherited.from === '') report('from', 'this email has no sender', 'Add from here, or smtp_from to global.')
+  if (inherited.authXoauth2 !== undefined && inherited.authUsername === '')
+    report(
+      'auth_xoauth2',
+      'XOAUTH2 needs the address of the mailbox',
+      'Add auth_username here, or smtp_auth_username to global.',
+    )
   return inherited
 }

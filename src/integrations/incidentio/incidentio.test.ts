@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { deliveredAlert, deliveryOf } from '../../../test/support/delivery.ts'
 import { attemptWith, readEntry } from '../../../test/support/integrations/vendor-entry.ts'
+import { createFakeVendor } from '../../../test/support/integrations/vendor-fixture.ts'
 import { writeYaml } from '../../platform/schema/yaml/yaml-writer.ts'
 import { incidentio, incidentioRequest } from './incidentio.ts'
 
@@ -50,4 +51,13 @@ test.each([
 
 test('max_alerts is counted in truncatedAlerts', async () => {
   expect(await sent([1, 1, 1], `{${url}, max_alerts: 2}`)).toEqual({ count: 2, version: '1', truncated: 1 })
+})
+
+// Alertmanager's pull request 5022.
+test('metadata is rendered, stays text, and comes last', async () => {
+  const entry =
+    '{url: "http://i.example", alert_source_token: t, metadata: {status: "{{ .Status }}", count: "{{ len .Alerts }}"}}'
+  const service = createFakeVendor({ vendor: 'incidentio', entry })
+  await service.send()
+  expect(service.requests[0]?.body).toMatch(/"truncatedAlerts":0,"metadata":\{"count":"1","status":"firing"\}\}\n$/)
 })

@@ -1,11 +1,13 @@
 // The incident.io integration: posts the notification as JSON, in the format of the webhook integration. Follows
 // Alertmanager's notify/incidentio/incidentio.go.
 
+import { goJson } from '../../formats/go/json.ts'
 import { parseResponseObject } from '../../platform/network/http-client/response-object.ts'
 import type { HttpRequest, HttpResponse } from '../../platform/network/network.ts'
 import { defineIntegration, type RequestInput } from '../contract.ts'
 import { classifyByStatus } from '../http/classify-response.ts'
 import { overHttp } from '../http/over-http.ts'
+import { optionRenderer } from '../rendering/option-renderer.ts'
 import { type Payload, payloadJson, payloadOf } from '../rendering/payload.ts'
 import { type IncidentioConfig, incidentioConfig, withTokenAuthorization } from './schema.ts'
 
@@ -26,11 +28,15 @@ export const incidentio = defineIntegration({
 
 export async function incidentioRequest(input: RequestInput<IncidentioConfig>): Promise<HttpRequest> {
   const { config, readFile } = input
+  const payload = payloadOf(input, config.maxAlerts)
+  const render = optionRenderer(input, payload)
+  const metadata = Array.from(config.metadata, ([name, template]) => [name, render(`metadata.${name}`, template)])
+  const more = metadata.length === 0 ? '' : `,"metadata":${goJson(Object.fromEntries(metadata))}`
   return {
     method: 'POST',
     url: config.url ?? (await readFile('url_file', config.urlFile)),
     headers: { 'Content-Type': 'application/json' },
-    body: bodyWithinLimit(payloadOf(input, config.maxAlerts)),
+    body: bodyWithinLimit(payload, more),
   }
 }
 
@@ -38,10 +44,10 @@ export async function incidentioRequest(input: RequestInput<IncidentioConfig>): 
  * Returns the body of the request. If a body with all alerts exceeds the limit, the body contains only the first alert, as
  * in Alertmanager. The common labels are still those of all alerts. Even a body with one alert may exceed the limit.
  */
-function bodyWithinLimit(payload: Payload): string {
-  const body = payloadJson(payload, '1')
+function bodyWithinLimit(payload: Payload, more: string): string {
+  const body = payloadJson(payload, { version: '1', more })
   if (Buffer.byteLength(body) <= maxBodyBytes) return body
-  return payloadJson({ ...payload, alerts: payload.alerts.slice(0, 1) }, '1')
+  return payloadJson({ ...payload, alerts: payload.alerts.slice(0, 1) }, { version: '1', more })
 }
 
 function errorDetail({ body }: HttpResponse): string {

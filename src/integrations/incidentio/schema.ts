@@ -1,7 +1,9 @@
 // The schema of one entry of incidentio_configs. Follows Alertmanager's notify/incidentio/config.go.
 
 import { member } from '../../platform/schema/field.ts'
+import { mapOf } from '../../platform/schema/fields/collection-fields.ts'
 import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/fields/object.ts'
+import { templateText } from '../../platform/schema/fields/template-fields.ts'
 import { secret, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
 import { httpUrl } from '../../platform/schema/fields/url-fields.ts'
 import type { HttpClientConfig } from '../../platform/schema/http-client/http-client.ts'
@@ -19,6 +21,10 @@ const members = {
   alert_source_token_file: member(workingDirectoryPath, 'A file that contains the token, read for each request.'),
   max_alerts: maxAlertsMember,
   timeout: timeoutMember,
+  metadata: member(
+    mapOf(templateText),
+    'Further values for the alert source, sent as `metadata`. The values are templates.',
+  ),
 } as const
 
 type DecodedIncidentio = Decoded<typeof members>

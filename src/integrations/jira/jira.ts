@@ -96,8 +96,8 @@ async function applyTransition(
 }
 
 /**
- * Sends a request to Jira. If there is no response, the request is not retried, as in Alertmanager, because a retry
- * might create the same issue twice.
+ * Sends a request to Jira. One that creates an issue is not retried if there is no response, because the search may not find the new
+ * issue yet, and a retry would create it twice. All other requests can be repeated.
  */
 async function requestJira(
   attempt: Attempt<JiraConfig>,
@@ -106,7 +106,7 @@ async function requestJira(
     readonly url: string
     readonly body?: JsonValue
     /** The name of the request in error messages. */
-    readonly operation: string
+    readonly operation: 'search' | 'new issue' | 'issue' | 'transitions' | 'transition'
   },
 ): Promise<{ readonly body: string } | Failure> {
   const request = {
@@ -116,9 +116,9 @@ async function requestJira(
     ...(options.body === undefined ? {} : { body: `${goJson(options.body)}\n` }),
   }
   const { result, response } = await sendOnce(attempt, request, { name: 'jira' })
-  if (!result.sent)
-    return { ...result, retry: result.retry && response !== undefined, error: `${options.operation}: ${result.error}` }
-  return { body: response?.body ?? '' }
+  if (result.sent) return { body: response?.body ?? '' }
+  const mayHaveCreated = options.operation === 'new issue' && response === undefined
+  return { ...result, retry: result.retry && !mayHaveCreated, error: `${options.operation}: ${result.error}` }
 }
 
 /**

@@ -7,11 +7,15 @@ import { postJson } from '../http/post-json.ts'
 import { readWebhookUrl } from '../http/webhook-url.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
 import { optionRenderer, type RenderOption } from '../rendering/option-renderer.ts'
-import { truncateRunes } from '../rendering/truncate.ts'
+import { renderWithin } from '../rendering/render-within.ts'
+import { bytesInJson, truncateRunes } from '../rendering/truncate.ts'
 import type { MattermostAttachment, MattermostConfig, MattermostPriority } from './schema.ts'
 
 /** Mattermost's limit for the text of a post, in characters. */
 const maxTextLength = 16_383
+
+/** The limit for the texts of all attachments. By default, the server refuses a request above 300,000 bytes (MaximumPayloadSizeBytes). */
+const maxAttachmentBytes = 200_000
 
 /** A request, and the name of its channel. Error messages contain this name. */
 export interface MattermostPost {
@@ -33,7 +37,11 @@ export async function mattermostPost(input: RequestInput<MattermostConfig>): Pro
     icon_emoji: render('icon_emoji', config.iconEmoji),
     type: render('type', config.type),
   }
-  const attachments = (hasAttachments ? config.attachments : [config]).map((one) => attachmentOf(one, render))
+  const sources = hasAttachments ? config.attachments : [config]
+  const limit = bytesInJson(maxAttachmentBytes / sources.length)
+  const renderLimited: RenderOption = (option, template) =>
+    option === 'text' ? renderWithin(input, { option, template, limit }) : render(option, template)
+  const attachments = sources.map((one) => attachmentOf(one, renderLimited))
   const { props, priority } = config
   const document: JsonValue = {
     ...omitEmpty(texts),

@@ -4,6 +4,7 @@
 import type { JsonValue } from '../../formats/go/json.ts'
 import type { HttpRequest } from '../../platform/network/network.ts'
 import { defineIntegration, type RequestInput } from '../contract.ts'
+import { classifyTeamsResponse } from '../http/classify-teams-response.ts'
 import { overHttp } from '../http/over-http.ts'
 import { postJson } from '../http/post-json.ts'
 import { readWebhookUrl } from '../http/webhook-url.ts'
@@ -24,7 +25,7 @@ export const msteams = defineIntegration({
   name: 'msteams',
   key: 'msteams_configs',
   config: msteamsConfig,
-  ...overHttp({ name: 'msteams', request: msteamsRequest }),
+  ...overHttp({ name: 'msteams', request: msteamsRequest, classify: classifyTeamsResponse }),
 })
 
 export async function msteamsRequest(input: RequestInput<MsteamsConfig>): Promise<HttpRequest> {

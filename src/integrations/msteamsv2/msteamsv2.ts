@@ -5,6 +5,7 @@ import type { JsonValue } from '../../formats/go/json.ts'
 import type { HttpRequest } from '../../platform/network/network.ts'
 import type { HttpClientConfig } from '../../platform/schema/http-client/http-client.ts'
 import { defineIntegration, type RequestInput } from '../contract.ts'
+import { classifyTeamsResponse } from '../http/classify-teams-response.ts'
 import { overHttp } from '../http/over-http.ts'
 import { postJson } from '../http/post-json.ts'
 import { readWebhookUrl } from '../http/webhook-url.ts'
@@ -23,7 +24,7 @@ export const msteamsv2 = defineIntegration({
   key: 'msteamsv2_configs',
   config: msteamsv2Config,
   inherit: inheritProxy,
-  ...overHttp({ name: 'msteamsv2', request: msteamsv2Request }),
+  ...overHttp({ name: 'msteamsv2', request: msteamsv2Request, classify: classifyTeamsResponse }),
 })
 
 /**

@@ -8,11 +8,14 @@ import { groupHash } from '../rendering/group-hash.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
 import { optionRenderer, type RenderOption } from '../rendering/option-renderer.ts'
 import { type Payload, payloadOf } from '../rendering/payload.ts'
-import { truncateRunes } from '../rendering/truncate.ts'
+import { renderWithin } from '../rendering/render-within.ts'
+import { codeUnits, truncateRunes, truncateTo } from '../rendering/truncate.ts'
 import type { OpsgenieConfig } from './schema.ts'
 
-/** Opsgenie's limit for the message, in characters. */
+/** Opsgenie's limits, in characters (its Alert API). */
 const maxMessageLength = 130
+const descriptionLimit = codeUnits(15_000)
+const noteLimit = codeUnits(25_000)
 
 /**
  * Returns the requests in the order in which the caller must send them. After a failed request, the caller must not
@@ -34,7 +37,11 @@ export async function opsgenieRequests(input: RequestInput<OpsgenieConfig>): Pro
   const source = render('source', config.source)
   if (payload.status === 'resolved') return [request('POST', `v2/alerts/${alias}/close`, { source })]
   const message = truncateRunes(render('message', config.message), maxMessageLength)
-  const description = render('description', config.description)
+  const description = renderWithin(input, {
+    option: 'description',
+    template: config.description,
+    limit: descriptionLimit,
+  })
   const required = { alias, message, description, source, details: details(config, payload, render) }
   const create = request('POST', 'v2/alerts', createAlertBody(config, render, required))
   if (!config.updateAlerts) return [create]
@@ -54,7 +61,7 @@ function createAlertBody(
     ...required,
     responders: responders(config, render),
     tags: splitList(render('tags', config.tags)),
-    note: render('note', config.note),
+    note: truncateTo(render('note', config.note), noteLimit),
     priority: render('priority', config.priority),
     entity: render('entity', config.entity),
     actions: splitList(render('actions', config.actions)),

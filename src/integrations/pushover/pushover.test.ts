@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
+import { deliveredAlert, deliveryOf, resolvedAt } from '../../../test/support/delivery.ts'
 import { attemptWith, readEntry } from '../../../test/support/integrations/vendor-entry.ts'
-import { pushover, pushoverRequest } from './pushover.ts'
+import { createFakeVendor } from '../../../test/support/integrations/vendor-fixture.ts'
+import { pushover, pushoverMessage } from './pushover.ts'
 
 test.each([
   ['{token: t}', ['1: this pushover integration has no user']],
@@ -17,7 +19,7 @@ async function parameters(yaml: string) {
   const { config, problems } = readEntry(pushover, yaml)
   expect(problems).toEqual([])
   const renderHtml = (text: string) => `<${text}>`
-  const { url, ...rest } = await pushoverRequest(attemptWith(config, { renderHtml }))
+  const { url, ...rest } = (await pushoverMessage(attemptWith(config, { renderHtml }))).request
   return { ...rest, parameters: Object.fromEntries(new URL(url).searchParams) }
 }
 
@@ -60,3 +62,25 @@ test('HTML is rendered with renderHtml, and an empty message is replaced', async
     parameters: { message: '(no details)' },
   })
 })
+
+// https://pushover.net/api/receipts: an emergency is repeated until it is acknowledged, expires, or is cancelled by its tag.
+test.each([
+  [200, true],
+  [400, true],
+  [503, false],
+])(
+  'an emergency is cancelled before the end is sent; with the status %d, the end follows: %s',
+  async (status, sent) => {
+    const vendor = createFakeVendor({ vendor: 'pushover', entry: '{user_key: u, token: t}' }, [{}, { status }])
+    const firing = await vendor.send()
+    const end = deliveryOf([deliveredAlert({ alertname: 'Disk' }, { endsAt: resolvedAt })])
+    expect(await vendor.send({ ...end, previous: (firing.sent && firing.data) || {} })).toMatchObject({ sent })
+    const [emergency, cancellation, ...rest] = vendor.requests
+    const tag = new URL(String(emergency?.url)).searchParams.get('tags')
+    expect(cancellation).toMatchObject({
+      url: `https://api.pushover.net/1/receipts/cancel_by_tag/${tag}.json`,
+      body: 'token=t',
+    })
+    expect(rest.map(({ url }) => new URL(url).searchParams.get('priority'))).toEqual(sent ? ['0'] : [])
+  },
+)

@@ -1,12 +1,14 @@
-// The Pushover integration: sends one message for each notification. Follows Alertmanager's
-// notify/pushover/pushover.go.
+// The Pushover integration: sends one message for each notification, and cancels the emergencies of a group that has resolved. Follows
+// Alertmanager's notify/pushover/pushover.go.
 
 import { type Duration, second } from '../../model/time/instant.ts'
 import type { HttpRequest } from '../../platform/network/network.ts'
-import { defineIntegration, type RequestInput } from '../contract.ts'
-import { overHttp } from '../http/over-http.ts'
+import { type Attempt, defineIntegration, type RequestInput, type SendResult } from '../contract.ts'
+import { sendOnce } from '../http/over-http.ts'
 import { encodeQuery } from '../http/request-url.ts'
+import { groupHash } from '../rendering/group-hash.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
+import { payloadOf } from '../rendering/payload.ts'
 import { truncateRunes } from '../rendering/truncate.ts'
 import { type PushoverConfig, pushoverConfig } from './schema.ts'
 
@@ -14,20 +16,43 @@ export const pushover = defineIntegration({
   name: 'pushover',
   key: 'pushover_configs',
   config: pushoverConfig,
-  ...overHttp({ name: 'pushover', request: pushoverRequest }),
+  compose: pushoverMessage,
+  send,
 })
 
-const apiURL = 'https://api.pushover.net/1/messages.json'
+const apiURL = 'https://api.pushover.net/1'
+
+/** The priority of an emergency, which Pushover repeats until it is acknowledged, expires or is cancelled. */
+const emergency = '2'
+
+interface PushoverMessage {
+  readonly request: HttpRequest
+  readonly isFiringEmergency: boolean
+  /** Cancels the emergencies of the group. Undefined unless the group had one, and has resolved. */
+  readonly cancellation: HttpRequest | undefined
+}
+
+async function send(attempt: Attempt<PushoverConfig>, message: PushoverMessage): Promise<SendResult> {
+  const handling = { name: 'pushover' }
+  if (message.cancellation !== undefined) {
+    const { result, response } = await sendOnce(attempt, message.cancellation, handling)
+    // A cancellation that can never succeed must not hold back the message of the end.
+    if (!result.sent && result.retry && response !== undefined) return result
+  }
+  const { result } = await sendOnce(attempt, message.request, handling)
+  return result.sent && message.isFiringEmergency ? { sent: true, data: { emergency: 1 } } : result
+}
 
 /** Pushover's limits, in characters. */
 const maxTitleLength = 250
 const maxMessageLength = 1024
 const maxUrlLength = 512
 
-/** Builds the request. It has no body: the query of the URL contains the whole message. */
-export async function pushoverRequest(input: RequestInput<PushoverConfig>): Promise<HttpRequest> {
-  const { config } = input
-  const render = optionRenderer(input)
+/** Builds the requests. That of the message has no body: the query of its URL contains the whole message. */
+export async function pushoverMessage(input: RequestInput<PushoverConfig>): Promise<PushoverMessage> {
+  const { config, delivery } = input
+  const payload = payloadOf(input)
+  const render = optionRenderer(input, payload)
   const renderMessage = config.html ? optionRenderer({ ...input, render: input.renderHtml }) : render
   const token = render('token', config.token?.reveal() ?? (await input.readFile('token_file', config.tokenFile)))
   const user = render(
@@ -35,6 +60,7 @@ export async function pushoverRequest(input: RequestInput<PushoverConfig>): Prom
     config.userKey?.reveal() ?? (await input.readFile('user_key_file', config.userKeyFile)),
   )
   const message = truncateRunes(renderMessage('message', config.message), maxMessageLength)
+  const priority = render('priority', config.priority)
   const parameters: [string, string][] = [
     ['token', token],
     ['user', user],
@@ -43,7 +69,7 @@ export async function pushoverRequest(input: RequestInput<PushoverConfig>): Prom
     ['message', message.trim() || '(no details)'],
     ['url', truncateRunes(render('url', config.url), maxUrlLength)],
     ['url_title', render('url_title', config.urlTitle)],
-    ['priority', render('priority', config.priority)],
+    ['priority', priority],
     ['retry', wholeSeconds(config.retry)],
     ['expire', wholeSeconds(config.expire)],
     ['device', render('device', config.device)],
@@ -52,12 +78,24 @@ export async function pushoverRequest(input: RequestInput<PushoverConfig>): Prom
   if (config.html) parameters.push(['html', '1'])
   if (config.monospace) parameters.push(['monospace', '1'])
   if (config.ttl >= second) parameters.push(['ttl', wholeSeconds(config.ttl)])
-  return {
+  // Each repetition is an emergency of its own. A tag cancels them all, even one whose receipt was lost with its response.
+  const tag = groupHash(delivery.logKey).slice(0, 16)
+  const isFiringEmergency = payload.status === 'firing' && priority.trim() === emergency
+  if (isFiringEmergency) parameters.push(['tags', tag])
+  const post = (path: string, type: string): HttpRequest => ({
     method: 'POST',
-    url: `${apiURL}?${encodeQuery(parameters)}`,
-    headers: { 'Content-Type': 'text/plain' },
+    url: `${apiURL}/${path}`,
+    headers: { 'Content-Type': type },
     secrets: [token, user],
-  }
+  })
+  const cancellation =
+    payload.status === 'resolved' && delivery.previous?.emergency !== undefined
+      ? {
+          ...post(`receipts/cancel_by_tag/${tag}.json`, 'application/x-www-form-urlencoded'),
+          body: encodeQuery([['token', token]]),
+        }
+      : undefined
+  return { request: post(`messages.json?${encodeQuery(parameters)}`, 'text/plain'), isFiringEmergency, cancellation }
 }
 
 function wholeSeconds(duration: Duration): string {

@@ -27,9 +27,13 @@ const members = {
   url_title: member(templateText, 'The text of the link.'),
   device: member(templateText, 'The device that receives the message. Defaults to all devices of the user.'),
   sound: member(templateText, 'The notification sound. Defaults to the user’s own choice.'),
-  priority: member(templateText, 'From `-2` (no notification) to `2` (emergency).', {
-    initial: '{{ if eq .Status "firing" }}2{{ else }}0{{ end }}',
-  }),
+  priority: member(
+    templateText,
+    'From `-2` (no notification) to `2` (emergency). With `send_resolved`, the emergencies of a group are cancelled when it resolves.',
+    {
+      initial: '{{ if eq .Status "firing" }}2{{ else }}0{{ end }}',
+    },
+  ),
   retry: member(goDurationText, 'How often Pushover repeats an emergency until the user acknowledges it.', {
     initial: minute,
   }),

@@ -29,6 +29,8 @@ export interface Payload {
    * account.
    */
   readonly truncatedAlerts: number
+  /** Only webhooks have it: see idempotencyKey. */
+  readonly idempotencyKey?: string
 }
 
 /**
@@ -62,9 +64,13 @@ export function payloadOf(
 
 /**
  * Serializes the body of a webhook exactly as Go's JSON encoder does, including the final newline.
- * @param version the version of the format: 4 for webhooks, 1 for incident.io.
+ * @param format.version 4 for webhooks, 1 for incident.io
+ * @param format.more further members as JSON, each with a comma in front
  */
-export function payloadJson(payload: Payload, version: '4' | '1' = '4'): string {
+export function payloadJson(
+  payload: Payload,
+  { version, more }: { readonly version: '4' | '1'; readonly more: string } = { version: '4', more: '' },
+): string {
   const serialize = labelSerializer()
   const alerts = payload.alerts.map((each) => alertJson(each, serialize)).join(',')
   return `{"receiver":${goJsonString(payload.receiver)},"status":"${payload.status}","alerts":[${
@@ -75,7 +81,7 @@ export function payloadJson(payload: Payload, version: '4' | '1' = '4'): string 
     payload.commonAnnotations,
   )},"routeLabels":${goJsonLabels(payload.routeLabels)},"externalURL":${goJsonString(
     payload.externalURL,
-  )},"version":"${version}","groupKey":${goJsonString(payload.groupKey)},"truncatedAlerts":${payload.truncatedAlerts}}\n`
+  )},"version":"${version}","groupKey":${goJsonString(payload.groupKey)},"truncatedAlerts":${payload.truncatedAlerts}${more}}\n`
 }
 
 function alertJson({ status, alert }: PayloadAlert, serialize: (labels: LabelSet) => string): string {

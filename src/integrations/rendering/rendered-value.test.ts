@@ -59,6 +59,12 @@ describe('a tree', () => {
     })
   })
 
+  // Alertmanager's pull request 5098.
+  test('has a text for each text in quotes', () => {
+    const texts = ['"NAME"', "'NAME'", '"a: \u007f\\n"', '"a" and "b"', '"a" # b', 'a # b', 'a\nb']
+    expect(renderTree(texts, render)).toEqual(['7', '7', 'a: \u007f\n', ...texts.slice(3)])
+  })
+
   test('is not rendered again in parsed values', () => {
     expect(renderTree(['["42", "NAME: NAME"]'], render)).toEqual([['42', '7: NAME']])
   })

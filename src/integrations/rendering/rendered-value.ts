@@ -44,7 +44,8 @@ const ambiguous =
  * thousands of alerts as YAML would take seconds, and much memory.
  */
 function parseJson(text: string): JsonValue | undefined {
-  if (!/^[[{]/.test(text) || ambiguous.test(text)) return undefined
+  // A string of `toJson` may have characters that YAML does not allow, and must arrive as that string.
+  if (!text.startsWith('"') && (!/^[[{]/.test(text) || ambiguous.test(text))) return undefined
   try {
     const value = JSON.parse(text) as JsonValue
     return isUnambiguous(value, 0) ? value : undefined

@@ -20,13 +20,35 @@ export function truncateRunes(text: string, limit: number): string {
 
 /** Truncates a text to `limit` bytes of UTF-8, including the ellipsis. */
 export function truncateBytes(text: string, limit: number): string {
-  if (Buffer.byteLength(text) <= limit) return text
-  if (limit < ellipsisBytes) return '.'.repeat(limit)
-  let bytes = 0
+  if (limit < ellipsisBytes && Buffer.byteLength(text) > limit) return '.'.repeat(limit)
+  return truncateTo(text, { max: limit, sizeOf: Buffer.byteLength })
+}
+
+/** A service's limit for a text. The size of a text must be the sum of the sizes of its characters. */
+export interface Limit {
+  readonly max: number
+  readonly sizeOf: (text: string) => number
+}
+
+/** A limit in UTF-16 code units, in which an emoji counts twice. */
+export function codeUnits(max: number): Limit {
+  return { max, sizeOf: (text) => text.length }
+}
+
+/** A limit for the bytes that a text takes inside a JSON string. */
+export function bytesInJson(max: number): Limit {
+  const quotes = 2
+  return { max, sizeOf: (text) => jsonBytes(text) - quotes }
+}
+
+/** Truncates a text between two characters, so that it is within the limit with its ellipsis. */
+export function truncateTo(text: string, { max, sizeOf }: Limit): string {
+  if (sizeOf(text) <= max) return text
+  let remaining = max - sizeOf(ellipsis)
   let truncated = ''
   for (const rune of text) {
-    bytes += Buffer.byteLength(rune)
-    if (bytes > limit - ellipsisBytes) break
+    remaining -= sizeOf(rune)
+    if (remaining < 0) break
     truncated += rune
   }
   return truncated + ellipsis
@@ -38,17 +60,7 @@ export function truncateBytes(text: string, limit: number): string {
  * @param documentWith returns the document with a text in it
  */
 export function truncateToFit(text: string, documentWith: (text: string) => JsonValue, limit: number): string {
-  const excess = jsonBytes(documentWith(text)) - limit
-  if (excess <= 0) return text
-  const quotes = 2
-  let remaining = jsonBytes(text) - quotes - excess - ellipsisBytes
-  let truncated = ''
-  for (const rune of text) {
-    remaining -= jsonBytes(rune) - quotes
-    if (remaining < 0) break
-    truncated += rune
-  }
-  return truncated + ellipsis
+  return truncateTo(text, bytesInJson(limit - jsonBytes(documentWith(''))))
 }
 
 function jsonBytes(value: JsonValue): number {

@@ -7,11 +7,15 @@ import { postJson } from '../http/post-json.ts'
 import { appendPath, withTrailingSlash } from '../http/request-url.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
-import { truncateRunes } from '../rendering/truncate.ts'
+import { renderWithin } from '../rendering/render-within.ts'
+import { codeUnits, truncateRunes } from '../rendering/truncate.ts'
 import type { RocketchatConfig } from './schema.ts'
 
 /** Alertmanager's limit for the title, in characters. */
 const maxTitleLength = 1024
+
+/** The default of Message_MaxAllowedSize, above which chat.postMessage refuses the text of a message or of an attachment. */
+const textLimit = codeUnits(5000)
 
 /** A request, and the name of its channel. Error messages contain this name. */
 export interface RocketchatMessage {
@@ -25,7 +29,7 @@ export async function rocketchatMessage(input: RequestInput<RocketchatConfig>): 
   const attachment = omitEmpty({
     title: truncateRunes(render('title', config.title), maxTitleLength),
     title_link: render('title_link', config.titleLink),
-    text: render('text', config.text),
+    text: renderWithin(input, { option: 'text', template: config.text, limit: textLimit }),
     image_url: render('image_url', config.imageUrl),
     thumb_url: render('thumb_url', config.thumbUrl),
     color: render('color', config.color),
@@ -45,7 +49,8 @@ export async function rocketchatMessage(input: RequestInput<RocketchatConfig>): 
     })),
   })
   const channel = render('channel', config.channel)
-  const texts = { channel, emoji: render('emoji', config.emoji), avatar: render('icon_url', config.iconUrl) }
+  const text = renderWithin(input, { option: 'message_text', template: config.messageText, limit: textLimit })
+  const texts = { channel, text, emoji: render('emoji', config.emoji), avatar: render('icon_url', config.iconUrl) }
   const token = await readSecret(config.token, { option: 'token_file', path: config.tokenFile, readFile })
   const user = await readSecret(config.tokenId, { option: 'token_id_file', path: config.tokenIdFile, readFile })
   const url = appendPath(withTrailingSlash(config.apiUrl ?? ''), 'api/v1/chat.postMessage')

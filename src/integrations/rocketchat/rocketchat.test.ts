@@ -64,3 +64,13 @@ test.each([
 ])('%s with %s: %j', (own, global, messages) => {
   expect(configProblems({ vendor, entry: own, global })).toEqual(messages)
 })
+
+// The changelog of Alertmanager 0.35.
+test('message_text is the text of the message', async () => {
+  const chat = createFakeVendor({
+    vendor: 'rocketchat',
+    entry: '{token: t, token_id: i, message_text: "{{ .Status }}"}',
+  })
+  await chat.send()
+  expect(JSON.parse(String(chat.requests[0]?.body))).toMatchObject({ text: 'firing' })
+})

@@ -60,7 +60,13 @@ const members = {
   title_link: member(templateText, 'A URL that the title links to.', {
     initial: '{{ template "rocketchat.default.titlelink" . }}',
   }),
-  text: member(templateText, 'The text.', { initial: '{{ template "rocketchat.default.text" . }}' }),
+  text: member(templateText, 'The text. Above 5000 characters, it leaves out whole alerts, and says how many.', {
+    initial: '{{ template "rocketchat.default.text" . }}',
+  }),
+  message_text: member(
+    templateText,
+    'The text of the message outside the attachment, which desktop and push notifications show. Limited like `text`.',
+  ),
   fields: member(listOfEntries(field), 'Titles and values, shown as a table.'),
   short_fields: member(boolean, 'The default of `short` for fields.', { always: true }),
   emoji: member(templateText, 'An emoji as the avatar of the sender: `:bell:`.', {

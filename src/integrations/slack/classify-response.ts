@@ -1,6 +1,7 @@
 // Classifies the responses of Slack, which reports failures in the body of a response with status 200. Follows
 // Alertmanager's notify/slack/slack.go.
 
+import type { FailureReason } from '../../model/notification.ts'
 import type { HttpResponse } from '../../platform/network/network.ts'
 import type { SendResult } from '../contract.ts'
 import { classifyByStatus, excerpt } from '../http/classify-response.ts'
@@ -22,21 +23,42 @@ export function classifySlackResponse(response: HttpResponse, options: { readonl
 }
 
 /**
- * Slack's errors for a message that cannot be updated: it was deleted, it belongs to another app, or the workspace does not
- * allow changes of old messages.
+ * Slack's errors for a message that cannot be updated: it was deleted, it belongs to another app, the workspace does not
+ * allow changes of old messages, or the new text is too long for an update.
  */
-const updateErrors: readonly (string | undefined)[] = ['message_not_found', 'cant_update_message', 'edit_window_closed']
+const updateErrors: readonly (string | undefined)[] = [
+  'message_not_found',
+  'cant_update_message',
+  'edit_window_closed',
+  'msg_too_long',
+]
 
 /** Returns true if Slack has refused to update a message, because the message cannot be updated any more. */
 export function saysNotUpdatable({ body }: HttpResponse): boolean {
   return updateErrors.includes(parseSlackResponse(body)?.error)
 }
 
+/** The errors that Slack's reference of chat.postMessage attributes to its own side, or to a limit that passes. */
+const temporaryErrors: ReadonlyMap<string, FailureReason> = new Map([
+  ['internal_error', 'serverError'],
+  ['fatal_error', 'serverError'],
+  ['service_unavailable', 'serverError'],
+  ['request_timeout', 'serverError'],
+  ['team_added_to_org', 'serverError'],
+  ['org_login_required', 'serverError'],
+  ['ratelimited', 'rateLimited'],
+  ['rate_limited', 'rateLimited'],
+])
+
 function classifyJson(body: string, { remember }: { readonly remember: boolean }): SendResult {
   const response = parseSlackResponse(body)
   if (response === undefined)
     return failure(`could not unmarshal JSON response ${JSON.stringify(excerpt(body))}`, { retry: true })
-  if (!response.ok) return failure(`error response from Slack: ${excerpt(response.error)}`, { retry: false })
+  if (!response.ok) {
+    const reason = temporaryErrors.get(response.error)
+    const error = `error response from Slack: ${excerpt(response.error)}`
+    return { sent: false, retry: reason !== undefined, reason: reason ?? 'clientError', error }
+  }
   if (!remember || response.ts === '' || response.channel === '') return { sent: true }
   return { sent: true, data: deliveryDataFor(response.ts, response.channel) }
 }

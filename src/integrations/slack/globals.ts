@@ -9,6 +9,9 @@ import type { ReportIssue } from '../contract.ts'
 import { inheritSecret } from '../inherit-secret.ts'
 import type { SlackConfig } from './schema.ts'
 
+/** The end of the URL with which a bot posts. Only its response identifies the message, for updates and replies. */
+export const postMethod = '/chat.postMessage'
+
 export const slackGlobals = {
   slack_api_url: member(secretHttpUrl, 'The URL of an incoming webhook in Slack.'),
   slack_api_url_file: member(workingDirectoryPath, 'A file that contains the URL, read for each notification.'),
@@ -36,6 +39,26 @@ export function checkSlackGlobals(globals: SlackGlobals, report: ReportIssue): v
  * to `app_url`, and the token becomes the authorization of the requests.
  */
 export function inheritSlack(
+  config: SlackConfig,
+  globals: SlackGlobals & { readonly httpConfig?: unknown },
+  report: ReportIssue,
+): SlackConfig {
+  const inherited = withCredentials(config, globals, report)
+  const key = config.updateMessage
+    ? 'update_message'
+    : config.postUpdatesToThread
+      ? 'post_updates_to_thread'
+      : undefined
+  if (key !== undefined && inherited.apiUrl?.reveal().endsWith(postMethod) !== true)
+    report(
+      key,
+      `${key} requires the token of a bot`,
+      `Set app_token. Or set api_url: https://slack.com/api${postMethod}, and the token as http_config.authorization.credentials.`,
+    )
+  return inherited
+}
+
+function withCredentials(
   config: SlackConfig,
   globals: SlackGlobals & { readonly httpConfig?: unknown },
   report: ReportIssue,

@@ -7,17 +7,37 @@ import type { RequestInput } from '../contract.ts'
 import { postJson } from '../http/post-json.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
 import { optionRenderer, type RenderOption } from '../rendering/option-renderer.ts'
-import { truncateRunes } from '../rendering/truncate.ts'
+import { type Limit, truncateRunes, truncateTo } from '../rendering/truncate.ts'
+import { postMethod } from './globals.ts'
 import type { SlackConfig } from './schema.ts'
 
 /** Slack's limit for the title, in characters. */
 const maxTitleLength = 1024
 
-/** The URL of Slack's API method for changing a posted message. */
-const updateUrl = 'https://slack.com/api/chat.update'
-
 /** Slack's limit for every text of a message, in characters. */
 const maxTextLength = 40_000
+
+/** chat.update refuses a longer `text` with `msg_too_long`. It counts bytes, after it has escaped `&`, `<` and `>`. */
+const updateTextLimit: Limit = {
+  max: 4000,
+  sizeOf: (text) => Buffer.byteLength(text.replaceAll('&', '&amp;').replaceAll(/[<>]/g, '&lt;')),
+}
+
+/** A message, which can be posted, or can replace or answer a posted one. */
+export interface SlackMessage {
+  /** The URL for posting. */
+  readonly url: string
+  readonly channel: string
+  readonly text: string
+  readonly sender: Readonly<Record<string, JsonValue | undefined>>
+  readonly attachment: JsonValue
+}
+
+/** Identifies a posted message. `channel` is an ID. */
+export interface PostedMessage {
+  readonly ts: string
+  readonly channel: string
+}
 
 /** A request, and the name of its channel. Error messages contain this name. */
 export interface SlackRequest {
@@ -25,43 +45,48 @@ export interface SlackRequest {
   readonly channel: string
 }
 
-export interface SlackMessage {
-  /** Changes the group's previous message. Undefined if there is none. */
-  readonly update: SlackRequest | undefined
-  /** Posts a new message. */
-  readonly post: SlackRequest
-}
-
 export async function slackMessage(input: RequestInput<SlackConfig>): Promise<SlackMessage> {
-  const { config, delivery } = input
+  const { config } = input
   const renderOrEmpty = emptyAfterFailure(optionRenderer(input))
   const render: RenderOption = (option, template) => truncateRunes(renderOrEmpty(option, template), maxTextLength)
   const attachment = attachmentOf(config, render)
-  const message = {
-    channel: render('channel', config.channel),
+  const channel = render('channel', config.channel)
+  const sender = {
     username: render('username', config.username),
     icon_emoji: render('icon_emoji', config.iconEmoji),
     icon_url: render('icon_url', config.iconUrl),
     link_names: config.linkNames || undefined,
-    text: render('message_text', config.messageText),
   }
-  const requestTo = (url: string, target: { readonly channel: string; readonly ts?: string }): SlackRequest => ({
-    request: postJson(url, { ...omitEmpty({ ...message, ...target }), attachments: [attachment] }),
-    channel: target.channel,
+  return { channel, sender, attachment, text: render('message_text', config.messageText), url: await readApiUrl(input) }
+}
+
+/** Builds the request that posts a message, in the thread of `parent` if there is one. */
+export function postRequest(message: SlackMessage, parent?: PostedMessage): SlackRequest {
+  return requestWith(parent === undefined ? message : { ...message, channel: parent.channel }, {
+    thread_ts: parent?.ts,
   })
-  const posted = config.updateMessage ? previousMessage(delivery.previous) : undefined
-  return {
-    update: posted && requestTo(updateUrl, posted),
-    post: requestTo(await readApiUrl(input), { channel: message.channel }),
-  }
+}
+
+/** Builds the request that replaces a posted message. */
+export function updateRequest(message: SlackMessage, { ts, channel }: PostedMessage): SlackRequest {
+  const url = `${message.url.slice(0, -postMethod.length)}/chat.update`
+  return requestWith({ ...message, url, channel, text: truncateTo(message.text, updateTextLimit) }, { ts })
+}
+
+function requestWith(
+  { url, channel, text, sender, attachment }: SlackMessage,
+  target: Readonly<Record<string, string | undefined>>,
+): SlackRequest {
+  const document = { ...omitEmpty({ channel, ...sender, text, ...target }), attachments: [attachment] }
+  return { request: postJson(url, document), channel }
 }
 
 async function readApiUrl({ config, readFile }: RequestInput<SlackConfig>): Promise<string> {
   return config.apiUrl === undefined ? readFile('api_url_file', config.apiUrlFile) : config.apiUrl.reveal()
 }
 
-/** Returns the group's previous message from the data that deliveryDataFor created, or undefined if there is none. */
-function previousMessage(previous: DeliveryData | undefined): { ts: string; channel: string } | undefined {
+/** Returns the message that the data of deliveryDataFor identifies, or undefined if there is none. */
+export function postedMessageIn(previous: DeliveryData | undefined): PostedMessage | undefined {
   const { threadTs, channelId } = previous ?? {}
   if (typeof threadTs !== 'string' || typeof channelId !== 'string' || threadTs === '' || channelId === '')
     return undefined

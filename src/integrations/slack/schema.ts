@@ -11,12 +11,6 @@ import { httpUrl, secretHttpUrl } from '../../platform/schema/fields/url-fields.
 import { httpConfigMember, sendResolvedMember, timeoutMember } from '../entry-members.ts'
 import { attachmentField } from '../rendering/attachment-field.ts'
 
-/**
- * The URL of Slack's API method for posting a message as a bot. Only messages that were posted with it can be updated
- * later.
- */
-export const postMessageUrl = 'https://slack.com/api/chat.postMessage'
-
 const confirm = object(
   'confirm',
   {
@@ -114,8 +108,13 @@ const members = {
   actions: member(listOfEntries(action), 'Buttons below the attachment.'),
   update_message: member(
     boolean,
-    `Whether to update the group's previous message instead of posting another one. Requires \`api_url: ${postMessageUrl}\`, and the token of a bot as \`http_config.authorization\`.`,
+    "Whether to update the group's first message instead of posting another one. Requires a bot: `app_token`, or `api_url: https://slack.com/api/chat.postMessage` with its token as `http_config.authorization`.",
     { always: true },
+  ),
+  // Alertmanager 0.35 also prints `false`, with which an older amtool cannot read the status.
+  post_updates_to_thread: member(
+    boolean,
+    'Whether to post later notifications of a group as replies to its first message. With `update_message`, the thread begins with a copy of that message. Requires a bot, too.',
   ),
   timeout: timeoutMember,
 } as const
@@ -126,7 +125,7 @@ export const slackConfig = object('a slack integration', members, { finish })
 export type SlackConfig = Infer<typeof slackConfig>
 
 function finish(value: Decoded<typeof members>, report: ReportIssueIn<typeof members>): Decoded<typeof members> {
-  const { apiUrl, apiUrlFile, appToken, appTokenFile, updateMessage } = value
+  const { apiUrl, apiUrlFile, appToken, appTokenFile } = value
   const hasWebhook = apiUrl !== undefined || apiUrlFile !== ''
   const hasApp = appToken !== undefined || appTokenFile !== ''
   if (apiUrl !== undefined && apiUrlFile !== '')
@@ -138,12 +137,6 @@ function finish(value: Decoded<typeof members>, report: ReportIssueIn<typeof mem
       appToken === undefined ? 'app_token_file' : 'app_token',
       'the URL of a webhook and the token of an app exclude each other',
       'Remove api_url, or app_token.',
-    )
-  if (updateMessage && apiUrl?.reveal() !== postMessageUrl)
-    report(
-      'update_message',
-      'update_message requires the token of a bot',
-      `Set api_url: ${postMessageUrl}, and the token as http_config.authorization.credentials.`,
     )
   return value
 }

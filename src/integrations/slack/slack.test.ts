@@ -104,6 +104,58 @@ describe('update_message', () => {
   })
 })
 
+// notify/slack/slack.go of Alertmanager 0.35.
+describe('post_updates_to_thread', () => {
+  const posted = { headers: json, body: '{"ok":true,"ts":"17.5","channel":"C1"}' }
+  const reply = { headers: json, body: '{"ok":true,"ts":"99","channel":"C1"}' }
+  const data = { threadTs: '17.5', channelId: 'C1' }
+  const refusal = (error: string) => ({ headers: json, body: JSON.stringify({ ok: false, error }) })
+  const both = 'update_message: true, post_updates_to_thread: true'
+
+  async function exchange(options: string, previous: typeof data | undefined, responses: readonly CannedResponse[]) {
+    const slack = createFakeVendor({ vendor, entry: `{app_token: t, channel: '#a', ${options}}` }, responses)
+    const result = await slack.send({ ...defaultDelivery, ...(previous && { previous }) })
+    const bodies = slack.requests.map(({ body }) => JSON.parse(String(body)))
+    const requests = bodies.map(({ channel, ts, thread_ts }, index) =>
+      [slack.requests[index]?.url.split('.').at(-1), channel, ts ?? thread_ts].join(' ').trim(),
+    )
+    return { result, requests, bodies }
+  }
+
+  test.each<[string, typeof data | undefined, CannedResponse[], string[], object]>([
+    ['post_updates_to_thread: true', undefined, [posted], ['postMessage #a'], { sent: true, data }],
+    ['post_updates_to_thread: true', data, [reply], ['postMessage C1 17.5'], { sent: true }],
+    [both, undefined, [posted, reply], ['postMessage #a', 'postMessage C1 17.5'], { sent: true, data }],
+    [both, undefined, [posted, { status: 503 }], ['postMessage #a', 'postMessage C1 17.5'], { sent: true, data }],
+    [both, data, [posted, reply], ['update C1 17.5', 'postMessage C1 17.5'], { sent: true }],
+    [both, data, [{ status: 503 }], ['update C1 17.5'], expect.objectContaining({ sent: false, retry: true })],
+    [
+      both,
+      data,
+      [refusal('msg_too_long'), posted, reply],
+      ['update C1 17.5', 'postMessage #a', 'postMessage C1 17.5'],
+      { sent: true, data },
+    ],
+  ])('%s after %j, with the responses %j', async (options, previous, responses, requests, result) => {
+    const found = await exchange(options, previous, responses)
+    expect([found.requests, found.result]).toEqual([requests, result])
+  })
+
+  // The reference of chat.update, and GitLab's merge request 258898, which has measured the unit.
+  test('an update has at most 4,000 bytes of escaped text, and its reply has all of it', async () => {
+    const { bodies } = await exchange(`${both}, message_text: "${'ü&'.repeat(1000)}"`, data, [posted, reply])
+    expect(bodies.map(({ text }) => text)).toEqual([`${'ü&'.repeat(571)}…`, 'ü&'.repeat(1000)])
+  })
+
+  test.each([
+    ['{slack_api_url: "https://slack.com/api/chat.postMessage"}', []],
+    ['{slack_app_token: t}', []],
+    ['{slack_api_url: "https://hooks.slack.com/services/x"}', ['post_updates_to_thread requires the token of a bot']],
+  ])('with the global %s', (global, problems) => {
+    expect(configProblems({ vendor, entry: '{post_updates_to_thread: true}', global })).toEqual(problems)
+  })
+})
+
 test('texts are truncated to 40,000 characters', async () => {
   const slack = createFakeVendor({ vendor, entry: `{api_url: "https://s.example", text: "${'x'.repeat(40_001)}"}` })
   await slack.send()

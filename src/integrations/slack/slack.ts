@@ -1,5 +1,5 @@
 // The Slack integration: posts a message with one attachment, through an incoming webhook or as an app. An app can also
-// update its message later. Follows Alertmanager's notify/slack.
+// update its message later, and reply to it. Follows Alertmanager's notify/slack.
 
 import type { HttpResponse } from '../../platform/network/network.ts'
 import { type Attempt, defineIntegration, type SendResult } from '../contract.ts'
@@ -7,7 +7,14 @@ import type { RequestOutcome } from '../http/over-http.ts'
 import { postToChannel } from '../http/post-to-channel.ts'
 import { classifySlackResponse, saysNotUpdatable } from './classify-response.ts'
 import { checkSlackGlobals, inheritSlack, slackGlobals } from './globals.ts'
-import { type SlackMessage, type SlackRequest, slackMessage } from './message.ts'
+import {
+  postedMessageIn,
+  postRequest,
+  type SlackMessage,
+  type SlackRequest,
+  slackMessage,
+  updateRequest,
+} from './message.ts'
 import { type SlackConfig, slackConfig } from './schema.ts'
 
 export const slack = defineIntegration({
@@ -21,15 +28,25 @@ export const slack = defineIntegration({
   send: sendSlackMessage,
 })
 
-/** Updates the group's previous message. If there is none, or if it cannot be updated, posts a new one. */
-async function sendSlackMessage(attempt: Attempt<SlackConfig>, { update, post }: SlackMessage): Promise<SendResult> {
-  const classify = (response: HttpResponse, { updateMessage }: SlackConfig): SendResult =>
-    classifySlackResponse(response, { remember: updateMessage })
-  const send = ({ request, channel }: SlackRequest): Promise<RequestOutcome> =>
-    postToChannel(attempt, request, { name: 'slack', channel, classify })
-  if (update !== undefined) {
-    const { result, response } = await send(update)
-    if (response === undefined || !saysNotUpdatable(response)) return result
+/** Updates the group's first message, replies to it, or both. If there is none, or if it cannot be updated, posts a new one. */
+async function sendSlackMessage(attempt: Attempt<SlackConfig>, message: SlackMessage): Promise<SendResult> {
+  const { updateMessage, postUpdatesToThread } = attempt.config
+  const isRemembered = updateMessage || postUpdatesToThread
+  const send = ({ request, channel }: SlackRequest, remember = false): Promise<RequestOutcome> => {
+    const classify = (response: HttpResponse): SendResult => classifySlackResponse(response, { remember })
+    return postToChannel(attempt, request, { name: 'slack', channel, classify })
   }
-  return (await send(post)).result
+  const first = isRemembered ? postedMessageIn(attempt.delivery.previous) : undefined
+  if (first !== undefined) {
+    const update = updateMessage ? await send(updateRequest(message, first)) : undefined
+    if (update?.response === undefined || !saysNotUpdatable(update.response)) {
+      if (update !== undefined && !(update.result.sent && postUpdatesToThread)) return update.result
+      return (await send(postRequest(message, first))).result
+    }
+  }
+  const { result } = await send(postRequest(message), isRemembered)
+  const posted = result.sent ? postedMessageIn(result.data) : undefined
+  // Updates overwrite the message, so its thread keeps a copy. If only the copy fails, a retry would notify the channel twice.
+  if (posted !== undefined && updateMessage && postUpdatesToThread) await send(postRequest(message, posted))
+  return result
 }

@@ -55,7 +55,7 @@ describe('the first usable mechanism', () => {
     expect(await authenticateWith('XOAUTH2 PLAIN CRAM-MD5', [], { credentials })).toEqual({
       sent: [],
       error:
-        'no usable authentication mechanism: XOAUTH2 is not supported; PLAIN: auth_password is not set; ' +
+        'no usable authentication mechanism: XOAUTH2: auth_xoauth2 is not set; PLAIN: auth_password is not set; ' +
         'CRAM-MD5: cannot read auth_secret_file: ENOENT',
     })
   })

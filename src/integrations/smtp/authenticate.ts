@@ -3,7 +3,9 @@
 // server asks.
 
 import { createHmac } from 'node:crypto'
+import XOAuth2 from 'nodemailer/lib/xoauth2'
 import { redact } from '../../platform/network/secrets/redact.ts'
+import { SessionError } from './session-error.ts'
 
 /** A credential, or the reason why it could not be read. `text` is '' if no credential is configured. */
 export type Credential = { readonly text: string } | { readonly error: string }
@@ -14,6 +16,7 @@ export interface Credentials {
   readonly identity: string
   readonly password: Credential
   readonly secret: Credential
+  readonly token?: string | undefined
 }
 
 interface AuthServer {
@@ -23,7 +26,7 @@ interface AuthServer {
 
 /** A SASL mechanism with its credentials. */
 interface Mechanism {
-  readonly name: 'CRAM-MD5' | 'LOGIN' | 'PLAIN'
+  readonly name: 'CRAM-MD5' | 'LOGIN' | 'PLAIN' | 'XOAUTH2'
   /** The response that the client sends with the AUTH command, before any challenge. */
   readonly initialResponse?: string
   /** Returns the response to a challenge, or undefined if the mechanism does not expect this challenge. */
@@ -49,8 +52,10 @@ export async function authenticate(
 ): Promise<void> {
   const { offered, credentials, server } = options
   const mechanism = chooseMechanism(offered, credentials)
-  if (mechanism.name === 'PLAIN' && !server.isEncrypted && !isLocalhost(server.host))
-    throw new Error('AUTH PLAIN would reveal the password: the connection is not encrypted')
+  if (mechanism.initialResponse !== undefined && !server.isEncrypted && !isLocalhost(server.host)) {
+    const secret = mechanism.name === 'PLAIN' ? 'password' : 'token'
+    throw new Error(`AUTH ${mechanism.name} would reveal the ${secret}: the connection is not encrypted`)
+  }
   const initialResponse = mechanism.initialResponse === undefined ? '' : ` ${base64(mechanism.initialResponse)}`
   let reply = await sendCommand(`AUTH ${mechanism.name}${initialResponse}`)
   while (reply.status === 334) {
@@ -63,7 +68,8 @@ export async function authenticate(
   }
   if (reply.status === 235) return
   const secrets = secretsSentBy(mechanism, credentials)
-  throw new Error(`AUTH ${mechanism.name} was refused: ${redact(reply.text, secrets)}`)
+  const message = `AUTH ${mechanism.name} was refused: ${redact(reply.text, secrets)}`
+  throw new SessionError(message, reply.status === 535 ? { refused: 'login' } : {})
 }
 
 /**
@@ -71,10 +77,17 @@ export async function authenticate(
  * mechanism.
  */
 function chooseMechanism(offered: readonly string[], credentials: Credentials): Mechanism {
+  const { username: user, token } = credentials
+  if (token !== undefined) {
+    if (!offered.includes('XOAUTH2')) throw new Error(`the server does not offer XOAUTH2, but ${offered.join(', ')}`)
+    const initialResponse = Buffer.from(new XOAuth2({ user }).buildXOAuth2Token(token), 'base64').toString()
+    // Gmail explains a refusal in a challenge, and sends its 535 after an empty response.
+    return { name: 'XOAUTH2', initialResponse, respond: () => '' }
+  }
   const reasons: string[] = []
   for (const name of offered) {
     if (name !== 'CRAM-MD5' && name !== 'LOGIN' && name !== 'PLAIN') {
-      reasons.push(`${name} is not supported`)
+      reasons.push(name === 'XOAUTH2' ? 'XOAUTH2: auth_xoauth2 is not set' : `${name} is not supported`)
       continue
     }
     const credential = name === 'CRAM-MD5' ? credentials.secret : credentials.password
@@ -101,8 +114,9 @@ function createMechanism(name: Mechanism['name'], { username, identity }: Creden
 }
 
 /** Returns the secrets that the server's error message might contain. */
-function secretsSentBy(mechanism: Mechanism, { password, secret }: Credentials): readonly string[] {
+function secretsSentBy(mechanism: Mechanism, { password, secret, token }: Credentials): readonly string[] {
   const texts = [password, secret].flatMap((credential) => ('text' in credential ? [credential.text] : []))
+  if (token !== undefined) texts.push(token)
   if (mechanism.initialResponse !== undefined) texts.push(mechanism.initialResponse)
   return texts
 }

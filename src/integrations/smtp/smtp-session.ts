@@ -92,7 +92,7 @@ export class SmtpSession {
     return this.#mailCount
   }
 
-  /** Authenticates with the server. Does nothing if the server does not offer authentication. */
+  /** Authenticates with the server. Like Alertmanager, does nothing if the server does not offer authentication. */
   async authenticate(
     credentials: Credentials,
     { host, signal }: { readonly host: string; readonly signal: AbortSignal },
@@ -146,7 +146,8 @@ export class SmtpSession {
   async #expect(what: string, line: string, signal: AbortSignal, firstDigit = 2): Promise<void> {
     const reply = await this.#sendCommand(line, signal)
     if (Math.trunc(reply.status / 100) === firstDigit) return
-    throw new SessionError(`${what} was refused: ${reply.text}`)
+    // A 5xx says that the same command would fail again (RFC 5321, 4.2.1).
+    throw new SessionError(`${what} was refused: ${reply.text}`, reply.status >= 500 ? { refused: 'mail' } : {})
   }
 
   #sendCommand(line: string, signal: AbortSignal): Promise<SmtpReply> {

@@ -10,6 +10,7 @@ import { SystemAuthorities, usesSystemAuthorities } from '../../platform/network
 import { readTlsMaterial, type TlsMaterial, tlsConnectOptions } from '../../platform/network/http-client/tls.ts'
 import type { MailCredentials, MailResult, MailServer, MailTransport, OutgoingMail } from '../mail.ts'
 import type { Credential, Credentials } from './authenticate.ts'
+import { SessionError } from './session-error.ts'
 import { SessionPool } from './session-pool.ts'
 import type { SmtpSession } from './smtp-session.ts'
 
@@ -68,7 +69,13 @@ export class SmtpTransport implements MailTransport {
       return { sent: true }
     } catch (error) {
       const cause = signal.aborted ? abortMessage(signal) : errorMessage(error)
-      return { sent: false, retry: true, error: `${server.host}:${server.port}: ${cause}` }
+      const refused = error instanceof SessionError ? error.refused : undefined
+      return {
+        sent: false,
+        retry: refused !== 'mail',
+        error: `${server.host}:${server.port}: ${cause}`,
+        ...(refused && { refused }),
+      }
     }
   }
 
@@ -132,8 +139,8 @@ function tlsOptionsOf({ tls }: MailServer, material: TlsMaterial): ConnectionOpt
   return { ...tlsConnectOptions(tls, material), ...(serverName === '' ? {} : { servername: serverName }) }
 }
 
-async function readCredentials({ username, identity, password, secret }: MailCredentials): Promise<Credentials> {
-  return { username, identity, password: await credentialOf(password), secret: await credentialOf(secret) }
+async function readCredentials({ password, secret, ...others }: MailCredentials): Promise<Credentials> {
+  return { ...others, password: await credentialOf(password), secret: await credentialOf(secret) }
 }
 
 async function credentialOf(read: () => Promise<string>): Promise<Credential> {

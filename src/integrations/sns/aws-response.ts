@@ -28,6 +28,11 @@ export function isThrottled({ body }: HttpResponse): boolean {
   return throttlingCodes.has(elementText(body, 'Code') ?? '')
 }
 
+/** Whether the credentials have expired, or were revoked. */
+export function saysCredentialsRefused({ body }: HttpResponse): boolean {
+  return ['ExpiredToken', 'InvalidClientTokenId'].includes(elementText(body, 'Code') ?? '')
+}
+
 const entities: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" }
 
 function unescapeXml(text: string): string {

@@ -2,6 +2,8 @@
 // order, as in AWS's SDKs. Follows config/resolve_credentials.go of aws-sdk-go-v2.
 
 import { readFile } from 'node:fs/promises'
+import type { Instant } from '../../model/time/instant.ts'
+import { parseTimestamp } from '../../model/time/timestamp.ts'
 import { parseResponseObject } from '../../platform/network/http-client/response-object.ts'
 import type { HttpRequest, HttpResponse } from '../../platform/network/network.ts'
 import { IntegrationError } from '../contract.ts'
@@ -66,7 +68,12 @@ export function parseStsCredentials(body: string): AwsCredentials {
   const secretAccessKey = elementText(body, 'SecretAccessKey')
   if (accessKeyId === undefined || secretAccessKey === undefined)
     throw new IntegrationError('the response of AWS contains no credentials', { retry: true })
-  return { accessKeyId, secretAccessKey, sessionToken: elementText(body, 'SessionToken') }
+  return {
+    accessKeyId,
+    secretAccessKey,
+    sessionToken: elementText(body, 'SessionToken'),
+    expiresAt: instantOf(elementText(body, 'Expiration')),
+  }
 }
 
 /** The URL of the Security Token Service. */
@@ -134,10 +141,24 @@ async function instanceCredentials(requestAws: RequestAws): Promise<AwsCredentia
 }
 
 function parseJsonCredentials(body: string): AwsCredentials {
-  const { AccessKeyId: id, SecretAccessKey: key, Token: token } = parseResponseObject(body) ?? {}
+  const {
+    AccessKeyId: id,
+    SecretAccessKey: key,
+    Token: token,
+    Expiration: expiration,
+  } = parseResponseObject(body) ?? {}
   if (typeof id !== 'string' || typeof key !== 'string')
     throw new IntegrationError('the response of AWS contains no credentials', { retry: true })
-  return { accessKeyId: id, secretAccessKey: key, sessionToken: typeof token === 'string' ? token : undefined }
+  return {
+    accessKeyId: id,
+    secretAccessKey: key,
+    sessionToken: typeof token === 'string' ? token : undefined,
+    expiresAt: instantOf(expiration),
+  }
+}
+
+function instantOf(text: unknown): Instant | undefined {
+  return typeof text === 'string' ? parseTimestamp(text)?.at : undefined
 }
 
 async function readToken(path: string): Promise<string> {

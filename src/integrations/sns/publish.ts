@@ -2,16 +2,20 @@
 
 import type { RequestInput } from '../contract.ts'
 import { groupHash } from '../rendering/group-hash.ts'
+import { idempotencyKey } from '../rendering/idempotency-key.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
 import { payloadOf } from '../rendering/payload.ts'
+import { codeUnits, truncateTo } from '../rendering/truncate.ts'
 import type { SnsConfig } from './schema.ts'
 
-/** SNS's limits for the message: the first one applies to phone numbers, the second one to all other destinations. */
+/** SNS's limits: the first one applies to the message for a phone number, the second one to a message together with its attributes. */
 const maxTextMessageBytes = 1600
 const maxMessageBytes = 256 * 1024
 
-/** SNS's limit for the subject, in characters. */
-const maxSubjectLength = 99
+/** A subject is "less than 100 characters long" (the reference of Publish). */
+const subjectLimit = codeUnits(99)
+
+const attributeType = 'String'
 
 export function publishParameters(input: RequestInput<SnsConfig>): ReadonlyMap<string, string> {
   const { config } = input
@@ -22,37 +26,46 @@ export function publishParameters(input: RequestInput<SnsConfig>): ReadonlyMap<s
     ['Version', '2010-03-31'],
   ])
   const attributes = new Map<string, string>()
-  for (const [name, value] of config.attributes) attributes.set(render('attributes', name), render('attributes', value))
+  for (const pair of config.attributes) {
+    const [name = '', value = ''] = pair.map((template) => render('attributes', template))
+    // SNS refuses the whole message for an empty attribute, as a missing label makes it.
+    if (name !== '' && value !== '') attributes.set(name, value)
+  }
   if (config.topicArn !== '') {
     const topic = render('topic_arn', config.topicArn)
     parameters.set('TopicArn', topic)
     if (topic.endsWith('.fifo')) {
-      parameters.set('MessageDeduplicationId', groupHash(payload.groupKey))
+      // SNS discards a message whose id it has seen in the last five minutes, so each notification of a group needs its own.
+      parameters.set('MessageDeduplicationId', idempotencyKey(input.delivery))
       parameters.set('MessageGroupId', groupHash(payload.groupKey))
     }
   }
   if (config.phoneNumber !== '') parameters.set('PhoneNumber', render('phone_number', config.phoneNumber))
   if (config.targetArn !== '') parameters.set('TargetArn', render('target_arn', config.targetArn))
-  if (config.subject !== '') parameters.set('Subject', subjectOf(render('subject', config.subject)))
-  const message = render('message', config.message)
-  const truncated = truncateAtCharacter(message, config.phoneNumber === '' ? maxMessageBytes : maxTextMessageBytes)
-  if (truncated !== message) attributes.set('truncated', 'true')
-  parameters.set('Message', truncated)
+  const subject = subjectOf(render('subject', config.subject))
+  if (subject !== '') parameters.set('Subject', subject)
+  // SNS refuses an empty message.
+  const message = render('message', config.message) || subject || '(no details)'
+  const room = (): number => (config.phoneNumber === '' ? maxMessageBytes - bytesOf(attributes) : maxTextMessageBytes)
+  if (Buffer.byteLength(message) > room()) attributes.set('truncated', 'true')
+  parameters.set('Message', truncateAtCharacter(message, Math.max(room(), 1)))
   for (const [index, [name, value]] of [...attributes].sort(([a], [b]) => (a < b ? -1 : 1)).entries()) {
     const entry = `MessageAttributes.entry.${index + 1}`
     parameters.set(`${entry}.Name`, name)
-    parameters.set(`${entry}.Value.DataType`, 'String')
+    parameters.set(`${entry}.Value.DataType`, attributeType)
     parameters.set(`${entry}.Value.StringValue`, value)
   }
   return parameters
 }
 
-/** Makes a subject that SNS accepts: one line of printable ASCII characters. Accents are dropped. */
+/** The name, the type and the value of each attribute count towards the size of a message. */
+function bytesOf(attributes: ReadonlyMap<string, string>): number {
+  return [...attributes].reduce((sum, [name, value]) => sum + Buffer.byteLength(name + attributeType + value), 0)
+}
+
+/** Makes a subject that SNS accepts: UTF-8 without line breaks and control characters. */
 function subjectOf(text: string): string {
-  const withoutAccents = text.normalize('NFKD').replace(/\p{M}/gu, '')
-  const oneLine = withoutAccents.replace(/[\p{Cc}\p{Zl}\p{Zp}]+/gu, ' ').trim()
-  const subject = oneLine.replace(/[^ -~]/gu, '?')
-  return subject.length <= maxSubjectLength ? subject : `${subject.slice(0, maxSubjectLength - 3)}...`
+  return truncateTo(text.replace(/[\p{Cc}\p{Zl}\p{Zp}]+/gu, ' ').trim(), subjectLimit)
 }
 
 /**

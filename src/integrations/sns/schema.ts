@@ -51,10 +51,13 @@ const members = {
   }),
   message: member(
     templateText,
-    'The message. Truncated to 1600 bytes for phone numbers, and otherwise to 256 KiB; it then has an attribute `truncated`.',
+    'The message. Truncated to 1600 bytes for phone numbers, and otherwise to 256 KiB with the attributes; it then has an attribute `truncated`.',
     { initial: '{{ template "sns.default.message" . }}' },
   ),
-  attributes: member(mapOf(templateText), 'Message attributes. Names and values are templates.'),
+  attributes: member(
+    mapOf(templateText),
+    'Message attributes. Names and values are templates. Empty ones are left out.',
+  ),
   use_aws_http_client: member(boolean, 'Accepted for compatibility. Has no effect.'),
 } as const
 

@@ -10,6 +10,8 @@ export interface AwsCredentials {
   readonly secretAccessKey: string
   /** The session token, which only temporary credentials have. */
   readonly sessionToken?: string | undefined
+  /** When temporary credentials expire. Undefined if that is not known. */
+  readonly expiresAt?: Instant | undefined
 }
 
 /** A request to sign. The signature covers all headers in `headers`, and the Host header. */

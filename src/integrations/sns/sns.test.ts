@@ -1,9 +1,16 @@
 import { describe, expect, test } from 'vitest'
+import { deliveredAlert, deliveryOf, resolvedAt } from '../../../test/support/delivery.ts'
 import { attemptWith, readEntry } from '../../../test/support/integrations/vendor-entry.ts'
+import {
+  configuredEntry,
+  createFakeVendor,
+  defaultDelivery,
+} from '../../../test/support/integrations/vendor-fixture.ts'
 import { scratchDirectory } from '../../../test/support/scratch-directory.ts'
 import type { HttpFailure, HttpRequest, HttpResponse } from '../../platform/network/network.ts'
+import { CredentialCache } from './credential-cache.ts'
 import { publishParameters } from './publish.ts'
-import { publish, sns, snsMessage } from './sns.ts'
+import { publish, sns, snsMessage, withCaBundle } from './sns.ts'
 
 test.each([
   ['{sigv4: {region: r}}', ['1: this sns integration has no destination']],
@@ -38,11 +45,33 @@ describe('the published message', () => {
 
   test.each([
     ['[FIRING:1] Disk\\r\\nfull', '[FIRING:1] Disk full'],
-    ['Gerät läuft heiß 🔥 …', 'Gerat lauft hei? ? ...'],
+    ['Gerät läuft heiß 🔥 …', 'Gerät läuft heiß 🔥 …'],
     ['x'.repeat(99), 'x'.repeat(99)],
-    ['x'.repeat(100), `${'x'.repeat(96)}...`],
-  ])('the subject %j is one line of ASCII', (subject, expected) => {
+    ['x'.repeat(100), `${'x'.repeat(98)}…`],
+  ])('the subject %j is one line of less than 100 characters', (subject, expected) => {
     expect(parametersOf(`{topic_arn: t, subject: "${subject}"}`).Subject).toBe(expected)
+  })
+
+  // The reference of MessageAttributeValue: no part may be empty, and all count towards the size.
+  test('attributes count towards the size, and empty ones are left out', () => {
+    const parameters = parametersOf(
+      `{topic_arn: t, attributes: {a: ${'y'.repeat(1000)}, b: ""}, message: ${'x'.repeat(262_000)}}`,
+    )
+    const counted = Object.entries(parameters).filter(([name]) => name.startsWith('Message'))
+    expect(counted.map(([, value]) => value).join('')).toHaveLength(262_144)
+    expect(Object.values(parameters)).not.toContain('b')
+  })
+
+  // The reference of Publish: a message whose id was seen in the last five minutes is accepted, but not delivered.
+  test('each notification to a FIFO topic has its own id, which its attempts share', () => {
+    const { config } = readEntry(sns, '{topic_arn: t.fifo}')
+    const end = { ...deliveryOf([deliveredAlert({ alertname: 'Disk' }, { endsAt: resolvedAt })]), lastNotified: 1 }
+    const all = [defaultDelivery, defaultDelivery, end].map((delivery) =>
+      publishParameters(attemptWith(config, { delivery })),
+    )
+    const ids = all.map((parameters) => parameters.get('MessageDeduplicationId'))
+    expect(ids.map((id) => ids.indexOf(id))).toEqual([0, 0, 2])
+    expect(new Set(all.map((parameters) => parameters.get('MessageGroupId'))).size).toBe(1)
   })
 
   test('attributes are numbered in the order of their names', () => {
@@ -78,7 +107,10 @@ async function send(
     return typeof response === 'object' ? response : { status: 200, headers: {}, body: response }
   }
   const attempt = attemptWith(config, { request: exchange })
-  const result = await publish(attempt, snsMessage(attempt), { HOME: '/nowhere', ...environment })
+  const result = await publish(attempt, snsMessage(attempt), {
+    environment: { HOME: '/nowhere', ...environment },
+    cache: new CredentialCache(),
+  })
   const signed = requests.map(({ method, url, headers }) => {
     const by = /Credential=(\w+)/.exec(headers.Authorization ?? '')?.[1] ?? 'unsigned'
     return `${by} ${method} ${url}`
@@ -195,10 +227,39 @@ test('throttling is retried, whatever the status', async () => {
   const throttled = { status: 400, headers: {}, body: '<Error><Code>Throttling</Code><Message>Rate</Message></Error>' }
   const { config } = readEntry(sns, `{topic_arn: t, sigv4: {${region}, access_key: k, secret_key: s}}`)
   const attempt = attemptWith(config, { request: async () => throttled })
-  expect(await publish(attempt, snsMessage(attempt), {})).toEqual({
+  expect(await publish(attempt, snsMessage(attempt), { environment: {}, cache: new CredentialCache() })).toEqual({
     sent: false,
     retry: true,
     reason: 'rateLimited',
     error: 'unexpected status code 400: Rate',
   })
+})
+
+test('temporary credentials are kept until five minutes before their end, or until AWS refuses them', async () => {
+  const issued = (minutes: number) => ({
+    body: roleResponse.replace(
+      '</Cred',
+      `<Expiration>${new Date(start + minutes * 60_000).toISOString()}</Expiration></Cred`,
+    ),
+  })
+  const start = Date.UTC(2030, 0, 1)
+  const expired = { status: 403, body: '<Error><Code>ExpiredToken</Code></Error>' }
+  const entry = `{topic_arn: t, sigv4: {${region}, access_key: k, secret_key: s, role_arn: r}}`
+  const vendor = createFakeVendor({ vendor: 'sns', entry }, [issued(15), {}, {}, issued(25), expired, issued(25)])
+  await vendor.clock.advance(start - vendor.clock.now())
+  await Promise.all([vendor.send(), vendor.send()])
+  await vendor.clock.advance(10 * 60_000)
+  expect(await vendor.send()).toMatchObject({ sent: false, retry: true })
+  await vendor.send()
+  await vendor.send()
+  expect(vendor.requests.map(({ url }) => url.slice(8, 11)).join(' ')).toBe('sts sns sns sts sns sts sns sns')
+})
+
+// resolveCustomCABundle in aws-sdk-go-v2.
+test.each([
+  ['{}', '/bundle.pem'],
+  ['{tls_config: {ca_file: /own.pem}}', '/own.pem'],
+])('with AWS_CA_BUNDLE, the http_config %s trusts %s', (http, caFile) => {
+  const { config } = configuredEntry({ vendor: 'sns', entry: `{topic_arn: t, http_config: ${http}}` })
+  expect(withCaBundle(config.httpConfig, { AWS_CA_BUNDLE: '/bundle.pem' })?.tlsConfig).toMatchObject({ caFile })
 })

@@ -2,12 +2,14 @@
 // notify/sns/sns.go.
 
 import type { HttpRequest, HttpResponse } from '../../platform/network/network.ts'
+import type { HttpClientConfig } from '../../platform/schema/http-client/http-client.ts'
 import { type Attempt, defineIntegration, IntegrationError, type RequestInput, type SendResult } from '../contract.ts'
 import { classifyByStatus } from '../http/classify-response.ts'
 import { sendOnce } from '../http/over-http.ts'
 import { encodeQuery } from '../http/request-url.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
-import { errorMessage, isThrottled } from './aws-response.ts'
+import { errorMessage, isThrottled, saysCredentialsRefused } from './aws-response.ts'
+import { CredentialCache } from './credential-cache.ts'
 import {
   domainSuffix,
   findCredentials,
@@ -26,8 +28,21 @@ export const sns = defineIntegration({
   key: 'sns_configs',
   config: snsConfig,
   compose: snsMessage,
-  send: (attempt, message) => publish(attempt, message, process.env),
+  httpConfigOf: ({ httpConfig }) => withCaBundle(httpConfig, process.env),
+  createSend: () => {
+    const cache = new CredentialCache()
+    return (attempt, message) => publish(attempt, message, { environment: process.env, cache })
+  },
 })
+
+/** As in AWS's SDKs, the authorities in the file of AWS_CA_BUNDLE replace those of the system. Those of `tls_config` have precedence. */
+export function withCaBundle(
+  http: HttpClientConfig | undefined,
+  { AWS_CA_BUNDLE: caFile }: AwsEnvironment,
+): HttpClientConfig | undefined {
+  if (http === undefined || !caFile || http.tlsConfig.ca !== '' || http.tlsConfig.caFile !== '') return http
+  return { ...http, tlsConfig: { ...http.tlsConfig, caFile } }
+}
 
 export interface SnsMessage {
   /** The parameters of SNS's Publish action. */
@@ -44,18 +59,21 @@ export function snsMessage(input: RequestInput<SnsConfig>): SnsMessage {
 export async function publish(
   attempt: Attempt<SnsConfig>,
   { parameters, apiURL }: SnsMessage,
-  environment: AwsEnvironment,
+  { environment, cache }: { readonly environment: AwsEnvironment; readonly cache: CredentialCache },
 ): Promise<SendResult> {
   const { config, clock } = attempt
   const region = await regionFor(config, environment)
   const requestAws = credentialsClient(attempt)
-  const own = await findCredentials(config, { environment, region, requestAws })
   const signing = { region, now: clock.now() }
-  const credentials =
-    config.sigv4.roleArn === '' ? own : await assumeRole(config, { ...signing, credentials: own, requestAws })
+  const credentials = await cache.get(signing.now, async () => {
+    const own = await findCredentials(config, { environment, region, requestAws })
+    return config.sigv4.roleArn === '' ? own : assumeRole(config, { ...signing, credentials: own, requestAws })
+  })
   const url = apiURL || `https://sns.${region}.amazonaws.com${domainSuffix(region)}/`
   const request = signedRequest(url, parameters, { ...signing, credentials, service: 'sns' })
-  return (await sendOnce(attempt, request, { name: 'sns', classify })).result
+  const { result, response } = await sendOnce(attempt, request, { name: 'sns', classify })
+  if (result.sent || response === undefined || !saysCredentialsRefused(response)) return result
+  return { ...result, retry: cache.forget() }
 }
 
 /** Returns the function that sends requests for credentials. */

@@ -6,7 +6,7 @@ import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/
 import { templateText } from '../../platform/schema/fields/template-fields.ts'
 import { secret, text, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
 import { httpUrl } from '../../platform/schema/fields/url-fields.ts'
-import { httpConfigMember, sendResolvedMember } from '../entry-members.ts'
+import { httpConfigMember, sendResolvedMember, timeoutMember } from '../entry-members.ts'
 
 const parseModes: readonly string[] = ['', 'Markdown', 'MarkdownV2', 'HTML']
 
@@ -24,7 +24,7 @@ const members = {
   message_thread_id: member(integer(), 'The ID of a topic in the chat.'),
   message: member(
     templateText,
-    'The message. Truncated to 4096 characters; HTML above that limit is replaced by a notice.',
+    'The message. Above 4096 visible characters, it leaves out whole alerts, and says how many.',
     { initial: '{{ template "telegram.default.message" . }}' },
   ),
   disable_notifications: member(boolean, 'Whether to send the message silently.'),
@@ -33,6 +33,8 @@ const members = {
     'The format of the message: `HTML`, `Markdown`, `MarkdownV2`, or empty for plain text. With `HTML`, values in the template are escaped.',
     { initial: 'HTML' },
   ),
+  // Alertmanager 0.35 also prints `0s`, with which an older amtool cannot read the status.
+  timeout: { ...timeoutMember, always: false },
 } as const
 
 /**

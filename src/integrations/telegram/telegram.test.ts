@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
+import { deliveredAlert, deliveryOf, resolvedAt } from '../../../test/support/delivery.ts'
 import {
   type CannedResponse,
   configProblems,
   createFakeVendor,
 } from '../../../test/support/integrations/vendor-fixture.ts'
 import { scratchDirectory } from '../../../test/support/scratch-directory.ts'
-import { tooLongNotice } from './telegram.ts'
 
 // test/compatibility/integrations/telegram.json has requests of Alertmanager, and the responses after which it retries.
 
@@ -40,10 +40,43 @@ test.each([
   ['Markdown', '{{ "<a+b>" }}', '<a+b>'],
   ['""', 'x'.repeat(4097), `${'x'.repeat(4095)}…`],
   ['HTML', '😀'.repeat(4096), '😀'.repeat(4096)],
-  ['HTML', 'x'.repeat(4097), tooLongNotice],
+  // Only visible text counts (Alertmanager's pull request 5499).
+  [
+    'HTML',
+    `<a href="http://${'u'.repeat(5000)}">${'&lt;'.repeat(4096)}</a>`,
+    `<a href="http://${'u'.repeat(5000)}">${'&lt;'.repeat(4096)}</a>`,
+  ],
 ])('a message with parse_mode %s: %.30s', async (mode, message, text) => {
   const entry = `{bot_token: t, chat_id: 1, parse_mode: ${mode}, message: ${JSON.stringify(message)}}`
   expect((await sent(entry)).body).toMatchObject({ text })
+})
+
+test.each([
+  ['HTML', `<b>&lt;${'x'.repeat(4096)}</b>`, `<${'x'.repeat(4094)}…`],
+  ['HTML', `<a href="http://${'u'.repeat(33_000)}">link</a>`, 'link'],
+  ['MarkdownV2', `*${'x'.repeat(4096)}*`, `*${'x'.repeat(4094)}…`],
+])('one alert that is too long in %s is sent as plain text', async (mode, message, text) => {
+  const { body } = await sent(`{bot_token: t, chat_id: 1, parse_mode: ${mode}, message: ${JSON.stringify(message)}}`)
+  expect(body).toEqual({ chat_id: '1', text, disable_web_page_preview: 'true' })
+})
+
+test.each([
+  ['HTML', '<b>', '</b>'],
+  ['MarkdownV2', '*', '*'],
+])('a group that is too long in %s loses whole alerts, resolved ones first', async (mode, open, close) => {
+  const message = `{{ range .Alerts }}${open}{{ .Labels.pod }} {{ .Annotations.text }}${close}{{ end }}`
+  const telegram = createFakeVendor({
+    vendor,
+    entry: `{bot_token: t, chat_id: 1, parse_mode: ${mode}, message: '${message}'}`,
+  })
+  const text = 'x'.repeat(1000)
+  const alert = (pod: string) =>
+    deliveredAlert({ pod }, { annotations: { text }, ...(pod < 'c' && { endsAt: resolvedAt }) })
+  await telegram.send(deliveryOf([...'abcdef'].map(alert)))
+  expect(JSON.parse(String(telegram.requests[0]?.body))).toMatchObject({
+    parse_mode: mode,
+    text: `${[...'cdef'].map((pod) => `${open}${pod} ${text}${close}`).join('')}\n… and 2 more alerts`,
+  })
 })
 
 describe('files', () => {

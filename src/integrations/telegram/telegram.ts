@@ -5,18 +5,10 @@ import { defineIntegration, IntegrationError, type RequestInput } from '../contr
 import { overHttp } from '../http/over-http.ts'
 import { postJson } from '../http/post-json.ts'
 import { inheritSecret } from '../inherit-secret.ts'
-import { optionRenderer } from '../rendering/option-renderer.ts'
-import { truncateRunes } from '../rendering/truncate.ts'
 import { classifyTelegramResponse } from './classify-response.ts'
 import { telegramGlobals } from './globals.ts'
+import { messageText } from './message-text.ts'
 import { type TelegramConfig, telegramConfig } from './schema.ts'
-
-/** Telegram's limit for a message, in characters. */
-const maxMessageLength = 4096
-
-/** Replaces an HTML message that is too long. Truncating the HTML might break its tags. */
-export const tooLongNotice =
-  'This notification is longer than a message can be in Telegram (4096 characters).\nShorten the template of the message.'
 
 export const telegram = defineIntegration({
   name: 'telegram',
@@ -43,7 +35,7 @@ export const telegram = defineIntegration({
 /** Builds the request. All values in its body are strings, even numbers and booleans, as in Alertmanager. */
 export async function telegramRequest(input: RequestInput<TelegramConfig>): Promise<HttpRequest> {
   const { config } = input
-  const text = renderMessage(input)
+  const { text, parseMode } = messageText(input)
   const token = await readBotToken(input)
   const chat = await readChatId(input)
   const message = {
@@ -51,18 +43,10 @@ export async function telegramRequest(input: RequestInput<TelegramConfig>): Prom
     text,
     disable_web_page_preview: 'true',
     ...(config.disableNotifications ? { disable_notification: 'true' } : {}),
-    ...(config.parseMode === '' ? {} : { parse_mode: config.parseMode }),
+    ...(parseMode === '' ? {} : { parse_mode: parseMode }),
     ...(config.messageThreadId === 0 ? {} : { message_thread_id: String(config.messageThreadId) }),
   }
   return { ...postJson(`${config.apiUrl}/bot${token}/sendMessage`, message), secrets: [token] }
-}
-
-function renderMessage(input: RequestInput<TelegramConfig>): string {
-  const { config, renderHtml } = input
-  if (config.parseMode !== 'HTML')
-    return truncateRunes(optionRenderer(input)('message', config.message), maxMessageLength)
-  const message = optionRenderer({ ...input, render: renderHtml })('message', config.message)
-  return truncateRunes(message, maxMessageLength) === message ? message : tooLongNotice
 }
 
 async function readBotToken({ config, readFile }: RequestInput<TelegramConfig>): Promise<string> {

@@ -2,18 +2,54 @@
 
 import type { JsonValue } from '../../formats/go/json.ts'
 import { member, optional } from '../../platform/schema/field.ts'
-import { anyValue } from '../../platform/schema/fields/any-value.ts'
+import { anyMap, anyValue } from '../../platform/schema/fields/any-value.ts'
+import { mapOf } from '../../platform/schema/fields/collection-fields.ts'
+import { integer } from '../../platform/schema/fields/number-fields.ts'
 import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/fields/object.ts'
-import { templateUrl, withTemplates } from '../../platform/schema/fields/template-fields.ts'
-import { masked, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
+import { templateText, templateUrl, withTemplates } from '../../platform/schema/fields/template-fields.ts'
+import { choice, masked, secret, text, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
 import { httpConfigMember, maxAlertsMember, sendResolvedMember, timeoutMember } from '../entry-members.ts'
+import { signingKey } from './signature.ts'
+
+const response = object(
+  'response',
+  {
+    success: member(
+      anyMap,
+      'Fields that the JSON of a successful response has, each with its value or a list of values, such as `errcode: 0`. Nested fields are written `a.b`.',
+    ),
+    success_text: member(text, 'A text that a successful response contains.'),
+    retry: member(
+      anyMap,
+      'Fields and values, as in `success`, by any of which a failure is temporary. Other failures are dead letters.',
+    ),
+  },
+  {
+    finish(value, report) {
+      for (const key of ['success', 'retry'] as const) {
+        const values = Object.values(value[key].json ?? {}).flat()
+        if (values.some((each) => typeof each === 'object' && each !== null))
+          report(
+            key,
+            'a field has a mapping as its value',
+            'Write the path of a nested field with dots, such as error.code: 0.',
+          )
+      }
+      if (Object.keys(value.success.json ?? {}).length === 0 && value.successText === '')
+        report(undefined, 'response does not say what a success is', 'Add success or success_text.')
+      return value
+    },
+  },
+)
+
+const extension = { isExtension: true }
 
 const members = {
   send_resolved: sendResolvedMember(true),
   http_config: httpConfigMember,
   url: member(
     templateUrl,
-    'The URL to which notifications are posted. The header `Idempotency-Key` is the same in every attempt to send a notification, so the webhook can ignore one that it has already received.',
+    'The URL to which notifications are posted. The header `Idempotency-Key` is the same in every attempt to send a notification, so the webhook can ignore one that it has already received. Templates have it as `.IdempotencyKey`.',
   ),
   url_file: member(
     workingDirectoryPath,
@@ -26,13 +62,54 @@ const members = {
     withTemplates(masked(optional(anyValue))),
     'Replaces the standard payload. Any YAML value; its texts and keys are templates.',
   ),
+  method: member(
+    choice(['POST', 'PUT', 'PATCH', 'GET'] as const, { what: 'method of a webhook' }),
+    'The HTTP method: `POST` (default), `PUT`, `PATCH`, or `GET`, which sends no body.',
+    extension,
+  ),
+  body: member(
+    withTemplates(masked(optional(anyValue))),
+    'Replaces the standard payload. A text is a template, and is sent as it is rendered. A mapping or a list is sent as JSON; its texts are templates, and stay texts.',
+    extension,
+  ),
+  content_type: member(
+    text,
+    'The header Content-Type. Defaults to the type of what is sent. With `text/html`, values in a `body` that is a text are escaped.',
+    extension,
+  ),
+  form: member(
+    masked(mapOf(templateText)),
+    'Replaces the standard payload by a URL-encoded form. The values are templates.',
+    extension,
+  ),
+  max_body_size: member(
+    integer({ minimum: 0 }),
+    'The limit of the body in bytes. Above it, whole alerts are left out, and counted in `.TruncatedAlerts`; the texts of a single alert are shortened. 0 means no limit.',
+    extension,
+  ),
+  signing_secret: member(
+    secret,
+    'Signs each request by the scheme of Standard Webhooks: `whsec_` and a key in base64.',
+    extension,
+  ),
+  signing_secret_file: member(
+    workingDirectoryPath,
+    'A file that contains that secret, read for each notification.',
+    extension,
+  ),
+  response: member(
+    optional(response),
+    'Conditions on a 2xx response, for services that report errors in its body.',
+    extension,
+  ),
 } as const
 
 type DecodedWebhook = Decoded<typeof members>
 
 /** Exactly one of `url` and `urlFile` is set. `urlFile` is '' if it is not set. */
-export interface WebhookConfig extends Omit<DecodedWebhook, 'payload'> {
+export interface WebhookConfig extends Omit<DecodedWebhook, 'payload' | 'body'> {
   readonly payload: JsonValue | undefined
+  readonly body: JsonValue | undefined
   /** The entry as it was decoded. Used to print the configuration. */
   readonly original: DecodedWebhook
 }
@@ -47,5 +124,30 @@ function finish(decoded: DecodedWebhook, report: ReportIssueIn<typeof members>):
   if (url === undefined && urlFile === '') report(undefined, 'this webhook has no url', 'Add url or url_file.')
   if (url !== undefined && urlFile !== '')
     report('url_file', 'only one of url and url_file can be set', 'Remove one of the two.')
-  return { ...decoded, payload: decoded.payload?.json, original: decoded }
+  const config = { ...decoded, payload: decoded.payload?.json, body: decoded.body?.json, original: decoded }
+  checkBody(config, report)
+  if (config.signingSecret !== undefined && config.signingSecretFile !== '')
+    report(
+      'signing_secret_file',
+      'only one of signing_secret and signing_secret_file can be set',
+      'Remove one of the two.',
+    )
+  if (config.signingSecret !== undefined && signingKey(config.signingSecret.reveal()) === undefined)
+    report('signing_secret', 'what follows whsec_ is not base64', 'Copy the whole secret again.')
+  return config
+}
+
+function checkBody(
+  { payload, body, form, method, contentType }: WebhookConfig,
+  report: ReportIssueIn<typeof members>,
+): void {
+  const isSet = { payload: payload != null, body: body != null, form: form.size > 0 }
+  const [first, second] = (['payload', 'body', 'form'] as const).filter((key) => isSet[key])
+  if (second !== undefined) report(second, 'only one of payload, body and form can be set', 'Remove the others.')
+  if (first !== undefined && method === 'GET')
+    report(first, 'a GET request has no body', 'Put the values into the url, with urlquery.')
+  if (typeof body === 'number' || typeof body === 'boolean')
+    report('body', 'this body is neither a text nor a mapping', 'Put it in quotes.')
+  if (contentType !== '' && !/^[\w.+-]+\/[\w.+-]+(?:;[ -~]*)?$/.test(contentType))
+    report('content_type', 'this is not a media type', 'Use one such as text/plain or application/json.')
 }

@@ -4,7 +4,7 @@ import type { JsonValue } from '../../formats/go/json.ts'
 import { initialValues } from '../../platform/schema/fields/object.ts'
 import { Secret } from '../../platform/schema/secret.ts'
 import type { RequestInput } from '../contract.ts'
-import { idempotencyKey } from './idempotency-key.ts'
+import { idempotencyKey } from '../rendering/idempotency-key.ts'
 import { type WebhookConfig, webhookConfig } from './schema.ts'
 import { webhookRequest } from './webhook.ts'
 
@@ -14,7 +14,7 @@ async function request(given: Partial<WebhookConfig>, input: Partial<RequestInpu
   const original = initialValues(webhookConfig.members)
   return webhookRequest({
     delivery,
-    config: { ...original, original, payload: undefined, ...given },
+    config: { ...original, original, payload: undefined, body: undefined, ...given },
     externalURL: 'http://am',
     now: 0,
     render: (text) => text,

@@ -12,6 +12,9 @@ import { excerpt, failureReasonOf, retryAfter } from '../http/classify-response.
  */
 const tokenRefused: readonly (number | undefined)[] = [40_001, 40_014, 42_001]
 
+/** WeChat's error codes for: the system is busy, too many calls, and too many at once. */
+const temporaryErrors: readonly (number | undefined)[] = [-1, 45_009, 45_033]
+
 /** Returns the access token in a response, whatever the status is, or undefined if the response contains none. */
 export function tokenIn(response: HttpResponse): string | undefined {
   const token = parseResponseObject(response.body)?.access_token
@@ -20,7 +23,7 @@ export function tokenIn(response: HttpResponse): string | undefined {
 
 /**
  * Classifies the response to a request for an access token. As in Alertmanager, a response without a token is not
- * retried. Unlike in Alertmanager, a response with status 429 is retried.
+ * retried. Unlike in Alertmanager, one with status 429 or with a temporary error is retried.
  */
 export function classifyTokenResponse(response: HttpResponse): SendResult {
   if (tokenIn(response) !== undefined) return { sent: true }
@@ -31,7 +34,7 @@ export function classifyTokenResponse(response: HttpResponse): SendResult {
     body === undefined
       ? 'the response to gettoken is not a JSON object'
       : `no token for this corporation and secret${detail}`
-  return { sent: false, retry: false, reason: 'other', error }
+  return { sent: false, retry: temporaryErrors.includes(errorCodeIn(response)), reason: 'other', error }
 }
 
 export function classifyMessageResponse(response: HttpResponse): SendResult {
@@ -42,7 +45,7 @@ export function classifyMessageResponse(response: HttpResponse): SendResult {
   if (code === undefined) return { sent: false, retry: true, reason: 'other', error: 'unexpected response body' }
   const message = parseResponseObject(response.body)?.errmsg
   const error = `error ${code} of WeChat: ${typeof message === 'string' ? excerpt(message) : ''}`
-  return { sent: false, retry: tokenRefused.includes(code), reason: 'other', error }
+  return { sent: false, retry: tokenRefused.includes(code) || temporaryErrors.includes(code), reason: 'other', error }
 }
 
 function unexpectedStatus(response: HttpResponse): SendResult {

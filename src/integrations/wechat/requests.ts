@@ -9,7 +9,11 @@ import { postJson } from '../http/post-json.ts'
 import { appendPath } from '../http/request-url.ts'
 import { omitEmpty } from '../rendering/omit-empty.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
+import { renderWithin } from '../rendering/render-within.ts'
 import type { WechatConfig } from './schema.ts'
+
+/** WeChat's limit for the content of an application's message, in bytes. */
+const contentLimit = { max: 2048, sizeOf: Buffer.byteLength }
 
 /**
  * Builds the request for an access token. As in Alertmanager, its URL does not include the query of `api_url`. Only the
@@ -40,7 +44,7 @@ export function wechatMessage(input: RequestInput<WechatConfig>): JsonValue {
     safe: '0',
     msgtype: config.messageType,
   }
-  const content = render('message', config.message)
+  const content = renderWithin(input, { option: 'message', template: config.message, limit: contentLimit })
   const isMarkdown = config.messageType === 'markdown'
   return {
     text: { content: isMarkdown ? '' : content },

@@ -66,6 +66,12 @@ describe.each<Case>([
     inside: ['2024-03-01T23:59Z', '2024-03-04T00:00Z'],
     outside: ['2024-03-02T00:00Z', '2024-03-03T23:59Z'],
   },
+  // Alertmanager's changelog of 0.35. 2026-01-02 is a Friday.
+  {
+    interval: { weekdays: ['friday:monday'] },
+    inside: ['2026-01-02T00:00:00Z', '2026-01-03T12:00:00Z', '2026-01-04T12:00:00Z', '2026-01-05T23:59:00Z'],
+    outside: ['2026-01-01T23:59:00Z', '2026-01-06T00:00:00Z'],
+  },
   {
     interval: { weekdays: ['saturday', 'sunday'] },
     inside: ['2024-03-02T00:00Z', '2024-03-03T23:59Z'],

@@ -42,14 +42,11 @@ export interface TimeIntervalText {
 /** True if `instant` matches all fields. Follows Alertmanager's timeinterval/timeinterval.go (ContainsTime). */
 export function containsTime(interval: TimeInterval, instant: Instant): boolean {
   const local = (interval.location ?? Location.utc).civilTimeAt(instant)
-  const { times, daysOfMonth } = interval
+  const { times, weekdays, daysOfMonth } = interval
   if (times !== undefined && !times.some((range) => isInTimeRange(range, local))) return false
   if (daysOfMonth !== undefined && !daysOfMonth.some((range) => isInDaysOfMonth(range, local))) return false
-  return (
-    isInSome(interval.months, local.month) &&
-    isInSome(interval.weekdays, local.weekday) &&
-    isInSome(interval.years, local.year)
-  )
+  if (weekdays !== undefined && !weekdays.some((range) => isInWeekdays(range, local))) return false
+  return isInSome(interval.months, local.month) && isInSome(interval.years, local.year)
 }
 
 /** Returns the interval as strings, ready to be written as YAML. */
@@ -72,6 +69,10 @@ function isInTimeRange(range: TimeRange, local: CivilTime): boolean {
 
 function isInSome(ranges: readonly InclusiveRange[] | undefined, value: number): boolean {
   return ranges === undefined || ranges.some(({ begin, end }) => value >= begin && value <= end)
+}
+
+function isInWeekdays({ begin, end }: InclusiveRange, { weekday }: CivilTime): boolean {
+  return begin <= end ? weekday >= begin && weekday <= end : weekday >= begin || weekday <= end
 }
 
 /** Negative days count from the end of the month. A range that begins after the last day never matches. */

@@ -13,6 +13,7 @@ import {
 // Texts, errors and the form printed are compared with the real Alertmanager in test/compatibility/model/model.test.ts.
 test.each([
   [parseWeekdayRange('Monday:FRIDAY'), { begin: 1, end: 5 }, formatWeekdayRange, 'monday:friday'],
+  [parseWeekdayRange('friday:monday'), { begin: 5, end: 1 }, formatWeekdayRange, 'friday:monday'],
   [parseWeekdayRange('sunday'), { begin: 0, end: 0 }, formatWeekdayRange, 'sunday'],
   [parseDayOfMonthRange('-3:-1'), { begin: -3, end: -1 }, formatRange, '-3:-1'],
   [parseDayOfMonthRange('15'), { begin: 15, end: 15 }, formatRange, '15'],
@@ -33,7 +34,6 @@ test('times of the day are minutes, up to 24:00', () => {
 
 test.each([
   [() => parseTimeRange({ start_time: '9:30', end_time: '10:00' }), "couldn't parse timestamp 9:30, invalid format"],
-  [() => parseWeekdayRange('friday:monday'), 'start day cannot be before end day'],
   [() => parseDayOfMonthRange('-1:1'), 'end day must be negative if start day is negative'],
   [() => parseMonthRange('march:january'), 'end month january is before start month march'],
   [() => parseYearRange('2026:2024'), 'end year 2024 is before start year 2026'],

@@ -5,6 +5,7 @@ import { goQuote } from '../../formats/go/text/quote.ts'
 
 /**
  * A range that includes both ends. Sunday is 0, January is 1, the first day of a month is 1, and the last one is -1.
+ * A range of weekdays whose end is less than its beginning extends into the next week.
  */
 export interface InclusiveRange {
   readonly begin: number
@@ -49,18 +50,13 @@ export function parseTimeRange(text: TimeRangeText): TimeRange {
   return { startMinute, endMinute }
 }
 
-/**
- * Parses `monday` or `monday:friday`, in any case. A range cannot extend into the next week, which begins on Sunday.
- */
+/** Parses `monday`, `monday:friday` or `friday:monday`, in any case. */
 export function parseWeekdayRange(text: string): InclusiveRange {
-  const range = parseRange(text, (name) => {
+  return parseRange(text, (name) => {
     const weekday = weekdays.indexOf(name)
     if (weekday < 0) throw new Error(`${name} is not a valid weekday`)
     return weekday
   })
-  // Alertmanager's message, which confuses start and end.
-  if (range.begin > range.end) throw new Error('start day cannot be before end day')
-  return range
 }
 
 /** Parses `1`, `1:5` or `-3:-1`. The days 29 to 31 are allowed, although some months do not have them. */
@@ -77,7 +73,7 @@ export function parseDayOfMonthRange(text: string): InclusiveRange {
 }
 
 /**
- * Parses `may`, `january:march` or `1:3`. Accepts numbers above 12, as Alertmanager does. Such a month never matches.
+ * Parses `may`, `january:march` or `1:3`. Accepts numbers outside 1 to 12, as Alertmanager did before 0.35. Such a month never matches.
  */
 export function parseMonthRange(text: string): InclusiveRange {
   const range = parseRange(text, (name) => {

@@ -3,10 +3,11 @@
 
 import type { Duration } from '../../model/time/instant.ts'
 import type { HttpClientConfig } from '../schema/http-client/http-client.ts'
+import type { OAuth2Grant } from '../schema/http-client/oauth2.ts'
 
 /** One HTTP request. The network adds authentication, and handles proxies and redirects. */
 export interface HttpRequest {
-  readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE'
+  readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'
   /**
    * An absolute URL, which is treated as a secret. Its user info is sent as Basic authentication. Its fragment is
    * dropped.
@@ -29,6 +30,11 @@ export interface HttpRequestOptions {
   /** The integration's `http_config`, or undefined for the defaults. */
   readonly http: HttpClientConfig | undefined
   readonly signal: AbortSignal
+}
+
+export interface AccessTokenOptions extends Pick<HttpRequestOptions, 'owner' | 'signal'> {
+  /** A token that the service has refused. It is replaced even if it has not expired. */
+  readonly refused?: string | undefined
 }
 
 /** The response after all redirects. */
@@ -60,6 +66,11 @@ export interface HttpFailure {
 export interface Network {
   /** Sends a request and follows its redirects. Never rejects. */
   request(request: HttpRequest, options: HttpRequestOptions): Promise<HttpResponse | HttpFailure>
+  /**
+   * Returns an access token for another protocol than HTTP. Tokens are cached, and shared by all owners with the same `grant` object. Rejects with
+   * an error without secrets.
+   */
+  readonly accessToken?: ((grant: OAuth2Grant, options: AccessTokenOptions) => Promise<string>) | undefined
   /** Throws if a certificate or key of `http` is unusable. Alertmanager does not start with such a configuration either. */
   check?(http: HttpClientConfig | undefined): void
   /**

@@ -1,6 +1,7 @@
 // The types of a template's data, with their methods: Data, Alert, KV, Pairs and Strings in Alertmanager's template/template.go.
 
 import { timeType } from '../../formats/go/time/go-time.ts'
+import { indirect } from '../../formats/go/value/inspect-value.ts'
 import {
   GoMap,
   type GoMethod,
@@ -104,19 +105,49 @@ export const alertsType: GoType = namedType(
   ]),
 )
 
+/** The values that only Tocsin's templates have. */
+export interface DataExtensions {
+  /** How many alerts the message leaves out. */
+  readonly truncatedAlerts?: number
+  readonly idempotencyKey?: string
+}
+
+/** The data of a notification. Its extensions are methods in templates, so printing the data gives what Alertmanager prints. */
+export class ExtendedData extends Struct {
+  readonly extensions: DataExtensions
+
+  constructor(values: readonly Value[], extensions: DataExtensions) {
+    super(dataType, values)
+    this.extensions = extensions
+  }
+}
+
+function extension(read: (extensions: DataExtensions) => Value): GoMethod {
+  return method((receiver) => {
+    const data = indirect(receiver).value
+    return read(data instanceof ExtendedData ? data.extensions : {})
+  })
+}
+
 /** The type of `.` at the top level of a template. */
-export const dataType: GoType = struct('template.Data', [
-  field('Receiver', stringType, 'receiver'),
-  field('Status', stringType, 'status'),
-  field('Alerts', alertsType, 'alerts'),
-  field('NotificationReason', stringType, 'notification_reason'),
-  field('GroupLabels', kvType, 'groupLabels'),
-  field('CommonLabels', kvType, 'commonLabels'),
-  field('CommonAnnotations', kvType, 'commonAnnotations'),
-  field('RouteLabels', kvType, 'routeLabels'),
-  field('ExternalURL', stringType, 'externalURL'),
-  { name: 'routeLabelsRendered', type: stringType, isExported: false },
-])
+export const dataType: GoType = {
+  ...struct('template.Data', [
+    field('Receiver', stringType, 'receiver'),
+    field('Status', stringType, 'status'),
+    field('Alerts', alertsType, 'alerts'),
+    field('NotificationReason', stringType, 'notification_reason'),
+    field('GroupLabels', kvType, 'groupLabels'),
+    field('CommonLabels', kvType, 'commonLabels'),
+    field('CommonAnnotations', kvType, 'commonAnnotations'),
+    field('RouteLabels', kvType, 'routeLabels'),
+    field('ExternalURL', stringType, 'externalURL'),
+    { name: 'routeLabelsRendered', type: stringType, isExported: false },
+  ]),
+  methods: new Map([
+    ['TruncatedAlerts', extension(({ truncatedAlerts = 0 }) => BigInt(truncatedAlerts))],
+    ['IdempotencyKey', extension(({ idempotencyKey = '' }) => idempotencyKey)],
+  ]),
+}
 
 const alertName = 'alertname'
 

@@ -12,10 +12,10 @@ import {
 } from '../../formats/go/value/value.ts'
 import type { Alert, AlertStatus } from '../../model/alert.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
-import { alertsType, alertType, dataType, kvType } from './data-types.ts'
+import { alertsType, alertType, type DataExtensions, dataType, ExtendedData, kvType } from './data-types.ts'
 
 /** The contents of a notification that templates can use. */
-export interface NotificationData {
+export interface NotificationData extends DataExtensions {
   readonly receiver: string
   readonly status: AlertStatus
   readonly alerts: readonly { readonly status: AlertStatus; readonly alert: Alert }[]
@@ -39,21 +39,24 @@ export function templateData(
 ): Pointer {
   const { receiver, status, reason, groupLabels, commonLabels, commonAnnotations, routeLabels, externalURL } = data
   return new Pointer(
-    new Struct(dataType, [
-      receiver,
-      status,
-      new Slice(
-        alertsType,
-        data.alerts.map((each) => alertValue(each)),
-      ),
-      reason,
-      kv(groupLabels),
-      kv(commonLabels),
-      kv(commonAnnotations),
-      kv(routeLabels),
-      externalURL,
-      options.areRouteLabelsRendered,
-    ]),
+    new ExtendedData(
+      [
+        receiver,
+        status,
+        new Slice(
+          alertsType,
+          data.alerts.map((each) => alertValue(each)),
+        ),
+        reason,
+        kv(groupLabels),
+        kv(commonLabels),
+        kv(commonAnnotations),
+        kv(routeLabels),
+        externalURL,
+        options.areRouteLabelsRendered,
+      ],
+      data,
+    ),
   )
 }
 

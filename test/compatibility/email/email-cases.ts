@@ -16,6 +16,8 @@ export interface EmailCase {
   readonly script?: SmtpScript
   /** The name in the server's certificate; none unless set. The client expects 127.0.0.1. */
   readonly certificateFor?: string
+  /** The server answers with a 5xx, which Alertmanager retries, and which is a dead letter in Tocsin. */
+  readonly isRefusal?: true
   /** For a difference on purpose: the reason, and the expected lines of the session. */
   readonly ours?: { readonly why: string; readonly lines: readonly string[] }
 }
@@ -73,6 +75,7 @@ export const emailCases: readonly EmailCase[] = [
   { name: 'a group of addresses', options: { to: 'Friends: a@example.org, B <b@example.org>; , c@example.org' } },
   {
     name: 'an empty group',
+    isRefusal: true,
     options: { to: 'undisclosed-recipients:;' },
     script: { replies: { DATA: ['503 no recipients'] } },
   },
@@ -277,11 +280,12 @@ export const emailCases: readonly EmailCase[] = [
   { name: 'a refused sender', script: { replies: { MAIL: ['550 not you'] } } },
   {
     name: 'a refused recipient',
+    isRefusal: true,
     options: { to: 'a@example.org, b@example.org, c@example.org' },
     script: { replies: { RCPT: ['250 yes', '550 unknown'] } },
   },
   { name: 'refused DATA', script: { replies: { DATA: ['451 later'] } } },
-  { name: 'a refused mail', script: { replies: { '.': ['554 spam'] } } },
+  { name: 'a refused mail', isRefusal: true, script: { replies: { '.': ['554 spam'] } } },
   { name: 'a connection closed after the mail', script: { replies: { '.': ['hang up'] } } },
   { name: 'a connection closed before the greeting', script: { greeting: 'hang up' } },
 ]

@@ -38,9 +38,8 @@ describe(`as ${recording.server} says it`, () => {
     if (recorded === undefined) throw new Error('not recorded')
     const { result, session } = await send(one)
     const succeeded = recorded.mail !== undefined && !recorded.retried
-    expect(result).toEqual(
-      expect.objectContaining(succeeded ? { sent: true } : { sent: false, retry: recorded.retried }),
-    )
+    const retry = recorded.retried && one.isRefusal !== true
+    expect(result).toEqual(expect.objectContaining(succeeded ? { sent: true } : { sent: false, retry }))
     if (!succeeded && !recorded.retried) {
       // Tocsin finds errors in the email itself before it connects.
       expect(session).toBeUndefined()

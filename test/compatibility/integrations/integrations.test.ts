@@ -40,7 +40,8 @@ describe.each(vendorCases.map((vendor) => [vendor.vendor, vendor] as const))('%s
     const recorded = recording.cases[caseName] ?? []
     await using server = await vendorServer(vendor, one)
     await sendAll(vendor, one, server.addresses)
-    expect(server.requests()).toEqual(one.ours?.requests(recorded) ?? recorded)
+    const expected = one.ours?.requests(recorded) ?? recorded
+    expect(server.requests()).toEqual(vendor.ours?.requests(expected, one) ?? expected)
   })
 })
 

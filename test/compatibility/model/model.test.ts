@@ -68,8 +68,8 @@ test.each(durations.cases)('the duration $text', ({ text, ...recorded }) => {
 })
 
 describe('fields of time intervals', () => {
-  // Alertmanager opens the folder of that name, and reports that it is not a file.
-  const differing = ['Europe']
+  // For Europe, Alertmanager opens the folder of that name, and reports that it is not a file. It takes the weekdays since 0.35.
+  const differing = ['Europe', 'saturday:sunday', 'friday:monday']
 
   test.each(timeRanges.cases.filter(({ text }) => !differing.includes(text)))('$field: $text', (recorded) => {
     const { field, text, ...expected } = recorded

@@ -28,7 +28,11 @@ const html = new HtmlTemplates(templates)
 const now = Date.UTC(2026, 0, 1)
 
 describe('rendered as text', () => {
-  test.each(recorded.cases)('$data: $text', ({ text, data: name, output, error }) => {
+  // Since 0.35, join takes any list, and has its own error for other values: see functions.test.ts.
+  const cases = recorded.cases.filter(
+    ({ text, error }) => !(text.startsWith('{{ join "," ') && error?.includes('[]string')),
+  )
+  test.each(cases)('$data: $text', ({ text, data: name, output, error }) => {
     expect(outcome(() => templates.renderText(text, data[name as DataName], now))).toEqual(
       error === undefined ? { output } : { error },
     )

@@ -45,13 +45,18 @@ describe(`as ${recording.server} sends it`, () => {
     const sent = await send(one)
     for (const [i, request] of expected.entries()) {
       const ours = sent[i]
-      expect(ours?.body).toBe(one.since034?.body ?? withRouteLabels(request.body))
+      expect(ours?.body).toBe(one.since034?.body ?? withQuotedTexts(withRouteLabels(request.body)))
       expect(ours?.url).toBe(request.url)
       expect(ours?.method).toBe(request.method)
       expect(comparable(pairs(ours?.rawHeaders ?? []))).toEqual(comparable(request.headers))
     }
   })
 })
+
+/** Since 0.35, a text in quotes becomes the text inside them. */
+function withQuotedTexts(body: string): string {
+  return body.replace(String.raw`"quoted":"\"42\""`, '"quoted":"42"')
+}
 
 /** 0.34 also sends the labels of the route, which 0.33 does not have. */
 function withRouteLabels(body: string): string {

@@ -17,7 +17,7 @@ const stringTypes = ['string', 'number', 'boolean', 'null']
 /** The schema, in JSON. */
 export function configJsonSchema(
   root: Field<unknown> = configFile,
-  title = 'Configuration file of Tocsin and Alertmanager 0.34',
+  title = 'Configuration file of Tocsin and Alertmanager 0.35',
 ): string {
   const definitions = new Definitions()
   const schema = definitions.schemaOf(root)

@@ -56,6 +56,7 @@ export function attemptWith<C>(config: C, more: Partial<Attempt<C>> = {}): Attem
     readFile: async (option: string, path: string, { trim = true }: { readonly trim?: boolean } = {}) =>
       `${option} ${path}${trim ? '' : '\n'}`,
     request: async () => ({ error: 'no network' }),
+    accessToken: async () => 'token',
     submitMail: async () => ({ sent: false, retry: false, error: 'no mail server' }),
     ...more,
   }

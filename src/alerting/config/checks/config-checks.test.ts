@@ -39,6 +39,35 @@ const sections: readonly Row[] = [
     `${base}---\ninhibit_rules: []\n`,
     '4:1: a second YAML document begins here, but only the first one is read. Remove this line, and merge what follows with the keys above it.',
   ],
+  [
+    'a month that Alertmanager 0.35 refuses',
+    `${base}time_intervals: [{name: t, time_intervals: [{months: ['12:13']}]}]\n`,
+    expect.stringMatching(/^4:\d+: the time interval "t" has a month outside 1 to 12/),
+  ],
+  [
+    'retired services, each once, and without their URLs',
+    `route: {receiver: a}
+receivers:
+- name: a
+  msteams_configs: [{webhook_url: 'https://x.webhook.office.com/s'}, {webhook_url: 'https://outlook.office.com/s'}]
+  msteamsv2_configs: [{webhook_url: 'https://p.westeurope.logic.azure.com:443/s'}]
+  opsgenie_configs: [{api_key: k}]
+`,
+    expect.stringMatching(/^4:35: Microsoft has retired the Office 365 connectors/),
+    expect.stringMatching(/^5:37: the URLs of Teams workflows .* ended on 2025-11-30/),
+    expect.stringMatching(/^6:\d+: Opsgenie ends on 2027-04-05\. Move to Jira Service Management/),
+  ],
+  [
+    'JSON into which texts get without toJson',
+    `route: {receiver: a}
+receivers:
+- name: a
+  webhook_configs:
+  - {url: 'http://h', content_type: application/json, body: '["{{ .CommonAnnotations.text }}"]'}
+  - {url: 'http://h', content_type: application/json, body: '["{{ .Status }}", {{ toJson .CommonAnnotations.text }}]'}
+`,
+    expect.stringMatching(/^5:\d+: this body is not valid JSON if an alert has a quotation mark/),
+  ],
   ['tracing', `${base}tracing: {endpoint: x}\n`],
   ['events for Kafka', `${base}event_recorder: {kafka_outputs: [{brokers: ['x:1'], topic: t}]}\n`],
   ['the event recorder', `${base}event_recorder: {stdout_outputs: [{}]}\n`],
@@ -207,7 +236,7 @@ const templates: readonly Row[] = [
     'a function that exists nowhere',
     inSlack('"{{ frobnicate }}"'),
     expect.stringMatching(
-      /^7:15: this template fails: function "frobnicate" not defined\. The functions are: and, append, .* urlquery\.$/,
+      /^7:15: this template fails: function "frobnicate" not defined\. The functions are: addDuration, and, append, .* urlquery\.$/,
     ) as string,
   ],
   [

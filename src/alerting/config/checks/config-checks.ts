@@ -7,7 +7,9 @@ import { checkFallbacks } from './fallbacks.ts'
 import { checkFiles, checkTemplatePatterns } from './files.ts'
 import { checkInhibitRules } from './inhibit-rules.ts'
 import { checkRepeatIntervals, checkTimeIntervals } from './intervals.ts'
+import { checkJsonBodies } from './json-bodies.ts'
 import { checkReceiversInUse } from './receivers-in-use.ts'
+import { checkRetiredServices } from './retired-services.ts'
 import { checkRoutes } from './routes.ts'
 import { checkTemplates } from './templates.ts'
 import { checkChannels, checkPlaceholders } from './values.ts'
@@ -23,6 +25,8 @@ export const checksOfText: readonly ConfigCheck[] = [
   checkRepeatIntervals,
   checkInhibitRules,
   checkTimeIntervals,
+  checkJsonBodies,
+  checkRetiredServices,
 ]
 
 const allChecks: readonly ConfigCheck[] = [...checksOfText, checkFiles, checkTemplatePatterns]

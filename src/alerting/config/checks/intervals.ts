@@ -1,4 +1,4 @@
-// Finds time intervals in the past, and repeat intervals that do not have the expected effect.
+// Finds time intervals in the past or with months that do not exist, and repeat intervals that do not have the expected effect.
 
 import { Location } from '../../../formats/go/time/location.ts'
 import { formatDuration } from '../../../model/time/duration.ts'
@@ -12,6 +12,13 @@ import type { CheckedConfig } from './config-check.ts'
 export function* checkTimeIntervals({ decoded, context, now }: CheckedConfig): Generator<Finding> {
   for (const named of [...decoded.muteTimeIntervals, ...decoded.timeIntervals]) {
     for (const interval of named.timeIntervals ?? []) {
+      if (interval.months?.some(({ begin, end }) => begin < 1 || end > 12)) {
+        yield {
+          range: context.positionOf(interval, 'months').range,
+          message: `the time interval "${named.name}" has a month outside 1 to 12`,
+          hint: 'Such a month never matches, and Alertmanager 0.35 refuses it. January is 1, and December is 12.',
+        }
+      }
       if (!isPast(interval, now)) continue
       yield {
         range: context.positionOf(interval, 'years').range,

@@ -426,12 +426,7 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
     [
       'an abbreviated day',
       interval('weekdays: [mon]'),
-      '7:16: mon is not a valid weekday. Use a weekday or a range, such as monday or monday:friday. The week begins on Sunday, so write [saturday, sunday] for the weekend.',
-    ],
-    [
-      'a range of days beyond Saturday',
-      interval('weekdays: ["saturday:sunday"]'),
-      '7:16: start day cannot be before end day. Use a weekday or a range, such as monday or monday:friday. The week begins on Sunday, so write [saturday, sunday] for the weekend.',
+      '7:16: mon is not a valid weekday. Use a weekday or a range, such as monday or monday:friday.',
     ],
     [
       'an unknown time zone',

@@ -1,6 +1,6 @@
 // The schema of the `event_recorder` section of the configuration file.
 
-import { type Infer, member, optional } from '../../../platform/schema/field.ts'
+import { checked, type Field, type Infer, member, optional } from '../../../platform/schema/field.ts'
 import { listOrEmpty } from '../../../platform/schema/fields/collection-fields.ts'
 import { boolean, integer } from '../../../platform/schema/fields/number-fields.ts'
 import { object } from '../../../platform/schema/fields/object.ts'
@@ -10,9 +10,19 @@ import { httpClient } from '../../../platform/schema/http-client/http-client.ts'
 import { tlsConfig } from '../../../platform/schema/http-client/tls.ts'
 import { secretMark } from '../../../platform/schema/secret.ts'
 
+/** Alertmanager requires a name since 0.35. An output without one is as it was before. */
+const name = member(
+  checked(text, (value) =>
+    /^[\w.-]{0,128}$/.test(value)
+      ? undefined
+      : ['this is not a valid name of an output', 'Use up to 128 letters, digits, hyphens, underscores and periods.'],
+  ),
+  'Identifies the output in metrics and logs. An output with a name gets events in the schema `events/v2`, and one without a name in the first schema.',
+)
+
 const fileOutput = object(
   'a file output',
-  { path: member(relativePath, 'File to append events to, as one JSON object per line.', { always: true }) },
+  { name, path: member(relativePath, 'File to append events to, as one JSON object per line.', { always: true }) },
   {
     finish(value, report) {
       if (value.path === '') report('path', 'a file output needs a path', 'Add path.')
@@ -24,19 +34,17 @@ const fileOutput = object(
 const webhookOutput = object(
   'a webhook output',
   {
+    name,
     url: member(secretHttpUrl, 'URL to post events to.', { always: true }),
     http_config: member(optional(httpClient), 'HTTP client settings.'),
     timeout: member(duration, 'Timeout of a request. Defaults to 10s.'),
     workers: member(integer(), 'Number of concurrent requests. Defaults to 4.'),
     max_retries: member(integer(), 'Number of attempts for each event. Defaults to 3.'),
     retry_backoff: member(duration, 'Delay before the first retry. Defaults to 500ms.'),
-    batch: member(boolean, 'Send several events in one request, as a JSON array. Since 0.34.'),
-    batch_max_events: member(integer(), 'Maximum number of events in a batch. Defaults to 100. Since 0.34.'),
-    batch_max_bytes: member(integer(), 'Approximate maximum size of a batch in bytes. Defaults to 1 MiB. Since 0.34.'),
-    batch_flush_interval: member(
-      duration,
-      'Maximum delay until an incomplete batch is sent. Defaults to 100ms. Since 0.34.',
-    ),
+    batch: member(boolean, 'Send several events in one request, as a JSON array.'),
+    batch_max_events: member(integer(), 'Maximum number of events in a batch. Defaults to 100.'),
+    batch_max_bytes: member(integer(), 'Approximate maximum size of a batch in bytes. Defaults to 1 MiB.'),
+    batch_flush_interval: member(duration, 'Maximum delay until an incomplete batch is sent. Defaults to 100ms.'),
   },
   {
     finish(value, report) {
@@ -60,6 +68,7 @@ const formats: readonly string[] = ['json', 'protobuf']
 const kafkaOutput = object(
   'a Kafka output',
   {
+    name,
     brokers: member(listOrEmpty(text), 'Initial brokers, as `host:port`.', { always: true }),
     topic: member(text, 'Topic.', { always: true }),
     client_id: member(text, 'Client ID. Defaults to `alertmanager`.'),
@@ -89,14 +98,23 @@ const kafkaOutput = object(
   },
 )
 
-const stdoutOutput = object('a stdout output', {})
+const stdoutOutput = object('a stdout output', { name })
+
+/** A list of outputs of one kind, whose names differ. */
+function outputs<T extends { readonly name: string }>(output: Field<T>): Field<readonly T[]> {
+  return checked(listOrEmpty(output), (list) => {
+    const names = list.map((each) => each.name)
+    const repeated = names.find((each, index) => each !== '' && names.indexOf(each) < index)
+    return repeated === undefined ? undefined : [`two outputs have the name "${repeated}"`, 'Rename one of them.']
+  })
+}
 
 /** The schema of the section. Follows Alertmanager's eventrecorder/config.go. */
 export const eventRecorderConfig = object('event_recorder', {
-  file_outputs: member(listOrEmpty(fileOutput), 'Outputs to files.'),
-  webhook_outputs: member(listOrEmpty(webhookOutput), 'Outputs to webhooks.'),
-  kafka_outputs: member(listOrEmpty(kafkaOutput), 'Outputs to Kafka topics.'),
-  stdout_outputs: member(listOrEmpty(stdoutOutput), 'Outputs to the standard output. Since 0.34.'),
+  file_outputs: member(outputs(fileOutput), 'Outputs to files.'),
+  webhook_outputs: member(outputs(webhookOutput), 'Outputs to webhooks.'),
+  kafka_outputs: member(outputs(kafkaOutput), 'Outputs to Kafka topics.'),
+  stdout_outputs: member(outputs(stdoutOutput), 'Outputs to the standard output.'),
 })
 
 export type EventRecorderConfig = Infer<typeof eventRecorderConfig>

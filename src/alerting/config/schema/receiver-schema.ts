@@ -101,7 +101,8 @@ export const receiverField: Field<DecodedReceiver> = object<typeof receiverMembe
   },
 )
 
-function sectionOf(receiver: DecodedReceiver, key: string): readonly unknown[] {
+/** Returns the entries of a receiver under a key such as `webhook_configs`. */
+export function sectionOf(receiver: DecodedReceiver, key: string): readonly unknown[] {
   return (receiver[camelCase(key)] as readonly unknown[] | undefined) ?? []
 }
 

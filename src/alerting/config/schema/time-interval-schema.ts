@@ -89,10 +89,10 @@ const interval: Field<TimeInterval> = object('a time interval', {
       range({
         parse: parseWeekdayRange,
         print: formatWeekdayRange,
-        hint: 'Use a weekday or a range, such as monday or monday:friday. The week begins on Sunday, so write [saturday, sunday] for the weekend.',
+        hint: 'Use a weekday or a range, such as monday or monday:friday.',
       }),
     ),
-    'Days of the week, such as `monday:friday`. By default, all days.',
+    'Days of the week, such as `monday:friday` or `saturday:sunday`. By default, all days.',
     { flow: true },
   ),
   days_of_month: member(

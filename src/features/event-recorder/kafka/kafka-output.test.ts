@@ -13,7 +13,7 @@ function setUp(failure: ProduceFailure | undefined) {
     if (state.failure === undefined) state.received.push(...values.map(String))
     return state.failure
   }
-  const config = { brokers: ['b:1', 'a:1'], topic: 't', format: 'json', bufferSize: 5 }
+  const config = { name: '', brokers: ['b:1', 'a:1'], topic: 't', format: 'json', bufferSize: 5 }
   const producer = { send, close: async () => {} }
   const output = new KafkaOutput({ config, clock, bus, producer, scheduler: new FairScheduler(clock) })
   const write = (texts: readonly string[]) => output.write(texts.map((json) => ({ type: 'alert_created', json })))

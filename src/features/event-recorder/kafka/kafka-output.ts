@@ -7,7 +7,13 @@ import { second } from '../../../model/time/instant.ts'
 import { type Chunked, runWithinBudget } from '../../../platform/event-loop/chunked.ts'
 import { type Clock, type Timer, withTimeout } from '../../../platform/event-loop/clock.ts'
 import type { FairScheduler } from '../../../platform/event-loop/fair-scheduler.ts'
-import { type EventOutput, maxCloseTime, type SerializedEvent } from '../event-output.ts'
+import {
+  type EventOutput,
+  type EventSchema,
+  identifyOutput,
+  maxCloseTime,
+  type SerializedEvent,
+} from '../event-output.ts'
 import { encodeEvent } from './event-protobuf.ts'
 
 /** Alertmanager's Kafka client buffers this many events in addition to `buffer_size`. */
@@ -39,7 +45,7 @@ export interface KafkaProducer {
 }
 
 export interface KafkaOutputOptions {
-  readonly config: Pick<KafkaOutputConfig, 'brokers' | 'topic' | 'format' | 'bufferSize'>
+  readonly config: Pick<KafkaOutputConfig, 'name' | 'brokers' | 'topic' | 'format' | 'bufferSize'>
   readonly clock: Clock
   readonly bus: EventBus
   readonly scheduler: FairScheduler
@@ -49,6 +55,7 @@ export interface KafkaOutputOptions {
 /** Sends one batch at a time, so the events stay in order. */
 export class KafkaOutput implements EventOutput {
   readonly name: string
+  readonly schema: EventSchema
   readonly #options: KafkaOutputOptions
   /** Includes the events that are being sent. */
   readonly #waiting: { readonly type: string; readonly value: Buffer }[] = []
@@ -60,7 +67,14 @@ export class KafkaOutput implements EventOutput {
 
   constructor(options: KafkaOutputOptions) {
     this.#options = options
-    this.name = `kafka:${options.config.brokers.toSorted().join(',')}/${options.config.topic}`
+    const { brokers, topic } = options.config
+    const { name, schema } = identifyOutput(
+      'kafka',
+      options.config.name,
+      `kafka:${brokers.toSorted().join(',')}/${topic}`,
+    )
+    this.name = name
+    this.schema = schema
   }
 
   write(events: readonly SerializedEvent[]): Promise<readonly number[]> {
@@ -83,7 +97,7 @@ export class KafkaOutput implements EventOutput {
     const capacity = clientBufferSize + (bufferSize > 0 ? bufferSize : defaultBufferSize)
     const sizes: number[] = []
     for (const { type, json } of events) {
-      const value = format === 'protobuf' ? yield* encodeEvent(json) : Buffer.from(json)
+      const value = format === 'protobuf' ? yield* encodeEvent(json, this.schema) : Buffer.from(json)
       sizes.push(value.length)
       if (value.length > maxEventBytes) {
         this.#report({ kind: 'unknown', error: `an event of ${value.length} bytes is too large for Kafka` })

@@ -6,10 +6,17 @@ import { errorMessage } from '../../../model/error-message.ts'
 import type { Clock } from '../../event-loop/clock.ts'
 import { initialValues } from '../../schema/fields/object.ts'
 import { type HttpClientConfig, httpClient } from '../../schema/http-client/http-client.ts'
-import type { OAuth2Config } from '../../schema/http-client/oauth2.ts'
+import type { OAuth2Config, OAuth2Grant } from '../../schema/http-client/oauth2.ts'
 import { compatibleWith } from '../../version.ts'
 import { abortMessage } from '../abort-reason.ts'
-import type { HttpFailure, HttpRequest, HttpRequestOptions, HttpResponse, Network } from '../network.ts'
+import type {
+  AccessTokenOptions,
+  HttpFailure,
+  HttpRequest,
+  HttpRequestOptions,
+  HttpResponse,
+  Network,
+} from '../network.ts'
 import { secretsOfUrl } from '../secrets/find-secrets.ts'
 import { redact, redacted } from '../secrets/redact.ts'
 import { AgentPool, type CheckRoute } from './agent-pool.ts'
@@ -28,6 +35,7 @@ export class HttpNetwork implements Network {
   readonly #authorities: SystemAuthorities
   readonly #defaults: HttpClientConfig = initialValues(httpClient.members)
   readonly #clients = new Map<object, HttpClient>()
+  readonly #tokenSources = new Map<OAuth2Grant, { readonly source: TokenSource; readonly owners: Set<object> }>()
 
   /**
    * @param options.version Tocsin's version, for the User-Agent header.
@@ -68,6 +76,13 @@ export class HttpNetwork implements Network {
     }
   }
 
+  async accessToken(grant: OAuth2Grant, { owner, signal, refused }: AccessTokenOptions): Promise<string> {
+    const shared = this.#tokenSources.get(grant) ?? { source: this.#createTokenSource(grant), owners: new Set() }
+    this.#tokenSources.set(grant, shared)
+    shared.owners.add(owner)
+    return (await shared.source.token(signal, refused)).text
+  }
+
   async prepare(): Promise<void> {
     await import('./open-agent.ts')
   }
@@ -81,6 +96,11 @@ export class HttpNetwork implements Network {
     const client = this.#clients.get(owner)
     this.#clients.delete(owner)
     await client?.close()
+    for (const [grant, { source, owners }] of this.#tokenSources) {
+      if (!owners.delete(owner) || owners.size > 0) continue
+      this.#tokenSources.delete(grant)
+      await source.close()
+    }
   }
 
   #clientOf(owner: object, http: HttpClientConfig): HttpClient {
@@ -100,7 +120,7 @@ export class HttpNetwork implements Network {
    * Creates the source of access tokens. Requests for tokens have their own connections, because `oauth2` has its own
    * tls_config and proxy.
    */
-  #createTokenSource(oauth2: OAuth2Config): TokenSource {
+  #createTokenSource(oauth2: OAuth2Grant): TokenSource {
     const client = new HttpClient({
       http: this.#defaults,
       agents: this.#createAgentPool(oauth2, false),

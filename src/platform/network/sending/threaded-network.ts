@@ -18,12 +18,14 @@ export interface ThreadedNetworkOptions extends Pick<SendingThreadOptions, 'cloc
 }
 
 export class ThreadedNetwork implements Network, AsyncDisposable {
+  readonly accessToken: Network['accessToken']
   readonly #options: ThreadedNetworkOptions
   #thread: SendingThread | undefined
   #underWay = 0
 
   constructor(options: ThreadedNetworkOptions) {
     this.#options = options
+    this.accessToken = options.local.accessToken?.bind(options.local)
   }
 
   async request(request: HttpRequest, options: HttpRequestOptions): Promise<HttpResponse | HttpFailure> {

@@ -6,6 +6,7 @@ import { anyMap } from '../fields/any-value.ts'
 import { listOrEmpty, mapOf } from '../fields/collection-fields.ts'
 import { object } from '../fields/object.ts'
 import { filePath, masked, secret, text, workingDirectoryPath } from '../fields/text-fields.ts'
+import type { Secret } from '../secret.ts'
 import { checkProxy, proxyMembers } from './proxy.ts'
 import { countSet, secretReference, tlsConfig } from './tls.ts'
 
@@ -46,6 +47,49 @@ export const oauth2 = object('oauth2', members, {
 })
 
 export type OAuth2Config = Infer<typeof oauth2>
+
+/** A way to obtain access tokens: that of `oauth2`, or with a refresh token (RFC 6749, 6). */
+export interface OAuth2Grant extends OAuth2Config {
+  readonly refreshToken?: Secret | undefined
+  readonly refreshTokenFile?: string
+}
+
+/** `auth_xoauth2` of mails. */
+export const xoauth2 = object(
+  'auth_xoauth2',
+  {
+    ...members,
+    refresh_token: member(secret, 'Refresh token, for services that act for a user, such as Gmail.'),
+    refresh_token_file: member(filePath, 'File with the refresh token, read for each mail.'),
+  },
+  {
+    finish(value, report) {
+      checkProxy(value, report)
+      // The keys are those of `members`.
+      checkOAuth2(value, (key, message, hint) => report(key as keyof typeof members | undefined, message, hint))
+      const count = countSet(value.refreshToken, value.refreshTokenFile)
+      if (count > 1)
+        report(
+          'refresh_token_file',
+          'only one of refresh_token and refresh_token_file can be set',
+          'Remove one of the two.',
+        )
+      if (count > 0 && !['', 'refresh_token'].includes(value.grantType))
+        report('grant_type', 'a refresh token excludes this grant_type', 'Remove grant_type, or the refresh token.')
+      if (count === 0 && value.grantType === 'refresh_token')
+        report('grant_type', 'this grant_type needs a refresh token', 'Add refresh_token or refresh_token_file.')
+      for (const key of ['client_secret_ref', 'client_certificate_key_ref'] as const) {
+        if ((key === 'client_secret_ref' ? value.clientSecretRef : value.clientCertificateKeyRef) !== '')
+          report(
+            key,
+            `${key} refers to a secret manager, which is not supported`,
+            `Use ${key.replace(/_ref$/, '_file')}.`,
+          )
+      }
+      return value
+    },
+  },
+)
 
 /** Reports missing and contradictory credentials, like HTTPClientConfig.Validate in prometheus/common/config. */
 export function checkOAuth2(

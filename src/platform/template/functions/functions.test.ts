@@ -69,3 +69,16 @@ describe('toDate and mustToDate', () => {
     expect(rendered(`{{ mustToDate "${layout}" "${text}" }}`)).toBe(`error calling mustToDate: ${message}`)
   })
 })
+
+// The changelog of 0.35, and its pull requests 5550 and 5233.
+test.each([
+  ['{{ mustToDate "2006-01-02" "2024-03-01" | addDuration "-30m" }}', '1709249400000'],
+  ['{{ printf "%d" (addDuration (mustToDate "2006-01-02" "2024-03-01") "1h1.5s") }}', '1709254801500'],
+  ['{{ now | addDuration "1d" }}', 'error calling addDuration: time: unknown unit "d" in duration "1d"'],
+  ['{{ addDuration "1h" "now" }}', 'error calling addDuration: expected a duration such as "-30m", and a time'],
+  ['{{ list 1 "a" true 2.5 nil | join "," }}', '1,a,true,2.5,<nil>'],
+  ['{{ join "," nil }}', ''],
+  ['{{ join "," "a" }}', 'error calling join: join expects a slice or array, got string'],
+])('%s', (text, expected) => {
+  expect(rendered(text)).toBe(expected)
+})

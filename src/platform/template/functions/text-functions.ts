@@ -1,6 +1,7 @@
 // Alertmanager's template functions for strings and lists, and toJson. This file follows DefaultFuncs in template/template.go.
 
-import { stringSlice } from '../../../formats/go/value/inspect-value.ts'
+import { sprint } from '../../../formats/go/format/printf.ts'
+import { stringSlice, typeName, unwrapped } from '../../../formats/go/value/inspect-value.ts'
 import {
   anyMapType,
   anysType,
@@ -11,7 +12,6 @@ import {
   namedType,
   Scalar,
   Slice,
-  stringsType,
   stringType,
   type Value,
 } from '../../../formats/go/value/value.ts'
@@ -29,10 +29,7 @@ export const textFunctions: Readonly<Record<string, GoFunction>> = {
   toLower: ofText(toLower),
   title: ofText(title),
   trimSpace: ofText(trimSpace),
-  join: {
-    parameters: [stringType, stringsType],
-    call: ([separator, list]) => (list as Slice).items.join(separator as string),
-  },
+  join: { parameters: [stringType, anyType], call: ([separator, list]) => join(separator as string, unwrapped(list)) },
   safeHtml: ofText((text) => new Scalar(htmlType, text)),
   safeUrl: ofText((text) => new Scalar(urlType, text)),
   stringSlice: {
@@ -63,6 +60,12 @@ const outerSpace = new RegExp(`^${spaces}|${spaces}$`, 'g')
 /** Removes white space at both ends. Go's definition of white space differs from that of JavaScript's trim. */
 function trimSpace(text: string): string {
   return text.replace(outerSpace, '')
+}
+
+function join(separator: string, list: Value): string {
+  if (list === undefined) return ''
+  if (!(list instanceof Slice)) throw new Error(`join expects a slice or array, got ${typeName(list)}`)
+  return list.items.map((item) => (typeof item === 'string' ? item : sprint([unwrapped(item)]))).join(separator)
 }
 
 function appended(list: Slice, items: readonly Value[]): Slice {

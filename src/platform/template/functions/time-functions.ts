@@ -1,11 +1,13 @@
 // Alertmanager's template functions for times. This file follows DefaultFuncs in template/template.go.
 
+import { parseNanoseconds } from '../../../formats/go/time/duration.ts'
 import { clampToInt64, durationValue } from '../../../formats/go/time/duration-type.ts'
 import { formatTime } from '../../../formats/go/time/format-time.ts'
 import { GoTime, timeType } from '../../../formats/go/time/go-time.ts'
 import { parseTime, TimeParseError } from '../../../formats/go/time/parse-time.ts'
 import { Zone } from '../../../formats/go/time/zone.ts'
-import { anyType, type GoFunction, stringType } from '../../../formats/go/value/value.ts'
+import { unwrapped } from '../../../formats/go/value/inspect-value.ts'
+import { anyType, type GoFunction, int64Type, Scalar, stringType, type Value } from '../../../formats/go/value/value.ts'
 import { humanizeDuration } from './humanize-duration.ts'
 
 /** Returns the functions, which share a cache of time zones. Loading a time zone takes a millisecond. */
@@ -30,10 +32,23 @@ export function timeFunctions(): Readonly<Record<string, GoFunction>> {
       parameters: [timeType],
       call: ([time], { now }) => durationValue(clampToInt64(nanoseconds(now) - (time as GoTime).nanoseconds)),
     },
+    addDuration: { parameters: [anyType, anyType], call: (operands) => addDuration(operands.map(unwrapped)) },
     humanizeDuration: { parameters: [anyType], call: ([value]) => humanizeDuration(value) },
     toDate: { parameters: layoutAndText, call: ([layout, text]) => toDate(layout as string, text as string) },
     mustToDate: { parameters: layoutAndText, call: ([layout, text]) => parseTime(layout as string, text as string) },
   }
+}
+
+/**
+ * Returns a time plus a duration such as `-30m`, in Unix milliseconds. The two may come in either order, because Alertmanager's pull
+ * request 5550 describes one order, and its review asks for the other.
+ */
+function addDuration(operands: readonly Value[]): Scalar {
+  const time = operands.find((each) => each instanceof GoTime)
+  const duration = operands.find((each) => typeof each === 'string')
+  if (time === undefined || duration === undefined) throw new Error('expected a duration such as "-30m", and a time')
+  const shifted = time.plus(parseNanoseconds(duration))
+  return new Scalar(int64Type, BigInt(shifted.seconds) * 1000n + shifted.nanosecond / 1_000_000n)
 }
 
 /** Parses a time. Returns Go's zero time if the text is invalid. */

@@ -42,8 +42,7 @@ describe('validation', () => {
       { chips: /without its label/ },
     ],
     ['a negative matcher alone, which the server accepts', { chips: parseChips('team!="db"') }, {}],
-    ['no creator', { creator: ' ' }, { creator: /your name/ }],
-    ['no comment', { comment: '\n' }, { comment: /a comment/ }],
+    ['no creator and no comment, as in Alertmanager 0.35', { creator: ' ', comment: '\n' }, {}],
     ['no end', { duration: { kind: 'until', text: '' } }, { duration: /a date/ }],
     ['an end in the past', { duration: { kind: 'until', text: '2026-11-21T11:59' } }, { duration: /in the past/ }],
     [

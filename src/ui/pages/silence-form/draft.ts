@@ -83,8 +83,6 @@ export function validateDraft(draft: SilenceDraft, { now, zone }: TimeContext): 
     chips: matchersError(draft.chips, matchers),
     start: chosenStart === undefined ? t`Enter a date and a time.` : undefined,
     duration: endError(end, { start, now }),
-    creator: draft.creator.trim() === '' ? t`Enter your name.` : undefined,
-    comment: draft.comment.trim() === '' ? t`Enter a comment.` : undefined,
     annotations: annotationsError(draft.annotations),
   }
   return { matchers, start, end, errors: withoutUndefined(errors) }
@@ -112,7 +110,7 @@ function annotationsError(annotations: readonly Annotation[]): string | undefine
   return duplicate === undefined ? undefined : t`Duplicate annotation “${duplicate}”.`
 }
 
-function withoutUndefined(errors: Readonly<Record<keyof SilenceDraft, string | undefined>>): DraftErrors {
+function withoutUndefined(errors: Readonly<Partial<Record<keyof SilenceDraft, string | undefined>>>): DraftErrors {
   return Object.fromEntries(Object.entries(errors).filter(([, text]) => text !== undefined))
 }
 

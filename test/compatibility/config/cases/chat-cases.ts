@@ -1,6 +1,6 @@
 // Chat integrations, and what they inherit from `global`.
 
-import { type ConfigCase, casesIn, inReceiver, printed, type Row, refused } from './config-case.ts'
+import { type ConfigCase, casesIn, inReceiver, printed, type Row, refused, taken } from './config-case.ts'
 
 /** An entry of an integration, in flow style. `base` has the required keys. */
 function entries(vendor: string, base: string, rows: readonly Row[]): readonly ConfigCase[] {
@@ -105,7 +105,11 @@ const slack: readonly Row[] = [
   ['update_message', '{api_url: "https://slack.com/api/chat.postMessage", update_message: true}', printed],
   ['update_message with another URL', '{BASE, update_message: true}'],
   ['update_message with a URL with the placeholder <secret>', '{api_url: <secret>, update_message: true}'],
-  ['update_message with a token', '{app_token: t, update_message: true}'],
+  [
+    'update_message with a token',
+    '{app_token: t, update_message: true}',
+    taken('the token of an app is that of a bot'),
+  ],
   ['update_message with a file', '{api_url_file: f, update_message: true}'],
   ['an unknown key', '{BASE, url: x}'],
 ]

@@ -1,6 +1,16 @@
 // Receivers, webhooks and http_config.
 
-import { asWebhook, type ConfigCase, casesIn, inHttp, inReceiver, inWebhook, printed, type Row } from './config-case.ts'
+import {
+  asWebhook,
+  type ConfigCase,
+  casesIn,
+  inHttp,
+  inReceiver,
+  inWebhook,
+  printed,
+  type Row,
+  taken,
+} from './config-case.ts'
 
 const receivers: readonly Row[] = [
   ['labels', 'labels: {team: db, "1": x}', printed],
@@ -78,7 +88,7 @@ const options: readonly Row[] = [
   ...['1d', '5 s', 'soon', 'yes', '[]', '"5"', '.inf', '""'].map(
     (text): Row => [`timeout ${text}`, `timeout: ${text}`],
   ),
-  ['an unknown key', 'method: PUT'],
+  ['an unknown key', 'method: PUT', taken('Tocsin has this key')],
   ['no_proxy outside of http_config', 'no_proxy: x'],
   ['payload', 'payload: {text: hello, list: [1, true, ~, 1.5, "5"], more: {b: 1, a: 2}}', printed],
   ['payload that is a text', 'payload: hello', printed],

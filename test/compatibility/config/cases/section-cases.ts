@@ -55,7 +55,7 @@ const days: readonly Row[] = [
   ['a weekday in capitals', 'weekdays: [MONDAY, Tuesday]', printed],
   ['a short weekday', 'weekdays: [mon]'],
   ['a number as a weekday', 'weekdays: [1]'],
-  ['weekdays backwards', "weekdays: ['friday:monday']"],
+  ['weekdays backwards', "weekdays: ['friday:monday']", taken('new in 0.35')],
   ['the same weekday twice', "weekdays: ['monday:monday']", printed],
   ['three weekdays', "weekdays: ['monday:tuesday:friday']"],
   ['an open range', "weekdays: ['monday:']"],

@@ -16,6 +16,11 @@ const long = { ...plain, annotations: { summary: `ä${'😀'.repeat(5000)}` } }
 
 export const discordCases: VendorCases = {
   vendor: 'discord',
+  ours: {
+    why: 'with wait=true, Discord reports a message that it has not saved',
+    requests: (recorded) =>
+      recorded.map((one) => ({ ...one, url: `${one.url}${one.url.includes('?') ? '&' : '?'}wait=true` })),
+  },
   normalize: shortenRuns,
   cases: [
     ...standardCases(entry),

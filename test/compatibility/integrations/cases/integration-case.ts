@@ -52,6 +52,11 @@ export interface VendorCases {
   readonly defaultResponse?: (request: RecordedRequest) => CannedResponse
   /** Removes from a record what is not compared. */
   readonly normalize?: (record: WireRecord) => WireRecord
+  /** For a difference on purpose in all cases. */
+  readonly ours?: {
+    readonly why: string
+    readonly requests: (recorded: readonly WireRecord[], one: IntegrationCase) => readonly WireRecord[]
+  }
   readonly cases: readonly IntegrationCase[]
 }
 
@@ -164,6 +169,11 @@ export function responseCases(
     responses: [response],
     ...(response.status === 429 ? { ours: retriedByTocsin } : {}),
   }))
+}
+
+/** A difference on purpose that replaces a text in the JSON of all requests. */
+export function replacing(why: string, recorded: string | RegExp, ours: string): NonNullable<IntegrationCase['ours']> {
+  return { why, requests: (requests) => JSON.parse(JSON.stringify(requests).replaceAll(recorded, ours)) }
 }
 
 /** Alertmanager retries a 429 only for four vendors. */

@@ -171,7 +171,12 @@ const cases: readonly IntegrationCase[] = [
     config: entry(`${transitionOptions}, reopen_duration: 1h`),
     responses: [done, undefined, transitions, { status: 409 }],
   },
-  { name: 'a connection that is closed', config: minimal, responses: [{ closed: true }] },
+  {
+    name: 'a connection that is closed',
+    config: minimal,
+    responses: [{ closed: true }, { status: 400 }],
+    ours: { why: 'a search is retried', requests: (recorded) => [...recorded, ...recorded] },
+  },
   { name: 'a connection that is closed later', config: minimal, responses: [nothing, { closed: true }] },
   { name: 'a global url', global: 'jira_api_url: http://HOST/rest/api/2/', config: '{project: P, issue_type: Bug}' },
   ...failing,

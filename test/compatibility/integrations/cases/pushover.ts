@@ -9,6 +9,7 @@ import {
   responseCases,
   standardCases,
   type VendorCases,
+  type WireRecord,
 } from './integration-case.ts'
 import { shortenRuns } from './shorten-runs.ts'
 
@@ -73,4 +74,23 @@ const cases: readonly IntegrationCase[] = [
   ...responseCases(entry()),
 ]
 
-export const pushoverCases: VendorCases = { vendor: 'pushover', normalize: shortenRuns, cases }
+/** Removes the tag of an emergency, which Alertmanager does not send: see pushover.test.ts. */
+function normalize(record: WireRecord): WireRecord {
+  const isCancellation = record.url.includes('/cancel_by_tag/')
+  return isCancellation ? cancellation : shortenRuns({ ...record, url: record.url.replace(/&tags=\w+/, '') })
+}
+
+const cancellation: WireRecord = { method: 'POST', url: 'cancel_by_tag', headers: {} }
+
+export const pushoverCases: VendorCases = {
+  vendor: 'pushover',
+  normalize,
+  cases: cases.map((one) =>
+    one.name === 'fires and resolves'
+      ? {
+          ...one,
+          ours: { why: 'the emergency is cancelled', requests: (recorded) => recorded.toSpliced(1, 0, cancellation) },
+        }
+      : one,
+  ),
+}

@@ -1,6 +1,14 @@
 // Notifications to Rocket.Chat.
 
-import { firing, plain, responseCases, several, standardCases, type VendorCases } from './integration-case.ts'
+import {
+  firing,
+  plain,
+  replacing,
+  responseCases,
+  several,
+  standardCases,
+  type VendorCases,
+} from './integration-case.ts'
 import { shortenRuns } from './shorten-runs.ts'
 
 const entry = '{api_url: "http://HOST/", token: tok, token_id: id, channel: "#alerts"}'
@@ -46,6 +54,7 @@ export const rocketchatCases: VendorCases = {
       config:
         '{api_url: "http://HOST", token: tok, token_id: id, title: "{{ .CommonAnnotations.summary }}", text: "{{ .CommonAnnotations.summary }}"}',
       steps: [firing(long)],
+      ours: replacing('Rocket.Chat refuses more than 5,000 code units', '😀×5000', '😀×2499…'),
     },
     {
       name: 'a template that fails',

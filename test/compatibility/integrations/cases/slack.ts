@@ -143,6 +143,11 @@ export const slackCases: VendorCases = {
     },
     {
       name: 'a change whose answer has another id',
+      ours: {
+        why: 'since 0.35, the id of the first message stays',
+        requests: (recorded) =>
+          JSON.parse(JSON.stringify(recorded).replaceAll('"C2"', '"C1"').replaceAll('"18"', '"17.5"')),
+      },
       config: `${bot}}`,
       responses: [
         undefined,

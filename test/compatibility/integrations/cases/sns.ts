@@ -8,6 +8,7 @@ import {
   type IntegrationCase,
   odd,
   plain,
+  replacing,
   resolved,
   responseCases,
   standardCases,
@@ -41,11 +42,11 @@ function errorResponse(status: number, code: string): CannedResponse {
 
 /** The subject of the odd alert has characters that SNS refuses. */
 const withPlainSubject: NonNullable<IntegrationCase['ours']> = {
-  why: 'the subject is one line of ASCII',
+  why: 'the subject is one line',
   requests: (recorded) =>
     recorded.map((record) => ({
       ...record,
-      text: String(record.text).replace(/(^Subject=.*)\n(\{x\})\t\x7fü😀\u2028(.*)値/m, '$1 $2 u? $3?'),
+      text: String(record.text).replace(/(^Subject=.*)\n(\{x\})\t\x7fü😀\u2028(.*)値/m, '$1 $2 ü😀 $3値'),
     })),
 }
 
@@ -55,14 +56,44 @@ const cases: readonly IntegrationCase[] = [
     name: 'everything',
     config: `{api_url: 'http://HOST/{{ .Status }}', sigv4: {${keys}}, topic_arn: 'arn:{{ .Status }}', subject: 's {{ .Status }}', message: 'm {{ .Status }}', attributes: {b: 'x', 'a {{ .Status }}': 'y {{ .Status }}', Z: ''}}`,
     steps: [firing(plain), resolved(plain)],
+    ours: {
+      why: 'SNS refuses an empty attribute',
+      requests: (recorded) =>
+        recorded.map((record) => ({
+          ...record,
+          text: String(record.text)
+            .replace(/^MessageAttributes\.entry\.1\..*\n/gm, '')
+            .replace(/entry\.(\d)/g, (_, number) => `entry.${number - 1}`),
+        })),
+    },
   },
-  { name: 'a topic that is first in, first out', config: entry(`topic_arn: 'arn:x{{ if true }}.fifo{{ end }}'`) },
+  {
+    name: 'a topic that is first in, first out',
+    config: entry(`topic_arn: 'arn:x{{ if true }}.fifo{{ end }}'`),
+    ours: replacing(
+      'the id belongs to the notification',
+      /(?<=DeduplicationId=)\w+/g,
+      'be83febebc569b1b06c606d98290340d',
+    ),
+  },
   { name: 'a phone', config: entry(`phone_number: '+49{{ len .Alerts }}'`) },
   { name: 'a target', config: entry(`target_arn: 'arn:aws:sns:us-east-2:123:endpoint/{{ .Status }}'`) },
   { name: 'a target that ends in .fifo', config: entry('target_arn: x.fifo') },
   { name: 'no subject', config: entry(`${topic}, subject: ''`) },
-  { name: 'a subject that is empty', config: entry(`${topic}, subject: '{{ .CommonLabels.none }}'`) },
-  { name: 'a message that is empty', config: entry(`${topic}, message: ''`) },
+  {
+    name: 'a subject that is empty',
+    config: entry(`${topic}, subject: '{{ .CommonLabels.none }}'`),
+    ours: replacing('SNS refuses an empty subject', 'Subject=\\n', ''),
+  },
+  {
+    name: 'a message that is empty',
+    config: entry(`${topic}, message: ''`),
+    ours: replacing(
+      'SNS refuses an empty message',
+      'Message=\\n',
+      'Message=[FIRING:1] Plain (a message that is empty db-1 critical)\\n',
+    ),
+  },
   { name: 'an odd alert', config: entry(topic), steps: [firing(odd)], ours: withPlainSubject },
   { name: 'a long text message', config: entry(`phone_number: '+49', message: "${'x'.repeat(1601)}"`) },
   { name: 'a text message that just fits', config: entry(`phone_number: '+49', message: "${'ü'.repeat(800)}"`) },
@@ -70,7 +101,11 @@ const cases: readonly IntegrationCase[] = [
     name: 'a text message that is cut between characters',
     config: entry(`phone_number: '+49', message: "${'ü'.repeat(801)}"`),
   },
-  { name: 'a long message', config: entry(`${topic}, message: "${'x'.repeat(262_145)}", attributes: {a: b}`) },
+  {
+    name: 'a long message',
+    ours: replacing('attributes count, too', 'x×262144', 'x×262117'),
+    config: entry(`${topic}, message: "${'x'.repeat(262_145)}", attributes: {a: b}`),
+  },
   { name: 'a template that fails', config: entry(`${topic}, subject: '{{ template "none" }}'`), silent: true },
   { name: 'a url that fails', config: `{api_url: '{{ template "none" }}', sigv4: {${keys}}, ${topic}}`, silent: true },
   { name: 'a url with a path', config: `{api_url: "http://HOST/a/b%20c", sigv4: {${keys}}, ${topic}}` },
@@ -81,6 +116,7 @@ const cases: readonly IntegrationCase[] = [
   },
   {
     name: 'a role',
+    ours: { why: 'credentials are cached', requests: (recorded) => recorded.toSpliced(2, 1) },
     config: `{sigv4: {${keys}, role_arn: 'arn:aws:iam::123:role/x'}, ${topic}, ${throughProxy}}`,
     steps: [firing(plain), resolved(plain)],
   },

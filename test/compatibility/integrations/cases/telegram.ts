@@ -1,6 +1,5 @@
 // Notifications to Telegram.
 
-import { tooLongNotice } from '../../../../src/integrations/telegram/telegram.ts'
 import {
   firing,
   type IntegrationCase,
@@ -41,13 +40,16 @@ function inMode(mode: string): readonly IntegrationCase[] {
       name: `a long message in the mode "${mode}"`,
       config: `{${rest}, message: "{{ .CommonAnnotations.summary }}"}`,
       steps: [firing(long)],
-      ...(mode === 'HTML' ? { ours: { why: 'Tocsin has its own notice', requests: withOurNotice } } : {}),
+      ours: { why: 'one alert that is too long is truncated as plain text', requests: asPlainText },
     },
   ]
 }
 
-function withOurNotice(recorded: readonly WireRecord[]): readonly WireRecord[] {
-  return recorded.map((request) => ({ ...request, json: { ...(request.json as object), text: tooLongNotice } }))
+function asPlainText(recorded: readonly WireRecord[]): readonly WireRecord[] {
+  return recorded.map((request) => ({
+    ...request,
+    json: { ...(request.json as object), text: 'ä😀×4094…', parse_mode: undefined },
+  }))
 }
 
 export const telegramCases: VendorCases = {

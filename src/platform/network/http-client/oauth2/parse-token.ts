@@ -12,6 +12,8 @@ export interface AccessToken {
   readonly text: string
   /** The lifetime of the token. Undefined if the response does not contain it. */
   readonly expiresIn: Duration | undefined
+  /** The refresh token to use from now on, or '' if it stays the same. */
+  readonly refreshToken: string
 }
 
 /** How many characters of a response body an error contains. */
@@ -38,6 +40,7 @@ export function parseToken(response: HttpResponse): AccessToken {
     type: headerType(fields.type),
     text: fields.token,
     expiresIn: Number.isFinite(seconds) && seconds > 0 ? seconds * 1000 : undefined,
+    refreshToken: fields.refreshToken,
   }
 }
 
@@ -45,6 +48,7 @@ function readFields({ headers, body }: HttpResponse): {
   token: string
   type: string
   expiresIn: string
+  refreshToken: string
   error: string
 } {
   const contentType = (headers['content-type'] ?? '').split(';')[0]?.trim().toLowerCase()
@@ -54,7 +58,13 @@ function readFields({ headers, body }: HttpResponse): {
     const value = values[name]
     return typeof value === 'string' || typeof value === 'number' ? String(value) : ''
   }
-  return { token: text('access_token'), type: text('token_type'), expiresIn: text('expires_in'), error: text('error') }
+  return {
+    token: text('access_token'),
+    type: text('token_type'),
+    expiresIn: text('expires_in'),
+    refreshToken: text('refresh_token'),
+    error: text('error'),
+  }
 }
 
 /**

@@ -1,5 +1,5 @@
-// Builds requests for access tokens, either with client credentials (RFC 6749, 4.4) or with a signed assertion (RFC 7523,
-// 2.1).
+// Builds requests for access tokens, with client credentials (RFC 6749, 4.4), with a refresh token (RFC 6749, 6) or with a
+// signed assertion (RFC 7523, 2.1).
 
 import { createSign, randomUUID } from 'node:crypto'
 import { goJson, type JsonValue } from '../../../../formats/go/json.ts'
@@ -9,15 +9,19 @@ import type { HttpRequest } from '../../network.ts'
 import { basicAuthorization } from '../headers.ts'
 
 /**
- * Builds a request with client credentials.
+ * Builds a request with client credentials, and with a refresh token unless that is ''.
  * @param secretIn whether the client's id and secret go into the Authorization header or into the body.
  */
 export function clientCredentialsRequest(
   oauth2: OAuth2Config,
-  secret: string,
+  { secret, refreshToken }: { readonly secret: string; readonly refreshToken: string },
   secretIn: 'header' | 'body',
 ): HttpRequest {
-  const form = new URLSearchParams({ grant_type: 'client_credentials' })
+  const form = new URLSearchParams(
+    refreshToken === ''
+      ? { grant_type: 'client_credentials' }
+      : { grant_type: 'refresh_token', refresh_token: refreshToken },
+  )
   if (oauth2.scopes.length > 0) form.set('scope', oauth2.scopes.join(' '))
   addParameters(form, oauth2)
   if (secretIn === 'header') {

@@ -1,10 +1,10 @@
-// Provides access tokens for the `oauth2` section of http_config. A token is fetched when it is first needed, and cached
+// Provides access tokens for `oauth2` of http_config, and for mails. A token is fetched when it is first needed, and cached
 // until shortly before it expires. Follows golang.org/x/oauth2 and the oauth2RoundTripper in Prometheus' common/config.
 
 import { type Duration, type Instant, second } from '../../../../model/time/instant.ts'
 import type { Clock } from '../../../event-loop/clock.ts'
 import { withDeadline } from '../../../event-loop/clock.ts'
-import { jwtBearerGrant, type OAuth2Config } from '../../../schema/http-client/oauth2.ts'
+import { jwtBearerGrant, type OAuth2Grant } from '../../../schema/http-client/oauth2.ts'
 import type { HttpRequest } from '../../network.ts'
 import { secretsOfUrl } from '../../secrets/find-secrets.ts'
 import { redact } from '../../secrets/redact.ts'
@@ -20,40 +20,55 @@ const expiryMargin: Duration = 10 * second
 /** The time limit for fetching a token. While a token server hangs, all notifications of the integration wait. */
 const fetchTimeout: Duration = 30 * second
 
-interface CachedToken {
-  readonly authorization: string
-  readonly expiresAt: Instant
-  /** The client secret with which the token was fetched. A new secret needs a new token. */
+/** What the client proves its identity with. `refreshToken` is '' if there is none. */
+interface ClientSecrets {
   readonly secret: string
+  readonly refreshToken: string
+}
+
+interface CachedToken extends AccessToken {
+  readonly expiresAt: Instant
+  /** The configured secrets with which the token was fetched, as JSON. New secrets need a new token. */
+  readonly fetchedWith: string
 }
 
 export class TokenSource implements AuthorizationSource {
-  readonly #oauth2: OAuth2Config
+  readonly #oauth2: OAuth2Grant
   readonly #clock: Clock
   readonly #client: HttpClient
   #token: CachedToken | undefined
-  #fetching: { readonly secret: string; readonly token: Promise<CachedToken> } | undefined
+  #fetching: { readonly fetchedWith: string; readonly token: Promise<CachedToken> } | undefined
   /** Where the server expects the client secret. Undefined until a fetch has succeeded. */
   #secretIn: 'header' | 'body' | undefined
 
   /** @param options.client sends the requests for tokens. The token source closes it. */
-  constructor(options: { readonly oauth2: OAuth2Config; readonly clock: Clock; readonly client: HttpClient }) {
+  constructor(options: { readonly oauth2: OAuth2Grant; readonly clock: Clock; readonly client: HttpClient }) {
     this.#oauth2 = options.oauth2
     this.#clock = options.clock
     this.#client = options.client
   }
 
-  /**
-   * Returns the value of the Authorization header with a valid token, such as `Bearer …`. Concurrent callers share one
-   * fetch. Throws if no token can be obtained.
-   */
+  /** Returns the value of the Authorization header with a valid token, such as `Bearer …`. Throws like `token`. */
   async authorization(signal: AbortSignal): Promise<string> {
-    const secret = await this.#readSecret()
-    const cached = this.#token
-    if (cached !== undefined && cached.secret === secret && this.#clock.now() < cached.expiresAt)
-      return cached.authorization
-    if (this.#fetching?.secret !== secret) this.#fetching = { secret, token: this.#refresh(secret) }
-    return (await abortable(this.#fetching.token, signal)).authorization
+    const { type, text } = await this.token(signal)
+    return `${type} ${text}`
+  }
+
+  /**
+   * Returns a valid token. Concurrent callers share one fetch. Throws if no token can be obtained.
+   * @param refused a token that a service has refused, and that is replaced even if it has not expired
+   */
+  async token(signal: AbortSignal, refused?: string): Promise<AccessToken> {
+    const secrets = await this.#readSecrets()
+    const fetchedWith = JSON.stringify(secrets)
+    const cached = this.#token?.fetchedWith === fetchedWith ? this.#token : undefined
+    if (cached !== undefined && cached.text !== refused && this.#clock.now() < cached.expiresAt) return cached
+    if (this.#fetching?.fetchedWith !== fetchedWith) {
+      // Some servers replace a refresh token with each use, and let the configured one expire.
+      const refreshToken = secrets.refreshToken && (cached?.refreshToken || secrets.refreshToken)
+      this.#fetching = { fetchedWith, token: this.#refresh({ ...secrets, refreshToken }, fetchedWith) }
+    }
+    return abortable(this.#fetching.token, signal)
   }
 
   close(): Promise<void> {
@@ -64,19 +79,22 @@ export class TokenSource implements AuthorizationSource {
     return this.#oauth2.grantType === jwtBearerGrant
   }
 
-  #readSecret(): Promise<string> {
-    const { clientCertificateKey, clientCertificateKeyFile, clientSecret, clientSecretFile } = this.#oauth2
-    return this.#usesAssertion
+  async #readSecrets(): Promise<ClientSecrets> {
+    const { clientCertificateKey, clientCertificateKeyFile, clientSecret, clientSecretFile, refreshTokenFile } =
+      this.#oauth2
+    const secret = await (this.#usesAssertion
       ? readCredential('oauth2 client certificate key', clientCertificateKey, clientCertificateKeyFile)
-      : readCredential('oauth2 client secret', clientSecret, clientSecretFile)
+      : readCredential('oauth2 client secret', clientSecret, clientSecretFile))
+    const refreshToken = await readCredential('oauth2 refresh token', this.#oauth2.refreshToken, refreshTokenFile)
+    if (refreshToken === '' && refreshTokenFile) throw new Error(`oauth2: the file ${refreshTokenFile} is empty`)
+    return { secret, refreshToken }
   }
 
-  async #refresh(secret: string): Promise<CachedToken> {
+  async #refresh(secrets: ClientSecrets, fetchedWith: string): Promise<CachedToken> {
     try {
-      const { type, text, expiresIn } = await this.#fetch(secret)
-      const expiresAt =
-        expiresIn === undefined ? Number.POSITIVE_INFINITY : this.#clock.now() + expiresIn - expiryMargin
-      this.#token = { authorization: `${type} ${text}`, expiresAt, secret }
+      const token = await this.#fetch(secrets)
+      const expiresAt = this.#clock.now() + (token.expiresIn ?? Number.POSITIVE_INFINITY) - expiryMargin
+      this.#token = { ...token, refreshToken: token.refreshToken || secrets.refreshToken, expiresAt, fetchedWith }
       return this.#token
     } finally {
       this.#fetching = undefined
@@ -87,24 +105,30 @@ export class TokenSource implements AuthorizationSource {
    * Fetches a token. Some servers expect the client secret in the header, others in the body. Until one of these has
    * worked, each fetch tries the header first and then the body.
    */
-  async #fetch(secret: string): Promise<AccessToken> {
-    if (this.#usesAssertion) return this.#request(assertionRequest(this.#oauth2, secret, this.#clock.now()), secret)
+  async #fetch(own: ClientSecrets): Promise<AccessToken> {
+    if (this.#usesAssertion) return this.#request(assertionRequest(this.#oauth2, own.secret, this.#clock.now()), own)
     const first = this.#secretIn ?? 'header'
     try {
-      const token = await this.#request(clientCredentialsRequest(this.#oauth2, secret, first), secret)
+      const token = await this.#request(clientCredentialsRequest(this.#oauth2, own, first), own)
       this.#secretIn = first
       return token
     } catch (error) {
       if (this.#secretIn !== undefined) throw error
     }
-    const token = await this.#request(clientCredentialsRequest(this.#oauth2, secret, 'body'), secret)
+    const token = await this.#request(clientCredentialsRequest(this.#oauth2, own, 'body'), own)
     this.#secretIn = 'body'
     return token
   }
 
-  async #request(request: HttpRequest, secret: string): Promise<AccessToken> {
+  async #request(request: HttpRequest, { secret, refreshToken }: ClientSecrets): Promise<AccessToken> {
     const { tokenUrl, endpointParams } = this.#oauth2
-    const secrets = new Set([secret, ...secretsOfUrl(tokenUrl), ...endpointParams.values(), ...(request.secrets ?? [])])
+    const secrets = new Set([
+      secret,
+      refreshToken,
+      ...secretsOfUrl(tokenUrl),
+      ...endpointParams.values(),
+      ...(request.secrets ?? []),
+    ])
     try {
       return parseToken(
         await withDeadline(this.#clock, fetchTimeout, 'no answer in time', (signal) =>

@@ -23,17 +23,10 @@ export function DescriptionFields({ draft, errors, onChange }: DescriptionFields
         label={t`Creator`}
         value={draft.creator}
         onChange={(creator) => onChange({ creator })}
-        error={errors.creator}
         autoComplete="username"
         isReadOnly={isIdentified}
       />
-      <TextField
-        label={t`Comment`}
-        value={draft.comment}
-        onChange={(comment) => onChange({ comment })}
-        error={errors.comment}
-        isMultiline
-      />
+      <TextField label={t`Comment`} value={draft.comment} onChange={(comment) => onChange({ comment })} isMultiline />
       <AnnotationsField
         annotations={others}
         onChange={(changed) => onChange({ annotations: [...changed, ...options] })}

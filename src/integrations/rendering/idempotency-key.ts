@@ -1,4 +1,4 @@
-// The header with which a webhook recognizes a notification that it has already received. A notification can arrive twice: if the webhook's
+// The key by which a service recognizes a notification that it has already received. A notification can arrive twice: if the service's
 // response gets lost, or if an instance of a cluster crashes before the others know that it has notified.
 
 import { hash } from 'node:crypto'
@@ -6,7 +6,7 @@ import { isResolvedAt } from '../../model/alert.ts'
 import type { Delivery } from '../../model/notification.ts'
 
 /**
- * Returns the value of the header Idempotency-Key (draft-ietf-httpapi-idempotency-key-header). It is the same for every attempt to send a
+ * Returns 32 hexadecimal digits, such as for the header Idempotency-Key (draft-ietf-httpapi-idempotency-key-header). The key is the same for every attempt to send a
  * notification, whichever instance makes it. A notification that is sent again after the repeat interval has another key, and so has one about
  * alerts that fire again.
  */

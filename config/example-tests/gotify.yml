@@ -1,0 +1,11 @@
+config_file: ../examples/gotify.yml
+tests:
+  - name: the message names the alert
+    alerts:
+      - labels: { alertname: DiskFull, cluster: eu, instance: db-1 }
+        annotations: { summary: 95 % full }
+        until: 10m
+    expect:
+      - { at: 30s, receiver: gotify, text: { message: '/\[FIRING\] DiskFull db-1: 95 % full/' } }
+      - { at: 10m30s, receiver: gotify, text: { message: '/\[RESOLVED\] DiskFull db-1: 95 % full/' } }
+    expect_nothing_else: true

@@ -1,0 +1,15 @@
+# Google Chat: an incoming webhook of a space. Each group has its own thread. A < is replaced, because <users/all> would mention everyone.
+route:
+  receiver: google-chat
+  group_by: [alertname, cluster]
+receivers:
+  - name: google-chat
+    webhook_configs:
+      - url: https://chat.googleapis.com/v1/spaces/SPACE/messages?key=KEY&token=TOKEN&messageReplyOption=REPLY_MESSAGE_FALLBACK_TO_NEW_THREAD
+        max_body_size: 32000
+        body:
+          thread:
+            threadKey: '{{ .GroupLabels }}'
+          text: |-
+            {{ range .Alerts }}{{ printf "[%s] %s %s: %s" (toUpper .Status) .Labels.alertname .Labels.instance .Annotations.summary | reReplaceAll "<" "‹" }}
+            {{ end }}{{ with .TruncatedAlerts }}… and {{ . }} more{{ end }}

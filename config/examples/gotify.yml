@@ -1,0 +1,18 @@
+# Gotify: a message of an application, with its token.
+route:
+  receiver: gotify
+  group_by: [alertname, cluster]
+receivers:
+  - name: gotify
+    webhook_configs:
+      - url: https://gotify.example.org/message
+        http_config:
+          authorization:
+            credentials_file: /etc/tocsin/secrets/gotify-token
+        max_body_size: 65000 # what its database takes if it is MySQL
+        form:
+          title: '{{ .GroupLabels.alertname }}'
+          priority: '{{ if eq .Status "firing" }}8{{ else }}4{{ end }}'
+          message: |-
+            {{ range .Alerts }}[{{ toUpper .Status }}] {{ .Labels.alertname }} {{ .Labels.instance }}: {{ .Annotations.summary }}
+            {{ end }}{{ with .TruncatedAlerts }}… and {{ . }} more{{ end }}

@@ -1,0 +1,15 @@
+# ntfy: plain text to a topic, with an access token.
+route:
+  receiver: ntfy
+  group_by: [alertname, cluster]
+receivers:
+  - name: ntfy
+    webhook_configs:
+      - url: https://ntfy.example.org/alerts?title={{ urlquery .GroupLabels.alertname }}&priority={{ if eq .Status "firing" }}high{{ else }}default{{ end }}
+        http_config:
+          authorization:
+            credentials_file: /etc/tocsin/secrets/ntfy-token
+        max_body_size: 4095 # a longer message becomes an attachment
+        body: |-
+          {{ range .Alerts }}[{{ toUpper .Status }}] {{ .Labels.alertname }} {{ .Labels.instance }}: {{ .Annotations.summary }}
+          {{ end }}{{ with .TruncatedAlerts }}… and {{ . }} more{{ end }}

@@ -1,0 +1,19 @@
+# Twilio: a text message. The username is the account's SID, and the password its token.
+route:
+  receiver: twilio
+  group_by: [alertname, cluster]
+receivers:
+  - name: twilio
+    webhook_configs:
+      - url: https://api.twilio.com/2010-04-01/Accounts/ACCOUNT_SID/Messages.json
+        http_config:
+          basic_auth:
+            username: ACCOUNT_SID
+            password_file: /etc/tocsin/secrets/twilio-token
+        max_body_size: 1600 # a message has at most 1,600 characters
+        form:
+          To: '+15005550009'
+          From: '+15005550006'
+          Body: |-
+            {{ range .Alerts }}[{{ toUpper .Status }}] {{ .Labels.alertname }} {{ .Labels.instance }}: {{ .Annotations.summary }}
+            {{ end }}{{ with .TruncatedAlerts }}… and {{ . }} more{{ end }}

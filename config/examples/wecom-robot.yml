@@ -1,0 +1,18 @@
+# WeCom: the robot of a group. For messages of an application, see wechat.yml. A < is replaced, because <@name> would mention people.
+route:
+  receiver: wecom-robot
+  group_by: [alertname, cluster]
+receivers:
+  - name: wecom-robot
+    webhook_configs:
+      - url: https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=KEY
+        max_body_size: 2048
+        body:
+          msgtype: text
+          text:
+            content: |-
+              {{ range .Alerts }}{{ printf "[%s] %s %s: %s" (toUpper .Status) .Labels.alertname .Labels.instance .Annotations.summary | reReplaceAll "<" "‹" }}
+              {{ end }}{{ with .TruncatedAlerts }}… and {{ . }} more{{ end }}
+        response:
+          success: { errcode: 0 }
+          retry: { errcode: [-1, 45009] } # busy, and too many messages

@@ -1,0 +1,48 @@
+// Finds URLs of services that their vendors have retired, or will retire.
+
+import type { Finding } from '../../../platform/schema/diagnostics.ts'
+import { camelCase } from '../../../platform/schema/fields/object.ts'
+import { Secret } from '../../../platform/schema/secret.ts'
+import { sectionOf } from '../schema/receiver-schema.ts'
+import type { CheckedConfig } from './config-check.ts'
+
+const retired: readonly (Omit<Finding, 'range'> & { readonly hosts: RegExp })[] = [
+  {
+    // https://devblogs.microsoft.com/microsoft365dev/retirement-of-office-365-connectors-within-microsoft-teams/
+    hosts: /(?:\.webhook\.office|^outlook\.office|^outlook\.office365)\.com$/,
+    message: 'Microsoft has retired the Office 365 connectors of Teams',
+    hint: 'Create a workflow "When a Teams webhook request is received", and use its URL in msteamsv2_configs.',
+  },
+  {
+    // https://learn.microsoft.com/troubleshoot/power-platform/power-automate/flow-run-issues/triggers-troubleshoot
+    hosts: /\.logic\.azure\.com$/,
+    message: 'the URLs of Teams workflows and Power Automate on logic.azure.com ended on 2025-11-30',
+    hint: 'Copy the URL from the trigger of the workflow again; it is on api.powerplatform.com now. An Azure Logic App needs no change.',
+  },
+  {
+    // https://support.atlassian.com/opsgenie/docs/what-happens-when-opsgenie-is-turned-off/
+    hosts: /^api(?:\.eu)?\.opsgenie\.com$/,
+    message: 'Opsgenie ends on 2027-04-05',
+    hint: 'Move to Jira Service Management, and set api_url: https://api.atlassian.com/jsm/ops/integration/ with the key of its integration.',
+  },
+]
+
+/** Reports each service once, at its first entry. URLs in files are not read. */
+export function* checkRetiredServices({ config, decoded, context }: CheckedConfig): Generator<Finding> {
+  const unreported = new Set(retired)
+  const written = new Map(decoded.receivers.map((receiver) => [receiver.name, receiver]))
+  for (const receiver of config.receivers) {
+    for (const { name, index, config: entry } of receiver.integrations) {
+      for (const key of ['url', 'api_url', 'webhook_url']) {
+        const value: unknown = Reflect.get(entry, camelCase(key))
+        const host = /^https?:\/\/([^/:?]+)/i.exec(value instanceof Secret ? value.reveal() : String(value))?.[1] ?? ''
+        const service = [...unreported].find(({ hosts }) => hosts.test(host.toLowerCase()))
+        const source = written.get(receiver.name)
+        if (service === undefined || source === undefined) continue
+        unreported.delete(service)
+        const place = sectionOf(source, `${name}_configs`)[index] as object
+        yield { range: context.positionOf(place, key).range, message: service.message, hint: service.hint }
+      }
+    }
+  }
+}

@@ -1,0 +1,82 @@
+// Makes a message fit a service's limit by leaving out whole alerts. Cutting the rendered text could break its markup or its encoding, and
+// the service would refuse all of it.
+
+import { LabelSet } from '../../model/labels/label-set.ts'
+import type { Payload } from './payload.ts'
+import { truncateRunes } from './truncate.ts'
+
+/** How a message is made and measured. */
+export interface Fitting {
+  readonly render: (payload: Payload) => string
+  readonly fits: (message: string) => boolean
+}
+
+/**
+ * Renders the message with as many alerts as fit, firing ones first. The others count as `truncatedAlerts`; the status and the common labels
+ * stay those of all alerts. If not even one alert fits, returns the message with one.
+ */
+export function fitAlerts(payload: Payload, { render, fits }: Fitting): string {
+  const whole = render(payload)
+  if (payload.alerts.length <= 1 || fits(whole)) return whole
+  return largestFitting(payload.alerts.length - 1, { fits, at: withFirstAlerts(payload, render) })
+}
+
+/** Like fitAlerts, but if not even one alert fits, also shortens its labels and annotations. The result may still be too long. */
+export function fitAlertsAndTexts(payload: Payload, { render, fits }: Fitting): string {
+  const message = fitAlerts(payload, { render, fits })
+  if (fits(message)) return message
+  const at = (length: number): string => withFirstAlerts(payload, (one) => render(withShortTexts(one, length)))(1)
+  return largestFitting(message.length, { fits, at })
+}
+
+/** Returns the line that says how many alerts a message leaves out, or '' if it has all. It has no character that is markup anywhere. */
+export function leftOutNotice({ truncatedAlerts: count }: Pick<Payload, 'truncatedAlerts'>): string {
+  return count === 0 ? '' : `\n… and ${count} more ${count === 1 ? 'alert' : 'alerts'}`
+}
+
+function withFirstAlerts(payload: Payload, render: Fitting['render']): (count: number) => string {
+  const { firing = [], resolved = [] } = Object.groupBy(payload.alerts, ({ status }) => status)
+  const alerts = [...firing, ...resolved]
+  return (count) =>
+    render({
+      ...payload,
+      alerts: alerts.slice(0, count),
+      truncatedAlerts: payload.truncatedAlerts + alerts.length - count,
+    })
+}
+
+function withShortTexts(payload: Payload, length: number): Payload {
+  const shorten = (set: LabelSet): LabelSet =>
+    LabelSet.fromSorted(
+      set.names,
+      set.values.map((value) => truncateRunes(value, length)),
+    )
+  const alerts = payload.alerts.map(({ status, alert }) => ({
+    status,
+    alert: { ...alert, labels: shorten(alert.labels), annotations: shorten(alert.annotations) },
+  }))
+  return {
+    ...payload,
+    alerts,
+    commonLabels: shorten(payload.commonLabels),
+    commonAnnotations: shorten(payload.commonAnnotations),
+  }
+}
+
+/**
+ * Returns the message of the largest size from 1 to `most` that fits, or else that of size 1. The search starts with small sizes, so its
+ * cost depends on the limit and not on the group.
+ */
+function largestFitting(
+  most: number,
+  { fits, at }: Pick<Fitting, 'fits'> & { readonly at: (size: number) => string },
+): string {
+  let [fitting, tooLarge, best] = [1, most + 1, at(1)]
+  while (fitting + 1 < tooLarge) {
+    const size = Math.min(2 * fitting, Math.floor((fitting + tooLarge) / 2))
+    const message = at(size)
+    if (fits(message)) [fitting, best] = [size, message]
+    else tooLarge = size
+  }
+  return best
+}

@@ -1,0 +1,49 @@
+// The text of a message, within Telegram's limits.
+
+import type { RequestInput } from '../contract.ts'
+import { fitAlerts, leftOutNotice } from '../rendering/fit-alerts.ts'
+import { optionRenderer } from '../rendering/option-renderer.ts'
+import { payloadOf } from '../rendering/payload.ts'
+import { truncateRunes } from '../rendering/truncate.ts'
+import type { TelegramConfig } from './schema.ts'
+
+/** The limits for the code points that a reader sees (tdlib, MessageContent.cpp), and for the bytes with markup (telegram-bot-api, Client.cpp). */
+const maxVisibleLength = 4096
+const maxBytes = 32_768
+
+/**
+ * Renders the message with as many alerts as fit. If not even one fits, returns its beginning as plain text, because a cut could break the
+ * markup. `parseMode` is '' for plain text.
+ */
+export function messageText(input: RequestInput<TelegramConfig>): {
+  readonly text: string
+  readonly parseMode: string
+} {
+  const { message, parseMode } = input.config
+  const isHtml = parseMode === 'HTML'
+  const source = isHtml ? { ...input, render: input.renderHtml } : input
+  const visible = (text: string): string => (isHtml ? visibleText(text) : text)
+  const fits = (text: string): boolean =>
+    Buffer.byteLength(text) <= maxBytes && [...visible(text)].length <= maxVisibleLength
+  const text = fitAlerts(payloadOf(input), {
+    render: (payload) => optionRenderer(source, payload)('message', message) + leftOutNotice(payload),
+    fits,
+  })
+  if (fits(text)) return { text, parseMode }
+  const notice = leftOutNotice({ truncatedAlerts: input.delivery.alerts.length - 1 })
+  const own = visible(text.slice(0, text.length - notice.length))
+  return { text: truncateRunes(own, maxVisibleLength - notice.length) + notice, parseMode: '' }
+}
+
+const namedEntities: Readonly<Record<string, string>> = { lt: '<', gt: '>', amp: '&', quot: '"' }
+
+/** Removes the tags, and decodes the entities that Telegram knows (tdlib, decode_html_entity). */
+function visibleText(html: string): string {
+  return html.replace(
+    /<[^<>]*>|&(?:(lt|gt|amp|quot)|#(\d{1,6}|x[0-9a-fA-F]{1,5}));/g,
+    (_, name?: string, code?: string) => {
+      if (name !== undefined) return namedEntities[name] as string
+      return code === undefined ? '' : String.fromCodePoint(Number(`0${code}`))
+    },
+  )
+}

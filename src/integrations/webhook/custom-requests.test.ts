@@ -1,0 +1,121 @@
+// The options with which a webhook reaches a service without a bridge.
+
+import { describe, expect, test } from 'vitest'
+import { deliveredAlert, deliveryOf } from '../../../test/support/delivery.ts'
+import { configProblems, createFakeVendor } from '../../../test/support/integrations/vendor-fixture.ts'
+import { signatureHeaders, signingKey } from './signature.ts'
+
+const settingOf = (options: string) => ({
+  vendor: 'webhook',
+  entry: `{url: "http://h.example/{{ .IdempotencyKey }}", ${options}}`,
+})
+const summary = 'a: "b" & <c>=%20\n{{ 1 }}'
+const text = '{{ .CommonAnnotations.summary }}'
+
+async function send(
+  options: string,
+  { response = {}, alerts = [deliveredAlert({ a: '1' }, { annotations: { summary } })] } = {},
+) {
+  const webhook = createFakeVendor(settingOf(options), [response])
+  return { result: await webhook.send(deliveryOf(alerts)), request: webhook.requests[0] }
+}
+
+test.each<[string, string, (body: string) => unknown]>([
+  [`body: "${text}"`, 'text/plain; charset=utf-8', (body) => body],
+  [`body: {a: ["${text}"]}`, 'application/json', (body) => JSON.parse(body).a[0]],
+  [
+    'body: "[{{ toJson .CommonAnnotations.summary }}]", content_type: application/x+json',
+    'application/x+json',
+    (body) => JSON.parse(body)[0],
+  ],
+  ['payload: ["{{ toJson .CommonAnnotations.summary }}"]', 'application/json', (body) => JSON.parse(body)[0]],
+  [`form: {a: "${text}"}`, 'application/x-www-form-urlencoded', (body) => new URLSearchParams(body).get('a')],
+])('the text of an alert arrives as it is: %s', async (options, type, read) => {
+  const { request } = await send(options)
+  expect([request?.headers['Content-Type'], read(String(request?.body))]).toEqual([type, summary])
+})
+
+test('HTML is escaped, and broken JSON is not sent', async () => {
+  expect((await send(`body: "<p>${text}</p>", content_type: text/html`)).request?.body).toContain('&amp; &lt;c&gt;')
+  expect(await send(`body: '["${text}"]', content_type: application/json`)).toMatchObject({
+    result: { sent: false, retry: false, error: expect.stringContaining('toJson') },
+    request: undefined,
+  })
+})
+
+test('the method is the configured one, and a GET has no body', async () => {
+  const { request } = await send('method: PUT')
+  expect(request).toMatchObject({ method: 'PUT', url: `http://h.example/${request?.headers['Idempotency-Key']}` })
+  expect((await send('method: GET')).request).not.toHaveProperty('body')
+})
+
+describe('max_body_size', () => {
+  const alerts = Array.from({ length: 100 }, (_, n) =>
+    deliveredAlert({ n: String(n) }, { annotations: { summary: 'é"'.repeat(10) } }),
+  )
+  const body = 'body: {text: "{{ range .Alerts }}{{ .Annotations.summary }}{{ end }}", more: "{{ .TruncatedAlerts }}"}'
+
+  test.each([
+    [23 + 3 * 40, { text: 'é"'.repeat(30), more: '97' }],
+    [22 + 3 * 40, { text: 'é"'.repeat(20), more: '98' }],
+    [23 + 11, { text: 'é"é"…', more: '99' }],
+    [1, { text: 'é', more: '99' }],
+  ])('%d bytes', async (size, expected) => {
+    const { request } = await send(`${body}, max_body_size: ${size}`, { alerts })
+    expect(JSON.parse(String(request?.body))).toEqual(expected)
+  })
+})
+
+describe('the signature', () => {
+  const secret = 'whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw'
+  const key = signingKey(secret) as Buffer
+
+  test('is that of the libraries of Standard Webhooks', () => {
+    const message = { id: 'msg_p5jXN8AQM9LWM0D4loKWxJek', now: 1_614_265_330_900, body: '{"test": 2432232314}' }
+    expect(signatureHeaders(key, message)).toEqual({
+      'webhook-id': message.id,
+      'webhook-timestamp': '1614265330',
+      'webhook-signature': 'v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=',
+    })
+  })
+
+  test('covers the body; a retry has the same id, and its own time', async () => {
+    const webhook = createFakeVendor(settingOf(`signing_secret: ${secret}`))
+    const times = [webhook.clock.now(), webhook.clock.now() + 60_000]
+    await webhook.send()
+    await webhook.clock.advance(60_000)
+    await webhook.send()
+    const id = String(webhook.requests[0]?.headers['Idempotency-Key'])
+    const body = String(webhook.requests[0]?.body)
+    expect(webhook.requests).toMatchObject(times.map((now) => ({ headers: signatureHeaders(key, { id, now, body }) })))
+  })
+})
+
+test.each([
+  [200, '{"code":0,"data":{"ok":true}}', { sent: true }],
+  [
+    200,
+    '{"code":"0","data":{"ok":false}}',
+    { sent: false, retry: false, error: expect.stringContaining('"ok":false') },
+  ],
+  [200, '{"code":-1}', { sent: false, retry: true }],
+  [400, '{"code":9}', { sent: false, retry: true }],
+  [200, '<html>', { sent: false, retry: false }],
+  [500, '{"code":0,"data":{"ok":true}}', { sent: false, retry: true }],
+])('the response %d %s', async (status, body, expected) => {
+  const options = 'response: {success: {code: 0, data.ok: true}, success_text: code, retry: {code: [-1, 9]}}'
+  expect((await send(options, { response: { status, body } })).result).toMatchObject(expected)
+})
+
+test.each([
+  ['body: a, form: {a: b}', 'only one of payload, body and form can be set'],
+  ['method: GET, form: {a: b}', 'a GET request has no body'],
+  ['method: put', '"put" is not a method of a webhook'],
+  ['body: 5', 'this body is neither a text nor a mapping'],
+  ['content_type: "a/b\\r\\nX: y"', 'this is not a media type'],
+  ['signing_secret: whsec_%', 'what follows whsec_ is not base64'],
+  ['response: {retry: {a: 1}}', 'response does not say what a success is'],
+  ['response: {success: {a: {b: 1}}}', 'a field has a mapping as its value'],
+])('%s is refused', (options, message) => {
+  expect(configProblems(settingOf(options))).toEqual([message])
+})

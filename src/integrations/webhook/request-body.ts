@@ -1,0 +1,66 @@
+// The body of a webhook's request: the standard payload, or the configured `payload`, `body` or `form`.
+
+import { goJson } from '../../formats/go/json.ts'
+import { IntegrationError, type RequestInput } from '../contract.ts'
+import { encodeQuery } from '../http/request-url.ts'
+import { fitAlertsAndTexts } from '../rendering/fit-alerts.ts'
+import { optionRenderer } from '../rendering/option-renderer.ts'
+import { type Payload, payloadJson } from '../rendering/payload.ts'
+import { renderTexts, renderTree } from '../rendering/render-tree.ts'
+import type { WebhookConfig } from './schema.ts'
+
+/** Renders the body within `max_body_size`. Throws an IntegrationError if a template fails. */
+export function requestBody(input: RequestInput<WebhookConfig>, payload: Payload): string {
+  const { maxBodySize } = input.config
+  if (maxBodySize === 0) return renderBody(input, payload)
+  return fitAlertsAndTexts(payload, {
+    render: (part) => renderBody(input, part),
+    fits: (body) => Buffer.byteLength(body) <= maxBodySize,
+  })
+}
+
+/** Returns the value of the header Content-Type. */
+export function contentTypeOf({ contentType, body, form }: WebhookConfig): string {
+  if (contentType !== '') return contentType
+  if (form.size > 0) return 'application/x-www-form-urlencoded'
+  return typeof body === 'string' ? 'text/plain; charset=utf-8' : 'application/json'
+}
+
+function renderBody(input: RequestInput<WebhookConfig>, payload: Payload): string {
+  const { body, form, payload: tree } = input.config
+  const render = optionRenderer(input, payload)
+  if (typeof body === 'string') return renderRaw(input, payload, body)
+  if (body != null) return goJson(renderTexts(body, (template) => render('body', template)))
+  if (form.size > 0)
+    return encodeQuery(Array.from(form, ([name, template]) => [name, render(`form.${name}`, template)]))
+  if (tree == null) return payloadJson(payload)
+  try {
+    return `${goJson(renderTree(tree, (text) => input.render(text, payload)))}\n`
+  } catch (error) {
+    throw new IntegrationError(`failed to render custom payload: ${(error as Error).message}`)
+  }
+}
+
+function renderRaw(input: RequestInput<WebhookConfig>, payload: Payload, template: string): string {
+  const { contentType } = input.config
+  const source = /^text\/html\b/i.test(contentType) ? { ...input, render: input.renderHtml } : input
+  const body = optionRenderer(source, payload)('body', template)
+  if (isJsonType(contentType) && !isJson(body))
+    throw new IntegrationError('body is not valid JSON: write it as a mapping, or pass each text through toJson')
+  return body
+}
+
+/** Whether a media type is JSON, such as `application/json` or `application/cloudevents+json`. */
+export function isJsonType(contentType: string): boolean {
+  return /^[^;]*[/+]json\s*(?:;|$)/i.test(contentType)
+}
+
+/** Whether a text is one JSON value. */
+export function isJson(text: string): boolean {
+  try {
+    JSON.parse(text)
+    return true
+  } catch {
+    return false
+  }
+}

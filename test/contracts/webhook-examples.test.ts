@@ -1,0 +1,98 @@
+// The examples for services without an integration, over real connections, against mocks of these services.
+
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { parse } from 'yaml'
+import { buildIntegration } from '../../src/integrations/integration.ts'
+import type { Alert } from '../../src/model/alert.ts'
+import { SystemClock } from '../../src/platform/event-loop/clock.ts'
+import { HttpNetwork } from '../../src/platform/network/http-client/http-network.ts'
+import { attempt, deliveredAlert, deliveryOf } from '../support/delivery.ts'
+import { defaultRenderers } from '../support/integrations/default-renderers.ts'
+import { exampleText } from '../support/integrations/integration-example.ts'
+import { type Answer, type ServiceMock, serviceMocks } from '../support/integrations/service-mocks.ts'
+import { configuredEntry } from '../support/integrations/vendor-fixture.ts'
+import { createCertificate } from '../support/servers/certificates.ts'
+import { recordingServer } from '../support/servers/recording-server.ts'
+import { tunnelProxy } from '../support/servers/tunnel-proxy.ts'
+
+let answer: ServiceMock['answer']
+let answered: Answer | undefined
+let server: Awaited<ReturnType<typeof recordingServer>>
+let proxy: Awaited<ReturnType<typeof tunnelProxy>>
+
+beforeAll(async () => {
+  const tls = createCertificate({ name: 'Service', for: ['service.example'] })
+  server = await recordingServer(
+    (request, response) => {
+      answered = answer(request)
+      response.writeHead(answered.status ?? 200).end(JSON.stringify(answered.body))
+    },
+    { tls },
+  )
+  proxy = await tunnelProxy(server)
+})
+afterAll(async () => {
+  await proxy.close()
+  await server.close()
+})
+
+/** Sends with the example's entry, through a proxy that leads every connection to the mock. */
+async function send(name: string, alerts: readonly Alert[], respond: ServiceMock['answer']) {
+  answer = respond
+  const [entry] = parse(exampleText(name).replaceAll(/_file: .*/g, ': secret')).receivers[0].webhook_configs
+  const http_config = {
+    ...entry.http_config,
+    proxy_url: `http://127.0.0.1:${proxy.port}`,
+    tls_config: { insecure_skip_verify: true },
+  }
+  const clock = new SystemClock()
+  const integration = buildIntegration(
+    configuredEntry({ vendor: 'webhook', entry: JSON.stringify({ ...entry, http_config }) }),
+    {
+      externalURL: 'http://am',
+      clock,
+      network: new HttpNetwork({ clock, version: '0', environment: {} }),
+      ...defaultRenderers(),
+    },
+  )
+  const result = await attempt(integration, deliveryOf(alerts), AbortSignal.timeout(10_000))
+  await integration.close()
+  const { method, url, headers } = server.requests.at(-1) ?? {}
+  return {
+    result,
+    shown: answered?.shown,
+    request: `${method} ${headers?.host}${url} ${headers?.authorization ?? ''}`.trim(),
+  }
+}
+
+const alert = (instance: string, summary: string) =>
+  deliveredAlert({ alertname: 'Disk', instance }, { annotations: { summary } })
+
+describe.each(Object.entries(serviceMocks))('%s', (name, mock) => {
+  test('the text of an alert stays text', async () => {
+    const summary = 'a: "b" \\ & c=d+e %41\n名前 🔥'
+    const mentions = alert('db-2', '<users/all> <at user_id="all"></at> <@all> @room')
+    const { result, shown, request } = await send(name, [alert('db-1', summary), mentions], mock.answer)
+    expect(request).toMatch(mock.request)
+    expect([result, shown]).toEqual([{ sent: true }, expect.stringContaining(`[FIRING] Disk db-1: ${summary}\n`)])
+    if (mock.mention !== undefined) expect(shown).not.toMatch(mock.mention)
+  })
+
+  test('an oversized group names its first alerts, and counts the others', async () => {
+    const alerts = Array.from({ length: 1000 }, (_, n) => alert(`db-${n}`, '磁盘已满 "x" '.repeat(10)))
+    const { shown = '' } = await send(name, alerts, mock.answer)
+    expect(shown).toMatch(/^\[FIRING\] Disk db-0: /)
+    expect(shown).toMatch(new RegExp(`… and ${1001 - shown.split('[FIRING]').length} more$`))
+  })
+
+  test('an oversized alert is shortened', async () => {
+    const { shown } = await send(name, [alert('db-1', '满"'.repeat(30_000))], mock.answer)
+    expect(shown).toMatch(/^\[FIRING\] Disk db-1: (满")+满?…\n$/)
+  })
+
+  test('throttling is retried, and a wrong token is not', async () => {
+    const alerts = [alert('db-1', 'full')]
+    expect((await send(name, alerts, () => mock.throttled)).result).toMatchObject({ sent: false, retry: true })
+    expect((await send(name, alerts, () => mock.unauthorized)).result).toMatchObject({ sent: false, retry: false })
+  })
+})

@@ -8,6 +8,7 @@ import type { Clock } from '../platform/event-loop/clock.ts'
 import type { Semaphore } from '../platform/event-loop/semaphore.ts'
 import { abortReason } from '../platform/network/abort-reason.ts'
 import type { HttpRequest, Network } from '../platform/network/network.ts'
+import type { Secret } from '../platform/schema/secret.ts'
 import { Budget } from '../platform/template/budget.ts'
 import {
   type Attempt,
@@ -109,6 +110,8 @@ export interface IntegrationContext {
   readonly createRenderers?: CreateRenderers
   /** Reads the files that contain secrets. If absent, they are read from the disk. */
   readonly readFile?: RequestInput<EntryConfig>['readFile'] | undefined
+  /** Secrets that may be in any option. Errors and payloads are shown without them. */
+  readonly secrets?: readonly Secret[] | undefined
   /** Composes the messages. If absent, they are composed in the main thread, however long that takes. */
   readonly composer?: Composer
   /** Traces an attempt of the integration with this name. Returns undefined if the configuration has no section `tracing`. */
@@ -138,7 +141,8 @@ export function bindIntegration<C extends EntryConfig, G, M>(
   const permits = definition.mailServer && transport?.permits?.(definition.mailServer(config))
   if (entry.isChecked !== true) network.check?.(http)
   const owner = {}
-  const payloads = new PayloadRedactor(config)
+  const secretSources = [config, context.secrets]
+  const payloads = new PayloadRedactor(secretSources)
   const send = definition.createSend()
   const { createRenderers = () => withoutTemplates, composer } = context
   return {
@@ -148,7 +152,7 @@ export function bindIntegration<C extends EntryConfig, G, M>(
     ...(timeout !== undefined && timeout > 0 ? { timeout } : {}),
     ...(permits && { permits }),
     async send(delivery, signal) {
-      const secrets = new AttemptSecrets(config)
+      const secrets = new AttemptSecrets(secretSources)
       const trace = context.traceAttempt?.(delivery, entry.name)
       let sent: Pick<HttpRequest, 'body' | 'secrets'> = {}
       const result = await settled(async () => {

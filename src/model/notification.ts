@@ -87,6 +87,8 @@ export interface Delivery {
   readonly notification: Notification
   readonly alerts: readonly Alert[]
   readonly reason: NotificationReason
+  /** For the reason `new alerts added`: their fingerprints. A message that cannot hold all alerts has these first. */
+  readonly added?: ReadonlySet<string> | undefined
   /** Identifies the group and the integration: the key of their entry in the notification log. */
   readonly logKey: string
   /** When the integration was last notified of the group. Undefined if the notification log has no entry. */

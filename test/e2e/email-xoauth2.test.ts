@@ -101,7 +101,7 @@ test.each([
   await post('gone')
   await expect
     .poll(() => get('/api/tocsin/v1/dead-letters'), { timeout: 10_000 })
-    .toContain('RCPT was refused: 550 no such user')
+    .toContain(' was refused: 550 no such user')
   const shown = (await get('/api/v2/status')) + (await get('/api/tocsin/v1/history'))
   expect(shown).not.toMatch(/(access-token|refresh-token|client-secret)-\d/)
 })

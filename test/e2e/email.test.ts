@@ -175,7 +175,11 @@ describe('rejected messages', () => {
       'one recipient of two',
       { onRcptTo: ({ address }, _, done) => done(address.startsWith('second') ? refusal(550) : undefined) },
       {},
-      { retry: false, reason: 'clientError', error: '127.0.0.1:PORT: RCPT was refused: 550 not today' },
+      {
+        retry: false,
+        reason: 'clientError',
+        error: expect.stringMatching(/^127.0.0.1:PORT: RCPT for \S+@\S+ was refused: 550 not today$/),
+      },
     ],
     [
       'the mail itself',

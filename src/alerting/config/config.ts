@@ -5,6 +5,7 @@ import type { MatcherMode } from '../../model/matchers/matcher-parser.ts'
 import { type Chunked, runSync } from '../../platform/event-loop/chunked.ts'
 import { ConfigError, type Problem } from '../../platform/schema/config-error.ts'
 import { DecodeContext, type Substitute } from '../../platform/schema/decode-context.ts'
+import type { Secret } from '../../platform/schema/secret.ts'
 import { SourceText } from '../../platform/schema/source-text.ts'
 import { findSecondDocument } from '../../platform/schema/yaml/second-document.ts'
 import { readYamlChunked, type YamlDocument } from '../../platform/schema/yaml/yaml-reader.ts'
@@ -47,6 +48,8 @@ export interface Config extends AlertRules, UpkeepConfig {
    * text as `config.original`.
    */
   readonly original: () => string
+  /** The values of the environment variables that were expanded. They can be in any key, and no output may show them. */
+  readonly expandedValues: readonly Secret[]
   readonly global: GlobalConfig
   /** The glob patterns of the template files. */
   readonly templates: readonly string[]
@@ -151,6 +154,7 @@ export function* decodeConfig(text: string, options: ParseOptions): Chunked<Deco
         textWithoutSecrets: once(() => overlay.withoutSecrets()),
       },
       templateSet,
+      expandedValues: variables?.secrets ?? [],
       original: once(() => printConfig(complete, [variables])),
       textWithoutSecrets: once(() => source.withoutSecrets()),
       warnings: context.diagnostics.warnings,
@@ -200,7 +204,10 @@ function configOf(
   {
     lineOf,
     ...source
-  }: Pick<Config, 'file' | 'text' | 'overlay' | 'textWithoutSecrets' | 'templateSet' | 'original' | 'warnings'> & {
+  }: Pick<
+    Config,
+    'file' | 'text' | 'overlay' | 'textWithoutSecrets' | 'templateSet' | 'expandedValues' | 'original' | 'warnings'
+  > & {
     readonly lineOf: (value: object) => number
   },
 ): Config {

@@ -2,7 +2,7 @@
 // with --config.expand-env.
 
 import type { Finding } from '../../platform/schema/diagnostics.ts'
-import { secretMark } from '../../platform/schema/secret.ts'
+import { Secret, secretMark } from '../../platform/schema/secret.ts'
 import { minSecretLength } from '../../platform/schema/source-text.ts'
 import type { Range } from '../../platform/schema/yaml/yaml-node.ts'
 import type { YamlValue } from '../../platform/schema/yaml/yaml-value.ts'
@@ -31,6 +31,11 @@ export class EnvironmentVariables {
     const union = new EnvironmentVariables({})
     for (const file of files) for (const value of file.#values) union.#values.add(value)
     return union
+  }
+
+  /** The values of all expanded variables. */
+  get secrets(): readonly Secret[] {
+    return Array.from(this.#values, (value) => new Secret(value))
   }
 
   /** One problem for each use of a variable that is not set and has no default. */

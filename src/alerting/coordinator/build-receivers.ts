@@ -27,6 +27,7 @@ export function buildReceivers(
   const context = {
     clock,
     createRenderers: rendererFactory(config.templateSet),
+    secrets: config.expandedValues,
     traceAttempt,
     ...(composer && { composer }),
     get externalURL() {

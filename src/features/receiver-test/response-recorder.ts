@@ -1,6 +1,5 @@
 // A network that remembers the last response, so that a test can show it without secrets.
 
-import type { EntryConfig } from '../../integrations/entry-members.ts'
 import { readOptionFile } from '../../integrations/read-option-file.ts'
 import { PayloadRedactor } from '../../integrations/secrets/payload-redactor.ts'
 import type {
@@ -21,7 +20,8 @@ export class ResponseRecorder implements Network {
   readonly #secrets: string[] = []
   #last: HttpResponse | undefined
 
-  constructor(network: Network, config: EntryConfig) {
+  /** @param config contains the secrets, at any depth */
+  constructor(network: Network, config: object) {
     this.#network = network
     this.accessToken = network.accessToken?.bind(network)
     this.#redactor = new PayloadRedactor(config)

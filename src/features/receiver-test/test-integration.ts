@@ -17,7 +17,7 @@ export async function testIntegration(
   { sample, ...context }: IntegrationContext & { readonly sample: Sample },
 ): Promise<readonly WireTestAttempt[]> {
   const { clock } = context
-  const recorder = new ResponseRecorder(context.network, entry.config)
+  const recorder = new ResponseRecorder(context.network, [entry.config, context.secrets])
   const integration = buildIntegration(entry, { ...context, network: recorder, readFile: recorder.readFile })
   const statuses: readonly AlertStatus[] = entry.sendResolved ? ['firing', 'resolved'] : ['firing']
   const attempts: WireTestAttempt[] = []
@@ -44,6 +44,7 @@ export async function testIntegration(
     if (!result.sent) break
     previous = result.data
   }
-  await integration.close()
+  // Closing waits for a request for a token, which may outlast the time limit.
+  void integration.close()
   return attempts
 }

@@ -5,6 +5,7 @@ import type { IntegrationConfig } from '../../integrations/integration.ts'
 import { rendererFactory } from '../../integrations/rendering/renderers.ts'
 import { integrationName } from '../../model/integration-name.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
+import type { Secret } from '../../platform/schema/secret.ts'
 import type { TemplateSet } from '../../platform/template/template-set.ts'
 import type { Transports } from './restricted-transports.ts'
 import type { WireReceiverTest, WireTestAttempt } from './schema.ts'
@@ -15,6 +16,7 @@ interface TestContext extends Transports {
   readonly externalURL: string
   readonly config: {
     readonly templateSet: TemplateSet
+    readonly expandedValues: readonly Secret[]
     readonly receivers: readonly { readonly name: string; readonly integrations: readonly IntegrationConfig[] }[]
   }
 }
@@ -32,7 +34,7 @@ export async function testReceiver(
   const attempts = await Promise.all(
     entries.map((entry) => {
       const sample = { ...test, id: randomUUID(), now: context.clock.now() }
-      return testIntegration(entry, { ...context, createRenderers, sample })
+      return testIntegration(entry, { ...context, createRenderers, secrets: config.expandedValues, sample })
     }),
   )
   await context.mail.close?.()

@@ -37,7 +37,8 @@ async function send(attempt: Attempt<PushoverConfig>, message: PushoverMessage):
   if (message.cancellation !== undefined) {
     const { result, response } = await sendOnce(attempt, message.cancellation, handling)
     // A cancellation that can never succeed must not hold back the message of the end.
-    if (!result.sent && result.retry && response !== undefined) return result
+    if (!result.sent && result.retry && response !== undefined)
+      return { ...result, error: `the emergency could not be cancelled: ${result.error}` }
   }
   const { result } = await sendOnce(attempt, message.request, handling)
   return result.sent && message.isFiringEmergency ? { sent: true, data: { emergency: 1 } } : result

@@ -12,7 +12,7 @@ export interface Fitting {
 }
 
 /**
- * Renders the message with as many alerts as fit, firing ones first. The others count as `truncatedAlerts`; the status and the common labels
+ * Renders the message with as many alerts as fit: new ones first, and resolved ones last. The others count as `truncatedAlerts`; the status and the common labels
  * stay those of all alerts. If not even one alert fits, returns the message with one.
  */
 export function fitAlerts(payload: Payload, { render, fits }: Fitting): string {
@@ -21,22 +21,40 @@ export function fitAlerts(payload: Payload, { render, fits }: Fitting): string {
   return largestFitting(payload.alerts.length - 1, { fits, at: withFirstAlerts(payload, render) })
 }
 
-/** Like fitAlerts, but if not even one alert fits, also shortens its labels and annotations. The result may still be too long. */
+/** A label is never made shorter than this, because it says what the alert is about. */
+const minLabelLength = 64
+
+/** Like fitAlerts, but if not even one alert fits, also shortens its annotations, and then long labels. The result may still be too long. */
 export function fitAlertsAndTexts(payload: Payload, { render, fits }: Fitting): string {
   const message = fitAlerts(payload, { render, fits })
   if (fits(message)) return message
-  const at = (length: number): string => withFirstAlerts(payload, (one) => render(withShortTexts(one, length)))(1)
-  return largestFitting(message.length, { fits, at })
+  const within = (lengths: Lengths): string =>
+    withFirstAlerts(payload, (one) => render(withShortTexts(one, lengths)))(1)
+  const most = message.length
+  const shorter = largestFitting(most, { fits, at: (annotations) => within({ annotations, labels: most }) })
+  if (fits(shorter)) return shorter
+  return largestFitting(most, { fits, at: (more) => within({ annotations: 1, labels: minLabelLength + more - 1 }) })
 }
 
-/** Returns the line that says how many alerts a message leaves out, or '' if it has all. It has no character that is markup anywhere. */
-export function leftOutNotice({ truncatedAlerts: count }: Pick<Payload, 'truncatedAlerts'>): string {
-  return count === 0 ? '' : `\n… and ${count} more ${count === 1 ? 'alert' : 'alerts'}`
+/**
+ * Returns the line that says how many alerts a message leaves out. It has no character that is markup anywhere. Returns '' if the message has
+ * all alerts, or if its template has the number.
+ */
+export function leftOutNotice({ truncatedAlerts: count }: Pick<Payload, 'truncatedAlerts'>, template = ''): string {
+  return count === 0 || template.includes('.TruncatedAlerts')
+    ? ''
+    : `\n… and ${count} more ${count === 1 ? 'alert' : 'alerts'}`
 }
 
 function withFirstAlerts(payload: Payload, render: Fitting['render']): (count: number) => string {
-  const { firing = [], resolved = [] } = Object.groupBy(payload.alerts, ({ status }) => status)
-  const alerts = [...firing, ...resolved]
+  const {
+    added = [],
+    firing = [],
+    resolved = [],
+  } = Object.groupBy(payload.alerts, ({ status, alert }) =>
+    payload.added?.has(alert.labels.fingerprint) ? 'added' : status,
+  )
+  const alerts = [...added, ...firing, ...resolved]
   return (count) =>
     render({
       ...payload,
@@ -45,21 +63,27 @@ function withFirstAlerts(payload: Payload, render: Fitting['render']): (count: n
     })
 }
 
-function withShortTexts(payload: Payload, length: number): Payload {
-  const shorten = (set: LabelSet): LabelSet =>
+/** The maximum lengths of values, in characters. */
+interface Lengths {
+  readonly labels: number
+  readonly annotations: number
+}
+
+function withShortTexts(payload: Payload, { labels, annotations }: Lengths): Payload {
+  const shorten = (set: LabelSet, length: number): LabelSet =>
     LabelSet.fromSorted(
       set.names,
       set.values.map((value) => truncateRunes(value, length)),
     )
   const alerts = payload.alerts.map(({ status, alert }) => ({
     status,
-    alert: { ...alert, labels: shorten(alert.labels), annotations: shorten(alert.annotations) },
+    alert: { ...alert, labels: shorten(alert.labels, labels), annotations: shorten(alert.annotations, annotations) },
   }))
   return {
     ...payload,
     alerts,
-    commonLabels: shorten(payload.commonLabels),
-    commonAnnotations: shorten(payload.commonAnnotations),
+    commonLabels: shorten(payload.commonLabels, labels),
+    commonAnnotations: shorten(payload.commonAnnotations, annotations),
   }
 }
 

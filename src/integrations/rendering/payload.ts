@@ -18,6 +18,8 @@ export interface Payload {
   readonly status: AlertStatus
   readonly alerts: readonly PayloadAlert[]
   readonly reason: NotificationReason
+  /** See `Delivery.added`. */
+  readonly added?: ReadonlySet<string> | undefined
   readonly groupLabels: LabelSet
   readonly commonLabels: LabelSet
   readonly commonAnnotations: LabelSet
@@ -52,6 +54,7 @@ export function payloadOf(
     status: alerts.some(({ status }) => status === 'firing') ? 'firing' : 'resolved',
     alerts,
     reason: delivery.reason,
+    added: delivery.added,
     groupLabels: notification.groupLabels,
     commonLabels: commonTo(included.map((alert) => alert.labels)),
     commonAnnotations: commonTo(included.map((alert) => alert.annotations)),

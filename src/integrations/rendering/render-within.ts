@@ -17,7 +17,7 @@ export function renderWithin(
   if (template === '') return ''
   const fits = (text: string): boolean => limit.sizeOf(text) <= limit.max
   const message = fitAlerts(payloadOf(input), {
-    render: (payload) => optionRenderer(input, payload)(option, template) + leftOutNotice(payload),
+    render: (payload) => optionRenderer(input, payload)(option, template) + leftOutNotice(payload, template),
     fits,
   })
   if (fits(message)) return message

@@ -5,15 +5,15 @@ import { partsOf, secretsIn } from '../../platform/network/secrets/find-secrets.
 import { redact, redacted } from '../../platform/network/secrets/redact.ts'
 import { TemplateError } from '../../platform/template/template-error.ts'
 import { IntegrationError, type SendResult } from '../contract.ts'
-import type { EntryConfig } from '../entry-members.ts'
 import type { Renderers } from '../rendering/renderers.ts'
 
 export class AttemptSecrets {
-  readonly #config: EntryConfig
+  readonly #config: object
   /** The secrets that the attempt has read from files, such as a `url_file`. */
   readonly #read = new Set<string>()
 
-  constructor(config: EntryConfig) {
+  /** @param config contains the secrets, at any depth */
+  constructor(config: object) {
     this.#config = config
   }
 

@@ -3,7 +3,6 @@
 
 import { secretsIn } from '../../platform/network/secrets/find-secrets.ts'
 import { createRedactor, type Redactor } from '../../platform/network/secrets/redact.ts'
-import type { EntryConfig } from '../entry-members.ts'
 
 /** The maximum length of the result, in characters. */
 const maxLength = 16_384
@@ -17,11 +16,12 @@ interface KnownSecrets {
 }
 
 export class PayloadRedactor {
-  readonly #config: EntryConfig
+  readonly #config: object
   /** The secrets of the configuration. Finding them takes longer than removing them, so it happens once. */
   #known: KnownSecrets | undefined
 
-  constructor(config: EntryConfig) {
+  /** @param config contains the secrets, at any depth */
+  constructor(config: object) {
     this.#config = config
   }
 

@@ -38,6 +38,15 @@ export function saysNotUpdatable({ body }: HttpResponse): boolean {
   return updateErrors.includes(parseSlackResponse(body)?.error)
 }
 
+/** The errors of chat.postMessage for a thread that is gone, or that takes no replies. */
+const threadErrors =
+  /^(?:thread_not_found|message_not_found|cannot_reply_to_message|restricted_action_(?:thread_locked|non_threadable_channel))$/
+
+/** Returns true if Slack has refused a reply because of its thread. */
+export function saysNoThread({ body }: HttpResponse): boolean {
+  return threadErrors.test(parseSlackResponse(body)?.error ?? '')
+}
+
 /** The errors that Slack's reference of chat.postMessage attributes to its own side, or to a limit that passes. */
 const temporaryErrors: ReadonlyMap<string, FailureReason> = new Map([
   ['internal_error', 'serverError'],

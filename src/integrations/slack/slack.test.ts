@@ -125,6 +125,13 @@ describe('post_updates_to_thread', () => {
   test.each<[string, typeof data | undefined, CannedResponse[], string[], object]>([
     ['post_updates_to_thread: true', undefined, [posted], ['postMessage #a'], { sent: true, data }],
     ['post_updates_to_thread: true', data, [reply], ['postMessage C1 17.5'], { sent: true }],
+    [
+      'post_updates_to_thread: true',
+      data,
+      [refusal('thread_not_found'), posted],
+      ['postMessage C1 17.5', 'postMessage #a'],
+      { sent: true, data },
+    ],
     [both, undefined, [posted, reply], ['postMessage #a', 'postMessage C1 17.5'], { sent: true, data }],
     [both, undefined, [posted, { status: 503 }], ['postMessage #a', 'postMessage C1 17.5'], { sent: true, data }],
     [both, data, [posted, reply], ['update C1 17.5', 'postMessage C1 17.5'], { sent: true }],

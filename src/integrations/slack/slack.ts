@@ -5,7 +5,7 @@ import type { HttpResponse } from '../../platform/network/network.ts'
 import { type Attempt, defineIntegration, type SendResult } from '../contract.ts'
 import type { RequestOutcome } from '../http/over-http.ts'
 import { postToChannel } from '../http/post-to-channel.ts'
-import { classifySlackResponse, saysNotUpdatable } from './classify-response.ts'
+import { classifySlackResponse, saysNoThread, saysNotUpdatable } from './classify-response.ts'
 import { checkSlackGlobals, inheritSlack, slackGlobals } from './globals.ts'
 import {
   postedMessageIn,
@@ -28,7 +28,7 @@ export const slack = defineIntegration({
   send: sendSlackMessage,
 })
 
-/** Updates the group's first message, replies to it, or both. If there is none, or if it cannot be updated, posts a new one. */
+/** Updates the group's first message, replies to it, or both. If there is none, or if Slack refuses that, posts a new one. */
 async function sendSlackMessage(attempt: Attempt<SlackConfig>, message: SlackMessage): Promise<SendResult> {
   const { updateMessage, postUpdatesToThread } = attempt.config
   const isRemembered = updateMessage || postUpdatesToThread
@@ -41,7 +41,8 @@ async function sendSlackMessage(attempt: Attempt<SlackConfig>, message: SlackMes
     const update = updateMessage ? await send(updateRequest(message, first)) : undefined
     if (update?.response === undefined || !saysNotUpdatable(update.response)) {
       if (update !== undefined && !(update.result.sent && postUpdatesToThread)) return update.result
-      return (await send(postRequest(message, first))).result
+      const reply = await send(postRequest(message, first))
+      if (reply.response === undefined || !saysNoThread(reply.response)) return reply.result
     }
   }
   const { result } = await send(postRequest(message), isRemembered)

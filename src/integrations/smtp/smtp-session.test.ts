@@ -49,7 +49,7 @@ test('nodemailer sends the commands as they are, and no AUTH for the registered 
 })
 
 test.each([
-  ['a refusal', { RCPT: ['250 ok', '550 unknown'] }, 'RCPT was refused: 550 unknown', true],
+  ['a refusal', { RCPT: ['250 ok', '550 unknown'] }, 'RCPT for c@example.org was refused: 550 unknown', true],
   ['a closed connection', { DATA: ['hang up'] }, 'Connection closed unexpectedly', false],
 ] as const)('nodemailer passes on %s', async (_, replies: SmtpScript['replies'], message, isOpen) => {
   await using peer = await smtpPeer({ replies: { ...replies } })

@@ -119,7 +119,7 @@ export class SmtpSession {
     } catch (error) {
       throw new SessionError((error as Error).message, { isBeforeMail: true })
     }
-    for (const recipient of mail.to) await this.#expect('RCPT', `RCPT TO:<${recipient}>`, signal)
+    for (const recipient of mail.to) await this.#expect(`RCPT for ${recipient}`, `RCPT TO:<${recipient}>`, signal)
     await this.#expect('DATA', 'DATA', signal, 3)
     // The socket is missing only if the connection has ended. The next command then fails.
     const { _socket: socket } = this.#connection

@@ -26,12 +26,12 @@ export function messageText(input: RequestInput<TelegramConfig>): {
   const fits = (text: string): boolean =>
     Buffer.byteLength(text) <= maxBytes && [...visible(text)].length <= maxVisibleLength
   const text = fitAlerts(payloadOf(input), {
-    render: (payload) => optionRenderer(source, payload)('message', message) + leftOutNotice(payload),
+    render: (payload) => optionRenderer(source, payload)('message', message) + leftOutNotice(payload, message),
     fits,
   })
   if (fits(text)) return { text, parseMode }
   const notice = leftOutNotice({ truncatedAlerts: input.delivery.alerts.length - 1 })
-  const own = visible(text.slice(0, text.length - notice.length))
+  const own = visible(text.endsWith(notice) ? text.slice(0, text.length - notice.length) : text)
   return { text: truncateRunes(own, maxVisibleLength - notice.length) + notice, parseMode: '' }
 }
 

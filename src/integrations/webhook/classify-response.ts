@@ -21,7 +21,7 @@ export function classifyWebhookResponse(response: HttpResponse, { response: cond
   if (!result.sent) return { ...result, retry: result.retry || isTemporary }
   if (response.body.includes(conditions.successText) && Object.entries(conditions.success.json ?? {}).every(has))
     return result
-  const error = `the response reports no success: ${excerpt(response.body)}`
+  const error = `the response with status ${response.status} reports no success: ${excerpt(response.body) || 'it has no body'}`
   return { sent: false, retry: isTemporary, reason: isTemporary ? 'serverError' : 'clientError', error }
 }
 

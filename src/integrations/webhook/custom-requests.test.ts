@@ -2,7 +2,12 @@
 
 import { describe, expect, test } from 'vitest'
 import { deliveredAlert, deliveryOf } from '../../../test/support/delivery.ts'
-import { configProblems, createFakeVendor } from '../../../test/support/integrations/vendor-fixture.ts'
+import { configProblems, createFakeVendor, defaultDelivery } from '../../../test/support/integrations/vendor-fixture.ts'
+import { ManualClock } from '../../../test/support/manual-clock.ts'
+import { parseConfig } from '../../alerting/config/config.ts'
+import { buildReceivers } from '../../alerting/coordinator/build-receivers.ts'
+import type { Network } from '../../platform/network/network.ts'
+import { buildIntegration } from '../integration.ts'
 import { signatureHeaders, signingKey } from './signature.ts'
 
 const settingOf = (options: string) => ({
@@ -64,6 +69,13 @@ describe('max_body_size', () => {
     const { request } = await send(`${body}, max_body_size: ${size}`, { alerts })
     expect(JSON.parse(String(request?.body))).toEqual(expected)
   })
+
+  test('keeps the alert that is the news, and its labels', async () => {
+    const news = deliveredAlert({ instance: 'db-primary-01.example.org' })
+    const webhook = createFakeVendor(settingOf('max_body_size: 50'))
+    await webhook.send({ ...deliveryOf([...alerts, news]), added: new Set([news.labels.fingerprint]) })
+    expect(JSON.parse(String(webhook.requests[0]?.body)).alerts).toMatchObject([{ labels: news.labels.toJSON() }])
+  })
 })
 
 describe('the signature', () => {
@@ -113,9 +125,26 @@ test.each([
   ['method: put', '"put" is not a method of a webhook'],
   ['body: 5', 'this body is neither a text nor a mapping'],
   ['content_type: "a/b\\r\\nX: y"', 'this is not a media type'],
-  ['signing_secret: whsec_%', 'what follows whsec_ is not base64'],
+  ['signing_secret: whsec_%', 'this is not whsec_ and a key in base64'],
+  ['signing_secret: password', 'this is not whsec_ and a key in base64'],
   ['response: {retry: {a: 1}}', 'response does not say what a success is'],
   ['response: {success: {a: {b: 1}}}', 'a field has a mapping as its value'],
 ])('%s is refused', (options, message) => {
   expect(configProblems(settingOf(options))).toEqual([message])
+})
+
+test('a value from the environment is neither in the recorded payload nor in an error', async () => {
+  const text =
+    'route: {receiver: a}\nreceivers: [{name: a, webhook_configs: [{url: "http://h", form: {key: "$' + '{KEY}"}}]}]'
+  const config = parseConfig(text, { file: 'a.yml', mode: 'fallback', environment: { KEY: 'top/secret +1' } })
+  const network = { request: async ({ body }) => ({ status: 400, headers: {}, body: String(body) }) } satisfies Network
+  const { receivers } = buildReceivers(config, {
+    clock: new ManualClock(),
+    buildIntegration: (entry, context) => buildIntegration(entry, { ...context, network }),
+    runComposeJob: undefined,
+    externalURL: () => '',
+  })
+  const result = await receivers.get('a')?.[0]?.send(defaultDelivery, new AbortController().signal)
+  expect(result?.payload?.()).toBe('key=<redacted>')
+  expect(result).toMatchObject({ error: expect.stringContaining('key=<redacted>') })
 })

@@ -133,7 +133,11 @@ function finish(decoded: DecodedWebhook, report: ReportIssueIn<typeof members>):
       'Remove one of the two.',
     )
   if (config.signingSecret !== undefined && signingKey(config.signingSecret.reveal()) === undefined)
-    report('signing_secret', 'what follows whsec_ is not base64', 'Copy the whole secret again.')
+    report(
+      'signing_secret',
+      'this is not whsec_ and a key in base64',
+      'Copy the whole secret, or put whsec_ in front of the key.',
+    )
   return config
 }
 

@@ -3,16 +3,10 @@
 import { createHmac } from 'node:crypto'
 import { type Instant, second } from '../../model/time/instant.ts'
 
-const prefix = 'whsec_'
-
-/**
- * Returns the key in a secret, or undefined if there is none. As in the scheme's libraries, the prefix is optional. A secret without it that
- * is not base64 is the key itself.
- */
+/** Returns the key in a secret, or undefined if it has another format. Without the prefix, a password would be misread as base64. */
 export function signingKey(secret: string): Buffer | undefined {
-  const encoded = secret.startsWith(prefix) ? secret.slice(prefix.length) : secret
-  if (/^[A-Za-z0-9+/]{2,}={0,2}$/.test(encoded)) return Buffer.from(encoded, 'base64')
-  return encoded === secret && secret !== '' ? Buffer.from(secret) : undefined
+  const encoded = /^whsec_([A-Za-z0-9+/]{2,}={0,2})$/.exec(secret)?.[1]
+  return encoded === undefined ? undefined : Buffer.from(encoded, 'base64')
 }
 
 /** Returns the headers with the signature. `id` is the same in every attempt to send a message, and `now` is the time of this one. */

@@ -25,6 +25,7 @@ export function mergeParts(
     ...alertRulesOf(merged, { route: merged.route, lineOf }),
     hash: configHash(config.text + (config.overlay?.text ?? '') + contents.join('')),
     original: once(() => printConfig(merged, [variables, ...parts.map((part) => part.variables)])),
+    expandedValues: [...config.expandedValues, ...parts.flatMap((part) => part.variables?.secrets ?? [])],
     templateSet: mergeTemplates(config.templateSet, parts),
     receivers: [...config.receivers, ...parts.flatMap(receiversOf)],
     receiversInUse: receiversInUse(merged),

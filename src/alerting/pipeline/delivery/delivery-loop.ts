@@ -316,7 +316,7 @@ export class DeliveryLoop {
 
   /** Enters the state `sending`. The loop must hold a permit of the sender. */
   async #send(update: PendingUpdate): Promise<void> {
-    const { pending, sender, reason, alerts, previous, lastNotified } = update
+    const { pending, sender, reason, added, alerts, previous, lastNotified } = update
     const { notification } = pending
     const startedAt = this.#options.clock.now()
     this.#state = { name: 'sending', current: pending, since: startedAt }
@@ -326,6 +326,7 @@ export class DeliveryLoop {
       notification,
       alerts,
       reason,
+      added,
       logKey: this.#keyOf(pending),
       ...(previous && { previous }),
       ...(lastNotified !== undefined && { lastNotified }),

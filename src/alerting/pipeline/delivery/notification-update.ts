@@ -12,6 +12,8 @@ import { type LastNotification, notificationReason } from './notification-reason
 /** What to send to an integration, and what to write to the notification log afterwards. */
 export interface NotificationUpdate {
   readonly reason: NotificationReason
+  /** See `Delivery.added`. */
+  readonly added?: ReadonlySet<string>
   /**
    * The alerts to send. They do not include resolved alerts if the integration has `send_resolved: false`, so the list
    * may be empty.
@@ -86,6 +88,7 @@ export function findUpdate(
   if (reason === undefined) return undefined
   return {
     reason,
+    ...(reason === 'new alerts added' && { added: new Set(identities.firing).difference(new Set(last?.firing)) }),
     alerts: sendResolved ? alerts : firing,
     previous: reason === 'first notification' ? undefined : last?.data,
     lastNotified: last?.at,

@@ -57,7 +57,7 @@ export function integer(options: { readonly minimum?: number } = {}): Field<numb
         const value = Math.trunc(Number(scalar.value))
         if (value >= minimum && value <= maxUint64) return value === 0 ? 0 : value
       }
-      context.diagnostics.report(node, `${quoteValue(node)} is not ${wanted}`, 'Use a number without quotes.')
+      context.diagnostics.report(node, `${quoteValue(node)} is not ${wanted}`, numberHint(scalar.value))
       return 0
     },
     encode: (value) => ({ kind: 'literal', text: String(value === maxUint64 ? BigInt(value) - 1n : BigInt(value)) }),
@@ -131,4 +131,9 @@ export function formatYamlFloat(value: number): string {
   if (Number.isNaN(value)) return '.nan'
   if (!Number.isFinite(value)) return value > 0 ? '.inf' : '-.inf'
   return formatFloat(value, 'g', -1)
+}
+
+function numberHint(value: unknown): string {
+  if (typeof value !== 'string') return 'Use a number in that range.'
+  return Number.isNaN(Number(value)) ? 'Use only digits, without a unit.' : 'Use a number without quotes.'
 }

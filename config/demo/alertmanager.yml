@@ -1,5 +1,5 @@
 # The demo: the platform and shop teams have a webhook, and the database team has a mailbox. Informational alerts cause no notifications.
-# The format is Alertmanager's. To reload it after an edit: `docker compose kill -s HUP tocsin`.
+# The format is Alertmanager's, apart from `escalate` and `acknowledge_links`. To reload it after an edit: `docker compose kill -s HUP tocsin`.
 
 global:
   # Mailpit accepts all mail, without authentication or TLS. For a real mail server, remove smtp_require_tls.
@@ -22,6 +22,10 @@ route:
       receiver: blackhole
     - matchers: [team="database"]
       receiver: database-mail
+      # Unless someone follows the link in a mail and acknowledges, two more mails follow.
+      escalate:
+        - { after: 30s, receiver: second-line }
+        - { after: 10m, receiver: team-lead }
     # `continue` also tries the next routes, so this alert reaches two receivers.
     - matchers: [alertname="LoginSlow"]
       receiver: database-mail
@@ -40,7 +44,17 @@ receivers:
     webhook_configs:
       - url: http://webhook:5001/
   - name: database-mail
+    acknowledge_links: true
     email_configs:
       - to: database-team@example.org
         send_resolved: true
+  - name: second-line
+    acknowledge_links: true
+    email_configs:
+      - to: second-line@example.org
+        send_resolved: true
+  - name: team-lead
+    acknowledge_links: true
+    email_configs:
+      - to: team-lead@example.org
   - name: blackhole

@@ -108,6 +108,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     turns: { ...membership.turns, settling: () => readiness.pending() },
     isNoticeOutdated: installed.hooks.isNoticeOutdated,
     isAcknowledged: installed.hooks.isAcknowledged,
+    groupExtension: installed.hooks.groupExtension,
     retention: options.retention,
     startAt: startedAt + options.dispatch.startDelay,
     configFile: options.configFile,

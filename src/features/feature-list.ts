@@ -3,6 +3,7 @@
 import { acknowledgementsFeature } from './acknowledgements/acknowledgements-feature.ts'
 import { alertmanagerImportFeature } from './alertmanager-import/alertmanager-import-feature.ts'
 import { deadLettersFeature } from './dead-letters/dead-letters-feature.ts'
+import { escalationFeature } from './escalation/escalation-feature.ts'
 import { eventRecorderFeature } from './event-recorder/event-recorder-feature.ts'
 import { explainFeature } from './explain/explain-feature.ts'
 import { heartbeatsFeature } from './heartbeats/heartbeats-feature.ts'
@@ -26,6 +27,7 @@ export const features = [
   heartbeatsFeature,
   deadLettersFeature,
   acknowledgementsFeature,
+  escalationFeature,
   receiverTestFeature,
   silenceUpkeepFeature,
   schedulesFeature,

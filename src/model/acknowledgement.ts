@@ -1,4 +1,4 @@
-// An acknowledgement says that someone is working on a firing alert. Unlike a silence, it stops only repeated notifications.
+// An acknowledgement says that someone is working on a firing alert. Unlike a silence, it stops only repeated notifications and escalations.
 
 import { type Alert, isResolvedAt } from './alert.ts'
 import type { Instant } from './time/instant.ts'
@@ -16,8 +16,15 @@ export interface Acknowledgement {
 
 /** Whether the acknowledgement applies at `now`: it has not ended, and the alert has neither resolved nor begun to fire again. */
 export function appliesTo(acknowledgement: Acknowledgement, alert: Alert, now: Instant): boolean {
-  const { createdAt, alertStartsAt, endsAt = Number.POSITIVE_INFINITY } = acknowledgement
-  if (endsAt <= now || isResolvedAt(alert, now)) return false
+  const { endsAt = Number.POSITIVE_INFINITY } = acknowledgement
+  return endsAt > now && !isResolvedAt(alert, now) && isSameEpisode(acknowledgement, alert)
+}
+
+/** Identifies an episode of an alert: when it was seen firing, and the start that it had then. */
+export type EpisodeMark = Pick<Acknowledgement, 'createdAt' | 'alertStartsAt'>
+
+/** Whether an alert has not begun to fire again since the mark was made. */
+export function isSameEpisode({ createdAt, alertStartsAt }: EpisodeMark, alert: Alert): boolean {
   // If a client sends an end but no start, the start equals the end, and moves with each resend.
   if (alert.startsAt.at === alert.endsAt.at) return true
   // Members of a cluster may have slightly different starts for the same episode.

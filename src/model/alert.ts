@@ -1,7 +1,7 @@
 // Alerts: how an update is merged with a stored alert, and the order of alerts in a notification.
 
 import { compareUtf8 } from '../formats/go/text/compare-utf8.ts'
-import type { LabelSet } from './labels/label-set.ts'
+import { LabelSet } from './labels/label-set.ts'
 import { type Instant, type Timestamp, zeroTimestamp } from './time/instant.ts'
 
 /** An alert as the alert store keeps it. Immutable: an update creates a new object. */
@@ -32,6 +32,11 @@ export type AlertStatus = 'firing' | 'resolved'
  */
 export function isResolvedAt(alert: Alert, now: Instant): boolean {
   return alert.endsAt.at !== zeroTimestamp.at && alert.endsAt.at <= now
+}
+
+/** Returns a copy of an alert with further annotations, which replace those of the same names. */
+export function withAnnotations(alert: Alert, added: Iterable<readonly [string, string]>): Alert {
+  return { ...alert, annotations: LabelSet.fromEntries([...alert.annotations.entries(), ...added]) }
 }
 
 /**

@@ -1,6 +1,7 @@
 // A notification: the alerts of a group at one flush, and why they are sent.
 
 import type { Alert } from './alert.ts'
+import type { Escalation } from './escalation.ts'
 import type { LabelSet } from './labels/label-set.ts'
 import type { Duration, Instant } from './time/instant.ts'
 
@@ -50,6 +51,8 @@ export interface Notification {
   readonly receiver: string
   /** If `receiver` is a fallback: the receiver for which the notification was meant. */
   readonly fallbackFor?: string
+  /** Present if the notification is that of an escalation step, or of its fallback. */
+  readonly escalation?: Escalation
   /** Present if the notification comes from the outbox, and not from a group. */
   readonly isNotice?: true
   /** If the notice is a digest: the integration whose rate limit has held its alerts back. */
@@ -91,6 +94,8 @@ export interface Delivery {
   readonly added?: ReadonlySet<string> | undefined
   /** Identifies the group and the integration: the key of their entry in the notification log. */
   readonly logKey: string
+  /** The page on which the alerts can be acknowledged. Absent unless the receiver has `acknowledge_links`, and an alert fires. */
+  readonly acknowledgeURL?: string | undefined
   /** When the integration was last notified of the group. Undefined if the notification log has no entry. */
   readonly lastNotified?: Instant
   /**

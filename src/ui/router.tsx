@@ -42,6 +42,12 @@ const alerts = createRoute({
   component: AlertsPage,
 })
 
+const acknowledge = createRoute({
+  getParentRoute: () => root,
+  path: '/acknowledge/$group',
+  component: lazyPage(async () => (await import('./pages/acknowledge/acknowledge-page.tsx')).AcknowledgePage),
+})
+
 const wall = createRoute({
   getParentRoute: () => root,
   path: '/wall',
@@ -148,6 +154,7 @@ export function createPageRouter() {
     routeTree: root.addChildren([
       home,
       alerts,
+      acknowledge,
       wall,
       matrix,
       silences,

@@ -87,6 +87,19 @@ await step('the mailbox has a mail about DiskFillingUp', 60_000, async () => {
     : `its subject among: ${subjects}`
 })
 
+await step('DiskFillingUp is escalated, and the link in that mail leads to its next step', 90_000, async () => {
+  const { messages } = await json<{ messages: readonly { readonly ID: string; readonly Subject: string }[] }>(
+    `${mailpit}/api/v1/messages`,
+  )
+  const mail = messages.find(({ Subject }) => /ESCALATED from database-mail after 30s.*DiskFillingUp/.test(Subject))
+  if (mail === undefined) return `its subject among: ${messages.map(({ Subject }) => Subject)}`
+  const { HTML } = await json<{ HTML: string }>(`${mailpit}/api/v1/message/${mail.ID}`)
+  const group = await json<{ next?: { receiver: string } }>(
+    `${tocsin}/api/tocsin/v1/escalations/group?id=${/#\/acknowledge\/(\w+)/.exec(HTML)?.[1]}`,
+  )
+  return group.next?.receiver === 'team-lead' ? undefined : `team-lead as the next step: ${JSON.stringify(group)}`
+})
+
 await step('NetworkSlow is inhibited, and there was no notification of it', 1000, async () => {
   const slow = (await alerts()).find(({ labels }) => labels.alertname === 'NetworkSlow')
   if (slow?.status.inhibitedBy.length !== 1) return `inhibitedBy to name NodeDown: ${JSON.stringify(slow)}`

@@ -152,6 +152,7 @@ export const bareRoute: Route = {
   groupInterval: minute,
   repeatInterval: hour,
   notifyResolvedWhenMuted: false,
+  escalate: [],
   matchers: [],
   routes: [],
   routeIndex: indexRoutes([]),

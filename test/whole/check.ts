@@ -47,6 +47,7 @@ const simplifications: readonly ((scenario: Scenario) => Scenario)[] = [
   (scenario) => ({ ...scenario, members: 1 }),
   (scenario) => ({ ...scenario, members: Math.min(2, scenario.members) }),
   ...[
+    'escalate',
     'routes',
     'isPart',
     'isMuted',
@@ -67,8 +68,8 @@ const simplifications: readonly ((scenario: Scenario) => Scenario)[] = [
 
 function isComplete({ setup, steps }: Scenario): boolean {
   const setups = [setup, ...steps.flatMap((step) => (step.do === 'reload' ? [step.setup] : []))]
-  return setups.every(({ routes = [], receivers }) =>
-    [...routes, ...receivers.flatMap(({ fallback }) => fallback ?? [])].every(({ receiver }) =>
+  return setups.every(({ routes = [], escalate = [], receivers }) =>
+    [...routes, ...escalate, ...receivers.flatMap(({ fallback }) => fallback ?? [])].every(({ receiver }) =>
       receivers.some(({ name }) => name === receiver),
     ),
   )

@@ -16,6 +16,9 @@ export function configFiles(setup: Setup, { lifetime }: Scenario): { main: strin
       group_wait: `${setup.groupWait}s`,
       group_interval: `${setup.groupInterval}s`,
       repeat_interval: `${setup.repeatInterval}s`,
+      ...(setup.escalate && {
+        escalate: setup.escalate.map(({ after, receiver }) => ({ after: `${after}s`, receiver })),
+      }),
       routes: [
         ...(heartbeat ? [{ receiver: 'discard', matchers: ['alertname=Watchdog'], group_interval: '1d' }] : []),
         ...routes.filter(({ isPart }) => !isPart).map(routeOf),

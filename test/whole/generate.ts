@@ -11,6 +11,7 @@ import {
   type Scenario,
   type Setup,
   type Step,
+  stepReceivers,
 } from './scenario.ts'
 
 const minute = 60
@@ -23,6 +24,7 @@ const hours = {
   groupInterval: [minute, 5 * minute, 5 * minute],
   repeatInterval: [hour, 4 * hour],
   fallbackAfter: [2 * minute, 10 * minute],
+  escalateAfter: [47, 4 * minute + 3, 15 * minute + 1],
   per: [10 * minute, hour],
   heartbeat: [30 * minute, 2 * hour],
   lifetime: [20 * minute, 3 * hour, 30 * day],
@@ -47,6 +49,7 @@ const tempos = {
     groupInterval: [minute],
     repeatInterval: [10 * minute, 4 * hour],
     fallbackAfter: [minute, 3 * minute],
+    escalateAfter: [47, 2 * minute + 3],
     per: [3 * minute, 5 * minute],
     heartbeat: [4 * minute],
     lifetime: [4 * minute, 30 * day, 30 * day],
@@ -61,6 +64,7 @@ const tempos = {
     groupInterval: [4],
     repeatInterval: [40, hour],
     fallbackAfter: [15],
+    escalateAfter: [6, 11],
     per: [15],
     heartbeat: [20],
     lifetime: [30, 30 * day],
@@ -81,7 +85,50 @@ export function generateScenario(seed: number, isRealTime = false): Scenario {
   const tempo = isRealTime ? tempos.minutes : members > 1 ? tempos.peers : seed % 10 === 5 ? tempos.days : tempos.hours
   const setup = generateSetup(dice, tempo)
   const steps = generateSteps({ dice, tempo, members, setup })
-  return { members, setup, lifetime: dice.pick(tempo.lifetime), isUntimed: dice.oneIn(2), steps }
+  const scenario = { members, setup, lifetime: dice.pick(tempo.lifetime), isUntimed: dice.oneIn(2), steps }
+  return dice.oneIn(3) ? withEscalation(scenario, dice, tempo) : scenario
+}
+
+/** Adds escalation steps, which some reloads change, outages of their receivers, and acknowledgements. */
+function withEscalation(scenario: Scenario, dice: Dice, tempo: Tempo): Scenario {
+  const receivers = stepReceivers.map(
+    (name): Receiver => ({
+      name,
+      integrations: generateIntegrations(dice, scenario.setup.groupBy),
+      ...(name === 'second' &&
+        dice.oneIn(3) && { fallback: { receiver: 'deputy', after: dice.pick(tempo.fallbackAfter) } }),
+      ...(dice.oneIn(5) && { limit: generateLimit(dice, tempo) }),
+      ...(dice.oneIn(4) && { sendAcknowledged: true }),
+    }),
+  )
+  const generate = () => {
+    const after = dice.pick(tempo.escalateAfter)
+    return [
+      { after, receiver: 'second' },
+      { after: after + dice.pick(tempo.escalateAfter), receiver: 'lead' },
+    ]
+  }
+  let escalate = generate()
+  const extended = (setup: Setup): Setup => ({ ...setup, escalate, receivers: [...setup.receivers, ...receivers] })
+  const setup = extended(scenario.setup)
+  const steps = scenario.steps.flatMap((step): readonly Step[] => {
+    const soon = step.at + dice.pick(tempo.gap) + dice.pick(tempo.gap) + 1
+    if (step.do === 'reload') {
+      if (dice.oneIn(3)) escalate = generate().slice(dice.below(3))
+      return [{ ...step, setup: extended(step.setup) }]
+    }
+    if (step.do !== 'fire' || step.alert === 'Watchdog') return [step]
+    const member = scenario.members === 1 ? {} : { member: dice.below(scenario.members) }
+    if (dice.oneIn(4))
+      return [step, { at: soon, do: 'acknowledge', ...member, alert: step.alert, for: dice.pick(tempo.silence) }]
+    if (!dice.oneIn(5)) return [step]
+    return [
+      step,
+      { at: step.at, do: 'answer', receiver: 'second', with: dice.pick([403, 503, 'hang', 'slow']) },
+      { at: soon + dice.pick(tempo.escalateAfter), do: 'answer', receiver: 'second', with: 200 },
+    ]
+  })
+  return { ...scenario, setup, steps: steps.sort((one, other) => one.at - other.at) }
 }
 
 /**

@@ -37,6 +37,7 @@ function featureTimes({ messages, events, scenario }: Trace): Record<string, rea
   return {
     digest: sent(({ isDigest }) => isDigest),
     fallback: sent(({ isFallback }) => isFallback),
+    escalation: sent(({ escalatedFrom }) => escalatedFrom),
     heartbeat: sent(({ firing }) => firing.includes('TocsinHeartbeatMissing')),
     notice: sent(({ reminder, firing }) => reminder ?? firing.includes('AlertAcknowledged')),
     part: sent(({ endpoint }) => endpoint.startsWith('pager') && scenario.setup.routes?.[0]?.isPart),

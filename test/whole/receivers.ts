@@ -39,7 +39,11 @@ const alertNames = [...Object.keys(teams), 'AlertAcknowledged', 'SilenceExpiring
 
 function read(endpoint: string, text: string): Omit<Message, 'at' | 'member' | 'endpoint' | 'answer'> {
   const json = JSON.parse(text)
-  const marks = { isDigest: text.includes('TocsinDigest'), isFallback: /tocsin_fallback_for|FALLBACK/.test(text) }
+  const marks = {
+    isDigest: text.includes('TocsinDigest'),
+    isFallback: /tocsin_fallback_for|FALLBACK/.test(text),
+    escalatedFrom: /(?:"tocsin_escalated_from":"|ESCALATED from )(\w+)/.exec(text)?.[1],
+  }
   if (endpoint.endsWith('slack')) return { ...marks, ...readTitle(json.attachments[0].title) }
   if (endpoint.endsWith('pagerduty')) {
     const { firing, resolved } = json.payload.custom_details

@@ -22,6 +22,8 @@ export interface Setup {
   readonly receivers: readonly Receiver[]
   /** All of them have `continue`. */
   readonly routes?: readonly Route[]
+  /** The steps of all routes. Their receivers, and the fallbacks of these, get nothing else. */
+  readonly escalate?: readonly { readonly after: number; readonly receiver: string }[]
   /** Whether DatabaseDown inhibits DiskFull. */
   readonly inhibits?: boolean
   /** If Watchdog is expected: `expect_every`. */
@@ -70,6 +72,9 @@ export type Step = { readonly at: number; readonly member?: number } & (
 )
 
 export type Team = 'db' | 'web'
+
+/** The receivers of escalation steps. The last one is only a fallback. */
+export const stepReceivers: readonly string[] = ['second', 'lead', 'deputy']
 
 export const missingHeartbeat = 'TocsinHeartbeatMissing'
 

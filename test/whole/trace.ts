@@ -57,6 +57,8 @@ export interface Message {
   readonly resolved: readonly string[]
   readonly isDigest: boolean
   readonly isFallback: boolean
+  /** The receiver from which the message says that it was escalated. */
+  readonly escalatedFrom?: string | undefined
   /** For a reminder: the silence, and the end that it announces. */
   readonly reminder?: { readonly id: string; readonly until: number }
   readonly answer: Answer
@@ -93,6 +95,7 @@ export interface Outcome {
   readonly receiver: string
   readonly integration?: { readonly name: string }
   readonly fallbackFor?: string
+  readonly escalatedFrom?: string
   readonly state: string
   readonly at?: string
   readonly cause?: string
@@ -112,7 +115,7 @@ export const healingTime = 20_000
 /** Describes a message in a line: `10m0s pager/webhook digest: DiskFull, CertExpiry resolved`. */
 export function describeMessage(message: Message, { start }: Pick<Trace, 'start'>): string {
   const { at, endpoint, firing, resolved, isDigest, isFallback, isFiring, answer } = message
-  const kind = `${isFallback ? ' fallback' : ''}${isDigest ? ` digest${isFiring ? '' : ' resolved'}` : ''}`
+  const kind = `${message.escalatedFrom ? ` from ${message.escalatedFrom}` : ''}${isFallback ? ' fallback' : ''}${isDigest ? ` digest${isFiring ? '' : ' resolved'}` : ''}`
   const names = [...firing, ...resolved.map((name) => `${name} resolved`)].join(', ')
   return `${describeTime(at - start)} ${endpoint}${kind}${names && `: ${names}`}${answer === 200 ? '' : ` (${answer})`}`
 }

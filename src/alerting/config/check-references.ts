@@ -6,6 +6,7 @@ import { nearestName } from '../../platform/schema/nearest-name.ts'
 import type { RouteConfig } from '../routing/route-schema.ts'
 import { receiverReferences } from './receiver-references.ts'
 import type { ConfigFile } from './schema/config-schema.ts'
+import { hasIntegrations } from './schema/receiver-schema.ts'
 
 interface KnownNames {
   readonly receivers: ReadonlySet<string>
@@ -31,6 +32,33 @@ export function checkReferences(file: ConfigFile, context: DecodeContext): void 
   checkReceiverNames(file, known, context)
   checkFallbackCycles(file, context)
   checkRoute(file.route, known, context)
+  const silent = file.receivers.filter((each) => !hasIntegrations(each) && context.faultyKeysOf(each).size === 0)
+  checkEscalations(file.route, { inherited: '', silent: new Set(silent.map(({ name }) => name)) }, context)
+}
+
+/** @param names the receiver that the route inherits, and the receivers without integrations */
+function checkEscalations(
+  route: RouteConfig,
+  { inherited, silent }: { readonly inherited: string; readonly silent: ReadonlySet<string> },
+  context: DecodeContext,
+): void {
+  const receiver = route.receiver || inherited
+  const steps = route.escalate ?? []
+  for (const step of steps.filter((each) => silent.has(each.receiver)))
+    context.reportAt(
+      step,
+      'receiver',
+      `the receiver "${step.receiver}" has no integrations, so this step would notify no one`,
+      'Add an integration to it, or remove the step.',
+    )
+  if (steps.length > 0 && silent.has(receiver) && route.routes.length === 0)
+    context.reportAt(
+      route,
+      'escalate',
+      `the receiver "${receiver}" has no integrations, so there is no notification to escalate`,
+      'Add an integration to it. To only delay a notification, use group_wait.',
+    )
+  for (const child of route.routes) checkEscalations(child, { inherited: receiver, silent }, context)
 }
 
 function checkReceiverNames(file: ConfigFile, { receivers }: KnownNames, context: DecodeContext): void {

@@ -18,6 +18,7 @@ export function* receiverReferences(file: ConfigFile): Generator<ReceiverReferen
 
 function* referencesOfRoute(route: RouteConfig): Generator<ReceiverReference> {
   yield { name: route.receiver, owner: route, key: 'receiver' }
+  for (const step of route.escalate ?? []) yield { name: step.receiver, owner: step, key: 'receiver' }
   for (const child of route.routes) yield* referencesOfRoute(child)
 }
 

@@ -3,7 +3,9 @@
 import { MessageComposer, type RunComposeJob } from '../../integrations/composing/message-composer.ts'
 import type { Integration, IntegrationConfig, IntegrationContext } from '../../integrations/integration.ts'
 import { rendererFactory } from '../../integrations/rendering/renderers.ts'
+import { isResolvedAt } from '../../model/alert.ts'
 import type { Config } from '../config/config.ts'
+import type { GroupExtension } from './group-extension.ts'
 
 export interface ReceiverOptions extends Pick<IntegrationContext, 'clock' | 'traceAttempt'> {
   /** Connects an entry of a receiver to the network, or to a simulated service. */
@@ -15,13 +17,16 @@ export interface ReceiverOptions extends Pick<IntegrationContext, 'clock' | 'tra
    * the server has started to listen.
    */
   readonly externalURL: () => string
+  /** Features are installed after the coordinator is created, so this is a function. */
+  readonly groupExtension?: (() => GroupExtension | undefined) | undefined
 }
 
 /** Returns the integrations of all receivers that are in use, and the composer that they share. */
 export function buildReceivers(
   config: Config,
-  { clock, buildIntegration, externalURL, traceAttempt, runComposeJob: runJob }: ReceiverOptions,
+  options: ReceiverOptions,
 ): { readonly receivers: ReadonlyMap<string, readonly Integration[]>; readonly composer: MessageComposer | undefined } {
+  const { clock, buildIntegration, externalURL, traceAttempt, runComposeJob: runJob, groupExtension } = options
   const entries = config.receivers.flatMap(({ integrations }) => integrations)
   const composer = runJob && new MessageComposer({ templates: config.templateSet, entries, runJob })
   const context = {
@@ -34,8 +39,26 @@ export function buildReceivers(
       return externalURL()
     },
   }
+  const owed = new Set(groupExtension?.()?.owedReceivers())
+  // The loop also visits the names that it adds.
+  for (const name of owed) owed.add(config.receivers.find((each) => each.name === name)?.fallback?.receiver ?? name)
   const receivers = config.receivers
-    .filter(({ name }) => config.receiversInUse.has(name))
-    .map(({ name, integrations }) => [name, integrations.map((entry) => buildIntegration(entry, context))] as const)
+    .filter(({ name }) => config.receiversInUse.has(name) || owed.has(name))
+    .map(({ name, integrations, acknowledgeLinks }) => {
+      const built = integrations.map((entry) => buildIntegration(entry, context))
+      return [name, acknowledgeLinks ? built.map((each) => withAcknowledgeLink(each, options)) : built] as const
+    })
   return { receivers: new Map(receivers), composer }
+}
+
+function withAcknowledgeLink(integration: Integration, { externalURL, groupExtension }: ReceiverOptions): Integration {
+  return {
+    ...integration,
+    send(delivery, signal) {
+      const { notification, alerts } = delivery
+      const isFiring = !notification.isNotice && alerts.some((alert) => !isResolvedAt(alert, notification.now))
+      const path = isFiring ? groupExtension?.()?.acknowledgePath(notification) : undefined
+      return integration.send({ ...delivery, acknowledgeURL: path && externalURL() + path }, signal)
+    },
+  }
 }

@@ -42,7 +42,6 @@ export class Coordinator {
   readonly #unsubscribe: () => void
   readonly #gcTimer: Timer
   readonly #endedSilences: EndedSilences
-  /** No group is flushed before this time. */
   #startAt: Instant
   #current: Generation | undefined
   /** The widest scope that the callers who share the next load have asked for. */
@@ -82,6 +81,11 @@ export class Coordinator {
   get current(): Generation {
     if (this.#current === undefined) throw new Error('no configuration is loaded yet')
     return this.#current
+  }
+
+  /** No group is flushed before this time. */
+  get startAt(): Instant {
+    return this.#startAt
   }
 
   /** The configuration in force. Throws an Error before the first load. */

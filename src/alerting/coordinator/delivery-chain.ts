@@ -74,7 +74,7 @@ export class DeliveryChain {
     this.#deliveries.replaceIntegrations(receivers)
     this.entry.configure(config.receivers)
     this.#rateLimits.configure(config.receivers)
-    this.#outbox.start(config.receiversInUse)
+    this.#outbox.start(new Set(receivers.keys()))
     this.#openDigests.start()
   }
 

@@ -98,8 +98,15 @@ export class Generation {
       settling: () => options.turns.settling?.(),
       timers: options.groupTimers,
       retention: options.retention,
-      notify: (notification, group) => traceFlush(notification, () => this.#notify(notification, group)),
-      onGroupStop: (group) => deliveries.release(group),
+      notify: (notification, group) => {
+        const own = traceFlush(notification, () => this.notify(notification, group))
+        const others = options.groupExtension?.()?.flushed(notification, group)
+        return others === undefined ? own : Promise.all([own, others]).then((results) => results.every(Boolean))
+      },
+      onGroupStop: (group) => {
+        deliveries.release(group)
+        options.groupExtension?.()?.stopped(group)
+      },
     })
   }
 
@@ -163,6 +170,11 @@ export class Generation {
     })
   }
 
+  /** See `Pipeline.unsuppressed`. */
+  unsuppressed(notification: Notification): readonly Alert[] {
+    return this.#pipeline.unsuppressed(notification)
+  }
+
   /** See `PresentState.groupOf`. */
   groupOf(notification: Notification): Iterable<Alert> {
     return alertsInGroupOf(notification, { root: this.config.route, dispatcher: this.dispatcher })
@@ -178,7 +190,7 @@ export class Generation {
    * have to do this. If the group is flushed again in the meantime, the later notification replaces this one, and the promise resolves with
    * false.
    */
-  #notify(notification: Notification, group: Group): Promise<boolean> {
+  notify(notification: Notification, group: Pick<Group, 'isCurrent'>): Promise<boolean> {
     const rendered = this.#renderRouteLabels(notification)
     const slow = this.#options.silences.computeSlowMatches(notification.alerts.map(({ labels }) => labels))
     const ended = this.#options.endedSilences.computeSlowMatches(notification)

@@ -1,7 +1,8 @@
 // Answers `PresentState` from the alert store, and from the routes and stages of the configuration in force.
 
-import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import { type Alert, isResolvedAt, withAnnotations } from '../../model/alert.ts'
 import { fallbackAnnotation, isKeyOf } from '../../model/delivery-policy.ts'
+import { escalatedAfterAnnotation, escalatedFromAnnotation } from '../../model/escalation.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
 import { type Instant, zeroTimestamp } from '../../model/time/instant.ts'
@@ -9,7 +10,6 @@ import { timestampOf } from '../../model/time/timestamp.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
 import type { Dispatcher } from '../dispatch/dispatcher.ts'
 import { notificationOf } from '../dispatch/group.ts'
-import { withFallbackAnnotation } from '../pipeline/delivery/fallback-notification.ts'
 import type { Pipeline } from '../pipeline/pipeline.ts'
 import type { ReviewedAlert } from '../pipeline/present-state.ts'
 import { matchRoutes, type Route } from '../routing/route.ts'
@@ -32,8 +32,7 @@ export function reviewAlerts(
   // An end is still owed after its route is gone.
   const formerRoute: Route = { ...root, receiver, muteTimeIntervals: [], activeTimeIntervals: [] }
   const routed = alerts.flatMap((alert) => {
-    const origin = alert.annotations.get(fallbackAnnotation) || receiver
-    const routes = matchRoutes(root, alert.labels).filter((route) => route.receiver === origin)
+    const routes = matchRoutes(root, alert.labels).filter((route) => leadsTo(route, alert, receiver))
     return (routes.length === 0 && isResolvedAt(alert, now) ? [formerRoute] : routes).map((route) => ({ route, alert }))
   })
   const verdicts = new Map<string, ReviewedAlert['verdict']>(
@@ -45,6 +44,14 @@ export function reviewAlerts(
     for (const { labels } of pipeline.unsuppressed(notification)) verdicts.set(labels.fingerprint, 'passes')
   }
   return alerts.map((alert) => ({ alert, verdict: verdicts.get(alert.labels.fingerprint) ?? 'rerouted' }))
+}
+
+/** The annotations of a copy say whether it is on its way through a fallback or an escalation step. */
+function leadsTo(route: Route, { annotations }: Alert, receiver: string): boolean {
+  const intended = annotations.get(fallbackAnnotation) || receiver
+  const from = annotations.get(escalatedFromAnnotation)
+  if (from === '') return route.receiver === intended
+  return route.receiver === from && route.escalate.some((step) => step.receiver === intended)
 }
 
 /** See `PresentState.groupOf`. */
@@ -62,6 +69,6 @@ function presentVersion(copy: Alert, { alerts, now }: ReviewSources): Alert {
   const stored = alerts.find(copy.labels.fingerprint)
   if (stored === undefined) return isResolvedAt(copy, now) ? copy : { ...copy, endsAt: timestampOf(now) }
   const alert = isResolvedAt(stored, now) ? stored : { ...stored, endsAt: zeroTimestamp }
-  const fallbackFor = copy.annotations.get(fallbackAnnotation)
-  return fallbackFor === '' ? alert : withFallbackAnnotation(alert, fallbackFor)
+  const added = copy.annotations.only([escalatedAfterAnnotation, escalatedFromAnnotation, fallbackAnnotation])
+  return added.size === 0 ? alert : withAnnotations(alert, added)
 }

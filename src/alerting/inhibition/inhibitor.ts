@@ -104,6 +104,12 @@ export class Inhibitor {
     return this.#version
   }
 
+  /** Returns a time before which no source alert resolves by itself. It may be Infinity. */
+  nextTransition(at: Instant): Instant {
+    this.versionAt(at)
+    return this.#nextEnd
+  }
+
   /**
    * Removes resolved source alerts to free their memory. They do not inhibit anything, so no result of `inhibitedBy`
    * changes.

@@ -18,6 +18,6 @@ export interface PresentState {
   review(alerts: readonly Alert[], receiver: string): readonly ReviewedAlert[]
   /** Returns the alerts of the notification's group, if that is still open. */
   groupOf(notification: Notification): Iterable<Alert>
-  /** Whether the alert of a notice says something that is no longer true. */
+  /** Whether the alert of a notice or of a digest says something that is no longer true. */
   isOutdated(alert: Alert): boolean
 }

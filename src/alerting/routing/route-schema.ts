@@ -1,9 +1,11 @@
 // The schema of a route in the configuration file. It corresponds to `Route` in Alertmanager's config/config.go.
 
 import type { ConfigOrigin } from '../../model/config-origin.ts'
+import type { EscalationStep } from '../../model/escalation.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
 import type { Duration } from '../../model/time/instant.ts'
+import type { DecodeContext } from '../../platform/schema/decode-context.ts'
 import { type Field, lazy, member, optional } from '../../platform/schema/field.ts'
 import { listOrEmpty, mapOf } from '../../platform/schema/fields/collection-fields.ts'
 import {
@@ -18,6 +20,7 @@ import { boolean } from '../../platform/schema/fields/number-fields.ts'
 import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/fields/object.ts'
 import { withTemplates } from '../../platform/schema/fields/template-fields.ts'
 import { duration, text } from '../../platform/schema/fields/text-fields.ts'
+import { checkSteps, escalationSteps } from './escalation-schema.ts'
 
 /** The entry of `group_by` that stands for all labels. */
 const allLabels = '...'
@@ -71,6 +74,11 @@ const membersAfterRoutes = {
     'Whether to notify that alerts have resolved even if they are silenced, inhibited or muted. Concerns alerts that were notified as firing. Inherited; false by default. Alertmanager does not have this option.',
     { isExtension: true },
   ),
+  escalate: member(
+    escalationSteps,
+    'Further receivers, to which alerts are sent if no one acknowledges them in time. Inherited; `[]` turns it off. Alertmanager does not have this option.',
+    { isExtension: true },
+  ),
   labels: member(
     withTemplates(mapOf(text, { key: checkLabelName })),
     'Labels of the route, for use in notifications. Added to those of the parent route.',
@@ -108,6 +116,7 @@ export interface RouteConfig {
   readonly groupInterval: Duration | undefined
   readonly repeatInterval: Duration | undefined
   readonly notifyResolvedWhenMuted: boolean | undefined
+  readonly escalate: readonly EscalationStep[] | undefined
   readonly labels: LabelSet
   /** The values as written in the file. The configuration is printed from them. */
   readonly written: WrittenRoute
@@ -120,7 +129,12 @@ export const routeConfig: Field<RouteConfig> = object<typeof routeMembers, Route
   restore: (value) => value.written,
 })
 
-function finish(written: WrittenRoute, report: ReportIssueIn<typeof routeMembers>): RouteConfig {
+function finish(
+  written: WrittenRoute,
+  report: ReportIssueIn<typeof routeMembers>,
+  context: DecodeContext,
+): RouteConfig {
+  checkSteps(written.escalate ?? [], context)
   if (written.groupBy !== undefined) checkGroupBy(written.groupBy, report)
   if (written.groupInterval === 0)
     report('group_interval', 'group_interval cannot be zero', 'Write how long a group waits, such as 5m.')

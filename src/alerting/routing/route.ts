@@ -1,6 +1,7 @@
 // The route tree, which assigns alerts to receivers. It is built once for each configuration, and never changes.
 
 import type { ConfigOrigin } from '../../model/config-origin.ts'
+import type { EscalationStep } from '../../model/escalation.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { compareMatchers, formatMatchers, type Matcher, matchAll } from '../../model/matchers/matcher.ts'
 import { MatcherIndex } from '../../model/matchers/matcher-index.ts'
@@ -27,6 +28,7 @@ export interface Route extends ConfigOrigin {
   readonly repeatInterval: Duration
   /** Whether receivers are notified that alerts have resolved even if the alerts are suppressed. */
   readonly notifyResolvedWhenMuted: boolean
+  readonly escalate: readonly EscalationStep[]
   /** The names of the time intervals that mute the route. Unlike most values, they are not inherited from the parent. */
   readonly muteTimeIntervals: readonly string[]
   /** The names of the time intervals outside of which the route is muted. They are not inherited either. */
@@ -48,6 +50,7 @@ type Inherited = Pick<
   | 'groupInterval'
   | 'repeatInterval'
   | 'notifyResolvedWhenMuted'
+  | 'escalate'
   | 'labels'
 >
 
@@ -60,6 +63,7 @@ const rootDefaults: Inherited = {
   groupInterval: 5 * minute,
   repeatInterval: 4 * hour,
   notifyResolvedWhenMuted: false,
+  escalate: [],
   labels: LabelSet.empty,
 }
 
@@ -86,6 +90,7 @@ export function buildRoute(config: RouteConfig, lineOf: (route: RouteConfig) => 
       groupInterval: config.groupInterval ?? from.groupInterval,
       repeatInterval: config.repeatInterval ?? from.repeatInterval,
       notifyResolvedWhenMuted: config.notifyResolvedWhenMuted ?? from.notifyResolvedWhenMuted,
+      escalate: config.escalate ?? from.escalate,
       labels:
         config.labels.size === 0
           ? from.labels

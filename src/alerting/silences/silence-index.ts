@@ -98,6 +98,12 @@ export class SilenceIndex {
     return ++this.#version
   }
 
+  /** Returns the next time at which a silence starts or ends, or Infinity. */
+  nextTransition(at: Instant): Instant {
+    this.versionAt(at)
+    return this.#versionPeriod?.until ?? Number.POSITIVE_INFINITY
+  }
+
   /**
    * Returns the ids of the active silences that match `labels`, in the order of their creation. Leaves out silences
    * with a slow matcher whose result has not been computed yet. See `findSlowMatcher`.

@@ -113,6 +113,11 @@ export class SilenceStore {
     return this.#index.versionAt(now)
   }
 
+  /** See `SilenceIndex.nextTransition`. */
+  nextTransition(now: Instant): Instant {
+    return this.#index.nextTransition(now)
+  }
+
   get(id: string): Silence | undefined {
     return this.#rows.get(id)?.silence
   }

@@ -15,6 +15,7 @@ export const liveEvents = [
   'alert removed',
   'alert acknowledged',
   'acknowledgement ended',
+  'escalations changed',
   'dead letters changed',
   'schedule changed',
   'schedule failed',
@@ -43,7 +44,7 @@ type AlertChange = 'fired' | 'resolved' | 'changed'
 
 export class ChangeCounter {
   #alerts = { fired: 0, resolved: 0, changed: 0 }
-  #actions: Pick<WireChange, 'acknowledgements' | 'deadLetters'> = {}
+  #actions: Pick<WireChange, 'acknowledgements' | 'escalations' | 'deadLetters'> = {}
   #silenceIds = new Set<string>()
   #schedules = 0
   #groups = 0
@@ -65,6 +66,9 @@ export class ChangeCounter {
       case 'alert acknowledged':
       case 'acknowledgement ended':
         this.#actions = { ...this.#actions, acknowledgements: true }
+        return true
+      case 'escalations changed':
+        this.#actions = { ...this.#actions, escalations: true }
         return true
       case 'dead letters changed':
         this.#actions = { ...this.#actions, deadLetters: true }

@@ -12,10 +12,10 @@ import { WireExplainedAcknowledgement } from './schema.ts'
 
 type Needs = Pick<
   Services,
-  'clock' | 'bus' | 'logger' | 'scheduler' | 'records' | 'alerts' | 'coordinator' | 'membership'
+  'clock' | 'bus' | 'logger' | 'scheduler' | 'records' | 'alerts' | 'coordinator' | 'membership' | 'installed'
 >
 
-export function acknowledgementsFeature(needs: Needs): Contribution {
+export function acknowledgementsFeature(needs: Needs): Contribution & { readonly store: AcknowledgementStore } {
   const { logger, coordinator, membership } = needs
   const store = new AcknowledgementStore({
     ...needs,
@@ -34,6 +34,7 @@ export function acknowledgementsFeature(needs: Needs): Contribution {
     read: () => [...store.list()].length,
   })
   return {
+    store,
     routes: acknowledgementRoutes(store, needs),
     metrics: [acknowledged],
     logLines: {
@@ -57,10 +58,12 @@ export function acknowledgementsFeature(needs: Needs): Contribution {
 }
 
 /** Returns the receivers of an alert that have `send_acknowledged`, except those whose routes are muted. */
-function receiversToNotify(labels: LabelSet, { clock, coordinator }: Needs): readonly string[] {
+function receiversToNotify(labels: LabelSet, { clock, coordinator, installed }: Needs): readonly string[] {
   const { route: root, receivers } = coordinator.config
-  return matchRoutes(root, labels)
-    .filter((route) => receivers.some(({ name, sendAcknowledged }) => sendAcknowledged && name === route.receiver))
+  const routed = matchRoutes(root, labels)
     .filter((route) => coordinator.current.mutedBy(route, clock.now()).length === 0)
     .map(({ receiver }) => receiver)
+  return [...routed, ...installed.all.flatMap((feature) => feature.alsoNotified?.(labels) ?? [])].filter((receiver) =>
+    receivers.some(({ name, sendAcknowledged }) => sendAcknowledged && name === receiver),
+  )
 }

@@ -57,9 +57,11 @@ export async function explainSubject(
     ...routing,
     groups: groups.map((group) => ({
       ...group,
-      summary: textOf(rows.filter((row) => row.routeId === group.routeId || row.fallbackFor === group.receiver)).join(
-        ' ',
-      ),
+      summary: textOf(
+        rows.filter(
+          (row) => row.routeId === group.routeId || (row.fallbackFor ?? row.escalatedFrom) === group.receiver,
+        ),
+      ).join(' '),
     })),
     ...(flaps >= minFlaps && { flapping: flaps }),
     history: entries.map(wireEntry),

@@ -57,8 +57,10 @@ export function outcomeText(outcome: Outcome, file: string | undefined): string 
 
 /** @param file see `outcomeText` */
 export function outcomeCells(outcome: Outcome, file: string | undefined): OutcomeCells {
-  const { receiver, integration, fallbackFor, state, cause, suppression, error, notifiedAt, sender } = outcome
-  const target = targetLabel(receiver, integration)
+  const { receiver, integration, fallbackFor, escalatedFrom, state, cause, suppression, error, notifiedAt, sender } =
+    outcome
+  const name = targetLabel(receiver, integration)
+  const target = escalatedFrom === undefined ? name : `${name}, escalation from ${escalatedFrom}`
   const details = [
     suppression && suppressionText(suppression, file),
     // The page has links to the silences instead.
@@ -115,6 +117,7 @@ function nextText({ next }: Outcome): string {
   if (event === 'turn') return `${otherMember(member)} notifies, or else this one`
   if (at === undefined)
     return event === 'notification' ? 'notification with the next flush' : `${event} as soon as possible`
+  if (event === 'escalation') return `notification at ${at}, unless the alert is acknowledged`
   if (event === 'fallback') return `notification at ${at}, unless the failing receiver recovers`
   return `${event === 'end' ? 'notification of the end' : event} at ${at}`
 }

@@ -10,6 +10,7 @@ import { isoTime } from '../../api/tocsin/iso-time.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
+import type { ExplanationSection } from '../feature.ts'
 import { defined, type Outcome, type Progress } from './outcome.ts'
 import { type ExplanationContext, wireSuppression } from './wire-explanation.ts'
 
@@ -17,12 +18,14 @@ export interface LiveContext extends ExplanationContext {
   readonly labels: LabelSet
   readonly now: Instant
   readonly deliveries: Pick<DeliveryChain, 'findDigest'>
+  readonly sections: readonly ExplanationSection[]
 }
 
-/** Returns the rows of a group that has the alert, and of those fallbacks that are involved. */
+/** Returns the rows of a group that has the alert, of those fallbacks that are involved, and of its escalation steps. */
 export function presentOutcomes(context: LiveContext, group: ExplainedGroup): readonly Outcome[] {
   const own = rowsOf(group, (integration) => presentProgress(context, group, integration))
-  return [...own, ...group.fallbacks.flatMap((fallback) => fallbackOutcomes(context, group, fallback))]
+  const fallbacks = group.fallbacks.flatMap((fallback) => fallbackOutcomes(context, group, fallback))
+  return [...own, ...fallbacks, ...escalationOutcomes(context, group)]
 }
 
 /** Returns the rows of a group at a later time, if the alert keeps firing. */
@@ -60,7 +63,8 @@ export function laterOutcomes(
     return { state: 'notified', at: isoTime(last), ...(following !== undefined && nextOf('repetition', following)) }
   })
   const fallbacks = group.fallbacks.flatMap((fallback) => fallbackOutcomes(context, group, fallback))
-  return [...own, ...fallbacks.filter(({ state }) => state === 'notified')]
+  const steps = escalationOutcomes(context, { ...group, suppressions: [] })
+  return [...own, ...[...fallbacks, ...steps].filter(({ state }) => state === 'notified')]
 }
 
 /** Returns the rows of a group for an alert that does not fire, as if it began to at the explained time. */
@@ -120,6 +124,23 @@ function fallbackOutcomes(context: LiveContext, group: ExplainedGroup, fallback:
       fallback.dueAt !== undefined && group.wasFlushed && group.suppressions.length === 0 && !group.hasEnded
     return isComing ? [{ ...target, state: 'waiting', ...nextOf('fallback', fallback.dueAt) }] : []
   })
+}
+
+function escalationOutcomes(context: LiveContext, group: ExplainedGroup): readonly Outcome[] {
+  const steps = context.sections.flatMap((section) => section.escalations?.(context.labels, group.route) ?? [])
+  return steps.flatMap(({ groupKey, dueAt, integrations }) =>
+    integrations.flatMap((preview): Outcome | readonly Outcome[] => {
+      const target = { ...targetOf(preview), escalatedFrom: group.route.receiver }
+      if (dueAt !== undefined) return { ...target, state: 'waiting', ...nextOf('escalation', dueAt) }
+      const progress = deliveryProgress(context, { ...group, groupKey, preview })
+      const { state, notifiedAt, sender } = progress
+      const suppression = suppressionOf(context, group)
+      if (suppression !== undefined && state !== 'sending')
+        return { ...target, state: 'suppressed', suppression, ...defined({ notifiedAt, sender }) }
+      // A step that is due does not wait for a flush. The alert was acknowledged before it was sent, or the step was removed.
+      return state === 'waiting' && progress.next === undefined ? [] : { ...target, ...progress }
+    }),
+  )
 }
 
 interface Delivery extends Pick<ExplainedGroup, 'groupKey' | 'route' | 'nextFlush' | 'wasFlushed' | 'hasEnded'> {

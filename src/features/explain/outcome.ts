@@ -5,19 +5,20 @@ import type { WireExplanation, WireOutcome } from './schema.ts'
 export type Outcome = Omit<WireOutcome, 'text'>
 
 /** A row without what it is about. */
-export type Progress = Omit<Outcome, 'receiver' | 'integration' | 'routeId' | 'fallbackFor'>
+export type Progress = Omit<Outcome, 'receiver' | 'integration' | 'routeId' | 'fallbackFor' | 'escalatedFrom'>
 
 /** What an explanation says about the alert as a whole. */
 export type AlertFacts = Pick<WireExplanation, 'state' | 'receivedAt' | 'endedAt' | 'assumes' | 'gaps'>
 
 /** Whether two rows are about the same integration, reached in the same way. */
 export function isSameTarget(one: Outcome, other: Outcome): boolean {
-  const { receiver, integration, fallbackFor, routeId } = one
+  const { receiver, integration, fallbackFor, escalatedFrom, routeId } = one
   return (
     receiver === other.receiver &&
     integration?.name === other.integration?.name &&
     integration?.index === other.integration?.index &&
     fallbackFor === other.fallbackFor &&
+    escalatedFrom === other.escalatedFrom &&
     (fallbackFor !== undefined || routeId === other.routeId)
   )
 }

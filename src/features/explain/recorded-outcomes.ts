@@ -1,7 +1,9 @@
 // What had become of an alert at each integration, according to the history. The functions are pure.
 
 import { fallbackKey, withoutFallbacks } from '../../model/delivery-policy.ts'
+import { escalatedFromIn } from '../../model/escalation.ts'
 import { parseIntegrationName } from '../../model/integration-name.ts'
+import { isDigestKey } from '../../model/notice.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { StoredEntry } from '../history/history-entry.ts'
 import { defined, hasHeard, type Outcome } from './outcome.ts'
@@ -18,6 +20,9 @@ export interface RoutedGroup {
 
 export type RecordedOutcome = Outcome & RecordedProgress
 
+/** How an alert has reached a receiver to which no route leads it. Empty for a route's own receiver. */
+type Detour = Pick<Outcome, 'fallbackFor' | 'escalatedFrom'>
+
 interface Circumstances {
   readonly episode: Episode
   /** When the configuration was loaded that was in force at the explained time. */
@@ -25,7 +30,7 @@ interface Circumstances {
 }
 
 /**
- * Returns the rows of the routed receivers, and then those of fallbacks, and of receivers that have heard of the alert by an earlier route.
+ * Returns the rows of the routed receivers, and then those of fallbacks, of escalation steps, and of receivers that have heard of the alert by an earlier route.
  * @param groups undefined if the configuration of that time is not known
  */
 export function recordedOutcomes(
@@ -35,8 +40,19 @@ export function recordedOutcomes(
   const { episode } = circumstances
   const entries = inOrder(episode)
   const receivers = [...new Set([...(groups ?? []), ...entries].flatMap(({ receiver }) => receiver ?? []))]
-  const byOrigin = Map.groupBy(entries, (entry) => fallbackOrigin(entry, receivers))
-  const own = byOrigin.get(undefined) ?? []
+  const detourOf = (entry: StoredEntry): Detour => {
+    const { receiver, groupKey } = entry
+    // A digest has a key of its own. Without a route to its receiver, the alert has taken the way on which it was held.
+    const isHeldFromDetour = isDigestKey(groupKey) && !groups?.some((group) => group.receiver === receiver)
+    const held =
+      isHeldFromDetour && entries.findLast((each) => each.kind === 'notification held' && each.receiver === receiver)
+    const fallbackFor = fallbackOrigin(held || entry, receivers)
+    return fallbackFor === undefined
+      ? defined({ escalatedFrom: escalatedFromIn((held || entry).groupKey) })
+      : { fallbackFor }
+  }
+  const byDetour = Map.groupBy(entries, (entry) => JSON.stringify(detourOf(entry)))
+  const own = byDetour.get('{}') ?? []
   const routed = (groups ?? []).flatMap((group): readonly RecordedOutcome[] => {
     const { receiver, routeId } = group
     if (!group.hasIntegrations) return [{ receiver, routeId, state: 'no integrations' }]
@@ -49,15 +65,15 @@ export function recordedOutcomes(
     [...Map.groupBy(some, ({ receiver = '' }) => receiver)].flatMap(([receiver, ofReceiver]) =>
       rowsOf(receiver, ofReceiver, circumstances),
     )
-  const fallbacks = [...byOrigin].flatMap(([fallbackFor, some]) =>
-    fallbackFor === undefined ? [] : rowsOfAll(some).map((row) => ({ ...row, fallbackFor })),
+  const detours = [...byDetour].flatMap(([detour, some]) =>
+    some === own ? [] : rowsOfAll(some).map((row) => ({ ...row, ...(JSON.parse(detour) as Detour) })),
   )
   const others = rowsOfAll(
     own.filter((entry) => !groups?.some((each) => each.receiver === entry.receiver && each.hasIntegrations)),
   )
   return [
     ...routed,
-    ...fallbacks.filter((row) => hasHeard(row) || ['failing', 'sending', 'held'].includes(row.state)),
+    ...detours.filter((row) => hasHeard(row) || ['failing', 'sending', 'held'].includes(row.state)),
     ...(groups === undefined ? others : others.filter(hasHeard).map(asRerouted)),
   ]
 }

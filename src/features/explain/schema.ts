@@ -92,6 +92,7 @@ export const WireOutcome = w.component('Outcome', 'What became of an alert at on
   integration: w.optional(w.object({ name: w.text, index: w.number }), 'Absent if the outcome is that of the whole receiver.'),
   routeId: w.optional(w.text, 'Absent for a receiver to which no route leads the alert.'),
   fallbackFor: w.optional(w.text, 'The receiver for which this one stands in.'),
+  escalatedFrom: w.optional(w.text, 'If the receiver is that of an escalation step: the receiver of the route.'),
   state: w.about(
     v.picklist(['notified', 'end notified', 'waiting', 'sending', 'failing', 'held', 'suppressed', 'not notified', 'nothing new', 'no integrations', 'unknown']),
     '`waiting`: for the next notification of its group. `sending`: an attempt has no answer yet. `failing`: the last attempt has failed. `held`: a rate limit has put the alert into a digest. `suppressed`: in the past, by the last flush. `not notified`: the alert has ended, and nothing waits. `nothing new`: nothing is due, and the time of the last notification is not known.',
@@ -109,7 +110,7 @@ export const WireOutcome = w.component('Outcome', 'What became of an alert at on
   isAcknowledged: w.optional(w.boolean, 'Present if the notification is not repeated, because all firing alerts of the group are acknowledged.'),
   next: w.optional(
     w.object({
-      event: v.picklist(['notification', 'repetition', 'end', 'attempt', 'digest', 'fallback', 'turn']),
+      event: v.picklist(['notification', 'repetition', 'end', 'attempt', 'digest', 'fallback', 'turn', 'escalation']),
       at: w.optional(w.time, 'When it is due at the latest, if nothing changes.'),
       member: w.optional(w.text, 'For `turn`: the member of the cluster that has to notify first.'),
     }),
@@ -142,7 +143,7 @@ export const WireExplanation = w.component('Explanation', 'The response of GET /
     'Present if the outcomes are not facts. They hold if the alert keeps firing, or fires at `at`, and nothing else changes.',
   ),
   outcomes: w.list(WireOutcome),
-  notes: w.optional(w.list(w.text), 'Sentences about acknowledgements, dead letters and refused parts of the configuration.'),
+  notes: w.optional(w.list(w.text), 'Sentences about acknowledgements, escalations, dead letters and refused parts of the configuration.'),
   gaps: w.optional(w.list(WireGap), 'The last gaps in the history from the start of the alert to its end, or to `at`.'),
   config: w.optional(
     w.object({ file: w.text, loadedAt: w.text }),

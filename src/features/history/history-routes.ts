@@ -12,6 +12,7 @@ import type { TocsinRequest, TocsinResponse, TocsinRoute } from '../../api/tocsi
 import { defineRoute, timeParameter } from '../../api/tocsin/tocsin-route.ts'
 import { alertParameters, parseFilter } from '../../api/v2/matcher-parameters.ts'
 import * as w from '../../api/wire.ts'
+import { escalatedFromIn } from '../../model/escalation.ts'
 import type { Duration } from '../../model/time/instant.ts'
 import { day, minute, second } from '../../model/time/instant.ts'
 import type { HistoryPage, HistoryPosition, HistoryQuery, StoredEntry } from './history-entry.ts'
@@ -191,6 +192,7 @@ async function summarize(
 /** Returns an entry in the format of the API. */
 export function wireEntry(entry: StoredEntry): WireHistoryEntry {
   const { id, at, until, times, integration, details, hasPayload, ...fields } = entry
+  const escalatedFrom = escalatedFromIn(entry.groupKey)
   return {
     id,
     at: isoTime(at),
@@ -199,6 +201,7 @@ export function wireEntry(entry: StoredEntry): WireHistoryEntry {
     ...fields,
     ...(integration !== undefined && { integration }),
     ...details,
+    ...(escalatedFrom !== undefined && { escalatedFrom }),
     ...(hasPayload && { hasPayload }),
   }
 }

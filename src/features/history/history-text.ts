@@ -1,18 +1,21 @@
 // Says what an entry of the history means, in one sentence. The command line and explanations show these sentences.
 
+import { escalatedFromIn } from '../../model/escalation.ts'
 import { targetLabel } from '../../model/integration-name.ts'
 import { type StoredEntry, sentByOther } from './history-entry.ts'
 import type { WireHistoryDetails } from './schema.ts'
 
 /** Returns a sentence in the past tense, such as `team (webhook) was notified: first notification.` */
-export function historyText({ kind, receiver = '', integration, times, details = {} }: StoredEntry): string {
+export function historyText({ kind, receiver = '', integration, times, groupKey, details = {} }: StoredEntry): string {
   const { reason, by = [], error, comment, createdBy, file, attempts, insteadOf, author, overrideReason } = details
   const { schedule, startsAt = '', idleFor, author: actor = 'Someone' } = details
   const override = overrideReason === undefined ? '' : `, overriding the silence policy (${overrideReason})`
   const { fallback = '', fallbackFor } = details
   const name = targetLabel(receiver, integration)
   const someone = author ?? 'Someone'
-  const target = fallbackFor === undefined ? name : `${name}, the fallback for ${fallbackFor},`
+  const from = escalatedFromIn(groupKey)
+  const role = fallbackFor === undefined ? from && `by escalation from ${from}` : `the fallback for ${fallbackFor}`
+  const target = role === undefined ? name : `${name}, ${role},`
   const why = error === undefined ? '' : `: ${error}`
   switch (kind) {
     case 'alert firing':

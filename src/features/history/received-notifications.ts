@@ -6,6 +6,7 @@ import { portableFingerprint } from '../../alerting/notification-log/notificatio
 import { digestTime } from '../../alerting/pipeline/delivery/held-update.ts'
 import { loggedStates } from '../../alerting/pipeline/delivery/notification-update.ts'
 import { withoutFallbacks } from '../../model/delivery-policy.ts'
+import { withoutEscalation } from '../../model/escalation.ts'
 import { integrationFields } from '../../model/integration-name.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import { isDigestKey } from '../../model/notice.ts'
@@ -55,7 +56,7 @@ function alertsOf(
     const known = (identities: readonly string[]) => identities.map(portableFingerprint).filter((id) => alerts.find(id))
     return { firing: known(entry.firing), resolved: known(entry.resolved) }
   }
-  const groups = coordinator.current.dispatcher.groupsWithKey(withoutFallbacks(entry.groupKey))
+  const groups = coordinator.current.dispatcher.groupsWithKey(withoutEscalation(withoutFallbacks(entry.groupKey)))
   const members = new Map(
     groups.flatMap((group) => [...group.alerts]).map(({ labels }) => [labels.fingerprint, labels]),
   )

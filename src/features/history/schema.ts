@@ -77,6 +77,7 @@ const details = w.object({
   isClustered: w.optional(w.boolean, 'Present if the server was started with peers or a cluster engine.'),
   dueAt: w.optional(w.time, 'When the digest is due into which a notification went.'),
   fallback: w.optional(w.text, 'The fallback that has begun or ceased to stand in.'),
+  escalatedFrom: w.optional(w.text, 'Of a notification by an escalation step: the receiver of the route.'),
   fallbackFor: w.optional(w.text, 'Of a notification to a fallback: the receiver for which it was meant.'),
   silence: w.optional(w.text, 'The id of a silence.'),
   matchers: w.optional(w.list(w.text)),

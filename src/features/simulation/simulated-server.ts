@@ -17,13 +17,17 @@ import { storeDefaults } from '../../model/store-defaults.ts'
 import { hour, type Instant } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import { type Clock, every } from '../../platform/event-loop/clock.ts'
+import { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import { createMatchTexts } from '../../platform/event-loop/match-texts.ts'
 import { afterMicrotasks } from '../../platform/event-loop/next-turn.ts'
 import { SlowMatches } from '../../platform/event-loop/slow-matches.ts'
 import { RecordStore } from '../../platform/records/record-store.ts'
 import { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
+import { Escalator } from '../escalation/escalator.ts'
+import { explainEscalation } from '../escalation/explain-escalation.ts'
 import { outcomeText } from '../explain/explanation-text.ts'
 import { type LiveContext, presentOutcomes } from '../explain/live-outcomes.ts'
+import type { ExplanationSection } from '../feature.ts'
 import { discardingStorage } from './discarding-storage.ts'
 import { ManualClock } from './manual-clock.ts'
 import { type SimulatedServices, simulatedIntegration } from './simulated-integration.ts'
@@ -62,6 +66,8 @@ export class SimulatedServer {
   readonly #silences: SilenceStore
   readonly #acknowledgements: AcknowledgementStore
   readonly #lastResults: LastResults
+  readonly #escalator: Escalator
+  readonly #escalations: ExplanationSection
   #config: Config
   #silenceChanges = 0
 
@@ -108,6 +114,8 @@ export class SimulatedServer {
       buildIntegration: (entry, context) => simulatedIntegration(entry, context, services),
       records,
       isAcknowledged: (notification) => this.#acknowledgements.covers(notification),
+      isNoticeOutdated: (alert) => this.#escalator.isOutdated(alert),
+      groupExtension: () => this.#escalator,
       runComposeJob: undefined,
       alerts: this.#alerts,
       silences: this.#silences,
@@ -120,6 +128,18 @@ export class SimulatedServer {
       configFile: config.file,
       loadConfig: async () => this.#config,
     })
+    const escalation = {
+      ...shared,
+      records,
+      scheduler: new FairScheduler(this.clock),
+      alerts: this.#alerts,
+      silences: this.#silences,
+      coordinator: this.coordinator,
+      acknowledgements: this.#acknowledgements,
+      isAlone: () => true,
+    }
+    this.#escalator = new Escalator(escalation)
+    this.#escalations = explainEscalation(this.#escalator, escalation)
   }
 
   async postAlert({ startsAt, endsAt, generatorURL = '', labels, annotations }: SimulatedAlert): Promise<void> {
@@ -165,6 +185,7 @@ export class SimulatedServer {
       now,
       silences: this.#silences,
       deliveries: this.coordinator.deliveries,
+      sections: [this.#escalations],
       labelsOf: (fingerprint) => this.#alerts.get(fingerprint)?.labels,
       lastResult: (groupKey, integration) => this.#lastResults.find(groupKey, integration),
       awaitedMember: () => undefined,
@@ -178,10 +199,9 @@ export class SimulatedServer {
           ? { ...group, hasEnded, integrations: group.integrations.map((each) => ({ ...each, next: undefined })) }
           : group,
       )
-    return groups
-      .flatMap((group) => presentOutcomes(context, group))
-      .map((outcome) => outcomeText(outcome, this.#config.file))
-      .join(' ')
+    const rows = groups.flatMap((group) => presentOutcomes(context, group))
+    const notes = hasEnded ? [] : this.#escalations.explain(labels, now).sentences
+    return [...rows.map((outcome) => outcomeText(outcome, this.#config.file)), ...notes].join(' ')
   }
 }
 

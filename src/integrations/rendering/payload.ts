@@ -33,6 +33,8 @@ export interface Payload {
   readonly truncatedAlerts: number
   /** Only webhooks have it: see idempotencyKey. */
   readonly idempotencyKey?: string
+  /** See `Delivery.acknowledgeURL`. */
+  readonly acknowledgeURL?: string | undefined
 }
 
 /**
@@ -60,6 +62,7 @@ export function payloadOf(
     commonAnnotations: commonTo(included.map((alert) => alert.annotations)),
     routeLabels: notification.routeLabels,
     externalURL,
+    acknowledgeURL: delivery.acknowledgeURL,
     groupKey: notification.groupKey,
     truncatedAlerts: delivery.alerts.length - included.length,
   }
@@ -75,6 +78,7 @@ export function payloadJson(
   { version, more }: { readonly version: '4' | '1'; readonly more: string } = { version: '4', more: '' },
 ): string {
   const serialize = labelSerializer()
+  const link = payload.acknowledgeURL ? `,"acknowledgeURL":${goJsonString(payload.acknowledgeURL)}` : ''
   const alerts = payload.alerts.map((each) => alertJson(each, serialize)).join(',')
   return `{"receiver":${goJsonString(payload.receiver)},"status":"${payload.status}","alerts":[${
     alerts
@@ -84,7 +88,7 @@ export function payloadJson(
     payload.commonAnnotations,
   )},"routeLabels":${goJsonLabels(payload.routeLabels)},"externalURL":${goJsonString(
     payload.externalURL,
-  )},"version":"${version}","groupKey":${goJsonString(payload.groupKey)},"truncatedAlerts":${payload.truncatedAlerts}${more}}\n`
+  )},"version":"${version}","groupKey":${goJsonString(payload.groupKey)},"truncatedAlerts":${payload.truncatedAlerts}${link}${more}}\n`
 }
 
 function alertJson({ status, alert }: PayloadAlert, serialize: (labels: LabelSet) => string): string {

@@ -1,4 +1,4 @@
-// The events about what people do with alerts and receivers: acknowledgements, dead letters and tests.
+// The events about what people do with alerts and receivers: acknowledgements, escalations, dead letters and tests.
 
 import type { Acknowledgement } from '../acknowledgement.ts'
 import type { Fingerprint } from '../labels/fingerprint.ts'
@@ -17,6 +17,16 @@ export type InterventionEvent = { readonly author?: string | undefined } & (
       readonly fingerprint: Fingerprint
       readonly acknowledgement: Acknowledgement
     }
+  /** Emitted when this instance finds that alerts have waited long enough for a step. Their notification follows. */
+  | {
+      readonly type: 'alerts escalated'
+      readonly groupKey: string
+      readonly from: string
+      readonly receiver: string
+      readonly alerts: number
+    }
+  /** Emitted when the next step of any alert has changed, at any member of the cluster. */
+  | { readonly type: 'escalations changed' }
   /** Emitted when any member of the cluster has added, replaced or removed a dead letter. */
   | { readonly type: 'dead letters changed' }
   /** Emitted when this instance has made a dead letter for a group and an integration that had none. */

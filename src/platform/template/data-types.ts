@@ -110,6 +110,7 @@ export interface DataExtensions {
   /** How many alerts the message leaves out. */
   readonly truncatedAlerts?: number
   readonly idempotencyKey?: string
+  readonly acknowledgeURL?: string | undefined
 }
 
 /** The data of a notification. Its extensions are methods in templates, so printing the data gives what Alertmanager prints. */
@@ -146,6 +147,7 @@ export const dataType: GoType = {
   methods: new Map([
     ['TruncatedAlerts', extension(({ truncatedAlerts = 0 }) => BigInt(truncatedAlerts))],
     ['IdempotencyKey', extension(({ idempotencyKey = '' }) => idempotencyKey)],
+    ['AcknowledgeURL', extension(({ acknowledgeURL = '' }) => acknowledgeURL)],
   ]),
 }
 

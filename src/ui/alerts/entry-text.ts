@@ -18,10 +18,11 @@ const reasons = new Map([
 export function entryText(entry: Omit<WireHistoryEntry, 'id' | 'at' | 'alerts' | 'alertCount'>): string {
   const { receiver = '', integration, reason = '', by = [], times = 1, attempts = 1, insteadOf } = entry
   const { createdBy = '', comment = '', author, overrideReason, file = '' } = entry
-  const { fallback = '', fallbackFor } = entry
+  const { fallback = '', fallbackFor, escalatedFrom } = entry
   const name = targetLabel(receiver, integration)
   const someone = author ?? t`Someone`
-  const target = fallbackFor === undefined ? name : t`${name}, the fallback for ${fallbackFor},`
+  const own = escalatedFrom === undefined ? name : t`${name}, by escalation from ${escalatedFrom},`
+  const target = fallbackFor === undefined ? own : t`${name}, the fallback for ${fallbackFor},`
   const error = entry.error === undefined ? '' : `: ${entry.error}`
   const { schedule, startsAt = '', idleFor, author: actor = t`Someone` } = entry
   const override = overrideReason === undefined ? '' : t`, overriding the silence policy (${overrideReason})`

@@ -44,8 +44,10 @@ const causes: Readonly<Record<NonNullable<Outcome['cause']>, string>> = {
  * @param file the path of the configuration file, if it is known
  */
 export function outcomeCells(outcome: Outcome, file: string | undefined): OutcomeCells {
-  const { receiver, integration, fallbackFor, state, cause, suppression, error, notifiedAt, sender } = outcome
-  const target = targetLabel(receiver, integration)
+  const { receiver, integration, fallbackFor, escalatedFrom, state, cause, suppression, error, notifiedAt, sender } =
+    outcome
+  const name = targetLabel(receiver, integration)
+  const target = escalatedFrom === undefined ? name : t`${name}, escalation from ${escalatedFrom}`
   const member = memberText(sender || undefined)
   const details = [
     suppression && suppressionText(suppression, file),
@@ -80,6 +82,7 @@ function nextText({ next }: Outcome): string {
   if (event === 'attempt') return at === undefined ? t`attempt as soon as possible` : t`attempt at ${at}`
   if (event === 'digest') return at === undefined ? t`digest as soon as possible` : t`digest at ${at}`
   if (at === undefined) return t`notification with the next flush`
+  if (event === 'escalation') return t`notification at ${at}, unless the alert is acknowledged`
   if (event === 'fallback') return t`notification at ${at}, unless the failing receiver recovers`
   if (event === 'end') return t`notification of the end at ${at}`
   return event === 'repetition' ? t`repetition at ${at}` : t`notification at ${at}`

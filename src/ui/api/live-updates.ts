@@ -138,13 +138,15 @@ export class LiveUpdates {
     this.#clock.synchronize(Date.parse(change.now))
     const outdated: QueryName[] = []
     if (change.alerts ?? change.silences ?? change.groups ?? change.notifications ?? change.config)
-      outdated.push('groups', 'explanations', 'latest-history')
+      outdated.push('groups', 'explanations', 'latest-history', 'linked-group')
     if (change.silences !== undefined) outdated.push('silences')
     if (change.silences ?? change.schedules) outdated.push('schedules')
     if (change.notifications !== undefined) outdated.push('receiver-records')
     if (change.config !== undefined) outdated.push('status', 'receiver-records', 'routes', 'operation')
     if (change.cluster !== undefined) outdated.push('status', 'operation')
     if (change.acknowledgements) outdated.push('acknowledgements', 'groups', 'explanations', 'latest-history')
+    if (change.escalations ?? change.config) outdated.push('escalations', 'explanations')
+    if (change.escalations ?? change.acknowledgements) outdated.push('linked-group')
     if (change.deadLetters) outdated.push('dead-letters')
     this.#invalidate(outdated)
   }

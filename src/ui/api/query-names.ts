@@ -4,6 +4,8 @@ export const queryNames = [
   'groups',
   'explanations',
   'acknowledgements',
+  'escalations',
+  'linked-group',
   'dead-letters',
   'latest-history',
   'schedules',

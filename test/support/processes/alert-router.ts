@@ -91,7 +91,9 @@ export function startRouterProcess(
     `--config.file=${configFile}`,
     `--storage.path=${dataDirectory(kind, directory)}`,
     `--web.listen-address=127.0.0.1:${port}`,
-    '--web.external-url=http://router.example',
+    ...(flags.some((flag) => flag.startsWith('--web.external-url='))
+      ? []
+      : ['--web.external-url=http://router.example']),
     `--web.route-prefix=${prefix}`,
     ...(flags.some((flag) => flag.startsWith('--cluster.listen-address=')) ? [] : ['--cluster.listen-address=']),
     ...flags,

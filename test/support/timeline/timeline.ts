@@ -71,8 +71,13 @@ export class Timeline {
 
   /** Like `sends`, but ignores the requests that have failed. */
   async delivers(...lines: readonly string[]): Promise<void> {
+    expect(await this.accepted()).toEqual(lines)
+  }
+
+  /** Plays the timeline, and returns the lines that `delivers` compares. */
+  async accepted(): Promise<readonly string[]> {
     const accepted = (await this.play()).filter(({ answer }) => answer === 200)
-    expect(accepted.map((request) => `${spanOf(Math.floor(request.at))} ${describeRequest(request)}`)).toEqual(lines)
+    return accepted.map((request) => `${spanOf(Math.floor(request.at))} ${describeRequest(request)}`)
   }
 
   /** Plays the timeline, and expects these entries of the history, oldest first: `30s notification sent: A (first notification)`. */

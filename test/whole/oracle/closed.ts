@@ -1,6 +1,6 @@
 // Invariant 4. With `send_resolved`, whoever was sent a firing alert is sent its end, and the incident of a digest is closed.
 
-import { type Setup, teams } from '../scenario.ts'
+import { type Setup, stepReceivers, teams } from '../scenario.ts'
 import type { Message } from '../trace.ts'
 import { chainOf, integrationOf, receiverOf, routesOf } from './answers.ts'
 import { accepts, type Evidence, noticeInterval } from './evidence.ts'
@@ -40,7 +40,10 @@ function deadlineFor(evidence: Evidence, message: Message, alerts: readonly stri
   const canClose = (view: View) =>
     view.isUp && accepts(view, endpoint, member) && !alerts.some((alert) => view.mayFire.has(alert))
   for (const { from, to, setup } of stretches(views, canClose)) {
-    const chains = alerts.flatMap((alert) => routesOf(setup, alert)).flatMap((route) => chainOf(setup, route.receiver))
+    const origins = stepReceivers.includes(receiver)
+      ? [{ receiver: 'second' }]
+      : alerts.flatMap((alert) => routesOf(setup, alert))
+    const chains = origins.flatMap((origin) => chainOf(setup, origin.receiver))
     const waiting = message.isFallback ? [...new Set(chains)] : chainOf(setup, receiver).slice(0, 1)
     const waits = waiting.map(
       (each) => evidence.delayOf(each, from) + (message.isFallback ? (each.fallback?.after ?? 0) * 1000 : 0),

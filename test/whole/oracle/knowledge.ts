@@ -20,6 +20,10 @@ export interface View {
   readonly mayFire: ReadonlySet<string>
   readonly silenced: ReadonlySet<string>
   readonly acknowledged: ReadonlySet<string>
+  /** Also the alerts that Tocsin makes itself, whose episodes are not known. */
+  readonly mayBeAcknowledged: ReadonlySet<string>
+  /** When the episodes of the posted alerts began. One may follow another in the same millisecond. */
+  readonly episodes: ReadonlyMap<string, number>
   /** The ends of the active silences that clients have created, by their ids. */
   readonly silenceEnds: ReadonlyMap<string, number>
 }
@@ -156,6 +160,10 @@ function viewOf(
     isQuiet: quietTimes.some(([first, last]) => first <= minuteOfDay && minuteOfDay < last),
     silenced: alertsOf([...ofKind('silence'), ...(isScheduled ? ofKind('schedule') : [])]),
     acknowledged: alertsOf(ofKind('acknowledgement').filter(isOfThisEpisode)),
+    mayBeAcknowledged: alertsOf(
+      ofKind('acknowledgement').filter((fact) => fact.alert === missingHeartbeat || isOfThisEpisode(fact)),
+    ),
+    episodes: new Map(ofKind('alert').map(({ alert, since }) => [alert, since])),
     silenceEnds: new Map(ofKind('silence').map(({ id, until }) => [id, until])),
   }
 }

@@ -1,7 +1,7 @@
 // Invariant 2. No message calls an alert firing that was known to be resolved, or the reverse, and none has an alert that a flush would suppress.
 // The retry of a group follows its next flush. A fallback is notified only of what its receiver has not accepted.
 
-import { teams } from '../scenario.ts'
+import { stepReceivers, teams } from '../scenario.ts'
 import { healingTime, isAccepted, type Message } from '../trace.ts'
 import { chainOf, receiverOf, routesOf } from './answers.ts'
 import { type Evidence, longestBackoff, names, noticeInterval } from './evidence.ts'
@@ -40,7 +40,8 @@ function findFalsehood(message: Message, views: readonly View[]): string | undef
     if (views.every((view) => isSuppressed(view, alert, receiver))) return `has ${alert}, which is suppressed`
     const isRouted = ({ setup }: View) =>
       routesOf(setup, alert).some((route) => chainOf(setup, route.receiver).some(({ name }) => name === receiver))
-    if (firing.includes(alert) && !isFallback && !views.some(isRouted)) return `has ${alert}, which goes elsewhere`
+    if (firing.includes(alert) && !isFallback && !stepReceivers.includes(receiver) && !views.some(isRouted))
+      return `has ${alert}, which goes elsewhere`
   }
   if (reminder && !views.some(({ silenceEnds }) => silenceEnds.get(reminder.id) === reminder.until))
     return 'announces an end that the silence no longer has'

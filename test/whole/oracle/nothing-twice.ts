@@ -41,6 +41,11 @@ function mayRepeat(evidence: Evidence, message: Message, previous: Message): boo
   // A member that was cut off may have a dead letter of what the others have delivered.
   if (isResent && evidence.viewsDuring(member, at - 2 * 60_000, at).some(({ isPartitioned }) => isPartitioned))
     return true
+  // A new episode takes all steps again, even if no flush has seen the end of the one before.
+  const isRefired = (view: View) =>
+    firing.some((alert) => !view.firing.has(alert) || (view.episodes.get(alert) ?? 0) > previous.at - noticeInterval)
+  if (message.escalatedFrom && evidence.viewsDuring(member, previous.at - noticeInterval, at).some(isRefired))
+    return true
   // The notification log is kept by receiver, integration and route.
   const identities = setups.map((setup) => JSON.stringify([setup.routes, integrationOf(setup, endpoint)]))
   if (new Set(identities).size > 1) return true

@@ -6,6 +6,7 @@ import { Evidence } from './evidence.ts'
 import { noFalsePage } from './no-false-page.ts'
 import { noLostPage } from './no-lost-page.ts'
 import { nothingTwice } from './nothing-twice.ts'
+import { stepsOnTime } from './steps-on-time.ts'
 import { trueExplanations } from './true-explanations.ts'
 import { wholeState } from './whole-state.ts'
 
@@ -22,6 +23,7 @@ const checks: Readonly<Record<string, (evidence: Evidence) => Iterable<string>>>
   'what was opened is closed': whatWasOpenedIsClosed,
   'the state is whole, and nothing comes back': wholeState,
   'an explanation is true': trueExplanations,
+  'no step is late or early, and none follows an acknowledgement': stepsOnTime,
 }
 
 /** Returns the first violation of each invariant. */

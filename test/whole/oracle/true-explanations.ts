@@ -156,7 +156,8 @@ class Judge {
     const due = timeOf(isForecast ? row.at : row.next?.at)
     if (Number.isNaN(due)) return undefined
     if (due < this.#time) return 'what comes next is in the past'
-    if (!isForecast && !['notification', 'repetition', 'end'].includes(row.next?.event ?? '')) return undefined
+    if (!isForecast && !['notification', 'repetition', 'end', 'escalation'].includes(row.next?.event ?? ''))
+      return undefined
     const deadline = due + 1000 + 2 * this.#lag
     const views = this.#views(askedAt - this.#lag, deadline)
     const [first] = views
@@ -176,7 +177,11 @@ class Judge {
       ) &&
       !chainOf(this.#evidence.setupAt(askedAt), row.receiver)[0]?.limit
     // Other members flush at other times, and may find the alert suppressed or not.
-    if (!isCalm || (this.#lag > 0 && views.some((view) => isSuppressed(view, alert, row.receiver)))) return undefined
+    if (
+      !isCalm ||
+      (this.#lag > 0 && views.some((view) => isSuppressed(view, alert, row.escalatedFrom ?? row.receiver)))
+    )
+      return undefined
     const arrives = this.#messages(row).some(
       (each) => isAccepted(each) && names(each, alert) && each.at >= askedAt - this.#lag && each.at <= deadline,
     )
@@ -215,7 +220,7 @@ class Judge {
     })
   }
 
-  #isSuppressed({ receiver, suppression, at }: Outcome): boolean {
+  #isSuppressed({ receiver: own, escalatedFrom: receiver = own, suppression, at }: Outcome): boolean {
     const { alert, answer } = this.#asked
     const time = at === undefined ? this.#asked.at : timeOf(at)
     if (answer.assumes !== undefined && this.#hasChanged()) return true
@@ -246,8 +251,10 @@ class Judge {
   }
 
   #messages(row: Outcome): readonly Message[] {
-    return this.#evidence.trace.messages.filter(({ endpoint }) =>
-      row.integration === undefined ? receiverOf(endpoint) === row.receiver : endpoint === endpointOf(row),
+    return this.#evidence.trace.messages.filter(
+      ({ endpoint, escalatedFrom, isDigest }) =>
+        (row.integration === undefined ? receiverOf(endpoint) === row.receiver : endpoint === endpointOf(row)) &&
+        (isDigest || row.escalatedFrom === undefined || row.escalatedFrom === escalatedFrom),
     )
   }
 

@@ -3,6 +3,7 @@
 import type { Problem } from '../../../platform/schema/config-error.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
 import type { CheckedConfig, ConfigCheck } from './config-check.ts'
+import { checkEscalations } from './escalations.ts'
 import { checkFallbacks } from './fallbacks.ts'
 import { checkFiles, checkTemplatePatterns } from './files.ts'
 import { checkInhibitRules } from './inhibit-rules.ts'
@@ -22,6 +23,7 @@ export const checksOfText: readonly ConfigCheck[] = [
   checkReceiversInUse,
   checkFallbacks,
   checkRoutes,
+  checkEscalations,
   checkRepeatIntervals,
   checkInhibitRules,
   checkTimeIntervals,
@@ -32,7 +34,7 @@ export const checksOfText: readonly ConfigCheck[] = [
 const allChecks: readonly ConfigCheck[] = [...checksOfText, checkFiles, checkTemplatePatterns]
 
 /** The time of these grows much faster than the number of matchers. For bounded parts, only check-config runs them. */
-const slowChecks: readonly ConfigCheck[] = [checkRoutes, checkInhibitRules]
+const slowChecks: readonly ConfigCheck[] = [checkRoutes, checkEscalations, checkInhibitRules]
 
 /** The findings of the slow checks, which depend on nothing but the text. A reload of the same text has the same decoded object. */
 const slowFindings = new WeakMap<object, Map<ConfigCheck, Promise<readonly Finding[]>>>()

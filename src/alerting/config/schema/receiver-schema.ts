@@ -29,6 +29,8 @@ export interface ReceiverConfig extends DeliveryPolicy {
   readonly integrations: readonly IntegrationConfig[]
   /** Whether the receiver gets a notice when its alerts are acknowledged. */
   readonly sendAcknowledged: boolean
+  /** Whether its messages link to the page on which their alerts can be acknowledged. */
+  readonly acknowledgeLinks: boolean
 }
 
 /** The integrations by their key, in the order in which Alertmanager prints them. */
@@ -57,6 +59,11 @@ export const receiverMembers = {
   send_acknowledged: member(
     boolean,
     'Whether to notify when someone acknowledges alerts of this receiver. Alertmanager does not have this option.',
+    { isExtension: true },
+  ),
+  acknowledge_links: member(
+    boolean,
+    'Whether messages have a link to a page on which their alerts can be acknowledged. Alertmanager does not have this option.',
     { isExtension: true },
   ),
 }
@@ -104,6 +111,11 @@ export const receiverField: Field<DecodedReceiver> = object<typeof receiverMembe
 /** Returns the entries of a receiver under a key such as `webhook_configs`. */
 export function sectionOf(receiver: DecodedReceiver, key: string): readonly unknown[] {
   return (receiver[camelCase(key)] as readonly unknown[] | undefined) ?? []
+}
+
+/** Whether a receiver can notify anyone. */
+export function hasIntegrations(receiver: DecodedReceiver): boolean {
+  return definitions.keys().some((key) => sectionOf(receiver, key).length > 0)
 }
 
 interface InheritOptions {
@@ -192,5 +204,6 @@ export function receiverConfigOf(receiver: DecodedReceiver): ReceiverConfig {
     integrations: found,
     ...deliveryPolicyOf(receiver),
     sendAcknowledged: receiver.sendAcknowledged === true,
+    acknowledgeLinks: receiver.acknowledgeLinks === true,
   }
 }

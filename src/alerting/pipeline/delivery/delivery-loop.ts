@@ -41,6 +41,7 @@ import { Backoff } from './backoff.ts'
 import { DeliveryTurn } from './delivery-turn.ts'
 import { type HoldUpdate, withoutDigest } from './held-update.ts'
 import {
+  alertsFor,
   findUpdate,
   isOutdatedBy,
   type LoggedNotification,
@@ -265,8 +266,9 @@ export class DeliveryLoop {
     endSpan?.(update === undefined || isOutdated ? notification.alerts.length : 0)
     if (update !== undefined && !isOutdated) return { ...update, pending, sender }
     this.#turn.end(this.#keyOf(pending))
-    if (isAcknowledged) log.retain(this.#keyOf(pending))
-    const alerts = notification.alerts.map((alert) => ({ fingerprint: alert.labels.fingerprint, by: [] }))
+    if (isAcknowledged || notification.escalation) log.retain(this.#keyOf(pending))
+    const alerts = alertsFor(last, notification).map((alert) => ({ fingerprint: alert.labels.fingerprint, by: [] }))
+    if (alerts.length === 0) return this.#settle(pending, true)
     bus.emit({
       type: 'notification stopped',
       reason: 'duplicate',
@@ -391,12 +393,12 @@ export class DeliveryLoop {
   async #record({ pending, firing, resolved }: PendingUpdate, data: DeliveryData | undefined): Promise<void> {
     this.#state = { name: 'recording', current: pending }
     const { clock, log, integration } = this.#options
-    const { groupKey, notifyResolvedWhenMuted } = pending.notification
+    const { groupKey, notifyResolvedWhenMuted, escalation } = pending.notification
     // The log usually removes an entry after two repeat intervals. With `notify_resolved_when_muted`, the entry may be needed for longer,
     // because alerts can be muted for any length of time. With a repeat interval of 0, the log retains the entry as long as possible.
-    // The same goes for acknowledged alerts.
+    // The same goes for acknowledged and for escalated alerts, which may not be repeated.
     const repeatInterval =
-      notifyResolvedWhenMuted || this.#options.isAcknowledged?.(pending.notification)
+      notifyResolvedWhenMuted || escalation || this.#options.isAcknowledged?.(pending.notification)
         ? 0
         : pending.notification.repeatInterval
     const at = clock.now()

@@ -1,8 +1,7 @@
 // Turns the notification of a receiver into that of its fallback. The functions are pure.
 
-import type { Alert } from '../../../model/alert.ts'
+import { withAnnotations } from '../../../model/alert.ts'
 import { type Fallback, fallbackAnnotation, fallbackKey } from '../../../model/delivery-policy.ts'
-import { LabelSet } from '../../../model/labels/label-set.ts'
 import type { Notification } from '../../../model/notification.ts'
 
 /** Addresses a notification to a fallback. The alerts stay the same objects. */
@@ -20,13 +19,5 @@ export function redirect(notification: Notification, { receiver }: Fallback): No
 /** Adds to each alert of a redirected notification for whom its receiver stands in. */
 export function annotate(notification: Notification): Notification {
   const { alerts, fallbackFor = '' } = notification
-  return { ...notification, alerts: alerts.map((alert) => withFallbackAnnotation(alert, fallbackFor)) }
-}
-
-/** Returns the alert as a fallback of this receiver gets it. */
-export function withFallbackAnnotation(alert: Alert, receiver: string): Alert {
-  return {
-    ...alert,
-    annotations: LabelSet.fromEntries([...alert.annotations.entries(), [fallbackAnnotation, receiver]]),
-  }
+  return { ...notification, alerts: alerts.map((alert) => withAnnotations(alert, [[fallbackAnnotation, fallbackFor]])) }
 }

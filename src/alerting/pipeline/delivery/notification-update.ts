@@ -66,9 +66,13 @@ export function findUpdate(
     isOwed = notification.digestOf !== undefined && last === undefined,
   }: UpdateContext,
 ): NotificationUpdate | undefined {
-  const { alerts, now } = notification
-  const repeatInterval = isAcknowledged ? Number.POSITIVE_INFINITY : notification.repeatInterval
+  const { now, escalation } = notification
+  const alerts = alertsFor(last, notification)
   const firing = alerts.filter((alert) => !isResolvedAt(alert, now))
+  const withheld = escalation && new Set(escalation.withheld)
+  const paging = withheld ? firing.filter(({ labels }) => !withheld.has(labels.fingerprint)) : firing
+  const isQuiet = isAcknowledged || (withheld !== undefined && paging.length === 0)
+  const repeatInterval = isQuiet ? Number.POSITIVE_INFINITY : notification.repeatInterval
   const resolved = firing.length === alerts.length ? [] : alerts.filter((alert) => isResolvedAt(alert, now))
   const identities = identify(firing, resolved, loggedIdentity(notification))
   // An entry that was imported from Alertmanager identifies alerts by Alertmanager's hashes.
@@ -79,12 +83,14 @@ export function findUpdate(
   const news = notificationReason({
     last: last && inOwnTime(last),
     ...compared,
-    silenceEndedAt: isAcknowledged ? undefined : notification.silenceEndedAt,
+    silenceEndedAt: isQuiet ? undefined : notification.silenceEndedAt,
     repeatInterval,
     sendResolved,
     now,
   })
-  const reason = news ?? (isOwed ? reasonForOwed(firing, resolved) : undefined)
+  const isNewEpisode =
+    !isQuiet && escalation !== undefined && paging.some((alert) => isEscalatedAgain(alert, notification, last))
+  const reason = news ?? (isOwed || isNewEpisode ? reasonForOwed(firing, resolved) : undefined)
   if (reason === undefined) return undefined
   return {
     reason,
@@ -94,6 +100,25 @@ export function findUpdate(
     lastNotified: last?.at,
     ...identities,
   }
+}
+
+/** Returns the alerts of a notification that an integration with this entry may get. See `Escalation.withheld`. */
+export function alertsFor(last: LastNotification | undefined, notification: Notification): readonly Alert[] {
+  const { alerts, escalation } = notification
+  if (escalation === undefined || escalation.withheld.length === 0) return alerts
+  const withheld = new Set(escalation.withheld)
+  const stateOf = loggedStates(last, notification)
+  return alerts.filter(({ labels }) => !withheld.has(labels.fingerprint) || stateOf(labels) === 'firing')
+}
+
+/** Whether an entry is from before the episode of an escalated alert. It may list the alert as firing, because no flush has seen it end. */
+export function isEscalatedAgain(
+  { startsAt }: Alert,
+  { escalation }: Notification,
+  last: LastNotification | undefined,
+): boolean {
+  // The start alone would not do, because it is the client's.
+  return escalation !== undefined && last !== undefined && last.at < Math.min(escalation.waitedFrom, startsAt.at)
 }
 
 function reasonForOwed(firing: readonly Alert[], resolved: readonly Alert[]): NotificationReason {
@@ -134,7 +159,7 @@ export function identityIn(
 export function isOutdatedBy(last: LoggedNotification | undefined, notification: Notification): boolean {
   if (last?.receivedAt === undefined || last.receivedAt <= notification.now) return false
   const stateOf = loggedStates(last, notification)
-  return notification.alerts.every(({ labels }) => stateOf(labels) !== undefined)
+  return alertsFor(last, notification).every(({ labels }) => stateOf(labels) !== undefined)
 }
 
 /** Returns how the notification log identifies the alerts of a notification. */

@@ -27,11 +27,12 @@ export function reviewHeld(held: readonly Alert[], receiver: string, present: Pr
     receiver,
   )
   let next = 0
-  return held.map((alert) =>
-    isNoticeAlert(alert)
-      ? { alert, verdict: present.isOutdated(alert) ? 'suppressed' : 'passes' }
-      : (reviewed[next++] as ReviewedAlert),
-  )
+  return held.map((copy) => {
+    const result: ReviewedAlert = isNoticeAlert(copy)
+      ? { alert: copy, verdict: 'passes' }
+      : (reviewed[next++] as ReviewedAlert)
+    return present.isOutdated(result.alert) ? { ...result, verdict: 'suppressed' } : result
+  })
 }
 
 function presentAlerts(waiting: Notification, present: PresentState): readonly Alert[] {

@@ -20,7 +20,7 @@ import { digestEnvelope, type Envelope, type OutboxEntry } from '../outbox/outbo
 import type { QueuedNotice, QueuedNotices } from '../outbox/queued-notices.ts'
 import { hasOwnMessage, withDigest } from './held-update.ts'
 import type { NotificationUpdate } from './notification-update.ts'
-import { loggedStates } from './notification-update.ts'
+import { isEscalatedAgain, loggedStates } from './notification-update.ts'
 
 export interface RateLimitsOptions {
   readonly clock: Clock
@@ -111,12 +111,16 @@ export class RateLimits {
   }
 
   /** An alert stays new for as long as it has only been held. */
-  #origins({ groupKey }: Notification, integration: IntegrationRef): (alert: Alert) => OutboxEntry['origin'] {
-    const stateOf = loggedStates(this.#options.notificationLog.get(entryKey(groupKey, integration)), {})
+  #origins(notification: Notification, integration: IntegrationRef): (alert: Alert) => OutboxEntry['origin'] {
+    const { groupKey } = notification
+    const last = this.#options.notificationLog.get(entryKey(groupKey, integration))
+    const stateOf = loggedStates(last, {})
     const digests = this.#digestsOf(integration)
-    return ({ labels }) => {
+    return (alert) => {
+      const { labels } = alert
+      const isUnknown = stateOf(labels) !== 'firing' || isEscalatedAgain(alert, notification, last)
       const held = digests.flatMap(({ entries }) => entries.get(labels.fingerprint)?.origin ?? [])
-      return { groupKey, isNew: held.length > 0 ? held.every(({ isNew }) => isNew) : stateOf(labels) !== 'firing' }
+      return { groupKey, isNew: held.length > 0 ? held.every(({ isNew }) => isNew) : isUnknown }
     }
   }
 

@@ -29,6 +29,7 @@ export function simulationReport(result: WireSimulation): string {
     `Replayed ${events} events from ${from} to ${to}.`,
     ...(stopped === undefined ? [] : [stops[stopped]]),
     `Notifications: ${total.sent} were sent, ${total.simulated} would have been sent${describeChange(total)}.`,
+    ...escalationLines(result),
     ...(differs(total) || failures.length > 0 ? [] : ['No difference.']),
   ]
   const sections = [
@@ -56,6 +57,14 @@ export function simulationReport(result: WireSimulation): string {
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.map(printable).join(''))
     .join('\n')
+}
+
+function escalationLines({ escalations }: WireSimulation): readonly string[] {
+  if (escalations.length === 0) return []
+  const total = escalations.reduce((sum, { count }) => sum + count, 0)
+  return [
+    `Escalations: there would have been ${total} (${escalations.map(({ receiver, count }) => `${count} to ${receiver}`).join(', ')}).`,
+  ]
 }
 
 function differs({ sent, simulated, added, removed, moved }: WireNotificationCounts): boolean {

@@ -33,6 +33,8 @@ export interface ReplayOptions {
 export interface Replay {
   readonly simulated: readonly ComparedNotification[]
   readonly failures: readonly WireComposeFailure[]
+  /** Each time that alerts of a group have reached a step. */
+  readonly escalations: readonly { readonly at: Instant; readonly receiver: string }[]
   readonly stopped: WireSimulation['stopped']
   /** How far the simulation got. */
   readonly end: Instant
@@ -46,6 +48,8 @@ export async function replayRecording(
   const results = new ReplayResults()
   const server = await SimulatedServer.start({ config, start, onAttempt: (attempt) => results.add(attempt) })
   const { clock } = server
+  const escalations: Replay['escalations'][number][] = []
+  server.bus.on('alerts escalated', ({ receiver }) => escalations.push({ at: clock.now(), receiver }))
   const maxAttempts = spareAttempts + 10 * (events.length + sent.length)
   let stopped: Replay['stopped']
   const shouldStop = (): boolean => {
@@ -80,6 +84,7 @@ export async function replayRecording(
   return {
     simulated: results.simulated,
     failures: [...results.failures.values()].slice(0, maxFailures),
+    escalations,
     stopped,
     end: clock.now(),
   }

@@ -1,6 +1,7 @@
 // Finds out what a configuration would have sent: reads the history, replays its alerts and silences, and compares the notifications.
 
 import type { Config } from '../../../alerting/config/config.ts'
+import { walkRoutes } from '../../../alerting/routing/route.ts'
 import { isoTime } from '../../../api/tocsin/iso-time.ts'
 import { type Duration, hour, type Instant } from '../../../model/time/instant.ts'
 import type { Clock } from '../../../platform/event-loop/clock.ts'
@@ -9,7 +10,7 @@ import { compareWithHistory, tolerance } from './compare-with-history.ts'
 import type { HistorySource } from './history-source.ts'
 import { inputKinds, type ReplayEntry, readEntries } from './read-entries.ts'
 import { recordingOf } from './recording.ts'
-import { replayRecording } from './replay-recording.ts'
+import { type Replay, replayRecording } from './replay-recording.ts'
 
 /** The replay starts this much earlier than the comparison, so that groups have their timers by then, even if they repeat only daily. */
 const warmUp: Duration = 25 * hour
@@ -57,7 +58,11 @@ export async function simulateHistory({
   const recording = recordingOf(entries, { route: config.route, until: entries.start + warmUp })
   const { start, sent } = recording
   const onStep = (time: Instant): boolean => step('simulating', (time - start) / (last - start))
-  const { simulated, failures, stopped, end } = await replayRecording(recording, { config, to: last, onStep })
+  const { simulated, failures, escalations, stopped, end } = await replayRecording(recording, {
+    config,
+    to: last,
+    onStep,
+  })
   const to = Math.min(range.to, end)
   // If the simulation was stopped during the warm-up, that is all there is to show.
   const from = to < range.from ? start : Math.max(range.from, start)
@@ -68,6 +73,10 @@ export async function simulateHistory({
     ...(stopped && { stopped }),
     events: compared.filter(({ kind }) => inputKinds.includes(kind)).length,
     ...compareWithHistory({ sent, simulated }, { from, to }),
+    escalations: countEscalations(
+      config,
+      escalations.filter(({ at }) => at >= from && at <= to),
+    ),
     failures,
     caveats: [
       ...(hasConfigChanged(entries.entries) ? (['config changed'] as const) : []),
@@ -76,6 +85,13 @@ export async function simulateHistory({
       ...(recording.hasOlderAlerts ? (['older alerts'] as const) : []),
     ],
   }
+}
+
+/** A step that would never have been reached is listed too. */
+function countEscalations({ route }: Config, escalations: Replay['escalations']): WireSimulation['escalations'] {
+  const byReceiver = Map.groupBy(escalations, ({ receiver }) => receiver)
+  const receivers = new Set(walkRoutes(route).flatMap(({ escalate }) => escalate.map(({ receiver }) => receiver)))
+  return Array.from(receivers, (receiver) => ({ receiver, count: byReceiver.get(receiver)?.length ?? 0 }))
 }
 
 /** A load that follows other entries counts as a change, unless the previous configuration is known to be the same. */

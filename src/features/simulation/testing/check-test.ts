@@ -2,6 +2,7 @@
 // can never be met or can never fail.
 
 import type { Config } from '../../../alerting/config/config.ts'
+import { walkRoutes } from '../../../alerting/routing/route.ts'
 import { integrationName } from '../../../model/integration-name.ts'
 import { alertNameLabel, LabelSet } from '../../../model/labels/label-set.ts'
 import { matchAll } from '../../../model/matchers/matcher.ts'
@@ -10,7 +11,7 @@ import { formatDuration } from '../../../model/time/duration.ts'
 import type { Duration } from '../../../model/time/instant.ts'
 import { nearestName } from '../../../platform/schema/nearest-name.ts'
 import { covers, exclusionOf, hasExcludedAlerts } from './exclusion.ts'
-import { alertsOf, type ConfigTest, type Expectation, type TestAlert } from './test-file-schema.ts'
+import { acknowledgedBy, alertsOf, type ConfigTest, type Expectation, type TestAlert } from './test-file-schema.ts'
 
 /** The decoded object with the mistake, the key in it, what is wrong, and how to correct it. */
 export type Mistake = readonly [value: object, key: string | undefined, message: string, hint: string]
@@ -32,6 +33,13 @@ export function* checkEvents(test: ConfigTest, configs: readonly Config[]): Gene
   }
   for (const period of [...silences, ...outages].filter(({ at }) => at === test.until))
     yield [period, 'at', 'this begins when the test ends', 'Give the test a later `until`.']
+  for (const each of test.acknowledgements.filter((each) => acknowledgedBy(each, test).length === 0))
+    yield [
+      each,
+      undefined,
+      'this acknowledgement matches no alert that fires at its time',
+      `Correct its matchers or its \`at\`. ${countsFromStart}`,
+    ]
   yield* checkOrder(reloads, 'reload')
   const written = alerts.filter(({ labels }) => labels.size > 0)
   for (const same of Map.groupBy(written, ({ labels }) => LabelSet.fromEntries(labels).fingerprint).values())
@@ -53,6 +61,7 @@ export function* checkExpectations(test: ConfigTest, configs: readonly Config[])
   if (configs.some(({ receivers }) => receivers.some(({ rateLimit }) => rateLimit))) names.add(digestName)
   for (const expectation of [...expect, ...expectNone]) {
     yield* checkReceiver(expectation, configs)
+    yield* checkEscalation(expectation, configs)
     yield* checkPossible(expectation, alerts, test.until)
     for (const name of expectation.alerts.filter((each) => !names.has(each)))
       yield [expectation, 'alerts', `this test has no alert ${JSON.stringify(name)}`, suggest(name, [...names])]
@@ -88,6 +97,20 @@ function* checkReceiver(
   if (integration === '' || known.includes(integration)) return
   const message = `${receiver || 'the configuration'} has no integration ${JSON.stringify(integration)}`
   yield [value, 'integration', message, suggest(integration, known)]
+}
+
+function* checkEscalation(expectation: Expectation, configs: readonly Config[]): Generator<Mistake> {
+  const { escalatedFrom } = expectation
+  if (escalatedFrom === '') return
+  const routes = configs.flatMap(({ route }) => [...walkRoutes(route)]).filter(({ escalate }) => escalate.length > 0)
+  const known = routes.map(({ receiver }) => receiver)
+  if (!known.includes(escalatedFrom))
+    yield [
+      expectation,
+      'escalated_from',
+      `no route escalates from ${JSON.stringify(escalatedFrom)}`,
+      suggest(escalatedFrom, known),
+    ]
 }
 
 function* checkNotifiable(value: Pick<Expectation, 'receiver'>, configs: readonly Config[]): Generator<Mistake> {

@@ -107,6 +107,7 @@ function describeUnexpected([first, ...others]: readonly TestNotification[], wha
 export function describeExpectation({
   receiver,
   integration,
+  escalatedFrom,
   status,
   alerts,
   text,
@@ -119,6 +120,7 @@ export function describeExpectation({
     ),
     receiver && `to ${receiver}`,
     integration && `by ${integration}`,
+    escalatedFrom && `escalated from ${escalatedFrom}`,
     status,
     alerts.join(' '),
     ...[...text].map(([path, { source }]) => `with ${path} ${JSON.stringify(source)}`),

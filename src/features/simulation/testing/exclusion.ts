@@ -28,7 +28,9 @@ export function covers(wide: Expectation, narrow: Expectation): boolean {
     earliest(wide) <= earliest(narrow) &&
     latest(narrow) <= latest(wide) &&
     wide.text.size + wide.contains.length === 0 &&
-    (['receiver', 'integration', 'status'] as const).every((key) => wide[key] === '' || wide[key] === narrow[key])
+    (['receiver', 'integration', 'escalatedFrom', 'status'] as const).every(
+      (key) => wide[key] === '' || wide[key] === narrow[key],
+    )
   )
 }
 

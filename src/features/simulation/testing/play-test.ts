@@ -7,7 +7,7 @@ import type { SimulatedAttempt } from '../simulated-integration.ts'
 import { never, SimulatedServer } from '../simulated-server.ts'
 import type { Coverage } from './coverage.ts'
 import { FlushLog, type WaitingAlert } from './flush-log.ts'
-import { alertsOf, type ConfigTest } from './test-file-schema.ts'
+import { acknowledgedBy, alertsOf, type ConfigTest } from './test-file-schema.ts'
 import { isAddressed, TestNotification } from './test-notification.ts'
 
 /** A test is stopped after this many flushes or attempts. Tests with more than `usualEvents` may cause more, in proportion. */
@@ -108,5 +108,12 @@ function eventsOf(test: ConfigTest, server: SimulatedServer, { start, configs }:
     const alert = { ...content, startsAt: start + at, endsAt: until === undefined ? never : start + until }
     return { at, happen: () => server.postAlert(alert) }
   })
-  return [...reloads, ...silences, ...alerts].sort((a, b) => a.at - b.at)
+  const acknowledgements = test.acknowledgements.flatMap((each) => {
+    const endsAt = each.for === 0 ? never : start + each.at + each.for
+    return acknowledgedBy(each, test).map(({ labels }) => ({
+      at: each.at,
+      happen: () => server.acknowledge(labels, endsAt),
+    }))
+  })
+  return [...reloads, ...silences, ...alerts, ...acknowledgements].sort((a, b) => a.at - b.at)
 }

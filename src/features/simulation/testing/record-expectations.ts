@@ -71,12 +71,13 @@ function recordTest(document: Document, node: YAMLMap, { test, notifications, me
   if (isSeq(excluded)) excluded.items = excluded.items.filter((_, index) => !unmet.has(test.expectNone[index]))
 }
 
-function expectationOf({ at, attempt, status, names }: TestNotification): object {
+function expectationOf({ at, attempt, escalatedFrom, status, names }: TestNotification): object {
   const alerts = names.map(quoteIfNull)
   return {
     at: formatDuration(at),
     receiver: quoteIfNull(attempt.receiver),
     integration: attempt.integration.name,
+    ...(escalatedFrom !== undefined && { escalated_from: quoteIfNull(escalatedFrom) }),
     status,
     alerts,
   }

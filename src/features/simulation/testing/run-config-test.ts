@@ -41,7 +41,7 @@ export async function runConfigTest(test: ConfigTest, options: RunOptions): Prom
   const blindSpots = stopped === undefined ? await findBlindSpots(test, played, met) : []
   const found = [...differences, ...blindSpots]
   const failures: TestFailure[] = []
-  for (const { explain, place, ...failure } of found.length > 0 ? found : await findIdleSilences(test, options)) {
+  for (const { explain, place, ...failure } of found.length > 0 ? found : await findIdleEvents(test, options)) {
     const explanations =
       explain === undefined || failures.length >= maxExplained ? [] : await explainAlerts(test, explain, options)
     failures.push({ ...failure, line: options.lineOf(failure.expectation ?? place ?? test), explanations })
@@ -51,17 +51,22 @@ export async function runConfigTest(test: ConfigTest, options: RunOptions): Prom
 
 /**
  * A test that only says what is not sent must fail without its silences, or it shows nothing about them. One that expects notifications
- * may show that a silence does not apply.
+ * may show that a silence does not apply. An acknowledgement never stops a first notification, so there any `expect_none` counts.
  */
-async function findIdleSilences(test: ConfigTest, options: PlayOptions): Promise<readonly Difference[]> {
-  const [place] = test.silences
-  if (place === undefined || test.expect.length > 0) return []
-  const unsilenced = { ...test, silences: [] }
-  const { notifications } = await playTest(unsilenced, test.until, { ...options, coverage: undefined })
-  if ((await compareNotifications(unsilenced, notifications)).differences.length > 0) return []
-  const message =
-    'this test passes without its silences, too. Let a silence begin before the notification that it prevents, give the test a later `until`, or remove the silences.'
-  return [{ place, message }]
+async function findIdleEvents(test: ConfigTest, options: PlayOptions): Promise<readonly Difference[]> {
+  const isChecked = { silences: test.expect.length === 0, acknowledgements: test.expectNone.length > 0 }
+  const found: Difference[] = []
+  for (const kind of ['silences', 'acknowledgements'] as const) {
+    const [place] = test[kind]
+    if (place === undefined || !isChecked[kind]) continue
+    const without = { ...test, [kind]: [] }
+    const { notifications } = await playTest(without, test.until, { ...options, coverage: undefined })
+    if ((await compareNotifications(without, notifications)).differences.length > 0) continue
+    const one = kind === 'silences' ? 'a silence' : 'an acknowledgement'
+    const message = `this test passes without its ${kind}, too. Let ${one} begin before the notification that it prevents, give the test a later \`until\`, or remove the ${kind}.`
+    found.push({ place, message })
+  }
+  return found
 }
 
 /** Plays the test again up to `at`, and explains why receivers are or are not notified of its alerts at that time. */

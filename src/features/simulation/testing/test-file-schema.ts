@@ -2,6 +2,7 @@
 
 import { validateMatchers } from '../../../alerting/silences/silence-rules.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
+import { matchAll } from '../../../model/matchers/matcher.ts'
 import { formatDuration } from '../../../model/time/duration.ts'
 import { type Duration, hour, type Instant } from '../../../model/time/instant.ts'
 import { parseTimestamp, timestampOf } from '../../../model/time/timestamp.ts'
@@ -91,6 +92,15 @@ const testSilence = object(
   },
 )
 
+const acknowledgement = object('an acknowledgement', {
+  at: member(
+    stated(duration),
+    'When someone acknowledges the alerts that fire then. By default, at the start of the test.',
+  ),
+  matchers: member(stated(matchers), 'Matchers for these alerts. By default, all are acknowledged.'),
+  for: member(span, 'How long it lasts. By default, until the alerts resolve.'),
+})
+
 const receiverMembers = {
   receiver: member(nonEmpty(text), 'The name of the receiver.'),
   integration: member(
@@ -141,6 +151,7 @@ const expectation = object(
     after: member(stated(optional(duration)), 'It is sent at this time or later.'),
     before: member(stated(optional(duration)), 'It is sent earlier than this.'),
     ...receiverMembers,
+    escalated_from: member(nonEmpty(text), 'It is an escalation from this receiver.'),
     status: member(
       stated(choice(statuses, { what: 'status' })),
       '`resolved` if all alerts of the notification have resolved, or else `firing`.',
@@ -179,6 +190,7 @@ const configTest = object(
     name: member(text, 'What the test shows.'),
     alerts: member(listOrEmpty(stated(testAlert)), 'The alerts that Prometheus sends.'),
     silences: member(listOrEmpty(stated(testSilence)), 'The silences that people create.'),
+    acknowledgements: member(listOrEmpty(stated(acknowledgement)), 'The acknowledgements that people make.'),
     outages: member(listOrEmpty(stated(outage)), 'Times in which receivers fail.'),
     reloads: member(listOrEmpty(stated(reload)), 'Other configurations that are loaded during the test.'),
     expect: member(listOrEmpty(stated(expectation)), 'Notifications that are sent.'),
@@ -191,16 +203,16 @@ const configTest = object(
   },
   {
     finish(value, report, context) {
-      const { alerts, silences, outages, reloads, expect, expectNone } = value
+      const { alerts, silences, acknowledgements, outages, reloads, expect, expectNone } = value
       if (alerts.length === 0) report('alerts', 'a test needs alerts', 'Add alerts.')
       const expectations = [...expect, ...expectNone]
       const last = latest([
-        ...[...alerts, ...silences, ...outages, ...reloads].map(({ at }) => at),
+        ...[...alerts, ...silences, ...acknowledgements, ...outages, ...reloads].map(({ at }) => at),
         ...expectations.map(({ at, after }) => at ?? after),
       ])
       const lastEnd = latest([
         ...alerts.map(({ until }) => until),
-        ...[...silences, ...outages].map((period) => period.at + period.for),
+        ...[...silences, ...acknowledgements, ...outages].map((period) => period.at + period.for),
         ...expectations.map(({ before }) => before),
       ])
       const { until = Math.max(last, lastEnd) + hour } = value
@@ -229,6 +241,16 @@ export function alertsOf({ alerts }: ConfigTest): readonly TestAlert[] {
     }
     return (file.length > 0 ? file : [own]).map((content) => ({ ...content, at, until }))
   })
+}
+
+/** Returns the alerts that an acknowledgement of a test applies to. */
+export function acknowledgedBy(
+  { at, matchers }: ConfigTest['acknowledgements'][number],
+  test: ConfigTest,
+): readonly TestAlert[] {
+  return alertsOf(test).filter(
+    (alert) => alert.at <= at && at < (alert.until ?? Number.POSITIVE_INFINITY) && matchAll(matchers, alert.labels),
+  )
 }
 
 /** An alert that fires from `at`, until `until` or the end of its test. */

@@ -23,12 +23,15 @@ export class TestNotification {
   readonly status: 'firing' | 'resolved'
   /** The `alertname` of each alert, sorted. */
   readonly names: readonly string[]
+  /** Undefined unless it is an escalation. */
+  readonly escalatedFrom: string | undefined
   readonly #exactlyAt: Duration
   #fields: Promise<MessageFields> | undefined
 
   constructor(attempt: SimulatedAttempt, start: Instant) {
     const { alerts, notification } = attempt.delivery
     this.attempt = attempt
+    this.escalatedFrom = notification.escalation?.from
     this.#exactlyAt = attempt.at - start
     this.at = Math.round(this.#exactlyAt / second) * second
     this.status = alerts.every((alert) => isResolvedAt(alert, notification.now)) ? 'resolved' : 'firing'
@@ -40,10 +43,11 @@ export class TestNotification {
    * @param listed `all` if the expectation lists all alerts of the notification, and otherwise what it excludes
    */
   fits(expectation: Expectation, listed: 'all' | Exclusion): boolean {
-    const { at, after = 0, before = Number.POSITIVE_INFINITY, status, alerts } = expectation
+    const { at, after = 0, before = Number.POSITIVE_INFINITY, status, escalatedFrom, alerts } = expectation
     const time = this.#exactlyAt
     const isInTime = at === undefined ? time >= after && time < before : Math.abs(time - at) < second
     if (!isInTime || !isAddressed(expectation, this.attempt) || (status !== '' && status !== this.status)) return false
+    if (escalatedFrom !== '' && escalatedFrom !== this.escalatedFrom) return false
     if (listed !== 'all') return hasExcludedAlerts(this.names, expectation, listed)
     return alerts.length === 0 || alerts.toSorted().join('\0') === this.names.join('\0')
   }
@@ -79,8 +83,9 @@ export class TestNotification {
     const names = [...Map.groupBy(this.names, String)].map(([name, { length }]) =>
       length === 1 ? name : `${length}×${name}`,
     )
+    const from = this.escalatedFrom === undefined ? '' : ` escalated from ${this.escalatedFrom},`
     const result = error === undefined ? delivery.reason : `failed: ${error}`
-    return `at ${formatDuration(this.at)}, to ${receiver}, by ${by}, ${this.status}, ${names.join(' ')} (${result})`
+    return `at ${formatDuration(this.at)}, to ${receiver}, by ${by},${from} ${this.status}, ${names.join(' ')} (${result})`
   }
 
   /** The notification in the output of `--output=json`. */
@@ -90,6 +95,7 @@ export class TestNotification {
       at: this.at / second,
       receiver,
       integration: integration.name,
+      escalatedFrom: this.escalatedFrom,
       status: this.status,
       reason: delivery.reason,
       alerts: delivery.alerts.map(({ labels }) => labels),

@@ -6,11 +6,19 @@ import {
   commonAnnotations,
   define,
   denseSections,
+  escalated,
   markdownSections,
+  plainAcknowledgeLink,
   spacedSections,
+  withAcknowledgeLink,
 } from './definition.ts'
 
 const color = '{{ if eq .Status "firing" }}danger{{ else }}good{{ end }}'
+
+const markdownLink = withAcknowledgeLink('[Acknowledge]({{ . }})\n')
+
+/** For the services whose default message has no title. */
+const heading = escalated('ESCALATED ', '\n') + plainAcknowledgeLink
 
 const slack = [
   alias('slack.default.title', '__subject'),
@@ -21,7 +29,7 @@ const slack = [
   alias('slack.default.titlelink', '__alertmanagerURL'),
   define('slack.default.iconemoji', ''),
   define('slack.default.iconurl', ''),
-  define('slack.default.text', ''),
+  define('slack.default.text', withAcknowledgeLink('<{{ . }}|Acknowledge>')),
   define('slack.default.footer', ''),
   define('slack.default.color', color),
 ]
@@ -35,7 +43,7 @@ const mattermost = [
     'mattermost.default.fallback',
     `${call('mattermost.default.title')} | ${call('mattermost.default.titlelink')}`,
   ),
-  define('mattermost.default.text', markdownSections()),
+  define('mattermost.default.text', markdownLink + markdownSections()),
 ]
 
 const rocketchat = [
@@ -44,13 +52,13 @@ const rocketchat = [
   alias('rocketchat.default.titlelink', '__alertmanagerURL'),
   define('rocketchat.default.emoji', ''),
   define('rocketchat.default.iconurl', ''),
-  define('rocketchat.default.text', ''),
+  define('rocketchat.default.text', markdownLink),
 ]
 
 const wechat = [
   define(
     'wechat.default.message',
-    `${call('__subject')}\n${commonAnnotations}${denseSections()}\nAlertmanagerUrl:\n${call('__alertmanagerURL')}`,
+    `${call('__subject')}\n${plainAcknowledgeLink}${commonAnnotations}${denseSections()}\nAlertmanagerUrl:\n${call('__alertmanagerURL')}`,
   ),
   define('wechat.default.to_user', ''),
   define('wechat.default.to_party', ''),
@@ -59,16 +67,16 @@ const wechat = [
 ]
 
 const others = [
-  define('telegram.default.message', `\n${spacedSections()}`),
+  define('telegram.default.message', `${heading}\n${spacedSections()}`),
   define('discord.default.content', ''),
   alias('discord.default.title', '__subject'),
-  define('discord.default.message', `\n${spacedSections()}`),
-  define('webex.default.message', `${commonAnnotations}${spacedSections()}`),
+  define('discord.default.message', `${markdownLink}\n${spacedSections()}`),
+  define('webex.default.message', `${heading}${commonAnnotations}${spacedSections()}`),
   alias('msteams.default.summary', '__subject'),
   alias('msteams.default.title', '__subject'),
-  define('msteams.default.text', markdownSections()),
+  define('msteams.default.text', markdownLink + markdownSections()),
   alias('msteamsv2.default.title', '__subject'),
-  define('msteamsv2.default.text', markdownSections()),
+  define('msteamsv2.default.text', markdownLink + markdownSections()),
 ]
 
 export const chatTemplates: string = [...slack, ...mattermost, ...rocketchat, ...wechat, ...others].join('')

@@ -1,5 +1,7 @@
 // Building blocks of the default templates. All functions return the text of a template.
 
+import { escalatedAfterAnnotation, escalatedFromAnnotation } from '../../../model/escalation.ts'
+
 /** Defines a template: `{{ define … }}`. */
 export function define(name: string, body: string): string {
   return `{{ define "${name}" }}${body}{{ end }}\n`
@@ -17,6 +19,20 @@ export function call(name: string, data = '.'): string {
 
 /** The values of the common annotations in one line. */
 export const commonAnnotations = '{{ .CommonAnnotations.Values | join " " }}\n'
+
+/** Prints `from on-call after 15m` between two texts if the notification is an escalation, and otherwise nothing. */
+export function escalated(before: string, after: string): string {
+  const text = `${before}from {{ .${escalatedFromAnnotation} }} after {{ .${escalatedAfterAnnotation} }}${after}`
+  return `{{ with .CommonAnnotations }}{{ if .${escalatedFromAnnotation} }}${text}{{ end }}{{ end }}`
+}
+
+/** Prints a text in which `.` is the link to acknowledge, if there is one. It comes before the alerts, so that no limit cuts it off. */
+export function withAcknowledgeLink(text: string): string {
+  return `{{ with .AcknowledgeURL }}${text}{{ end }}`
+}
+
+/** The link as plain text, which chats make clickable. */
+export const plainAcknowledgeLink = withAcknowledgeLink('Acknowledge: {{ . }}\n')
 
 interface Section {
   readonly data: string

@@ -1,7 +1,8 @@
 // The templates of the HTML mail. Firing alerts come before resolved alerts, and common labels are only listed once. The mail supports
 // phones and dark mode. The HTML renderer escapes all values. Most constants in this file are parts of the templates.
 
-import { alias, call, define } from './definition.ts'
+import { escalatedAfterAnnotation, escalatedFromAnnotation } from '../../../model/escalation.ts'
+import { alias, call, define, escalated, withAcknowledgeLink } from './definition.ts'
 import { severityColors, styleSheet, styles } from './mail-style.ts'
 
 const severities = [
@@ -55,9 +56,9 @@ const linkedText =
 /** Prints the annotation `summary`, without its name. */
 const summary = `{{ with .summary }}<p class="ink" style="${styles.summary}">${call('__mail_text')}</p>{{ end }}`
 
-/** Prints all annotations except `summary`, with their names. */
+/** Prints all annotations except `summary` and those of an escalation, with their names. */
 const annotations =
-  '{{ range (.Remove (stringSlice "summary")).SortedPairs }}{{ if trimSpace .Value }}' +
+  `{{ range (.Remove (stringSlice "summary" "${escalatedFromAnnotation}" "${escalatedAfterAnnotation}")).SortedPairs }}{{ if trimSpace .Value }}` +
   `<p class="ink" style="${styles.text}"><span class="quiet" style="${styles.quiet}">{{ .Name }}</span>&ensp;${call('__mail_text', '.Value')}</p>` +
   '{{ end }}{{ end }}'
 
@@ -144,7 +145,7 @@ const mail = `<!DOCTYPE html>
 <table role="presentation" class="page" width="100%" cellpadding="0" cellspacing="0" border="0" bgcolor="#f3f4f6" style="background-color:#f3f4f6"><tr>
 <td class="outer" align="center" style="${styles.outer}">
 <table role="presentation" class="card" width="600" cellpadding="0" cellspacing="0" border="0" bgcolor="#ffffff" style="${styles.card}">
-<tr><td class="state pad" bgcolor="{{ template "__mail_state" . }}" style="${styles.state};background-color:{{ template "__mail_state" . }}">${counts}</td></tr>
+<tr><td class="state pad" bgcolor="{{ template "__mail_state" . }}" style="${styles.state};background-color:{{ template "__mail_state" . }}">${counts}${escalated(' &middot; escalated ', '')}</td></tr>
 <tr><td class="pad" style="${styles.pad}">
 <h1 class="ink" style="${styles.title}">${title}</h1>
 {{- with (.CommonLabels.Remove (stringSlice "alertname")).SortedPairs }}
@@ -152,7 +153,7 @@ const mail = `<!DOCTYPE html>
 {{- end }}
 ${call('__mail_summary', '.CommonAnnotations')}
 ${call('__mail_annotations', '.CommonAnnotations')}
-<a class="button" href="${call('__alertmanagerURL')}" style="${styles.button}">Open in ${call('__alertmanager')}</a>
+${withAcknowledgeLink(`<a class="button" href="{{ . }}" style="${styles.button}">Acknowledge</a>\n`)}<a class="button" href="${call('__alertmanagerURL')}" style="${styles.button}">Open in ${call('__alertmanager')}</a>
 ${silenceGroup}
 </td></tr>
 ${alertSection({ list: '.Alerts.Firing', heading: 'Firing', alerts: bySeverity })}

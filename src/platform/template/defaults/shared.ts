@@ -2,10 +2,11 @@
 
 import { fallbackAnnotation } from '../../../model/delivery-policy.ts'
 import { digestName } from '../../../model/notice.ts'
-import { define } from './definition.ts'
+import { define, escalated } from './definition.ts'
 
 const subject =
   `{{ with .CommonAnnotations }}{{ with .${fallbackAnnotation} }}[FALLBACK for {{ . }}] {{ end }}{{ end }}` +
+  escalated('[ESCALATED ', '] ') +
   '[{{ toUpper .Status }}{{ if eq .Status "firing" }}:{{ len .Alerts.Firing }}{{ end }}] ' +
   '{{ join " " .GroupLabels.Values }} ' +
   // Some default messages are only this line, and a digest has no labels that would name its alerts.

@@ -43,7 +43,16 @@ export function routeText(route: Route, labels: LabelSet): string {
   const interval = formatDuration(route.groupInterval)
   const repeat = formatDuration(route.repeatInterval)
   const timings = t`Group wait ${wait}, group interval ${interval}, repeat interval ${repeat}.`
-  return `${groupingText(route, labels)} ${timings}`
+  const steps = stepsText(route)
+  return [
+    groupingText(route, labels),
+    timings,
+    ...(steps === '' ? [] : [t`Unless acknowledged, escalates to ${steps}.`]),
+  ].join(' ')
+}
+
+function stepsText({ escalate }: Route): string {
+  return formatList(escalate.map(({ receiver, after }) => t`${receiver} after ${formatDuration(after)}`))
 }
 
 function groupingText(route: Route, labels: LabelSet): string {
@@ -76,6 +85,9 @@ export function ownOptions(route: Route, parent: Route | undefined): readonly st
     options.push(t`active only during ${formatList(route.activeTimeIntervals, 'disjunction')}`)
   if (route.notifyResolvedWhenMuted && parent?.notifyResolvedWhenMuted !== true)
     options.push(t`notifies of resolved alerts even when muted`)
+  const steps = stepsText(route)
+  if (steps !== (parent === undefined ? '' : stepsText(parent)))
+    options.push(steps === '' ? t`no escalation` : t`escalates to ${steps}`)
   if (route.continue) options.push(t`continue`)
   return options
 }

@@ -47,6 +47,9 @@ export function SimulationResult({
           </Trans>
         </span>
       </p>
+      {result.escalations.map(({ receiver, count }) => (
+        <p key={receiver}>{t`Escalations to ${receiver}: ${count}`}</p>
+      ))}
       {failures.map(({ receiver, integration, count, error }) => (
         <p
           key={`${receiver}/${integration}`}

@@ -33,7 +33,7 @@ export function useAcknowledgementChanges() {
   const inBatches = async (fingerprints: readonly string[], send: (batch: readonly string[]) => Promise<void>) => {
     for (let start = 0; start < fingerprints.length; start += batchSize)
       await send(fingerprints.slice(start, start + batchSize))
-    for (const name of ['acknowledgements', 'explanations'] satisfies QueryName[])
+    for (const name of ['acknowledgements', 'explanations', 'linked-group'] satisfies QueryName[])
       void queries.invalidateQueries({ queryKey: [name] })
   }
   const remove = (fingerprints: readonly string[]): void => {

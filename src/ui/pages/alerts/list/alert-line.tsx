@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro'
 import { memo, type ReactNode, Suspense, useEffect, useRef } from 'react'
 import type { WireAcknowledgement } from '../../../../features/acknowledgements/schema.ts'
+import type { WireEscalation } from '../../../../features/escalation/schema.ts'
 import type { Instant } from '../../../../model/time/instant.ts'
 import { runbookHref } from '../../../alerts/external-links.ts'
 import { labelColor } from '../../../alerts/label-styles.ts'
@@ -16,6 +17,7 @@ import { labelOf, summaryOf } from '../../../filter/labels.ts'
 import { matchersForLabels } from '../../../filter/matchers-for-labels.ts'
 import { lazyPart } from '../../../loading/lazy-part.ts'
 import { AcknowledgedBadge } from '../acknowledge/acknowledgement.tsx'
+import { NextStepBadge } from '../acknowledge/next-step.tsx'
 import type { Acknowledge } from '../acknowledge/use-acknowledge.tsx'
 import { StateBadge } from '../state-badge.tsx'
 import type { DisplayGroup } from '../view-model/grouping.ts'
@@ -51,6 +53,7 @@ interface AlertLineProps {
   /** When the alert was added to the list. Undefined if it was in the list from the beginning. */
   readonly addedAt: Instant | undefined
   readonly acknowledgement: WireAcknowledgement | undefined
+  readonly escalation: WireEscalation | undefined
   readonly mayAcknowledge: boolean
   readonly actions: AlertLineActions
 }
@@ -123,6 +126,7 @@ export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
           hasSeverity={group.worst !== severity}
           addedAt={addedAt}
           acknowledgement={acknowledgement}
+          escalation={props.escalation}
         />
         <span className={classes.age}>
           <Age at={alert.startsAt} />
@@ -159,13 +163,14 @@ interface BadgesProps {
   /** Whether to show the severity of the alert. This is necessary when the group has the colour of another severity. */
   readonly hasSeverity: boolean
   readonly acknowledgement: WireAcknowledgement | undefined
+  readonly escalation: WireEscalation | undefined
   readonly addedAt: Instant | undefined
 }
 
-function Badges({ line: { entry, isRemoved }, hasSeverity, addedAt, acknowledgement }: BadgesProps) {
+function Badges({ line: { entry, isRemoved }, hasSeverity, addedAt, acknowledgement, escalation }: BadgesProps) {
   const suppressed = entry.states.filter((state) => state !== 'active')
   const isPlain = !isRemoved && !entry.isRestored && !hasSeverity && suppressed.length === 0 && addedAt === undefined
-  if (isPlain && acknowledgement === undefined) return <span />
+  if (isPlain && (acknowledgement ?? escalation) === undefined) return <span />
   return (
     <span className={classes.badges}>
       {addedAt !== undefined && <NewBadge addedAt={addedAt} />}
@@ -177,6 +182,7 @@ function Badges({ line: { entry, isRemoved }, hasSeverity, addedAt, acknowledgem
         >{t`restored`}</span>
       )}
       {acknowledgement !== undefined && <AcknowledgedBadge {...acknowledgement} />}
+      {acknowledgement === undefined && !isRemoved && escalation && <NextStepBadge {...escalation} />}
       {hasSeverity && (
         <span className={classes.severity} data-severity={entry.severity}>
           {severityText(entry.alert.labels)}

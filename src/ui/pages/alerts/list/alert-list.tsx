@@ -7,6 +7,7 @@ import { useShortcuts } from '../../../components/shortcuts/use-shortcuts.ts'
 import { useMaySilence } from '../../../identity/use-identity.ts'
 import { useMediaQuery } from '../../../use-media-query.ts'
 import { useOverscan } from '../../../use-overscan.ts'
+import { useEscalations } from '../acknowledge/next-step.tsx'
 import { useAcknowledgements } from '../acknowledge/use-acknowledgements.ts'
 import type { LineLayout } from '../view-model/line-labels.ts'
 import type { Row } from '../view-model/rows.ts'
@@ -71,6 +72,7 @@ export function AlertList(props: AlertListProps) {
     if (fingerprint !== undefined) act(fingerprint)
   }
   const acknowledgements = useAcknowledgements()
+  const escalations = useEscalations()
   const mayAcknowledge = useMaySilence()
   const acknowledge = (hasDialog: boolean): void => {
     if (selected.size > 0) actions.acknowledge([...selected], hasDialog)
@@ -115,6 +117,7 @@ export function AlertList(props: AlertListProps) {
                 layout={layout}
                 addedAt={addedAt.get(row.line.entry.alert.fingerprint)}
                 acknowledgement={acknowledgements?.get(row.line.entry.alert.fingerprint)}
+                escalation={escalations?.get(row.line.entry.alert.fingerprint)}
                 mayAcknowledge={mayAcknowledge}
                 actions={stableActions}
               />

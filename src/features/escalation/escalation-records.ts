@@ -1,0 +1,77 @@
+// What escalations remember. Every member of a cluster reaches the same conclusions by itself, and shares them so that restarts lose nothing.
+
+import { hash } from 'node:crypto'
+import type { Group } from '../../alerting/dispatch/group.ts'
+import type { Fingerprint } from '../../model/labels/fingerprint.ts'
+import { type Duration, day } from '../../model/time/instant.ts'
+import type { RecordCollection } from '../../platform/records/record-collection.ts'
+import type { RecordStore } from '../../platform/records/record-store.ts'
+import { decodeProgress, type Progress, shifted } from './progress.ts'
+import { decodeSteps, isSameStep, type Step } from './steps.ts'
+
+/** Each episode leaves a tombstone. If a member brings a record back later, it belongs to an earlier episode, and is deleted again. */
+const tombstoneAge = day
+
+/** Identifies a group at all members, and in links. Sibling routes can have groups with the same key. */
+export function groupId(groupKey: string, receiver: string): string {
+  return hash('sha256', JSON.stringify([groupKey, receiver])).slice(0, 16)
+}
+
+export class EscalationRecords {
+  /** By the id of the group and the fingerprint. */
+  readonly #progress: RecordCollection<Progress>
+  /** The steps that a group has used, by its key. Their receivers learn of its end even if a reload removes the steps. */
+  readonly #usedSteps: RecordCollection<readonly Step[]>
+
+  /** @param onChange called with the id of a group when the progress of one of its alerts has changed */
+  constructor(records: RecordStore, onChange: (id: string, isReplicated: boolean) => void) {
+    this.#progress = records.collection({ name: 'escalations', tombstoneAge, decode: decodeProgress })
+    this.#usedSteps = records.collection({ name: 'escalation steps', tombstoneAge, decode: decodeSteps })
+    this.#progress.subscribe(({ key, isReplicated }) => onChange(key.slice(0, key.indexOf('/')), isReplicated))
+  }
+
+  progress(id: string, fingerprint: Fingerprint): Progress | undefined {
+    return this.#progress.get(`${id}/${fingerprint}`)
+  }
+
+  /** Undefined deletes the record. */
+  setProgress(id: string, fingerprint: Fingerprint, progress: Progress | undefined): void {
+    const key = `${id}/${fingerprint}`
+    void (progress === undefined ? this.#progress.delete(key) : this.#progress.set(key, progress))
+  }
+
+  usedSteps({ key }: Pick<Group, 'key'>): readonly Step[] {
+    return (this.#usedSteps.isEmpty ? undefined : this.#usedSteps.get(groupId(key, ''))) ?? []
+  }
+
+  markUsed(group: Group, step: Step): void {
+    const used = this.usedSteps(group)
+    if (!used.some((each) => isSameStep(each, step))) void this.#usedSteps.set(groupId(group.key, ''), [...used, step])
+  }
+
+  forgetSteps(key: string): void {
+    if (!this.#usedSteps.isEmpty) void this.#usedSteps.delete(groupId(key, ''))
+  }
+
+  /** The receivers of the steps that any group has used. */
+  usedReceivers(): readonly string[] {
+    return this.#usedSteps.values().flatMap((steps) => steps.map(({ receiver }) => receiver))
+  }
+
+  /** Moves all waits along with the wall clock. */
+  clockStepped(by: Duration): void {
+    for (const [key, progress] of [...this.#progress.entries()]) void this.#progress.set(key, shifted(progress, by))
+  }
+
+  /** Deletes, in steps, the records of alerts and groups that a reload or a crash has removed. @param find returns the open group with an id */
+  *gc(groups: () => Iterable<Group>, find: (id: string) => Group | undefined): Generator<void, void, void> {
+    for (const [key] of this.#progress.entries()) {
+      const [id = '', fingerprint = ''] = key.split('/')
+      if (!find(id)?.has(fingerprint)) void this.#progress.delete(key)
+      yield
+    }
+    if (this.#usedSteps.isEmpty) return
+    const open = new Set(Array.from(groups(), ({ key }) => groupId(key, '')))
+    for (const [key] of this.#usedSteps.entries()) if (!open.has(key)) void this.#usedSteps.delete(key)
+  }
+}

@@ -1,0 +1,67 @@
+// GET /api/tocsin/v1/escalations, and the group of a link to acknowledge.
+
+import { invalidRequest } from '../../api/api-route.ts'
+import { listResponse } from '../../api/response/record-responses.ts'
+import { isoTime } from '../../api/tocsin/iso-time.ts'
+import { defineRoute, type TocsinRoute } from '../../api/tocsin/tocsin-route.ts'
+import * as w from '../../api/wire.ts'
+import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
+import { findLinkedGroup } from './acknowledge-link.ts'
+import type { EscalatingAlert } from './escalating-group.ts'
+import type { Escalator, EscalatorOptions } from './escalator.ts'
+import { describeGroup, endedGroup } from './linked-group.ts'
+import { linkedGroup, WireEscalation, WireLinkedGroup } from './schema.ts'
+
+export function escalationRoutes(escalator: Escalator, options: EscalatorOptions): readonly TocsinRoute[] {
+  const { scheduler, coordinator } = options
+  return [
+    defineRoute({
+      method: 'GET',
+      path: '/escalations',
+      permission: 'read',
+      summary: 'List the alerts whose routes have escalation steps, from their first notification on',
+      responses: { 200: { description: 'Each alert, once for each such route', schema: w.list(WireEscalation) } },
+      handle: () => listResponse(escalatingAlerts(escalator), wireEscalation, scheduler.startJob()),
+    }),
+    defineRoute({
+      method: 'GET',
+      path: '/escalations/group',
+      permission: 'read',
+      summary: 'Describe the group to which a link to acknowledge leads',
+      query: { id: w.about(linkedGroup, 'The last part of the path of the link.') },
+      responses: {
+        200: { description: 'What fires, who was notified, and the next step', schema: WireLinkedGroup },
+        400: invalidRequest,
+      },
+      async handle({ query }) {
+        const group = findLinkedGroup(query.id, coordinator.current.groups())
+        if (group === undefined) return { json: endedGroup }
+        await coordinator.deliveries.present.prepare([...group.alerts])
+        return { json: await runWithinBudget(describeGroup(group, escalator.of(group), options), scheduler.startJob()) }
+      },
+    }),
+  ]
+}
+
+function* escalatingAlerts(escalator: Escalator): Generator<EscalatingAlert & { readonly from: string }> {
+  for (const each of escalator.groups) {
+    for (const alert of each.group.alerts) {
+      const state = each.stateOf(alert)
+      if (state !== undefined) yield { ...state, from: each.group.route.receiver }
+    }
+  }
+}
+
+function wireEscalation({
+  alert,
+  from,
+  reached,
+  awaited: [next],
+}: EscalatingAlert & { readonly from: string }): WireEscalation {
+  return {
+    fingerprint: alert.labels.fingerprint,
+    from,
+    reached: reached.map(({ receiver }) => receiver),
+    ...(next && { next: { receiver: next.receiver, ...(next.at !== undefined && { at: isoTime(next.at) }) } }),
+  }
+}

@@ -1,0 +1,140 @@
+// Keeps an `EscalatingGroup` for each group that has steps, and has it reviewed whenever something happens that concerns it.
+
+import type { AlertStore } from '../../alerting/alerts/alert-store.ts'
+import type { GroupExtension } from '../../alerting/coordinator/group-extension.ts'
+import type { Group } from '../../alerting/dispatch/group.ts'
+import { matchRoutes } from '../../alerting/routing/route.ts'
+import type { Alert } from '../../model/alert.ts'
+import { escalatedFromAnnotation } from '../../model/escalation.ts'
+import type { Fingerprint } from '../../model/labels/fingerprint.ts'
+import type { LabelSet } from '../../model/labels/label-set.ts'
+import type { Notification } from '../../model/notification.ts'
+import { second } from '../../model/time/instant.ts'
+import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
+import type { RecordStore } from '../../platform/records/record-store.ts'
+import { acknowledgePath } from './acknowledge-link.ts'
+import { EscalatingGroup, type GroupSources } from './escalating-group.ts'
+import { EscalationRecords, groupId } from './escalation-records.ts'
+import { ReviewQueue } from './review-queue.ts'
+import { SuppressionWatch, type WatchSources } from './suppression-watch.ts'
+
+export interface EscalatorOptions extends WatchSources, Pick<GroupSources, 'acknowledgements'> {
+  readonly alerts: Pick<AlertStore, 'subscribe' | 'find'>
+  readonly scheduler: FairScheduler
+  readonly records: RecordStore
+  /** Whether there are no other members. Only then does a step of the wall clock move the waits, because they are shared. */
+  readonly isAlone: () => boolean
+}
+
+export class Escalator implements GroupExtension {
+  readonly #options: EscalatorOptions
+  readonly #sources: GroupSources
+  readonly #watch: SuppressionWatch
+  readonly #groups = new Map<Group, EscalatingGroup>()
+  readonly #byId = new Map<string, EscalatingGroup>()
+  readonly acknowledgePath = acknowledgePath
+
+  constructor(options: EscalatorOptions) {
+    const { bus, clock } = options
+    const records = new EscalationRecords(options.records, (id, isReplicated) => {
+      // Members that disagree, as during a rolling reload, would otherwise correct each other as fast as they can.
+      if (isReplicated) this.#byId.get(id)?.wake(clock.now() + second)
+      bus.emit({ type: 'escalations changed' })
+    })
+    this.#options = options
+    this.#sources = { ...options, records, queue: new ReviewQueue(options.scheduler) }
+    this.#watch = new SuppressionWatch(options, () => this.#wakeAll())
+    bus.listen({
+      'config loaded': () => this.#adoptGroups(),
+      'alert acknowledged': ({ fingerprint }) => this.#wakeGroupsOf(fingerprint),
+      'acknowledgement ended': ({ fingerprint }) => this.#wakeGroupsOf(fingerprint),
+      'group closed': ({ groupKey }) => {
+        if (options.coordinator.current.dispatcher.groupsWithKey(groupKey).length === 0) records.forgetSteps(groupKey)
+      },
+    })
+    clock.onStep((by) => {
+      if (options.isAlone()) records.clockStepped(by)
+      for (const each of this.#groups.values()) each.cancelTimer()
+      this.#wakeAll()
+    })
+  }
+
+  flushed(notification: Notification, group: Group): Promise<boolean> | undefined {
+    return this.#adopt(group)?.review(notification)
+  }
+
+  stopped(group: Group): void {
+    const known = this.#groups.get(group)
+    if (known === undefined) return
+    known.stop()
+    this.#groups.delete(group)
+    if (this.#byId.get(known.id) === known) this.#byId.delete(known.id)
+    if (this.#groups.size === 0) this.#watch.stop()
+  }
+
+  owedReceivers(): Iterable<string> {
+    return this.#sources.records.usedReceivers()
+  }
+
+  get groups(): Iterable<EscalatingGroup> {
+    return this.#groups.values()
+  }
+
+  /** Returns undefined if the group has no steps, or has not been flushed yet. */
+  of(group: Group): EscalatingGroup | undefined {
+    return this.#groups.get(group)
+  }
+
+  /** Returns those groups of an alert that have steps. */
+  groupsOf(labels: LabelSet): readonly EscalatingGroup[] {
+    if (this.#groups.size === 0) return []
+    const { config, dispatcher } = this.#options.coordinator.current
+    const groups = matchRoutes(config.route, labels).flatMap((route) => dispatcher.findGroup(route, labels) ?? [])
+    return groups.flatMap((group) => this.#groups.get(group) ?? [])
+  }
+
+  /** Whether an alert that waits in a digest was escalated, and has been acknowledged since. */
+  isOutdated({ labels, annotations }: Alert): boolean {
+    return annotations.has(escalatedFromAnnotation) && !!this.#options.acknowledgements.find(labels.fingerprint)
+  }
+
+  /** Deletes the records that no group needs. Must not be called while this instance catches up with its cluster. */
+  gc(): Promise<void> {
+    const { records, queue, coordinator } = this.#sources
+    return queue.add(
+      records.gc(
+        () => coordinator.current.groups(),
+        (id) => this.#byId.get(id)?.group,
+      ),
+    )
+  }
+
+  #adopt(group: Group): EscalatingGroup | undefined {
+    const known = this.#groups.get(group)
+    if (known !== undefined) return known
+    if (group.route.escalate.length === 0 && this.#sources.records.usedSteps(group).length === 0) return undefined
+    const adopted = new EscalatingGroup(group, this.#sources)
+    this.#groups.set(group, adopted)
+    this.#byId.set(adopted.id, adopted)
+    this.#watch.start()
+    return adopted
+  }
+
+  #adoptGroups(): void {
+    for (const { id, group } of [...this.#groups.values()])
+      if (id !== groupId(group.key, group.route.receiver)) this.stopped(group)
+    for (const group of this.#options.coordinator.current.groups()) this.#adopt(group)
+    this.#wakeAll()
+  }
+
+  #wakeAll(): void {
+    const now = this.#options.clock.now()
+    for (const each of this.#groups.values()) each.wake(now)
+  }
+
+  #wakeGroupsOf(fingerprint: Fingerprint): void {
+    const { alerts, clock } = this.#options
+    const alert = alerts.find(fingerprint)
+    for (const each of alert === undefined ? [] : this.groupsOf(alert.labels)) each.wake(clock.now())
+  }
+}

@@ -1,0 +1,33 @@
+// The JSON of /api/tocsin/v1/escalations.
+
+import * as v from 'valibot'
+import * as w from '../../api/wire.ts'
+
+const badGroup = 'expected the 32 digits of a link to acknowledge. Was the link cut off?'
+export const linkedGroup = v.pipe(v.string(badGroup), v.regex(/^[0-9a-f]{32}$/, badGroup))
+
+const WireNextStep = w.component('NextStep', 'The escalation step for which an alert waits.', {
+  receiver: w.text,
+  at: w.optional(w.time, 'Absent while the alert is acknowledged or suppressed.'),
+})
+
+export const WireEscalation = w.component('Escalation', 'How far a firing alert has come in the steps of one route.', {
+  fingerprint: w.text,
+  from: w.about(w.text, 'The receiver of the route.'),
+  reached: w.about(w.list(w.text), 'The receivers of the steps that were due.'),
+  next: w.optional(WireNextStep, 'Absent after the last step.'),
+})
+export type WireEscalation = w.Json<typeof WireEscalation>
+
+export const WireLinkedGroup = w.component('LinkedGroup', 'The group to which a link to acknowledge leads. Empty if none of its alerts fires.', {
+  firing: w.about(w.number, 'How many of its alerts fire and are not suppressed.'),
+  suppressed: w.about(w.number, 'How many others fire.'),
+  alerts: w.about(
+    w.list(w.object({ labels: w.map(w.text), summary: w.text, startsAt: w.time, acknowledgedBy: w.optional(w.text) })),
+    'The first 20 of `firing`. Those that are not acknowledged come first.',
+  ),
+  unacknowledged: w.about(w.list(w.text), 'The fingerprints of all of `firing` that are not acknowledged.'),
+  notified: w.about(w.list(w.object({ receiver: w.text, at: w.time })), 'The receivers that have accepted a message in which one of them fires, and when they last did.'),
+  next: w.optional(WireNextStep, 'The earliest step that is due unless the alerts are acknowledged.'),
+})
+export type WireLinkedGroup = w.Json<typeof WireLinkedGroup>

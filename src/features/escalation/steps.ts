@@ -1,0 +1,38 @@
+// The steps of a route, with names that stay the same when a reload adds, removes or delays other steps.
+
+import type { Generation } from '../../alerting/coordinator/generation.ts'
+import type { Route } from '../../alerting/routing/route.ts'
+import type { EscalationStep } from '../../model/escalation.ts'
+
+/** The names of the fields must not change, because they are stored. */
+export interface Step extends EscalationStep {
+  /** The receiver, with a number if an earlier step has it too. */
+  readonly id: string
+  /** The receiver of the route. */
+  readonly from: string
+}
+
+/** Returns no steps if the route's own receiver has no integrations. Such a route discards alerts, whatever it inherits. */
+export function stepsOf(
+  { escalate, receiver: from }: Route,
+  { receivers }: Pick<Generation, 'receivers'>,
+): readonly Step[] {
+  if (escalate.length === 0 || !receivers.get(from)?.length) return []
+  return escalate.map(({ after, receiver }, index) => {
+    const earlier = escalate.slice(0, index).filter((step) => step.receiver === receiver).length
+    return { after, receiver, from, id: earlier === 0 ? receiver : `${receiver}#${earlier + 1}` }
+  })
+}
+
+/** Whether two steps send to the same receiver under the same key. */
+export function isSameStep(one: Step, other: Step): boolean {
+  return one.id === other.id && one.from === other.from
+}
+
+/** Restores steps from their JSON. Throws or returns undefined if the value has another form. */
+export function decodeSteps(json: unknown): readonly Step[] | undefined {
+  const steps = json as readonly Step[] // checked below
+  const isStep = ({ id, from, receiver, after }: Step): boolean =>
+    [id, from, receiver].every((text) => typeof text === 'string') && Number.isFinite(after)
+  return steps.every(isStep) ? steps : undefined
+}

@@ -1,0 +1,83 @@
+// Notices when a silence or an inhibition begins or ends. Groups look at that only when they are flushed, but a step must be on time.
+
+import type { AlertStore } from '../../alerting/alerts/alert-store.ts'
+import type { Coordinator } from '../../alerting/coordinator/coordinator.ts'
+import type { SilenceStore } from '../../alerting/silences/silence-store.ts'
+import type { EventBus } from '../../model/events/event-bus.ts'
+import { type Duration, type Instant, second } from '../../model/time/instant.ts'
+import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
+
+/** Each change causes a review of all escalating alerts, so a storm of changes is looked at only this often. */
+const minPause: Duration = second
+
+export interface WatchSources {
+  readonly clock: Clock
+  readonly bus: EventBus
+  readonly alerts: Pick<AlertStore, 'subscribe'>
+  readonly silences: Pick<SilenceStore, 'versionAt' | 'nextTransition'>
+  readonly coordinator: Coordinator
+}
+
+/** Costs nothing until it is started. */
+export class SuppressionWatch {
+  readonly #sources: WatchSources
+  readonly #onChange: () => void
+  #isRunning = false
+  #version = ''
+  #checkedAt: Instant = 0
+  #next: { readonly at: Instant; readonly timer: Timer } | undefined
+
+  constructor(sources: WatchSources, onChange: () => void) {
+    this.#sources = sources
+    this.#onChange = onChange
+    const checkSoon = (): void => this.#checkSoon()
+    sources.alerts.subscribe(() => {
+      if (this.#isRunning && sources.coordinator.config.inhibitRules.length > 0) checkSoon()
+    })
+    sources.bus.listen({ 'silence set': checkSoon, 'silence expired': checkSoon, 'config loaded': checkSoon })
+    sources.clock.onStep(() => {
+      this.#cancel()
+      checkSoon()
+    })
+  }
+
+  start(): void {
+    if (this.#isRunning) return
+    this.#isRunning = true
+    this.#checkSoon()
+  }
+
+  stop(): void {
+    this.#isRunning = false
+    this.#cancel()
+  }
+
+  #checkSoon(): void {
+    if (this.#isRunning) this.#checkBy(this.#sources.clock.now())
+  }
+
+  #checkBy(time: Instant): void {
+    const { clock } = this.#sources
+    const at = Math.max(time, Math.min(this.#checkedAt, clock.now()) + minPause)
+    if (at >= (this.#next?.at ?? Number.POSITIVE_INFINITY)) return
+    this.#cancel()
+    this.#next = { at, timer: clock.at(at, () => this.#check()) }
+  }
+
+  #cancel(): void {
+    this.#next?.timer.cancel()
+    this.#next = undefined
+  }
+
+  #check(): void {
+    const { clock, silences, coordinator } = this.#sources
+    const { inhibitor } = coordinator.current
+    const now = clock.now()
+    const version = `${silences.versionAt(now)} ${inhibitor.versionAt(now)}`
+    this.#next = undefined
+    this.#checkedAt = now
+    if (version !== this.#version) this.#onChange()
+    this.#version = version
+    this.#checkBy(Math.min(silences.nextTransition(now), inhibitor.nextTransition(now)))
+  }
+}

@@ -1,0 +1,46 @@
+// The one button of the page. Without a login, the name is the last one used in this browser, or else the receiver that got the link.
+
+import { plural, t } from '@lingui/core/macro'
+import { useMutation } from '@tanstack/react-query'
+import { useSearch } from '@tanstack/react-router'
+import { useState } from 'react'
+import { breaksPolicy, failureText } from '../../api/failure-text.ts'
+import { Button } from '../../components/button/button.tsx'
+import { FieldError } from '../../components/field/field-error.tsx'
+import { TextField } from '../../components/field/text-field.tsx'
+import { useIdentity, useMaySilence } from '../../identity/use-identity.ts'
+import { useServices } from '../../services.tsx'
+import { useAcknowledgementChanges } from '../alerts/acknowledge/use-acknowledgements.ts'
+import classes from './acknowledge-page.module.css'
+
+export function AcknowledgeForm({ fingerprints }: { readonly fingerprints: readonly string[] }) {
+  const { settings } = useServices()
+  const { receiver: [receiver = ''] = [] } = useSearch({ strict: false })
+  const identityName = useIdentity()?.name
+  const [name, setName] = useState(settings.creator.value || receiver)
+  const [comment, setComment] = useState<string>()
+  const { mutate, error, isPending } = useMutation({
+    mutationFn: useAcknowledgementChanges().save,
+    // The policy for silences may ask for a note.
+    onError: (failure) => breaksPolicy(failure) && setComment(comment ?? ''),
+  })
+  if (!useMaySilence()) return <p>{t`Viewers cannot acknowledge alerts. Ask an admin for the role silencer.`}</p>
+  const createdBy = identityName ?? name.trim()
+  return (
+    <form
+      className={classes.form}
+      onSubmit={(event) => {
+        event.preventDefault()
+        if (createdBy !== receiver) settings.creator.set(createdBy)
+        mutate({ fingerprints, createdBy, comment: comment?.trim() ?? '' })
+      }}
+    >
+      {identityName === undefined && <TextField label={t`Your name`} value={name} onChange={setName} />}
+      {comment !== undefined && <TextField label={t`Note`} value={comment} onChange={setComment} />}
+      <Button type="submit" variant="primary" disabled={isPending || createdBy === ''}>
+        {plural(fingerprints.length, { one: 'Acknowledge # alert', other: 'Acknowledge # alerts' })}
+      </Button>
+      <FieldError text={error === null ? undefined : failureText(error)} />
+    </form>
+  )
+}

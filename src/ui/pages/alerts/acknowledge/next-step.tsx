@@ -1,0 +1,42 @@
+// Shows on the line of an alert to whom it is escalated next, and when.
+
+import { t } from '@lingui/core/macro'
+import { Trans } from '@lingui/react/macro'
+import { useQuery } from '@tanstack/react-query'
+import type { WireEscalation } from '../../../../features/escalation/schema.ts'
+import type { QueryName } from '../../../api/query-names.ts'
+import { ShortTime } from '../../../components/time/times.tsx'
+import { useServices } from '../../../services.tsx'
+import classes from './acknowledgement.module.css'
+
+/** Of several routes of an alert, the one with the earliest step wins. Times in ISO format can be compared as texts. */
+function byFingerprint(list: readonly WireEscalation[]): ReadonlyMap<string, WireEscalation> {
+  const dueAt = ({ next }: WireEscalation): string => next?.at ?? 'never'
+  const shown = list.filter(({ next, reached }) => next?.at !== undefined || reached.length > 0)
+  return new Map(shown.sort((a, b) => (dueAt(a) < dueAt(b) ? 1 : -1)).map((each) => [each.fingerprint, each]))
+}
+
+/** The escalations by the fingerprints of their alerts. Undefined until the server has responded. */
+export function useEscalations(): ReadonlyMap<string, WireEscalation> | undefined {
+  const { client } = useServices()
+  return useQuery({
+    queryKey: ['escalations' satisfies QueryName],
+    queryFn: ({ signal }) => client.request<readonly WireEscalation[]>('api/tocsin/v1/escalations', { signal }),
+    select: byFingerprint,
+  }).data
+}
+
+export function NextStepBadge({ next, reached }: WireEscalation) {
+  const receiver = next?.at === undefined ? (reached.at(-1) ?? '') : next.receiver
+  return (
+    <span className={classes.step}>
+      {next?.at === undefined ? (
+        t`escalated to ${receiver}`
+      ) : (
+        <Trans>
+          escalates to {receiver} at <ShortTime at={next.at} />
+        </Trans>
+      )}
+    </span>
+  )
+}

@@ -33,6 +33,7 @@ interface Findings {
   readonly steps: readonly Step[]
   readonly due: ReadonlyMap<string, Map<Fingerprint, Instant>>
   readonly newlyDue: Map<string, number>
+  readonly ended: Set<Fingerprint>
   nextReview: Instant
 }
 
@@ -106,7 +107,9 @@ export class EscalatingGroup {
     return {
       alert,
       awaited: awaitedSteps(progress, this.steps).map((step) => ({ ...step, at: since && since + step.after })),
-      reached: this.#allSteps().filter((step) => progress.reached.some(({ id }) => id === step.id)),
+      reached: this.#allSteps().filter(
+        ({ id, from }) => from === this.group.route.receiver && progress.reached.some((each) => each.id === id),
+      ),
     }
   }
 
@@ -120,7 +123,14 @@ export class EscalatingGroup {
     const { steps } = this
     const due = new Map(steps.map(({ id }) => [id, new Map<Fingerprint, Instant>()]))
     const now = this.#sources.clock.now()
-    const findings: Findings = { now, steps, due, newlyDue: new Map(), nextReview: Number.POSITIVE_INFINITY }
+    const findings: Findings = {
+      now,
+      steps,
+      due,
+      newlyDue: new Map(),
+      ended: new Set(),
+      nextReview: Number.POSITIVE_INFINITY,
+    }
     const alerts = [...this.group.alerts]
     for (let from = 0; from < alerts.length && !this.#isStopped; from += sliceSize) {
       this.#advance(alerts.slice(from, from + sliceSize), findings, flushed)
@@ -153,6 +163,7 @@ export class EscalatingGroup {
       const seen = { alert, now, flushedAt, isSuppressed: !passing.has(alert), isAcknowledged: !!acknowledgement }
       const progress = advance(known, steps, seen)
       if (progress !== known) records.setProgress(this.id, fingerprint, progress)
+      if (isResolvedAt(alert, now)) findings.ended.add(fingerprint)
       if (progress === undefined) continue
       const hasIntervals = route.muteTimeIntervals.length + route.activeTimeIntervals.length > 0
       // Time intervals begin and end at whole minutes.
@@ -162,7 +173,7 @@ export class EscalatingGroup {
     }
   }
 
-  #handOver(step: Step, { steps, due, newlyDue }: Findings, isFlush: boolean): Promise<boolean> {
+  #handOver(step: Step, { steps, due, newlyDue, ended }: Findings, isFlush: boolean): Promise<boolean> {
     const { records, bus } = this.#sources
     const isInForce = steps.some((each) => isSameStep(each, step))
     const own = (isInForce && due.get(step.id)) || new Map()
@@ -171,7 +182,7 @@ export class EscalatingGroup {
     if (alerts > 0)
       bus.emit({ type: 'alerts escalated', groupKey: this.group.key, from: step.from, receiver: step.receiver, alerts })
     const delivery = this.#deliveryOf(step)
-    return isFlush || delivery.differsFrom(own) ? delivery.flush(step, own) : Promise.resolve(true)
+    return isFlush || delivery.differsFrom(own, ended) ? delivery.flush(step, own) : Promise.resolve(true)
   }
 
   /** Returns the steps of the route, and those that the group had used before a reload removed them. */

@@ -43,9 +43,12 @@ export class StepDelivery {
     return flush === this.#flushes
   }
 
-  /** Whether other alerts are due than at the last flush. */
-  differsFrom(due: DueAlerts): boolean {
-    return due.size !== this.#due.size || due.keys().some((fingerprint) => !this.#due.has(fingerprint))
+  /** Whether other alerts are due than at the last flush. An end does not count: it waits for the next flush of the group, as it does there. */
+  differsFrom(due: DueAlerts, ended: ReadonlySet<Fingerprint>): boolean {
+    return (
+      due.keys().some((fingerprint) => !this.#due.has(fingerprint)) ||
+      this.#due.keys().some((fingerprint) => !due.has(fingerprint) && !ended.has(fingerprint))
+    )
   }
 
   /** Notifies the receiver if it has news. Resolves with true if nothing is left to deliver. */

@@ -1,15 +1,6 @@
-// What a scenario defines: its measures, their targets, and how to run one round.
+// What a scenario defines: its measures, and how to run one round.
 
 import type { Stage } from './stage/stage.ts'
-
-/** The target of a measure. */
-export type Target =
-  /** This many times better than Alertmanager: on a warm server, and on a cold one. */
-  | { readonly kind: 'times'; readonly factor: number; readonly cold?: number }
-  /** An upper bound for Tocsin's own value. */
-  | { readonly kind: 'at most'; readonly value: number; readonly isWarmOnly?: boolean }
-  /** As good as another of Tocsin's measures in the same scenario, within a tolerance: the fraction `slack`, or the value `within`. */
-  | { readonly kind: 'as good as'; readonly key: string; readonly slack: number; readonly within?: number }
 
 export type Unit =
   | 'alerts/s'
@@ -30,7 +21,6 @@ export type Unit =
 export interface CpuMeasure {
   /** The unit of work, such as `alert`: microseconds for each. Without one, the total in seconds. */
   readonly per?: string
-  readonly target?: Target
 }
 
 /** One line of the table. */
@@ -39,7 +29,6 @@ export interface Measure {
   readonly title: string
   readonly unit: Unit
   readonly better: 'more' | 'less'
-  readonly targets?: readonly Target[]
   readonly cpu?: CpuMeasure
 }
 
@@ -68,11 +57,9 @@ export interface Scenario {
   readonly maxRounds?: number
   /** Runs one round against a server of `stage.kind`. */
   readonly round: (stage: Stage) => Promise<Round>
-  /** The same scenario as the first work after the start of the server. */
-  readonly cold?: Scenario
 }
 
-/** The sizes that the targets are for, or small ones to check the benchmark itself. */
+/** The sizes of docs/performance.md, or small ones to check the benchmark itself. */
 export type Form = 'full' | 'short'
 
 /** A scenario as its file defines it, with a type of its own for what it prepares. */
@@ -80,8 +67,6 @@ export interface ScenarioSource<Size, Prepared> {
   readonly name: string
   readonly title: string
   readonly sizes: Readonly<Record<Form, Size>>
-  /** What differs in the sizes on a cold server: there is no warm-up. Without this, the scenario is measured only once. */
-  readonly cold?: Partial<Size>
   readonly maxRounds?: number
   measures(size: Size): readonly Measure[]
   /** Starts servers and prepares requests. This is not measured. */
@@ -92,18 +77,6 @@ export interface ScenarioSource<Size, Prepared> {
 }
 
 export function defineScenario<Size, Prepared>(source: ScenarioSource<Size, Prepared>): Scenario {
-  const { name, cold, sizes } = source
-  if (cold === undefined) return scenarioOf(source)
-  const ofColdServer: ScenarioSource<Size, Prepared> = {
-    ...source,
-    name: `${name}-cold`,
-    sizes: { full: { ...sizes.full, ...cold }, short: { ...sizes.short, ...cold } },
-    measures: (size) => source.measures(size).map(coldMeasure),
-  }
-  return { ...scenarioOf(source), cold: scenarioOf(ofColdServer) }
-}
-
-function scenarioOf<Size, Prepared>(source: ScenarioSource<Size, Prepared>): Scenario {
   const { name, title, sizes, maxRounds } = source
   return {
     name,
@@ -119,20 +92,6 @@ function scenarioOf<Size, Prepared>(source: ScenarioSource<Size, Prepared>): Sce
       const faults = await source.check(prepared, size)
       return { figures, faults: faults.filter((fault) => fault !== undefined) }
     },
-  }
-}
-
-/** The same measure with the targets for a cold server. */
-function coldMeasure({ title, targets = [], cpu, ...measure }: Measure): Measure {
-  return {
-    ...measure,
-    title: `${title}, cold`,
-    targets: targets.flatMap((target): readonly Target[] => {
-      if (target.kind === 'at most' && target.isWarmOnly) return []
-      if (target.kind !== 'times') return [target]
-      return target.cold === undefined ? [] : [{ kind: 'times', factor: target.cold }]
-    }),
-    ...(cpu && { cpu: cpu.per === undefined ? {} : { per: cpu.per } }),
   }
 }
 

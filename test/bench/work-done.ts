@@ -38,12 +38,3 @@ export function notifiedAll(arrivals: readonly Arrival[], groups: number): strin
   const count = new Set(arrivals.map(({ group }) => group)).size
   return count === groups ? undefined : `expected notifications for ${groups} groups, but got them for ${count}`
 }
-
-/** The number of alerts that were missing in the first notification of their group. */
-export function countMissing(arrivals: readonly Arrival[], alerts: number): number {
-  const first = new Map<string, number>()
-  for (const arrival of arrivals) if (!first.has(arrival.group)) first.set(arrival.group, arrival.alerts)
-  let missed = alerts
-  for (const count of first.values()) missed -= count
-  return missed
-}

@@ -217,7 +217,7 @@ describe('the explanation', () => {
       {},
       '20m',
       '',
-      `${paged} c (webhook), escalation from a: waiting. Next: notification at 12:33:30, unless the alert is acknowledged.`,
+      `${paged} c (webhook), escalation from a: waiting. Next: notification at 12:33:30, unless the alert is acknowledged or suppressed.`,
     ],
     [
       'of a later time',

@@ -236,7 +236,7 @@ Source: {{ .GeneratorURL }}
   const run = (): string => set.renderText(text, templateData(many), now)
   expect(run().split('\n').length).toBeGreaterThan(500)
   for (let i = 0; i < 50; i++) run()
-  // The limit is high, so that the test passes on a busy machine. test/bench/rendering.ts measures the actual time.
+  // The limit is high, so that the test passes on a busy machine.
   const start = process.hrtime.bigint()
   for (let i = 0; i < 20; i++) run()
   expect(Number(process.hrtime.bigint() - start) / 20 / 1e6).toBeLessThan(20)

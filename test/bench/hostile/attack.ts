@@ -45,7 +45,6 @@ export function attackScenario(attack: Attack): Scenario {
         title: 'worst time of /-/healthy',
         unit: 'ms',
         better: 'less',
-        targets: [{ kind: 'at most', value: 100 }],
       },
       { key: 'post', title: 'worst time of a POST', unit: 'ms', better: 'less' },
       { key: 'refused', title: 'refused requests of other clients', unit: 'requests', better: 'less' },
@@ -56,7 +55,6 @@ export function attackScenario(attack: Attack): Scenario {
         title: 'peak memory',
         unit: 'MiB',
         better: 'less',
-        targets: [{ kind: 'at most', value: 256 }],
       },
     ],
     async prepare(stage) {

@@ -1,6 +1,5 @@
 // Silences as people create them on the page, from an alert or a group: equality matchers, and now and then a regular expression.
 
-import { monotonic } from '../stage/monotonic.ts'
 import { postRequest } from './request.ts'
 
 interface Matcher {
@@ -40,15 +39,6 @@ export interface ListedSilence {
   readonly startsAt: string
   readonly endsAt: string
   readonly createdBy: string
-}
-
-/** Requests that change the comments of these silences, one after the other. The number of silences stays the same. */
-export function silenceChanges(silences: readonly ListedSilence[], count: number): readonly Buffer[] {
-  return Array.from({ length: count }, (_, change) => {
-    const { id, matchers, startsAt, endsAt, createdBy } = silences[change % silences.length] as ListedSilence // the index is within bounds
-    const comment = `Seen ${change} at ${monotonic()}`
-    return postRequest('/api/v2/silences', JSON.stringify({ id, matchers, startsAt, endsAt, createdBy, comment }))
-  })
 }
 
 function matchers(index: number, matches: boolean): readonly Matcher[] {

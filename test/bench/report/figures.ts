@@ -20,6 +20,11 @@ export function medianAndRange(values: readonly number[]): string {
   return `${middle} (${figure(Math.min(...values))}–${figure(Math.max(...values))})`
 }
 
+/** Like `medianAndRange`, followed by the unit if anything was measured. */
+export function withUnit(values: readonly number[], unit: string): string {
+  return values.length === 0 ? '–' : `${medianAndRange(values)} ${unit}`
+}
+
 /** `12.3×`, or a dash if there is nothing to compare with. */
 export function ratio(value: number): string {
   return Number.isFinite(value) ? `${figure(value)}×` : '–'

@@ -8,8 +8,6 @@ export interface Series {
   readonly name: string
   readonly color: string
   readonly points: readonly Point[]
-  /** Whether to mark each point with its value. For lines with few points. */
-  readonly marked: boolean
 }
 
 export interface Point {
@@ -62,12 +60,11 @@ export function plotSvg({ title, x, y, series }: Plot): string {
     ]),
     `<line x1="${frame.left}" x2="${width - frame.right}" y1="${bottom}" y2="${bottom}" stroke="${colors.faint}"/>`,
   ]
-  for (const { color, points, marked } of series) {
+  for (const { color, points } of series) {
     const path = points.map((point) => `${across(point.x)},${up(point.y)}`).join(' ')
     parts.push(
-      `<polyline points="${path}" fill="none" stroke="${color}" stroke-width="${marked ? 2.5 : 1.75}" stroke-linejoin="round" stroke-linecap="round"/>`,
+      `<polyline points="${path}" fill="none" stroke="${color}" stroke-width="2.5" stroke-linejoin="round" stroke-linecap="round"/>`,
     )
-    if (!marked) continue
     for (const point of points) {
       parts.push(
         `<circle cx="${across(point.x)}" cy="${up(point.y)}" r="4.5" fill="${color}" stroke="#ffffff" stroke-width="1.5"/>`,

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { cpuTime, figure, medianAndRange, ratio } from './figures.ts'
-import { linearScale, logScale, logScaleAt } from './scale.ts'
+import { linearScale, logScale } from './scale.ts'
 
 describe('axes', () => {
   test.each([
@@ -28,12 +28,6 @@ describe('axes', () => {
     expect(scale.ticks).toEqual(ticks)
     for (const value of [least, most]) expect(scale.place(value)).toBeGreaterThanOrEqual(0)
     for (const value of [least, most]) expect(scale.place(value)).toBeLessThanOrEqual(1)
-  })
-
-  test('one that marks given values keeps them apart by their ratio', () => {
-    const scale = logScaleAt([10_000, 100, 1_000])
-    expect(scale.ticks).toEqual([100, 1_000, 10_000])
-    expect(scale.place(1_000) - scale.place(100)).toBeCloseTo(scale.place(10_000) - scale.place(1_000))
   })
 })
 

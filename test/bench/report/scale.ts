@@ -27,15 +27,6 @@ export function logScale(least: number, most: number): Scale {
   }
 }
 
-/** A logarithmic scale that marks exactly these values, with some room on both sides. */
-export function logScaleAt(values: readonly number[]): Scale {
-  const ticks = [...values].sort((a, b) => a - b)
-  const first = Math.log10(ticks[0] ?? 1)
-  const span = Math.log10(ticks.at(-1) ?? 10) - first || 1
-  const room = 0.06
-  return { ticks, place: (value) => room + ((1 - 2 * room) * (Math.log10(value) - first)) / span }
-}
-
 /** Rounds up to 1, 2, 2.5 or 5 times a power of ten. */
 function roundStep(value: number): number {
   const power = 10 ** Math.floor(Math.log10(value))

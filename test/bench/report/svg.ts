@@ -4,8 +4,6 @@
 export const colors = {
   tocsin: '#bc4c00',
   alertmanager: '#0969da',
-  third: '#8250df',
-  fourth: '#1a7f37',
   ink: '#1f2328',
   faint: '#59636e',
   line: '#d1d9e0',

@@ -22,16 +22,14 @@ interface Prepared {
 
 export function day(alerts: number): Scenario {
   const firing = alerts / alertsPerRule
-  const what = `an ordinary day with ${alerts.toLocaleString('en')} alerts`
   return defineScenario<{ readonly minutes: number }, Prepared>({
-    name: alerts === 1000 ? 'day' : `day-${alerts}`,
+    name: 'day',
     title: `Two hours with ${alerts.toLocaleString('en')} alerts that are resent, resolve and are read`,
     sizes: { full: { minutes: 120 }, short: { minutes: 20 } },
-    maxRounds: 3,
     measures: () => [
-      { key: 'resident', title: `${what}: RSS at the end`, unit: 'MiB', better: 'less' },
-      { key: 'peak', title: `${what}: peak RSS`, unit: 'MiB', better: 'less' },
-      { key: 'cpu', title: `${what}: CPU time for each minute`, unit: 'ms', better: 'less' },
+      { key: 'resident', title: 'resident memory at the end of the day', unit: 'MiB', better: 'less' },
+      { key: 'peak', title: 'resident memory at its peak', unit: 'MiB', better: 'less' },
+      { key: 'cpu', title: 'CPU time for each minute of the day', unit: 'ms', better: 'less' },
     ],
     async prepare(stage) {
       const sink = await stage.sink()

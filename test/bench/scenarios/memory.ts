@@ -16,23 +16,15 @@ const mebibyte = 1024 * 1024
 export const memory = defineScenario<Size, Server>({
   name: 'memory',
   title: 'Resident memory of all processes, with alerts that were just received',
-  sizes: { full: { steps: [100_000, 300_000] }, short: { steps: [10_000] } },
-  measures: ({ steps }) => [
-    { key: 'empty', title: 'RSS, empty', unit: 'MiB', better: 'less', targets: [{ kind: 'at most', value: 60 }] },
-    ...steps.flatMap((alerts) => {
-      const named = `${alerts.toLocaleString('en')} alerts`
-      return [
-        {
-          key: `resident-${alerts}`,
-          title: `RSS, ${named}`,
-          unit: 'MiB',
-          better: 'less',
-          targets: [{ kind: 'times', factor: 2 }],
-        } as const,
-        { key: `peak-${alerts}`, title: `peak RSS, ${named}`, unit: 'MiB', better: 'less' } as const,
-      ]
-    }),
-  ],
+  sizes: { full: { steps: [0, 50_000, 100_000, 200_000, 300_000] }, short: { steps: [0, 10_000] } },
+  maxRounds: 1,
+  measures: ({ steps }) =>
+    steps.map((alerts) => ({
+      key: `${alerts}`,
+      title: `RSS, ${alerts.toLocaleString('en')} alerts`,
+      unit: 'MiB',
+      better: 'less',
+    })),
   prepare: (stage) =>
     stage.start({
       configuration: `
@@ -41,8 +33,7 @@ receivers: [{ name: none }]
 `,
     }),
   async run(server, { steps }) {
-    await server.settled()
-    const figures: Record<string, Figure> = { empty: { value: server.memory().resident / mebibyte } }
+    const figures: Record<string, Figure> = {}
     let there = 0
     for (const alerts of steps) {
       // In parts, since all requests at once would not fit in memory.
@@ -52,9 +43,7 @@ receivers: [{ name: none }]
       }
       there = alerts
       await server.settled()
-      const { resident, peak } = server.memory()
-      figures[`resident-${alerts}`] = { value: resident / mebibyte }
-      figures[`peak-${alerts}`] = { value: peak / mebibyte }
+      figures[alerts] = { value: server.memory().resident / mebibyte }
     }
     return figures
   },

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { Connection } from '../load/connection.ts'
 import { send } from '../load/load.ts'
 import { alertBatches } from '../load/prometheus-alerts.ts'
-import { defineScenario, expectCount, type Figures, type Scenario } from '../scenario.ts'
+import { defineScenario, expectCount } from '../scenario.ts'
 import { monotonic, sleepUntil } from '../stage/monotonic.ts'
 import type { Server } from '../stage/server.ts'
 import type { Sink } from '../stage/sink.ts'
@@ -26,119 +26,54 @@ interface Prepared {
   readonly requests: readonly Buffer[]
 }
 
-/** The results of a burst: when its notifications arrived, counted from when they were due, and the CPU time for each. */
-interface Burst {
-  readonly milliseconds: readonly number[]
-  readonly cpu: number
-}
-
-export const notificationsDue = burst(
-  {
-    name: 'notifications-due',
-    title: 'Groups that are due at the same time; from the end of group_wait to the arrival at the webhook',
-    full: { groups: 5_000, warmUp: 3_000, groupWait: 3 },
-    short: { groups: 1_000, warmUp: 600, groupWait: 2 },
-  },
-  {
-    measures: ({ groups }) => [
-      {
-        key: 'p50',
-        title: `${groups.toLocaleString('en')} groups due at once: p50`,
-        unit: 'ms',
-        better: 'less',
-        targets: [{ kind: 'times', factor: 4, cold: 1.5 }],
-        cpu: { per: 'notification' },
-      },
-      { key: 'last', title: `${groups.toLocaleString('en')} groups due at once: the last`, unit: 'ms', better: 'less' },
-    ],
-    figures: ({ milliseconds, cpu }) => ({
-      p50: { value: percentile(milliseconds, 0.5), cpu },
-      last: { value: Math.max(...milliseconds) },
-    }),
-  },
-)
-
-export const notificationsSustained = burst(
-  {
-    name: 'notifications-sustained',
-    title: 'Groups that are due at the same time; the rate without the first tenth and the last',
-    full: { groups: 20_000, warmUp: 3_000, groupWait: 6 },
-    short: { groups: 2_000, warmUp: 600, groupWait: 2 },
-  },
-  {
-    measures: ({ groups }) => [
-      {
-        key: 'rate',
-        title: `notifications, ${groups.toLocaleString('en')} groups due at once`,
-        unit: 'notifications/s',
-        better: 'more',
-        targets: [{ kind: 'times', factor: 3 }],
-        cpu: { per: 'notification' },
-      },
-    ],
-    figures: ({ milliseconds, cpu }) => ({
-      rate: {
-        value: (0.8 * milliseconds.length * 1000) / (percentile(milliseconds, 0.9) - percentile(milliseconds, 0.1)),
-        cpu,
-      },
-    }),
-  },
-)
-
 /** One request has all alerts, each in a group of its own, so that the groups begin together. */
-function burst(
-  {
-    name,
-    title,
-    full,
-    short,
-  }: { readonly name: string; readonly title: string; readonly full: Due; readonly short: Due },
-  {
-    measures,
-    figures,
-  }: { readonly measures: (due: Due) => ReturnType<Scenario['measures']>; readonly figures: (burst: Burst) => Figures },
-): Scenario {
-  return defineScenario<Due, Prepared & { readonly stage: Stage }>({
-    name,
-    title,
-    sizes: { full, short },
-    cold: { warmUp: 0 },
-    measures,
-    async prepare(stage, { groups, warmUp, groupWait }) {
-      const sink = await stage.sink()
-      const server = await stage.start({ configuration: groupForEachPod(sink, `${groupWait}s`) })
-      const startsAt = Date.now() + 600_000 // in the future, so that each waits for its whole group_wait
-      const request = (from: number, count: number): readonly Buffer[] =>
-        alertBatches({ from, count, batchSize: count, startsAt })
-      const warm = sink.reached({ path: '/team', groups: warmUp }, 60)
-      await send({ port: server.port, requests: request(groups, warmUp), connections: 1 })
-      await warm
-      await server.settled()
-      return { stage, server, sink, requests: request(0, groups) }
+export const notificationsDue = defineScenario<Due, Prepared & { readonly stage: Stage }>({
+  name: 'notifications-due',
+  title: 'Groups that are due at the same time; from the end of group_wait to the arrival at the webhook',
+  sizes: { full: { groups: 5_000, warmUp: 3_000, groupWait: 3 }, short: { groups: 1_000, warmUp: 600, groupWait: 2 } },
+  measures: ({ groups }) => [
+    {
+      key: 'last',
+      title: `${groups.toLocaleString('en')} groups due at once: until the last is notified`,
+      unit: 'ms',
+      better: 'less',
+      cpu: { per: 'notification' },
     },
-    async run({ stage, server, sink, requests }, { groups, warmUp, groupWait }) {
-      const notified = sink.reached({ path: '/team', groups: groups + warmUp }, 120)
-      // The first group may be due this early. Receiving the alerts counts too, for both servers.
-      const due = monotonic() + groupWait * 1000
-      await send({ port: server.port, requests, connections: 1 })
-      // No real client sends so many alerts at once, so the delay of the event loop by this request does not count.
-      await stage.beginMeasuring()
-      await sleepUntil(due - 300)
-      const before = server.cpu()
-      await notified
-      const cpu = (server.cpu() - before) / groups
-      const arrivals = (await sink.arrivals()).slice(warmUp)
-      return figures({ milliseconds: arrivals.map(({ at }) => at - due), cpu })
-    },
-    async check({ server, sink }, { groups, warmUp }) {
-      await server.settled()
-      return [
-        notifiedOnce(await sink.arrivals(), groups + warmUp),
-        expectCount('groups', (await groupsListed(server)).groups, groups + warmUp),
-      ]
-    },
-  })
-}
+  ],
+  async prepare(stage, { groups, warmUp, groupWait }) {
+    const sink = await stage.sink()
+    const server = await stage.start({ configuration: groupForEachPod(sink, `${groupWait}s`) })
+    const startsAt = Date.now() + 600_000 // in the future, so that each waits for its whole group_wait
+    const request = (from: number, count: number): readonly Buffer[] =>
+      alertBatches({ from, count, batchSize: count, startsAt })
+    const warm = sink.reached({ path: '/team', groups: warmUp }, 60)
+    await send({ port: server.port, requests: request(groups, warmUp), connections: 1 })
+    await warm
+    await server.settled()
+    return { stage, server, sink, requests: request(0, groups) }
+  },
+  async run({ stage, server, sink, requests }, { groups, warmUp, groupWait }) {
+    const notified = sink.reached({ path: '/team', groups: groups + warmUp }, 120)
+    // The first group may be due this early. Receiving the alerts counts too, for both servers.
+    const due = monotonic() + groupWait * 1000
+    await send({ port: server.port, requests, connections: 1 })
+    // No real client sends so many alerts at once, so the delay of the event loop by this request does not count.
+    await stage.beginMeasuring()
+    await sleepUntil(due - 300)
+    const before = server.cpu()
+    await notified
+    const cpu = (server.cpu() - before) / groups
+    const arrivals = (await sink.arrivals()).slice(warmUp)
+    return { last: { value: Math.max(...arrivals.map(({ at }) => at - due)), cpu } }
+  },
+  async check({ server, sink }, { groups, warmUp }) {
+    await server.settled()
+    return [
+      notifiedOnce(await sink.arrivals(), groups + warmUp),
+      expectCount('groups', (await groupsListed(server)).groups, groups + warmUp),
+    ]
+  },
+})
 
 interface Single {
   readonly groups: number
@@ -155,19 +90,14 @@ export const notificationLatency = defineScenario<Single, Prepared>({
     full: { groups: 300, atOnce: 5_000, oneByOne: 200 },
     short: { groups: 50, atOnce: 500, oneByOne: 30 },
   },
-  cold: { atOnce: 0, oneByOne: 0 },
   measures: () => [
     {
       key: 'p50',
-      title: "one group's notification, p50",
+      title: 'from one alert to its notification, p50',
       unit: 'ms',
       better: 'less',
-      targets: [
-        { kind: 'times', factor: 1.7, cold: 0.8 },
-        { kind: 'at most', value: 1.2, isWarmOnly: true },
-      ],
     },
-    { key: 'p99', title: "one group's notification, p99", unit: 'ms', better: 'less' },
+    { key: 'p99', title: 'from one alert to its notification, p99', unit: 'ms', better: 'less' },
   ],
   async prepare(stage, { groups, atOnce, oneByOne }) {
     const sink = await stage.sink()
@@ -212,6 +142,6 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url}/team', send_reso
 }
 
 /** The number of the alert that a group is for, from its pod label. */
-export function podOf(group: string): number {
+function podOf(group: string): number {
   return Number(/pod=\\"checkout-backend-(\d+)\\"/.exec(group)?.[1])
 }

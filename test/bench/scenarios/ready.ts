@@ -1,10 +1,8 @@
-// The time from a server's start until it is ready, empty and with silences to load.
+// The time from a server's start until it is ready.
 
 import { startRouterProcess } from '../../support/processes/alert-router.ts'
 import { freePort } from '../../support/processes/free-port.ts'
-import { send } from '../load/load.ts'
-import { silenceRequests } from '../load/silence-requests.ts'
-import { defineScenario, expectCount } from '../scenario.ts'
+import { defineScenario } from '../scenario.ts'
 import { CpuMeter } from '../stage/process-figures.ts'
 import { announced, readyTime } from '../stage/ready-time.ts'
 import type { Stage } from '../stage/stage.ts'
@@ -15,19 +13,16 @@ route: { receiver: none }
 receivers: [{ name: none }]
 `
 
-const title = 'From the exec of the program to the first 200 of /-/ready'
-
 export const ready = defineScenario<{ readonly starts: number }, Stage>({
   name: 'ready',
-  title: `${title}, with an empty data directory`,
+  title: 'From the exec of the program to the first 200 of /-/ready, with an empty data directory',
   sizes: { full: { starts: 5 }, short: { starts: 2 } },
   measures: () => [
     {
       key: 'empty',
-      title: 'ready, empty',
+      title: 'from the start until ready',
       unit: 'ms',
       better: 'less',
-      targets: [{ kind: 'times', factor: 0.5 }],
       cpu: {},
     },
   ],
@@ -36,38 +31,6 @@ export const ready = defineScenario<{ readonly starts: number }, Stage>({
     return { empty: await middleOf(starts, (index) => start(stage, `empty-${index}`)) }
   },
   check: async () => [],
-})
-
-const withSilences = 'with-silences'
-
-export const readyWithSilences = defineScenario<{ readonly starts: number; readonly silences: number }, Stage>({
-  name: 'ready-silences',
-  title: `${title}, with silences in the data directory`,
-  sizes: { full: { starts: 5, silences: 10_000 }, short: { starts: 2, silences: 1_000 } },
-  measures: ({ silences }) => [
-    {
-      key: 'silences',
-      title: `ready, ${silences.toLocaleString('en')} silences`,
-      unit: 'ms',
-      better: 'less',
-      targets: [{ kind: 'times', factor: 0.8 }],
-      cpu: {},
-    },
-  ],
-  async prepare(stage, { silences }) {
-    const first = await stage.start({ configuration }, withSilences)
-    await send({ port: first.port, requests: silenceRequests({ count: silences, matching: 0 }) })
-    await first.stop()
-    return stage
-  },
-  async run(stage, { starts }) {
-    return { silences: await middleOf(starts, () => start(stage, withSilences)) }
-  },
-  async check(stage, { silences }) {
-    const again = await stage.start({ configuration }, withSilences)
-    const kept = JSON.parse((await again.read('/api/v2/silences')).toString()) as readonly unknown[]
-    return [expectCount('silences after a restart', kept.length, silences)]
-  },
 })
 
 interface StartCost {
@@ -92,10 +55,8 @@ async function start(stage: Stage, directory: string): Promise<StartCost> {
   const program = announced(stage.program)
   await using child = startRouterProcess(stage.kind, { configFile, directory: path, port, program })
   const meter = new CpuMeter(child.pid)
-  const noted = stage.recordStart()
   const milliseconds = await readyTime(child, port)
   const cpu = meter.seconds()
-  noted.ready(cpu)
   await child.stop()
   return { milliseconds, cpu }
 }

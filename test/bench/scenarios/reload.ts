@@ -6,7 +6,6 @@ import { defineScenario } from '../scenario.ts'
 import type { Server } from '../stage/server.ts'
 import type { Stage } from '../stage/stage.ts'
 import { median } from '../statistics.ts'
-import { routesConfiguration } from './routes.ts'
 
 interface Size {
   readonly routes: number
@@ -27,14 +26,12 @@ export const reload = defineScenario<Size, Prepared>({
   name: 'reload',
   title: 'From POST /-/reload with a changed file to its response',
   sizes: { full: { routes: 1_000, reloads: 10, warmUp: 10 }, short: { routes: 1_000, reloads: 5, warmUp: 5 } },
-  cold: { reloads: 3, warmUp: 0 },
   measures: ({ routes }) => [
     {
       key: 'reload',
       title: `reload with ${routes.toLocaleString('en')} routes`,
       unit: 'ms',
       better: 'less',
-      targets: [{ kind: 'times', factor: 1, cold: 1 }],
       cpu: {},
     },
   ],
@@ -76,4 +73,17 @@ async function reloadWith({ stage, connection }: Prepared, configuration: string
 /** The configuration of each reload. */
 function groupWait(index: number): string {
   return `${index + 1}m`
+}
+
+function routesConfiguration(count: number, groupWait = '1h'): string {
+  const lines = Array.from({ length: count }, (_, index) => `  - { matchers: ['team="team-${index}"'] }`)
+  return `
+route:
+  receiver: none
+  group_by: [alertname]
+  group_wait: ${groupWait}
+  routes:
+${lines.join('\n')}
+receivers: [{ name: none }]
+`
 }

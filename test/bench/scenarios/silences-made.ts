@@ -19,14 +19,12 @@ export const silencesMade = defineScenario<Size, Server>({
   name: 'silences-made',
   title: `Silences that ${clients} clients create, and then expire`,
   sizes: { full: { silences: 5_000, warmUp: 5_000 }, short: { silences: 1_000, warmUp: 1_000 } },
-  cold: { silences: 1_000, warmUp: 0 },
   measures: () => [
     {
       key: 'made',
       title: 'silences made',
       unit: 'silences/s',
       better: 'more',
-      targets: [{ kind: 'times', factor: 1.2, cold: 0.7 }],
       cpu: { per: 'silence' },
     },
     { key: 'expired', title: 'silences expired', unit: 'silences/s', better: 'more', cpu: { per: 'silence' } },

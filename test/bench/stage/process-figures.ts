@@ -40,11 +40,6 @@ export class CpuMeter {
   }
 }
 
-/** The CPU time of a process' main thread so far, in seconds. */
-export function mainThreadSeconds(pid: number): number {
-  return (scheduledNanoseconds(`/proc/${pid}/task/${pid}`) ?? Number.NaN) / 1e9
-}
-
 export function memory(pid: number): MemoryFigures {
   let resident = 0
   let peak = 0

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type RouterKind, type RouterOptions, startRouter } from '../../support/processes/alert-router.ts'
 import { type Answer, Connection } from '../load/connection.ts'
 import { getRequest } from '../load/request.ts'
-import { CpuMeter, type MemoryFigures, mainThreadSeconds, memory } from './process-figures.ts'
+import { CpuMeter, type MemoryFigures, memory } from './process-figures.ts'
 
 /** A running server. Disposing of it kills it. */
 export interface Server extends AsyncDisposable {
@@ -12,8 +12,6 @@ export interface Server extends AsyncDisposable {
   readonly port: number
   /** CPU seconds so far, of the whole process tree. */
   cpu(): number
-  /** CPU seconds so far, of the thread that decides. Only Tocsin has such a thread. */
-  mainThreadCpu(): number
   memory(): MemoryFigures
   /** Sends a GET over a new connection, and drops the body. Rejects unless the status is 200. */
   get(path: string): Promise<Answer>
@@ -43,7 +41,6 @@ export async function startServer(kind: RouterKind, { idleShare, ...options }: S
     kind,
     port,
     cpu: () => meter.seconds(),
-    mainThreadCpu: () => mainThreadSeconds(pid),
     memory: () => memory(pid),
     get: (path) => get(path, false),
     read: async (path) => (await get(path, true)).body,

@@ -5,8 +5,7 @@ import { join } from 'node:path'
 import type { RouterKind } from '../../support/processes/alert-router.ts'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
 import type { Form } from '../scenario.ts'
-import type { Span } from '../studies/cpu-profile.ts'
-import { type Server, type ServerOptions, startServer } from './server.ts'
+import { type Server, startServer } from './server.ts'
 import { openSink, type Sink } from './sink.ts'
 
 /** How to start a server. */
@@ -21,8 +20,6 @@ export interface StageOptions {
   readonly form: Form
   /** The command that starts a server of this kind. */
   readonly program: readonly string[]
-  /** See {@link ServerOptions.idleShare}. A profiled server uses more than a plain one. */
-  readonly idleShare?: number
 }
 
 /** Node.js reports the time between two runs of a timer with this interval, in milliseconds. The delay is what exceeds the interval. */
@@ -32,27 +29,18 @@ export class Stage implements AsyncDisposable {
   readonly kind: RouterKind
   readonly form: Form
   readonly program: readonly string[]
-  readonly #idleShare: ServerOptions['idleShare']
   /** The 99th percentiles of the delay of Tocsin's event loop in milliseconds, for each server and measured period. */
   readonly loopDelays: number[] = []
-  /** The periods that get a flame graph when the scenario is profiled, by their names. */
-  readonly phases = new Map<string, Span>()
   readonly #closing = new AsyncDisposableStack()
   readonly #servers: Server[] = []
   #folder: string | undefined
   #directories = 0
   #peakMemory = 0
-  #period: Span = { from: 0, to: 0 }
-  /** The CPU time of processes that were only started, until each was ready. */
-  readonly #starts: { readonly span: Span; readonly cpu: number }[] = []
-  #cpuBefore = 0
-  #cpuTime = 0
 
-  constructor({ kind, form, program, idleShare = 0.05 }: StageOptions) {
+  constructor({ kind, form, program }: StageOptions) {
     this.kind = kind
     this.form = form
     this.program = program
-    this.#idleShare = idleShare
   }
 
   /** Starts a server. With the `directory` of an earlier one, it has the data of that one. */
@@ -64,7 +52,7 @@ export class Stage implements AsyncDisposable {
       directory: path,
       flags,
       program,
-      idleShare: this.#idleShare,
+      idleShare: 0.05,
     })
     if (this.#closing.disposed) await server[Symbol.asyncDispose]() // interrupted during the start: the next line throws
     this.#closing.use(server)
@@ -97,45 +85,12 @@ export class Stage implements AsyncDisposable {
   /** Begins the measured period. Earlier delays of the event loop do not count. */
   async beginMeasuring(): Promise<void> {
     await this.#loopDelay()
-    this.#cpuBefore = this.#cpu()
-    this.#period = { from: microseconds(), to: Infinity }
   }
 
   /** Records the delay of the event loop since the last call. Call it before a pause too, since idle turns would hide the delay. */
   async endMeasuring(): Promise<void> {
     this.#peakMemory = Math.max(this.#peakMemory, ...this.#servers.map((server) => server.memory().peak))
-    this.#period = { ...this.#period, to: microseconds() }
-    this.#cpuTime = this.#cpu() - this.#cpuBefore
     this.loopDelays.push(...(await this.#loopDelay()))
-  }
-
-  /** Runs `work`, and adds its period to `phases`. */
-  async phase<T>(name: string, work: () => Promise<T>): Promise<T> {
-    const from = microseconds()
-    const result = await work()
-    this.phases.set(name, { from, to: microseconds() })
-    return result
-  }
-
-  /** Records the start of a process that the scenario started itself, and its CPU time in seconds until it was ready. */
-  recordStart(): { ready(cpu: number): void } {
-    const from = microseconds()
-    return { ready: (cpu) => this.#starts.push({ span: { from, to: microseconds() }, cpu }) }
-  }
-
-  /** The measured periods: the starts, or the time from `begin` to the last record. */
-  get periods(): readonly Span[] {
-    return this.#starts.length > 0 ? this.#starts.map(({ span }) => span) : [this.#period]
-  }
-
-  /** The CPU time of all servers in these periods, in seconds. */
-  get cpuTime(): number {
-    return this.#starts.reduce((sum, { cpu }) => sum + cpu, this.#cpuTime)
-  }
-
-  /** Stops the servers with SIGTERM. */
-  async stop(): Promise<void> {
-    for (const server of this.#servers) await server.stop()
   }
 
   /** The highest resident size of a server, in bytes. */
@@ -154,10 +109,6 @@ export class Stage implements AsyncDisposable {
     await this.#closing.disposeAsync()
   }
 
-  #cpu(): number {
-    return this.#servers.reduce((sum, server) => sum + server.cpu(), 0)
-  }
-
   /** The delay since the last scrape: each scrape resets it. */
   async #loopDelay(): Promise<readonly number[]> {
     if (this.kind !== 'tocsin') return []
@@ -168,9 +119,4 @@ export class Stage implements AsyncDisposable {
     }
     return delays
   }
-}
-
-/** The time on the clock of V8's profiles, in microseconds. */
-function microseconds(): number {
-  return Number(process.hrtime.bigint() / 1000n)
 }

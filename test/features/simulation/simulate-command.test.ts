@@ -258,3 +258,18 @@ test('each member of a cluster compares with what all of them have sent', async 
     })
   }
 })
+
+test('says how many escalations there would have been, with the acknowledgements that were made', async () => {
+  const route = { ...defaultTimings, group_by: ['alertname'] }
+  const steps = [at(0, post(lasting('A'), lasting('B'), lasting('C'))), at(300, ack('A')), at(1200, ack('B'))]
+  const { history } = await record({ config: config({ route }), steps, until: 7200 })
+  const escalate = [
+    { after: '15m', receiver: 'b' },
+    { after: '45m', receiver: 'c' },
+  ]
+  const { output } = await simulate(
+    history,
+    config({ route: { ...route, escalate }, receivers: [webhook('b'), webhook('c')] }),
+  )
+  expect(output).toContain('Escalations: there would have been 3 (2 to b, 1 to c).')
+})

@@ -176,10 +176,11 @@ class Judge {
         (each) => each.answer !== 200 && each.at > askedAt - noticeInterval - longestBackoff && each.at <= deadline,
       ) &&
       !chainOf(this.#evidence.setupAt(askedAt), row.receiver)[0]?.limit
-    // Other members flush at other times, and may find the alert suppressed or not.
+    // Other members flush at other times, and may find the alert suppressed or not. The text of an escalation names that exception.
     if (
       !isCalm ||
-      (this.#lag > 0 && views.some((view) => isSuppressed(view, alert, row.escalatedFrom ?? row.receiver)))
+      ((this.#lag > 0 || row.next?.event === 'escalation') &&
+        views.some((view) => isSuppressed(view, alert, row.escalatedFrom ?? row.receiver)))
     )
       return undefined
     const arrives = this.#messages(row).some(

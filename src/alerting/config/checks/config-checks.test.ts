@@ -33,6 +33,11 @@ type Row = readonly [name: string, text: string, ...warnings: string[]]
 
 const sections: readonly Row[] = [
   ['the least', base],
+  [
+    'two routes that escalate the same alert',
+    'receivers: [{name: a, webhook_configs: [{url: "http://h"}]}]\nroute:\n  receiver: a\n  escalate: [{after: 1m, receiver: a}]\n  routes:\n  - {matchers: [a=b], continue: true}\n  - {matchers: [c=d], continue: true}\n  - {matchers: [c=e]}\n',
+    '6:33: an alert that also matches a later route is escalated twice to the same receiver. Set escalate: [] on one of the two routes.',
+  ],
   ['an empty document at the end', `---\n${base}---\n`],
   [
     'a second document',

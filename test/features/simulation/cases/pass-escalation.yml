@@ -1,0 +1,8 @@
+config_file: ../configs/escalation.yml
+tests:
+  - alerts: [{ labels: { alertname: Disk } }]
+    acknowledgements: [{ at: 20m, for: 1h }]
+    expect:
+      - { at: 15m30s, receiver: second-line, escalated_from: on-call, text: { title: '/^.ESCALATED from on-call after 15m/' }, contains: ['|Acknowledge>'] }
+      - { at: 3h20m, receiver: lead, escalated_from: on-call }
+    expect_none: [{ receiver: lead, before: 3h }]

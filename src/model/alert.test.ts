@@ -158,3 +158,10 @@ test('alerts are sorted by job, instance and labels; those without come last', (
 
   expect([...inOrder].reverse().sort(compareAlerts)).toEqual(inOrder)
 })
+
+test('an end within the present millisecond resolves an alert that had a later one', () => {
+  const at = (time: number) => ({ at: time, text: '' })
+  const firing = { labels: LabelSet.empty, annotations: LabelSet.empty, generatorURL: '', timeout: false }
+  const old = { ...firing, startsAt: at(1), endsAt: at(9000), updatedAt: at(1) }
+  expect(mergeAlerts(old, { ...old, endsAt: at(458.104), updatedAt: at(458) }, 458).endsAt.at).toBe(458.104)
+})

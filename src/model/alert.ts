@@ -28,10 +28,10 @@ export type AlertStatus = 'firing' | 'resolved'
 
 /**
  * True if the alert is resolved at `now`. At the moment endsAt, an alert is already resolved, as in Prometheus
- * (common/model/alert.go, ResolvedAt).
+ * (common/model/alert.go, ResolvedAt). The clock counts whole milliseconds, so a client's more precise "now" must not be in the future.
  */
 export function isResolvedAt(alert: Alert, now: Instant): boolean {
-  return alert.endsAt.at !== zeroTimestamp.at && alert.endsAt.at <= now
+  return alert.endsAt.at !== zeroTimestamp.at && Math.floor(alert.endsAt.at) <= now
 }
 
 /** Returns a copy of an alert with further annotations, which replace those of the same names. */

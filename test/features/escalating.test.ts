@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { parseConfig } from '../../src/alerting/config/config.ts'
 import {
+  alert,
   type ConfigParts,
   config,
   crash,
@@ -166,6 +167,26 @@ test('those who were paged learn of the acknowledgement', async () => {
   ])
 })
 
+test('a step that was due but has failed learns nothing of the acknowledgement, and is paged when that ends', async () => {
+  const yaml = escalating({}, { receivers: [{ ...webhook('b'), send_acknowledged: true }] })
+  const more = {
+    '1m': receiver('/b', { answers: 503 }),
+    '13m': ack('A', endsAt('12:20')),
+    '14m': receiver('/b', { answers: 200 }),
+  }
+  expect(await escalations(yaml, more)).toEqual([toB('20m'), toC('53m')])
+  const { summary } = await timelineOf(yaml, { '0s': fire('A'), ...more })
+    .until('15m')
+    .explains('labels=alertname="A"')
+  expect(summary).toContain('it goes to b at once, and to c after 33m.')
+})
+
+test('a new episode is noticed even if its client sends no start', async () => {
+  const firing = post(alert('A', { endsAt: '+60d' }))
+  const more = { '0s': firing, '6m': post(resolved('A')), '7m': firing }
+  expect(await escalations(escalating(), more)).toEqual([toB('22m30s'), toC('43m30s')])
+})
+
 test("the fallback of a step's receiver stands in, and learns of the end", async () => {
   const yaml = escalating({ escalate: steps.slice(0, 1) }, { receivers: [{ ...webhook('b'), fallback: 'c' }] })
   const more = { '1m': receiver('/b', { answers: 503 }), '20m': post(resolved('A')) }
@@ -210,7 +231,7 @@ describe('the explanation', () => {
       {},
       '10s',
       '',
-      'While it fires unacknowledged, it goes to b after 12m, and to c after 33m, counted from its first notification to a.',
+      'While it fires unacknowledged, it goes to b after 12m, and to c after 33m, counted from the first flush for a that has it.',
     ],
     [
       'between two steps',

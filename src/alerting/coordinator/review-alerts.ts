@@ -32,7 +32,9 @@ export function reviewAlerts(
   // An end is still owed after its route is gone.
   const formerRoute: Route = { ...root, receiver, muteTimeIntervals: [], activeTimeIntervals: [] }
   const routed = alerts.flatMap((alert) => {
-    const routes = matchRoutes(root, alert.labels).filter((route) => leadsTo(route, alert, receiver))
+    const origin =
+      alert.annotations.get(escalatedFromAnnotation) || alert.annotations.get(fallbackAnnotation) || receiver
+    const routes = matchRoutes(root, alert.labels).filter((route) => route.receiver === origin)
     return (routes.length === 0 && isResolvedAt(alert, now) ? [formerRoute] : routes).map((route) => ({ route, alert }))
   })
   const verdicts = new Map<string, ReviewedAlert['verdict']>(
@@ -41,17 +43,18 @@ export function reviewAlerts(
   for (const [route, own] of Map.groupBy(routed, ({ route }) => route)) {
     const flush = { groupKey: '', groupLabels: LabelSet.empty, now, untilNextFlush: 0, flush: 0 }
     const notification = notificationOf(route, { ...flush, alerts: own.map(({ alert }) => alert) })
-    for (const { labels } of pipeline.unsuppressed(notification)) verdicts.set(labels.fingerprint, 'passes')
+    for (const alert of pipeline.unsuppressed(notification)) {
+      const isRerouted = !isResolvedAt(alert, now) && lacksStep(route, alert, receiver)
+      verdicts.set(alert.labels.fingerprint, isRerouted ? 'rerouted' : 'passes')
+    }
   }
   return alerts.map((alert) => ({ alert, verdict: verdicts.get(alert.labels.fingerprint) ?? 'rerouted' }))
 }
 
-/** The annotations of a copy say whether it is on its way through a fallback or an escalation step. */
-function leadsTo(route: Route, { annotations }: Alert, receiver: string): boolean {
+/** Whether a copy was escalated by a step that the route no longer has. */
+function lacksStep({ escalate }: Route, { annotations }: Alert, receiver: string): boolean {
   const intended = annotations.get(fallbackAnnotation) || receiver
-  const from = annotations.get(escalatedFromAnnotation)
-  if (from === '') return route.receiver === intended
-  return route.receiver === from && route.escalate.some((step) => step.receiver === intended)
+  return annotations.has(escalatedFromAnnotation) && !escalate.some((step) => step.receiver === intended)
 }
 
 /** See `PresentState.groupOf`. */

@@ -40,7 +40,11 @@ interface Findings {
 /** An alert whose escalation has begun. */
 export interface EscalatingAlert {
   readonly alert: Alert
-  /** The steps that it has not reached, each with its time. That is undefined while the alert is acknowledged or suppressed. */
+  /** The receiver of the route. */
+  readonly from: string
+  /** Whether it is acknowledged or suppressed. */
+  readonly isStopped: boolean
+  /** The steps that it has not reached, each with its time unless it is stopped. */
   readonly awaited: readonly (Step & { readonly at: Instant | undefined })[]
   readonly reached: readonly Step[]
 }
@@ -106,6 +110,8 @@ export class EscalatingGroup {
     const since = acknowledgements.find(alert.labels.fingerprint) ? undefined : progress.since
     return {
       alert,
+      from: this.group.route.receiver,
+      isStopped: since === undefined,
       awaited: awaitedSteps(progress, this.steps).map((step) => ({ ...step, at: since && since + step.after })),
       reached: this.#allSteps().filter(
         ({ id, from }) => from === this.group.route.receiver && progress.reached.some((each) => each.id === id),
@@ -117,6 +123,11 @@ export class EscalatingGroup {
   preview(step: Step, alert: Alert): Omit<EscalationPreview, 'dueAt'> {
     const delivery = this.#deliveryOf(step)
     return { groupKey: delivery.groupKey, integrations: delivery.preview(step, alert) }
+  }
+
+  /** See `StepDelivery.hasPaged`. */
+  hasPaged(step: Step, alert: Alert): boolean {
+    return this.#deliveryOf(step).hasPaged(step, alert)
   }
 
   *#review(flushed: Notification | undefined): Generator<void, readonly Promise<boolean>[], void> {

@@ -48,8 +48,11 @@ export function escalationFeature(needs: Needs): Contribution {
     },
     alsoNotified(labels) {
       const alert = alerts.get(labels.fingerprint)
-      const reached = escalator.groupsOf(labels).flatMap((group) => (alert && group.stateOf(alert)?.reached) ?? [])
-      return reached.map(({ receiver }) => receiver)
+      if (alert === undefined) return []
+      const paged = escalator
+        .groupsOf(labels)
+        .flatMap((group) => group.stateOf(alert)?.reached.filter((step) => group.hasPaged(step, alert)) ?? [])
+      return paged.map(({ receiver }) => receiver)
     },
     isNoticeOutdated: (alert) => escalator.isOutdated(alert),
     maintain: () => void (membership.turns.settling() ?? escalator.gc()),

@@ -21,7 +21,7 @@ export function escalationRoutes(escalator: Escalator, options: EscalatorOptions
       permission: 'read',
       summary: 'List the alerts whose routes have escalation steps, from their first notification on',
       responses: { 200: { description: 'Each alert, once for each such route', schema: w.list(WireEscalation) } },
-      handle: () => listResponse(escalatingAlerts(escalator), wireEscalation, scheduler.startJob()),
+      handle: () => listResponse(escalator.alerts(), wireEscalation, scheduler.startJob()),
     }),
     defineRoute({
       method: 'GET',
@@ -43,21 +43,7 @@ export function escalationRoutes(escalator: Escalator, options: EscalatorOptions
   ]
 }
 
-function* escalatingAlerts(escalator: Escalator): Generator<EscalatingAlert & { readonly from: string }> {
-  for (const each of escalator.groups) {
-    for (const alert of each.group.alerts) {
-      const state = each.stateOf(alert)
-      if (state !== undefined) yield { ...state, from: each.group.route.receiver }
-    }
-  }
-}
-
-function wireEscalation({
-  alert,
-  from,
-  reached,
-  awaited: [next],
-}: EscalatingAlert & { readonly from: string }): WireEscalation {
+function wireEscalation({ alert, from, reached, awaited: [next] }: EscalatingAlert): WireEscalation {
   return {
     fingerprint: alert.labels.fingerprint,
     from,

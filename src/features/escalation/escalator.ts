@@ -4,7 +4,7 @@ import type { AlertStore } from '../../alerting/alerts/alert-store.ts'
 import type { GroupExtension } from '../../alerting/coordinator/group-extension.ts'
 import type { Group } from '../../alerting/dispatch/group.ts'
 import { matchRoutes } from '../../alerting/routing/route.ts'
-import type { Alert } from '../../model/alert.ts'
+import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { escalatedFromAnnotation } from '../../model/escalation.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
@@ -13,7 +13,7 @@ import { second } from '../../model/time/instant.ts'
 import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
 import { acknowledgePath } from './acknowledge-link.ts'
-import { EscalatingGroup, type GroupSources } from './escalating-group.ts'
+import { type EscalatingAlert, EscalatingGroup, type GroupSources } from './escalating-group.ts'
 import { EscalationRecords, groupId } from './escalation-records.ts'
 import { ReviewQueue } from './review-queue.ts'
 import { SuppressionWatch, type WatchSources } from './suppression-watch.ts'
@@ -52,6 +52,9 @@ export class Escalator implements GroupExtension {
         if (options.coordinator.current.dispatcher.groupsWithKey(groupKey).length === 0) records.forgetSteps(groupKey)
       },
     })
+    options.alerts.subscribe((alerts, now) => {
+      if (this.#groups.size > 0) for (const alert of alerts) if (isResolvedAt(alert, now)) this.#ended(alert)
+    })
     clock.onStep((by) => {
       if (options.isAlone()) records.clockStepped(by)
       for (const each of this.#groups.values()) each.cancelTimer()
@@ -76,8 +79,14 @@ export class Escalator implements GroupExtension {
     return this.#sources.records.usedReceivers()
   }
 
-  get groups(): Iterable<EscalatingGroup> {
-    return this.#groups.values()
+  /** Yields each alert whose escalation has begun, once for each of its routes. */
+  *alerts(): Generator<EscalatingAlert> {
+    for (const each of this.#groups.values()) {
+      for (const alert of each.group.alerts) {
+        const state = each.stateOf(alert)
+        if (state !== undefined) yield state
+      }
+    }
   }
 
   /** Returns undefined if the group has no steps, or has not been flushed yet. */
@@ -125,6 +134,16 @@ export class Escalator implements GroupExtension {
       if (id !== groupId(group.key, group.route.receiver)) this.stopped(group)
     for (const group of this.#options.coordinator.current.groups()) this.#adopt(group)
     this.#wakeAll()
+  }
+
+  /** If a client sends no start, the start of an alert equals its end, and does not show a new episode to the next review. */
+  #ended({ labels }: Alert): void {
+    const { records } = this.#sources
+    for (const { id } of this.groupsOf(labels)) {
+      const progress = records.progress(id, labels.fingerprint)
+      if (progress && progress.alertStartsAt > progress.createdAt)
+        records.setProgress(id, labels.fingerprint, undefined)
+    }
   }
 
   #wakeAll(): void {

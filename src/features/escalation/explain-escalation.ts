@@ -7,7 +7,7 @@ import type { LabelSet } from '../../model/labels/label-set.ts'
 import { formatDuration } from '../../model/time/duration.ts'
 import type { ExplanationSection } from '../feature.ts'
 import type { Escalator, EscalatorOptions } from './escalator.ts'
-import { stepsOf } from './steps.ts'
+import { type Step, stepsOf } from './steps.ts'
 
 /** The rows of the present have the steps. Sentences say what no row can: that the wait has not begun, is stopped, or will have ended by a later time. */
 export function explainEscalation(
@@ -21,22 +21,27 @@ export function explainEscalation(
     return group && state && { group, ...state }
   }
   const sentencesOf = (labels: LabelSet, route: Route, isLater: boolean): readonly string[] => {
-    const { awaited } = find(labels, route) ?? {}
-    const steps = awaited ?? stepsOf(route, coordinator.current)
-    const waits = steps.map(({ receiver, after }) => `${receiver} after ${formatDuration(after)}`).join(', and to ')
-    const alert = alerts.find(labels.fingerprint)
-    if (steps.length === 0 || (alert !== undefined && isResolvedAt(alert, clock.now()))) return []
-    if (awaited === undefined)
+    const stored = alerts.find(labels.fingerprint)
+    const steps = stepsOf(route, coordinator.current)
+    if (steps.length === 0 || (stored !== undefined && isResolvedAt(stored, clock.now()))) return []
+    const found = find(labels, route)
+    if (found === undefined)
       return [
-        `While it fires unacknowledged, it goes to ${waits}, counted from its first notification to ${route.receiver}.`,
+        `While it fires unacknowledged, it goes ${listed(steps.map(waitText))}, counted from the first flush for ${route.receiver} that has it.`,
       ]
-    if (awaited[0]?.at === undefined)
-      return [
-        `Its escalation from ${route.receiver} is stopped. Once it is neither acknowledged nor suppressed, it goes to ${waits}.`,
-      ]
-    const times = awaited.map(({ receiver, at = 0 }) => `${receiver} at ${isoTime(at)}`).join(', and to ')
-    return isLater
-      ? [`Unless it is acknowledged or suppressed, it is escalated from ${route.receiver} to ${times}.`]
+    const { group, alert, awaited, reached, isStopped } = found
+    if (isStopped) {
+      const owed = reached.filter((step) => steps.some(({ id }) => id === step.id) && !group.hasPaged(step, alert))
+      const later = [...owed.map(({ receiver }) => `${receiver} at once`), ...awaited.map(waitText)]
+      return later.length === 0
+        ? []
+        : [
+            `Its escalation from ${route.receiver} is stopped. Once it is neither acknowledged nor suppressed, it goes ${listed(later)}.`,
+          ]
+    }
+    const times = awaited.map(({ receiver, at = 0 }) => `${receiver} at ${isoTime(at)}`)
+    return isLater && times.length > 0
+      ? [`Unless it is acknowledged or suppressed, it is escalated from ${route.receiver} ${listed(times)}.`]
       : []
   }
   return {
@@ -55,4 +60,12 @@ export function explainEscalation(
       ]
     },
   }
+}
+
+function waitText({ receiver, after }: Step): string {
+  return `${receiver} after ${formatDuration(after)}`
+}
+
+function listed(targets: readonly string[]): string {
+  return `to ${targets.join(', and to ')}`
 }

@@ -4,6 +4,7 @@
 import type { Coordinator } from '../../alerting/coordinator/coordinator.ts'
 import { type Group, notificationOf } from '../../alerting/dispatch/group.ts'
 import type { IntegrationPreview } from '../../alerting/pipeline/delivery/deliveries.ts'
+import { loggedStates } from '../../alerting/pipeline/delivery/notification-update.ts'
 import { type Alert, withAnnotations } from '../../model/alert.ts'
 import { escalatedAfterAnnotation, escalatedFromAnnotation, escalationKey } from '../../model/escalation.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
@@ -70,6 +71,17 @@ export class StepDelivery {
   /** Returns what the integrations of the step know of an alert, and what they are doing. */
   preview(step: Step, alert: Alert): readonly IntegrationPreview[] {
     return this.#sources.coordinator.deliveries.entry.preview(this.#escalated(step, [alert]), this)
+  }
+
+  /** Whether the receiver or its fallback has accepted a message in which the alert fires. What a rate limit still holds does not count. */
+  hasPaged(step: Step, alert: Alert): boolean {
+    const { coordinator, clock } = this.#sources
+    const isPaged = ({ last, digestAt = 0 }: IntegrationPreview): boolean =>
+      digestAt <= clock.now() && loggedStates(last, {})(alert.labels) === 'firing'
+    return (
+      this.preview(step, alert).some(isPaged) ||
+      coordinator.deliveries.entry.knownToFallbacks(this.#addressedTo(step, [alert])).size > 0
+    )
   }
 
   /** Ends all retries. */

@@ -259,7 +259,7 @@ export class HistoryRecorder implements AsyncDisposable {
   /** Records an alert that has ended although no client has resolved it. No event marks that moment, so the entry is added later. */
   #recordExpiry(alert: Alert): void {
     const { labels, startsAt, endsAt, updatedAt } = alert
-    if (endsAt.at <= updatedAt.at || this.#expired.has(alert)) return
+    if (isResolvedAt(alert, updatedAt.at) || this.#expired.has(alert)) return
     this.#expired.add(alert)
     this.#queue.add(endsAt.at, 'alert expired', {
       alerts: [{ fingerprint: labels.fingerprint }],

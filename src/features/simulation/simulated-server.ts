@@ -23,6 +23,7 @@ import { afterMicrotasks } from '../../platform/event-loop/next-turn.ts'
 import { SlowMatches } from '../../platform/event-loop/slow-matches.ts'
 import { RecordStore } from '../../platform/records/record-store.ts'
 import { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
+import type { EscalatingAlert } from '../escalation/escalating-group.ts'
 import { Escalator } from '../escalation/escalator.ts'
 import { explainEscalation } from '../escalation/explain-escalation.ts'
 import { outcomeText } from '../explain/explanation-text.ts'
@@ -168,6 +169,11 @@ export class SimulatedServer {
 
   async endAcknowledgement(labels: LabelSet): Promise<void> {
     await this.#acknowledgements.end(labels.fingerprint)
+  }
+
+  /** See `Escalator.alerts`. */
+  escalatingAlerts(): Iterable<EscalatingAlert> {
+    return this.#escalator.alerts()
   }
 
   async reload(config: Config): Promise<void> {

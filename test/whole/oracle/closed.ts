@@ -59,6 +59,12 @@ function deadlineFor(evidence: Evidence, message: Message, alerts: readonly stri
           view.to > at - noticeInterval &&
           routesOf(view.setup, alert).some((route) => isSuppressed(view, alert, route.receiver)),
       )
+    // A digest that leaves out a new episode of an escalation, because that is acknowledged, forgets the episode before.
+    const isDroppedEpisode = (view: View) =>
+      stepReceivers.includes(receiver) &&
+      !!chainOf(view.setup, receiver)[0]?.limit &&
+      alerts.some((alert) => view.acknowledged.has(alert) && (view.episodes.get(alert) ?? 0) > at)
+    if (between.some(isDroppedEpisode)) return undefined
     const ways = new Set(between.map((view) => wayOf(view.setup)))
     // A member that returns after its entry of the notification log has expired leaves the end to the others.
     const hasForgotten = evidence.trace.events.some(

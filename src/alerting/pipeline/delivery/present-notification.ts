@@ -37,12 +37,20 @@ export function reviewHeld(held: readonly Alert[], receiver: string, present: Pr
 
 function presentAlerts(waiting: Notification, present: PresentState): readonly Alert[] {
   const { alerts, receiver, fallbackFor = receiver, isNotice, digestOf } = waiting
-  if (digestOf !== undefined) return passing(reviewHeld(alerts.slice(1), fallbackFor, present))
+  if (digestOf !== undefined)
+    return reviewHeld(alerts.slice(1), fallbackFor, present).flatMap(({ alert, verdict }) =>
+      verdict === 'passes' ? alert : [],
+    )
   if (isNotice) return alerts.filter((alert) => !present.isOutdated(alert))
   const all = new Map([...alerts, ...present.groupOf(waiting)].map((alert) => [alert.labels.fingerprint, alert]))
-  return passing(present.review([...all.values()], fallbackFor)).sort(compareAlerts)
-}
-
-function passing(reviewed: readonly ReviewedAlert[]): Alert[] {
-  return reviewed.filter(({ verdict }) => verdict === 'passes').map(({ alert }) => alert)
+  // The receiver of a removed step must go on seeing the alerts that it knows, or it would take them for resolved.
+  const withheld = new Set(waiting.escalation?.withheld)
+  return present
+    .review([...all.values()], fallbackFor)
+    .filter(
+      ({ alert, verdict }) =>
+        verdict === 'passes' || (verdict === 'rerouted' && withheld.has(alert.labels.fingerprint)),
+    )
+    .map(({ alert }) => alert)
+    .sort(compareAlerts)
 }

@@ -3,6 +3,7 @@
 import { alertNameLabel } from '../../../model/labels/label-set.ts'
 import { formatDuration } from '../../../model/time/duration.ts'
 import type { Duration } from '../../../model/time/instant.ts'
+import type { EscalatingAlert } from '../../escalation/escalating-group.ts'
 import type { Comparison, Difference } from './compare-notifications.ts'
 import { findNearMisses } from './find-near-misses.ts'
 import type { WaitingAlert } from './flush-log.ts'
@@ -13,7 +14,7 @@ import type { TestNotification } from './test-notification.ts'
 /** Returns a difference for each such claim of `expect_none` and `expect_nothing_else`. */
 export async function findBlindSpots(
   test: ConfigTest,
-  { notifications, waiting, flushTimes, idleOutages }: PlayedTest,
+  { server, notifications, waiting, flushTimes, idleOutages }: PlayedTest,
   met: Comparison['met'],
 ): Promise<readonly Difference[]> {
   const sent = notifications.filter(({ attempt }) => attempt.error === undefined)
@@ -22,6 +23,7 @@ export async function findBlindSpots(
     const alert = waiting.find((each) => couldMatchLater(excluded, each))
     const messages = [
       ...(alert === undefined ? [] : [`${endsTooEarly(test, alert)}, or limit this item with \`before\`.`]),
+      ...findAwaitedStep(excluded, server.escalatingAlerts(), test),
       ...findMissedTime(
         excluded,
         sent.filter((each) => !met.has(each)),
@@ -55,6 +57,25 @@ function couldMatchLater({ at, before, status, receiver, alerts }: Expectation, 
     // Without any flush, the test would pass wherever the alert is routed.
     (receiver === '' || receiver === alert.receiver || alert.areAllInGroupWait)
   )
+}
+
+/** An item about an escalation says nothing if the test ends while the alert still waits for it. */
+function findAwaitedStep(
+  excluded: Expectation,
+  escalating: Iterable<EscalatingAlert>,
+  { until }: ConfigTest,
+): readonly string[] {
+  const { at, before, status, receiver, escalatedFrom, alerts } = excluded
+  if ((at ?? before) !== undefined || status === 'resolved' || receiver + escalatedFrom === '') return []
+  for (const { alert, from, isStopped, awaited } of escalating) {
+    const step = awaited.find((each) => ['', each.receiver].includes(receiver) && ['', from].includes(escalatedFrom))
+    if (isStopped || step === undefined || (alerts.length > 0 && !alerts.includes(alert.labels.get(alertNameLabel))))
+      continue
+    return [
+      `the test ends at ${formatDuration(until)}, while ${alert.labels} still waits for its step to ${step.receiver}. Give the test a later \`until\`, or limit this item with \`before\`.`,
+    ]
+  }
+  return []
 }
 
 function endsTooEarly({ until }: ConfigTest, { labels, status, receiver }: WaitingAlert): string {

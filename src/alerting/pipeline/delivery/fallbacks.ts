@@ -265,9 +265,13 @@ export class Fallbacks {
     const isResolved = (alert: Alert): boolean => isResolvedAt(alert, next.now)
     const redirected = this.#handleFor(next, group)
     const alerts = [...deliveries.notifiedAsFiring(next)]
+    // The receiver works, so the fallback gets neither a repeat nor a new episode of an escalation.
+    const onlyEnds = {
+      repeatInterval: Number.MAX_SAFE_INTEGER,
+      ...(next.escalation && { escalation: { ...next.escalation, waitedFrom: 0 } }),
+    }
     const results = await Promise.all([
-      !alerts.some(isResolved) ||
-        deliveries.notify(annotate({ ...next, alerts, repeatInterval: Number.MAX_SAFE_INTEGER }), redirected),
+      !alerts.some(isResolved) || deliveries.notify(annotate({ ...next, alerts, ...onlyEnds }), redirected),
       this.#sendResolved(next, redirected),
     ])
     return results.every(Boolean)

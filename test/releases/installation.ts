@@ -40,7 +40,8 @@ export async function install(
   await new Promise<void>((resolve) => opened.use(receivers).listen(0, '127.0.0.1', resolve))
   const schema = readFileSync(join(checkout.directory, 'config/alertmanager.schema.json'), 'utf8')
   const hasAdditions = schema.includes('"fallback_after"')
-  writeConfiguration(folder, { origin: `http://127.0.0.1:${(receivers.address() as AddressInfo).port}`, hasAdditions })
+  const origin = `http://127.0.0.1:${(receivers.address() as AddressInfo).port}`
+  writeConfiguration(folder, { origin, hasAdditions, escalates: schema.includes('"escalate"') })
 
   const address = `127.0.0.1:${await freePort()}`
   const process = opened.use(
@@ -75,7 +76,10 @@ export async function install(
   return { url, process, hasAdditions, received, send, [Symbol.asyncDispose]: () => resources.disposeAsync() }
 }
 
-function writeConfiguration(folder: string, { origin, hasAdditions }: { origin: string; hasAdditions: boolean }): void {
+function writeConfiguration(
+  folder: string,
+  { origin, hasAdditions, escalates }: { origin: string; hasAdditions: boolean; escalates: boolean },
+): void {
   const receiver = (name: string, options = {}) => ({
     name,
     webhook_configs: [{ url: `${origin}/${name}` }],
@@ -85,6 +89,7 @@ function writeConfiguration(folder: string, { origin, hasAdditions }: { origin: 
   const config = {
     route: {
       ...{ receiver: 'chat', group_by: ['alertname'], group_wait: '0s', group_interval: '1h', repeat_interval: '100h' },
+      ...(escalates && { escalate: [{ after: '100h', receiver: 'fallback' }] }),
       routes: [
         ...['refusing', 'down', 'limited', 'discard'].map((team) => route(team)),
         route('patient', { group_wait: '20m' }),

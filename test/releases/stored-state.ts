@@ -25,6 +25,7 @@ export async function readStoredState(get: Get): Promise<StoredState> {
     ),
     schedules: await get('/api/tocsin/v1/schedules'),
     acknowledgements: await get('/api/tocsin/v1/acknowledgements'),
+    escalations: await get('/api/tocsin/v1/escalations'),
     deadLetters: await get('/api/tocsin/v1/dead-letters'),
     parts: config.parts?.map(({ inForce }) => inForce),
   }

@@ -218,6 +218,34 @@ test.each<Case>([
     until: 1100,
     accepted: ['14m40s notices/webhook: SilenceExpiring'],
   },
+  {
+    name: 'a group does not take over the steps of a route with the same key, whose group has ended',
+    setup: setup(
+      {},
+      {
+        groupInterval: 300,
+        receivers: ['chat', 'pager', 'second'].map((name) => ({ name, ...through('webhook', name !== 'second') })),
+        routes: [
+          { team: 'db', receiver: 'pager', isMuted: false },
+          { team: 'db', receiver: 'chat', isMuted: true },
+        ],
+        escalate: [{ after: 47, receiver: 'second' }],
+      },
+    ),
+    steps: [
+      fire(84, 'DiskFull'),
+      { at: 821, do: 'silence', alert: 'DiskFull', for: 1200 },
+      resolve(1616, 'DiskFull'),
+      { at: 2019, do: 'explain', member: 0, alert: 'DiskFull', offset: 0 },
+    ],
+    until: 2020,
+    accepted: [
+      '1m29s pager/webhook: DiskFull',
+      '1m29s chat/webhook: DiskFull',
+      '2m16s second/webhook from pager: DiskFull',
+      '2m16s second/webhook from chat: DiskFull',
+    ],
+  },
 ])('$name', async ({ name: _, until, accepted, deadLetters = [], steps, ...given }) => {
   const { trace, violations } = await check({
     members: 1,

@@ -43,6 +43,24 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     right: 'firing.length > 0 ? zeroTimestamp : timestampOf(now)',
     wrong: 'zeroTimestamp',
   },
+  'an escalation step comes early': {
+    seed: 2,
+    file: 'features/escalation/progress.ts',
+    right: 'since + after <= now',
+    wrong: 'since + after / 2 <= now',
+  },
+  'an escalation step waits for the next flush': {
+    seed: 2,
+    file: 'features/escalation/escalating-group.ts',
+    right: 'this.wake(findings.nextReview)',
+    wrong: '',
+  },
+  'an escalation goes on after an acknowledgement': {
+    seed: 2,
+    file: 'features/escalation/progress.ts',
+    right: 'if (isSuppressed || isAcknowledged)',
+    wrong: 'if (isSuppressed)',
+  },
   'a digest is never closed': {
     seed: 3,
     file: 'alerting/pipeline/outbox/open-digests.ts',

@@ -86,6 +86,7 @@ function readTitle(title: string): Pick<Message, 'key' | 'isFiring' | 'firing' |
   const namesIn = (text: string) =>
     title.includes('] AlertAcknowledged') ? [] : alertNames.filter((name) => new RegExp(`${name} +[(]`).test(text))
   const isOwn = !/TocsinDigest|AlertAcknowledged/.test(title)
-  const key = isOwn ? title.replace(/\[(FIRING:\d+|RESOLVED)\]/, '') : ''
+  // A reload may change the wait of a step that has paged.
+  const key = isOwn ? title.replace(/\[(FIRING:\d+|RESOLVED)\]/, '').replace(/ after \w+/, '') : ''
   return { key, isFiring, firing: isFiring ? namesIn(firing) : [], resolved: namesIn(resolved) }
 }

@@ -3,6 +3,7 @@
 
 import type { Group } from '../../alerting/dispatch/group.ts'
 import { notificationOf } from '../../alerting/dispatch/group.ts'
+import { matchRoutes } from '../../alerting/routing/route.ts'
 import { isSameEpisode } from '../../model/acknowledgement.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { escalationKey } from '../../model/escalation.ts'
@@ -199,11 +200,21 @@ export class EscalatingGroup {
   /** Returns the steps of the route, and those that the group had used before a reload removed them. */
   #allSteps(): readonly Step[] {
     const { group, steps } = this
-    const { records, coordinator } = this.#sources
-    const siblings = coordinator.current.dispatcher.groupsWithKey(group.key)
-    const ownerOf = ({ from }: Step) => siblings.find(({ route }) => route.receiver === from) ?? siblings[0]
-    const removed = records.usedSteps(group).filter((used) => !steps.some((step) => isSameStep(step, used)))
-    return [...steps, ...removed.filter((step) => ownerOf(step) === group)]
+    const removed = this.#sources.records
+      .usedSteps(group)
+      .filter((used) => !steps.some((step) => isSameStep(step, used)))
+    return [...steps, ...removed.filter((step) => this.#owns(step))]
+  }
+
+  /** The groups of several routes may have one key. A step belongs to the route from which it came, or to the first if that is gone. */
+  #owns({ from }: Step): boolean {
+    const { group } = this
+    const { config, dispatcher } = this.#sources.coordinator.current
+    const [alert] = group.alerts
+    if (from === group.route.receiver) return true
+    const routes = alert === undefined ? [] : matchRoutes(config.route, alert.labels)
+    const hasOwner = routes.some(({ key, receiver }) => key === group.route.key && receiver === from)
+    return !hasOwner && dispatcher.groupsWithKey(group.key)[0] === group
   }
 
   #deliveryOf(step: Step): StepDelivery {

@@ -75,6 +75,14 @@ export class Evidence {
     )
   }
 
+  /** A kill that is followed by a start at the same time shows in no view. */
+  isKilled(member: number, from: number, to: number): boolean {
+    return this.trace.events.some(
+      (event) =>
+        event.type === 'stopped' && event.isKilled && event.member === member && from <= event.at && event.at <= to,
+    )
+  }
+
   time(at: number): string {
     return describeTime(at - this.trace.start)
   }

@@ -217,6 +217,7 @@ class Judge {
       const isHeard = (view: View) => view.isUp && (sender === member || !view.isPartitioned)
       const isSenderUp = this.#evidence.viewsDuring(sender, at, confirmedAt + delay).every(({ isUp }) => isUp)
       // The history is written once a second.
+      if (this.#evidence.isKilled(member, at, confirmedAt + delay + 1100)) return false
       return isSenderUp && this.#views(at - delay, confirmedAt + delay + 1100).every(isHeard)
     })
   }

@@ -121,7 +121,7 @@ const states: readonly State[] = [
   { name: 'silence', url: '/silences', clicks: ['[data-silence]', 'a.mono'], shows: 'h1:not(.visually-hidden)' },
   {
     name: 'silence-form',
-    url: '/silences/new?filter={cluster="eu-1"}',
+    url: '/silences/new?filter={cluster=""}',
     clicks: ['form summary', '[type=submit]'],
     shows: '[aria-invalid=true]',
   },

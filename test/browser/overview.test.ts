@@ -42,7 +42,7 @@ test('severities and labels have counts, and a click filters or excludes', async
   const overview = page.getByRole('region', { name: 'Overview' })
   await overview.getByRole('button', { name: '2 critical' }).click()
   await expect.poll(() => hash(page)).toBe('#/alerts?filter={severity=~"critical|page"}')
-  await overview.getByText('warning').waitFor({ state: 'detached' })
+  await overview.getByRole('button', { name: 'warning' }).waitFor({ state: 'detached' })
   await page.goBack()
   await overview.getByRole('button', { name: '1 other' }).click({ modifiers: ['Shift'] })
   await expect.poll(() => hash(page)).toBe('#/alerts?filter={severity!=""}')

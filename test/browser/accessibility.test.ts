@@ -123,7 +123,7 @@ const states: readonly State[] = [
     name: 'silence-form',
     url: '/silences/new?filter={cluster=""}',
     clicks: ['form summary', '[type=submit]'],
-    shows: '[aria-invalid=true]',
+    shows: 'form p[role=alert]',
   },
   {
     name: 'edit-silence',

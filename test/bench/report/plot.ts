@@ -31,7 +31,7 @@ export interface Plot {
 
 const width = 760
 const height = 400
-const frame = { left: 72, right: 24, top: 94, bottom: 56 }
+const frame = { left: 72, right: 40, top: 94, bottom: 56 }
 
 export function plotSvg({ title, x, y, series }: Plot): string {
   const across = (value: number): number =>
@@ -69,8 +69,7 @@ export function plotSvg({ title, x, y, series }: Plot): string {
       parts.push(
         `<circle cx="${across(point.x)}" cy="${up(point.y)}" r="4.5" fill="${color}" stroke="#ffffff" stroke-width="1.5"/>`,
         svgText({
-          x: across(point.x),
-          y: labelPlace({ point, series, up, bottom }),
+          ...labelPlace({ point, series, across, up, bottom }),
           content: y.text(point.y),
           color,
           anchor: 'middle',
@@ -82,23 +81,27 @@ export function plotSvg({ title, x, y, series }: Plot): string {
   return svgDocument({ width, height, title }, parts)
 }
 
-/** Labels are above their point, except for the lower of two close points if there is room below it. */
+/** Labels are above their point, except for the lower of two close points: that is below it, or beside it if there is no room. */
 function labelPlace({
   point,
   series,
+  across,
   up,
   bottom,
 }: {
   readonly point: Point
   readonly series: readonly Series[]
+  readonly across: (value: number) => number
   readonly up: (value: number) => number
   readonly bottom: number
-}): number {
+}): Point {
+  const x = across(point.x)
   const here = up(point.y)
   const crowded = series.some(({ points }) =>
     points.some((other) => other.x === point.x && up(other.y) < here && here - up(other.y) < 34),
   )
-  return crowded && here + 22 < bottom ? here + 20 : here - 11
+  if (!crowded) return { x, y: here - 11 }
+  return here + 22 < bottom ? { x, y: here + 20 } : { x: x + 56, y: here + 3 }
 }
 
 function legend(series: readonly Series[]): readonly string[] {

@@ -41,7 +41,8 @@ describe('the import table', () => {
 
   test.each(['platform', 'alerting'])('of %s is kept, without a cycle', (folder) => {
     const inner = join(sources, folder)
-    expect(forbiddenImports(inner, readImportTable(document, `In \`${folder}\``), true)).toEqual([])
+    const structure = readFileSync(join(project, 'docs/architecture/structure.md'), 'utf8')
+    expect(forbiddenImports(inner, readImportTable(structure, `In \`${folder}\``), true)).toEqual([])
     expect(importCycles(folderImports(fileImports(inner)))).toEqual([])
   })
 

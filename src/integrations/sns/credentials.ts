@@ -1,5 +1,6 @@
 // Finds the credentials for AWS. If the configuration contains none, they come from the same sources, in the same
-// order, as in AWS's SDKs. Follows config/resolve_credentials.go of aws-sdk-go-v2.
+// order, as in AWS's SDKs. Follows config/resolve_credentials.go of aws-sdk-go-v2. AWS's own providers
+// use node:http directly, and so would bypass the proxy and the address policy of the network layer.
 
 import { readFile } from 'node:fs/promises'
 import type { Instant } from '../../model/time/instant.ts'

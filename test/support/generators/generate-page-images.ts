@@ -17,7 +17,7 @@ interface Picture {
   /** By default, light, dark and phone. */
   readonly variants?: Readonly<Record<string, BrowserContextOptions>>
   /** Brings the page into the state to be shown; returns when it is there. */
-  readonly prepare: (page: Page, isPhone: boolean) => Promise<void>
+  readonly prepare: (page: Page) => Promise<void>
 }
 
 const desktop = { viewport: { width: 1280, height: 800 } }
@@ -32,39 +32,15 @@ const usualVariants: Readonly<Record<string, BrowserContextOptions>> = {
 const pictures: readonly Picture[] = [
   {
     name: 'alerts',
-    variants: { ...usualVariants, chinese: { ...desktop, locale: 'zh-CN' } },
+    variants: { light: { ...desktop, colorScheme: 'light' }, chinese: { ...desktop, locale: 'zh-CN' } },
     url: '/alerts?silenced=true&inhibited=true&muted=true',
-    prepare: async (page, isPhone) => {
-      const alert = page.getByRole('button', { name: /95 % full/ })
-      await alert.waitFor()
-      if (!isPhone) await alert.click()
-    },
+    prepare: (page) => page.getByRole('button', { name: /95 % full/ }).click(),
   },
   {
     name: 'wall',
     url: '/wall',
     variants: { dark: { viewport: { width: 1920, height: 1080 }, colorScheme: 'dark' } },
     prepare: (page) => page.getByRole('listitem').first().waitFor(),
-  },
-  {
-    name: 'silences',
-    url: '/silences',
-    prepare: (page) => page.getByText('Known, fixed on Monday').waitFor(),
-  },
-  {
-    name: 'silence-form',
-    url: '/silences/new?filter={alertname="DiskFull",cluster="eu-1"}&comment=New%20disks%20arrive%20tomorrow&createdBy=ana',
-    prepare: (page) => page.getByText(/^Silences 3 of/).waitFor(),
-  },
-  {
-    name: 'history',
-    url: '/history',
-    prepare: (page) => page.getByText('created a silence').first().waitFor(),
-  },
-  {
-    name: 'routes',
-    url: '/routes?filter={team="db",alertname="DiskFull",cluster="eu-1"}',
-    prepare: (page) => page.getByText('team-db').first().waitFor(),
   },
   {
     name: 'simulation',
@@ -77,11 +53,6 @@ const pictures: readonly Picture[] = [
       await page.getByText('By receiver').waitFor()
       await page.getByRole('list', { name: 'Routes' }).getByText('eu-1').first().waitFor()
     },
-  },
-  {
-    name: 'status',
-    url: '/status',
-    prepare: (page) => page.getByText('ECONNREFUSED').first().waitFor(),
   },
 ]
 
@@ -96,7 +67,7 @@ for (const { name, url, prepare, variants = usualVariants } of pictures) {
     await using opened = await fixture.open(url, { timezoneId: 'UTC', ...options })
     const { page } = opened
     if (name !== 'wall') await page.locator('[data-state=live], [data-state=paused]').waitFor()
-    await prepare(page, variant === 'phone')
+    await prepare(page)
     await page.waitForLoadState('networkidle')
     await page.evaluate(showUsualPaths)
     await page.screenshot({ path: join(import.meta.dirname, `../../../docs/images/${name}-${variant}.png`) })

@@ -1,5 +1,6 @@
 // Provides access tokens for `oauth2` of http_config, and for mails. A token is fetched when it is first needed, and cached
 // until shortly before it expires. Follows golang.org/x/oauth2 and the oauth2RoundTripper in Prometheus' common/config.
+// Nodemailer's own token source has no client credentials, and would bypass the network layer.
 
 import { type Duration, type Instant, second } from '../../../../model/time/instant.ts'
 import type { Clock } from '../../../event-loop/clock.ts'

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { parseConfig } from '../../src/alerting/config/config.ts'
+import { timeline } from '../support/timeline/timeline.ts'
 import {
   alert,
   type ConfigParts,
@@ -231,7 +232,7 @@ describe('the explanation', () => {
       {},
       '10s',
       '',
-      'While it fires unacknowledged, it goes to b after 12m, and to c after 33m, counted from the first flush for a that has it.',
+      'While it fires unacknowledged, it goes to b after 12m, and to c after 33m, counted from when a is first due to be notified.',
     ],
     [
       'between two steps',
@@ -257,6 +258,16 @@ describe('the explanation', () => {
     ],
   ])('%s', async (_, more, until, query, expected) => {
     expect(await rows(more, until, query)).toBe(expected)
+  })
+
+  test('announces nothing for the time of the start delay', async () => {
+    const { summary } = await timeline(escalating(), { flags: ['--dispatch.start-delay=20m'] })
+      .at('0s', fire('A'))
+      .at('21m', restart())
+      .until('35m')
+      .explains('labels=alertname="A"')
+    expect(summary).toContain('escalation from a: waiting. Next: notification at 2026-01-05T12:41:00')
+    expect(summary).toContain('Next: repetition at 2026-01-05T16:25:00')
   })
 
   test('says that the steps are stopped', async () => {

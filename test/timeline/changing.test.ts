@@ -396,6 +396,15 @@ describe('restarts', () => {
       .sends('2h1m30s /a first notification: A')
   })
 
+  test('are explained with the end of --dispatch.start-delay after a restart', async () => {
+    const { summary } = await timeline(usual, { flags: ['--dispatch.start-delay=20m'] })
+      .at('0s', post(alert('A', lasting)))
+      .at('15m', restart())
+      .until('25m')
+      .explains('labels=alertname="A"')
+    expect(summary).toContain('Next: notification at 2026-01-05T12:35:00')
+  })
+
   test('with --dispatch.start-delay send alerts of that time together', async () => {
     await timeline(usual, { flags: ['--dispatch.start-delay=2m'] })
       .at('0s', post(alert('A', { ...lasting, startsAt: '-1h' })))

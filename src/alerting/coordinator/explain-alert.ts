@@ -68,6 +68,8 @@ export interface ExplanationSources {
   readonly pipeline: Pick<Pipeline, 'preview' | 'suppressionsOf'>
   readonly silences: Pick<SilenceStore, 'get'>
   readonly now: Instant
+  /** No group is flushed before this time. */
+  readonly startAt: Instant
   /** The time to explain: now, or a later one. */
   readonly at: Instant
 }
@@ -115,7 +117,7 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
       .suppressionsOf(alone, time)
       .map((suppression) => locateSuppression(suppression, { ...sources, labels: alert.labels, route, at: time }))
   const previewAt = (time: Instant) => pipeline.preview(snapshot, { group, at: time })
-  const schedule = group && { ...route, nextFlush: Math.max(group.nextFlush, now) }
+  const schedule = group && { ...route, nextFlush: group.nextFlush, notBefore: Math.max(now, sources.startAt) }
   const forecasts = schedule && forecast({ ...sources, schedule, hasEnded, suppressionsAt, previewAt })
   return {
     route,

@@ -18,6 +18,8 @@ export interface Forecast {
 
 interface Schedule {
   readonly nextFlush: Instant
+  /** A flush that is due earlier happens at this time. The following ones keep their schedule. */
+  readonly notBefore: Instant
   readonly groupInterval: Duration
   readonly repeatInterval: Duration
 }
@@ -42,13 +44,17 @@ const maxRepetitions = 100
 /** Returns a forecast for each integration, in the order of `previewAt`. */
 export function forecast(sources: ForecastSources): readonly (Forecast | undefined)[] {
   const { schedule, hasEnded } = sources
-  const first = firstPassingFlush(schedule.nextFlush, sources)
+  const next = firstFlushFrom(schedule.nextFlush, schedule)
+  const first = firstPassingFlush(next, sources)
   // An alert that has ended leaves its group with the next flush.
-  if (first === undefined || (hasEnded && first > schedule.nextFlush)) return []
+  if (first === undefined || (hasEnded && first > next)) return []
   return sources.previewAt(first).map(({ reason, lastNotified, isAcknowledged }) => {
     if (reason !== undefined) return withRepetitions({ at: first, reason }, sources)
     if (hasEnded || isAcknowledged || lastNotified === undefined) return undefined
-    const at = firstPassingFlush(nextRepeat(lastNotified, { ...schedule, nextFlush: first }), sources)
+    const at = firstPassingFlush(
+      nextRepeat(lastNotified, { ...schedule, nextFlush: firstFlushFrom(first + 1, schedule) }),
+      sources,
+    )
     return at === undefined ? undefined : withRepetitions({ at, reason: 'repeat interval elapsed' }, sources)
   })
 }
@@ -64,8 +70,9 @@ function withRepetitions(first: Forecast, sources: ForecastSources): Forecast {
 }
 
 /** Returns the first flush at `time` or later. */
-export function firstFlushFrom(time: Instant, { nextFlush, groupInterval }: Schedule): Instant {
-  return nextFlush + Math.max(0, Math.ceil((time - nextFlush) / groupInterval)) * groupInterval
+export function firstFlushFrom(time: Instant, { nextFlush, notBefore, groupInterval }: Schedule): Instant {
+  const first = Math.max(nextFlush, notBefore)
+  return time <= first ? first : nextFlush + Math.ceil((time - nextFlush) / groupInterval) * groupInterval
 }
 
 function firstPassingFlush(

@@ -150,6 +150,7 @@ export class Generation {
     const now = Math.min(at, clock.now())
     return explainAlert(alerts.get(labels.fingerprint) ?? hypotheticalAlert(labels, now), {
       ...{ rules, inhibitor, dispatcher, silences, fallbacks, now, at },
+      startAt: this.#options.startAt(),
       pipeline: this.#pipeline,
     })
   }

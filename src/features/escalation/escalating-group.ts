@@ -104,7 +104,7 @@ export class EscalatingGroup {
 
   /** Returns undefined if the alert does not fire, or its first notification is not due yet. */
   stateOf(alert: Alert): EscalatingAlert | undefined {
-    const { records, clock, acknowledgements } = this.#sources
+    const { records, clock, acknowledgements, coordinator } = this.#sources
     const progress = records.progress(this.id, alert.labels.fingerprint)
     if (progress === undefined || isResolvedAt(alert, clock.now()) || !isSameEpisode(progress, alert)) return undefined
     // The response to an acknowledgement does not wait for the next review.
@@ -113,7 +113,10 @@ export class EscalatingGroup {
       alert,
       from: this.group.route.receiver,
       isStopped: since === undefined,
-      awaited: awaitedSteps(progress, this.steps).map((step) => ({ ...step, at: since && since + step.after })),
+      awaited: awaitedSteps(progress, this.steps).map((step) => ({
+        ...step,
+        at: since && Math.max(since + step.after, coordinator.startAt),
+      })),
       reached: this.#allSteps().filter(
         ({ id, from }) => from === this.group.route.receiver && progress.reached.some((each) => each.id === id),
       ),

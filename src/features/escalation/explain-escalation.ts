@@ -27,7 +27,7 @@ export function explainEscalation(
     const found = find(labels, route)
     if (found === undefined)
       return [
-        `While it fires unacknowledged, it goes ${listed(steps.map(waitText))}, counted from the first flush for ${route.receiver} that has it.`,
+        `While it fires unacknowledged, it goes ${listed(steps.map(waitText))}, counted from when ${route.receiver} is first due to be notified.`,
       ]
     const { group, alert, awaited, reached, isStopped } = found
     if (isStopped) {

@@ -20,6 +20,8 @@ export default defineConfig({
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     reportCompressedSize: false,
+    // The largest chunks are loaded on demand, and a test limits the size of the first load.
+    chunkSizeWarningLimit: 1000,
     // Published with the package, not served.
     license: { fileName: 'THIRD-PARTY-LICENSES.md' },
     rolldownOptions: {

@@ -40,7 +40,7 @@ time_intervals:
 receivers:
   - name: webhook
     webhook_configs:
-      # Any program that accepts POST requests there. README.md shows one.
+      # Any program that accepts POST requests there. config/demo/webhook-receiver.mjs is one.
       - url: http://127.0.0.1:5001/
         send_resolved: true
   - name: blackhole

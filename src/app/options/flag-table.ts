@@ -91,7 +91,7 @@ export const serverFlags = {
   }),
   'dispatch.start-delay': duration({
     default: '0s',
-    help: 'Minimum time between the start and the first notification. Set it to --rules.alert.resend-delay of Prometheus, so that all firing alerts have been received again.',
+    help: 'Minimum time between the start and the first notification. Set it to --rules.alert.resend-delay of Prometheus plus its evaluation interval, so that all firing alerts have been received again.',
   }),
   'web.systemd-socket': toggle({
     help: 'Listen on the sockets that systemd passes (socket activation) instead of --web.listen-address.',
@@ -219,12 +219,12 @@ export const serverFlags = {
   'cluster.engine': text({
     default: '',
     placeholder: 'URL',
-    help: 'Redis or Valkey through which the members reach each other: redis://HOST:PORT, rediss:, redis+sentinel: or redis+cluster:.',
+    help: 'Redis or Valkey through which the members reach each other: redis://HOST:PORT, rediss:, redis+sentinel: or redis+cluster:. (Tocsin only)',
   }),
   'cluster.engine-config': text({
     default: '',
     placeholder: 'FILE',
-    help: 'Path to a file with the URL, the login and the certificates for the engine.',
+    help: 'Path to a file with the URL, the login and the certificates for the engine. (Tocsin only)',
   }),
   'cluster.allow-insecure-public-advertise-address-discovery': toggle({
     help: 'Allow a public IP address to be discovered and advertised.',

@@ -15,7 +15,10 @@ export const alertAdd = defineCommand({
   maxOperands: Number.POSITIVE_INFINITY,
   flags: {
     'generator-url': text({ placeholder: 'URL', help: 'URL of the source of the alert.' }),
-    start: text({ placeholder: 'TIME', help: 'Start, such as `2026-01-31T03:00:00Z` or `-5m`. Now by default.' }),
+    start: text({
+      placeholder: 'TIME',
+      help: 'Start, such as `2026-01-31T03:00:00Z` or `-5m`. By default, the end if there is one, or else now.',
+    }),
     end: text({
       placeholder: 'TIME',
       help: 'End. By default, the alert resolves after the resolve_timeout of the server.',

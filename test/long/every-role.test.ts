@@ -36,7 +36,8 @@ const routes = await (async () => {
   return [...declared, ...Object.entries(others).map(([path, known]) => ({ path, known }))]
 })()
 
-const readable = /^\/(?:groups|identity|receivers|routes|operation|views|history.*|explain|live|openapi\.json)$/
+const readable =
+  /^\/(?:groups|identity|receivers|routes|operation|views|history.*|escalations.*|explain|live|openapi\.json)$/
 
 /** Says who may send a request, independently of the server's own table. */
 function allowedUsers(method: string, { path, known }: (typeof routes)[number]): readonly string[] | 'anyone' {

@@ -3,6 +3,9 @@
 /** In bytes. A limit below this one counts as low. */
 const minOrdinaryLimit = 512 * 2 ** 20
 
+/** In bytes. Below this limit, the young generation of the main thread takes too large a share of the memory. */
+const minLimitForGrowth = 256 * 2 ** 20
+
 /** @param limit in bytes; 0 or undefined if there is none */
 export function isLowMemoryLimit(limit: number | undefined): boolean {
   return limit !== undefined && limit > 0 && limit < minOrdinaryLimit
@@ -20,4 +23,6 @@ export function adaptToMemoryLimit(limit: number): void {
   setFlagsFromString('--heap-growing-percent=10')
   // Otherwise V8 may allocate the objects of a long response in the old generation, where they keep its text alive.
   setFlagsFromString('--no-allocation-site-pretenuring')
+  // The largest size of this thread's young generation is fixed by now, but it can be kept from growing to that.
+  if (limit < minLimitForGrowth) setFlagsFromString('--semi-space-growth-factor=1')
 }

@@ -87,17 +87,16 @@ await step('the mailbox has a mail about DiskFillingUp', 60_000, async () => {
     : `its subject among: ${subjects}`
 })
 
-await step('DiskFillingUp is escalated, and the link in that mail leads to its next step', 90_000, async () => {
-  const { messages } = await json<{ messages: readonly { readonly ID: string; readonly Subject: string }[] }>(
-    `${mailpit}/api/v1/messages`,
-  )
-  const mail = messages.find(({ Subject }) => /ESCALATED from database-mail after 30s.*DiskFillingUp/.test(Subject))
-  if (mail === undefined) return `its subject among: ${messages.map(({ Subject }) => Subject)}`
-  const { HTML } = await json<{ HTML: string }>(`${mailpit}/api/v1/message/${mail.ID}`)
-  const group = await json<{ next?: { receiver: string } }>(
-    `${tocsin}/api/tocsin/v1/escalations/group?id=${/#\/acknowledge\/(\w+)/.exec(HTML)?.[1]}`,
-  )
-  return group.next?.receiver === 'team-lead' ? undefined : `team-lead as the next step: ${JSON.stringify(group)}`
+// test/browser/escalation.test.ts follows the link of such a mail.
+await step('an alert is escalated by mail, and waits for the next step', 90_000, async () => {
+  const { messages } = await json<{ messages: readonly { readonly Subject: string }[] }>(`${mailpit}/api/v1/messages`)
+  const subjects = messages.map(({ Subject }) => Subject)
+  if (!subjects.some((subject) => subject.includes('ESCALATED from database-mail after 30s')))
+    return `its subject among: ${subjects}`
+  const steps = await json<readonly { next?: { receiver: string } }[]>(`${tocsin}/api/tocsin/v1/escalations`)
+  return steps.some(({ next }) => next?.receiver === 'team-lead')
+    ? undefined
+    : `team-lead as the next step: ${JSON.stringify(steps)}`
 })
 
 await step('NetworkSlow is inhibited, and there was no notification of it', 1000, async () => {

@@ -3,10 +3,10 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { type Installation, install, use } from '../releases/installation.ts'
+import { mustRun, today } from '../releases/release.ts'
+import { readStoredState } from '../releases/stored-state.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
-import { type Installation, install, use } from './installation.ts'
-import { mustRun, today } from './release.ts'
-import { readStoredState } from './stored-state.ts'
 
 const guide = readFileSync(join(today.directory, 'docs/guides/operating.md'), 'utf8')
 const [backUp = '', restore = ''] = guide.replaceAll('/var/lib/tocsin', 'data').match(/^tar .*tocsin-backup.*/gm) ?? []
@@ -31,7 +31,8 @@ test('a restored server has the state of the backup, and nothing of the time aft
 
   // A kill leaves files that the backup does not have.
   await using later = await install(today, folder.path)
-  await later.send('POST /api/v2/alerts', [{ labels: { alertname: 'AfterTheBackup' } }])
+  const posted = await later.send('POST /api/v2/alerts', [{ labels: { alertname: 'AfterTheBackup' } }])
+  expect(posted.status).toBe(200)
   await later[Symbol.asyncDispose]()
 
   await mustRun(['sh', '-c', restore], folder.path)

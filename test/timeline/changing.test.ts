@@ -396,7 +396,7 @@ describe('restarts', () => {
       .sends('2h1m30s /a first notification: A')
   })
 
-  test('are explained with the end of --dispatch.start-delay after a restart', async () => {
+  test('with --dispatch.start-delay announce no notification before its end', async () => {
     const { summary } = await timeline(usual, { flags: ['--dispatch.start-delay=20m'] })
       .at('0s', post(alert('A', lasting)))
       .at('15m', restart())

@@ -1,8 +1,7 @@
 // The escalation of one group. A review compares each alert with its progress, hands the due ones to their steps, and sets the timer for the next
 // review. It reads only the present state, so a review too many does no harm.
 
-import type { Group } from '../../alerting/dispatch/group.ts'
-import { notificationOf } from '../../alerting/dispatch/group.ts'
+import { type Group, notificationOf } from '../../alerting/dispatch/group.ts'
 import { matchRoutes } from '../../alerting/routing/route.ts'
 import { isSameEpisode } from '../../model/acknowledgement.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'

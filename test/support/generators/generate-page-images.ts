@@ -74,13 +74,11 @@ for (const { name, url, prepare, variants = usualVariants } of pictures) {
   }
 }
 
-/** Runs in the browser: shows the usual data directory instead of the temporary one of this program. */
+/** Runs in the browser: shows the usual folder of the configuration instead of the temporary one of this program. */
 function showUsualPaths(): void {
   const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
   while (texts.nextNode() !== null) {
     const text = texts.currentNode as Text
-    text.data = text.data
-      .replace(/\/tmp\/[\w-]+\/data-tocsin/, '/var/lib/tocsin')
-      .replace(/\/tmp\/[\w-]+/, '/etc/tocsin')
+    text.data = text.data.replace(/\/tmp\/[\w-]+/, '/etc/tocsin')
   }
 }

@@ -217,8 +217,9 @@ class Judge {
       const isHeard = (view: View) => view.isUp && (sender === member || !view.isPartitioned)
       const isSenderUp = this.#evidence.viewsDuring(sender, at, confirmedAt + delay).every(({ isUp }) => isUp)
       // The history is written once a second.
-      if (this.#evidence.isKilled(member, at, confirmedAt + delay + 1100)) return false
-      return isSenderUp && this.#views(at - delay, confirmedAt + delay + 1100).every(isHeard)
+      const writtenAt = confirmedAt + delay + 1100
+      if (this.#evidence.isKilled(member, at, writtenAt)) return false
+      return isSenderUp && this.#views(at - delay, writtenAt).every(isHeard)
     })
   }
 

@@ -67,6 +67,7 @@ export class Coordinator {
       present: {
         prepare: (alerts) => this.#prepareReview(alerts.map(({ labels }) => labels)),
         review: (alerts, wayOf) => this.current.review(alerts, wayOf),
+        amend: (notification) => this.current.amend(notification),
         groupOf: (notification) => this.current.groupOf(notification),
         isOutdated: (alert) => options.isNoticeOutdated?.(alert) === true,
       },

@@ -75,6 +75,7 @@ export class Generation {
   readonly #options: GenerationOptions & LastingParts
   /** The lists of matchers with which routes and inhibition rules match alerts. */
   readonly #matcherLists: MatcherIndex<readonly Matcher[]>
+  readonly #receiverLabels: ReadonlyMap<string, LabelSet>
   readonly #pipeline: Pipeline
   readonly #forecastSources: ForecastSources
   readonly #renderRouteLabels: RenderRouteLabels
@@ -84,7 +85,7 @@ export class Generation {
     const { clock, bus, silences, deliveries, escalator, traceFlush = (_, notify) => notify() } = options
     const owedReceivers = [...escalator.usedReceivers(), ...deliveries.fallbacks.used().map(({ fallback }) => fallback)]
     const { receivers, composer } = buildReceivers(config, { ...options, owedReceivers })
-    const labels = new Map(config.receivers.map((receiver) => [receiver.name, receiver.labels]))
+    this.#receiverLabels = new Map(config.receivers.map((receiver) => [receiver.name, receiver.labels]))
     this.#options = options
     this.config = config
     this.receivers = receivers
@@ -95,9 +96,8 @@ export class Generation {
       bus,
       inhibitor: this.inhibitor,
       silences,
-      receiverLabels: (receiver) => labels.get(receiver),
-      amend: (notification) =>
-        escalator.amend(this.#withRenotification(notification, labels.get(notification.receiver))),
+      receiverLabels: (receiver) => this.#receiverLabels.get(receiver),
+      amend: (notification) => this.amend(notification),
       timeIntervals: config.timeIntervals,
       traceStage: options.traceStage,
       fallbacks: deliveries.fallbacks,
@@ -173,8 +173,9 @@ export class Generation {
     const { clock, startAt, escalator } = this.#options
     const { nextFlush: phase, route } = group
     const from = Math.max(clock.now(), startAt())
-    const alerts = escalator.of(group)?.answered
-    return { first: Math.max(phase, from), phase, interval: route.groupInterval, answered: alerts && { alerts, from } }
+    const { answered: alerts, flushBeforeStep = phase } = escalator.of(group) ?? {}
+    const first = Math.max(Math.min(phase, flushBeforeStep), from)
+    return { first, phase, interval: route.groupInterval, answered: alerts && { alerts, from } }
   }
 
   /** When the receiver of a group gets its next message if no alert changes. Undefined if none is in sight, or the group is too large. */
@@ -197,6 +198,11 @@ export class Generation {
       pipeline: this.#pipeline,
       now: clock.now(),
     })
+  }
+
+  /** See `PresentState.amend`. */
+  amend(notification: Notification): Notification {
+    return this.#options.escalator.amend(this.#withRenotification(notification))
   }
 
   /** See `Pipeline.unsuppressed`. */
@@ -252,11 +258,11 @@ export class Generation {
   }
 
   /** Adds the end of a silence with `renotify`, and the beginning of a shift. */
-  #withRenotification(notification: Notification, receiver: LabelSet | undefined): Notification {
+  #withRenotification(notification: Notification): Notification {
     const { timeIntervals } = this.config
-    const { now, origin, repeatInterval, alerts } = notification
+    const { now, origin, repeatInterval, alerts, receiver, fallbackFor = receiver } = notification
     if (origin.kind !== 'group' || alerts.length === 0) return notification
-    const silenceEnd = this.#options.endedSilences.lastEnd(notification, receiver)
+    const silenceEnd = this.#options.endedSilences.lastEnd(notification, this.#receiverLabels.get(fallbackFor))
     // An earlier start is followed by a repeat anyway.
     const within = Math.min(Math.max(repeatInterval, hour), this.#options.retention)
     const shiftStart = isShift(notification, timeIntervals)

@@ -58,6 +58,8 @@ export class EscalatingGroup {
   #timer: Timer | undefined
   #reviewAt: Instant = Number.POSITIVE_INFINITY
   #isStopped = false
+  /** The shared record of the used steps goes when the group closes at any member, which need not have sent their ends. */
+  #hasUsedSteps = false
 
   constructor(group: Group, sources: GroupSources) {
     this.group = group
@@ -130,6 +132,17 @@ export class EscalatingGroup {
       if (answer !== undefined) answers.set(alert.labels.fingerprint, answer)
     }
     return answers
+  }
+
+  /** When the next step has the group flushed, so that the first line comes first. Undefined if that has all alerts. */
+  get flushBeforeStep(): Instant | undefined {
+    const since = runningSince(this.waits.wait)
+    const next = since && this.steps.find(({ after }) => since + after > this.#sources.clock.now())
+    return next && this.#firstLineLacksAlerts ? since + next.after : undefined
+  }
+
+  get #firstLineLacksAlerts(): boolean {
+    return this.#firstLine.lacks([...this.waits.unanswered.values()].filter((alert) => this.waits.progressOf(alert)))
   }
 
   /** Returns undefined if the alert does not fire, or if no wait has begun for it or its group. */
@@ -210,7 +223,8 @@ export class EscalatingGroup {
   /** Resolves with true if nothing is left to deliver. @param flushed the group's own notification, if it is being flushed */
   async #review(flushed?: Notification): Promise<boolean> {
     await this.#advanced(flushed)
-    if (this.#sources.records.usedSteps(this.group).length === 0) return !this.#isStopped
+    this.#hasUsedSteps ||= this.#sources.records.usedSteps(this.group).length > 0
+    if (!this.#hasUsedSteps) return !this.#isStopped
     await this.#firstLine.headStart
     const results = await Promise.all(await this.#sources.queue.add(this.#handOver(flushed !== undefined)))
     return !this.#isStopped && results.every(Boolean)
@@ -235,10 +249,7 @@ export class EscalatingGroup {
     for (const step of this.#allSteps()) this.#deliveryOf(step).withdraw(step, waits.unanswered)
     const added = reaching.flat()
     const isBehind =
-      this.#firstLine.overtakeDigest(added, now) ||
-      (!flushed &&
-        added.length > 0 &&
-        this.#firstLine.lacks([...waits.unanswered.values()].filter((alert) => waits.progressOf(alert))))
+      this.#firstLine.overtakeDigest(added, now) || (!flushed && added.length > 0 && this.#firstLineLacksAlerts)
     if (isBehind || (hasAnswerEnded && steps.length > 0)) group.flushNow()
     const times = [changesAt, ...awaited.map(({ after }) => since + after)]
     // Time intervals begin and end at whole minutes.

@@ -93,10 +93,10 @@ export class EscalationRecords {
       this.setWait(id, { ...shiftedWait(wait, by), changedAt: wait.changedAt + by }, tombstoneAge)
   }
 
-  /** Deletes, in steps, the records of alerts and groups that a reload or a crash has removed. @param isNeeded gets the id of a group, and for the record of an alert its fingerprint */
+  /** Deletes, in steps, the records of alerts and groups that a reload or a crash has removed. @param isNeeded gets the id of a group, and an alert of it */
   *gc(
     groups: () => Iterable<Group>,
-    isNeeded: (id: string, fingerprint?: Fingerprint) => boolean,
+    isNeeded: (id: string, fingerprint: Fingerprint) => boolean,
   ): Generator<void, void, void> {
     const needed = new Set<string>()
     for (const [key] of this.#progress.entries()) {
@@ -105,8 +105,12 @@ export class EscalationRecords {
       else void this.#progress.delete(key)
       yield
     }
+    for (const group of this.#waits.isEmpty ? [] : groups()) {
+      needed.add(recordId(group))
+      yield
+    }
     for (const [id, wait] of this.#waits.entries()) {
-      if (runningSince(wait) !== undefined && !needed.has(id) && !isNeeded(id)) void this.#waits.delete(id)
+      if (runningSince(wait) !== undefined && !needed.has(id)) void this.#waits.delete(id)
       yield
     }
     if (this.#usedSteps.isEmpty) return

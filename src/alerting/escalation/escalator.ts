@@ -204,9 +204,7 @@ export class Escalator {
         () => current().dispatcher.groups(),
         // Another member may have a group that this one lacks. Its waits would begin again at each collection.
         (id, fingerprint) =>
-          fingerprint === undefined
-            ? this.#byId.has(id)
-            : this.#byId.get(id)?.group.has(fingerprint) || (!isAlone() && fires(alerts.find(fingerprint))),
+          this.#byId.get(id)?.group.has(fingerprint) || (!isAlone() && fires(alerts.find(fingerprint))),
       ),
     )
   }

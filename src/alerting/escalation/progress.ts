@@ -76,10 +76,17 @@ export function isDueAt(progress: Progress | undefined, stepId: string): boolean
   return progress.reached.some(({ id, isSuspended }) => id === stepId && !isSuspended)
 }
 
-function begin({ alert, isSuppressed, flushedAt }: Observation): Progress | undefined {
-  if (flushedAt === undefined || isSuppressed) return undefined
-  const renotify = renotifyOfNew(alert, flushedAt)
-  return { createdAt: flushedAt, alertStartsAt: alert.startsAt.at, since: flushedAt, renotify, reached: [] }
+/** An acknowledgement counts before the first flush, too: another route may have notified the same receiver. */
+function begin({ alert, isSuppressed, answer, flushedAt, now }: Observation): Progress | undefined {
+  if (answer !== 'acknowledgement' && (flushedAt === undefined || isSuppressed)) return undefined
+  const since = flushedAt ?? now
+  return {
+    createdAt: since,
+    alertStartsAt: alert.startsAt.at,
+    since,
+    renotify: renotifyOfNew(alert, since),
+    reached: [],
+  }
 }
 
 /** An alert that has fired again goes on where it was, unless the gap was long. */

@@ -25,6 +25,8 @@ export interface PresentState {
   prepare(alerts: readonly Alert[]): Promise<unknown> | undefined
   /** Returns the present state of earlier copies of alerts, in the same order. An alert that is no longer known has ended. */
   review(alerts: readonly Alert[], wayOf: (alert: Alert) => Way): readonly ReviewedAlert[]
+  /** Adds the `renotify` and the `nextStep` that a flush with these alerts would have. */
+  amend(notification: Notification): Notification
   /** Returns the alerts of the notification's group, if that is still open. */
   groupOf(notification: Notification): Iterable<Alert>
   /** Whether the alert of a notice or of a digest says something that is no longer true. */

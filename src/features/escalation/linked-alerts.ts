@@ -82,3 +82,13 @@ export function* readLog(link: string, status: AlertStatus, { notificationLog, a
   }
   return { messages, paged }
 }
+
+/** Call this after a load. No flush renews the entries of a group that it has dissolved, so their links would stop working when these expire. */
+export function keepLinksOfDissolvedGroups({ notificationLog, coordinator }: LinkSources): void {
+  const { config, dispatcher } = coordinator.current
+  if (!config.receivers.some(({ acknowledgeLinks }) => acknowledgeLinks)) return
+  for (const { key, groupKey, receiver, firing } of notificationLog.entries()) {
+    const isOpen = dispatcher.groupsWithKey(groupKey).some(({ route }) => route.receiver === receiver)
+    if (firing.length > 0 && !isOpen && originOfKey(groupKey).groupKey === groupKey) notificationLog.retain(key)
+  }
+}

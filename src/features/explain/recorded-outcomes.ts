@@ -84,7 +84,8 @@ export function asRerouted({ receiver, integration, state, at, notifiedAt, sende
   return {
     receiver,
     state: heard.state,
-    cause: 'rerouted',
+    // A reload after the end of the alert may have added a route that has sent only the end.
+    ...(notifiedAt !== undefined && { cause: 'rerouted' }),
     ...defined({ integration, at: heard.at, notifiedAt, sender }),
   }
 }

@@ -3,6 +3,7 @@
 
 import type { LogEntry } from '../../alerting/notification-log/log-entry.ts'
 import { portableFingerprint } from '../../alerting/notification-log/notification-log-snapshot.ts'
+import { holdIn } from '../../alerting/pipeline/delivery/entry-data.ts'
 import { integrationFields } from '../../model/integration-name.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { originOfKey } from '../../model/origin.ts'
@@ -11,7 +12,7 @@ import { timestampOf } from '../../model/time/timestamp.ts'
 import type { Services } from '../feature.ts'
 import type { HistoryRecorder } from './history-recorder.ts'
 
-/** Each correction of an entry makes it one millisecond younger. It is no new notification. */
+/** Each correction of a held entry makes it one millisecond younger. It is no new notification. */
 const maxCorrections: Duration = 10
 
 type Sources = Pick<Services, 'clock' | 'alerts' | 'coordinator' | 'notificationLog'>
@@ -21,7 +22,7 @@ export function recordReceivedNotifications(recorder: Pick<HistoryRecorder, 'add
   const startedAt = sources.clock.now()
   sources.notificationLog.onMerge((entry, known) => {
     const { at, groupKey, receiver, integration: name, index, sender } = entry
-    if (at < startedAt || (known !== undefined && at - known.at <= maxCorrections)) return
+    if (at < startedAt || (known && holdIn(known.data) && holdIn(entry.data) && at - known.at <= maxCorrections)) return
     const integration = { receiver, name, index }
     const receiptOf = sources.coordinator.deliveries.receipts.of(groupKey, integration)
     const received = candidatesFor(entry, sources).flatMap((labels) => {

@@ -73,9 +73,10 @@ export class Evidence {
     return this.trace.events.some(({ type, at }) => types.includes(type) && from <= at && at <= to)
   }
 
-  /** Whether a partition heals in a period. A member may then know anything that the others do. */
-  isHealing(from: number, to: number): boolean {
-    return this.hasEvent(['healed'], from - healingTime, to + healingTime)
+  /** The views by which a member may have gone. While a partition heals, it may know anything that the others do. */
+  possibleViews(member: number, from: number, to: number): readonly View[] {
+    const isHealing = this.hasEvent(['healed'], from - healingTime, to + healingTime)
+    return isHealing ? this.allDuring(from, to) : this.viewsDuring(member, from, to)
   }
 
   /** Whether a person may have asked for a message. In a cluster, it waits for its turn. */

@@ -62,15 +62,20 @@ export function viewsOf(trace: Trace): readonly (readonly View[])[] {
   }
   const pending = trace.events.toSorted((one, other) => one.at - other.at)
   const times = changeTimes(trace)
-  for (const [index, from] of times.entries()) {
-    while (pending[0] !== undefined && pending[0].at <= from) {
-      apply(pending.shift() as TraceEvent, members, around)
-      share(members.filter(({ isUp }, member) => isUp && member !== around.isolated))
-    }
-    const to = times[index + 1] ?? trace.end + 1
+  const sentAt = new Set(trace.messages.map(({ at }) => at))
+  const addViews = (from: number, to: number): void => {
     const isRolling = new Set(members.flatMap(({ isUp, setup }) => (isUp ? setup : []))).size > 1
     for (const [member, state] of members.entries())
       views[member]?.push({ ...viewOf(state, { trace, around, from, to }), isRolling })
+  }
+  for (const [index, from] of times.entries()) {
+    while (pending[0] !== undefined && pending[0].at <= from) {
+      // A message may have been sent between two changes of one millisecond.
+      if (sentAt.has(from)) addViews(from, from)
+      apply(pending.shift() as TraceEvent, members, around)
+      share(members.filter(({ isUp }, member) => isUp && member !== around.isolated))
+    }
+    addViews(from, times[index + 1] ?? trace.end + 1)
   }
   return views
 }

@@ -14,8 +14,6 @@ export function* noFalsePage(evidence: Evidence): Generator<string> {
     if (isNeedlessFallback(evidence, message)) yield `${evidence.describe(message)} stands in for no failure`
     if (
       !evidence.viewsDuring(message.member, message.at - 7000, message.at).some(({ isActive }) => isActive) &&
-      // The delay may have ended in the millisecond of a kill.
-      !evidence.isKilled(message.member, message.at, message.at) &&
       !evidence.isResent(message)
     )
       yield `${evidence.describe(message)} is sent during the start delay`
@@ -34,8 +32,7 @@ function viewsBehind(evidence: Evidence, message: Message): readonly View[] {
   const interval = isDigest || reminder ? 0 : Math.max(...intervals) * 1000
   const age = evidence.lag + (evidence.isRetry(message) ? interval : 0)
   // A healed partition counts from the time by which the members must have met.
-  const own = evidence.viewsDuring(member, at - age, at + (members === 1 ? 500 : healingTime))
-  return evidence.isHealing(at - age, at) ? evidence.allDuring(at - age, at + healingTime) : own
+  return evidence.possibleViews(member, at - age, at + (members === 1 ? 500 : healingTime))
 }
 
 function findFalsehood(message: Message, views: readonly View[]): string | undefined {

@@ -139,6 +139,10 @@ function mayRepeat(evidence: Evidence, message: Message, previous: Message): boo
     return true
   if (firing.some((alert) => isNewsAgain(evidence, alert, { message, previous }))) return true
   if (new Set(setups.map((setup) => identityOf(setup, endpoint))).size > 1) return true
+  // A group that opens again after an edit of its matchers has another key, which the title of a chat message does not show.
+  const isEdited = evidence.setups.some(({ routes = [] }) => routes.some(({ spelling }) => spelling))
+  const hasEnded = between.some((view) => view.from > previous.at && firing.some((alert) => !view.firing.has(alert)))
+  if (endpoint.endsWith('slack') && isEdited && hasEnded) return true
   // An end that is not sent, and what goes into a digest, changes the log without a message under this key.
   const hasSilentChanges = setups.some(
     (setup) => !integrationOf(setup, endpoint)?.sendResolved || chainOf(setup, receiverOf(endpoint))[0]?.limit,
@@ -153,7 +157,11 @@ function mayRepeat(evidence: Evidence, message: Message, previous: Message): boo
   if (setups.some(({ renotifies }) => renotifies) && hasSilenceEnded && !message.isDigest) return true
   const isGroup = !message.isDigest && firing.some((alert) => alert in teams)
   const isDue = setups.some(({ repeatInterval }) => at - previous.at >= repeatInterval * 1000)
-  const recent = evidence.viewsDuring(member, at - evidence.lag - (evidence.isRetry(message) ? noticeInterval : 0), at)
+  const recent = evidence.possibleViews(
+    member,
+    at - evidence.lag - (evidence.isRetry(message) ? noticeInterval : 0),
+    at,
+  )
   const isAcknowledged = recent.every(({ acknowledged }) => firing.every((alert) => acknowledged.has(alert)))
   // An entry of the log lasts for two repeat intervals, and only flushes prolong it.
   const mayBeForgotten = between.some(
@@ -181,7 +189,7 @@ function isNewsAgain(
     !view.firing.has(alert) ||
     (view.episodes.get(alert) ?? 0) > previous.at
   const isUnanswered = evidence
-    .viewsDuring(
+    .possibleViews(
       message.member,
       message.at - evidence.lag - (evidence.isRetry(message) ? noticeInterval : 0),
       message.at,

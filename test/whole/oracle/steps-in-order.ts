@@ -88,8 +88,7 @@ function isEscalation({ setups }: Evidence, { endpoint, escalatedFrom, isDigest 
 }
 
 function whyInVain(evidence: Evidence, { at, member }: Message, alert: string): string | undefined {
-  const from = at - evidence.lag - 1
-  const views = evidence.isHealing(from, at) ? evidence.allDuring(from, at) : evidence.viewsDuring(member, from, at)
+  const views = evidence.possibleViews(member, at - evidence.lag - 1, at)
   if (views.every(({ mayFire }) => !mayFire.has(alert))) return `pages for ${alert}, which has resolved`
   const isAnswered = views.every(({ acknowledged, silenced }) => acknowledged.has(alert) || silenced.has(alert))
   return isAnswered ? `pages for ${alert}, which is answered` : undefined

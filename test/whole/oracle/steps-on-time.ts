@@ -155,8 +155,11 @@ function* findLate(evidence: Evidence, wait: Wait): Generator<string> {
 }
 
 function headStart(evidence: Evidence, from: string, dueAt: number): number {
-  const isUnderWay = ({ endpoint, at, answer, isDigest }: Message) =>
-    receiverOf(endpoint) === from && (answer !== 200 || isDigest) && at <= dueAt + 1000 && at > dueAt - noticeInterval
+  const isUnderWay = ({ endpoint, at, answer, isDigest, isFallback }: Message) =>
+    (receiverOf(endpoint) === from || isFallback) &&
+    (answer !== 200 || isDigest) &&
+    at <= dueAt + 1000 &&
+    at > dueAt - noticeInterval
   return evidence.trace.messages.some(isUnderWay) ? maxHeadStart : 0
 }
 

@@ -65,11 +65,9 @@ class Judge {
     // A shutdown waits for attempts under way.
     if (answer.state === 'not running') return views.at(-1)?.isUp ? 'the member was running' : undefined
     if (!this.#views(this.#time - 7000, this.#time).some(({ isUp }) => isUp)) return 'the member was down'
-    // From the first moment after a partition, a member may know what the others do.
-    const isHealing = this.#evidence.hasEvent(['healed'], this.#time - this.#lag, this.#time)
-    const agrees = (isHealing ? this.#evidence.allDuring(this.#time - this.#lag, this.#time) : views).some(
-      (view) => view.firing.has(alert) === (answer.state === 'firing'),
-    )
+    const agrees = this.#evidence
+      .possibleViews(this.#asked.member, this.#time - this.#lag, this.#time)
+      .some((view) => view.firing.has(alert) === (answer.state === 'firing'))
     return agrees ? undefined : `the alert was ${answer.state === 'firing' ? 'not ' : ''}firing`
   }
 
@@ -214,7 +212,10 @@ class Judge {
       !this.#messages(row).some(
         (each) => each.answer !== 200 && each.at > askedAt - noticeInterval - longestBackoff && each.at <= deadline,
       ) &&
-      !chainOf(this.#evidence.setupAt(askedAt, member), row.receiver)[0]?.limit
+      // Other groups may use up a window until then. The repeat of a step follows that of the first line.
+      ![row.receiver, row.next?.event === 'repetition' ? row.escalatedFrom : undefined].some(
+        (name) => chainOf(this.#evidence.setupAt(askedAt, member), name)[0]?.limit,
+      )
     // Other members flush at other times, and may find the alert suppressed or not. The text of an escalation names that exception.
     if (
       !isCalm ||

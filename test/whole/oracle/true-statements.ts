@@ -117,19 +117,16 @@ function pageFault(evidence: Evidence, { askedAt, member, alerts, notified }: Li
   return missing && `leaves out ${evidence.describe(missing)}`
 }
 
-/** Invariant 11: the page offers the alerts of the message that have fired ever since. Exception 6 limits that for a digest and after a reload. */
-function offerFault(evidence: Evidence, { askedAt, member, message, alerts }: LinkPage): string | undefined {
-  const { at, confirmedAt = askedAt, isDigest, firing } = message
+/** Invariant 11: the page offers the alerts of the message that have fired ever since. */
+function offerFault(evidence: Evidence, { askedAt, message, alerts }: LinkPage): string | undefined {
+  const { at, confirmedAt = askedAt, firing } = message
   if (confirmedAt + evidence.lag >= askedAt || evidence.hasLostDisk(at, askedAt)) return undefined
-  const views = evidence.allDuring(at - noticeInterval, askedAt)
-  const isLogged = views.every(({ setup }) => askedAt - at < 2 * setup.repeatInterval * 1000)
-  const isSameGroup = !isDigest && views.every(({ setup }) => setup === evidence.setupAt(askedAt, member))
   const lasts = (alert: string) =>
     evidence
       .allDuring(at, askedAt)
       .every((view) => !view.isPartitioned && view.firing.has(alert) && !isSuppressed(view, alert, ''))
   const missing = firing.find((alert) => !alerts.includes(alert) && lasts(alert))
-  return missing && (isLogged || isSameGroup) ? `does not offer ${missing}` : undefined
+  return missing && `does not offer ${missing}`
 }
 
 function entryFault(evidence: Evidence, { at, kind, endpoint, alerts, text }: HistoryEntry): string | undefined {

@@ -46,14 +46,14 @@ export function presentNotification(waiting: Notification, present: PresentState
       return { ...waiting, now, alerts: alerts.filter((alert) => !present.isOutdated(alert)) }
     case 'group': {
       const passing = reviewWithGroup(waiting, present, now).filter(({ verdict }) => verdict === 'passes')
-      return withAlerts({ ...waiting, now }, passing)
+      return withAlerts({ ...waiting, now }, passing, present)
     }
     case 'step': {
       // The receiver must go on seeing the alerts that it has, even if they are no longer due, or it would take them for resolved.
       const kept = reviewWithGroup(waiting, present, now).filter(({ verdict }) => verdict !== 'suppressed')
       const notDue = kept.filter(({ alert, verdict }) => verdict === 'rerouted' || isResolvedAt(alert, now))
       const withheld = [...new Set([...origin.withheld, ...notDue.map(({ alert }) => alert.labels.fingerprint)])]
-      return withAlerts({ ...waiting, now, origin: { ...origin, withheld } }, kept)
+      return withAlerts({ ...waiting, now, origin: { ...origin, withheld } }, kept, present)
     }
     default:
       return origin satisfies never
@@ -75,16 +75,14 @@ function reviewWithGroup(waiting: Notification, present: PresentState, now: Inst
     .filter(({ alert }) => grouped.has(alert.labels.fingerprint) || isResolvedAt(alert, now))
 }
 
-/** A new alert that has ended or was answered since is no reason to send the others again. */
-function withAlerts({ renotify, ...waiting }: Notification, reviewed: readonly ReviewedAlert[]): Notification {
-  const alerts = reviewed.map(({ alert }) => alert).sort(compareAlerts)
-  const hasReason =
-    renotify?.reason !== 'new alerts added' ||
-    reviewed.some(
-      ({ alert, verdict }) =>
-        verdict === 'passes' && alert.startsAt.at >= renotify.at && !isResolvedAt(alert, waiting.now),
-    )
-  return annotate({ ...waiting, alerts, ...(hasReason && { renotify }) })
+/** The alert that was the reason to send the others again may have ended, or have been answered. */
+function withAlerts(
+  { renotify, ...waiting }: Notification,
+  reviewed: readonly ReviewedAlert[],
+  present: PresentState,
+): Notification {
+  const notification = { ...waiting, alerts: reviewed.map(({ alert }) => alert).sort(compareAlerts) }
+  return annotate(renotify ? present.amend(notification) : notification)
 }
 
 /** Returns the way of the alerts of a group or a step. */

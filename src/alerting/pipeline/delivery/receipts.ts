@@ -97,6 +97,8 @@ export class Receipts {
     const earlier: Accepted = { state: 'named', status: 'firing', at: hold ? hold.sentAt : last?.at }
     return (labels) => {
       const receipt = listed(labels)
+      // The entry of another member may arrive before the news that its message has taken the alert out of the digest.
+      if (hold === undefined && last?.receivedAt !== undefined && receipt.state !== 'none') return receipt
       for (const { envelope, entries, dueAt, sent } of waiting.toReversed()) {
         const entry = entries.get(labels.fingerprint)?.find(({ source }) => source?.groupKey === groupKey)
         if (entry === undefined) continue
@@ -129,9 +131,8 @@ export class Receipts {
           earlier: undefined,
         }
       if (receipt.status === 'resolved') return none
-      // The digest has gone without the alert, which was not new then. Or it is closed, and its entry no longer says what it had.
-      const isClosed = notificationLog.get(entryKey(heldIn, integration))?.firing.length === 0
-      return isClosed ? { ...earlier, at: undefined } : earlier
+      // The alert was not new, or has gone with an earlier digest. Or its digest is closed, and no longer says what it had.
+      return { ...earlier, at: undefined }
     }
   }
 

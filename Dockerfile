@@ -2,7 +2,7 @@
 # and the state in /alertmanager. Arguments are flags of the server. It runs as user 1000, and writes only to /alertmanager.
 
 # Each release updates the digest: see docs/CONTRIBUTING.md.
-ARG NODE_IMAGE=node:24-bookworm-slim@sha256:01d566e8d94d8c619591d78652babfccd3c6992a3dffa9ed5ab39e11cf6c70e9
+ARG NODE_IMAGE=node:26-bookworm-slim@sha256:bc0a2afd3b74ce12222fc8bab99271e66257f021078f5f4a5d687a77d280c1d9
 
 FROM ${NODE_IMAGE} AS build
 WORKDIR /build

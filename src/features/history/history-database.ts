@@ -19,12 +19,13 @@ import type {
   HistoryStatus,
   HistorySummary,
   HistorySummaryQuery,
+  ScannedIds,
   ScannedPage,
   StoredConfig,
   TextPairs,
 } from './history-entry.ts'
 import { migrations } from './migrations.ts'
-import { scanHistory, scannedLabels } from './scan-history.ts'
+import { lookUpScanned, scanHistory } from './scan-history.ts'
 import type { WireHistoryDetails } from './schema.ts'
 import { indexText, searchHistory } from './search-history.ts'
 import { summarizeHistory } from './summarize-history.ts'
@@ -135,8 +136,8 @@ export class HistoryDatabase implements Disposable {
     return scanHistory(this.#database, query)
   }
 
-  labelsOf(alerts: readonly number[]): readonly string[] {
-    return scannedLabels(this.#database, alerts)
+  lookUp(query: ScannedIds): readonly string[] {
+    return lookUpScanned(this.#database, query)
   }
 
   summarize(query: HistorySummaryQuery): HistorySummary {
@@ -266,9 +267,7 @@ export class HistoryDatabase implements Disposable {
 
   #insert(entry: HistoryEntry): void {
     const { id, at, kind, groupKey, receiver, integration, alerts = [], annotations } = entry
-    const details = annotations
-      ? { ...entry.details, annotations: Object.fromEntries(pairsOf(annotations)) }
-      : entry.details
+    const details = annotations ? { ...entry.details, annotations: recordOf(annotations) } : entry.details
     const { insertEntry, insertEntryAlert, insertEntryText } = this.#statements
     const group = groupKey === undefined ? null : this.#groupId(groupKey)
     const json = details === undefined ? null : JSON.stringify(details)
@@ -329,11 +328,10 @@ export class HistoryDatabase implements Disposable {
    */
   #insertAlert({ fingerprint, labels }: HistoryAlert, knownId?: number, text = ''): number | bigint {
     const { insertAlert, setAlertLabels, insertAlertText } = this.#statements
-    const pairs = labels === undefined ? [] : pairsOf(labels)
-    const json = labels === undefined ? '' : JSON.stringify(Object.fromEntries(pairs))
+    const json = labels === undefined ? '' : JSON.stringify(recordOf(labels))
     const id = knownId ?? insertAlert.run(fingerprint, json).lastInsertRowid
     if (knownId !== undefined) setAlertLabels.run(json, id)
-    if (labels !== undefined) insertAlertText.run(id, indexText([...pairs.flat(), text].join('\n')))
+    if (labels !== undefined) insertAlertText.run(id, indexText(wordsOf(labels) + text))
     return id
   }
 
@@ -364,8 +362,12 @@ function approximateLength({ payload = '', alerts = [], annotations }: HistoryEn
   return alerts.reduce((sum, { labels }) => sum + 100 + lengthOf(labels), payload.length + lengthOf(annotations))
 }
 
-function pairsOf({ names, values }: TextPairs): readonly (readonly [string, string])[] {
-  return names.map((name, i) => [name, values[i] ?? ''])
+function recordOf({ names, values }: TextPairs): Readonly<Record<string, string>> {
+  return Object.fromEntries(names.map((name, i) => [name, values[i] ?? '']))
+}
+
+function wordsOf({ names, values }: TextPairs): string {
+  return names.reduce((text, name, i) => `${text}${name}\n${values[i]}\n`, '')
 }
 
 /** Returns the text by which the full-text search finds an entry. The labels of its alerts have an index of their own. */

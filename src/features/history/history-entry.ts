@@ -173,22 +173,28 @@ export interface HistoryScan {
   readonly to: Instant
 }
 
-/** `HistoryStore.labelsOf` has the labels for the numbers in `alerts`. */
-export type ScannedEntry = readonly [
-  id: number,
-  at: Instant,
-  kind: HistoryKind,
-  alerts: readonly number[],
-  receiver?: string,
-  integration?: string,
-  groupKey?: string,
-  /** Only of entries without alerts and without a group. */
-  details?: WireHistoryDetails,
-]
+/** Each list has one item for each entry, oldest first. */
+export interface ScannedColumns {
+  readonly at: readonly Instant[]
+  /** Positions in the `kinds` of the query. */
+  readonly kind: readonly number[]
+  /** `HistoryStore.lookUp` has the texts for these numbers, and for those of `group`. */
+  readonly alerts: readonly (number | readonly number[])[]
+  readonly group: readonly (number | null)[]
+  readonly receiver: readonly (string | null)[]
+  readonly integration: readonly (string | null)[]
+  /** As JSON. Only of entries without alerts and without a group. */
+  readonly details: readonly (string | null)[]
+}
+
+export interface ScannedIds {
+  readonly column: 'alerts' | 'group'
+  readonly ids: readonly number[]
+}
 
 export interface ScannedPage {
-  /** A list of ScannedEntry as JSON, oldest first. */
-  readonly entries: string
+  /** ScannedColumns as JSON. */
+  readonly columns: string
   /** Undefined on the last page. */
   readonly next: HistoryPosition | undefined
 }
@@ -233,8 +239,8 @@ export interface HistoryStore extends AsyncDisposable {
   search(query: HistoryQuery): Promise<HistoryPage>
   /** Reads many entries quickly, without most of their details. */
   scan(query: HistoryScan): Promise<ScannedPage>
-  /** Returns the labels of scanned alerts, each as JSON. */
-  labelsOf(alerts: readonly number[]): Promise<readonly string[]>
+  /** Returns the labels of scanned alerts as JSON, or the keys of scanned groups, in the same order. An alert that was never seen to arrive has ''. */
+  lookUp(query: ScannedIds): Promise<readonly string[]>
   summarize(query: HistorySummaryQuery): Promise<HistorySummary>
   /** Returns the configuration that was in force at a time. Undefined if the history does not go back so far. */
   configAt(time: Instant): Promise<StoredConfig | undefined>

@@ -5,7 +5,14 @@ import type { Instant } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import { quarantineFile } from '../../platform/storage/recovery/quarantine-file.ts'
 import type { HistoryDatabase } from './history-database.ts'
-import type { HistoryFile, HistoryQuery, HistoryScan, HistoryStatus, HistorySummaryQuery } from './history-entry.ts'
+import type {
+  HistoryFile,
+  HistoryQuery,
+  HistoryScan,
+  HistoryStatus,
+  HistorySummaryQuery,
+  ScannedIds,
+} from './history-entry.ts'
 import { indexLog } from './log/index-log.ts'
 
 /**
@@ -61,7 +68,7 @@ export function historyJobs(clock: Pick<Clock, 'now'>) {
     closeHistory: close,
     searchHistory: reading((database, query: HistoryQuery) => database.search(query)),
     scanHistory: reading((database, query: HistoryScan) => database.scan(query)),
-    historicalLabels: reading((database, alerts: readonly number[]) => database.labelsOf(alerts)),
+    lookUpInHistory: reading((database, query: ScannedIds) => database.lookUp(query)),
     summarizeHistory: reading((database, query: HistorySummaryQuery) => database.summarize(query)),
     historicalConfig: reading((database, time: Instant) => database.configAt(time)),
     historicalPayload: reading((database, id: number) => database.payloadOf(id)),

@@ -29,7 +29,7 @@ function setUp({ lastId = 0 } = {}) {
     },
     search: async () => ({ entries: [] }),
     scan: async () => Promise.reject(new Error('not used')),
-    labelsOf: async () => [],
+    lookUp: async () => [],
     summarize: async () => Promise.reject(new Error('not used')),
     configAt: async () => undefined,
     payloadOf: async () => undefined,

@@ -16,6 +16,7 @@ import type {
   HistoryStore,
   HistorySummary,
   HistorySummaryQuery,
+  ScannedIds,
   ScannedPage,
   StoredConfig,
 } from './history-entry.ts'
@@ -107,8 +108,8 @@ export class HistoryThread implements HistoryStore {
     return this.#options.pool.run('scanHistory', { file: await this.#fileForReader(), query })
   }
 
-  async labelsOf(query: readonly number[]): Promise<readonly string[]> {
-    return this.#options.pool.run('historicalLabels', { file: await this.#fileForReader(), query })
+  async lookUp(query: ScannedIds): Promise<readonly string[]> {
+    return this.#options.pool.run('lookUpInHistory', { file: await this.#fileForReader(), query })
   }
 
   async summarize(query: HistorySummaryQuery): Promise<HistorySummary> {
@@ -209,7 +210,7 @@ export class HistoryThread implements HistoryStore {
   /** Never rejects. */
   async #indexLog(): Promise<void> {
     const { pool, clock, file, onShortage } = this.#options
-    const isLarge = !this.#hasReader || this.#logged.entries >= largeLog.entries
+    const isLarge = !this.#hasReader
     this.#hasReader = false
     this.#indexedAt = clock.now()
     if (this.#limit < file.maxSize && this.#size + this.#logged.bytes > this.#file.maxSize) onShortage?.(this.#limit)

@@ -2,40 +2,57 @@
 // the main thread passes on without parsing it.
 
 import type Database from 'better-sqlite3'
-import type { HistoryScan, ScannedEntry, ScannedPage } from './history-entry.ts'
+import type { Instant } from '../../model/time/instant.ts'
+import type { HistoryPosition, HistoryScan, ScannedIds, ScannedPage } from './history-entry.ts'
 
-/** In characters. Searches and writes wait for one page at most. */
-const pageLength = 500_000
+/** Searches and writes wait for one page at most. */
+const maxPage = { entries: 2 ** 13, alerts: 100_000 }
 
-/** Returns the next entries after a position. */
+const entries = 'entries e INDEXED BY entries_by_time'
+const inPage = '(e.at, e.id) > (:fromAt, :fromId) AND (e.at, e.id) <= (:toAt, :toId)'
+
+/** Returns the next entries after a position. A page may be empty although more follow. */
 export function scanHistory(database: Database.Database, { kinds, after, to }: HistoryScan): ScannedPage {
-  // Most entries have one alert, which is found faster without an aggregate.
-  const ofEntry = 'FROM entry_alerts WHERE entry = entries.id'
+  const next = endOfPage(database, after, to)
+  const end = next ?? { at: to, id: Number.MAX_SAFE_INTEGER }
+  // Columns take half the time of rows. They are filled in the order of the index. Most entries have one alert, which a join finds fastest.
   const statement = database.prepare<unknown[], string>(`
     SELECT concat(
-      '[', id, ',', CAST(at AS INTEGER), ',"', kind, '",[',
-      iif(alert_count = 1, (SELECT alert ${ofEntry}), (SELECT group_concat(alert) ${ofEntry})), ']',
-      iif(group_key IS NULL, iif(alert_count = 0, ',"","","",' || details, ''), concat(
-        ',', json_quote(receiver), ',', json_quote(integration), ',', (SELECT json_quote(text) FROM group_keys WHERE id = group_key)
-      )), ']')
-    FROM entries INDEXED BY entries_by_time
-    WHERE (at, id) > (?, ?) AND at <= ? AND kind IN (${kinds.map(() => '?')}) ORDER BY at, id`)
-  const rows: string[] = []
-  let length = 0
-  for (const row of statement.pluck().iterate(after.at, after.id, to, ...kinds)) {
-    rows.push(row)
-    length += row.length
-    if (length < pageLength) continue
-    const [id]: ScannedEntry = JSON.parse(row)
-    // The time in a row lacks its fraction.
-    const next = database.prepare<[number], HistoryScan['after']>('SELECT at, id FROM entries WHERE id = ?').get(id)
-    return { entries: `[${rows}]`, next }
-  }
-  return { entries: `[${rows}]`, next: undefined }
+      '{"at":', json_group_array(CAST(e.at AS INTEGER)),
+      ',"kind":', json_group_array(CASE kind ${kinds.map((_, index) => `WHEN ? THEN ${index}`).join(' ')} END),
+      ',"alerts":', json_group_array(ifnull(sole.alert, json((SELECT json_group_array(alert) FROM entry_alerts WHERE entry = e.id)))),
+      ',"group":', json_group_array(group_key),
+      ',"receiver":', json_group_array(receiver),
+      ',"integration":', json_group_array(integration),
+      ',"details":', json_group_array(iif(alert_count = 0 AND group_key IS NULL, details)), '}')
+    FROM ${entries} LEFT JOIN entry_alerts sole ON sole.entry = iif(alert_count = 1, e.id)
+    WHERE ${inPage} AND kind IN (${kinds.map(() => '?')})`)
+  return { columns: statement.pluck().get(...kinds, ...kinds, bounds(after, end)) ?? '', next }
 }
 
-/** Returns the labels of scanned alerts as JSON, in the same order. They are empty for an alert that the history has never seen arrive. */
-export function scannedLabels(database: Database.Database, alerts: readonly number[]): readonly string[] {
-  const statement = database.prepare<[number], string>('SELECT labels FROM alerts WHERE id = ?').pluck()
-  return alerts.map((id) => statement.get(id) || '{}')
+/** Returns undefined if all that is left fits into the page. */
+function endOfPage(database: Database.Database, after: HistoryPosition, to: Instant): HistoryPosition | undefined {
+  const nth = database.prepare<unknown[], HistoryPosition>(
+    `SELECT at, id FROM ${entries} WHERE ${inPage} ORDER BY at, id LIMIT 1 OFFSET ?`,
+  )
+  // An upper bound, which needs only indexes.
+  const hasTooManyAlerts = database.prepare(`
+    SELECT 1 FROM (SELECT min(id) AS low, max(id) AS high FROM ${entries} WHERE ${inPage})
+    CROSS JOIN entry_alerts ON entry BETWEEN low AND high LIMIT 1 OFFSET ${maxPage.alerts}`)
+  const last = { at: to, id: Number.MAX_SAFE_INTEGER }
+  for (let count = maxPage.entries; ; count /= 2) {
+    const end = nth.get(count - 1, bounds(after, last))
+    if (count === 1 || !hasTooManyAlerts.get(bounds(after, end ?? last))) return end
+  }
+}
+
+function bounds(after: HistoryPosition, end: HistoryPosition): Readonly<Record<string, number>> {
+  return { fromAt: after.at, fromId: after.id, toAt: end.at, toId: end.id }
+}
+
+/** See `HistoryStore.lookUp`. */
+export function lookUpScanned(database: Database.Database, { column, ids }: ScannedIds): readonly string[] {
+  const source = column === 'alerts' ? 'labels FROM alerts' : 'text FROM group_keys'
+  const statement = database.prepare<[number], string>(`SELECT ${source} WHERE id = ?`).pluck()
+  return ids.map((id) => statement.get(id) ?? '')
 }

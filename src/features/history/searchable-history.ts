@@ -6,7 +6,7 @@ import type { HistoryStore, HistorySummary } from './history-entry.ts'
 import type { HistoryRecorder } from './history-recorder.ts'
 
 /** What readers can ask of the history. */
-export type HistoryReader = Pick<HistoryStore, 'search' | 'scan' | 'labelsOf' | 'summarize' | 'configAt' | 'payloadOf'>
+export type HistoryReader = Pick<HistoryStore, 'search' | 'scan' | 'lookUp' | 'summarize' | 'configAt' | 'payloadOf'>
 
 /** The cause is logged when the next write fails, and may contain paths, so the message leaves it out. */
 function unreadable(cause: unknown): never {
@@ -32,7 +32,7 @@ export function searchableHistory(store: HistoryStore, recorder: HistoryRecorder
       await recorder.flush()
       return store.configAt(time).catch(unreadable)
     },
-    labelsOf: (alerts) => store.labelsOf(alerts).catch(unreadable),
+    lookUp: (query) => store.lookUp(query).catch(unreadable),
     scan: async (query) => {
       await recorder.flush()
       return store.scan(query).catch(unreadable)

@@ -3,11 +3,11 @@
 import { Matcher } from '../../model/matchers/matcher.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
-import type { ScannedEntry } from '../history/history-entry.ts'
 import type { CurrentItem } from '../simulation/api/simulation-workers.ts'
 import { decodeUpload, withPartsInForce } from '../simulation/uploaded-config.ts'
 import { replayAdvice } from './advice/replay-advice.ts'
 import { countHistory } from './count-history.ts'
+import { scanPages } from './counts/scan-entries.ts'
 import type { ReportSource } from './report-source.ts'
 import type { ReportCalls, ReportJobs } from './report-workers.ts'
 
@@ -22,7 +22,7 @@ export function reportJobs(clock: Pick<Clock, 'now'>): ReportJobs {
       const remote = <Name extends keyof ReportCalls>(name: Name) =>
         ((input: unknown) => callBack({ name, input })) as ReportCalls[Name]
       const send = remote('send')
-      const history = { search: remote('search'), scan: remote('scan'), labelsOf: remote('labelsOf') }
+      const history = { search: remote('search'), scan: remote('scan'), lookUp: remote('lookUp') }
       const source: ReportSource = {
         config: withPartsInForce(decodeUpload(upload), upload),
         history,
@@ -73,8 +73,7 @@ async function readAll(nextPage: ReportCalls['current']): Promise<readonly Curre
 /** Only asks for kinds that are never repeated, because a repeated entry is retained for longer than the others of its time. */
 async function findStart(history: ReportSource['history'], to: Instant): Promise<Instant> {
   const kinds = ['server started', 'alert firing', 'alert resolved', 'notification sent'] as const
-  const [first]: readonly ScannedEntry[] = JSON.parse(
-    (await history.scan({ kinds, after: { at: 0, id: 0 }, to })).entries,
-  )
-  return first?.[1] ?? to
+  for await (const { at } of scanPages(history, { kinds, after: { at: 0, id: 0 }, to }))
+    if (at[0] !== undefined) return at[0]
+  return to
 }

@@ -22,7 +22,7 @@ export interface ReportQuery extends Period {
 
 export interface ReportSource {
   readonly config: Config
-  readonly history: Pick<HistoryReader, 'search' | 'scan' | 'labelsOf'>
+  readonly history: Pick<HistoryReader, 'search' | 'scan' | 'lookUp'>
   readonly historyStart: Instant
   /** The alerts and silences that the server has now. They may be older than the history. */
   readonly current: readonly CurrentItem[]

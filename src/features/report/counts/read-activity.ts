@@ -2,11 +2,11 @@
 
 import { LabelSet } from '../../../model/labels/label-set.ts'
 import type { Duration, Instant } from '../../../model/time/instant.ts'
-import type { HistoryKind, ScannedEntry } from '../../history/history-entry.ts'
+import type { HistoryKind } from '../../history/history-entry.ts'
 import type { WireHistoryDetails } from '../../history/schema.ts'
 import type { Period, ReportSource } from '../report-source.ts'
 import { thresholds } from '../thresholds.ts'
-import { scanEntries } from './scan-entries.ts'
+import { type ScannedEntry, scanEntries } from './scan-entries.ts'
 
 /** An episode, and what happened during it. If it goes on, `to` is the end of the report. */
 export interface Firing {
@@ -76,10 +76,7 @@ export async function readActivity(
     evictedAt = at
   }
 
-  function notify(
-    [, at, , , receiver = '', integration = '', groupKey = '']: ScannedEntry,
-    alerts: readonly LabelSet[],
-  ): void {
+  function notify({ at, alerts, receiver, integration, groupKey }: ScannedEntry): void {
     const added: LabelSet[] = []
     const targets: Firing['targets'] = []
     for (const labels of alerts) {
@@ -108,10 +105,10 @@ export async function readActivity(
     const at = Date.parse(startsAt)
     if (at < historyStart) for (const { labels } of alerts) begin(LabelSet.fromRecord(labels), at)
   }
-  await scanEntries(history, { kinds, after: { at: historyStart, id: 0 }, to }, (entry, alerts) => {
-    const [, at, kind, , , , , silence] = entry
-    if (silence !== undefined) return listener.setSilence(silence)
-    if (kind === 'notification sent') return notify(entry, alerts)
+  await scanEntries(history, { kinds, after: { at: historyStart, id: 0 }, to }, (entry) => {
+    const { at, kind, alerts, details } = entry
+    if (details !== '') return listener.setSilence(JSON.parse(details))
+    if (kind === 'notification sent') return notify(entry)
     for (const labels of alerts) {
       const firing = open.get(labels.fingerprint)
       if (kind === 'alert firing') begin(labels, at)

@@ -1,44 +1,76 @@
 // Reads the entries that a report counts page by page, and gives them the labels of their alerts.
 
 import { LabelSet } from '../../../model/labels/label-set.ts'
-import type { HistoryScan, ScannedEntry, ScannedPage } from '../../history/history-entry.ts'
+import type { Instant } from '../../../model/time/instant.ts'
+import type { HistoryKind, HistoryScan, ScannedColumns, ScannedIds, ScannedPage } from '../../history/history-entry.ts'
 import type { ReportSource } from '../report-source.ts'
 
-const maxCachedAlerts = 50_000
+const maxCached = 50_000
 
-/** The main thread of the server copies the labels, so more would delay it. */
-const alertsPerCall = 2000
+/** The main thread of the server copies the texts, so more would delay it. */
+const idsPerCall = 2000
+
+/** What an entry does not have is ''. */
+export interface ScannedEntry {
+  readonly at: Instant
+  readonly kind: HistoryKind | undefined
+  readonly alerts: readonly LabelSet[]
+  readonly groupKey: string
+  readonly receiver: string
+  readonly integration: string
+  /** See `ScannedColumns.details`. */
+  readonly details: string
+}
 
 /** Calls `onEntry` for each entry, oldest first. */
 export async function scanEntries(
   history: ReportSource['history'],
   query: HistoryScan,
-  onEntry: (entry: ScannedEntry, alerts: readonly LabelSet[]) => void,
+  onEntry: (entry: ScannedEntry) => void,
 ): Promise<void> {
-  const cache = new Map<number, LabelSet>()
+  const labels = new Map<number, LabelSet>()
+  const groupKeys = new Map<number, string>()
+  const labelsOf = (id: number): LabelSet => labels.get(id) ?? LabelSet.empty
 
-  async function visit(text: string): Promise<void> {
-    const entries: readonly ScannedEntry[] = JSON.parse(text)
-    if (cache.size > maxCachedAlerts) cache.clear()
-    const unknown = new Set<number>()
-    for (const entry of entries) for (const id of entry[3]) if (!cache.has(id)) unknown.add(id)
-    for (const left = [...unknown]; left.length > 0; ) {
-      const ids = left.splice(0, alertsPerCall)
-      const texts = await history.labelsOf(ids)
-      for (const [index, id] of ids.entries()) cache.set(id, LabelSet.fromRecord(JSON.parse(texts[index] ?? '{}')))
+  async function fill<T>(
+    cache: Map<number, T>,
+    { column, ids }: ScannedIds,
+    decode: (text: string) => T,
+  ): Promise<void> {
+    if (cache.size > maxCached) cache.clear()
+    for (const left = [...new Set(ids.filter((id) => !cache.has(id)))]; left.length > 0; ) {
+      const some = left.splice(0, idsPerCall)
+      const texts = await history.lookUp({ column, ids: some })
+      for (const [index, id] of some.entries()) cache.set(id, decode(texts[index] ?? ''))
     }
-    for (const entry of entries)
-      onEntry(
-        entry,
-        entry[3].map((id) => cache.get(id) ?? LabelSet.empty),
-      )
   }
 
-  let page: ScannedPage | undefined = await history.scan(query)
-  while (page !== undefined) {
-    // The history's thread reads the next page while this one is counted.
-    const next: Promise<ScannedPage> | undefined = page.next && history.scan({ ...query, after: page.next })
-    await Promise.all([next, visit(page.entries)])
-    page = await next
+  for await (const { at, kind, alerts, group, receiver, integration, details } of scanPages(history, query)) {
+    await fill(labels, { column: 'alerts', ids: alerts.flat() }, (text) =>
+      LabelSet.fromRecord(JSON.parse(text || '{}')),
+    )
+    await fill(groupKeys, { column: 'group', ids: group.filter((id) => id !== null) }, String)
+    for (const [index, own] of alerts.entries()) {
+      onEntry({
+        at: at[index] ?? 0,
+        kind: query.kinds[kind[index] ?? 0],
+        alerts: typeof own === 'number' ? [labelsOf(own)] : own.map(labelsOf),
+        groupKey: groupKeys.get(group[index] ?? 0) ?? '',
+        receiver: receiver[index] ?? '',
+        integration: integration[index] ?? '',
+        details: details[index] ?? '',
+      })
+    }
+  }
+}
+
+/** Yields the pages of a scan. The history's thread reads the next page while the caller works on one. */
+export async function* scanPages(history: ReportSource['history'], query: HistoryScan): AsyncGenerator<ScannedColumns> {
+  for (let coming: Promise<ScannedPage> | undefined = history.scan(query); coming !== undefined; ) {
+    const { columns, next }: ScannedPage = await coming
+    coming = next && history.scan({ ...query, after: next })
+    // The caller may stop, or fail, before it asks for that page.
+    coming?.catch(() => undefined)
+    yield JSON.parse(columns)
   }
 }

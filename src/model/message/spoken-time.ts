@@ -2,7 +2,6 @@
 
 import type { Location } from '../../formats/go/time/location.ts'
 import { type Duration, day, hour, type Instant, minute, second } from '../time/instant.ts'
-import { quarterHour } from '../time/zoned-time.ts'
 
 /** Rounds a duration: `40 s`, `25 min`, `1 h 30 min`, `5 h`, `3 days`. */
 export function spokenDuration(duration: Duration): string {
@@ -19,12 +18,8 @@ export type SpokenTime = (at: Instant) => string
 
 /** Returns the function for one message. Without a zone, its times are in UTC, and say so. */
 export function spokenTimes(now: Instant, zone: Location | undefined): SpokenTime {
-  // To ask a zone takes as long as the rest of an alert's line, and most new alerts have begun together.
-  const offsets = new Map<Instant, Duration>()
   return (at) => {
-    const quarter = at - (at % quarterHour)
-    const offset = offsets.get(quarter) ?? (zone?.offsetAt(quarter / second) ?? 0) * second
-    offsets.set(quarter, offset)
+    const offset = (zone?.offsetAt(Math.floor(at / second)) ?? 0) * second
     const [, date, month, year, time = ''] = new Date(at + offset).toUTCString().split(' ')
     const distance = Math.abs(now - at)
     const parts = [

@@ -2,6 +2,9 @@
 
 import { type CivilTime, civilTimeOf, utcDate } from './civil-time.ts'
 
+const secondsPerDay = 86_400
+const maxCachedDays = 1000
+
 export class Location {
   static readonly utc: Location = new Location('UTC', undefined)
 
@@ -9,6 +12,8 @@ export class Location {
   readonly name: string
   /** Formats times in this zone. Undefined for UTC. The format is reused, because creating one takes a millisecond. */
   readonly #format: Intl.DateTimeFormat | undefined
+  /** The offsets at the beginnings of days. Intl takes microseconds for each, and the end of a shift is found with thousands. */
+  readonly #dayOffsets = new Map<number, number>()
 
   private constructor(name: string, format: Intl.DateTimeFormat | undefined) {
     this.name = name
@@ -34,24 +39,33 @@ export class Location {
 
   /** The local date and time at `instant`, in milliseconds since 1970. */
   civilTimeAt(instant: number): CivilTime {
-    return civilTimeOf(this.#localDate(instant))
+    return civilTimeOf(new Date(instant + this.offsetAt(Math.floor(instant / 1000)) * 1000))
   }
 
   /** Returns the zone's offset in seconds east of UTC, at a time in seconds since 1970. */
   offsetAt(seconds: number): number {
-    return this.#localDate(seconds * 1000).getTime() / 1000 - seconds
+    if (this.#format === undefined) return 0
+    const day = Math.floor(seconds / secondsPerDay)
+    // No zone has changed its clocks, and changed them back, within a day.
+    return this.#dayOffset(day) === this.#dayOffset(day + 1) ? this.#dayOffset(day) : this.#askIntl(seconds)
   }
 
-  /** Returns a Date whose UTC fields are the local date and time, with a precision of one second. */
-  #localDate(instant: number): Date {
-    const date = new Date(instant)
-    if (this.#format === undefined) return date
+  #dayOffset(day: number): number {
+    const known = this.#dayOffsets.get(day)
+    if (known !== undefined) return known
+    if (this.#dayOffsets.size === maxCachedDays) this.#dayOffsets.clear()
+    const offset = this.#askIntl(day * secondsPerDay)
+    this.#dayOffsets.set(day, offset)
+    return offset
+  }
+
+  #askIntl(seconds: number): number {
     const fields: Partial<Record<Intl.DateTimeFormatPartTypes, string>> = {}
-    for (const { type, value } of this.#format.formatToParts(date)) fields[type] = value
+    for (const { type, value } of this.#format?.formatToParts(seconds * 1000) ?? []) fields[type] = value
     const year = Number(fields.year)
     const local = utcDate(fields.era === 'BC' ? 1 - year : year, Number(fields.month), Number(fields.day))
     local.setUTCHours(Number(fields.hour), Number(fields.minute), Number(fields.second))
-    return local
+    return local.getTime() / 1000 - seconds
   }
 
   toString(): string {

@@ -1,10 +1,9 @@
 // Measures Tocsin as built beside the real Alertmanager, over HTTP, in one run:
 //
-//   npm run bench                                 every scenario, in about 20 minutes
+//   npm run bench                                 every scenario, in about 30 minutes
 //   npm run bench -- ingest reads --rounds 5      the scenarios whose names begin with these words
 //   npm run bench -- --short                      small sizes and one round, to check the benchmark itself
 //   npm run bench -- hostile                      attacks, and how long each server keeps its other clients waiting
-//   npm run bench -- --only tocsin report         the report on noisy alerts, with a million entries
 //   npm run bench -- --json out.json              also writes the figures as JSON
 //   npm run bench -- --write                      every scenario, and docs/performance.md with its plots
 //   npm run bench -- --write --from out.json      the page, from an earlier run
@@ -28,7 +27,6 @@ import { terminalTable } from './report/terminal.ts'
 import { type BenchResult, faultsOf, type ScenarioResult } from './result.ts'
 import { runScenario } from './rounds.ts'
 import { scenarios } from './scenario-list.ts'
-import { noiseReport } from './scenarios/noise-report.ts'
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -108,7 +106,7 @@ async function measured(): Promise<BenchResult> {
 
 function chosenScenarios(): typeof scenarios {
   if (positionals.length === 0) return scenarios
-  const known = [...scenarios, ...attacks, noiseReport]
+  const known = [...scenarios, ...attacks]
   const chosen = known.filter(({ name }) => positionals.some((begin) => name.startsWith(begin)))
   const unknown = positionals.filter((begin) => !known.some(({ name }) => name.startsWith(begin)))
   if (unknown.length > 0) {

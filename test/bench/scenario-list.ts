@@ -1,10 +1,12 @@
 // All scenarios, in the order in which they run. Each of them has rows in docs/performance.md.
 
+import { month } from './month/month-scenario.ts'
 import { pageInBrowser } from './page/page-scenario.ts'
 import type { Scenario } from './scenario.ts'
 import { day } from './scenarios/day.ts'
 import { ingest } from './scenarios/ingest.ts'
 import { memory } from './scenarios/memory.ts'
+import { noiseReport } from './scenarios/noise-report.ts'
 import { notificationLatency, notificationsDue } from './scenarios/notifications.ts'
 import { ordinary } from './scenarios/ordinary.ts'
 import { reads } from './scenarios/reads.ts'
@@ -24,4 +26,7 @@ export const scenarios: readonly Scenario[] = [
   reload,
   memory,
   pageInBrowser,
+  noiseReport,
+  month('month-ordinary', 1000),
+  month('month-large', 10_000),
 ]

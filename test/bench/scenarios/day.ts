@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { send } from '../load/load.ts'
 import { postRequest } from '../load/request.ts'
+import { alertsOf, alertsPerRule } from '../load/rule-alerts.ts'
 import { defineScenario, expectCount, type Scenario } from '../scenario.ts'
 import { monotonic } from '../stage/monotonic.ts'
 import type { Server } from '../stage/server.ts'
@@ -10,7 +11,6 @@ import type { Sink } from '../stage/sink.ts'
 import { alertsListed } from '../work-done.ts'
 
 const minute = 500
-const alertsPerRule = 20
 const mebibyte = 2 ** 20
 
 interface Prepared {
@@ -111,35 +111,4 @@ function silence(index: number): Buffer {
   ]
   const times = { startsAt: new Date().toISOString(), endsAt: new Date(Date.now() + 3_600_000).toISOString() }
   return postRequest('/api/v2/silences', JSON.stringify({ matchers, ...times, createdBy: 'on-call', comment: 'known' }))
-}
-
-/** Each alert has about 850 bytes. */
-function alertsOf(rule: number, startsAt: number, endsAt: number): Buffer {
-  const alerts = Array.from({ length: alertsPerRule }, (_, replica) => {
-    const pod = `service-${rule}-7c9d8f6b5-${replica}`
-    const labels = {
-      ...{ alertname: `Rule${rule}`, team: `team-${rule % 80}`, severity: rule % 5 === 0 ? 'critical' : 'warning' },
-      ...{
-        cluster: `production-${rule % 3}`,
-        namespace: `namespace-${rule % 25}`,
-        service: `service-${rule}`,
-        job: 'kube-state-metrics',
-      },
-      ...{ pod, replica: `${replica}`, instance: `10.42.${rule % 250}.${replica}:8080`, prometheus: 'monitoring/k8s' },
-    }
-    const annotations = {
-      summary: 'A pod has been restarting again and again.',
-      description: `The pod ${labels.namespace}/${pod} has been waiting for more than 15 minutes, because its container exits soon after each start.`,
-      runbook_url: `https://runbooks.example.org/kubernetes/rule-${rule}`,
-    }
-    const generatorURL = `http://prometheus.example.org:9090/graph?g0.expr=max_over_time%28kube_pod_container_status_waiting_reason%7Brule%3D%22${rule}%22%7D%5B5m%5D%29&g0.tab=1`
-    return {
-      labels,
-      annotations,
-      generatorURL,
-      startsAt: new Date(startsAt).toISOString(),
-      endsAt: new Date(endsAt).toISOString(),
-    }
-  })
-  return postRequest('/api/v2/alerts', JSON.stringify(alerts))
 }

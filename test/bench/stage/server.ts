@@ -9,6 +9,7 @@ import { CpuMeter, type MemoryFigures, memory } from './process-figures.ts'
 /** A running server. Disposing of it kills it. */
 export interface Server extends AsyncDisposable {
   readonly kind: RouterKind
+  readonly pid: number
   readonly port: number
   /** CPU seconds so far, of the whole process tree. */
   cpu(): number
@@ -19,8 +20,8 @@ export interface Server extends AsyncDisposable {
   read(path: string): Promise<Buffer>
   /** The value of one sample on /metrics. */
   metric(sample: string): Promise<number | undefined>
-  /** Resolves when the server has finished its background work: when its CPU usage is that of an idle server. */
-  settled(): Promise<void>
+  /** Resolves when the server has finished its background work: when its CPU usage is that of an idle server for `window` milliseconds. */
+  settled(window?: number): Promise<void>
   /** Sends SIGTERM and awaits the exit. */
   stop(): Promise<void>
 }
@@ -39,14 +40,14 @@ export async function startServer(kind: RouterKind, { idleShare, ...options }: S
 
   return {
     kind,
+    pid,
     port,
     cpu: () => meter.seconds(),
     memory: () => memory(pid),
     get: (path) => get(path, false),
     read: async (path) => (await get(path, true)).body,
     metric: (sample) => router.metric(sample),
-    async settled() {
-      const window = 400
+    async settled(window = 400) {
       const quiet = (idleShare * window) / 1000
       for (let waited = 0; waited < 60_000; waited += window) {
         const before = meter.seconds()

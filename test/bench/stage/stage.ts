@@ -13,6 +13,8 @@ export interface Start {
   /** The text of its configuration file. */
   readonly configuration: string
   readonly flags?: readonly string[]
+  /** In place of the command of the stage. */
+  readonly program?: readonly string[]
 }
 
 export interface StageOptions {
@@ -44,9 +46,11 @@ export class Stage implements AsyncDisposable {
   }
 
   /** Starts a server. With the `directory` of an earlier one, it has the data of that one. */
-  async start({ configuration, flags = [] }: Start, directory = `${this.#directories++}`): Promise<Server> {
+  async start(
+    { configuration, flags = [], program = this.program }: Start,
+    directory = `${this.#directories++}`,
+  ): Promise<Server> {
     const { configFile, path } = await this.files(configuration, directory)
-    const { program } = this
     const server = await startServer(this.kind, {
       configFile,
       directory: path,

@@ -37,6 +37,8 @@ export interface ExplainedGroup {
   readonly nextFlush: Instant | undefined
   /** Whether the alert has ended, and stays in the group until its receiver is notified. */
   readonly hasEnded: boolean
+  /** When the alert began. An end that was sent before then is that of an earlier episode. */
+  readonly startsAt: Instant
   /** Whether a flush of the group has had the alert. */
   readonly wasFlushed: boolean
   /** Everything that suppresses the alert. */
@@ -135,6 +137,7 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
     labels,
     nextFlush: flushes && firstFlushFrom(at, flushes),
     hasEnded: isResolvedAt(subject, now),
+    startsAt: subject.startsAt.at,
     wasFlushed: member !== undefined && group?.isUnprocessed(fingerprint) === false,
     suppressions: pipeline
       .suppressionsOf(snapshotOf({ route, key, labels, alerts: [subject] }, now), at)

@@ -187,7 +187,8 @@ function receivedProgress({ lastResult, now }: LiveContext, { receipt, integrati
       ...nextOf('digest', receipt.dueAt < now ? undefined : receipt.dueAt),
     }
   }
-  if (receipt.status === 'resolved' && !group.hasEnded) return { state: 'waiting' }
+  if (receipt.status === 'resolved' && (!group.hasEnded || (receipt.at ?? 0) < group.startsAt))
+    return { state: 'waiting' }
   return receipt.at === undefined ? { state: 'nothing new' } : acceptedProgress(receipt, isoTime(receipt.at))
 }
 

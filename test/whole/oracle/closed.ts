@@ -100,7 +100,7 @@ function deadlineFor(evidence: Evidence, message: Message, alerts: readonly stri
           .some((view) => !view.isUp || view.isPartitioned || isExcused(view)),
     )
     if (hasForgotten && othersMayNotSend) return undefined
-    // As in Alertmanager, a member that has never had the alert, or suppresses it, replaces the entry that lists it.
+    // As in Alertmanager, a member that has never had the alert, suppresses it, or is cut off from its sender, replaces the entry that lists it.
     const isReplaced = evidence.accepted.some(
       (other) =>
         other.endpoint === endpoint &&
@@ -108,6 +108,11 @@ function deadlineFor(evidence: Evidence, message: Message, alerts: readonly stri
         other.at > at &&
         other.at <= deadline &&
         (evidence.viewsDuring(other.member, other.at, other.at).some(isExcused) ||
+          evidence
+            .viewsDuring(other.member, at, other.at)
+            .every(
+              (view) => view.isPartitioned && other.member !== member && !alerts.every((alert) => names(other, alert)),
+            ) ||
           !evidence
             .viewsDuring(other.member, at, other.at)
             .some((view) => view.isUp && alerts.some((alert) => view.firing.has(alert)))),

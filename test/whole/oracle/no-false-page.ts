@@ -9,7 +9,7 @@ import { isSuppressed, sendsMutedEnds, type View } from './knowledge.ts'
 
 export function* noFalsePage(evidence: Evidence): Generator<string> {
   for (const message of evidence.trace.messages) {
-    const problem = findFalsehood(message, viewsBehind(evidence, message))
+    const problem = findFalsehood(message, viewsBehind(evidence, message), evidence)
     if (problem !== undefined) yield `${evidence.describe(message)} ${problem}`
     if (isNeedlessFallback(evidence, message)) yield `${evidence.describe(message)} stands in for no failure`
     if (
@@ -35,7 +35,7 @@ function viewsBehind(evidence: Evidence, message: Message): readonly View[] {
   return evidence.possibleViews(member, at - age, at + (members === 1 ? 500 : healingTime))
 }
 
-function findFalsehood(message: Message, views: readonly View[]): string | undefined {
+function findFalsehood(message: Message, views: readonly View[], { setups }: Evidence): string | undefined {
   const { firing, resolved, endpoint, reminder, isDigest, isFiring, isFallback } = message
   const receiver = receiverOf(endpoint)
   const isKnown = (alert: string) => alert in teams
@@ -44,9 +44,13 @@ function findFalsehood(message: Message, views: readonly View[]): string | undef
   for (const alert of resolved.filter(isKnown))
     if (views.every((view) => view.firing.has(alert))) return `calls ${alert} resolved`
   for (const alert of [...firing, ...resolved].filter(isKnown)) {
+    // A step is sent its end after its route is gone, whatever mutes the other routes of that receiver.
+    const isEndOfStep = message.escalatedFrom !== undefined && resolved.includes(alert)
     const isLeftOut = (view: View) =>
       !(routesOf(view.setup, alert).some((route) => sendsMutedEnds(view.setup, route)) && resolved.includes(alert)) &&
-      isSuppressedFor(view, alert, message)
+      (isEndOfStep ? setups : [view.setup]).every(({ routes = [] }) =>
+        isSuppressedFor({ ...view, setup: { ...view.setup, routes } }, alert, message),
+      )
     if (views.every(isLeftOut)) return `has ${alert}, which is suppressed`
     const isRouted = ({ setup }: View) =>
       routesOf(setup, alert).some((route) => chainOf(setup, route.receiver).some(({ name }) => name === receiver))

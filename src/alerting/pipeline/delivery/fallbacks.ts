@@ -79,13 +79,18 @@ export class Fallbacks {
   readonly #outages = new Map<string, Outage>()
   #fallbacks: ReadonlyMap<string, Fallback> = new Map()
   /** By receiver: its fallbacks of earlier configurations that may have open alerts. They are sent only the ends. */
-  #former: ReadonlyMap<string, readonly string[]> = new Map()
+  readonly #former = new Map<string, readonly string[]>()
 
   constructor(options: FallbacksOptions) {
     this.#options = options
     const decode = (json: unknown) => (typeof json === 'number' ? json : undefined)
     this.#saved = options.records.collection({ name: 'undelivered', decode })
     this.#failingSince = options.records.collection({ name: 'failing receivers', decode })
+    // A person may send the dead letter of a former fallback again.
+    options.bus.on('notification sent', ({ notification: { groupKey, fallbackFor, receiver: fallback } }) => {
+      const receiver = fallbackFor && originOfKey(groupKey).failed.at(-1)
+      if (receiver) this.#noteIfFormer(receiver, fallback)
+    })
     options.clock.onStep((by) => {
       for (const undelivered of this.#undelivered.values()) undelivered.since += by
     })
@@ -106,9 +111,8 @@ export class Fallbacks {
   configure(policies: readonly DeliveryPolicy[]): void {
     const previous = this.#fallbacks
     this.#fallbacks = new Map(policies.flatMap(({ name, fallback }) => (fallback ? [[name, fallback]] : [])))
-    const former = this.used().filter(({ receiver, fallback }) => this.#fallbacks.get(receiver)?.receiver !== fallback)
-    const byReceiver = Map.groupBy(former, ({ receiver }) => receiver)
-    this.#former = new Map(Array.from(byReceiver, ([receiver, own]) => [receiver, own.map(({ fallback }) => fallback)]))
+    this.#former.clear()
+    for (const { receiver, fallback } of this.used()) this.#noteIfFormer(receiver, fallback)
     for (const [group, { notification, since }] of [...this.#undelivered]) {
       const fallback = this.#fallbacks.get(notification.receiver)
       if (fallback?.receiver === previous.get(notification.receiver)?.receiver || !this.#undelivered.has(group))
@@ -194,6 +198,12 @@ export class Fallbacks {
   stop(): void {
     for (const { timer } of this.#undelivered.values()) timer?.cancel()
     this.#undelivered.clear()
+  }
+
+  #noteIfFormer(receiver: string, fallback: string): void {
+    const known = this.#former.get(receiver) ?? []
+    if (this.#fallbacks.get(receiver)?.receiver !== fallback && !known.includes(fallback))
+      this.#former.set(receiver, [...known, fallback])
   }
 
   #watch(notification: Notification, group: GroupHandle, { after }: Fallback): Undelivered {

@@ -1,5 +1,5 @@
 // Unit tests and tests of the whole app in virtual time run together, then those with real processes, those of the web page in a browser, and
-// those that take long in real time. `npm test` leaves out the last two, except for the Alerts page; `npm run test:all` has them all.
+// those that take long in real time. `npm test` leaves out the last two, except for the pages of alerts and silences; `npm run test:all` has them all.
 
 import { defineConfig } from 'vitest/config'
 import { translationPlugins } from './scripts/translation-plugins.ts'
@@ -17,7 +17,7 @@ const long = { ...realTime, testTimeout: 420_000, hookTimeout: 420_000 }
 /** Their network namespaces have fixed names and addresses, so they take turns. */
 const inNamespaces = 'test/long/{cluster-in-kubernetes,systemd}.test.ts'
 
-const alertsPage = 'test/browser/alerts.test.ts'
+const mainPages = 'test/browser/{alerts,silences}.test.ts'
 
 export default defineConfig({
   plugins: [translationPlugins()],
@@ -49,13 +49,13 @@ export default defineConfig({
         },
       },
       { extends: true, test: { name: 'e2e', include: ['test/{e2e,releases}/**/*.test.ts'], ...mostlyWaiting } },
-      { extends: true, test: { name: 'alerts-page', include: [alertsPage], ...mostlyWaiting, ...inBrowser } },
+      { extends: true, test: { name: 'main-pages', include: [mainPages], ...mostlyWaiting, ...inBrowser } },
       {
         extends: true,
         test: {
           name: 'browser',
           include: ['test/browser/**/*.test.ts'],
-          exclude: [alertsPage],
+          exclude: [mainPages],
           ...realTime,
           ...inBrowser,
           sequence: { groupOrder: 2 },

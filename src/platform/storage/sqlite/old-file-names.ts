@@ -50,7 +50,7 @@ export function renameOldFiles(options: DirectoryOptions): void {
     throw new StorageError(
       'two states',
       `${directory} has two states: an older Tocsin has written ${list('from')}, and a newer one ${list('to')}: ` +
-        'move one of the states, with its -wal files, to another directory. "Two states in one directory" in docs/guides/operating.md says how to keep the silences of both',
+        'move one of the states, with its -wal files, to another directory. "Two states in one directory" in CHANGELOG.md says how to keep the silences of both',
     )
   }
   for (const { from, to } of old.filter(({ to }) => !existsSync(to))) {

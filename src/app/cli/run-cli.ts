@@ -7,6 +7,7 @@ import { describeBuild, readBuildInfo } from '../../platform/version.ts'
 import { serverFlags } from '../options/flag-table.ts'
 import { parseOptions } from '../options.ts'
 import type { CliIo, Command } from './command.ts'
+import { suggestCommand, withSynonyms } from './command-synonyms.ts'
 import { commandTree } from './command-tree.ts'
 import { completionOutput } from './completion.ts'
 import { readFlagFiles } from './flag-files.ts'
@@ -74,18 +75,30 @@ async function serve(args: readonly string[], io: CliIo): Promise<number> {
 
 /** Runs the command that the command line names, or prints help if it names none. */
 async function runCommand(argv: readonly string[], program: Program, io: CliIo): Promise<number> {
-  const scanned = scanCommandLine(argv, { flags: sharedFlags, commands: commandTree, readFile: readTextFileSync })
+  const tree = program === 'tocsin' ? withSynonyms(commandTree) : commandTree
+  const scanned = scanCommandLine(argv, { flags: sharedFlags, commands: tree, readFile: readTextFileSync })
   const { commands, given, namedCommands, operands, problem } = scanned
-  if (problem !== undefined) throw problem
+  const named = commands.slice(0, namedCommands)
+  const meant = suggestCommand(argv, named)
+  if (meant !== undefined) io.stderr(`Did you mean \`${program} ${meant}\`?\n`)
+  if (problem !== undefined) throw withDefaultNamed(problem, named.at(-1))
   if (given.has('version')) return showVersion(io)
   const command = commands.at(-1)
   if (given.has('help') || command === undefined) {
-    io.stdout(`${usageOf(commands.slice(0, namedCommands), program)}\n`)
+    io.stdout(`${usageOf(named, program)}\n`)
     return 0
   }
   const configured = await readFlagFiles({ ...sharedFlags, ...command.flags }, io.environment)
   const isOutputExplicit = program === 'tocsin' && given.has('output')
   return command.run({ given: new Map([...configured, ...given]), operands, io, isOutputExplicit })
+}
+
+/** A flag of `silence add` is unknown to `silence` alone, which puzzles someone who has only forgotten the verb. */
+function withDefaultNamed(problem: CommandLineError, group: Command | undefined): CommandLineError {
+  const { name, commands = [] } = group ?? {}
+  if (!commands.some(({ isDefault }) => isDefault)) return problem
+  const names = commands.map((each) => (each.isDefault ? `${each.name} (the default)` : each.name))
+  return new CommandLineError(`${problem.message}\nThe commands of '${name}' are ${names.join(', ')}.`)
 }
 
 /** @param commands a command after its parents. If there are none, returns the help of the program. */

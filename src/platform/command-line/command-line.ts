@@ -50,6 +50,8 @@ export interface CommandSyntax<C> extends Syntax<C> {
   readonly name: string
   /** True if the command is meant when a command line names none of its siblings. */
   readonly isDefault?: boolean
+  /** Other names, which --help does not show. */
+  readonly aliases?: readonly string[]
 }
 
 /**
@@ -141,7 +143,7 @@ class Scanner<C extends CommandSyntax<C>> {
       this.#operands.push(word)
       return
     }
-    const named = commands.find(({ name }) => name === word)
+    const named = commands.find(({ name }) => name === word) ?? commands.find(({ aliases }) => aliases?.includes(word))
     if (named !== undefined) {
       this.#enter(named)
       this.#namedCommands = this.#commands.length
@@ -228,9 +230,23 @@ function findLongFlag(name: string, flags: FlagTable): FoundFlag | undefined {
   return aliased && { name: aliased[0], flag: aliased[1], negated: false }
 }
 
+/** What other programs call a flag, and what it may be called here. */
+const flagSynonyms: ReadonlyMap<string, readonly string[]> = new Map([
+  ['for', ['duration']],
+  ['reason', ['comment']],
+  ['message', ['comment']],
+  ['since', ['from', 'last']],
+  ['until', ['to', 'end']],
+  ['json', ['output']],
+  ['port', ['web.listen-address', 'alertmanager.url']],
+])
+
 function similarFlag(name: string, flags: FlagTable): string {
   const shown = Object.keys(flags).filter((flag) => flags[flag]?.hidden !== true)
-  const nearest = nearestName(name, shown)
+  const nearest =
+    flagSynonyms.get(name)?.find((flag) => shown.includes(flag)) ??
+    nearestName(name, shown) ??
+    shown.find((flag) => flag.startsWith(`${name}.`) || flag.split('.').at(-1) === name)
   return nearest === undefined ? '' : ` (did you mean '--${nearest}'?)`
 }
 

@@ -5,7 +5,8 @@ import { formatMatchers, type Matcher } from '../../model/matchers/matcher.ts'
 import { type MatcherMode, parseMatchers } from '../../model/matchers/matcher-parser.ts'
 import { CommandLineError } from '../../platform/command-line/command-line.ts'
 import type { ApiClient } from './client/api-client.ts'
-import { orCommandLineError, withAlertName } from './read-arguments.ts'
+import { nearestAlerts } from './nearest-alerts.ts'
+import { orMatcherError, withAlertName } from './read-arguments.ts'
 
 /** Declares these operands for a command. */
 export const selectsAlerts = { operandName: 'fingerprint or matchers', maxOperands: Number.POSITIVE_INFINITY }
@@ -24,7 +25,7 @@ export function readAlertSelection(
   }
   if (rest.length === 0 && /^[0-9a-f]{16}$/.test(first)) return { fingerprint: first }
   return {
-    matchers: withAlertName(operands, mode).flatMap((text) => orCommandLineError(() => parseMatchers(text, mode))),
+    matchers: withAlertName(operands, mode).flatMap((text) => orMatcherError(text, () => parseMatchers(text, mode))),
   }
 }
 
@@ -33,6 +34,7 @@ export async function findFingerprints(api: ApiClient, selection: AlertSelection
   if ('fingerprint' in selection) return [selection.fingerprint]
   const filter = selection.matchers.map((matcher) => ['filter', String(matcher)] as const)
   const alerts = await api.get<readonly WireAlert[]>('api/v2/alerts', 'list', filter)
-  if (alerts.length === 0) throw new CommandLineError(`no firing alert matches ${formatMatchers(selection.matchers)}`)
-  return alerts.map(({ fingerprint }) => fingerprint)
+  if (alerts.length > 0) return alerts.map(({ fingerprint }) => fingerprint)
+  const nearest = nearestAlerts(await api.get<readonly WireAlert[]>('api/v2/alerts', 'list'), selection.matchers)
+  throw new CommandLineError(`no firing alert matches ${formatMatchers(selection.matchers)}${nearest}`)
 }

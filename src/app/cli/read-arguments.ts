@@ -35,7 +35,7 @@ function isMatcher(text: string, mode: MatcherMode): boolean {
 }
 
 export function readMatcher(text: string, mode: MatcherMode): Matcher {
-  return orCommandLineError(() => parseMatcher(text, mode))
+  return orMatcherError(text, () => parseMatcher(text, mode))
 }
 
 /** Converts a matcher to the format of the API. */
@@ -102,12 +102,15 @@ export function wireTime(instant: number): string {
   return new Date(instant).toISOString()
 }
 
-/** Runs a parser, and turns its error into a CommandLineError with the same message. */
-export function orCommandLineError<T>(parse: () => T): T {
+/** Runs a parser of matchers, and turns its error into a CommandLineError. */
+export function orMatcherError<T>(text: string, parse: () => T): T {
   try {
     return parse()
   } catch (error) {
-    throw new CommandLineError(errorMessage(error))
+    const hint = /^\d+[smhdw]$/.test(text)
+      ? `a duration needs its flag, such as --duration=${text}`
+      : 'write name=value, such as instance=db-1, and put quotes around a text with spaces'
+    throw new CommandLineError(/[=~]/.test(text) ? errorMessage(error) : `${errorMessage(error)} (${hint})`)
   }
 }
 

@@ -8,13 +8,18 @@ import { CommandLineError } from '../../platform/command-line/command-line.ts'
 import { SystemClock } from '../../platform/event-loop/clock.ts'
 import type { AlertSelection } from './alert-selection.ts'
 import { type ApiClient, ApiError, type Parameters } from './client/api-client.ts'
+import { nearestAlerts } from './nearest-alerts.ts'
 
 export interface ExplanationRequest {
   readonly api: ApiClient
   readonly alerts: AlertSelection
   /** A time in RFC 3339 format. Undefined means now. */
   readonly at: string | undefined
+  /** Receives a text that names similar alerts, if none matches. */
+  readonly suggest: (text: string) => void
 }
+
+type FoundAlert = Pick<WireAlert, 'fingerprint' | 'labels'>
 
 /** How many alerts are explained at most. */
 const maxAlerts = 20
@@ -27,6 +32,7 @@ export async function requestExplanations({
   api,
   alerts,
   at,
+  suggest,
 }: ExplanationRequest): Promise<readonly WireExplanation[]> {
   const time: Parameters = at === undefined ? [] : [['at', at]]
   const explain = (...parameters: Parameters): Promise<WireExplanation> =>
@@ -34,16 +40,18 @@ export async function requestExplanations({
   if ('fingerprint' in alerts) return [await explain(['fingerprint', alerts.fingerprint])]
   const { matchers } = alerts
   const isPast = at !== undefined && Date.parse(at) < new SystemClock().now()
-  const fingerprints = isPast ? await findInHistory(api, matchers, [['to', at]]) : await findFiring(api, matchers)
-  if (fingerprints.length > maxAlerts) {
-    throw new CommandLineError(`${fingerprints.length} alerts match: add matchers until there are at most ${maxAlerts}`)
+  const found = isPast ? await findInHistory(api, matchers, [['to', at]]) : await findFiring(api, matchers)
+  if (found.length > maxAlerts) {
+    throw new CommandLineError(`${found.length} alerts match: add matchers until there are at most ${maxAlerts}`)
   }
-  if (fingerprints.length > 0)
-    return Promise.all(fingerprints.map((fingerprint) => explain(['fingerprint', fingerprint])))
+  if (found.length > 0) return Promise.all(found.map(({ fingerprint }) => explain(['fingerprint', fingerprint])))
   // People mostly ask after an incident, when its alerts have ended.
   const lately = at === undefined ? await findInHistory(api, matchers, []).catch(withoutHistory) : []
   if (lately.length > 0)
-    return Promise.all(lately.slice(0, maxEndedAlerts).map((each) => explain(['fingerprint', each])))
+    return Promise.all(lately.slice(0, maxEndedAlerts).map(({ fingerprint }) => explain(['fingerprint', fingerprint])))
+  const known = await Promise.all([findFiring(api, []), findInHistory(api, [], []).catch(withoutHistory)])
+  const nearest = nearestAlerts(known.flat(), matchers)
+  if (nearest !== '') suggest(`No alert matches ${formatMatchers(matchers)}.${nearest}\n\n`)
   const other = matchers.find(({ type }) => type !== '=')
   if (other === undefined) return [await explain(['labels', formatMatchers(matchers)])]
   throw new CommandLineError(
@@ -51,17 +59,16 @@ export async function requestExplanations({
   )
 }
 
-async function findFiring(api: ApiClient, matchers: readonly Matcher[]): Promise<readonly string[]> {
-  const alerts = await api.get<readonly WireAlert[]>('api/v2/alerts', 'list', filterOf(matchers))
-  return alerts.map(({ fingerprint }) => fingerprint)
+function findFiring(api: ApiClient, matchers: readonly Matcher[]): Promise<readonly FoundAlert[]> {
+  return api.get<readonly WireAlert[]>('api/v2/alerts', 'list', filterOf(matchers))
 }
 
-/** Returns the fingerprints of the matching alerts that have fired, the latest first. */
+/** Returns the matching alerts that have fired, the latest first. */
 async function findInHistory(
   api: ApiClient,
   matchers: readonly Matcher[],
   range: Parameters,
-): Promise<readonly string[]> {
+): Promise<readonly FoundAlert[]> {
   const { entries } = await api.get<WireHistory>('api/tocsin/v1/history', { key: 'entries' }, [
     ...filterOf(matchers),
     ...range,
@@ -69,11 +76,11 @@ async function findInHistory(
     ['kind', 'alert resolved'],
     ['limit', '1000'],
   ])
-  return [...new Set(entries.flatMap(({ alerts }) => alerts.map(({ fingerprint }) => fingerprint)))]
+  return [...new Map(entries.flatMap(({ alerts }) => alerts).map((alert) => [alert.fingerprint, alert])).values()]
 }
 
 /** A server whose history is off, or cannot be read, still explains the present. */
-function withoutHistory(error: unknown): readonly string[] {
+function withoutHistory(error: unknown): readonly FoundAlert[] {
   if (error instanceof ApiError) return []
   throw error
 }

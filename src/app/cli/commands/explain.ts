@@ -15,7 +15,8 @@ export const explain = defineCommand({
   details: `  tocsin explain 6bc9f93b02613edd          the alert with this fingerprint
   tocsin explain DiskFull instance=~db-.*  alerts with this name and these labels
 
-If no such alert is firing, the answer is about the last five that have ended. If there is none, it says what would happen to one.`,
+If no such alert is firing, the answer is about the last five that have ended. If there is none, it names the nearest alerts,
+and says what would happen to an alert with these labels.`,
   operandName: 'fingerprint or matchers',
   maxOperands: Number.POSITIVE_INFINITY,
   flags: {
@@ -28,7 +29,8 @@ If no such alert is firing, the answer is about the last five that have ended. I
     const alerts = readAlertSelection(operands, { mode: matcherMode(flags), command: 'explain' })
     const at = readLocalTime('at', flags.at)
     await using api = await connect({ flags, io })
-    const explanations = await requestExplanations({ api, alerts, at })
+    const suggest = (text: string): void => (flags.output === 'json' ? undefined : io.stderr(text))
+    const explanations = await requestExplanations({ api, alerts, at, suggest })
     io.stdout(
       flags.output === 'json'
         ? `${JSON.stringify(explanations, undefined, 2)}\n`

@@ -7,7 +7,7 @@ import { SystemClock } from '../../../platform/event-loop/clock.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { formatSilences } from '../output/format-silences.ts'
-import { printList } from '../output/terminal.ts'
+import { explainEmptyList, printList } from '../output/terminal.ts'
 import { matcherMode, withAlertName } from '../read-arguments.ts'
 
 export const silenceQuery = defineCommand({
@@ -42,6 +42,11 @@ export const silenceQuery = defineCommand({
         (flags.id === '' || silence.id === flags.id),
     )
     printList(formatSilences(selected, flags), { io, flags })
+    if (selected.length === 0 && operands.length > 0)
+      explainEmptyList(
+        io,
+        'No silence has these matchers. `silence query` lists all silences, and `silence add` creates one.',
+      )
     return 0
   },
 })

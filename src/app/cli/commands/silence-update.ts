@@ -8,6 +8,7 @@ import { defineCommand } from '../command.ts'
 import { formatSilences } from '../output/format-silences.ts'
 import { printList } from '../output/terminal.ts'
 import { readTime } from '../read-arguments.ts'
+import { silenceById } from '../silence-by-id.ts'
 import { checkPeriod, endOfSilence } from '../silence-period.ts'
 
 export const silenceUpdate = defineCommand({
@@ -28,7 +29,7 @@ export const silenceUpdate = defineCommand({
     await using api = await connect({ flags, io })
     const updated: WireSilence[] = []
     for (const operand of operands) {
-      const silence = await api.get<WireSilence>(`api/v2/silence/${encodeURIComponent(operand)}`, { key: 'matchers' })
+      const silence = await silenceById(operand, (path) => api.get<WireSilence>(path, { key: 'matchers' }))
       const changed = { ...silence, ...changesOf(silence, flags) }
       const { silenceID } = await api.post<{ readonly silenceID: string }>('api/v2/silences', postable(changed), {
         key: 'silenceID',

@@ -29,6 +29,11 @@ export function printList(text: string, { io, flags }: Pick<Invocation, 'io' | '
   io.stdout([first, ...(/State +$/.test(header) ? rows.map(paintState) : rows)].join('\n'))
 }
 
+/** Says why a list is empty. A script gets nothing, since an empty list is no mistake there. */
+export function explainEmptyList(io: CliIo, text: string): void {
+  if (isTerminal(io, 'stdout')) io.stderr(`${text}\n`)
+}
+
 /** Replaces the last line of the terminal by a text. An empty text clears the line, so that other output can follow. */
 export function showProgress(io: CliIo, text: string): void {
   if (isTerminal(io, 'stderr')) io.stderr(`\r\x1b[K${text}`)

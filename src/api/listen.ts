@@ -138,7 +138,13 @@ class Listener {
         })
       await listening
     } catch (error) {
-      throw new Error(`cannot listen on ${target.text}: ${(error as Error).message}`)
+      const { code, message } = error as NodeJS.ErrnoException
+      const flag = target.kind === 'tcp' ? '--web.listen-address' : '--web.systemd-socket'
+      const advice =
+        code === 'EADDRINUSE'
+          ? `stop the program that uses this port, or choose another port with ${flag}`
+          : `check ${flag}`
+      throw new Error(`cannot listen on ${target.text}: ${message}: ${advice}`)
     }
   }
 

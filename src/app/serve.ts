@@ -1,5 +1,6 @@
 // Runs the server in this process until a signal or an uncaught error ends it.
 
+import path from 'node:path'
 import { errorMessage } from '../model/error-message.ts'
 import { type Duration, second } from '../model/time/instant.ts'
 import { type Clock, pause, SystemClock, type Timer } from '../platform/event-loop/clock.ts'
@@ -8,6 +9,7 @@ import type { DiskThread } from '../platform/storage/sqlite/disk-thread.ts'
 import { descriptorWriter, LogOutput } from '../platform/telemetry/log-output.ts'
 import { Logger } from '../platform/telemetry/logger.ts'
 import { type App, createApp } from './create-app.ts'
+import { isUnreadable } from './name-file-flags.ts'
 import type { Options } from './options.ts'
 import { systemPorts } from './ports.ts'
 import { RestartPolicy } from './restart-policy.ts'
@@ -141,9 +143,11 @@ function shutdownSignal(): Promise<NodeJS.Signals> {
  * Describes an error for the log. The description of a refused configuration is short, because its problems have
  * already been logged, line by line. Those of the other files have not.
  */
-function describe(error: unknown, { web, cluster, engine, overlayFile }: Options): string {
+function describe(error: unknown, { web, cluster, engine, configFile, overlayFile }: Options): string {
   const otherFiles = [web.configFile, overlayFile, cluster?.tlsConfigFile, engine?.configFile]
-  if (error instanceof ConfigError && !error.problems.some(({ file }) => otherFiles.includes(file)))
-    return 'the configuration was refused'
-  return errorMessage(error)
+  if (!(error instanceof ConfigError) || error.problems.some(({ file }) => otherFiles.includes(file)))
+    return errorMessage(error)
+  return error.problems.some((problem) => problem.file === configFile && isUnreadable(problem))
+    ? `cannot read ${path.resolve(configFile)}: name the configuration file with --config.file`
+    : 'the configuration was refused'
 }

@@ -1,14 +1,17 @@
 // Checks configuration files, and prints their mistakes or a summary of their contents. The text output has the same format as amtool's.
 
 import type { Config } from '../../alerting/config/config.ts'
-import { type LoadOptions, loadConfig, loadConfigText } from '../../alerting/config/load-config.ts'
+import { type LoadOptions, loadConfigText } from '../../alerting/config/load-config.ts'
+import { readText } from '../../alerting/config/read-text.ts'
 import type { MatcherMode } from '../../model/matchers/matcher-parser.ts'
 import { CommandLineError } from '../../platform/command-line/command-line.ts'
 import { SystemClock } from '../../platform/event-loop/clock.ts'
 import { ConfigError, describeProblem, type Problem } from '../../platform/schema/config-error.ts'
+import { nameFileFlags } from '../name-file-flags.ts'
 import { overlayOptions } from '../overlay-options.ts'
 import type { CliIo } from './command.ts'
 import { findYamlFiles } from './find-yaml-files.ts'
+import { recognizeFile } from './recognize-file.ts'
 
 /** The result of checking one file. `config` is undefined if the file has errors. */
 interface CheckedFile {
@@ -60,21 +63,23 @@ export async function checkConfigFiles(
 /** Checks the files one after the other, or standard input if there are none. */
 async function* checkAll(files: readonly string[], io: CliIo, options: LoadOptions): AsyncGenerator<CheckedFile> {
   if (files.length > 0) {
-    for (const file of files) yield await check(file, () => loadConfig(file, options))
+    for (const file of files) yield await check(file, readText(file), options)
     return
   }
   const input = await io.readStdin()
   if (input === undefined) throw new CommandLineError('Failed to read from standard input')
-  yield await check('/dev/stdin', () => loadConfigText(input, '/dev/stdin', options))
+  yield await check('/dev/stdin', Promise.resolve(input), options)
 }
 
-async function check(name: string, load: () => Promise<Config>): Promise<CheckedFile> {
+async function check(name: string, text: Promise<string>, options: LoadOptions): Promise<CheckedFile> {
   try {
-    const config = await load()
+    const config = await loadConfigText(await text, name, options)
     return { name, config, problems: config.warnings }
   } catch (error) {
-    if (error instanceof ConfigError) return { name, config: undefined, problems: error.problems }
-    throw error
+    if (!(error instanceof ConfigError)) throw error
+    const other = recognizeFile(name, await text.catch(() => ''))
+    const problems = other ? [other] : nameFileFlags(error.problems, { 'config.overlay': options.overlayFile })
+    return { name, config: undefined, problems }
   }
 }
 

@@ -8,6 +8,8 @@ import {
   readValues,
   type Scanned,
 } from '../../platform/command-line/command-line.ts'
+import { ConfigError } from '../../platform/schema/config-error.ts'
+import { nameFileFlags } from '../name-file-flags.ts'
 import type { Options } from '../options.ts'
 import { type SharedFlags, sharedFlags } from './shared-flags.ts'
 
@@ -70,7 +72,10 @@ export function defineCommand<F extends FlagTable>(definition: CommandDefinition
     ...definition,
     run({ given, operands, io, isOutputExplicit }) {
       const asksForJson = isOutputExplicit && given.get('output')?.[0] === 'json'
-      return definition.run({ flags: readValues({ given }, flags), operands, io, asksForJson })
+      const values = readValues({ given }, flags)
+      return definition.run({ flags: values, operands, io, asksForJson }).catch((error: unknown) => {
+        throw error instanceof ConfigError ? new ConfigError(nameFileFlags(error.problems, values)) : error
+      })
     },
   }
 }

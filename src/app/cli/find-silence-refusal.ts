@@ -3,7 +3,19 @@
 import { validateMatchers, validateSilence } from '../../alerting/silences/silence-rules.ts'
 import type { WireProblem } from '../../api/v2/schema.ts'
 import { parsePostedSilence } from '../../api/v2/silences/posted-silence.ts'
+import { keysByLowerCase, withExactKeys } from '../../formats/go/openapi/unmarshal.ts'
 import type { Instant } from '../../model/time/instant.ts'
+
+/** A valid value for each field. */
+const example = {
+  id: '',
+  matchers: [{ name: 'alertname', value: 'DiskFull', isRegex: false }],
+  startsAt: '2026-01-31T03:00:00Z',
+  endsAt: '2026-01-31T05:00:00Z',
+  createdBy: 'night-shift',
+  comment: 'New disks',
+  annotations: { ticket: 'OPS-1' },
+}
 
 /** Returns the reason, in the words of the server. Undefined if the silence is valid. */
 export function findSilenceRefusal(body: object, now: Instant): string | undefined {
@@ -14,4 +26,15 @@ export function findSilenceRefusal(body: object, now: Instant): string | undefin
   const matchers = validateMatchers({ matchers: parsed.value.matchers, mode: 'fallback' })
   const draft = validateSilence(parsed.value, matchers, now)
   return 'refused' in draft ? draft.refused : undefined
+}
+
+/** Returns a phrase for each field that cannot be parsed, with a valid value. The words of the server are Go's, and often name no field. */
+export function describeInvalidFields(body: Readonly<Record<string, unknown>>): readonly string[] {
+  const silence = withExactKeys(body, keysByLowerCase(Object.keys(example)))
+  return Object.entries(example)
+    .filter(([field]) => !parsePostedSilence({ ...example, [field]: silence[field] }).ok)
+    .map(
+      ([field, valid]) =>
+        `${field} is ${JSON.stringify(silence[field]) ?? 'missing'}: write it like ${JSON.stringify(valid)}`,
+    )
 }

@@ -26,11 +26,11 @@ const valid = {
 }
 
 test.each([
-  [{ comment: undefined }, 'comment in body is required'],
-  [{ createdBy: 7 }, 'cannot unmarshal number'],
-  [{ endsAt: 'tomorrow' }, 'parsing time "tomorrow"'],
+  [{ comment: undefined }, 'comment is missing: write it like "New disks"'],
+  [{ createdBy: 7 }, 'createdBy is 7: write it like "night-shift"'],
+  [{ endsAt: 'tomorrow' }, 'endsAt is "tomorrow": write it like "2026-01-31T05:00:00Z"'],
   [{ endsAt: '2019-01-01T00:00:00Z' }, 'start time must be before end time'],
-  [{ matchers: [] }, 'at least 1 items'],
+  [{ matchers: [] }, 'matchers is []: write it like [{"name"'],
   [{ matchers: [{ name: 'a', value: '(', isRegex: true }] }, 'invalid regular expression'],
   [{ matchers: [{ name: 'a', value: '.*', isRegex: true }] }, 'must not match the empty string'],
   [{ annotations: { tocsin_renotify: 'perhaps' } }, 'tocsin_renotify'],

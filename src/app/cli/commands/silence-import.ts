@@ -35,8 +35,8 @@ Only the server knows its limits and its policy: if it refuses a silence, the ot
       hasEnded && canLeaveOut ? 'ended' : 'invalid',
     )
     if (invalid.length > 0) {
-      for (const { position, id = '', error } of invalid)
-        io.stderr(`Error in silence ${position}, id='${id}': ${error}\n`)
+      for (const { position, id = '', advice } of invalid)
+        io.stderr(`Error in silence ${position}, id='${id}': ${advice}\n`)
       if (asksForJson) io.stdout(jsonLine(invalid.map(({ id, error }) => ({ id, error }))))
       throw new CommandLineError(
         `${invalid.length} out of ${all.length} silences cannot be imported, so none was: correct or remove them`,
@@ -81,17 +81,21 @@ interface InvalidSilence {
   readonly position: number
   readonly id: string | undefined
   readonly error: string
+  /** The error for a person. Scripts read `error`. */
+  readonly advice: string
   readonly hasEnded: boolean
 }
 
 async function findInvalid(silences: readonly ImportedSilence[]): Promise<readonly InvalidSilence[]> {
   // The rules of the server are loaded late, so that other commands start without them.
-  const { findSilenceRefusal } = await import('../find-silence-refusal.ts')
+  const { describeInvalidFields, findSilenceRefusal } = await import('../find-silence-refusal.ts')
   const { endsInPast } = await import('../../../alerting/silences/silence-rules.ts')
   const now = new SystemClock().now()
   return silences.flatMap((silence, index) => {
     const error = findSilenceRefusal(silence, now)
-    return error === undefined ? [] : [{ position: index + 1, id: silence.id, error, hasEnded: error === endsInPast }]
+    if (error === undefined) return []
+    const advice = describeInvalidFields(silence).join('; ') || error
+    return [{ position: index + 1, id: silence.id, error, advice, hasEnded: error === endsInPast }]
   })
 }
 
@@ -103,7 +107,7 @@ function failureOf(error: unknown): { readonly error: string } {
 async function readInput(file: string | undefined, io: CliIo): Promise<string> {
   if (file === undefined) return (await io.readStdin()) ?? ''
   return readTextFile(file).catch((error: Error) => {
-    throw new CommandLineError(error.message)
+    throw new CommandLineError(`cannot read the file of silences: ${error.message}`)
   })
 }
 

@@ -1,0 +1,27 @@
+// Recognizes Tocsin's other files when they are checked as a main file, where each of their keys would be an error.
+
+import { overlayFile } from '../../alerting/config/overlay/overlay-schema.ts'
+import { ConfigError, fileProblem, type Problem } from '../../platform/schema/config-error.ts'
+import { decodeText } from '../../platform/schema/decode-text.ts'
+import { beginsLikeTest } from './simulation/looks-like-test.ts'
+
+/** Returns a problem that says what the file is, and which command checks it. Undefined if it may be meant as a main file. */
+export function recognizeFile(file: string, text: string): Problem | undefined {
+  if (beginsLikeTest(text))
+    return fileProblem(file, 'this is a test file, not a configuration', `Run it with: tocsin test ${file}`)
+  if (!isOverlay(file, text)) return undefined
+  const hint = `Check it with its main file: tocsin check-config alertmanager.yml --config.overlay=${file}`
+  return fileProblem(file, 'this file has no route, and looks like an overlay', hint)
+}
+
+function isOverlay(file: string, text: string): boolean {
+  // A main file that lacks its route, and has nothing but names of receivers, would be a valid overlay too.
+  if (!/^[^#\n]*\b(?!(?:global|receivers|name)\b)\w+["']?:/m.test(text)) return false
+  try {
+    decodeText(overlayFile, { file, text })
+    return true
+  } catch (error) {
+    if (error instanceof ConfigError) return false
+    throw error
+  }
+}

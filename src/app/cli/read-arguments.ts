@@ -8,10 +8,12 @@ import { parseTime } from '../../formats/go/time/parse-time.ts'
 import { errorMessage } from '../../model/error-message.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
 import { type MatcherMode, parseMatcher } from '../../model/matchers/matcher-parser.ts'
+import { hour } from '../../model/time/instant.ts'
 import { CommandLineError } from '../../platform/command-line/command-line.ts'
 import { readDuration } from '../../platform/command-line/flag-kinds.ts'
 import { SystemClock } from '../../platform/event-loop/clock.ts'
 import { readFeatures } from '../options/features.ts'
+import { localTimes } from './output/output-format.ts'
 
 /** The grammar of matchers that --enable-feature selects. */
 export function matcherMode(flags: { readonly 'enable-feature': string }): MatcherMode {
@@ -59,7 +61,7 @@ export function readPairs(
 }
 
 /**
- * Parses the time of a flag, such as `2026-01-31T03:00:00Z`, or `-2h` for two hours ago.
+ * Parses the time of a flag, such as `2026-01-31T03:00:00Z`, `2026-01-31 03:00:00 UTC`, or `-2h` for two hours ago.
  * @param flag the name of the flag, for the error message
  * @returns the time in RFC 3339 format with milliseconds, or undefined if the text is empty
  */
@@ -67,10 +69,21 @@ export function readTime(flag: string, text: string): string | undefined {
   if (text === '') return undefined
   try {
     if (/^[+-]/.test(text)) return wireTime(new SystemClock().now() + readDuration(text))
-    return formatTime(parseTime('2006-01-02T15:04:05Z07:00', text), '2006-01-02T15:04:05.000Z07:00')
+    return formatTime(parseTime('2006-01-02T15:04:05Z07:00', fromPrinted(text)), '2006-01-02T15:04:05.000Z07:00')
   } catch {
     throw new CommandLineError(`--${flag}: "${text}" is not a time such as 2026-01-31T03:00:00Z, +2h or -30m`)
   }
+}
+
+/** Converts a time as commands print it, in UTC or in the local zone, to RFC 3339 format. Other texts stay as they are. */
+function fromPrinted(text: string): string {
+  const [, date, clock, zone] = /^(\S+) (\S+) (\S+)$/.exec(text) ?? []
+  if (zone === undefined) return text
+  if (zone === 'UTC') return `${date}T${clock}Z`
+  const local = Date.parse(`${date}T${clock}`)
+  const print = localTimes({ output: 'simple', 'date.format': '2006-01-02 15:04:05 MST' })
+  // When summer time ends, the clock shows one hour twice.
+  return [local, local + hour].map(wireTime).find((time) => print(time) === text) ?? text
 }
 
 /**
@@ -81,7 +94,7 @@ export function readLocalTime(flag: string, text: string, now = new SystemClock(
   const [, date, hours, minutes, seconds = 0] =
     /^(?:(\d{4}-\d\d-\d\d)[ T])?([01]?\d|2[0-3]):([0-5]\d)(?::([0-5]\d))?$/.exec(text) ?? []
   const invalid = new CommandLineError(
-    `--${flag}: "${text}" is not a time such as 11:42, 2026-01-31T03:00:00Z, +2h or -30m`,
+    `--${flag}: "${text}" is not a time such as 11:42, '2026-01-31 11:42', 2026-01-31T03:00:00Z, +2h or -30m`,
   )
   if (hours === undefined) {
     try {

@@ -1,13 +1,14 @@
 // `ack`: acknowledges firing alerts, and lists and removes acknowledgements.
 
 import type { WireAcknowledgement } from '../../../features/acknowledgements/schema.ts'
+import { LabelSet } from '../../../model/labels/label-set.ts'
 import { duration, text } from '../../../platform/command-line/flag-kinds.ts'
 import { SystemClock } from '../../../platform/event-loop/clock.ts'
 import { findFingerprints, readAlertSelection, selectsAlerts } from '../alert-selection.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand, defineGroup, type Invocation } from '../command.ts'
 import { formatTable } from '../output/align-columns.ts'
-import { jsonLine, timeFormatter } from '../output/output-format.ts'
+import { jsonLine, localTimes } from '../output/output-format.ts'
 import { printList } from '../output/terminal.ts'
 import { matcherMode, readTime, userName, wireTime } from '../read-arguments.ts'
 import { singleLine } from './single-line.ts'
@@ -88,12 +89,18 @@ function print(
   acknowledgements: readonly WireAcknowledgement[],
   { flags, io }: Pick<Invocation, 'flags' | 'io'>,
 ): void {
-  const time = timeFormatter(flags)
-  const rows = acknowledgements.map(({ fingerprint, labels, createdBy, endsAt, comment }) =>
-    [fingerprint, labels.alertname ?? '', createdBy, endsAt === undefined ? 'resolved' : time(endsAt), comment].map(
-      singleLine,
-    ),
+  const time = localTimes(flags)
+  const rows = acknowledgements.map(
+    ({ fingerprint, labels: { alertname = '', ...others }, createdBy, endsAt, comment }) =>
+      [
+        fingerprint,
+        alertname,
+        createdBy,
+        endsAt === undefined ? 'the alert resolves' : time(endsAt),
+        comment,
+        String(LabelSet.fromRecord(others)),
+      ].map(singleLine),
   )
-  const header = ['Fingerprint', 'Alertname', 'Acknowledged By', 'Until', 'Comment']
+  const header = ['Fingerprint', 'Alertname', 'Acknowledged By', 'Until', 'Comment', 'Labels']
   printList(flags.output === 'json' ? jsonLine(acknowledgements) : formatTable(header, rows), { flags, io })
 }

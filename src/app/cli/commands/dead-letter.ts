@@ -1,13 +1,13 @@
 // `dead-letter`: lists the notifications that were not delivered, and sends them again or discards them.
 
 import type { WireDeadLetter, WireResend, WireResendResult } from '../../../features/dead-letters/schema.ts'
-import { integrationName } from '../../../model/integration-name.ts'
+import { targetLabel } from '../../../model/integration-name.ts'
 import { CommandLineError } from '../../../platform/command-line/command-line.ts'
 import { toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand, defineGroup } from '../command.ts'
 import { formatTable } from '../output/align-columns.ts'
-import { jsonLine, timeFormatter } from '../output/output-format.ts'
+import { jsonLine, localTimes } from '../output/output-format.ts'
 import { printList } from '../output/terminal.ts'
 import { singleLine } from './single-line.ts'
 
@@ -23,19 +23,13 @@ const query = defineCommand({
   run: async ({ flags, io }) => {
     await using api = await connect({ flags, io })
     const letters = await api.get<readonly WireDeadLetter[]>(path, 'list')
-    const rows = letters.map(
-      ({ id, refusedAt, receiver, integration: { name, index }, alerts, error, truncatedAlerts }) => {
-        const names = [...new Set(alerts.map(({ labels }) => labels.alertname))].join(' ')
-        const missing = truncatedAlerts > 0 ? ` (${truncatedAlerts} more did not fit)` : ''
-        return [
-          id,
-          timeFormatter(flags)(refusedAt),
-          `${receiver}/${integrationName({ name, index })}`,
-          names + missing,
-          error,
-        ].map(singleLine)
-      },
-    )
+    const rows = letters.map(({ id, refusedAt, receiver, integration, alerts, error, truncatedAlerts }) => {
+      const names = [...new Set(alerts.map(({ labels }) => labels.alertname))].join(' ')
+      const missing = truncatedAlerts > 0 ? ` (${truncatedAlerts} more did not fit)` : ''
+      return [id, localTimes(flags)(refusedAt), targetLabel(receiver, integration), names + missing, error].map(
+        singleLine,
+      )
+    })
     const header = ['ID', 'Refused At', 'Integration', 'Alerts', 'Error']
     if (flags.quiet) io.stdout(letters.map(({ id }) => `${id}\n`).join(''))
     else printList(flags.output === 'json' ? jsonLine(letters) : formatTable(header, rows), { flags, io })

@@ -13,7 +13,7 @@ import { singleLine } from './single-line.ts'
 
 export const escalate = defineCommand({
   name: 'escalate',
-  summary: 'Page the next escalation step of firing alerts now, and end their acknowledgements.',
+  summary: 'Notify the next escalation step of firing alerts now, and end their acknowledgements.',
   details: '  tocsin escalate DiskFull instance=db-7',
   ...selectsAlerts,
   flags: { author: text({ short: 'a', placeholder: 'AUTHOR', help: 'Who asks for it. Your user name by default.' }) },

@@ -2,7 +2,7 @@
 // `receiver preview`: prints what a receiver would be sent.
 
 import type { WireReceiverTest, WireTestAttempt } from '../../../features/receiver-test/schema.ts'
-import { integrationName } from '../../../model/integration-name.ts'
+import { integrationLabel, integrationName } from '../../../model/integration-name.ts'
 import { CommandLineError } from '../../../platform/command-line/command-line.ts'
 import { text, texts, toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { serverFlags } from '../../options/flag-table.ts'
@@ -21,7 +21,10 @@ The notifications are real, and may page someone. --output=extended also prints 
   operandName: 'receiver',
   maxOperands: 1,
   flags: {
-    integration: text({ placeholder: 'INTEGRATION', help: 'The only integration to test, such as `slack[0]`.' }),
+    integration: text({
+      placeholder: 'INTEGRATION',
+      help: 'The only integration to test, such as `slack`, or `slack 2` for the second one.',
+    }),
     label: texts({ placeholder: 'NAME=VALUE', help: 'Label of the sample alert. Repeatable.' }),
     annotation: texts({ placeholder: 'NAME=VALUE', help: 'Annotation of the sample alert. Repeatable.' }),
   },
@@ -30,7 +33,7 @@ The notifications are real, and may page someone. --output=extended also prints 
     const mode = matcherMode(flags)
     const body: WireReceiverTest = {
       receiver: name,
-      integration: flags.integration,
+      integration: readIntegration(flags.integration),
       labels: readPairs(flags.label, { what: 'labels', mode }),
       annotations: readPairs(flags.annotation, { what: 'annotations', mode }),
     }
@@ -96,12 +99,18 @@ export const receiver = defineGroup({
   commands: [test, preview],
 })
 
+/** Converts `slack 2`, as commands print it, to `slack[1]`, as the API takes it. Other texts stay as they are. */
+function readIntegration(text: string): string {
+  const [, name, position = 1] = /^(\w+)(?: ([1-9]\d*))?$/.exec(text) ?? []
+  return name === undefined ? text : integrationName({ name, index: Number(position) - 1 })
+}
+
 /** Returns the lines that show the outcome of an attempt. */
 export function report(attempt: WireTestAttempt, hasPayload: boolean): string {
   const { name, index, status, took, error, isPartial, payload, response } = attempt
   const failure = `${isPartial ? 'sent only in part' : 'failed'}: ${error}`
   const lines = [
-    `${integrationName({ name, index })} ${status}: ${error === undefined ? `accepted in ${took} ms` : failure}`,
+    `${integrationLabel({ name, index })} ${status}: ${error === undefined ? `accepted in ${took} ms` : failure}`,
   ]
   if (hasPayload && payload !== undefined) lines.push(`sent: ${payload}`)
   // The error of a failure quotes the response, or at least its beginning.

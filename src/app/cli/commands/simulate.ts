@@ -5,7 +5,8 @@ import { duration, text } from '../../../platform/command-line/flag-kinds.ts'
 import { serverFlags } from '../../options/flag-table.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
-import { matcherMode, readTime } from '../read-arguments.ts'
+import { localTimes } from '../output/output-format.ts'
+import { matcherMode, readLocalTime } from '../read-arguments.ts'
 
 export const simulate = defineCommand({
   name: 'simulate',
@@ -37,7 +38,7 @@ The simulation runs in this process. The server only supplies its history.`,
   run: async ({ flags, io }) => {
     if (!flags['config.file'])
       throw new CommandLineError('expected a configuration, such as: tocsin simulate --config.file=new.yml')
-    const to = readTime('to', flags.to)
+    const to = readLocalTime('to', flags.to)
     const { runSimulation } = await import('../simulation/run-simulation.ts')
     const options = {
       configFile: flags['config.file'],
@@ -49,6 +50,7 @@ The simulation runs in this process. The server only supplies its history.`,
       last: flags.last,
       to: to === undefined ? Number.POSITIVE_INFINITY : Date.parse(to),
       timeout: flags.timeout,
+      localTime: localTimes(flags),
       isJson: flags.output === 'json',
     }
     return runSimulation(options, io)

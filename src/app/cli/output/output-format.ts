@@ -8,7 +8,7 @@ import type { Invocation } from '../command.ts'
 /** The flags --output and --date.format. */
 export type OutputFlags = Pick<Invocation['flags'], 'output' | 'date.format'>
 
-/** Returns a function that formats times of the API, which are in RFC 3339 format, by --date.format. */
+/** Returns a function that formats times of the API, which are in RFC 3339 format, by --date.format. It keeps their zone, as amtool does; Tocsin's own commands use `localTimes`. */
 export function timeFormatter({ 'date.format': layout }: OutputFlags): (text: string) => string {
   return (text) => formatTime(GoTime.from({ text }), layout)
 }

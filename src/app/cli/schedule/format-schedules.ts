@@ -3,14 +3,14 @@
 import type { WireOccurrence, WirePeriod, WireSchedule } from '../../../features/schedules/schema.ts'
 import { formatTable } from '../output/align-columns.ts'
 import { toMatcher } from '../output/format-silences.ts'
-import { jsonLine, type OutputFlags, timeFormatter } from '../output/output-format.ts'
+import { jsonLine, localTimes, type OutputFlags } from '../output/output-format.ts'
 
 /** One line for each schedule, followed by their problems. */
 export function formatSchedules(schedules: readonly WireSchedule[], flags: OutputFlags): string {
   if (flags.output === 'json') return jsonLine(schedules)
   const rows = schedules.map(({ id, matchers, cron, rrule, timeZone, duration, next, createdBy, comment }) => {
     const first = next.find(({ state }) => state !== 'skipped' && state !== 'expired')
-    const when = first === undefined ? 'none' : timeFormatter(flags)(first.startsAt)
+    const when = first === undefined ? 'none' : localTimes(flags)(first.startsAt)
     return [id, matchers.map(toMatcher).join(' '), `${cron ?? rrule} (${timeZone})`, duration, when, createdBy, comment]
   })
   const problems = schedules.map(({ id, problem }) => (problem ? `${id} cannot create silences: ${problem}\n` : ''))
@@ -23,7 +23,7 @@ export function formatOccurrences(
   flags: OutputFlags,
 ): string {
   if (flags.output === 'json') return jsonLine(occurrences)
-  const time = timeFormatter(flags)
+  const time = localTimes(flags)
   const rows = occurrences.map((each) => [
     time(each.startsAt),
     time(each.endsAt),

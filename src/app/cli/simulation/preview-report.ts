@@ -1,6 +1,7 @@
 // Words the preview of a receiver, for a terminal and as a web page. The functions are pure.
 
 import type { WirePreview, WirePreviewMessage } from '../../../features/simulation/preview/schema.ts'
+import { integrationLabel, parseIntegrationName } from '../../../model/integration-name.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
 import { escapeHtml } from '../../../model/message/markup.ts'
 
@@ -54,7 +55,8 @@ function introduction({ receiver, source, group, alerts, isForeign, hasCopy, mis
 }
 
 function messageText(message: WirePreviewMessage, { hasHtml }: { readonly hasHtml: boolean }): string {
-  const { integration, fields, error } = message
+  const { fields, error } = message
+  const integration = integrationLabel(parseIntegrationName(message.integration))
   const line = (name: string, value: string): string =>
     `  ${name}:${value.includes('\n') ? `\n${value}`.replaceAll('\n', '\n    | ') : ` ${value || '(empty)'}`}`
   const lines = fields.flatMap((field) => {

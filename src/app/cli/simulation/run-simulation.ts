@@ -23,6 +23,8 @@ export interface RunSimulationOptions extends Pick<LoadOptions, 'mode' | 'enviro
   readonly to: Instant
   readonly timeout: Duration
   readonly isJson: boolean
+  /** See `localTimes`. */
+  readonly localTime: (time: string) => string
 }
 
 /** Resolves with the exit code: 1 if the simulation was stopped or a template has failed. Other differences are no failure. */
@@ -50,7 +52,7 @@ export async function runSimulation(options: RunSimulationOptions, io: CliIo): P
             : `Simulating ${configFile}: ${Math.floor(fraction * 100)} %`,
         ),
     })
-    io.stdout(isJson ? `${JSON.stringify(result, undefined, 2)}\n` : simulationReport(result))
+    io.stdout(isJson ? `${JSON.stringify(result, undefined, 2)}\n` : simulationReport(result, options.localTime))
     return result.stopped === undefined && result.failures.length === 0 ? 0 : 1
   } catch (error) {
     throw error instanceof UnusableHistoryError ? new CommandLineError(error.message) : error

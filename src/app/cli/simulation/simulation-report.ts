@@ -23,10 +23,10 @@ const caveats = {
 }
 
 /** The summary, and then the differences from the most to the least important. */
-export function simulationReport(result: WireSimulation): string {
+export function simulationReport(result: WireSimulation, localTime: (time: string) => string): string {
   const { from, to, events, stopped, total, receivers, hours, failures } = result
   const summary = [
-    `Replayed ${events} events from ${from} to ${to}.`,
+    `Replayed ${events} events from ${localTime(from)} to ${localTime(to)}.`,
     ...(stopped === undefined ? [] : [stops[stopped]]),
     `Notifications: ${total.sent} were sent, ${total.simulated} would have been sent${describeChange(total)}.`,
     ...escalationLines(result),
@@ -38,16 +38,16 @@ export function simulationReport(result: WireSimulation): string {
       ({ receiver, integration, count, error }) =>
         `${targetLabel(receiver, integration)} could not compose ${count} of its messages: ${error}`,
     ),
-    alertLines('Alerts that no receiver would have been notified of', result.noLongerNotified),
-    alertLines('Alerts that would have gone to other receivers', result.rerouted),
-    alertLines('Alerts that a receiver would newly have been notified of', result.newlyNotified),
+    alertLines('Alerts that no receiver would have been notified of', result.noLongerNotified, localTime),
+    alertLines('Alerts that would have gone to other receivers', result.rerouted, localTime),
+    alertLines('Alerts that a receiver would newly have been notified of', result.newlyNotified, localTime),
     tableLines(
       'Receiver',
       receivers.map((counts) => [counts.receiver, counts]),
     ),
     tableLines(
       'Hour with differences',
-      hours.filter(differs).map((counts) => [`${counts.at.slice(0, 16)}Z`, counts]),
+      hours.filter(differs).map((counts) => [localTime(counts.at), counts]),
     ),
     differs(total) ? result.caveats.map((caveat) => `Note: ${caveats[caveat]}`) : [],
   ]
@@ -77,7 +77,11 @@ function describeChange({ sent, simulated }: WireNotificationCounts): string {
   return `: ${change} ${simulated < sent ? 'fewer' : 'more'} (${Math.round((100 * change) / sent)} %)`
 }
 
-function alertLines(title: string, { count, alerts }: WireAffectedAlerts): readonly string[] {
+function alertLines(
+  title: string,
+  { count, alerts }: WireAffectedAlerts,
+  localTime: (time: string) => string,
+): readonly string[] {
   if (count === 0) return []
   return [
     `${title}: ${count}`,
@@ -85,7 +89,7 @@ function alertLines(title: string, { count, alerts }: WireAffectedAlerts): reado
       .slice(0, maxListedAlerts)
       .map(
         ({ labels, at, receivers, insteadOf }) =>
-          `  ${LabelSet.fromRecord(labels)} at ${at}, to ${receivers.join(', ')}${insteadOf ? ` instead of ${insteadOf.join(', ')}` : ''}`,
+          `  ${LabelSet.fromRecord(labels)} at ${localTime(at)}, to ${receivers.join(', ')}${insteadOf ? ` instead of ${insteadOf.join(', ')}` : ''}`,
       ),
     ...(count > maxListedAlerts ? [`  … and ${count - maxListedAlerts} more`] : []),
   ]

@@ -72,7 +72,7 @@ Routes (alertmanager.yml, loaded at 2026-01-05 13:00:00 CET):
     line 15: {team="web"} to web: not reached
 
 History, newest first:
-  2026-01-05 13:00:30 CET  db was not notified: inhibited by the alert 66247f4947a84301. (12 times until 2026-01-05 13:55:30 CET)
+  2026-01-05 13:00:30 CET  db was not notified: inhibited by the alert {alertname="Down", team="db"}. (12 times until 2026-01-05 13:55:30 CET)
   2026-01-05 13:00:00 CET  The alert started firing.
 `
 
@@ -100,6 +100,14 @@ test.each<[string, readonly string[], RegExp]>([
   ['the next notification', ['Down', '--date.format=15:04'], /db \(webhook\) +notified +13:00 +repetition at 17:05\n/],
   ['an invalid time', ['Down', '--at=yesterday'], /"yesterday" is not a time such as 11:42/],
   ['JSON', ['Down', '-ojson'], /^\[\n {2}\{\n {4}"at": "2026-01-05T13:00:00.000Z"/],
+  [
+    'a misspelled name',
+    ['dwon'],
+    /^No alert matches .*\nThe nearest alerts are:\n {2}{alertname="Down", team="db"}\n\n/,
+  ],
+  ['the misspelled name of a resolved alert', ['Breif'], /are:\n {2}{alertname="Brief", team="web"}\n\n/],
+  ['a wrong label', ['Slow', 'taem=db'], /are:\n {2}{alertname="Slow", team="db"}\n\n/],
+  ['a name that is like no other', ['Unrelated'], /^{alertname="Unrelated"} at /],
   ['no operands', [], /expected a fingerprint or matchers/],
 ])('%s', async (_name, args, expected) => {
   expect((await explain(...args)).output).toMatch(expected)
@@ -107,6 +115,9 @@ test.each<[string, readonly string[], RegExp]>([
 
 test.each([
   ['11:42', '2026-01-05T10:42:00.000Z'],
+  ['2026-01-05 11:42:00 UTC', '2026-01-05T11:42:00.000Z'],
+  ['2026-10-25 02:30:00 CEST', '2026-10-25T00:30:00.000Z'],
+  ['2026-10-25 02:30:00 CET', '2026-10-25T01:30:00.000Z'],
   ['9:05:30', '2026-01-05T08:05:30.000Z'],
   ['23:50', '2026-01-04T22:50:00.000Z'],
   ['2026-07-01 11:42', '2026-07-01T09:42:00.000Z'],
@@ -127,8 +138,26 @@ test.each<[readonly string[], string | RegExp]>([
   [['Down', '--all'], /was not notified again.*\(11 times until 13:55\)/],
   [['--kind=silence created'], /^13:00 {2}timeline created a silence: clear \[2J\n$/],
   [['Brief', '--to=2026-01-05 13:00:10', '-ojson'], /^\{"id":.*"kind":"alert firing".*\}\n$/],
+  [['Quiet'], /silenced by timeline \(clear \[2J\)/],
+  [['Slow', '-ojson'], /"by":\["66247f4947a84301"\].*"byNames":\["{alertname=/],
   [['--kind=sent'], /kind must be one of: alert firing/],
   [['--follow', '--to=-1h'], /--follow has no end/],
 ])('history %j', async (args, expected) => {
   expect((await run('history', '--date.format=15:04', ...args)).output).toMatch(expected)
+})
+
+test('the history names an inhibiting alert and a silence that the server has deleted', async () => {
+  const inhibit_rules = [{ source_matchers: ['alertname="Down"'], target_matchers: ['alertname="Slow"'] }]
+  await using old = await openVirtualTestbed({
+    config: config({ inhibit_rules, route: defaultTimings }),
+    hasHistory: true,
+  })
+  const alerts = ['Down', 'Slow', 'Quiet'].map((name) => alert(name, { startsAt: 'now', endsAt: '+10m' }))
+  const steps = [at(0, silence('new disks', 'alertname="Quiet"', { until: '+1h' }), post(...alerts))]
+  await playTimeline({ steps, until: 7 * 86_400 }, old)
+  const get = async (path: string): Promise<string> => (await old.call({ method: 'GET', path })).body
+  expect(JSON.parse(await get('/api/v2/silences'))).toEqual([])
+  const history = await get('/api/tocsin/v1/history')
+  expect(history).toContain('silenced by timeline (new disks)')
+  expect(history).toContain('inhibited by the alert {alertname=\\"Down\\"}')
 })

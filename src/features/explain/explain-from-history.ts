@@ -5,9 +5,9 @@ import type { ExplainedSuppression } from '../../alerting/coordinator/explain-al
 import type { ApiDeps } from '../../api/api-deps.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import { originOf } from '../../model/config-origin.ts'
-import { LabelSet } from '../../model/labels/label-set.ts'
+import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Instant } from '../../model/time/instant.ts'
-import type { HistoryKind } from '../history/history-entry.ts'
+import { findLabels, findSilences } from '../history/name-causes.ts'
 import type { HistoryReader } from '../history/searchable-history.ts'
 import type { Gap } from './history-gaps.ts'
 import { type AlertFacts, defined, hasHeard, type Outcome } from './outcome.ts'
@@ -115,39 +115,4 @@ async function withSuppression(
     ...(until !== undefined && { until: isoTime(until) }),
   }
   return { ...row, suppression }
-}
-
-const silenceKinds: readonly HistoryKind[] = ['silence created', 'silence changed', 'silence expired']
-
-/** Returns the versions that silences had at a time, as far as the history has them. */
-async function findSilences(
-  history: HistoryReader,
-  ids: readonly string[],
-  at: Instant,
-): Promise<NonNullable<WireSuppression['silences']>> {
-  const versions = await Promise.all(
-    ids.map(async (id) => {
-      // The comment of another silence may have the id, too.
-      const { entries } = await history.search({ text: id, kinds: silenceKinds, to: at, limit: 10 })
-      return entries.find(({ details }) => details?.silence === id)?.details ?? []
-    }),
-  )
-  return versions.flat().map(({ createdBy = '', comment = '', endsAt = '', schedule }) => ({
-    createdBy,
-    comment,
-    endsAt,
-    ...defined({ schedule }),
-  }))
-}
-
-/** Returns the labels that an alert had according to the history. */
-async function findLabels(
-  history: HistoryReader,
-  fingerprint: string | undefined,
-  at: Instant,
-): Promise<LabelSet | undefined> {
-  if (fingerprint === undefined) return undefined
-  const { entries } = await history.search({ fingerprint, kinds: ['alert firing'], to: at, limit: 1 })
-  const labels = entries[0]?.alerts[0]?.labels
-  return labels && LabelSet.fromRecord(labels)
 }

@@ -4,7 +4,8 @@ import { isoTime } from '../../api/tocsin/iso-time.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { hour, type Instant } from '../../model/time/instant.ts'
 import { minFlaps } from '../history/history-entry.ts'
-import { wireEntry } from '../history/history-routes.ts'
+import { namedEntry } from '../history/history-routes.ts'
+import { nameCauses } from '../history/name-causes.ts'
 import type { ExplainDeps } from './explain-deps.ts'
 import { explainLive, unlessUnavailable } from './explain-live.ts'
 import { explainPast } from './explain-past.ts'
@@ -30,6 +31,7 @@ export async function explainSubject(
   const { fingerprint } = labels
   const page = await unlessUnavailable(history?.search({ fingerprint, to: subject.at, limit: maxEntries }), clock)
   const entries = page?.entries ?? []
+  const names = await unlessUnavailable(history && nameCauses(entries, history, deps), clock)
   const flaps = entries.filter(({ kind, at }) => kind === 'alert firing' && at > subject.at - hour).length
   const {
     facts: allFacts,
@@ -64,7 +66,7 @@ export async function explainSubject(
       ).join(' '),
     })),
     ...(flaps >= minFlaps && { flapping: flaps }),
-    history: entries.map(wireEntry),
+    history: entries.map((entry) => namedEntry(entry, names)),
     ...Object.assign({}, ...additions.map(({ fields }) => fields)),
   }
 }

@@ -17,6 +17,7 @@ import type { Duration } from '../../model/time/instant.ts'
 import { day, minute, second } from '../../model/time/instant.ts'
 import type { HistoryPage, HistoryPosition, HistoryQuery, StoredEntry } from './history-entry.ts'
 import { historyText } from './history-text.ts'
+import { nameCauses } from './name-causes.ts'
 import { historyKinds, WireHistory, type WireHistoryEntry, WireHistorySummary, WirePayload } from './schema.ts'
 import type { HistoryReader } from './searchable-history.ts'
 
@@ -150,7 +151,10 @@ async function search(
     return { stream: Readable.from(historyLines(history, query)), contentType: 'application/jsonl' }
   const { entries, next, refusal: refused } = await history.search(query)
   if (refused !== undefined) return errorResponse(400, refused)
-  return { json: { entries: entries.map(wireEntry), ...(next && { next: `${next.at}-${next.id}` }) } }
+  const names = await nameCauses(entries, history, api)
+  return {
+    json: { entries: entries.map((entry) => namedEntry(entry, names)), ...(next && { next: `${next.at}-${next.id}` }) },
+  }
 }
 
 /** Yields all entries that match, one JSON object in each line. Reads one page at a time, so a long history does not fill the memory. */
@@ -204,4 +208,12 @@ export function wireEntry(entry: StoredEntry): WireHistoryEntry {
     ...(escalatedFrom !== undefined && { escalatedFrom }),
     ...(hasPayload && { hasPayload }),
   }
+}
+
+/** Like `wireEntry`, for a person to read. @param names a result of `nameCauses` */
+export function namedEntry(entry: StoredEntry, names: ReadonlyMap<string, string> = new Map()): WireHistoryEntry {
+  const { by = [] } = entry.details ?? {}
+  if (!by.some((id) => names.has(id))) return wireEntry(entry)
+  const byNames = by.map((id) => names.get(id) ?? id)
+  return { ...wireEntry({ ...entry, details: { ...entry.details, by: byNames } }), by, byNames }
 }

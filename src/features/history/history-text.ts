@@ -127,7 +127,7 @@ export function otherMember(name: string | undefined): string {
   return name === undefined ? 'another member of the cluster' : `the member ${name} of the cluster`
 }
 
-/** Says what suppresses an alert. @param by ids of silences, fingerprints of alerts, or names of time intervals */
+/** Says what suppresses an alert. @param by the silences, alerts or time intervals */
 function suppressionText(reason: string | undefined, by: readonly string[]): string {
   const causes = by.join(', ')
   switch (reason) {

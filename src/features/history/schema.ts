@@ -108,6 +108,10 @@ export const WireHistoryEntry = w.component('HistoryEntry', 'Something that has 
   alerts: w.about(w.list(w.object({ fingerprint: w.text, labels: w.map(w.text) })), 'The first alerts that the entry is about, with their labels.'),
   alertCount: w.about(w.number, 'The number of all alerts that the entry is about.'),
   ...details.entries,
+  byNames: w.optional(
+    w.list(w.text),
+    'For each item of `by`: the labels of the inhibiting alert, the author and comment of the silence, or else the item itself. Absent if none was found, and with `format=jsonl`.',
+  ),
   isEnd: w.optional(w.boolean, 'In a search by `fingerprint`: whether that alert had ended in the notification that the entry is about. Absent if that is not recorded.'),
   hasPayload: w.optional(v.literal(true), 'Present if GET /api/tocsin/v1/history/payload returns what was sent.'),
 })

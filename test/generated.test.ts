@@ -1,8 +1,12 @@
-// Generated files are what their generators write now.
+// Generated files are what their generators write now, and the references lack nothing.
 
-import { readFileSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { member } from '../src/platform/schema/field.ts'
+import { text } from '../src/platform/schema/fields/text-fields.ts'
+import { gauge } from '../src/platform/telemetry/instruments.ts'
+import { templateFunctions } from '../src/platform/template/functions/template-functions.ts'
 import { cliReference } from './support/generators/cli-reference.ts'
 import {
   configJsonSchema,
@@ -11,11 +15,18 @@ import {
   testFileJsonSchema,
   viewsJsonSchema,
 } from './support/generators/config-json-schema.ts'
+import { configReference } from './support/generators/config-reference.ts'
 import { demoRules } from './support/generators/demo-rules.ts'
 import { flagReference } from './support/generators/flag-reference.ts'
+import { keyTable } from './support/generators/key-tables.ts'
+import { metricReference, metricRow } from './support/generators/metric-reference.ts'
 import { openApiDocument } from './support/generators/openapi.ts'
 import { receiverReference } from './support/generators/receiver-reference.ts'
+import { templateReference } from './support/generators/template-reference.ts'
 import { webConfigReference } from './support/generators/web-config-reference.ts'
+
+const project = join(import.meta.dirname, '..')
+const read = (path: string): string => readFileSync(join(project, path), 'utf8')
 
 test.each([
   ['docs/reference/flags.gen.md', flagReference],
@@ -23,6 +34,9 @@ test.each([
   ['docs/reference/openapi.gen.json', openApiDocument],
   ['docs/reference/receivers.md', () => receiverReference()],
   ['docs/reference/web-config.gen.md', webConfigReference],
+  ['docs/reference/configuration.gen.md', configReference],
+  ['docs/reference/templates.gen.md', templateReference],
+  ['docs/reference/metrics.gen.md', metricReference],
   ['config/alertmanager.schema.json', () => configJsonSchema()],
   ['config/demo/kubernetes-rules.gen.yml', demoRules],
   ['config/part.schema.json', partJsonSchema],
@@ -30,6 +44,33 @@ test.each([
   ['config/views.schema.json', viewsJsonSchema],
   ['config/test-file.schema.json', testFileJsonSchema],
 ])('%s', async (name, generate) => {
-  const file = join(import.meta.dirname, '..', name)
-  expect(readFileSync(file, 'utf8'), 'run `npm run generate`').toBe(await generate())
+  expect(read(name), 'run `npm run generate`').toBe(await generate())
+})
+
+test.each(['alertmanager', 'part', 'overlay'])('each object of the %s schema has a table with all its keys', (name) => {
+  const tables = (read('docs/reference/configuration.gen.md') + read('docs/reference/receivers.md'))
+    .split('| Key |')
+    .map((table) => Array.from(table.matchAll(/^\| `(\w+)` \|/gm), ([, key]) => key).join())
+  const objects = Object.values<{ properties: object }>(JSON.parse(read(`config/${name}.schema.json`)).definitions)
+  expect(
+    objects.map(({ properties }) => Object.keys(properties).join()).filter((keys) => !tables.includes(keys)),
+  ).toEqual([])
+})
+
+test('the reference has each metric of the sources, also if only a flag turns it on', () => {
+  const sources = globSync('src/**/*.ts', { cwd: project, exclude: ['**/*.test.ts'] })
+    .map(read)
+    .join('')
+  const names = Array.from(sources.matchAll(/name: '(\w+)',\s+help:/g), ([, name]) => name)
+  const page = read('docs/reference/metrics.gen.md')
+  expect(names).toContain('tocsin_engine_up')
+  expect(names.filter((name) => !page.includes(`| \`${name}\` |`))).toEqual([])
+})
+
+test.each<[string, () => Promise<unknown>]>([
+  ['key', async () => keyTable({ planted: member(text, '') })],
+  ['function', () => templateReference([...templateFunctions().keys(), 'planted'])],
+  ['metric', () => metricRow(gauge({ name: 'planted', help: '', read: () => 0 }))],
+])('a %s without a meaning is refused', async (_, generate) => {
+  await expect(generate()).rejects.toThrow(/planted`? has no meaning/)
 })

@@ -51,6 +51,7 @@ const maxDrainTime: Duration = 5 * second
 export interface App {
   /** The HTTP server. Tests can inject requests into it before it listens. */
   readonly server: ApiServer
+  readonly metrics: Pick<MetricRegistry, 'all'>
   /** Starts to listen. If an address is not available, throws an Error that names the address. */
   listen(): Promise<Listeners>
   /** Resolves when the code that `listen` has begun to load for the configured integrations is loaded. */
@@ -193,6 +194,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   let prepared: Promise<unknown> = Promise.resolve()
   return {
     server,
+    metrics,
     prepared: () => prepared,
     listen: async () => {
       const listeners = await listen(server, {

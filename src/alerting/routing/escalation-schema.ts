@@ -11,7 +11,10 @@ import { duration, text } from '../../platform/schema/fields/text-fields.ts'
 const maxSteps = 10
 
 const members = {
-  after: member(duration, 'How long a group has to be unanswered, from its first notification. At least 1s.'),
+  after: member(
+    duration,
+    'How long to wait for an acknowledgement or a silence, counted from the first notification of the group. At least 1s.',
+  ),
   receiver: member(text, 'The receiver to notify then. It must have an integration.'),
 }
 

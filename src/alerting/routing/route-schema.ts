@@ -51,32 +51,36 @@ const membersBeforeRoutes = {
     listOrEmpty(text),
     'Names of time intervals outside of which the route does not notify. Not allowed in the root route, and not inherited.',
   ),
-  continue: member(boolean, 'Whether an alert that matches this route is matched against the following ones as well.', {
-    always: true,
-  }),
+  continue: member(
+    boolean,
+    'Whether an alert that matches this route is also tried on the next routes of the same level.',
+    {
+      always: true,
+    },
+  ),
 } as const
 
 const membersAfterRoutes = {
   group_wait: member(
     optional(duration),
-    'How long a new group waits for more alerts before its first notification. Inherited; 30s by default.',
+    'How long a new group waits for more alerts before its first notification. Inherited. Defaults to `30s`.',
   ),
   group_interval: member(
     optional(duration),
-    'How long a group waits between notifications about changes. Inherited; 5m by default; must not be 0.',
+    'How long a group waits between notifications about changes. Must not be 0. Inherited. Defaults to `5m`.',
   ),
   repeat_interval: member(
     optional(duration),
-    'How long to wait before an unchanged notification is repeated. Inherited; 4h by default; must not be 0.',
+    'How long to wait before an unchanged notification is repeated. Must not be 0. Inherited. Defaults to `4h`.',
   ),
   notify_resolved_when_muted: member(
     optional(boolean),
-    'Whether to notify that alerts have resolved even if they are silenced, inhibited or muted. Concerns alerts that were notified as firing. Inherited; false by default. Alertmanager does not have this option.',
+    'Whether to send a resolved notification for an alert that is silenced, inhibited or muted, if the receiver got the alert while it fired. Inherited. Defaults to `false`.',
     { isExtension: true },
   ),
   escalate: member(
     escalationSteps,
-    'Further receivers, to which alerts are sent if no one acknowledges them in time. Inherited; `[]` turns it off. Alertmanager does not have this option.',
+    'Further receivers, to which alerts are sent if no one acknowledges them in time. Inherited; `[]` turns it off.',
     { isExtension: true },
   ),
   labels: member(

@@ -67,7 +67,7 @@ const members = {
   ),
   method: member(
     choice(['POST', 'PUT', 'PATCH', 'GET'] as const, { what: 'method of a webhook' }),
-    'The HTTP method: `POST` (default), `PUT`, `PATCH`, or `GET`, which sends no body.',
+    'The HTTP method: `POST`, `PUT`, `PATCH`, or `GET`, which sends no body. Defaults to `POST`.',
     extension,
   ),
   body: member(
@@ -102,7 +102,7 @@ const members = {
   ),
   signing_scheme: member(
     choice(signingSchemes, { what: 'scheme of signatures' }),
-    'How requests are signed: `standard` (default) in the headers of Standard Webhooks, `dingtalk` in the URL, or `feishu` in a `body` that is a mapping.',
+    'How requests are signed: `standard` in the headers of Standard Webhooks, `dingtalk` in the URL, or `feishu` in a `body` that is a mapping. Defaults to `standard`.',
     extension,
   ),
   response: member(

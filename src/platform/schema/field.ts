@@ -63,7 +63,7 @@ export type TextFormat =
 /** A key of an object. */
 export interface Member<T> {
   readonly field: Field<T>
-  /** One or two sentences for the configuration reference and the JSON schema. */
+  /** One or two sentences for the configuration reference and the JSON schema. A sentence `Defaults to 5m.` fills the reference's column of defaults. */
   readonly documentation: string
   /** The value when the key is absent. */
   readonly initial: T

@@ -18,6 +18,8 @@ export interface Metric {
   readonly name: string
   readonly help: string
   readonly type: 'counter' | 'gauge' | 'summary' | 'histogram'
+  /** The names of the labels, if they are known before the first sample. */
+  readonly labels?: readonly string[]
   /** Returns the current samples. It is called at each scrape. */
   samples(): Iterable<Sample> | Promise<Iterable<Sample>>
 }

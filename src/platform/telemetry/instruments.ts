@@ -19,11 +19,13 @@ export class Counter implements Metric {
   readonly type = 'counter'
   readonly name: string
   readonly help: string
+  readonly labels: readonly string[]
   readonly #series: SeriesByLabels<{ value: number }>
 
   constructor({ name, help, labels = [], initial }: AboutLabelled) {
     this.name = name
     this.help = help
+    this.labels = labels
     this.#series = new SeriesByLabels({ labels, initial, create: () => ({ value: 0 }) })
   }
 
@@ -118,6 +120,7 @@ export class Histogram implements Metric {
   readonly type = 'histogram'
   readonly name: string
   readonly help: string
+  readonly labels: readonly string[]
   readonly #buckets: readonly number[]
   readonly #series: SeriesByLabels<HistogramData>
 
@@ -125,6 +128,7 @@ export class Histogram implements Metric {
   constructor({ name, help, buckets, labels = [], initial }: AboutLabelled & { readonly buckets: readonly number[] }) {
     this.name = name
     this.help = help
+    this.labels = labels
     this.#buckets = buckets
     const create = (): HistogramData => ({ counts: new Array(buckets.length + 1).fill(0), sum: 0 })
     this.#series = new SeriesByLabels({ labels, initial, create })

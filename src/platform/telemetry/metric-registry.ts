@@ -28,6 +28,11 @@ export class MetricRegistry implements Disposable {
     this.add({ metrics: buildInfo(build) })
   }
 
+  /** All metrics, except those of the process. */
+  get all(): readonly Metric[] {
+    return this.#metrics
+  }
+
   /** Starts to count events for these metrics. Earlier events are not counted. */
   add(...groups: readonly MetricGroup[]): void {
     this.#metrics.push(...withDeprecatedNames(groups.flatMap(({ metrics }) => metrics)))
@@ -58,9 +63,9 @@ function withDeprecatedNames(metrics: readonly Metric[]): readonly Metric[] {
     metrics
       .filter(({ name }) => name === current)
       .map((metric) => ({
+        ...metric,
         name: old,
         help: `Deprecated: use ${current}.`,
-        type: metric.type,
         samples: () => metric.samples(),
       })),
   )

@@ -11,7 +11,7 @@ export function cliReference(): string {
 # Commands
 
 \`tocsin\` has all commands of amtool, with the same flags, output formats and exit codes. They work with Tocsin and with Alertmanager.
-Tocsin's own commands are \`schedule\`, \`explain\`, \`history\`, \`ack\`, \`escalate\`, \`dead-letter\`, \`receiver\`, \`test\` and \`simulate\`. A link to \`tocsin\` with the name \`amtool\` is amtool; the image has one.
+Tocsin's own commands are \`schedule\`, \`explain\`, \`history\`, \`ack\`, \`escalate\`, \`report\`, \`dead-letter\`, \`receiver\`, \`test\` and \`simulate\`. A link to \`tocsin\` with the name \`amtool\` is amtool; the image has one.
 
 \`\`\`sh
 tocsin alert query --alertmanager.url=http://localhost:9093
@@ -19,6 +19,11 @@ tocsin silence add DiskFull instance=~'db-.*' --comment='The new disks are on th
 \`\`\`
 
 The exit code is 0, or 1 after an error. The error is on standard error. \`query\` and \`show\` can be omitted: \`tocsin silence\` lists silences.
+
+Common verbs work too: \`list\` for \`query\`, \`create\` for \`add\`, \`edit\` for \`update\`, \`retry\` for \`resend\`, and \`delete\` or \`rm\` for \`expire\`, \`remove\` and \`discard\`.
+If an alert has such a word as its name, write \`alertname=list\`.
+
+Tocsin's own commands print local times. \`alert\` and \`silence\` print times as amtool does, usually in UTC. Scripts should read \`--output=json\` or \`--quiet\`.
 
 ## Flags of all commands
 
@@ -42,7 +47,8 @@ tocsin --completion-script-fish > ~/.config/fish/completions/tocsin.fish
 - Help and error messages have other words, and \`--version\` describes Tocsin.
 - \`--alertmanager.url\` is \`http://localhost:9093\` by default, as in Debian's amtool. The original has no default.
 - The configuration files of the original and of Debian's amtool are both read.
-- Times can be relative, such as \`--end=+2h\`.
+- Times can be relative, such as \`--end=+2h\`, or copied from a table, such as \`--end='2026-01-31 03:00:00 UTC'\`.
+- \`tocsin silence list\` lists all silences. Called as \`amtool\`, the program reads \`list\` as the name of an alert, as the original does, and suggests \`query\` on standard error.
 - \`--output=json\` also applies to \`check-config\`, which prints a list of errors and warnings. \`check-config\` checks all files of a folder.
 - Called as \`tocsin\` with \`--output=json\` on the command line, the commands that ignore this flag in amtool print JSON, too.
 - On a terminal, tables and errors have colours (unless \`NO_COLOR\` is set), control characters in tables are replaced, and \`silence import\` shows

@@ -1,7 +1,7 @@
 // Generates the JSON schemas in config/, with which editors validate these files, from the fields that
 // decode them. It covers keys and types, but not the checks that involve several keys.
 
-import { overlayFile } from '../../../src/alerting/config/overlay/overlay-schema.ts'
+import { intervalKeys, overlayFile } from '../../../src/alerting/config/overlay/overlay-schema.ts'
 import { partFile } from '../../../src/alerting/config/parts/part-schema.ts'
 import { configFile } from '../../../src/alerting/config/schema/config-schema.ts'
 import { viewsFile } from '../../../src/api/page/views-file.ts'
@@ -105,15 +105,15 @@ class Definitions {
     // Reserved before the members are converted, because they may refer to it.
     this.#schemas.set(unique, {})
     const properties: Record<string, JsonSchema> = {}
-    for (const [key, member] of Object.entries(members)) properties[key] = this.#property(member)
+    for (const [key, member] of Object.entries(members)) properties[key] = this.#property(key, member)
     this.#schemas.set(unique, { type: ['object', 'null'], additionalProperties: false, properties })
     return unique
   }
 
-  #property(member: Member<unknown>): JsonSchema {
+  #property(key: string, member: Member<unknown>): JsonSchema {
     const value = defaultOf(member)
     const about = {
-      description: isTemplate(member.field.shape) ? `${member.documentation} A template.` : member.documentation,
+      description: meaningOf(key, member) + (isTemplate(member.field.shape) ? ' A template.' : ''),
       ...(value === undefined ? {} : { default: value }),
       ...(member.deprecated === undefined ? {} : { deprecated: true }),
     }
@@ -121,6 +121,15 @@ class Definitions {
     // This version of JSON Schema ignores other keys next to a $ref.
     return '$ref' in schema ? { ...about, allOf: [schema] } : { ...about, ...schema }
   }
+}
+
+/** The documentation of a key, with a mark if Alertmanager lacks the key. Throws an Error if there is none. */
+export function meaningOf(key: string, { documentation, isExtension }: Member<unknown>): string {
+  if (documentation.trim() === '') throw new Error(`the key ${key} has no meaning: describe it in its schema`)
+  const mark = ' Only in Tocsin.'
+  return isExtension && !intervalKeys.includes(key) && !documentation.endsWith(mark)
+    ? documentation + mark
+    : documentation
 }
 
 function isTemplate(shape: Shape): boolean {

@@ -1,4 +1,4 @@
-// Writes the references of configurations, the JSON schemas and the demo's rules: `npm run generate`. test/generated.test.ts sees when that was forgotten.
+// Writes the references of configurations, templates and metrics, the JSON schemas and the demo's rules: `npm run generate`. test/generated.test.ts sees when that was forgotten.
 
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -9,8 +9,11 @@ import {
   testFileJsonSchema,
   viewsJsonSchema,
 } from './config-json-schema.ts'
+import { configReference } from './config-reference.ts'
 import { demoRules } from './demo-rules.ts'
+import { metricReference } from './metric-reference.ts'
 import { receiverReference } from './receiver-reference.ts'
+import { templateReference } from './template-reference.ts'
 import { webConfigReference } from './web-config-reference.ts'
 
 const project = join(import.meta.dirname, '../../..')
@@ -23,3 +26,6 @@ writeFileSync(join(project, 'config/test-file.schema.json'), testFileJsonSchema(
 writeFileSync(join(project, 'config/part.schema.json'), partJsonSchema())
 writeFileSync(join(project, 'config/overlay.schema.json'), overlayJsonSchema())
 writeFileSync(join(project, 'config/demo/kubernetes-rules.gen.yml'), demoRules())
+writeFileSync(join(project, 'docs/reference/configuration.gen.md'), configReference())
+writeFileSync(join(project, 'docs/reference/templates.gen.md'), await templateReference())
+writeFileSync(join(project, 'docs/reference/metrics.gen.md'), await metricReference())

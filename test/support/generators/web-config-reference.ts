@@ -2,7 +2,7 @@
 
 import { identityConfig } from '../../../src/api/identity/schema/identity-schema.ts'
 import { httpClient } from '../../../src/platform/schema/http-client/http-client.ts'
-import { objectsIn, tablesOf } from './receiver-reference.ts'
+import { objectsIn, tablesOf } from './key-tables.ts'
 
 export function webConfigReference(): string {
   return [

@@ -19,41 +19,56 @@ import { silenceDefaults, silenceSubscription } from './upkeep-schema.ts'
 export const configFile = object('the configuration', {
   include: member(
     includes,
-    'Files with further routes, receivers, inhibition rules, time intervals and templates. An invalid file is refused alone. Alertmanager does not have this option.',
+    'Files with further routes, receivers, inhibition rules, time intervals and templates. If one of these files is invalid, the others still load. Only in Tocsin.',
   ),
   global: member(optional(globalConfig), 'Defaults for all receivers.'),
-  route: member(optional(routeConfig), 'Root of the route tree.'),
-  inhibit_rules: member(listOrEmpty(inhibitRuleConfig), 'Rules that mute alerts while other alerts are firing.'),
-  receivers: member(listOrEmpty(receiverField), 'Receivers of notifications.'),
+  route: member(
+    optional(routeConfig),
+    'The root route, where each alert starts. Routes decide which receiver gets an alert, and when. Required.',
+  ),
+  inhibit_rules: member(
+    listOrEmpty(inhibitRuleConfig),
+    'Rules that stop the notifications of some alerts (the targets) while other alerts (the sources) are firing.',
+  ),
+  receivers: member(
+    listOrEmpty(receiverField),
+    'Where notifications go. A receiver has a name, and integrations such as mail or Slack.',
+  ),
   templates: member(listOrEmpty(relativePath), 'Template files. Patterns such as `*.tmpl` are expanded.', {
     always: true,
   }),
   mute_time_intervals: member(listOrEmpty(namedTimeIntervals), 'Named time intervals.', {
     deprecated: 'use time_intervals',
   }),
-  time_intervals: member(listOrEmpty(namedTimeIntervals), 'Named time intervals, to which routes refer.'),
+  time_intervals: member(
+    listOrEmpty(namedTimeIntervals),
+    'Named times, such as weekends. Routes use the names in `mute_time_intervals` and `active_time_intervals`.',
+  ),
   heartbeats: member(
     listOfEntries(heartbeatConfig),
-    'Alerts that must arrive regularly. Tocsin fires an alert while one does not. Alertmanager does not have this section.',
+    'Alerts that must arrive regularly. If such an alert stops arriving, Tocsin fires the alert TocsinHeartbeatMissing.',
     { isExtension: true },
   ),
   outbound_heartbeat: member(
     optional(outboundHeartbeatConfig),
-    'A URL that Tocsin requests regularly while it dispatches alerts. Alertmanager does not have this section.',
+    'A URL that Tocsin requests regularly while it dispatches alerts, so that another service can notice when Tocsin stops.',
     { isExtension: true },
   ),
   silence_defaults: member(
     optional(silenceDefaults),
-    'Options of the silences that do not set them by annotations. Only in Tocsin.',
+    'Default options of silences. The annotations of a silence override them.',
     { isExtension: true },
   ),
   silence_events: member(
     listOfEntries(silenceSubscription),
-    'Receivers that are notified of what happens to silences. Only in Tocsin.',
+    'Receivers that are notified of what happens to silences.',
     { isExtension: true },
   ),
-  tracing: member(tracingConfig, 'Export of traces.'),
-  event_recorder: member(eventRecorderConfig, 'Recording of events, which needs --enable-feature=event-recorder.'),
+  tracing: member(tracingConfig, 'Sends traces to an OpenTelemetry collector.'),
+  event_recorder: member(
+    eventRecorderConfig,
+    'Writes events, such as a new alert or a notification, to files or services. Needs `--enable-feature=event-recorder`.',
+  ),
 })
 
 export type ConfigFile = Infer<typeof configFile>

@@ -10,8 +10,14 @@ import { duration, text } from '../../../platform/schema/fields/text-fields.ts'
 const defaultFallbackAfter: Duration = 2 * minute
 
 const rateLimitMembers = {
-  notifications: member(integer(), 'How many notifications each integration sends in one window. At least 1.'),
-  per: member(duration, 'The length of a window, from 1s to 1d. The digest is sent at its end.'),
+  notifications: member(
+    integer(),
+    'How many notifications each integration may send within the time `per`. At least 1.',
+  ),
+  per: member(
+    duration,
+    'The period in which notifications are counted, from 1s to 1d. The digest is sent when the period ends.',
+  ),
 }
 
 const rateLimit = object<typeof rateLimitMembers, Decoded<typeof rateLimitMembers>>('a rate limit', rateLimitMembers, {
@@ -25,19 +31,17 @@ const rateLimit = object<typeof rateLimitMembers, Decoded<typeof rateLimitMember
 })
 
 export const deliveryPolicyMembers = {
-  fallback: member(
-    text,
-    'The receiver that is notified while an integration of this one fails. Alertmanager does not have this option.',
-    { isExtension: true },
-  ),
+  fallback: member(text, 'The receiver that is notified while an integration of this receiver fails.', {
+    isExtension: true,
+  }),
   fallback_after: member(
     optional(duration),
-    'How long a notification may remain undelivered before it goes to `fallback`. 2m by default; at least 1s.',
+    'How long a notification may remain undelivered before it goes to `fallback`. At least 1s. Defaults to `2m`.',
     { isExtension: true },
   ),
   rate_limit: member(
     optional(rateLimit),
-    'Limits the number of notifications. The alerts of further ones are sent together in a digest. Alertmanager does not have this option.',
+    'Limits the number of notifications. Above the limit, alerts are collected and sent later in one message, the digest.',
     { isExtension: true },
   ),
 }

@@ -11,12 +11,21 @@ import { secretHttpUrl } from '../../../platform/schema/fields/url-fields.ts'
 
 const expected = {
   name: member(text, 'A unique name, which becomes the label `heartbeat` of the alert TocsinHeartbeatMissing.'),
-  matchers: member(matchers, 'Each receipt of a firing alert that matches all of these is a heartbeat.'),
-  expect_every: member(duration, 'The alert fires when no heartbeat has arrived for this long. At least 1s.'),
-  labels: member(mapOf(text, { key: checkLabelName }), 'Further labels of the alert, by which it is routed.'),
+  matchers: member(
+    matchers,
+    'Selects the expected alert. It counts as a heartbeat each time that it arrives as firing.',
+  ),
+  expect_every: member(
+    duration,
+    'TocsinHeartbeatMissing fires when no heartbeat has arrived for this long. At least 1s.',
+  ),
+  labels: member(
+    mapOf(text, { key: checkLabelName }),
+    'Further labels of TocsinHeartbeatMissing, by which it is routed.',
+  ),
   annotations: member(
     mapOf(text, { key: checkLabelName }),
-    'Annotations of the alert. `summary` and `description` have defaults.',
+    'Annotations of TocsinHeartbeatMissing. `summary` and `description` have defaults.',
   ),
 }
 

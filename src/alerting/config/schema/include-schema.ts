@@ -7,15 +7,18 @@ import { type Decoded, object } from '../../../platform/schema/fields/object.ts'
 import { relativePath, text } from '../../../platform/schema/fields/text-fields.ts'
 
 const members = {
-  files: member(relativePath, 'The files of the parts. Patterns such as `conf.d/*.yml` are expanded.'),
-  matchers: member(matchers, 'Bounds the parts: their routes and inhibition rules apply only to alerts that match.'),
+  files: member(
+    relativePath,
+    'The files to include. Each file is called a part. Patterns such as `conf.d/*.yml` are expanded.',
+  ),
+  matchers: member(matchers, 'The routes and inhibition rules in these files apply only to alerts that match.'),
   name_prefix: member(
     text,
-    'Bounds the parts: the names of their receivers, time intervals and templates must begin with this text.',
+    'The names of the receivers, time intervals and templates in these files must begin with this text.',
   ),
   secrets_directory: member(
     relativePath,
-    'Bounds the parts: keys such as `password_file` may name only files in this folder. By default, a bounded part may name none.',
+    'In these files, keys such as `password_file` may name only files in this folder. If `matchers` or `name_prefix` is set and this key is not, they may name no file.',
   ),
 } as const
 

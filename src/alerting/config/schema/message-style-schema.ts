@@ -9,12 +9,12 @@ import { location } from './time-interval-schema.ts'
 export const messageStyleMembers = {
   message_style: member(
     choice(['alertmanager', 'readable'] as const, { what: 'style of messages' }),
-    'The default texts of messages: those of `alertmanager` (default), or `readable` ones that say what has changed. A receiver overrides `global`. Alertmanager does not have this option.',
+    'The default texts of messages: `alertmanager` has the texts of Alertmanager, and `readable` says what has changed. The value of a receiver overrides that of `global`. Defaults to `alertmanager`.',
     { isExtension: true },
   ),
   time_zone: member(
     location,
-    'The time zone of the times in readable messages, such as `Europe/Berlin`. Defaults to UTC. A receiver overrides `global`. Alertmanager does not have this option.',
+    'The time zone of the times in readable messages, such as `Europe/Berlin`. The value of a receiver overrides that of `global`. Defaults to UTC.',
     { isExtension: true },
   ),
 } as const

@@ -48,24 +48,22 @@ function sectionMembers(): Record<string, Member<readonly unknown[]>> {
   const members: Record<string, Member<readonly unknown[]>> = {}
   for (const [key, definition] of definitions) {
     const field = listOrEmpty(optional(definition.config))
-    members[key] = member(field, `Integrations with ${definition.name}.`)
+    members[key] = member(field, `Sends notifications by ${definition.name}. Each entry is one integration.`)
   }
   return members
 }
 
 /** The keys of a receiver, apart from its lists of integrations. */
 export const receiverMembers = {
-  name: member(text, 'Name, by which routes refer to it.', { always: true }),
+  name: member(text, 'The name that routes use. Required.', { always: true }),
   labels: member(mapOf(text), 'Labels, by which API clients can select receivers. `name` is always added.'),
   ...deliveryPolicyMembers,
-  send_acknowledged: member(
-    boolean,
-    'Whether to notify when someone acknowledges alerts of this receiver. Alertmanager does not have this option.',
-    { isExtension: true },
-  ),
+  send_acknowledged: member(boolean, 'Whether to notify when someone acknowledges alerts of this receiver.', {
+    isExtension: true,
+  }),
   acknowledge_links: member(
     boolean,
-    'Whether messages have a link to a page on which their alerts can be acknowledged. Alertmanager does not have this option.',
+    'Whether messages have a link to a web page on which their alerts can be acknowledged.',
     { isExtension: true },
   ),
   ...messageStyleMembers,

@@ -91,7 +91,7 @@ const recurrence = object('a recurrence', {
 })
 
 const intervalMembers = {
-  times: member(list(timeRange), 'Times of the day. By default, the whole day.'),
+  times: member(list(timeRange), 'Times of the day. Defaults to the whole day.'),
   weekdays: member(
     list(
       range({
@@ -100,7 +100,7 @@ const intervalMembers = {
         hint: 'Use a weekday or a range, such as monday or monday:friday.',
       }),
     ),
-    'Days of the week, such as `monday:friday` or `saturday:sunday`. By default, all days.',
+    'Days of the week, such as `monday:friday` or `saturday:sunday`. Defaults to all days.',
     { flow: true },
   ),
   days_of_month: member(
@@ -111,7 +111,7 @@ const intervalMembers = {
         hint: 'Use a day or a range, such as 1, 1:15 or -3:-1; -1 is the last day of the month.',
       }),
     ),
-    'Days of the month, such as `1:5`, or `-3:-1` for the last three. By default, all days.',
+    'Days of the month, such as `1:5`, or `-3:-1` for the last three. Defaults to all days.',
     { flow: true },
   ),
   months: member(
@@ -122,20 +122,20 @@ const intervalMembers = {
         hint: 'Use a month or a range, such as may, 5 or january:march.',
       }),
     ),
-    'Months, such as `january:march` or `1:3`. By default, all months.',
+    'Months, such as `january:march` or `1:3`. Defaults to all months.',
     { flow: true },
   ),
   years: member(
     list(
       range({ parse: parseYearRange, print: formatRange, hint: 'Use a year or a range, such as 2030 or 2030:2032.' }),
     ),
-    'Years, such as `2030:2032`. By default, all years.',
+    'Years, such as `2030:2032`. Defaults to all years.',
     { flow: true },
   ),
   location: member(location, 'Time zone of the other fields, such as `Europe/Berlin`. Defaults to UTC.', {
     flow: true,
   }),
-  recurrence: member(optional(recurrence), 'Shifts that repeat, such as every third week. Only in Tocsin.', {
+  recurrence: member(optional(recurrence), 'Shifts that repeat, such as every third week.', {
     isExtension: true,
   }),
 }
@@ -152,8 +152,12 @@ const interval = object<typeof intervalMembers, TimeInterval>('a time interval',
 })
 
 const namedMembers = {
-  name: member(text, 'Name, by which routes refer to it.', { always: true }),
-  time_intervals: member(list(interval), 'Time intervals. A point in time has to be in one of them.', { always: true }),
+  name: member(text, 'The name that routes use. Required.', { always: true }),
+  time_intervals: member(
+    list(interval),
+    'The times that belong to this name. A time must match at least one entry, and all keys of that entry.',
+    { always: true },
+  ),
 }
 
 /** An entry of `time_intervals`: a name for one or more intervals. */

@@ -27,10 +27,10 @@ export const silenceSubscription = object(
     receiver: member(text, 'The receiver that is notified.'),
     events: member(
       listOrEmpty(choice(events, { what: 'silence event' })),
-      'What it is notified of. By default, everything.',
+      'The events that the receiver is notified of. Defaults to all events.',
     ),
-    matchers: member(matchers, 'Selects silences by the labels of their notices, such as `created_by`.'),
-    remind_before: member(duration, 'How long before the end of a silence `expiring` is sent.', {
+    matchers: member(matchers, 'Selects silences by the labels of the message about them, such as `created_by`.'),
+    remind_before: member(duration, 'The event `expiring` is sent this long before a silence ends.', {
       initial: 15 * minute,
     }),
   },

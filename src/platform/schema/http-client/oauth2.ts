@@ -25,7 +25,10 @@ const members = {
   client_certificate_key_file: member(workingDirectoryPath, 'File with the private key.'),
   client_certificate_key_ref: member(text, secretReference),
   grant_type: member(text, `\`client_credentials\` (default) or \`${jwtBearerGrant}\`.`),
-  signature_algorithm: member(text, 'Signature algorithm of the JWT: `RS256` (default), `RS384` or `RS512`.'),
+  signature_algorithm: member(
+    text,
+    'Signature algorithm of the JWT: `RS256`, `RS384` or `RS512`. Defaults to `RS256`.',
+  ),
   iss: member(text, 'Issuer (`iss`) of the JWT. Defaults to `client_id`.'),
   audience: member(text, 'Audience (`aud`) of the JWT. Defaults to `token_url`.'),
   claims: member(masked(anyMap), 'Additional claims of the JWT.'),

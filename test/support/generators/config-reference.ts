@@ -1,0 +1,65 @@
+// Generates docs/reference/configuration.gen.md from the schemas of the main file, of included files and of the overlay.
+
+import { overlayFile } from '../../../src/alerting/config/overlay/overlay-schema.ts'
+import { partFile } from '../../../src/alerting/config/parts/part-schema.ts'
+import { configFile } from '../../../src/alerting/config/schema/config-schema.ts'
+import { integrations } from '../../../src/integrations/registry.ts'
+import type { Members } from '../../../src/platform/schema/field.ts'
+import { httpClient } from '../../../src/platform/schema/http-client/http-client.ts'
+import { keyTable, objectsIn } from './key-tables.ts'
+import { anchorOf } from './markdown.ts'
+
+const introduction = `<!-- Written by \`npm run generate\` from the fields in src/alerting. -->
+# The configuration
+
+All keys of [the main file](#the-main-file), of [an included file](#an-included-file) and of [the overlay](#the-overlay). The keys of each integration,
+such as \`slack_configs\`, are in [Receivers](receivers.md). \`tocsin check-config FILE\` checks a file.
+
+- **Only in Tocsin** marks a key that Alertmanager refuses, with all keys below it. If Alertmanager must read the same file, put the key into [the overlay](../guides/overlay.md).
+- **Inherited** means that a route without this key has the value of its parent route.
+
+| Type | How to write it |
+| --- | --- |
+| duration (\`1h30m\`) | whole numbers with the units \`y\`, \`w\`, \`d\`, \`h\`, \`m\`, \`s\` and \`ms\`, the largest unit first |
+| duration (\`1m30s\`) | the same, but the largest unit is \`h\`, and fractions such as \`1.5s\` are allowed |
+| matchers | a condition on a label, such as \`team="db"\`. \`!=\` means not equal; \`=~\` and \`!~\` take a regexp |
+| regexp | a regular expression in the syntax of RE2. It must match the whole value |
+| range | one value, or the first and the last value with a colon between them, such as \`monday:friday\` |
+| location | the name of a time zone, such as \`Europe/Berlin\` |
+| secret | a text that Tocsin hides when it shows the configuration |
+| template | a text that can contain [data and functions](templates.gen.md) |
+| list, map | a YAML list such as \`[a, b]\`; names with values, such as \`{ team: db }\` |
+`
+
+/** The page, in Markdown. */
+export function configReference(): string {
+  const links = linksToReceivers()
+  const sections = new Map<string, Members>()
+  const add = (heading: string, members: Members, prefix: string): void => {
+    links.set(members, `#${anchorOf(heading.replace(/^#+ /, ''))}`)
+    sections.set(heading, members)
+    for (const [key, { field, deprecated }] of Object.entries(members)) {
+      if (deprecated !== undefined) continue
+      // The search stops at known objects, so that `escalate` is not found by way of `routes`.
+      for (const inner of objectsIn(field.shape, new Map(links)).keys())
+        if (!links.has(inner)) add(`### ${prefix}${key}`, inner, `${prefix}${key}.`)
+    }
+  }
+  add('## The main file', configFile.members, '')
+  add('## An included file', partFile.members, 'included file: ')
+  add('## The overlay', overlayFile.members, 'overlay: ')
+  const tables = [...sections].flatMap(([heading, members]) => [heading, '', ...keyTable(members, links), ''])
+  return [introduction, ...tables].join('\n')
+}
+
+/** `http_config` is last, because the integrations contain it, and the last link counts. */
+function linksToReceivers(): Map<Members, string> {
+  return new Map(
+    [...integrations, { key: 'http_config', config: httpClient }].flatMap(({ key, config }) =>
+      [...objectsIn(config.shape)].map(
+        ([members, name], index) =>
+          [members, `receivers.md#${anchorOf(index === 0 ? key : `${key}: ${name}`)}`] as const,
+      ),
+    ),
+  )
+}

@@ -1,0 +1,115 @@
+// Formats the keys of a schema as tables, for the references.
+
+import type { Field, Member, Members, Shape } from '../../../src/platform/schema/field.ts'
+import { defaultOf, meaningOf } from './config-json-schema.ts'
+import { markdownTable } from './markdown-table.ts'
+
+/** Where the table of each object is. */
+type Links = ReadonlyMap<Members, string>
+
+/** The tables of an object and of all objects inside it, except those that have their own section. */
+export function tablesOf(key: string, field: Field<unknown>, shared: ReadonlySet<Members>): string[] {
+  const lines: string[] = []
+  for (const [members, name] of objectsIn(field.shape)) {
+    if (shared.has(members)) continue
+    if (lines.length > 0) lines.push(`### ${key}: ${name}`, '')
+    lines.push(...keyTable(members), '')
+  }
+  return lines
+}
+
+/** All objects in a shape, with their names. Outer ones come first. */
+export function objectsIn(shape: Shape, found: Map<Members, string> = new Map()): ReadonlyMap<Members, string> {
+  switch (shape.type) {
+    case 'object':
+      if (found.has(shape.members)) return found
+      found.set(shape.members, shape.name)
+      for (const { field } of Object.values(shape.members)) objectsIn(field.shape, found)
+      return found
+    case 'list':
+      return objectsIn(shape.item.shape, found)
+    case 'map':
+      return objectsIn(shape.value.shape, found)
+    case 'optional':
+      return objectsIn(shape.field.shape, found)
+    case 'lazy':
+      return objectsIn(shape.field().shape, found)
+    case 'either':
+      for (const field of shape.fields) objectsIn(field.shape, found)
+      return found
+    case 'any':
+    case 'boolean':
+    case 'integer':
+    case 'number':
+    case 'text':
+      return found
+    default:
+      throw new Error(`unknown shape ${(shape satisfies never as Shape).type}`)
+  }
+}
+
+/** The table of one object. */
+export function keyTable(members: Members, links: Links = new Map()): string[] {
+  const rows = Object.entries(members).map(([key, member]) => {
+    const meaning = meaningOf(key, member).replace('Only in Tocsin.', '**$&**')
+    // A default that is inherited or computed is not the initial value of the key, so only the documentation has it.
+    const [sentence = '', stated] = / Defaults to ((?:`[^`]*`|[^`.,;])+)\.(?= |$)/.exec(meaning) ?? []
+    const deprecation = member.deprecated === undefined ? '' : ` *Deprecated: ${member.deprecated}.*`
+    return [
+      `\`${key}\``,
+      typeName(member.field.shape, links),
+      stated ?? defaultCell(member),
+      meaning.replace(sentence, '') + deprecation,
+    ]
+  })
+  return markdownTable(['Key', 'Type', 'Default', 'Description'], rows)
+}
+
+function typeName(shape: Shape, links: Links): string {
+  switch (shape.type) {
+    case 'text':
+      return textName(shape)
+    case 'list':
+      return `list: ${typeName(shape.item.shape, links)}`
+    case 'map':
+      return `map: ${typeName(shape.value.shape, links)}`
+    case 'optional':
+      return typeName(shape.field.shape, links)
+    case 'lazy':
+      return typeName(shape.field().shape, links)
+    case 'either':
+      return shape.fields.map((field) => typeName(field.shape, links)).join(', or ')
+    case 'object':
+      return links.has(shape.members) ? `[${shape.name}](${links.get(shape.members)})` : shape.name
+    case 'any':
+      return 'anything'
+    case 'boolean':
+    case 'integer':
+    case 'number':
+      return shape.type
+    default:
+      throw new Error(`unknown shape ${(shape satisfies never as Shape).type}`)
+  }
+}
+
+function textName({ format, values, secret }: Extract<Shape, { type: 'text' }>): string {
+  if (values !== undefined) return values.map((value) => `\`${value}\``).join(', ')
+  if (secret) return format === 'url' ? 'secret URL' : 'secret'
+  switch (format) {
+    case undefined:
+      return 'text'
+    case 'url':
+      return 'URL'
+    case 'duration':
+      return 'duration (`1h30m`)'
+    case 'go-duration':
+      return 'duration (`1m30s`)'
+    default:
+      return format.replaceAll('-', ' ')
+  }
+}
+
+function defaultCell(member: Member<unknown>): string {
+  const value = defaultOf(member) ?? (member.initial === false ? false : undefined)
+  return value === undefined ? '' : `\`${String(value).replaceAll('`', "'")}\``
+}

@@ -15,7 +15,7 @@ test('no address is opened when one of them is in use', async () => {
   await using server = await listeningServer()
   const free = tcp('127.0.0.1')
   await expect(listeningServer({ targets: [free, tcp('127.0.0.1', server.port)] })).rejects.toThrow(
-    `cannot listen on 127.0.0.1:${server.port}: `,
+    new RegExp(`cannot listen on 127.0.0.1:${server.port}: .*another port with --web.listen-address`),
   )
 })
 

@@ -49,7 +49,7 @@ test.each(['peers', 'an engine'])('they survive kill -9, and are shared through 
 
   const killed = await start('first', [])
   await killed.post('/api/v2/alerts', [{ labels: { alertname: 'Disk' } }, { labels: { alertname: 'Lost' } }])
-  await output(killed, 'dead-letter').toMatch(/a\/webhook\[0\] +Lost .*403/)
+  await output(killed, 'dead-letter').toMatch(/a \(webhook\) +Lost .*403/)
   // From now on, only the dead letter remembers the notification.
   await killed.post('/api/v2/alerts', [{ labels: { alertname: 'Lost' }, endsAt: new Date().toISOString() }])
   expect(await run(killed, 'ack --author=ada Disk -c cleaning -d 2h')).toMatchObject({ code: 0, stderr: '' })

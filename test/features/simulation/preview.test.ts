@@ -40,7 +40,7 @@ test('a long text is shown shortened and whole, without secrets and control char
 test('a failing template and an unknown receiver are named', async () => {
   expect(await preview(slack('{{ .Nothing }}'))).toMatchObject({
     code: 1,
-    stdout: expect.stringMatching(/slack\[0\] failed: .*Nothing/),
+    stdout: expect.stringMatching(/\nslack failed: .*Nothing/),
   })
   expect(await preview(slack(''), 'taem')).toMatchObject({
     code: 1,

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import type { SharedTable } from '../../../src/cluster/cluster.ts'
 import type { WireSimulation } from '../../../src/features/simulation/schema.ts'
 import { openClusterOfOne } from '../../support/cluster/cluster-of-one.ts'
@@ -24,6 +24,12 @@ import {
 } from '../../support/timeline/timeline-words.ts'
 import { ack, unack } from '../intervention-words.ts'
 import { runInFolder } from './run-in-folder.ts'
+
+// The report has local times.
+beforeAll(() => {
+  vi.stubEnv('TZ', 'UTC')
+  return () => void vi.unstubAllEnvs()
+})
 
 /** Plays a timeline. Returns the export of its history, and how many requests the receivers got. */
 async function record(timeline: Pick<TimelineCase, 'config' | 'steps' | 'until'>) {
@@ -175,7 +181,7 @@ describe('under another configuration', async () => {
       .replace(/receiver: team/, 'receiver: other')
       .replace(/name: team/, 'name: other')
     expect((await simulate(history, moved)).output).toMatch(
-      /would have gone to other receivers: \d\n {2}\{alertname="\w+"\} at \S+, to other instead of team\n/,
+      /would have gone to other receivers: \d\n {2}\{alertname="\w+"\} at 2026-01-05 12:00:30 UTC, to other instead of team\n/,
     )
   })
 

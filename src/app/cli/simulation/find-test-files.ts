@@ -12,7 +12,7 @@ const maxOtherSize = 1024 * 1024
 
 export interface FoundFile {
   readonly file: string
-  /** Present if the file looks like a test, but its name keeps it from being run. */
+  /** Present if the file is a configuration, or if it looks like a test, but its name keeps it from being run. */
   readonly error?: ConfigError
 }
 
@@ -37,7 +37,7 @@ export async function findTestFiles(operands: readonly string[]): Promise<readon
 
 async function expand(operand: string): Promise<readonly FoundFile[]> {
   const isFolder = (await stat(operand).catch(() => undefined))?.isDirectory()
-  if (isFolder === false) return [{ file: operand }]
+  if (isFolder === false) return [await namedFile(operand)]
   const paths = isFolder
     ? await Array.fromAsync(glob(['**/*', '**/.*'], { cwd: operand }), (path) => join(operand, path))
     : await Array.fromAsync(glob(operand))
@@ -48,6 +48,15 @@ async function expand(operand: string): Promise<readonly FoundFile[]> {
     } else if (await isMisnamedTest(file)) files.push({ file, error: misnamed(file) })
   }
   return files
+}
+
+/** `tocsin test alertmanager.yml` is meant as a check of that configuration. */
+async function namedFile(file: string): Promise<FoundFile> {
+  // A pipe can be read only once.
+  const text = (await stat(file)).isFile() ? await readTextFile(file).catch(() => '') : ''
+  if (!/^route:/m.test(text) || looksLikeTest(file, text)) return { file }
+  const hint = `Check it with: tocsin check-config ${file}`
+  return { file, error: new ConfigError([fileProblem(file, 'this is a configuration, not a test file', hint)]) }
 }
 
 /** A file that cannot be read counts, so that it is reported. */

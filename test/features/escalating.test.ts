@@ -263,7 +263,7 @@ describe('the explanation', () => {
       { '20m': post(resolved('A')) },
       '25m',
       '',
-      'b (webhook), escalation from a: notified of the end at 12:20:30: notified at 12:12:30.',
+      'b (webhook), escalation from a: notified as resolved at 12:20:30: notified at 12:12:30.',
     ],
   ])('%s', async (_, more, until, query, expected) => {
     expect(await rows(more, until, query)).toBe(expected)

@@ -83,7 +83,7 @@ type Row = readonly [name: string, parts: ConfigParts, steps: Steps, until: stri
 const sent = 'notified at 30s. Next: repetition at 4h5m30s'
 const first = 'waiting. Next: notification at 30s'
 const ended = (time: string, outcome: string): string => `The alert ended at ${time}. a: ${outcome}`
-const endComes = 'notified at 30s. Next: notification of the end at 5m30s'
+const endComes = 'notified at 30s. Next: resolved notification at 5m30s'
 const tooSoon = 'not notified: the alert ended before the next notification of its group'
 
 const routing: readonly Row[] = [
@@ -386,7 +386,7 @@ const repeating: readonly Row[] = [
     '2m',
     {
       A: 'a: notified at 30s. Next: notification at 5m30s',
-      B: 'The alert ended at 1m. a: notified at 30s. Next: notification of the end at 5m30s',
+      B: 'The alert ended at 1m. a: notified at 30s. Next: resolved notification at 5m30s',
     },
   ],
   ['all have resolved', to(), { '0s': fire('A'), '1m': resolve('A') }, '2m', { A: ended('1m', endComes) }],
@@ -402,7 +402,7 @@ const repeating: readonly Row[] = [
     { ...to(), receivers: [webhook('a', { send_resolved: false })] },
     { '0s': fire('A'), '1m': resolve('A') },
     '2m',
-    { A: ended('1m', 'notified at 30s: the end is not sent, because send_resolved is false') },
+    { A: ended('1m', 'notified at 30s: no resolved notification is sent, because send_resolved is false') },
   ],
   [
     'an alert that came and went between two flushes',
@@ -689,7 +689,7 @@ test.each<readonly [name: string, parts: ConfigParts, steps: Steps, now: string,
     { '0s': fire('A', 'B'), '1m': resolve('A') },
     '1h',
     '10m',
-    ended('1m', 'notified at 30s: the end is not sent, because send_resolved is false'),
+    ended('1m', 'notified at 30s: no resolved notification is sent, because send_resolved is false'),
   ],
   [
     'a silence that was extended later',

@@ -91,7 +91,7 @@ test.each<[string, readonly string[], RegExp]>([
   [
     'an alert that has ended',
     ['Brief'],
-    /^(?![\s\S]*no such alert)[\s\S]*The alert ended at \S+ 13:02:00 CET.[\s\S]*web \(webhook\) +notified of the end +\S+ 13:05:30 CET/,
+    /^(?![\s\S]*no such alert)[\s\S]*The alert ended at \S+ 13:02:00 CET.[\s\S]*web \(webhook\) +notified as resolved +\S+ 13:05:30 CET/,
   ],
   ['control characters in a comment', ['Quiet'], /timeline: clear \[2J, until/],
   ['no alert matches', ['team=~x.*'], /no alert matches {team=~"x.*"}/],

@@ -161,7 +161,7 @@ test.each([
   ['12:40:00', /^a \(webhook\): notified at 2026-01-05T12:15:30\.000Z\.$/],
   [
     '13:30:00',
-    /^The alert ended at \S+13:00:00\.000Z\. a \(webhook\): notified of the end at \S+13:00:30\.000Z: notified at \S+12:15:30/,
+    /^The alert ended at \S+13:00:00\.000Z\. a \(webhook\): notified as resolved at \S+13:00:30\.000Z: notified at \S+12:15:30/,
   ],
 ])('the explanation for %s, two hours later', async (time, expected) => {
   const { summary } = await firing

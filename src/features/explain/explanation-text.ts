@@ -88,7 +88,7 @@ export function outcomeCells(outcome: Outcome, file: string | undefined): Outcom
 
 const states: Readonly<Record<Outcome['state'], string>> = {
   notified: 'notified',
-  'end notified': 'notified of the end',
+  'end notified': 'notified as resolved',
   waiting: 'waiting',
   sending: 'no answer',
   failing: 'attempt failed',
@@ -104,7 +104,7 @@ const causes: Readonly<Record<NonNullable<Outcome['cause']>, string>> = {
   'ended too soon': 'the alert ended before the next notification of its group',
   'arrived ended': 'the alert had ended when it arrived',
   failed: 'the alert ended before an attempt succeeded',
-  'no send_resolved': 'the end is not sent, because send_resolved is false',
+  'no send_resolved': 'no resolved notification is sent, because send_resolved is false',
   'left out': 'the message had no room for it, because of max_alerts or a size limit',
   rerouted: 'no route leads there any more',
   'records missing': 'the history is incomplete',
@@ -120,7 +120,7 @@ function nextText({ next }: Outcome): string {
     return event === 'notification' ? 'notification with the next flush' : `${event} as soon as possible`
   if (event === 'escalation') return `notification at ${at}, unless the alert is acknowledged or suppressed`
   if (event === 'fallback') return `notification at ${at}, unless the failing receiver recovers`
-  return `${event === 'end' ? 'notification of the end' : event} at ${at}`
+  return `${event === 'end' ? 'resolved notification' : event} at ${at}`
 }
 
 /** Names the refused parts of the configuration whose bounds include the alert. Their authors may expect other routes. */

@@ -73,7 +73,7 @@ export function historyText({ kind, receiver = '', integration, times, groupKey,
     case 'fallback ended':
       return `${fallback} stopped standing in for ${receiver}.`
     case 'end not sent':
-      return `${target} was not notified of the end, because it has send_resolved: false.`
+      return `${target} got no resolved notification, because it has send_resolved: false.`
     case 'attempt unanswered':
       return `An attempt to notify ${target} began, and had no answer for 10 seconds.`
     case 'attempt failed':

@@ -59,6 +59,7 @@ test.each(['peers', 'an engine'])('they survive kill -9, and are shared through 
   const first = await start('first', cluster(seed))
   const second = await start('second', [...cluster(await freePort()), '--receiver-test.allow=127.0.0.0/8'])
   await output(second, 'ack query').toMatch(/Disk +ada +\d{4}-.* cleaning/)
+  await output(second, 'ack Disk --author=ada').toMatch(/Until +Comment +Labels *\n.*ada +the alert resolves +{}/)
   expect(await second.metric('tocsin_alerts_acknowledged')).toBe(1)
   await run(second, 'ack remove Disk')
   await output(first, 'ack query -o json').toBe('[]\n')

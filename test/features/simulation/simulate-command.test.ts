@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, test, vi } from 'vitest'
+import { beforeAll, describe, expect, test, vi } from 'vitest'
 import type { SharedTable } from '../../../src/cluster/cluster.ts'
 import type { WireSimulation } from '../../../src/features/simulation/schema.ts'
 import { openClusterOfOne } from '../../support/cluster/cluster-of-one.ts'

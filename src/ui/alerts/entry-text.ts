@@ -58,7 +58,7 @@ export function entryText(entry: Omit<WireHistoryEntry, 'id' | 'at' | 'alerts' |
     case 'group closed':
       return t`The group was closed, because all of its alerts had resolved.`
     case 'alerts suppressed':
-      return t`${receiver} was not notified: ${causeText(reason, by.join(', '))}.`
+      return t`${receiver} was not notified: ${causeText(reason, (entry.byNames ?? by).join(', '))}.`
     case 'notification unnecessary':
       if (reason === 'ended within group_wait')
         return t`${target} was not notified, because the alerts had ended before group_wait had passed.`
@@ -88,7 +88,7 @@ export function entryText(entry: Omit<WireHistoryEntry, 'id' | 'at' | 'alerts' |
     case 'fallback ended':
       return t`${fallback} stopped standing in for ${receiver}.`
     case 'end not sent':
-      return t`${target} was not notified of the end, because it has send_resolved: false.`
+      return t`${target} got no resolved notification, because it has send_resolved: false.`
     case 'attempt unanswered':
       return t`An attempt to notify ${target} began, and had no answer for 10 seconds.`
     case 'attempt failed':

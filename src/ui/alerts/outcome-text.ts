@@ -12,7 +12,7 @@ import { memberText } from './entry-text.ts'
 
 const states: Readonly<Record<string, string>> = {
   notified: t`notified`,
-  'end notified': t`notified of the end`,
+  'end notified': t`notified as resolved`,
   waiting: t`waiting`,
   sending: t`no answer`,
   failing: t`attempt failed`,
@@ -32,7 +32,7 @@ const causes: Readonly<Record<NonNullable<Outcome['cause']>, string>> = {
   'ended too soon': t`the alert ended before the next notification of its group`,
   'arrived ended': t`the alert had ended when it arrived`,
   failed: t`the alert ended before an attempt succeeded`,
-  'no send_resolved': t`the end is not sent, because send_resolved is false`,
+  'no send_resolved': t`no resolved notification is sent, because send_resolved is false`,
   'left out': t`the message had no room for it, because of max_alerts or a size limit`,
   rerouted: t`no route leads there any more`,
   'records missing': t`the history is incomplete`,
@@ -85,7 +85,7 @@ function nextText({ next }: Outcome): string {
   if (at === undefined) return t`notification with the next flush`
   if (event === 'escalation') return t`notification at ${at}, unless the alert is acknowledged or suppressed`
   if (event === 'fallback') return t`notification at ${at}, unless the failing receiver recovers`
-  if (event === 'end') return t`notification of the end at ${at}`
+  if (event === 'end') return t`resolved notification at ${at}`
   return event === 'repetition' ? t`repetition at ${at}` : t`notification at ${at}`
 }
 

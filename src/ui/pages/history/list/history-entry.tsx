@@ -84,9 +84,9 @@ function EarlierFailures({
 
 /** What has happened, in a sentence in which the ids of silences and the fingerprints of alerts are links. */
 function Sentence({ entry }: { readonly entry: WireHistoryEntry }) {
-  const { by = [], reason } = entry
+  const { by = [], byNames = by, reason } = entry
   const text = entryText(entry)
-  const list = by.join(', ')
+  const list = byNames.join(', ')
   const start = text.lastIndexOf(list)
   if ((reason !== 'silenced' && reason !== 'inhibited') || list === '' || start < 0) return text
   return (
@@ -95,7 +95,11 @@ function Sentence({ entry }: { readonly entry: WireHistoryEntry }) {
       {by.map((id, index) => (
         <span key={id}>
           {index > 0 && ', '}
-          {reason === 'silenced' ? <SilenceLink id={id} /> : <AlertLink fingerprint={id} />}
+          {reason === 'silenced' ? (
+            <SilenceLink id={id} name={byNames[index] ?? id} />
+          ) : (
+            <AlertLink fingerprint={id} name={byNames[index] ?? id} />
+          )}
         </span>
       ))}
       {text.slice(start + list.length)}
@@ -103,22 +107,22 @@ function Sentence({ entry }: { readonly entry: WireHistoryEntry }) {
   )
 }
 
-function SilenceLink({ id }: { readonly id: string }) {
+function SilenceLink({ id, name = id }: { readonly id: string; readonly name?: string }) {
   const { data } = useSilences()
   const comment = data?.find((silence) => silence.id === id)?.comment
   return (
     <Link to="/silences/$silenceId" params={{ silenceId: id }}>
-      {comment || id}
+      {comment || name}
     </Link>
   )
 }
 
-function AlertLink({ fingerprint }: { readonly fingerprint: string }) {
+function AlertLink({ fingerprint, name }: { readonly fingerprint: string; readonly name: string }) {
   const { data } = useGroups()
   const alert = data?.alerts.find((alert) => alert.fingerprint === fingerprint)
   return (
     <Link to="/history" search={{ fingerprint: [fingerprint] }}>
-      {labelOf(alert?.labels ?? {}, 'alertname') || fingerprint}
+      {labelOf(alert?.labels ?? {}, 'alertname') || name}
     </Link>
   )
 }

@@ -106,6 +106,7 @@ test.each<[message: string, ...keys: string[]]>([
   ['no group is flushed at 1m', 'expect_none: [{ at: 1m, receiver: pager }]'],
   ['only a part of it', 'expect_none: [{ text: { summary: FIRING } }]'],
   ['has the words of', "expect_none: [{ contains: ['Disk*'] }]"],
+  ['has the words of', "expect_none: [{ contains: ['Dis*'] }]"],
   ['has the words of', 'expect_none: [{ contains: [disk] }]'],
   ['writes it differently', `expect_none: [{ contains: ['team="db"'] }]`],
   ['Give each text an item', 'expect_none: [{ contains: [Disk, password] }]'],

@@ -75,9 +75,10 @@ function namesIn(path: string): readonly string[] {
   return path.split('.').filter((part) => !/^\d+$/.test(part))
 }
 
-/** Whether a value has the words of a text in a row, whatever their case and the signs between them. */
+/** Whether a value has the words of a text in a row, whatever their case and the signs between them. A final `*` is read as its writer has meant it. */
 function hasWords(value: string, text: string): boolean {
-  return asWords(text).trim() !== '' && asWords(value).includes(asWords(text))
+  const words = text.endsWith('*') ? asWords(text).trimEnd() : asWords(text)
+  return words.trim() !== '' && asWords(value).includes(words)
 }
 
 function asWords(text: string): string {

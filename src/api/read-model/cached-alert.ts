@@ -61,6 +61,8 @@ export class CachedAlert {
   }
 
   update(alert: Alert): void {
+    // An alert that has resolved is not rendered again, and would keep the old bytes of its whole chunk.
+    if (alert !== this.#alert) this.#rendered = undefined
     this.#alert = alert
   }
 

@@ -105,7 +105,9 @@ class CachedGroupChunks implements GroupChunks {
 
   footer(group: GroupView): Buffer {
     if (!this.#footer?.routeLabels.equals(group.routeLabels)) {
-      this.#footer = { routeLabels: group.routeLabels, bytes: Buffer.from(groupFooter(group)) }
+      const text = groupFooter(group)
+      // `Buffer.from` would return a slice of Node.js' pool, and keep all of its 64 KiB for as long as the group is open.
+      this.#footer = { routeLabels: group.routeLabels, bytes: Buffer.alloc(Buffer.byteLength(text), text) }
     }
     return this.#footer.bytes
   }

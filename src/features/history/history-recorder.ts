@@ -373,6 +373,12 @@ export class HistoryRecorder implements AsyncDisposable {
       return
     }
     const entry = this.#record(kind, { groupKey, ...fields() })
+    ofGroup.delete(subject)
+    // Each silence is a new subject, and a group may stay open for months. The oldest come first.
+    for (const [old, { entry }] of ofGroup) {
+      if (now - entry.at < maxEntrySpan) break
+      ofGroup.delete(old)
+    }
     if (entry !== undefined) ofGroup.set(subject, { entry, content, position })
   }
 

@@ -1,9 +1,7 @@
 /// <reference lib="dom" />
 // An escalation among real processes: three members, a mail server, and the link of a mail in Chromium at the size of a phone.
 
-import type { AddressInfo } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { SMTPServer } from 'smtp-server'
 import { expect, test } from 'vitest'
 import { accessibilityFaults, openPage } from '../support/page-fixture.ts'
 import { startRouter } from '../support/processes/alert-router.ts'
@@ -11,27 +9,9 @@ import { openBrowser } from '../support/processes/browser.ts'
 import { freePort } from '../support/processes/free-port.ts'
 import { runCommand } from '../support/run-command.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
+import { mailServer } from '../support/servers/mail-server.ts'
 
 const phone = { viewport: { width: 360, height: 640 }, isMobile: true, hasTouch: true }
-
-async function mailServer() {
-  const mails: { readonly to: string; readonly text: string }[] = []
-  const smtp = new SMTPServer({
-    authOptional: true,
-    disabledCommands: ['STARTTLS'],
-    disableReverseLookup: true,
-    closeTimeout: 100,
-    async onData(stream, { envelope }, done) {
-      const quotedPrintable = Buffer.concat(await stream.toArray()).toString()
-      const text = quotedPrintable.replaceAll('=\r\n', '').replaceAll('=3D', '=')
-      mails.push({ to: envelope.rcptTo[0]?.address.split('@')[0] ?? '', text })
-      done()
-    },
-  })
-  await new Promise<void>((resolve) => smtp.on('error', () => {}).listen(0, '127.0.0.1', resolve))
-  const { port } = smtp.server.address() as AddressInfo
-  return { mails, port, [Symbol.asyncDispose]: () => new Promise<void>((resolve) => smtp.close(resolve)) }
-}
 
 test('the steps go on after a member is killed, until the link of a mail is used to acknowledge', {
   timeout: 150_000,
@@ -43,7 +23,7 @@ test('the steps go on after a member is killed, until the link of a mail is used
   opened.defer(() => browser.close())
   const steps = { second: 2, third: 7, lead: 36 }
   const config = {
-    global: { smtp_smarthost: `127.0.0.1:${smtp.port}`, smtp_from: 'tocsin@example.org', smtp_require_tls: false },
+    global: { smtp_smarthost: smtp.smarthost, smtp_from: 'tocsin@example.org', smtp_require_tls: false },
     route: {
       ...{ receiver: 'on-call', group_by: ['alertname'], group_wait: '1s', group_interval: '1h' },
       escalate: Object.entries(steps).map(([receiver, after]) => ({ receiver, after: `${after}s` })),
@@ -72,9 +52,9 @@ test('the steps go on after a member is killed, until the link of a mail is used
     annotations: { summary: '92 % full, 3 h left' },
   }
   await Promise.all(members.map((member) => member.post('/api/v2/alerts', [alert])))
-  const recipients = () => smtp.mails.map(({ to }) => to)
+  const recipients = () => smtp.mails.map(({ to }) => to.split('@')[0])
   const linkIn = (index: number) =>
-    new URL(/href="([^"]+)"[^>]*>Acknowledge</.exec(smtp.mails[index]?.text ?? '')?.[1] ?? '')
+    new URL(/href="([^"]+)"[^>]*>Acknowledge</.exec(smtp.mails[index]?.html ?? '')?.[1] ?? '')
   await expect.poll(recipients, { timeout: 30_000 }).toEqual(['on-call', 'second'])
   const lastStepAt = Date.now() + (steps.lead - steps.second) * 1000
 
@@ -87,7 +67,7 @@ test('the steps go on after a member is killed, until the link of a mail is used
   sender?.process.signal('SIGKILL')
   await sender?.process.exited
   await expect.poll(recipients, { timeout: 25_000 }).toEqual(['on-call', 'second', 'third'])
-  expect(smtp.mails[2]?.text).toMatch(/^Subject: \[ESCALATED from on-call after 7s\] \[FIRING:1\] DiskFull/m)
+  expect(smtp.mails[2]?.subject).toMatch(/^\[ESCALATED from on-call after 7s\] \[FIRING:1\] DiskFull/)
 
   const link = new URL(linkIn(2).hash, other?.url)
   await using tab = await openPage(browser, link.href, phone)
@@ -124,7 +104,7 @@ test('a page from before a handover is escalated after it, and then acknowledged
   const steps = ['second', 'third', 'lead']
   const configFor = (onDuty: string) =>
     JSON.stringify({
-      global: { smtp_smarthost: `127.0.0.1:${smtp.port}`, smtp_from: 'tocsin@example.org', smtp_require_tls: false },
+      global: { smtp_smarthost: smtp.smarthost, smtp_from: 'tocsin@example.org', smtp_require_tls: false },
       route: {
         ...{ receiver: 'day', group_by: ['alertname'], group_wait: '1s', group_interval: '2s' },
         escalate: steps.map((receiver, index) => ({ receiver, after: `${index + 1}h` })),
@@ -144,7 +124,7 @@ test('a page from before a handover is escalated after it, and then acknowledged
   await using router = await startRouter('tocsin', { configFile, directory: scratch.path })
   const run = async (line: string) =>
     (await runCommand([...line.split(' '), `--alertmanager.url=${router.url}`])).stdout
-  const paged = () => expect.poll(() => [...new Set(smtp.mails.map(({ to }) => to))], { timeout: 20_000 })
+  const paged = () => expect.poll(() => [...new Set(smtp.mails.map(({ to }) => to.split('@')[0]))], { timeout: 20_000 })
   await router.post(
     '/api/v2/alerts',
     ['db-1', 'db-2'].map((instance) => ({
@@ -159,9 +139,9 @@ test('a page from before a handover is escalated after it, and then acknowledged
   await scratch.write('alertmanager.yml', configFor('night'))
   await fetch(`${router.url}/-/reload`, { method: 'POST' })
   await paged().toEqual(['day', 'night'])
-  expect(smtp.mails[1]?.text).toMatch(/Acknowledged by storage \(1 of 2 alerts\).*db-2.*acknowledged by storage/s)
+  expect(smtp.mails[1]?.html).toMatch(/Acknowledged by storage \(1 of 2 alerts\).*db-2.*acknowledged by storage/s)
 
-  const link = /#\/acknowledge\/[^"]+/.exec(smtp.mails[0]?.text ?? '')?.[0]
+  const link = /#\/acknowledge\/[^"]+/.exec(smtp.mails[0]?.html ?? '')?.[0]
   await using tab = await openPage(browser, `${router.url}/${link}`, phone)
   const { page } = tab
   const confirm = page.getByRole('dialog').getByRole('button', { name: 'Escalate' })
@@ -174,7 +154,7 @@ test('a page from before a handover is escalated after it, and then acknowledged
   await page.getByText('Pages second at once.').waitFor()
   await confirm.tap()
   await paged().toEqual(['day', 'night', 'second'])
-  expect(smtp.mails.at(-1)?.text).toMatch(/^Subject: \[ESCALATED from night[\w-]* by /m)
+  expect(smtp.mails.at(-1)?.subject).toMatch(/^\[ESCALATED from night[\w-]* by /)
   await page.getByText(/^third at/).waitFor()
 
   await page.getByText('1 h', { exact: true }).tap()

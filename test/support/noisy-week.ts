@@ -1,5 +1,6 @@
 // The alerts of a small team with too many pages, and a player that lets them happen to a whole server in virtual time.
 
+import { mkdir } from 'node:fs/promises'
 import type { App } from '../../src/app/create-app.ts'
 import { ManualClock } from '../../src/features/simulation/manual-clock.ts'
 import { LabelSet } from '../../src/model/labels/label-set.ts'
@@ -105,6 +106,7 @@ export async function writeNoisyHistory({
   readonly directory: string
   readonly end: Instant
 }): Promise<void> {
+  await mkdir(directory, { recursive: true })
   const clock = new ManualClock(end - 2 * week, nextTurn)
   const app = await virtualApp([`--config.file=${configFile}`, `--storage.path=${directory}`], {
     clock,

@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
-import { type AlertRouter, startRouter } from './processes/alert-router.ts'
+import { type AlertRouter, dataDirectory, startRouter } from './processes/alert-router.ts'
 import { openBrowser } from './processes/browser.ts'
 import { scratchDirectory } from './scratch-directory.ts'
 
@@ -42,6 +42,8 @@ export interface PageFixtureOptions {
   /** The content of the file of --web.views-file. */
   readonly views?: string
   readonly flags?: readonly string[]
+  /** Fills the data directory before the server starts. `end` is the present time. */
+  readonly writeHistory?: (where: { configFile: string; directory: string; end: number }) => Promise<void>
 }
 
 export async function pageFixture({
@@ -49,11 +51,13 @@ export async function pageFixture({
   prefix,
   views,
   flags = [],
+  writeHistory,
 }: PageFixtureOptions): Promise<PageFixture> {
   await using opened = new AsyncDisposableStack()
   const scratch = opened.use(await scratchDirectory())
   const configFile = await scratch.write('alertmanager.yml', configuration)
   const viewFlags = views === undefined ? [] : [`--web.views-file=${await scratch.write('views.yml', views)}`]
+  await writeHistory?.({ configFile, directory: dataDirectory('tocsin', scratch.path), end: Date.now() })
   const router = opened.use(
     await startRouter('tocsin', {
       configFile,

@@ -1,7 +1,7 @@
 // The web page of a server that has the alerts of two Kubernetes clusters, 40 silences and a schedule.
 
 import { hour } from '../../../src/model/time/instant.ts'
-import { type PageFixture, pageFixture } from '../page-fixture.ts'
+import { type PageFixture, type PageFixtureOptions, pageFixture } from '../page-fixture.ts'
 import { recordingServer } from '../servers/recording-server.ts'
 import { clusterAlerts } from './cluster-alerts.ts'
 
@@ -46,7 +46,7 @@ export interface ClusterPage extends PageFixture {
 }
 
 /** Resolves when the step and the fallback have been notified of all their groups. */
-export async function clusterPage(): Promise<ClusterPage> {
+export async function clusterPage(options: Pick<PageFixtureOptions, 'writeHistory'> = {}): Promise<ClusterPage> {
   await using opened = new AsyncDisposableStack()
   const messages: string[] = []
   const settled = Promise.withResolvers<void>()
@@ -58,7 +58,7 @@ export async function clusterPage(): Promise<ClusterPage> {
     if (sentTo(receivers.secondLine) >= 4 && sentTo(receivers.fallback) >= 5) settled.resolve()
   })
   opened.defer(() => service.close())
-  const fixture = opened.use(await pageFixture({ configuration: configuration(service.url) }))
+  const fixture = opened.use(await pageFixture({ ...options, configuration: configuration(service.url) }))
   await createSilences(fixture)
   await fixture.fire(...clusterAlerts)
   await settled.promise

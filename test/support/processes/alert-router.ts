@@ -26,6 +26,8 @@ export interface RouterOptions {
   readonly configFile: string
   /** The folder for the data directory. Servers that are started with the same folder share their state. */
   readonly directory: string
+  /** By default, a free one. */
+  readonly port?: number
   readonly flags?: readonly string[]
   /** The value of --web.route-prefix. `url` does not include it. */
   readonly prefix?: string
@@ -44,9 +46,9 @@ export const nodeExecutable = join(project, 'node_modules/.bin/node')
 /** Starts the built server; flags follow. */
 export const serverCommand = tocsinCommand(join(project, 'dist/main.js'))
 
-/** Starts a server on a free port of loopback, and waits until it is ready. */
+/** Starts a server on loopback, and waits until it is ready. */
 export async function startRouter(kind: RouterKind, options: RouterOptions): Promise<AlertRouter> {
-  const port = await freePort()
+  const port = options.port ?? (await freePort())
   const url = `http://127.0.0.1:${port}`
   const child = startRouterProcess(kind, { ...options, port })
   await ready(url + (options.prefix ?? ''), child)

@@ -1,0 +1,43 @@
+// A mail server on loopback that accepts every mail, and decodes it as a mail program does.
+
+import type { AddressInfo } from 'node:net'
+import PostalMime from 'postal-mime'
+import { SMTPServer } from 'smtp-server'
+
+export interface ReceivedMail {
+  readonly at: Date
+  readonly to: string
+  readonly subject: string
+  readonly html: string
+}
+
+export interface MailServer extends AsyncDisposable {
+  /** The value for `smtp_smarthost`. The server has no TLS. */
+  readonly smarthost: string
+  /** The mails so far, oldest first. */
+  readonly mails: readonly ReceivedMail[]
+}
+
+/** Listens on a free port. */
+export async function mailServer(): Promise<MailServer> {
+  const mails: ReceivedMail[] = []
+  const smtp = new SMTPServer({
+    authOptional: true,
+    disabledCommands: ['STARTTLS'],
+    disableReverseLookup: true,
+    closeTimeout: 100,
+    async onData(stream, { envelope }, done) {
+      const { subject = '', html = '' } = await PostalMime.parse(Buffer.concat(await stream.toArray()))
+      mails.push({ at: new Date(), to: envelope.rcptTo.map(({ address }) => address).join(', '), subject, html })
+      done()
+    },
+  })
+  // A client that is killed resets its connection, which is reported as an error.
+  await new Promise<void>((resolve) => smtp.on('error', () => {}).listen(0, '127.0.0.1', resolve))
+  const { port } = smtp.server.address() as AddressInfo // a string only for Unix sockets
+  return {
+    smarthost: `127.0.0.1:${port}`,
+    mails,
+    [Symbol.asyncDispose]: () => new Promise<void>((resolve) => smtp.close(resolve)),
+  }
+}

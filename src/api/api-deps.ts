@@ -136,6 +136,8 @@ export interface ResultSources {
     readonly problem: string | undefined
     /** The quarantined files that are in `directory` at the moment, newest first. */
     readonly quarantinedFiles: readonly { readonly path: string; readonly at: Instant; readonly bytes: number }[]
+    /** The URL with which links in notifications begin, if --web.external-url is not set. */
+    readonly defaultExternalURL?: string
   }
 }
 

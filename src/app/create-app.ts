@@ -36,7 +36,7 @@ import { readBuildInfo } from '../platform/version.ts'
 import { apiSources } from './api-sources.ts'
 import { joinCluster, membershipMetrics, sharedTables } from './join-cluster.ts'
 import { openStores } from './open-stores.ts'
-import { resolveExternalURL } from './options/external-url.ts'
+import { localURL, resolveExternalURL } from './options/external-url.ts'
 import type { Options } from './options.ts'
 import { overlayOptions } from './overlay-options.ts'
 import type { Ports } from './ports.ts'
@@ -152,6 +152,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
       directory: options.storagePath,
       problem: storage.problem,
       quarantinedFiles: storage.quarantinedFiles(),
+      ...(!options.web.externalURLGiven && { defaultExternalURL: externalURL }),
     }),
     views: () => views.read(),
     observer: http.observer,
@@ -204,7 +205,8 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
         onInvalidConfig: web.onInvalidConfig,
       })
       listening.defer(() => listeners.close())
-      for (const { text, tls } of listeners.addresses) logger.info('Listening on', { address: text, tls })
+      for (const { text, tls } of listeners.addresses)
+        logger.info('Listening on', { address: text, tls, url: localURL({ text, tls }, options.web.routePrefix) })
       externalURL = externalURLOf(options.web, listeners)
       prepared = prepareToSend(coordinator.config, ports)
       installed.announce('listening')

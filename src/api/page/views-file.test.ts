@@ -5,6 +5,7 @@ import { parseViews, ViewsFile } from './views-file.ts'
 
 test('parses views', () => {
   const source = `
+banner: This is staging
 default: Databases
 grafana_url: https://grafana.example.org
 labels:
@@ -24,6 +25,7 @@ views:
     density: compact
 `
   expect(parseViews(source, 'views.yml')).toEqual({
+    banner: 'This is staging',
     default: 'Databases',
     grafanaUrl: 'https://grafana.example.org',
     labels: { ticket: { link: 'https://tracker.example.org/{value}' }, env: { colors: { production: 'red' } } },

@@ -75,6 +75,10 @@ function isTemplate(url: string, placeholders: readonly string[]): boolean {
 export const viewsFile = object(
   'the views',
   {
+    banner: member(
+      text,
+      'A line of text below the header of the web page, such as "This is staging". URLs in it become links.',
+    ),
     default: member(text, 'The name of the view that the page shows first.'),
     grafana_url: member(
       text,
@@ -117,6 +121,7 @@ export const viewsFile = object(
 /** Parses the file. @throws a ConfigError that lists all problems */
 export function parseViews(source: string, file: string): WireViews {
   const {
+    banner,
     default: first,
     grafanaUrl,
     labels,
@@ -125,6 +130,7 @@ export function parseViews(source: string, file: string): WireViews {
     views,
   } = decodeText(viewsFile, { text: source, file })
   return {
+    ...(banner === '' ? {} : { banner }),
     ...(first === '' ? {} : { default: first }),
     ...(grafanaUrl === '' ? {} : { grafanaUrl }),
     ...(labels.size > 0 && {

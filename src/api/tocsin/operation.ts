@@ -15,7 +15,7 @@ export interface OperationSection {
 
 export function operationOf(deps: Pick<ApiDeps, 'clock' | 'cluster' | 'operation' | 'startedAt'>): WireOperation {
   const { directory, problem, loaded, refused, quarantined, quarantinedFiles, clockDifference } = deps.operation()
-  const { parts = [], kubernetesProblem } = deps.operation()
+  const { parts = [], kubernetesProblem, defaultExternalURL } = deps.operation()
   const now = deps.clock.now()
   const cluster = deps.cluster()
   const hasWrongClock = clockDifference !== undefined && clockDifference.at > now - 10 * minute
@@ -23,6 +23,7 @@ export function operationOf(deps: Pick<ApiDeps, 'clock' | 'cluster' | 'operation
     now: isoTime(now),
     startedAt: isoTime(deps.startedAt),
     ...(hasWrongClock && { clockDifference: Math.round(clockDifference.behind / second) }),
+    ...(defaultExternalURL !== undefined && { defaultExternalURL }),
     config: {
       ...(loaded === undefined ? {} : { loaded: { ...loaded, at: isoTime(loaded.at) } }),
       ...(refused === undefined ? {} : { refused: { ...refused, at: isoTime(refused.at) } }),

@@ -32,6 +32,7 @@ export const WireViews = w.component(
   'Views',
   'The response of GET /api/tocsin/v1/views: the views of the Alerts page that everyone sees. They are in the file of `--web.views-file`.',
   {
+    banner: w.optional(w.text, 'A line of text that the page shows below its header.'),
     default: w.optional(w.text, 'The name of the view that the page shows first.'),
     grafanaUrl: w.optional(w.text, 'The URL of Grafana, for links to the panels of alerts.'),
     labels: w.optional(w.map(WireLabelStyle), 'How the page shows certain labels, by their names.'),

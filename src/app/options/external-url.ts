@@ -27,6 +27,11 @@ export function resolveExternalURL({ external, port, hostname }: ExternalURLInpu
   return resolved
 }
 
+/** Returns the URL at which a browser on this machine finds the web page. `text` is the address of a listener, such as `[::]:9093`. */
+export function localURL({ text, tls }: { readonly text: string; readonly tls: boolean }, prefix: string): string {
+  return `${tls ? 'https' : 'http'}://${text.replace(/^(?:\[::\]|0\.0\.0\.0):/, 'localhost:')}${prefix}`
+}
+
 function parse(url: string): GoUrl {
   try {
     return parseGoUrl(url)

@@ -41,7 +41,7 @@ time_intervals:
 receivers:
   - name: webhook
     webhook_configs:
-      # Any program that accepts POST requests there. config/demo/webhook-receiver.mjs is one.
+      # Any program that accepts POST requests there. In a clone of Tocsin, `node config/demo/webhook-receiver.mjs` starts one.
       - url: http://127.0.0.1:5001/
         send_resolved: true
   - name: blackhole

@@ -5,7 +5,10 @@ import { spawn } from 'node:child_process'
 import { createServer } from 'vite'
 
 const flags = process.argv.slice(2)
-const config = flagValue('config.file') === undefined ? ['--config.file=config/alertmanager.yml'] : []
+const config =
+  flagValue('config.file') === undefined
+    ? ['--config.file=config/alertmanager.yml', '--receiver-test.allow=127.0.0.1']
+    : []
 const server = serverUrl()
 
 const child = spawn('node_modules/.bin/node', ['--watch', 'src/main.ts', ...config, ...flags], {

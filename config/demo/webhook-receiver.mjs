@@ -1,5 +1,5 @@
 // A webhook receiver for the demo: prints a line for each alert of each notification, and returns the last notifications on GET.
-// Without Docker: `node config/demo/webhook-receiver.mjs`. The environment variable PORT sets the port, which is 5001 by default.
+// Start it with `node config/demo/webhook-receiver.mjs`. It listens at 127.0.0.1:5001, unless the environment has HOST or PORT.
 
 import { createServer } from 'node:http'
 
@@ -41,4 +41,5 @@ function respond(url, response) {
 
 // The first process of a container ignores signals that it does not handle.
 for (const signal of ['SIGTERM', 'SIGINT']) process.on(signal, () => process.exit(0))
-server.listen(Number(process.env.PORT ?? 5001))
+const { HOST = '127.0.0.1', PORT = '5001' } = process.env
+server.listen(Number(PORT), HOST, () => process.stdout.write(`Waiting for notifications at http://${HOST}:${PORT}/\n`))

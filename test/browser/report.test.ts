@@ -1,13 +1,9 @@
 // The report tab in Chromium: from a finding to the changed configuration, and from a figure to its entries.
 
-import { mkdir } from 'node:fs/promises'
 import { expect, test } from 'vitest'
 import { teamConfiguration, writeNoisyHistory } from '../support/noisy-week.ts'
 import { pageFixture, seriousFaults } from '../support/page-fixture.ts'
-import { dataDirectory, startRouter } from '../support/processes/alert-router.ts'
-import { openBrowser } from '../support/processes/browser.ts'
 import { untilRecorded } from '../support/processes/until-recorded.ts'
-import { scratchDirectory } from '../support/scratch-directory.ts'
 import { openWebhookSink } from '../support/servers/webhook-sink.ts'
 
 test('advice can be tried, and a figure leads to the history', async () => {
@@ -27,6 +23,10 @@ receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url}' }] }]
   const { page } = opened
   await page.getByRole('link', { name: 'Noise report' }).click()
   await page.getByRole('article', { name: alertname }).getByText('Saves 5 of 6 notifications').waitFor()
+  const [days, hours] = await page.getByRole('figure').allInnerTexts()
+  expect(days).toMatch(/by day\s+\d\s+0\s.*[A-Z][a-z]{2} \d+/s)
+  expect(hours).toMatch(/of the week\s+1/)
+  expect(await page.getByRole('article').innerText()).toMatch(/(?:[A-Z][a-z]{2} \d+\s+){3}/)
   expect(await seriousFaults(page)).toEqual([])
   await page.getByRole('table', { name: 'By alert' }).getByRole('link', { name: '6', exact: true }).click()
   await expect
@@ -41,15 +41,11 @@ receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url}' }] }]
 })
 
 test('a noisy week from before a restart shows its advice and the downtime, also in Chinese', async () => {
-  await using scratch = await scratchDirectory()
-  const configFile = await scratch.write('alertmanager.yml', teamConfiguration('http://receiver.invalid'))
-  const directory = dataDirectory('tocsin', scratch.path)
-  await mkdir(directory, { recursive: true })
-  await writeNoisyHistory({ configFile, directory, end: Date.now() })
-  await using router = await startRouter('tocsin', { configFile, directory: scratch.path })
-  await using browser = await openBrowser()
-  const page = await browser.newPage({ locale: 'zh-CN' })
-  await page.goto(`${router.url}/#/history/report`)
+  await using fixture = await pageFixture({
+    configuration: teamConfiguration('http://receiver.invalid'),
+    writeHistory: writeNoisyHistory,
+  })
+  const { page } = await fixture.open('/history/report', { locale: 'zh-CN' })
   await expect
     .poll(() => page.getByRole('article').first().innerText())
     .toMatch(/PodRestart.*可减少 114 条.*3 条曾被认领/s)

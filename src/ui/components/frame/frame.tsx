@@ -13,6 +13,7 @@ import { ConnectionBanner } from './connection-banner.tsx'
 import classes from './frame.module.css'
 import { Header } from './header.tsx'
 import { MissingPartBanner } from './missing-part-banner.tsx'
+import { SiteBanner } from './site-banner.tsx'
 
 // No overlay is visible at first, so the browser loads their code after it has drawn the page.
 const Overlays = lazyPart(async () => (await import('./overlays.tsx')).Overlays)
@@ -56,6 +57,7 @@ export function Frame() {
       {/* This is a button because the router would interpret a link to `#main` as the URL of a page. */}
       <button type="button" className={classes.skip} onClick={focusMain}>{t`Skip to content`}</button>
       <Header isPainted={isPainted} onHelp={openHelp} />
+      <SiteBanner />
       <ConnectionBanner />
       <MissingPartBanner />
       <main id="main" tabIndex={-1} className={classes.main}>

@@ -51,7 +51,8 @@ function NoAlerts({ lastResolved }: { readonly lastResolved: string | undefined 
 /** Shows a new operator how to send the first alert. */
 function FirstAlert() {
   const { client } = useServices()
-  const command = `curl -H 'Content-Type: application/json' ${client.urlOf('api/v2/alerts')} -d '[{"labels":{"alertname":"Hello","severity":"info"}}]'`
+  // Without other labels, the alert goes to the default receiver.
+  const command = `curl -H 'Content-Type: application/json' ${client.urlOf('api/v2/alerts')} -d '[{"labels":{"alertname":"Hello"}}]'`
   return (
     <>
       <p>{t`No alert has been received yet. Add this server to the Prometheus configuration, or send a test alert:`}</p>

@@ -9,7 +9,7 @@ import { CopyButton } from '../../components/button/copy-button.tsx'
 import { formatList } from '../../i18n/formats.ts'
 import { AdviceOutcome } from './advice-outcome.tsx'
 import { findingTexts } from './finding-texts.ts'
-import { Strip } from './report-charts.tsx'
+import { Strip, StripAxis } from './report-charts.tsx'
 import classes from './report-page.module.css'
 
 interface AdviceListProps {
@@ -40,6 +40,7 @@ export function AdviceList({ report, isRunning, onPick }: AdviceListProps) {
                   <span className={classes.kind}>{findingTexts[finding.kind].name}</span>
                 </h3>
                 {index === 0 && <Strip report={report} alert={alert} />}
+                {index === 0 && <StripAxis report={report} />}
                 {index === 0 && alert.notifications > 0 && <Burden alert={alert} />}
                 <p className="quiet">{findingTexts[finding.kind].rule}</p>
               </div>

@@ -5,7 +5,7 @@ import type { ReactNode } from 'react'
 import type { WireReport, WireReportCounts } from '../../../features/report/schema.ts'
 import { formatAge } from '../../components/time/format-time.ts'
 import { HistoryLink } from './history-link.tsx'
-import { Strip } from './report-charts.tsx'
+import { Strip, StripAxis } from './report-charts.tsx'
 import classes from './report-page.module.css'
 
 const maxAlerts = 50
@@ -15,7 +15,7 @@ export function CountTables({ report }: { readonly report: WireReport }) {
   if (report.alertCount === 0) return null
   return (
     <>
-      <Table title={t`By alert`}>
+      <Table title={t`By alert`} axis={<StripAxis report={report} />}>
         {report.alerts.slice(0, maxAlerts).map((alert) => (
           <Row key={alert.alertname} report={report} counts={alert} view={{ alertname: alert.alertname }}>
             <Strip report={report} alert={alert} />
@@ -32,7 +32,15 @@ export function CountTables({ report }: { readonly report: WireReport }) {
   )
 }
 
-function Table({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+function Table({
+  title,
+  axis,
+  children,
+}: {
+  readonly title: string
+  readonly axis?: ReactNode
+  readonly children: ReactNode
+}) {
   const columns = [
     t`Name`,
     t`Sent`,
@@ -58,7 +66,7 @@ function Table({ title, children }: { readonly title: string; readonly children:
                   {name}
                 </th>
               ))}
-              <td />
+              <td>{axis}</td>
             </tr>
           </thead>
           <tbody>{children}</tbody>

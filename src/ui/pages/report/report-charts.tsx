@@ -17,6 +17,8 @@ const weekdays = Array.from({ length: 7 }, (_, index) =>
   new Date(2024, 0, index + 1).toLocaleDateString(language, { weekday: 'short' }),
 )
 
+const shortDate: Intl.DateTimeFormatOptions = { month: 'short', day: 'numeric' }
+
 /** The notifications of each day, beside those of the period before. */
 export function DayChart({ report: { days, total, timeZone } }: { readonly report: WireReport }) {
   const hasPrevious = total.previous !== undefined
@@ -24,8 +26,14 @@ export function DayChart({ report: { days, total, timeZone } }: { readonly repor
   const step = Math.ceil(days.length / maxLabelledDays)
   return (
     <figure className={classes.chart}>
-      <figcaption>{hasPrevious ? t`By day; left bars: the period before` : t`By day`}</figcaption>
+      <figcaption>
+        {hasPrevious ? t`Notifications by day; left bars: the period before` : t`Notifications by day`}
+      </figcaption>
       <div className={classes.days}>
+        <div className={classes.scale} aria-hidden>
+          <span>{max}</span>
+          <span>0</span>
+        </div>
         {days.map((day, index) => {
           const name = (parts: Intl.DateTimeFormatOptions): string =>
             new Date(day.from).toLocaleDateString(language, { timeZone, ...parts })
@@ -42,7 +50,8 @@ export function DayChart({ report: { days, total, timeZone } }: { readonly repor
                 )}
                 <span style={{ height: `${(100 * day.notifications) / max}%` }} />
               </span>
-              <span>{index % step === 0 && name(step === 1 ? { weekday: 'short' } : { day: 'numeric' })}</span>
+              <span className={classes.date}>{index % step === 0 && name({ weekday: 'short' })}</span>
+              <span className={classes.date}>{index % (2 * step) === 0 && name(shortDate)}</span>
             </HistoryLink>
           )
         })}
@@ -54,9 +63,22 @@ export function DayChart({ report: { days, total, timeZone } }: { readonly repor
 /** The notifications of each hour of the week. A cell leads to the latest of its hours. */
 export function WeekChart({ report: { hours } }: { readonly report: WireReport }) {
   const max = Math.max(...hours.map(({ notifications }) => notifications))
+  const shadeOf = (count: number) => ({ opacity: 0.2 + (0.8 * count) / max })
   return (
     <figure className={classes.chart}>
-      <figcaption>{t`By hour of the week`}</figcaption>
+      <figcaption className={classes.ends}>
+        {t`By hour of the week`}
+        {max > 0 && (
+          <span className={classes.legend}>
+            {[...new Set([1, Math.ceil(max / 2), max])].map((count) => (
+              <span key={count}>
+                <span className={classes.cell} style={shadeOf(count)} />
+                {count}
+              </span>
+            ))}
+          </span>
+        )}
+      </figcaption>
       {weekdays.map((weekday, row) => (
         <div key={weekday} className={classes.hours}>
           {weekday}
@@ -69,7 +91,7 @@ export function WeekChart({ report: { hours } }: { readonly report: WireReport }
                 period={{ from: latest, to: new Date(Date.parse(latest) + hour).toISOString() }}
                 title={`${weekday} ${column}:00: ${notifications}`}
               >
-                <span className={classes.cell} style={{ opacity: 0.2 + (0.8 * notifications) / max }} />
+                <span className={classes.cell} style={shadeOf(notifications)} />
               </HistoryLink>
             )
           })}
@@ -118,5 +140,23 @@ export function Strip({
         />
       </svg>
     </HistoryLink>
+  )
+}
+
+/** The dates at the start, the middle and the end of a strip. For a short period, also the times. */
+export function StripAxis({ report: { from, to, days, timeZone } }: { readonly report: WireReport }) {
+  const [start, end] = [Date.parse(from), Date.parse(to)]
+  const isShort = days.length <= 2
+  const format = new Intl.DateTimeFormat(language, {
+    timeZone,
+    ...shortDate,
+    ...(isShort && { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }),
+  })
+  return (
+    <div className={`${classes.chart} ${classes.ends}`}>
+      {(isShort ? [start, end] : [start, (start + end) / 2, end]).map((time) => (
+        <span key={time}>{format.format(time)}</span>
+      ))}
+    </div>
   )
 }

@@ -83,6 +83,7 @@ export function Problems() {
           <p>{t`Firing alerts arrive after their end, so no one is notified of them. The clocks differ by at least ${data.clockDifference} seconds. Check the time on this machine and on those that send alerts.`}</p>
         </Problem>
       )}
+      {data.defaultExternalURL !== undefined && <LinkProblem url={data.defaultExternalURL} />}
       {storage.quarantined.map(({ at, file, to, count, error, recoveredRows, uncertainRows }) => (
         <Problem
           key={JSON.stringify([file, to])}
@@ -126,6 +127,23 @@ function PartProblems({ config: { parts = [], kubernetesProblem } }: Pick<WireOp
         </Problem>
       ))}
     </>
+  )
+}
+
+/** The server only guesses its URL. The guess is doubtful if this browser has come by another host or port. */
+function LinkProblem({ url }: { readonly url: string }) {
+  if (new URL(url).host === location.host) return null
+  const flag = `--web.external-url=${location.origin}${location.pathname.replace(/\/[^/]*$/, '')}`
+  return (
+    <Problem severity="warning" title={t`Links in notifications may not work`}>
+      <p>
+        <Trans>
+          All links, including those to acknowledge an alert, begin with <code className="mono">{url}</code>. You have
+          opened this page at another address. If your team uses that address too, start Tocsin with{' '}
+          <code className="mono">{flag}</code>.
+        </Trans>
+      </p>
+    </Problem>
   )
 }
 

@@ -5,6 +5,7 @@ import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
 import { integrationLabel } from '../../../model/integration-name.ts'
+import { WebhookHint } from '../../alerts/webhook-hint.tsx'
 import { useReceiverRecords } from '../../api/queries.ts'
 import { Button } from '../../components/button/button.tsx'
 import { TextWithLinks } from '../../components/text/safe-link.tsx'
@@ -110,6 +111,7 @@ function LastFailure({ failure, isFailing }: LastFailureProps) {
       <div className={classes.error}>
         <TextWithLinks text={failure.error} />
       </div>
+      {isFailing && <WebhookHint error={failure.error} />}
     </>
   )
 }

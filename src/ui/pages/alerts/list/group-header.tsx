@@ -8,6 +8,7 @@ import { integrationLabel } from '../../../../model/integration-name.ts'
 import { LabelButtons } from '../../../alerts/label-buttons.tsx'
 import type { LabelStyles } from '../../../alerts/label-styles.ts'
 import { severities } from '../../../alerts/severity.ts'
+import { WebhookHint } from '../../../alerts/webhook-hint.tsx'
 import { Button, buttonClass } from '../../../components/button/button.tsx'
 import type { PickLabel } from '../../../components/labels/label-button.tsx'
 import { Age, Countdown, ShortTime } from '../../../components/time/times.tsx'
@@ -218,6 +219,7 @@ function Failure({ integration, receiver }: FailureProps) {
           {name} failed <Age at={at} /> ago: {error}
         </Trans>
       )}
+      <WebhookHint error={error} />
     </span>
   )
 }

@@ -6,6 +6,7 @@ import { useState } from 'react'
 import type { WireReceiverTest, WireTestAttempt } from '../../../../features/receiver-test/schema.ts'
 import { integrationLabel, integrationName } from '../../../../model/integration-name.ts'
 import { parseMatchers } from '../../../../model/matchers/matcher-parser.ts'
+import { WebhookHint } from '../../../alerts/webhook-hint.tsx'
 import { Button } from '../../../components/button/button.tsx'
 import { DialogForm } from '../../../components/dialog/dialog-form.tsx'
 import { ChoiceGroup } from '../../../components/field/choice-group.tsx'
@@ -79,6 +80,7 @@ function Attempt({ attempt }: { readonly attempt: WireTestAttempt }) {
       ) : (
         <span className={classes.failed}>{isPartial ? t`sent only in part: ${error}` : t`failed: ${error}`}</span>
       )}
+      <WebhookHint error={error} />
       {response !== undefined && <pre>{`HTTP ${response.status}\n${response.body}`}</pre>}
       {payload !== undefined && (
         <details>

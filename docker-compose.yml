@@ -10,7 +10,7 @@
 # With a Valkey as the engine of their cluster: `TOCSIN_ENGINE=redis://valkey:6379 docker compose --profile ha-engine up`.
 #
 # If a port is in use, choose another one: `TOCSIN_PORT=9193 docker compose up`; also PROMETHEUS_PORT, MAILPIT_PORT, WEBHOOK_PORT.
-# The ports are open on this machine only. The configuration is in config/demo/.
+# The ports are open on this machine only. The configuration is in config/demo/; `npm run demo` runs it without Docker.
 
 x-restricted: &restricted
   cap_drop: [ALL]
@@ -25,6 +25,10 @@ x-tocsin: &tocsin
     - --storage.path=/alertmanager
     # For the links in notifications.
     - --web.external-url=http://localhost:${TOCSIN_PORT:-9093}
+    - --web.views-file=/etc/alertmanager/views.yml
+    # For the button Test on the Status page.
+    - --receiver-test.allow=webhook
+    - --receiver-test.allow=mailpit
     # The name of all Tocsins. It is that of this container alone without the profile `ha`.
     - --cluster.peer=tocsins:9094
     - --cluster.engine=${TOCSIN_ENGINE:-}
@@ -90,6 +94,7 @@ services:
     <<: *restricted
     image: node:24-bookworm-slim
     command: [node, /demo/webhook-receiver.mjs]
+    environment: { HOST: 0.0.0.0 }
     ports: ['127.0.0.1:${WEBHOOK_PORT:-5001}:5001']
     volumes: ['./config/demo:/demo:ro']
     user: '1000:1000'

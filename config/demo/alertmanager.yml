@@ -1,5 +1,6 @@
 # The demo: the platform and shop teams have a webhook, and the database team has a mailbox. Informational alerts cause no notifications.
-# The format is Alertmanager's, apart from `escalate` and `acknowledge_links`. To reload it after an edit: `docker compose kill -s HUP tocsin`.
+# The format is Alertmanager's, apart from `message_style`, `escalate` and `acknowledge_links`.
+# After an edit, run `docker compose kill -s HUP tocsin`, or start `npm run demo` again.
 
 global:
   message_style: readable
@@ -13,16 +14,15 @@ route:
   receiver: webhook
   # Alerts with equal values of these labels form a group, and are notified together.
   group_by: [alertname, cluster]
-  # Short intervals for the demo. The defaults are 30s, 5m and 4h.
+  # Short times for the demo. By default, group_wait is 30s, and group_interval 5m.
   group_wait: 5s
-  group_interval: 20s
-  repeat_interval: 1h
   routes:
     # A receiver without integrations: these alerts appear on the web page, and cause no notifications.
     - matchers: [severity="info"]
       receiver: blackhole
-    - matchers: [team="database"]
+    - matchers: [team="db"]
       receiver: database-mail
+      group_interval: 20s
       # Unless someone follows the link in a mail and acknowledges, two more mails follow.
       escalate:
         - { after: 30s, receiver: second-line }
@@ -30,9 +30,11 @@ route:
     # `continue` also tries the next routes, so this alert reaches two receivers.
     - matchers: [alertname="LoginSlow"]
       receiver: database-mail
+      group_interval: 20s
       continue: true
     - matchers: [team=~"shop|platform"]
       receiver: webhook
+      group_interval: 20s
 
 # A critical alert inhibits the warnings of the same instance.
 inhibit_rules:

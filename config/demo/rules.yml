@@ -1,4 +1,5 @@
 # Demo alerts that are computed from constants and the time of day. Only TargetDown depends on a measurement.
+# Without a Prometheus, scripts/demo/scripted-alerts.ts fires all the others.
 
 groups:
   - name: always-firing
@@ -20,18 +21,18 @@ groups:
 
       # Two alerts with the same name, which are notified in one mail.
       - alert: DiskFillingUp
-        expr: vector(91)
-        labels: { severity: warning, team: database, instance: 'db-1:9100' }
-        annotations: { summary: 'The disk of db-1 is {{ $value }} % full' }
+        expr: vector(1)
+        labels: { severity: warning, team: db, instance: 'db-1:9100' }
+        annotations: { summary: 'The disk of db-1 is 91 % full' }
       - alert: DiskFillingUp
-        expr: vector(88)
-        labels: { severity: warning, team: database, instance: 'db-2:9100' }
-        annotations: { summary: 'The disk of db-2 is {{ $value }} % full' }
+        expr: vector(1)
+        labels: { severity: warning, team: db, instance: 'db-2:9100' }
+        annotations: { summary: 'The disk of db-2 is 88 % full' }
 
       # Informational: its receiver has no integrations.
       - alert: BackupFinished
         expr: vector(1)
-        labels: { severity: info, team: database, instance: 'db-1:9100' }
+        labels: { severity: info, team: db, instance: 'db-1:9100' }
         annotations: { summary: 'Last night''s backup took 40 minutes' }
 
   - name: coming-and-going

@@ -15,7 +15,7 @@ route:
   # Alerts with equal values of these labels form a group, and are notified together.
   group_by: [alertname, cluster]
   # Short times for the demo. By default, group_wait is 30s, and group_interval 5m.
-  group_wait: 5s
+  group_wait: 10s
   routes:
     # A receiver without integrations: these alerts appear on the web page, and cause no notifications.
     - matchers: [severity="info"]
@@ -36,9 +36,9 @@ route:
       receiver: webhook
       group_interval: 20s
 
-# A critical alert inhibits the warnings of the same instance.
+# A node that is down inhibits its own warnings.
 inhibit_rules:
-  - source_matchers: [severity="critical"]
+  - source_matchers: [alertname="NodeDown"]
     target_matchers: [severity="warning"]
     equal: [cluster, instance]
 

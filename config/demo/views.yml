@@ -1,4 +1,4 @@
-# Settings of the demo's web page (--web.views-file).
+# Settings of the demo's web page (--web.views-file). If you set MAILPIT_PORT for Docker, change the port here too.
 
 banner: 'This is a demo: all alerts are made up. Its mails are at http://localhost:8025'
 views:

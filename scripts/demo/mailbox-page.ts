@@ -29,6 +29,6 @@ function listOf(mails: readonly ReceivedMail[]): string {
   td:not(:last-child) { white-space: nowrap }
 </style>
 <h1>Mailbox of the Tocsin demo</h1>
-<p>${mails.length === 0 ? 'The first mails arrive within half a minute.' : 'Open a mail, and press Acknowledge in it.'} This list updates itself.
+<p>${mails.length === 0 ? 'The first mails arrive within half a minute.' : 'Open a mail about KubePersistentVolumeFillingUp, and press Acknowledge in it.'} This list updates itself.
 <table><tr><th>Time<th>To<th>Subject${rows.reverse().join('\n')}</table>`
 }

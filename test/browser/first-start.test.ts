@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { openBrowser } from '../support/processes/browser.ts'
-import { run, startProcess } from '../support/processes/child-process.ts'
+import { startProcess } from '../support/processes/child-process.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 
 const cwd = join(import.meta.dirname, '../..')
@@ -37,7 +37,8 @@ test('the test alert is delivered once the webhook that the page names is starte
   // Fails if another program has the port, before anything is sent to it.
   await (await startWebhook(opened)).stop()
   const { url, page, testWebhook } = await start(opened)
-  await run(['sh', '-c', await page.getByText(/^curl /).innerText()])
+  const [, target = '', body = ''] = /(http\S+) -d '(.*)'/.exec(await page.getByText(/^curl /).innerText()) ?? []
+  await fetch(target, { method: 'POST', headers: { 'content-type': 'application/json' }, body })
   await page.getByText(webhookCommand).waitFor()
   const webhook = await startWebhook(opened)
   await webhook.printed(/FIRING Hello/)

@@ -152,3 +152,17 @@ test.each([
   expect(await seriousFaults(page)).toEqual([])
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(viewport.width)
 })
+
+test.each([
+  ['127.0.0.1', 0],
+  ['tocsin-0', 1],
+])('a default external URL with the host %s causes %i warnings', async (host, count) => {
+  const operation = (await router.get('/api/tocsin/v1/operation')) as object
+  await using page = await browser.newPage()
+  // A test cannot choose the name of the machine.
+  const json = { ...operation, defaultExternalURL: router.url.replace('127.0.0.1', host) }
+  await page.route('**/v1/operation', (route) => route.fulfill({ json }))
+  await page.goto(`${router.url}/#/status`)
+  await page.getByText('Damaged data was quarantined').waitFor()
+  expect(await page.getByText('Links in notifications may not work').count()).toBe(count)
+})

@@ -6,7 +6,7 @@ import type { ReactNode } from 'react'
 import type { WireAffectedAlerts, WireNotificationCounts, WireSimulation } from '../../../features/simulation/schema.ts'
 import { targetLabel } from '../../../model/integration-name.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
-import { ShortTime } from '../../components/time/times.tsx'
+import { ExactTime, ShortTime } from '../../components/time/times.tsx'
 import { formatNumber } from '../../i18n/formats.ts'
 import classes from './simulation-result.module.css'
 
@@ -43,7 +43,7 @@ export function SimulationResult({
         <strong>{differs ? summaryOf(total) : t`No difference.`}</strong>{' '}
         <span className="quiet">
           <Trans>
-            Replayed {eventCount} from <ShortTime at={from} /> to <ShortTime at={to} />.
+            Replayed {eventCount} from <ExactTime at={from} /> to <ExactTime at={to} />.
           </Trans>
         </span>
       </p>

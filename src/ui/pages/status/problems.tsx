@@ -130,10 +130,11 @@ function PartProblems({ config: { parts = [], kubernetesProblem } }: Pick<WireOp
   )
 }
 
-/** The server only guesses its URL. The guess is doubtful if this browser has come by another host or port. */
+/** The server only guesses its URL. The guess is doubtful if this browser has come by another address. */
 function LinkProblem({ url }: { readonly url: string }) {
-  if (new URL(url).host === location.host) return null
-  const flag = `--web.external-url=${location.origin}${location.pathname.replace(/\/[^/]*$/, '')}`
+  const path = location.pathname.replace(/\/[^/]*$/, '')
+  if (new URL(url).origin === location.origin + path) return null
+  const flag = `--web.external-url=${location.origin}${path}`
   return (
     <Problem severity="warning" title={t`Links in notifications may not work`}>
       <p>
@@ -141,7 +142,8 @@ function LinkProblem({ url }: { readonly url: string }) {
           All links, including those to acknowledge an alert, begin with <code className="mono">{url}</code>. You have
           opened this page at another address. If your team uses that address too, start Tocsin with{' '}
           <code className="mono">{flag}</code>.
-        </Trans>
+        </Trans>{' '}
+        {path !== '' && t`If a proxy removes the path from requests, also set --web.route-prefix=/.`}
       </p>
     </Problem>
   )

@@ -73,7 +73,7 @@ export function DayChart({ chips }: { readonly chips: readonly Chip[] }) {
         {bars.slice(0, -1).map((bar, index) => (
           <span key={bar.start}>{index % hoursPerTick === 0 && timeOf(bar)}</span>
         ))}
-        <span>{t`now`}</span>
+        <span>{t({ message: 'now', context: 'end of a time axis' })}</span>
       </span>
     </figure>
   )

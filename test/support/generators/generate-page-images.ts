@@ -1,19 +1,27 @@
-// Takes the pictures of the web page in docs/images, from the built server with the alerts of two Kubernetes clusters:
+// Takes the pictures of the web page and of mails in docs/images, from the built server with the alerts of two Kubernetes clusters:
 //
-//   node test/support/generators/generate-page-images.ts [NAME…]
+//   npm run pictures -- [NAME…]
 //
-// The Chinese picture needs a font such as Debian's fonts-wqy-microhei.
+// The Chinese picture needs a font such as Debian's fonts-noto-cjk.
 
 /// <reference lib="dom" />
 
+import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { BrowserContextOptions, Page } from 'playwright-core'
+import { LabelSet } from '../../../src/model/labels/label-set.ts'
+import { clusterAlerts } from '../kubernetes/cluster-alerts.ts'
 import { clusterPage } from '../kubernetes/cluster-page.ts'
+import { writeNoisyHistory } from '../noisy-week.ts'
+import { pageFixture } from '../page-fixture.ts'
+import { mailServer } from '../servers/mail-server.ts'
 
 interface Picture {
   /** Of the file, before `-light`, `-dark` or `-phone`. */
   readonly name: string
-  readonly url: string
+  /** Absent for a mail, which is shown in its whole length. */
+  readonly url?: string
   /** By default, light, dark and phone. */
   readonly variants?: Readonly<Record<string, BrowserContextOptions>>
   /** Brings the page into the state to be shown; returns when it is there. */
@@ -21,6 +29,9 @@ interface Picture {
 }
 
 const desktop = { viewport: { width: 1280, height: 800 } }
+/** Low, so that the first screen of the README has room for text. */
+const readme = { viewport: { width: 1280, height: 624 } }
+const letter = { viewport: { width: 680, height: 400 } }
 const phone = { viewport: { width: 360, height: 740 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true }
 
 const usualVariants: Readonly<Record<string, BrowserContextOptions>> = {
@@ -32,7 +43,7 @@ const usualVariants: Readonly<Record<string, BrowserContextOptions>> = {
 const pictures: readonly Picture[] = [
   {
     name: 'alerts',
-    variants: { light: { ...desktop, colorScheme: 'light' }, chinese: { ...desktop, locale: 'zh-CN' } },
+    variants: { light: readme, chinese: { ...readme, locale: 'zh-CN' } },
     url: '/alerts',
     prepare: (page) => page.getByRole('search').waitFor(),
   },
@@ -40,7 +51,7 @@ const pictures: readonly Picture[] = [
     name: 'wall',
     url: '/wall',
     variants: { dark: { viewport: { width: 1920, height: 1080 }, colorScheme: 'dark' } },
-    prepare: (page) => page.getByRole('listitem').first().waitFor(),
+    prepare: (page) => page.getByText('page 1 of').waitFor(),
   },
   {
     name: 'calendar',
@@ -58,23 +69,64 @@ const pictures: readonly Picture[] = [
       await page.getByRole('button', { name: 'Simulate' }).click()
       await page.getByText('By receiver').waitFor()
       await page.getByRole('list', { name: 'Routes' }).getByText('blackhole').nth(1).waitFor()
+      await page.getByText('By receiver').scrollIntoViewIfNeeded()
     },
+  },
+  {
+    name: 'report',
+    url: '/history/report',
+    variants: { light: desktop },
+    prepare: (page) => page.getByRole('link', { name: 'Export CSV' }).waitFor({ timeout: 120_000 }),
+  },
+  {
+    name: 'mail',
+    variants: { light: letter, dark: { ...letter, colorScheme: 'dark' }, phone: { viewport: phone.viewport } },
+    prepare: (page) => showMail(page, {}),
+  },
+  {
+    name: 'readable-mail',
+    variants: { light: letter },
+    prepare: (page) => showMail(page, { message_style: 'readable', acknowledge_links: true }),
   },
 ]
 
+if (execFileSync('fc-list', [':lang=zh']).length === 0)
+  throw new Error('missing: a Chinese font, such as fonts-noto-cjk')
 const wanted = process.argv.slice(2)
-await using fixture = await clusterPage()
+await using fixture = await clusterPage({ writeHistory: writeNoisyHistory })
+await fixture.router.post('/api/tocsin/v1/acknowledgements', {
+  createdBy: 'database-on-call',
+  fingerprints: clusterAlerts.slice(0, 1).map(({ labels }) => LabelSet.fromRecord(labels).fingerprint),
+})
 for (const { name, url, prepare, variants = usualVariants } of pictures) {
   if (wanted.length > 0 && !wanted.includes(name)) continue
   for (const [variant, options] of Object.entries(variants)) {
-    await using opened = await fixture.open(url, { timezoneId: 'UTC', ...options })
-    const { page } = opened
-    if (name !== 'wall') await page.locator('[data-state=live], [data-state=paused]').waitFor()
+    await using page = await fixture.browser.newPage({ timezoneId: 'UTC', ...options })
+    if (url !== undefined) await page.goto(`${fixture.router.url}/#${url}`)
+    if (url !== undefined && name !== 'wall') await page.locator('[data-state=live], [data-state=paused]').waitFor()
     await prepare(page)
     await page.waitForLoadState('networkidle')
     await page.evaluate(showUsualPaths)
-    await page.screenshot({ path: join(import.meta.dirname, `../../../docs/images/${name}-${variant}.png`) })
+    const file = `docs/images/${name}-${variant}.png`
+    await page.screenshot({ path: join(import.meta.dirname, '../../..', file), fullPage: url === undefined })
+    process.stdout.write(`${file}\n`)
   }
+}
+
+/** Shows the mail that a receiver with these settings gets about the first group of alerts. */
+async function showMail(page: Page, settings: object): Promise<void> {
+  await using smtp = await mailServer()
+  await using sender = await pageFixture({
+    configuration: JSON.stringify({
+      global: { smtp_smarthost: smtp.smarthost, smtp_from: 'tocsin@example.org', smtp_require_tls: false },
+      route: { receiver: 'database-team', group_by: ['alertname', 'cluster'], group_wait: '1s' },
+      receivers: [{ name: 'database-team', email_configs: [{ to: 'database-team@example.org' }], ...settings }],
+    }),
+    flags: ['--web.external-url=https://alerts.example.org'],
+  })
+  await sender.fire(...clusterAlerts.slice(0, 3))
+  while (smtp.mails[0] === undefined) await sleep(100)
+  await page.setContent(smtp.mails[0].html)
 }
 
 /** Runs in the browser: shows the usual folder of the configuration instead of the temporary one of this program. */

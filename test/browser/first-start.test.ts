@@ -18,6 +18,7 @@ async function start(opened: AsyncDisposableStack, ...flags: readonly string[]) 
   const url = /url=(http:\/\/localhost:\d+)/.exec(server.output())?.[1] ?? ''
   const page = await opened.use(await openBrowser()).newPage()
   await page.goto(url)
+  await page.getByText('All quiet').waitFor()
   const testWebhook = async (): Promise<void> => {
     await page.goto(`${url}/#/status`)
     await page.getByRole('button', { name: 'Test webhook' }).click()
@@ -40,6 +41,7 @@ test('the test alert is delivered once the webhook that the page names is starte
   const [, target = '', body = ''] = /(http\S+) -d '(.*)'/.exec(await page.getByText(/^curl /).innerText()) ?? []
   await fetch(target, { method: 'POST', headers: { 'content-type': 'application/json' }, body })
   await page.getByText(webhookCommand).waitFor()
+  await page.getByRole('img', { name: '1 failing receiver' }).waitFor()
   const webhook = await startWebhook(opened)
   await webhook.printed(/FIRING Hello/)
   await page.getByText(webhookCommand).waitFor({ state: 'detached' })

@@ -25,6 +25,7 @@ export const liveEvents = [
   'group opened',
   'group flushed',
   'group closed',
+  'notification attempted',
   'notification sent',
   'notification held',
   'fallback started',
@@ -91,6 +92,11 @@ export class ChangeCounter {
       case 'group flushed':
       case 'group closed':
         this.#groups++
+        return true
+      case 'notification attempted':
+        // An attempt that is retried has no other event, but its receiver is now failing.
+        if (event.error === undefined) return false
+        this.#haveReceiversChanged = true
         return true
       case 'notification sent':
         this.#notifications.sent++

@@ -119,6 +119,7 @@ function whyOutOfOrder(
     (view) =>
       view.isActive &&
       view.firing.has(alert) &&
+      view.acknowledged.has(alert) &&
       evidence.allDuring(view.from, view.from).every((each) => !each.isUp || each.acknowledged.has(alert)),
   )
   // Steps that a reload adds later know nothing of it.

@@ -70,7 +70,7 @@ export function reviewDigest(entries: readonly QueuedEntry[], context: DigestCon
         listed.set(fingerprint, alert)
       continue
     }
-    if (receipt.state === 'none' && verdict === 'rerouted' && hasNext && isOnlyRecordOfEnd(entry, context)) {
+    if (receipt.state === 'none' && verdict === 'rerouted' && hasNext && sendResolved && isEndOwedToStep(entry, now)) {
       late.push(entry)
       continue
     }
@@ -96,19 +96,9 @@ export function reviewDigest(entries: readonly QueuedEntry[], context: DigestCon
   }
 }
 
-/** A step is owed the end of an alert that fires again without having reached it. If its group has sent a message since, only this entry knows that. */
-function isOnlyRecordOfEnd(
-  { alert, source }: QueuedEntry,
-  { notificationLog, integration, sendResolved, now }: DigestContext,
-): boolean {
-  if (
-    !sendResolved ||
-    source?.isNew !== false ||
-    !isResolvedAt(alert, now) ||
-    !alert.annotations.has(escalatedFromAnnotation)
-  )
-    return false
-  return holdIn(notificationLog.get(entryKey(source.groupKey, integration))?.data) === undefined
+/** A step is owed the end of an alert that fires again without having reached it. Its group may have closed since, so only this entry knows that. */
+function isEndOwedToStep({ alert, source }: QueuedEntry, now: Instant): boolean {
+  return source?.isNew === false && isResolvedAt(alert, now) && alert.annotations.has(escalatedFromAnnotation)
 }
 
 /** @param corrections what the integration really has of the alerts */

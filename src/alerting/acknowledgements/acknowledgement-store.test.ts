@@ -62,3 +62,19 @@ test.each([
   await replicate(fresh.records, old.records)
   expect(old.store.find(labels.fingerprint) !== undefined).toBe(hasEarlierStart)
 })
+
+test.each([
+  { how: 'whose alert has resolved leaves nothing', after: 2 * hour, rows: 0 },
+  { how: 'that a person has removed leaves a tombstone', after: minute, rows: 1 },
+])('after two days, an acknowledgement $how', async ({ after, rows }) => {
+  const clock = new ManualClock()
+  const alert = postedAt(clock.now())
+  const { alerts, store, records } = openMember(clock, () => undefined)
+  await alerts.put([alert])
+  await store.acknowledge([alert], { createdBy: 'on-call', comment: '', endsAt: undefined })
+  await clock.advance(after)
+  await store.end(labels.fingerprint)
+  await clock.advance(48 * hour)
+  await records.gc()
+  expect(records.rows.size).toBe(rows)
+})

@@ -7,12 +7,15 @@ import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { Notification } from '../../model/notification.ts'
-import { type Instant, isInstant } from '../../model/time/instant.ts'
+import { day, type Instant, isInstant } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { RecordCollection, RecordWrite } from '../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
 import type { Group } from '../dispatch/group.ts'
+
+/** How long a deletion is remembered if the episode has ended. A member that brings the acknowledgement back later finds no alert for it. */
+const tombstoneAge = day
 
 /** What a person says when acknowledging. */
 export type AcknowledgementInput = Pick<Acknowledgement, 'createdBy' | 'comment' | 'endsAt'>
@@ -39,12 +42,10 @@ export class AcknowledgementStore {
     const { bus, records } = options
     this.#records = records.collection({ name: 'acknowledgements', decode })
     this.#records.subscribe(({ key: fingerprint, value, previous, isReplicated }) => {
-      if (
-        value !== undefined &&
-        value.createdAt === previous?.createdAt &&
-        value.alertStartsAt !== previous.alertStartsAt
-      )
-        return
+      const isCarriedOver =
+        value && value.createdAt === previous?.createdAt && value.alertStartsAt !== previous.alertStartsAt
+      const isBroughtBack = value && value.createdAt < options.clock.now() - tombstoneAge && !this.find(fingerprint)
+      if (isCarriedOver || isBroughtBack) return
       if (value !== undefined) bus.emit({ type: 'alert acknowledged', fingerprint, acknowledgement: value })
       else if (previous !== undefined && isReplicated)
         bus.emit({ type: 'acknowledgement ended', fingerprint, acknowledgement: previous })
@@ -106,7 +107,7 @@ export class AcknowledgementStore {
   async end(fingerprint: Fingerprint, author?: string): RecordWrite {
     const acknowledgement = this.#records.get(fingerprint)
     if (acknowledgement === undefined) return undefined
-    const written = this.#records.delete(fingerprint)
+    const written = this.#records.delete(fingerprint, this.find(fingerprint) ? undefined : tombstoneAge)
     this.#options.bus.emit({ type: 'acknowledgement ended', fingerprint, acknowledgement, author })
     return written
   }

@@ -96,3 +96,15 @@ test('after its disposal it does not listen to the bus', () => {
   sent()
   expect(results.find('g', integration)).toBeUndefined()
 })
+
+test('a result is kept for at least a day, and not for ever', async () => {
+  const { clock, results, sent } = setUp()
+  sent('old')
+  const found = []
+  for (const groupKey of ['second day', 'third day']) {
+    await clock.advance(25 * 3_600_000)
+    sent(groupKey)
+    found.push(results.find('old', integration)?.result)
+  }
+  expect(found).toEqual(['sent', undefined])
+})

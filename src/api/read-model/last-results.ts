@@ -4,7 +4,7 @@
 import type { EventBus } from '../../model/events/event-bus.ts'
 import { type IntegrationRef, integrationName } from '../../model/integration-name.ts'
 import type { FailureReason, NotificationReason } from '../../model/notification.ts'
-import type { Instant } from '../../model/time/instant.ts'
+import { day, type Instant } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 
 /** The result of an integration's last notification about a group. */
@@ -47,7 +47,7 @@ export interface IntegrationRecord {
 export interface LastResultsOptions {
   readonly clock: Clock
   readonly bus: EventBus
-  /** At least this many of the latest results are kept in memory, and at most twice as many. */
+  /** At least this many results of the last day are kept in memory, and at most twice as many. */
   readonly capacity?: number
 }
 
@@ -56,8 +56,9 @@ const defaultCapacity = 20_000
 export class LastResults implements Disposable {
   readonly #clock: Clock
   readonly #capacity: number
-  /** The latest results. When this map has `capacity` entries, it replaces `#previous`, and a new map begins. */
+  /** The latest results. When this map has `capacity` entries or is a day old, it replaces `#previous`, and a new map begins. */
   #recent = new Map<string, NotificationResult>()
+  #recentSince: Instant
   /** Older results. They are evicted all at once, because a Map becomes slow when its first entries are deleted one by one. */
   #previous: ReadonlyMap<string, NotificationResult> = new Map()
   readonly #records = new Map<string, IntegrationRecord>()
@@ -66,6 +67,7 @@ export class LastResults implements Disposable {
   constructor({ clock, bus, capacity = defaultCapacity }: LastResultsOptions) {
     this.#clock = clock
     this.#capacity = capacity
+    this.#recentSince = clock.now()
     this.#unsubscribe = [
       bus.on('notification sent', ({ integration, notification: { groupKey }, reason, problem }) => {
         const at = clock.now()
@@ -120,7 +122,8 @@ export class LastResults implements Disposable {
 
   #remember(groupKey: string, integration: IntegrationRef, result: NotificationResult): void {
     this.#recent.set(keyOf(groupKey, integration), result)
-    if (this.#recent.size < this.#capacity) return
+    if (this.#recent.size < this.#capacity && result.at < this.#recentSince + day) return
+    this.#recentSince = result.at
     this.#previous = this.#recent
     this.#recent = new Map()
   }

@@ -40,7 +40,7 @@ export type RecordContent = Pick<RecordRow, 'json' | 'validUntil'>
 interface RecordCollectionOptions<T> {
   readonly clock: Clock
   readonly format: RecordFormat<T>
-  readonly write: (key: string, content: RecordContent) => RecordWrite
+  readonly write: (key: string, content: RecordContent, tombstoneAge?: Duration) => RecordWrite
 }
 
 /** A map of records. It is read from memory, and changes apply at once. */
@@ -84,9 +84,9 @@ export class RecordCollection<T> {
     return write(key, { json, validUntil: Math.min(expiresAt, never) })
   }
 
-  /** Deletes a record. Does nothing if there is none. */
-  async delete(key: string): RecordWrite {
-    return this.#records.has(key) ? this.#options.write(key, { json: '', validUntil: 0 }) : undefined
+  /** Deletes a record. Does nothing if there is none. @param tombstoneAge in place of that of the format */
+  async delete(key: string, tombstoneAge?: Duration): RecordWrite {
+    return this.#records.has(key) ? this.#options.write(key, { json: '', validUntil: 0 }, tombstoneAge) : undefined
   }
 
   /** Calls `listener` after each change, but not when a record expires. Returns a function that removes the listener. */

@@ -53,8 +53,8 @@ export class RecordStore implements AsyncDisposable {
   collection<T>(format: RecordFormat<T>): RecordCollection<T> {
     if (this.#collections.has(format.name)) throw new Error(`the collection ${format.name} is open already`)
     const prefix = `${format.name}/`
-    const write = (key: string, content: RecordContent): RecordWrite =>
-      this.#write(prefix + key, content, format.tombstoneAge)
+    const write = (key: string, content: RecordContent, tombstoneAge = format.tombstoneAge): RecordWrite =>
+      this.#write(prefix + key, content, tombstoneAge)
     const collection = new RecordCollection({ clock: this.#clock, format, write })
     this.#collections.set(format.name, collection)
     for (const row of this.#rows.values()) if (row.key.startsWith(prefix)) this.#apply(row, false)

@@ -2,6 +2,9 @@
 
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { markdownTable } from '../../support/generators/markdown-table.ts'
+import { retentionDays } from '../month/installation.ts'
+import { dailyMeasures, measuredDays } from '../month/month-scenario.ts'
 import { type BenchResult, type MeasureResult, ratioOf, type ScenarioResult } from '../result.ts'
 import { scenarios as allScenarios } from '../scenario-list.ts'
 import { median } from '../statistics.ts'
@@ -26,9 +29,16 @@ export function writePage(result: BenchResult): void {
   const measuresOf = (wanted: (scenario: ScenarioResult) => boolean) =>
     scenarios.filter(wanted).flatMap(({ name, measures }) => measures.map((measure) => ({ ...measure, name })))
   const memory = measuresOf(({ name }) => name === 'memory')
-  const page = measuresOf(({ name }) => name === 'page')
+  const ownTable = (wanted: string): string =>
+    tableOf([
+      ['', 'Tocsin'],
+      ...measuresOf(({ name }) => name === wanted).map(({ title, unit, of }) => [
+        title,
+        withUnit(of.tocsin?.values ?? [], unit),
+      ]),
+    ])
   const ordinary = measuresOf(isOrdinary)
-  const load = measuresOf((each) => !isOrdinary(each) && each.name !== 'memory' && each.name !== 'page')
+  const load = measuresOf((each) => !isOrdinary(each) && !/^(?:memory|page|report|month-.*)$/.test(each.name))
   const { ahead = [], level = [], behind = [] } = Object.groupBy(load, standing)
   writeFileSync(join(docs, 'images/ratios.svg'), ratioChart([...ordinary, ...load]))
   writeFileSync(join(docs, 'images/memory.svg'), memoryPlot(memory))
@@ -75,9 +85,23 @@ A silence is flushed to the disk before it is confirmed. A reload parses YAML in
 
 With 100,000 alerts in 5,000 groups and 10,000 silences, in Chromium with an empty cache. The packaged Alertmanager has no page to compare with.
 
-| | Tocsin |
-| --- | --- |
-${page.map(({ title, unit, of }) => `| ${title} | ${withUnit(of.tocsin?.values ?? [], unit)} |`).join('\n')}
+${ownTable('page')}
+
+## The report on noisy alerts
+
+With a week of history in which 50 rules were short-lived (\`report\`).
+
+${ownTable('report')}
+
+## A month
+
+In \`month\`, the server's clock skips an hour at a time, and groups are flushed once an hour. All alerts are replaced each day by alerts with new labels. They go to a rota with two escalation steps, or to a receiver with a rate limit.
+People acknowledge and silence some of them, and the configuration is reloaded daily. The history is kept for ${retentionDays} days.
+
+${scenarios
+  .filter(({ name }) => name.startsWith('month'))
+  .map(monthTable)
+  .join('\n\n')}
 
 ${method(result)}
 `
@@ -95,8 +119,23 @@ function table(measures: readonly (MeasureResult & { readonly name: string })[])
     ...[of.tocsin, of.alertmanager].map((each) => withUnit(each?.values ?? [], unit)),
     `\`${name}\``,
   ])
-  const lines = [['', 'Tocsin', 'Alertmanager', 'Scenario'], Array(4).fill('---'), ...rows]
-  return lines.map((cells) => `| ${cells.join(' | ')} |`).join('\n')
+  return tableOf([['', 'Tocsin', 'Alertmanager', 'Scenario'], ...rows])
+}
+
+function monthTable({ title, measures }: ScenarioResult): string {
+  const days = measuredDays.full
+  const valuesOf = (key: string) => measures.find((measure) => measure.key === key)?.of.tocsin?.values ?? []
+  return tableOf([
+    [title, ...days.map((day) => `Day ${day}`)],
+    ...dailyMeasures.map(({ key, title, unit }) => [
+      title,
+      ...days.map((day) => withUnit(valuesOf(`${key} ${day}`), unit)),
+    ]),
+  ])
+}
+
+function tableOf([header = [], ...rows]: readonly (readonly string[])[]): string {
+  return markdownTable(header, rows).join('\n')
 }
 
 /** The key of each measure is its number of alerts. */

@@ -168,7 +168,7 @@ test('the overview counts notifications and failures, and leads to them', async 
   await using opened = await fixture.open('/history')
   const { page } = opened
   await page.getByText(/^Last 24 hours: \d+ notifications?, \d+ failed attempts?$/).waitFor()
-  await page.getByRole('row', { name: /^broken webhook\[0\]/ }).waitFor()
+  await page.getByRole('row', { name: /^broken webhook / }).waitFor()
   const disk = page.getByRole('row', { name: /^Disk/ })
   await disk.getByRole('link', { name: '1', exact: true }).click()
   await expect.poll(() => hash(page)).toMatch(/^#\/history\?filter={alertname="Disk"}&show=notifications&from=/)

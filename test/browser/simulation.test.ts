@@ -149,7 +149,7 @@ receivers:
   const loaded: string[] = []
   page.on('response', (response) => loaded.push(response.url()))
   await page.getByRole('tab', { name: 'Messages' }).click()
-  const chat = page.getByRole('article', { name: 'slack[0]' })
+  const chat = page.getByRole('article', { name: 'slack' })
   await chat.getByText('NEW <b>Lag</b>').first().waitFor()
   await page.getByText('no alert of this receiver has: .CommonLabels.owner').waitFor()
   const state = page.frameLocator('iframe').getByText('4 new', { exact: true })

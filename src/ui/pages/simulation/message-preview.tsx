@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro'
 import { useState } from 'react'
 import type { WirePreview, WirePreviewMessage } from '../../../features/simulation/preview/schema.ts'
+import { integrationLabel, parseIntegrationName } from '../../../model/integration-name.ts'
 import { ChoiceGroup } from '../../components/field/choice-group.tsx'
 import { SelectField } from '../../components/field/select-field.tsx'
 import { MailView } from '../../components/mail-view/mail-view.tsx'
@@ -81,8 +82,8 @@ function Message({ integration, fields, error }: WirePreviewMessage) {
   )
   const isMail = integration.startsWith('email') && fields.length > 0
   return (
-    <article className={classes.message} aria-label={integration}>
-      <h3>{integration}</h3>
+    <article className={classes.message} aria-label={integrationLabel(parseIntegrationName(integration))}>
+      <h3>{integrationLabel(parseIntegrationName(integration))}</h3>
       {error !== undefined && <p className={classes.problem}>{error}</p>}
       {isMail && <MailView subject={read('subject')} html={read('html')} text={read('text')} />}
       {!isMail && (

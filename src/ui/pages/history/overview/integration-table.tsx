@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import type { WireHistorySummary } from '../../../../features/history/schema.ts'
+import { integrationLabel, parseIntegrationName } from '../../../../model/integration-name.ts'
 import { formatNumber } from '../../../i18n/formats.ts'
 import classes from './integration-table.module.css'
 
@@ -27,7 +28,7 @@ export function IntegrationTable({ integrations }: Pick<WireHistorySummary, 'int
               <Link to="/history" search={{ receiver: [receiver], show: ['notifications'] }}>
                 {receiver}
               </Link>{' '}
-              <span className="quiet">{integration}</span>
+              <span className="quiet">{integrationLabel(parseIntegrationName(integration))}</span>
             </th>
             <td className="figures">{formatNumber(sent)}</td>
             <td className="figures" data-failed={failedAttempts > 0}>

@@ -43,7 +43,7 @@ services:
     build:
       context: .
       # The demo needs this image for another service anyway, and so downloads Node.js only once.
-      args: { NODE_IMAGE: 'node:24-bookworm-slim' }
+      args: { NODE_IMAGE: 'node:26-bookworm-slim' }
     ports: ['127.0.0.1:${TOCSIN_PORT:-9093}:9093']
     volumes:
       # The folder, not the file: editors replace files, and a mounted file would stay the old one.
@@ -92,7 +92,7 @@ services:
 
   webhook:
     <<: *restricted
-    image: node:24-bookworm-slim
+    image: node:26-bookworm-slim
     command: [node, /demo/webhook-receiver.mjs]
     environment: { HOST: 0.0.0.0 }
     ports: ['127.0.0.1:${WEBHOOK_PORT:-5001}:5001']

@@ -14,7 +14,8 @@ export function readMessage(endpoint: string, raw: string): Omit<Message, 'at' |
   const acknowledged = [...text.matchAll(/on-call acknowledged (?:\d+ alerts \(([^)]*)|(\w+))/g)]
   return {
     isDigest: text.includes('TocsinDigest'),
-    isFallback: /tocsin_fallback_for|FALLBACK/.test(text),
+    // A title names the failed receiver only if that is the same for all alerts. These receivers have no routes.
+    isFallback: /tocsin_fallback_for|FALLBACK/.test(text) || /^(?:sms|phone|deputy)\d*\/slack/.test(endpoint),
     escalatedFrom: /(?:"tocsin_escalated_from":"|ESCALATED from )(\w+)/.exec(text)?.[1],
     link: /#\/acknowledge\/([0-9a-f]+)/.exec(text)?.[1],
     acknowledged: acknowledged.flatMap(([, several, one = '']) => several?.split(', ') ?? one),

@@ -116,6 +116,19 @@ export class Evidence {
     )
   }
 
+  /** Whether a member must know of an earlier message. */
+  knowsOf({ member, at }: Pick<Message, 'member' | 'at'>, previous: Message): boolean {
+    const from = previous.at - this.lag
+    if (this.hasLostDisk(from, at)) return false
+    if (member === previous.member) return true
+    const own = this.viewsDuring(member, from, at)
+    const other = this.viewsDuring(previous.member, from, at)
+    const haveMet = own.some(
+      (view, index) => view.isUp && other[index]?.isUp && view.to > (previous.confirmedAt ?? at) + 1000,
+    )
+    return haveMet && !own.some(({ isPartitioned }) => isPartitioned)
+  }
+
   /** Whether a member has started with an empty disk in a period. */
   hasLostDisk(from: number, to: number): boolean {
     return this.trace.events.some(

@@ -59,7 +59,7 @@ function isEndAgain(evidence: Evidence, alert: string, { message, previous }: Re
   const setups = new Set(
     evidence.allDuring(previous.at, message.at).map(({ setup }) => identityOf(setup, message.endpoint)),
   )
-  return !isPosted && setups.size === 1 && !evidence.isResent(message) && knowsOf(evidence, message, previous)
+  return !isPosted && setups.size === 1 && !evidence.isResent(message) && evidence.knowsOf(message, previous)
 }
 
 /** Returns the message from which an integration knew all that a digest says, if nothing has happened in its group since. */
@@ -94,7 +94,7 @@ function repeatedByDigest(evidence: Evidence, digest: Message, earlier: readonly
       // As in Alertmanager, a group that a reload has made knows nothing of the one before it.
       evidence.allDuring(0, at).every((view) => wayOf(view.setup, true) === wayOf(setup, true)) &&
       !evidence.isResent(previous) &&
-      knowsOf(evidence, digest, previous)
+      evidence.knowsOf(digest, previous)
     )
   }
   const isPlain = alerts.length > 0 && alerts.length === firing.length && digest.resolved.length === 0
@@ -126,7 +126,7 @@ function mayRepeat(evidence: Evidence, message: Message, previous: Message): boo
   const { member, endpoint, at, firing } = message
   const between = evidence.viewsDuring(member, previous.at - evidence.lag, at)
   const setups = [...new Set(evidence.allDuring(previous.at - evidence.lag, at).map(({ setup }) => setup))]
-  if (previous.confirmedAt === undefined || !knowsOf(evidence, message, previous)) return true
+  if (previous.confirmedAt === undefined || !evidence.knowsOf(message, previous)) return true
   // A dead letter whose alerts have ended is sent as resolved, like the episode before.
   const isResent = evidence.isResent(message)
   if (
@@ -196,19 +196,6 @@ function isNewsAgain(
     )
     .some(({ acknowledged }) => !acknowledged.has(alert))
   return alert in teams && (isHandover || (hasSteps && views.some(wasAtRest) && (isUnanswered || message.isDigest)))
-}
-
-/** Whether the sender of a message must have known of an earlier one. */
-function knowsOf(evidence: Evidence, { member, at }: Message, previous: Message): boolean {
-  const from = previous.at - evidence.lag
-  if (evidence.hasLostDisk(from, at)) return false
-  if (member === previous.member) return true
-  const own = evidence.viewsDuring(member, from, at)
-  const other = evidence.viewsDuring(previous.member, from, at)
-  const haveMet = own.some(
-    (view, index) => view.isUp && other[index]?.isUp && view.to > (previous.confirmedAt ?? at) + 1000,
-  )
-  return haveMet && !own.some(({ isPartitioned }) => isPartitioned)
 }
 
 /** A view in which a heartbeat is in doubt equals no other. @param alert leaves out the alerts of other groups */

@@ -118,9 +118,15 @@ function pageFault(evidence: Evidence, { askedAt, member, alerts, notified }: Li
 }
 
 /** Invariant 11: the page offers the alerts of the message that have fired ever since. */
-function offerFault(evidence: Evidence, { askedAt, message, alerts }: LinkPage): string | undefined {
+function offerFault(evidence: Evidence, { askedAt, member, message, alerts }: LinkPage): string | undefined {
   const { at, confirmedAt = askedAt, firing } = message
   if (confirmedAt + evidence.lag >= askedAt || evidence.hasLostDisk(at, askedAt)) return undefined
+  // A member that has no group with this link needs the sender's notification log.
+  if (
+    (message.isDigest || evidence.setups.length > 1) &&
+    !evidence.knowsOf({ member, at: askedAt - evidence.lag }, message)
+  )
+    return undefined
   const lasts = (alert: string) =>
     evidence
       .allDuring(at, askedAt)

@@ -222,9 +222,20 @@ export class Fallbacks {
     }
     this.#undelivered.set(group, undelivered)
     undelivered.wasFiring ||= undelivered.notification !== notification && isFiring(undelivered.notification)
+    if (
+      undelivered.notification !== notification &&
+      !firingIn(undelivered.notification).isSubsetOf(firingIn(notification))
+    )
+      this.#stopRetries(group)
     undelivered.notification = notification
     if (undelivered.timer === undefined) this.#checkAt(now + Math.min(gracePeriod, after), undelivered, group)
     return undelivered
+  }
+
+  /** The fallbacks of a group get its next notification only after the grace period. Until then, they must not be sent what is outdated. */
+  #stopRetries(group: GroupHandle): void {
+    for (let handle = this.#redirected.get(group); handle; handle = this.#redirected.get(handle))
+      this.#options.loops.drop(handle)
   }
 
   #checkAt(time: Instant, undelivered: Undelivered, group: GroupHandle): void {
@@ -258,7 +269,10 @@ export class Fallbacks {
       loops
         .targetsOf(notification, undefined)
         // A resend has a later state than the notification that has failed.
-        .filter(({ last }) => (last?.flushedAt ?? 0) <= notification.now)
+        .filter(
+          ({ last }) =>
+            last === undefined || last.receivedAt !== undefined || (last.flushedAt ?? last.at) <= notification.now,
+        )
         .some((target) => loops.updateFor(notification, target)?.alerts.length)
     )
   }
@@ -415,6 +429,10 @@ export class Fallbacks {
     this.#outages.delete(receiver)
     this.#options.bus.emit({ type: 'fallback ended', receiver, fallback: outage.fallback })
   }
+}
+
+function firingIn({ alerts, now }: Notification): ReadonlySet<string> {
+  return new Set(alerts.flatMap((alert) => (isResolvedAt(alert, now) ? [] : alert.labels.fingerprint)))
 }
 
 function isFiring({ alerts, now }: Notification): boolean {

@@ -121,7 +121,6 @@ export class RateLimits {
     if (hasIncident && reason === 'all alerts resolved') return undefined
     const { groupKey: name, dueAt: end } = digestEnvelope(integration, windowEnd(limit, now))
     const key = hash('sha256', `${name}${groupKey} ${lastNotified}`, 'base64url')
-    if (this.#counted.get(key) !== undefined) return undefined
     // The receiver gets at least half of the time until the next step to answer.
     const dueAt = nextStep ? Math.min(end, windowEnd({ per: Math.ceil(nextStep.after / 2) }, now)) : end
     const receipts = (): readonly Receipt[] =>
@@ -131,6 +130,7 @@ export class RateLimits {
     const isUrgent = nextStep && (followsAcknowledgement || (dueAt >= nextStep.at && !mayWait()))
     // The digest drops the ends of what a step has never got.
     const isInVain = origin.kind === 'step' && reason === 'all alerts resolved' && !receipts().some(firingMessage)
+    if (!isInVain && this.#counted.get(key) !== undefined) return undefined
     const isHeld = isInVain || (!isUrgent && (this.#windows.get(name)?.count ?? 0) >= limit.notifications)
     return {
       key,

@@ -12,7 +12,11 @@ interface Outcome {
 }
 
 /** Returns what a command has printed. A server is not started, and ends with the code 7. */
-export async function runCommand(argv: readonly string[], stdin?: string): Promise<Outcome> {
+export async function runCommand(
+  argv: readonly string[],
+  stdin?: string,
+  { isTerminal = false } = {},
+): Promise<Outcome> {
   let stdout = ''
   let stderr = ''
   const served: Options[] = []
@@ -24,6 +28,7 @@ export async function runCommand(argv: readonly string[], stdin?: string): Promi
       stderr += text
     },
     environment: {},
+    terminals: { stdout: isTerminal, stderr: isTerminal },
     readStdin: async () => stdin,
     serve: async (options) => {
       served.push(options)

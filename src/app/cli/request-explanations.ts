@@ -37,18 +37,22 @@ export async function requestExplanations({
   const time: Parameters = at === undefined ? [] : [['at', at]]
   const explain = (...parameters: Parameters): Promise<WireExplanation> =>
     api.get<WireExplanation>('api/tocsin/v1/explain', { key: 'summary' }, [...parameters, ...time])
+  // One after the other, because the server refuses more than a few GET requests at a time.
+  const explainEach = (some: readonly FoundAlert[]): Promise<WireExplanation[]> =>
+    Array.fromAsync(some, ({ fingerprint }) => explain(['fingerprint', fingerprint]))
   if ('fingerprint' in alerts) return [await explain(['fingerprint', alerts.fingerprint])]
   const { matchers } = alerts
   const isPast = at !== undefined && Date.parse(at) < new SystemClock().now()
   const found = isPast ? await findInHistory(api, matchers, [['to', at]]) : await findFiring(api, matchers)
   if (found.length > maxAlerts) {
-    throw new CommandLineError(`${found.length} alerts match: add matchers until there are at most ${maxAlerts}`)
+    throw new CommandLineError(
+      `${found.length} alerts match: add matchers until there are at most ${maxAlerts}${nearestAlerts(found, matchers)}`,
+    )
   }
-  if (found.length > 0) return Promise.all(found.map(({ fingerprint }) => explain(['fingerprint', fingerprint])))
+  if (found.length > 0) return explainEach(found)
   // People mostly ask after an incident, when its alerts have ended.
   const lately = at === undefined ? await findInHistory(api, matchers, []).catch(withoutHistory) : []
-  if (lately.length > 0)
-    return Promise.all(lately.slice(0, maxEndedAlerts).map(({ fingerprint }) => explain(['fingerprint', fingerprint])))
+  if (lately.length > 0) return explainEach(lately.slice(0, maxEndedAlerts))
   const known = await Promise.all([findFiring(api, []), findInHistory(api, [], []).catch(withoutHistory)])
   const nearest = nearestAlerts(known.flat(), matchers)
   if (nearest !== '') suggest(`No alert matches ${formatMatchers(matchers)}.${nearest}\n\n`)

@@ -5,7 +5,7 @@ import { text, toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { connect, type Parameters } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { formatAlerts } from '../output/format-alerts.ts'
-import { explainEmptyList, printList } from '../output/terminal.ts'
+import { printList, printNote } from '../output/terminal.ts'
 import { matcherMode, withAlertName } from '../read-arguments.ts'
 
 export const alertQuery = defineCommand({
@@ -39,10 +39,7 @@ export const alertQuery = defineCommand({
     const alerts = await api.get<readonly WireAlert[]>('api/v2/alerts', 'list', parameters)
     printList(formatAlerts(alerts, flags), { io, flags })
     if (alerts.length === 0 && filters.length > 0)
-      explainEmptyList(
-        io,
-        'No alert matches. `tocsin explain` also finds silenced, inhibited, resolved and similar alerts.',
-      )
+      printNote(io, 'No alert matches. `tocsin explain` also finds silenced, inhibited, resolved and similar alerts.')
     return 0
   },
 })

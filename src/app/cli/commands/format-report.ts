@@ -116,7 +116,10 @@ function changeLines(alertname: string, finding: WireFinding, localTime: LocalTi
     ...(kind === 'silenced' ? ['  Remove its alerting rule, and then its silence.'] : []),
     ...(rule === undefined
       ? []
-      : ['  In its alerting rule. If the rule has this key already, add the two durations:', `    ${rule}`]),
+      : [
+          '  Put this into the alerting rule. If the rule already has this key, increase its value by this much:',
+          `    ${rule}`,
+        ]),
     ...routes.flatMap((edit) => [
       `  In the route at ${formatOrigin(edit)}, after any routes that it has:`,
       ...edit.yaml.split('\n').map((line) => `    ${line}`),

@@ -10,7 +10,7 @@ import { ApiError, connect, type Parameters } from '../client/api-client.ts'
 import { defineCommand, type Invocation } from '../command.ts'
 import { entryAlerts, entryLine } from '../output/format-history.ts'
 import { jsonLine, localTimes } from '../output/output-format.ts'
-import { explainEmptyList } from '../output/terminal.ts'
+import { printNote } from '../output/terminal.ts'
 import { matcherMode, readLocalTime, wireTime } from '../read-arguments.ts'
 import { filterOf } from '../request-explanations.ts'
 import { singleLine } from './single-line.ts'
@@ -64,10 +64,7 @@ With --output=json, each line is one entry.`,
     const entries = await printer.read(range, limit)
     printer.print(entries)
     if (entries.length === 0 && !flags.follow)
-      explainEmptyList(
-        invocation.io,
-        'No entry matches. Names must be exact; --search also finds the beginning of a word.',
-      )
+      printNote(invocation.io, 'No entry matches. Names must be exact; --search also finds the beginning of a word.')
     return flags.follow ? printer.follow(entries) : 0
   },
 })

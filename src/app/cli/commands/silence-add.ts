@@ -1,12 +1,15 @@
 // `silence add`: creates a silence.
 
-import type { WirePostableSilence } from '../../../api/v2/schema.ts'
+import type { WireAlert, WirePostableSilence } from '../../../api/v2/schema.ts'
+import type { Matcher } from '../../../model/matchers/matcher.ts'
 import { CommandLineError } from '../../../platform/command-line/command-line.ts'
 import { text, texts, toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { SystemClock } from '../../../platform/event-loop/clock.ts'
-import { connect } from '../client/api-client.ts'
+import { type ApiClient, connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
+import { nearestAlerts } from '../nearest-alerts.ts'
 import { jsonLine } from '../output/output-format.ts'
+import { isTerminal, printNote } from '../output/terminal.ts'
 import {
   matcherMode,
   readMatcher,
@@ -17,6 +20,7 @@ import {
   wireTime,
   withAlertName,
 } from '../read-arguments.ts'
+import { filterOf } from '../request-explanations.ts'
 import { endOfSilence } from '../silence-period.ts'
 
 export const silenceAdd = defineCommand({
@@ -58,6 +62,16 @@ export const silenceAdd = defineCommand({
       key: 'silenceID',
     })
     io.stdout(asksForJson ? jsonLine({ silenceID }) : `${silenceID}\n`)
+    // The silence exists, whatever becomes of this question.
+    if (isTerminal(io, 'stdout'))
+      printNote(io, await describeEffect(api, matchers).catch(() => 'The silence is saved.'))
     return 0
   },
 })
+
+/** A misspelled matcher is valid, and silences nothing. */
+async function describeEffect(api: ApiClient, matchers: readonly Matcher[]): Promise<string> {
+  const { length } = await api.get<readonly WireAlert[]>('api/v2/alerts', 'list', filterOf(matchers))
+  if (length > 0) return `The silence matches ${length} of the alerts that fire now.`
+  return `The silence matches no alert that fires now.${nearestAlerts(await api.get<readonly WireAlert[]>('api/v2/alerts', 'list'), matchers)}`
+}

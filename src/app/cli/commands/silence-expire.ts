@@ -4,6 +4,7 @@ import { CommandLineError } from '../../../platform/command-line/command-line.ts
 import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { jsonLine } from '../output/output-format.ts'
+import { printNote } from '../output/terminal.ts'
 import { silenceById } from '../silence-by-id.ts'
 
 export const silenceExpire = defineCommand({
@@ -16,7 +17,10 @@ export const silenceExpire = defineCommand({
   run: async ({ flags, operands, io, asksForJson }) => {
     if (operands.length === 0) throw new CommandLineError('no silence IDs specified')
     await using api = await connect({ flags, io })
-    for (const id of operands) await silenceById(id, (path) => api.delete(path))
+    for (const id of operands) {
+      await silenceById(id, (path) => api.delete(path))
+      printNote(io, `${id} has ended.`)
+    }
     if (asksForJson) io.stdout(jsonLine(operands.map((silenceID) => ({ silenceID }))))
     return 0
   },

@@ -7,7 +7,8 @@ import { SystemClock } from '../../../platform/event-loop/clock.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { formatSilences } from '../output/format-silences.ts'
-import { explainEmptyList, printList } from '../output/terminal.ts'
+import { timeFormatter } from '../output/output-format.ts'
+import { printList, printNote } from '../output/terminal.ts'
 import { matcherMode, withAlertName } from '../read-arguments.ts'
 
 export const silenceQuery = defineCommand({
@@ -43,10 +44,12 @@ export const silenceQuery = defineCommand({
     )
     printList(formatSilences(selected, flags), { io, flags })
     if (selected.length === 0 && operands.length > 0)
-      explainEmptyList(
-        io,
-        'No silence has these matchers. `silence query` lists all silences, and `silence add` creates one.',
-      )
+      printNote(io, 'No silence has these matchers. `silence query` lists all silences, and `silence add` creates one.')
+    // amtool's table has no column for the start.
+    const pending =
+      flags.output === 'simple' && !flags.quiet ? selected.filter(({ startsAt }) => Date.parse(startsAt) > now) : []
+    for (const { id, startsAt } of pending)
+      printNote(io, `${id} is not active yet: it starts at ${timeFormatter(flags)(startsAt)}.`)
     return 0
   },
 })

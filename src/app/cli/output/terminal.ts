@@ -29,8 +29,8 @@ export function printList(text: string, { io, flags }: Pick<Invocation, 'io' | '
   io.stdout([first, ...(/State +$/.test(header) ? rows.map(paintState) : rows)].join('\n'))
 }
 
-/** Says why a list is empty. A script gets nothing, since an empty list is no mistake there. */
-export function explainEmptyList(io: CliIo, text: string): void {
+/** Adds a remark for a person, such as why a list is empty. A script gets nothing. */
+export function printNote(io: CliIo, text: string): void {
   if (isTerminal(io, 'stdout')) io.stderr(`${text}\n`)
 }
 
@@ -39,6 +39,7 @@ export function showProgress(io: CliIo, text: string): void {
   if (isTerminal(io, 'stderr')) io.stderr(`\r\x1b[K${text}`)
 }
 
-function isTerminal(io: CliIo, stream: Stream): boolean {
+/** Whether a person reads this stream. */
+export function isTerminal(io: CliIo, stream: Stream): boolean {
   return io.terminals?.[stream] === true && io.environment.TERM !== 'dumb'
 }

@@ -71,7 +71,7 @@ function Burden({ alert: { receivers, notifications, night, previous } }: { read
     <p>
       {t`Sent to ${names}; ${night} at night.`}{' '}
       {previous !== undefined && notifications >= 2 * previous && (
-        <mark>{t`Up from ${previous}: look for a cause first.`}</mark>
+        <mark>{t`The period before had only ${previous}: look for a cause first.`}</mark>
       )}
     </p>
   )
@@ -86,7 +86,7 @@ function Change({ finding: { kind, rule, routes } }: { readonly finding: WireFin
     <div>
       {rule !== undefined && (
         <Lines
-          caption={t`In its alerting rule. If the rule has this key already, add the two durations:`}
+          caption={t`Put this into the alerting rule. If the rule already has this key, increase its value by this much:`}
           text={rule}
         />
       )}

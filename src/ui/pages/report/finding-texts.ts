@@ -14,12 +14,12 @@ export const findingTexts: Readonly<Record<WireFinding['kind'], Readonly<Record<
   {
     'short-lived': {
       name: t`short-lived`,
-      rule: t`Most of its firings, and at least ${cases}, ended within ${shortLife}, and few were answered.`,
+      rule: t`It usually resolved within ${shortLife} (at least ${cases} times), and was rarely acknowledged or silenced.`,
       price: t`The price: a real problem is reported later, and a short one not at all.`,
     },
     flapping: {
       name: t`flapping`,
-      rule: t`Most of its firings, and at least ${cases}, began within ${flapGap} of the end of the last one.`,
+      rule: t`It usually fired again within ${flapGap} after it had resolved (at least ${cases} times).`,
       price: t`The price: it resolves that much later.`,
     },
     standing: {
@@ -29,7 +29,7 @@ export const findingTexts: Readonly<Record<WireFinding['kind'], Readonly<Record<
     },
     scattered: {
       name: t`scattered`,
-      rule: t`Most of its first notifications, and at least ${cases}, came for ${burstGroups} or more groups within ${burstLength}.`,
+      rule: t`It usually caused ${burstGroups} or more separate notifications within ${burstLength} (at least ${cases} in all).`,
       price: t`The price: an instance that fails later waits for the next message of its group.`,
     },
     silenced: {

@@ -15,6 +15,8 @@ import type { WallTitle } from './wall-titles.ts'
 /** How long a group is marked as new after its last alert has started. People look at the display only now and then. */
 const newFor: Duration = 5 * minute
 
+const maxWholeWord = 24
+
 export function WallLine({ group, title }: { readonly group: DisplayGroup; readonly title: WallTitle }) {
   const { entries, worst } = group
   const now = useNow()
@@ -30,7 +32,10 @@ export function WallLine({ group, title }: { readonly group: DisplayGroup; reado
     <li className={classes.line} data-severity={worst} title={severityNames[worst]}>
       <span className={classes.title}>
         {count > 1 && <span className={`figures ${classes.count}`}>{formatNumber(count)} × </span>}
-        <bdi>{title.text || t`All alerts`}</bdi> <span className={classes.names}>{title.subject}</span>
+        <bdi>
+          <WholeWords text={title.text || t`All alerts`} />
+        </bdi>{' '}
+        <span className={classes.names}>{title.subject}</span>
       </span>
       <span className={classes.summary}>
         {isAcknowledged && (
@@ -43,5 +48,18 @@ export function WallLine({ group, title }: { readonly group: DisplayGroup; reado
       {now - newest < newFor ? <strong className={classes.new}>{t`new`}</strong> : <span />}
       <span className={classes.age}>{formatAgeInWords(now - newest)}</span>
     </li>
+  )
+}
+
+/** A browser would break `eu-central-1` before the `1`. A word that is too long for a line still has to break. */
+function WholeWords({ text }: { readonly text: string }) {
+  return Array.from(text.matchAll(/\S+|\s+/g), ({ 0: word, index }) =>
+    word.includes('-') && word.length <= maxWholeWord ? (
+      <span key={index} className={classes.word}>
+        {word}
+      </span>
+    ) : (
+      word
+    ),
   )
 }

@@ -26,6 +26,12 @@ const adaptations: readonly Adaptation[] = [
   })),
   // It takes a native library for checksums if one happens to be installed. Tests are to run what users get.
   { file: '@platformatic/kafka/dist/protocol/crc32c.js', from: "require('@node-rs/crc32')", to: 'null' },
+  // It sends an IP address as the name of a server, which Node.js 26 refuses. The certificate is checked for `host` all the same.
+  {
+    file: '@grpc/grpc-js/build/src/channel-credentials.js',
+    from: 'connectionOptions.servername = remoteHost;',
+    to: "if (require('net').isIP(remoteHost) === 0) connectionOptions.servername = remoteHost;",
+  },
   // The bundler does not follow a `require` that is made at run time.
   {
     file: '@opentelemetry/otlp-grpc-exporter-base/dist/_virtual/_rolldown/runtime.mjs',

@@ -1,6 +1,5 @@
 // Reads --cluster.engine and the file of --cluster.engine-config: how the members of a cluster reach their engine, Redis or Valkey.
 
-import { isIP } from 'node:net'
 import { type RedisConnection, type RedisCredentials, redisConnector } from '../cluster/redis/redis-connection.ts'
 import { parseRedisUrl } from '../cluster/redis/redis-url.ts'
 import { SystemAuthorities, usesSystemAuthorities } from '../platform/network/http-client/system-authorities.ts'
@@ -57,8 +56,6 @@ export function openClusterEngine({ url, configFile, label }: ClusterEngineOptio
   checkTls(config.tlsConfig)
   checkLogin(config)
   if (config.sentinel !== undefined) checkLogin(config.sentinel)
-  const name = config.tlsConfig?.serverName ?? ''
-  const serverName = name === '' || isIP(name) !== 0 ? {} : { servername: name }
   const connectToRedis = redisConnector(address)
   const isEncrypted = usesTls || config.tlsConfig !== undefined
   const authorities = new SystemAuthorities(process.env)
@@ -70,9 +67,7 @@ export function openClusterEngine({ url, configFile, label }: ClusterEngineOptio
       return connectToRedis({
         credentials: { ...credentials, ...(await readLogin(config)) },
         sentinelCredentials: config.sentinel === undefined ? {} : await readLogin(config.sentinel),
-        tls: isEncrypted
-          ? { ...tlsConnectOptions(config.tlsConfig, await readTlsMaterial(config.tlsConfig)), ...serverName }
-          : undefined,
+        tls: isEncrypted ? tlsConnectOptions(config.tlsConfig, await readTlsMaterial(config.tlsConfig)) : undefined,
       })
     },
   }

@@ -49,8 +49,7 @@ export function openClusterTls(file: string, warn?: Warn): TransportTls {
       server.clientAuthType === 'RequireAndVerifyClientCert' && (server.clientCa !== '' || server.clientCaFile !== ''),
     acceptsClient: (socket) => acceptsClient(server, socket),
     async clientOptions() {
-      const options = tlsConnectOptions(client, await readTlsMaterial(client))
-      return client.serverName === '' ? options : { ...options, servername: client.serverName }
+      return tlsConnectOptions(client, await readTlsMaterial(client))
     },
   }
 }

@@ -104,6 +104,12 @@ describe('a mail', () => {
       {},
       /closed the connection.*force_implicit_tls to true/,
     ],
+    [
+      'a server_name that is another address',
+      startTls(valid),
+      { tls_config: { ...trusted.tls_config, server_name: '192.0.2.7' } },
+      /certificate is for another name/,
+    ],
     ['a port of IMAP', says('* OK IMAP ready\r\n'), {}, /does not speak SMTP \(it says: \* OK IMAP ready\).*smarthost/],
     [
       'a refusal as greeting',
@@ -286,7 +292,7 @@ describe('a request', () => {
     ['a silent proxy', silent, behind, { proxy_url: plain }, /waiting for the proxy to open a tunnel.*proxy_url/],
     [
       'a proxy with a login',
-      says('HTTP/1.1 407 Who\r\n\r\n'),
+      raw((socket) => socket.once('data', () => socket.write('HTTP/1.1 407 Who\r\n\r\n'))),
       behind,
       { proxy_url: plain },
       /407 Who;.*login in http_config\.proxy_url/,

@@ -155,7 +155,7 @@ test.each([
 ])('with TLS, a member asks $host for the certificate of $expected', async ({ host, serverName, expected }) => {
   await using scratch = await scratchDirectory()
   const { cert, key } = createCertificate({ name: 'cache', for: [expected] })
-  await using server = createServer({ cert, key }, (socket) => socket.end()).listen(0, '127.0.0.1')
+  await using server = createServer({ cert, key }, (socket) => socket.resume().end()).listen(0, '127.0.0.1')
   await once(server, 'listening')
   const config = await scratch.write(
     'engine.yml',

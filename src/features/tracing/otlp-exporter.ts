@@ -102,8 +102,7 @@ async function createExporter(config: TracingConfig): Promise<SpanExporter> {
   if (clientType === 'http') {
     const { OTLPTraceExporter } = await import('@opentelemetry/exporter-trace-otlp-proto')
     const url = `${insecure ? 'http' : 'https'}://${endpoint}/v1/traces`
-    const name = tlsConfig?.serverName ? { servername: tlsConfig.serverName } : {}
-    const httpAgentOptions = { keepAlive: true, ...tls, ...name, ...proxyOptions(url) }
+    const httpAgentOptions = { keepAlive: true, ...tls, ...proxyOptions(url) }
     return new OTLPTraceExporter({ ...common, url, headers, httpAgentOptions })
   }
   const [base, { credentials, Metadata }] = await Promise.all([

@@ -8,7 +8,7 @@ import type { Clock } from '../../platform/event-loop/clock.ts'
 import { Semaphore } from '../../platform/event-loop/semaphore.ts'
 import { explainConnectionFailure } from '../../platform/network/connection-failure.ts'
 import { SystemAuthorities, usesSystemAuthorities } from '../../platform/network/http-client/system-authorities.ts'
-import { readTlsMaterial, type TlsMaterial, tlsConnectOptions } from '../../platform/network/http-client/tls.ts'
+import { readTlsMaterial, tlsConnectOptions } from '../../platform/network/http-client/tls.ts'
 import type { DeferredOutcome, MailCredentials, MailResult, MailServer, MailTransport, OutgoingMail } from '../mail.ts'
 import type { Credential, Credentials } from './authenticate.ts'
 import { DeferredMails } from './deferred-mails.ts'
@@ -155,14 +155,14 @@ export class SmtpTransport implements MailTransport {
     const { encryption } = server
     if (encryption !== 'none' && usesSystemAuthorities(server.tls)) await this.#authorities.install()
     const material = encryption === 'none' ? undefined : await readTlsMaterial(server.tls)
-    const tls = material === undefined ? {} : tlsOptionsOf(server, material)
+    const tls = material === undefined ? {} : tlsConnectOptions(server.tls, material)
     const credentials = server.credentials && { ...(await readCredentials(server.credentials)), token }
     return { server, tls, credentials }
   }
 
   #poolFor({ server, tls, credentials }: SessionOptions): SessionPool {
     const { host, port, hello, encryption } = server
-    const key = JSON.stringify([host, port, hello, encryption, tls, credentials])
+    const key = JSON.stringify([host, port, hello, encryption, tls, server.tls?.serverName, credentials])
     const existing = this.#pools.get(key)
     if (existing !== undefined) return existing
     for (const [otherKey, other] of this.#pools) if (other.isEmpty) this.#pools.delete(otherKey)
@@ -205,11 +205,6 @@ export class SmtpTransport implements MailTransport {
 /** Loads nodemailer and Node's TLS. They are not imported statically, because that would slow down the start. */
 async function loadSessionCode(): Promise<typeof import('./open-socket.ts') & typeof import('./smtp-session.ts')> {
   return { ...(await import('./open-socket.ts')), ...(await import('./smtp-session.ts')) }
-}
-
-function tlsOptionsOf({ tls }: MailServer, material: TlsMaterial): ConnectionOptions {
-  const serverName = tls?.serverName ?? ''
-  return { ...tlsConnectOptions(tls, material), ...(serverName === '' ? {} : { servername: serverName }) }
 }
 
 async function readCredentials({ username, identity, password, secret }: MailCredentials): Promise<Credentials> {

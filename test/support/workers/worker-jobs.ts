@@ -20,7 +20,7 @@ const jobs = {
   /** Fills the heap. */
   fill: () => {
     const filled: string[][] = []
-    for (;;) filled.push(new Array(1000).fill('x'))
+    for (;;) filled.push(Array.from({ length: 1000 }, String))
   },
 }
 

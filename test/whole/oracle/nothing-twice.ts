@@ -21,7 +21,7 @@ export function* nothingTwice(evidence: Evidence): Generator<string> {
     latest.set(`${endpoint} ${key}`, message)
     if (previous === undefined || previous.isCut || message.isCut) continue
     // As in Alertmanager, the groups of two routes with one key do not wait for each other.
-    const isOpen = (previous.confirmedAt ?? 0) > message.at
+    const isOpen = (previous.confirmedAt ?? 0) >= message.at
     if (isOpen && alertsOf(message).some((alert) => hasTwinRoutes(evidence, alert))) continue
     if (!hasNews(message, previous) && !mayRepeat(evidence, message, previous))
       yield `${evidence.describe(message)} repeats ${evidence.describe(previous)}`

@@ -65,7 +65,6 @@ async function createClient({ brokers, clientId, acks, compression, tlsConfig }:
     retryDelay: 100,
     ...(tlsConfig && {
       tls: tlsConnectOptions(tlsConfig, await readTlsMaterial(tlsConfig)),
-      tlsServerName: tlsConfig.serverName || true,
     }),
   })
 }

@@ -20,11 +20,6 @@ import { watchPings } from './watch-pings.ts'
 interface ConnectorOptions {
   readonly clock: Clock
   readonly tls: TlsConnectOptions
-  /**
-   * The name that the server's certificate must contain. If `serverName` is '', the certificate must contain the target's
-   * host name.
-   */
-  readonly serverName: string
   readonly http2: boolean
   readonly lookup: LookupFunction | undefined
   readonly proxy: ProxyServer | undefined
@@ -59,7 +54,7 @@ export function createConnector(options: ConnectorOptions): buildConnector.conne
   }
   const toServer = buildConnector({ ...common, allowH2: http2, preferH2: http2 })
   const toProxy = proxy && buildConnector({ ...common, allowH2: false })
-  const name = options.serverName === '' ? {} : { servername: options.serverName }
+  const name = tls.servername === undefined ? {} : { servername: tls.servername }
 
   return (target, callback) => {
     const address = { hostname: target.hostname, port: target.port || defaultPort(target.protocol) }

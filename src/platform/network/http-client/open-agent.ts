@@ -41,7 +41,6 @@ export function openAgent(options: {
     connect: createConnector({
       clock,
       tls: tlsConnectOptions(tls, material),
-      serverName: tls?.serverName ?? '',
       http2,
       lookup,
       proxy,

@@ -48,6 +48,12 @@ describe('the certificate of a server', () => {
     ],
     ['is accepted when its authority is known', server, { ca: authority.cert }, undefined],
     ['is accepted when it is for server_name', named, { ca: authority.cert, serverName: 'hook.test' }, undefined],
+    [
+      'is accepted when it is for a server_name that is an address',
+      createCertificate({ name: 'other', for: ['192.0.2.7'], issuer: authority }),
+      { ca: authority.cert, serverName: '192.0.2.7' },
+      undefined,
+    ],
     ['is accepted when verification is skipped', named, { insecureSkipVerify: true }, undefined],
     [
       'is accepted when one of several authorities is its issuer',

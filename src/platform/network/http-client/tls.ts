@@ -3,7 +3,8 @@
 
 import { readFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
-import type { SecureVersion } from 'node:tls'
+import { isIP } from 'node:net'
+import type { ConnectionOptions, SecureVersion } from 'node:tls'
 import type { TlsConfig } from '../../schema/http-client/tls.ts'
 import { fileProblem } from '../file-problem.ts'
 import { isCertificate, splitCertificates } from './system-authorities.ts'
@@ -15,8 +16,10 @@ export interface TlsMaterial {
   readonly key: string
 }
 
+type NameOptions = Pick<ConnectionOptions, 'servername' | 'checkServerIdentity'>
+
 /** The options for tls.connect. */
-export interface TlsConnectOptions {
+export interface TlsConnectOptions extends NameOptions {
   readonly ca?: string
   readonly cert?: string
   readonly key?: string
@@ -85,12 +88,22 @@ export function tlsConnectOptions(tls: TlsConfig | undefined, material: TlsMater
     ...asGo,
     ...(material.ca === '' ? {} : { ca: authorities.join('\n') }),
     ...pair,
+    ...nameOptions(tls.serverName),
     rejectUnauthorized: !tls.insecureSkipVerify,
     // Node's default minimum is TLS 1.2. If the configured maximum is lower, the minimum must be lowered, too.
     ...(minVersion === undefined ? (allowsLegacy ? { minVersion: 'TLSv1' } : {}) : { minVersion }),
     ...(maxVersion === undefined ? {} : { maxVersion }),
     // OpenSSL refuses versions below TLS 1.2 at its default security level.
     ...(allowsLegacy ? { ciphers: 'DEFAULT@SECLEVEL=0' } : {}),
+  }
+}
+
+/** Like Go, checks the certificate for an IP address without sending that in the handshake. Node.js refuses it as `servername`. */
+function nameOptions(serverName: string): NameOptions {
+  if (isIP(serverName) === 0) return serverName === '' ? {} : { servername: serverName }
+  return {
+    checkServerIdentity: (_, certificate) =>
+      process.getBuiltinModule('node:tls').checkServerIdentity(serverName, certificate),
   }
 }
 

@@ -74,7 +74,7 @@ export class GroupWaits {
     const unanswered = new Map<Fingerprint, Alert>()
     let [hasNewAnswer, hasAnswerEnded, gapFrom] = [false, false, 0]
     let [longest, changesAt] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]
-    this.#wait = this.wait
+    this.#wait = this.#wait === undefined ? this.#takeOverWait() : this.wait
     for (const slice of this.#slices(now)) {
       for (const { alert, isSuppressed, answer } of slice) {
         const { fingerprint } = alert.labels
@@ -132,6 +132,14 @@ export class GroupWaits {
   reload(): void {
     this.#progress.clear()
     this.#wait = undefined
+  }
+
+  /** A wait that is left over must also leave the records, or the next start would continue it. */
+  #takeOverWait(): GroupWait {
+    const { records } = this.#sources
+    const { wait } = this
+    if (outranks(records.wait(this.id), wait)) records.setWait(this.id, wait, this.#group.route.groupInterval)
+    return wait
   }
 
   *#slices(now: Instant): Generator<readonly { alert: Alert; isSuppressed: boolean; answer: Answer | undefined }[]> {

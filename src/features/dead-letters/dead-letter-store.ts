@@ -88,7 +88,8 @@ export class DeadLetterStore implements Disposable {
   async resend(letter: DeadLetter, author: string | undefined): Promise<string | undefined> {
     if (letter.notification.alerts.length === 0) return 'its alerts were too large to be kept: discard it'
     const onAttempt = (): void => this.#report(letter, { action: 'resent', author })
-    return this.#options.deliveries.redeliver({ ...letter, owed: letter.owed ?? [], onAttempt })
+    const owed = (): readonly string[] => (this.#isOvertaken(letter) ? this.#restOf(letter) : letter)?.owed ?? []
+    return this.#options.deliveries.redeliver({ ...letter, owed, onAttempt })
   }
 
   #refused({ refused, integration, lastError: error }: EventOf<'notification failed'>): void {
@@ -156,19 +157,20 @@ export class DeadLetterStore implements Disposable {
         await deliveries.present.prepare(letter.notification.alerts)
         if (budget.countItem()) await budget.yield()
         if (!this.#isRunning || collection.get(letter.id) !== letter) continue
-        if (collection === this.#records) this.#compareWithLog(letter)
-        else this.#delayed.check(letter)
+        if (collection !== this.#records) this.#delayed.check(letter)
+        else if (this.#isOvertaken(letter)) this.#learnt(letter, this.#restOf(letter))
       }
     }
   }
 
   /** Another member may have notified before it knew of the dead letter, and an Alertmanager never knows of it. */
-  #compareWithLog(letter: DeadLetter): void {
-    const { notificationLog, deliveries } = this.#options
-    const { notification, integration, refusedAt } = letter
-    const last = notificationLog.get(entryKey(notification.groupKey, integration))
-    if (last?.receivedAt === undefined || last.at < refusedAt) return
-    this.#learnt(letter, withOnly(letter, stillMissing(letter, deliveries)))
+  #isOvertaken({ notification, integration, refusedAt }: DeadLetter): boolean {
+    const last = this.#options.notificationLog.get(entryKey(notification.groupKey, integration))
+    return last?.receivedAt !== undefined && last.at >= refusedAt
+  }
+
+  #restOf(letter: DeadLetter): DeadLetter | undefined {
+    return withOnly(letter, stillMissing(letter, this.#options.deliveries))
   }
 
   #report(

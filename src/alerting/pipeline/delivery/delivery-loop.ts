@@ -72,8 +72,8 @@ export type HoldUpdate = (
 
 /** A single attempt that a person has asked for. It is neither held nor retried, because the person waits for the result. */
 export interface Resend {
-  /** See `UpdateContext.owed`. */
-  readonly owed: readonly string[]
+  /** See `UpdateContext.owed`. Another member may send some of them while the loop awaits its turn. */
+  readonly owed: () => readonly string[]
   /** Called before the attempt, if there is one. */
   readonly onAttempt: () => void
   readonly onResult: (result: AttemptResult) => void
@@ -329,7 +329,7 @@ export class DeliveryLoop {
       last,
       sendResolved: sender.sendResolved,
       isAcknowledged,
-      owed: pending.resend?.owed,
+      owed: pending.resend?.owed(),
     })
     if (!sender.sendResolved && !pending.isCompared) this.#reportUnsentEnds(notification)
     pending.isCompared = true

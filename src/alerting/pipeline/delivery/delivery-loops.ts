@@ -166,7 +166,7 @@ export class DeliveryLoops {
     if (result !== undefined) return result.sent ? undefined : result.error
     if (isLate) return 'the cluster is about to try this integration: send it again in a moment'
     if (!isDelivered) return 'its alerts are silenced, inhibited or muted, or go to another receiver now'
-    return sendResolved || resend.owed.length === 0
+    return sendResolved || resend.owed().length === 0
       ? 'the integration knows the present state of its alerts: discard it'
       : 'only ends are left to send, and the integration has no send_resolved'
   }

@@ -293,6 +293,9 @@ describe('the actions', () => {
     await using opened = await fixture.open('/silences?search=Away')
     const { page } = opened
     await lines(page).first().waitFor()
+    // The messages are loaded later, together with the help.
+    await page.keyboard.press('?')
+    await page.getByRole('dialog').press('Escape')
     await page.context().setOffline(true)
     await page.getByRole('button', { name: 'Expire alertname="Away"' }).click()
     await page.getByRole('alert').getByText('The connection to the server failed').waitFor()

@@ -115,7 +115,8 @@ test('a view has columns, and labels have links and colours', async () => {
   await line.click()
   const link = page.getByRole('link', { name: 'team db' })
   expect(await link.getAttribute('href')).toBe('https://wiki.example/db')
-  expect(await seriousFaults(page)).toEqual([])
+  // The rows below move when the details have arrived.
+  await expect.poll(() => seriousFaults(page)).toEqual([])
   await page.keyboard.press('Escape')
   await page.getByRole('button', { name: 'Display' }).click()
   await page.getByRole('menuitemcheckbox', { name: 'severity' }).first().click()

@@ -225,6 +225,8 @@ export class EscalatingGroup {
     await this.#advanced(flushed)
     this.#hasUsedSteps ||= this.#sources.records.usedSteps(this.group).length > 0
     if (!this.#hasUsedSteps) return !this.#isStopped
+    // After a downtime, the group's own flush is due too. It brings another review, and must come first.
+    if (flushed === undefined && this.group.nextFlush <= this.#sources.clock.now()) return false
     await this.#firstLine.headStart
     const results = await Promise.all(await this.#sources.queue.add(this.#handOver(flushed !== undefined)))
     return !this.#isStopped && results.every(Boolean)

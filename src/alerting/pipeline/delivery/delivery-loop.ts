@@ -338,7 +338,9 @@ export class DeliveryLoop {
     if (update !== undefined && !isOutdated) return { ...update, pending, sender }
     this.#turn.end(this.#keyOf(pending))
     if (pending.resend) return this.#settle(pending, true)
-    if (isAcknowledged || notification.origin.kind === 'step') log.retain(this.#keyOf(pending))
+    // No repeat renews the entry of ends that the group keeps for another integration.
+    const isUnrepeated = last !== undefined && last.at < notification.now - notification.repeatInterval
+    if (isAcknowledged || isUnrepeated || notification.origin.kind === 'step') log.retain(this.#keyOf(pending))
     const alerts = alertsFor(last, notification).map((alert) => ({ fingerprint: alert.labels.fingerprint, by: [] }))
     if (alerts.length === 0) return this.#settle(pending, true)
     bus.emit({

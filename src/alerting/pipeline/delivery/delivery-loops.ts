@@ -106,9 +106,14 @@ export class DeliveryLoops {
     const senders = this.#sendersFor(notification)
     const [only, ...others] = senders
     // Fast path: most receivers have one integration, so there are no results to combine.
-    if (only !== undefined && others.length === 0) return this.#loopFor(group, only.ref).notify(notification)
-    const results = await Promise.all(senders.map(({ ref }) => this.#loopFor(group, ref).notify(notification)))
+    if (only !== undefined && others.length === 0) return this.notifyOne(notification, group, only.ref)
+    const results = await Promise.all(senders.map(({ ref }) => this.notifyOne(notification, group, ref)))
     return results.every(Boolean)
+  }
+
+  /** Like `notify`, for one integration of the receiver. */
+  notifyOne(notification: Notification, group: GroupHandle, integration: IntegrationRef): Promise<boolean> {
+    return this.#loopFor(group, integration).notify(notification)
   }
 
   /** Whether an integration has `send_resolved`. Undefined if the configuration does not use it. */

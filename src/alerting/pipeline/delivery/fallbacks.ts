@@ -14,6 +14,7 @@ import type { RecordCollection } from '../../../platform/records/record-collecti
 import type { RecordStore } from '../../../platform/records/record-store.ts'
 import type { NotificationLog } from '../../notification-log/notification-log.ts'
 import { withListedAlerts } from '../outbox/digest-summary.ts'
+import { digestEnvelope } from '../outbox/outbox-entry.ts'
 import type { QueuedNotices } from '../outbox/queued-notices.ts'
 import type { PresentState } from '../present-state.ts'
 import type { DeliveryLoops, GroupHandle, Target } from './delivery-loops.ts'
@@ -321,6 +322,11 @@ export class Fallbacks {
     const integrations = loops.targetsOf(redirect(digest, fallback), undefined)
     // Once a fallback has the digest, `OpenDigests` sends it the ends.
     if (integrations.every(({ last }) => last !== undefined)) return withListedAlerts(digest, [])
+    // Those of the same window may have been delivered since the fallback got them.
+    const ofWindow = loops
+      .targetsOf({ ...digest, origin: { kind: 'notice' } }, undefined)
+      .map(({ integration }) => digestEnvelope(integration, own.envelope.dueAt))
+    const digestKeys = [...ofWindow, ...siblings.map(({ envelope }) => envelope)].map((each) => each.groupKey)
     const atFallback = new Map<string, readonly ReceiptOf[]>()
     const hasFrom = (key: string, alert: Alert): boolean => {
       const all =
@@ -337,7 +343,7 @@ export class Fallbacks {
       if (isResolvedAt(alert, now) && alert.annotations.has(escalatedFromAnnotation)) return true
       const { fingerprint } = alert.labels
       const groups = own.entries.get(fingerprint)?.flatMap(({ source }) => source?.groupKey ?? []) ?? []
-      const keys = [...groups, ...siblings.map(({ envelope }) => envelope.groupKey)]
+      const keys = [...groups, ...digestKeys]
       return earlier.some(({ entries }) => entries.has(fingerprint)) || keys.some((key) => hasFrom(key, alert))
     }
     return withListedAlerts(
@@ -390,14 +396,13 @@ export class Fallbacks {
       const targets = loops.targetsOf(next, redirected)
       // An attempt under way may still open an incident, so the group keeps the ends until its next flush.
       const isSending = targets.some(({ activity }) => activity?.attempt && isFiring(activity.attempt.notification))
-      const open = targets.map(({ integration }) => receipts.of(next.groupKey, integration))
-      const alerts = next.alerts.filter(({ labels }) => open.some((receiptOf) => isOpen(receiptOf(labels))))
-      const hasEnds = alerts.some((alert) => isResolvedAt(alert, now))
-      return [
-        !isSending,
-        !hasEnds || loops.notify(annotate({ ...next, alerts, ...onlyEnds }), redirected),
-        this.#sendResolved(next, redirected, this.#fallbacksOf(next)),
-      ]
+      const sent = targets.map(({ integration }) => {
+        const receiptOf = receipts.of(next.groupKey, integration)
+        const alerts = next.alerts.filter(({ labels }) => isOpen(receiptOf(labels)))
+        const hasEnds = alerts.some((alert) => isResolvedAt(alert, now))
+        return !hasEnds || loops.notifyOne(annotate({ ...next, alerts, ...onlyEnds }), redirected, integration)
+      })
+      return [!isSending, ...sent, this.#sendResolved(next, redirected, this.#fallbacksOf(next))]
     })
     return (await Promise.all(results)).every(Boolean)
   }

@@ -123,7 +123,9 @@ test('a title has its room before a summary does', async () => {
   await using opened = await fixture.open('/wall?filter={severity=""}', { viewport: { width: 1400, height: 900 } })
   const lines = await opened.page.getByText(alertname).evaluate((text) => {
     const room = text.parentElement?.getBoundingClientRect().right ?? 0
-    return [...text.getClientRects()].map(({ right }) => (right <= room + 1 ? 'whole' : 'cut'))
+    // A line can consist of several boxes. The last one says where it ends.
+    const ends = new Map([...text.getClientRects()].map(({ top, right }) => [top, right]))
+    return [...ends.values()].map((right) => (right <= room + 1 ? 'whole' : 'cut'))
   })
   expect(lines).toEqual(['whole'])
 })

@@ -3,8 +3,8 @@
 /** In bytes. A limit below this one counts as low. */
 const minOrdinaryLimit = 512 * 2 ** 20
 
-/** In bytes. Below this limit, the young generation of the main thread must not grow: it would leave too little for the alerts. */
-const minLimitForYoungGrowth = 256 * 2 ** 20
+/** In bytes. Up to this limit, the young generation of the main thread must not grow: it would leave too little for the alerts. */
+const maxLimitForFixedYoung = 256 * 2 ** 20
 
 /** @param limit in bytes; 0 or undefined if there is none */
 export function isLowMemoryLimit(limit: number | undefined): boolean {
@@ -24,5 +24,5 @@ export function adaptToMemoryLimit(limit: number): void {
   // Otherwise V8 may allocate the objects of a long response in the old generation, where they keep its text alive.
   setFlagsFromString('--no-allocation-site-pretenuring')
   // The largest size of this thread's young generation is fixed by now, but it can be kept from growing to that.
-  if (limit < minLimitForYoungGrowth) setFlagsFromString('--semi-space-growth-factor=1')
+  if (limit <= maxLimitForFixedYoung) setFlagsFromString('--semi-space-growth-factor=1')
 }

@@ -61,9 +61,13 @@ With --output=json, each line is one entry.`,
       const time = readLocalTime(name, flags[name])
       return time === undefined ? [] : [[name, time]]
     })
-    const entries = await printer.read(range, limit)
+    // One entry more than the limit shows whether the list is cut.
+    const found = await printer.read(range, flags.follow ? limit : limit + 1)
+    const entries = found.length > limit ? found.slice(1) : found
     printer.print(entries)
-    if (entries.length === 0 && !flags.follow)
+    if (found.length > limit)
+      printNote(invocation.io, `There are older entries. To see them, set --limit higher than ${limit}.`)
+    if (found.length === 0 && !flags.follow)
       printNote(invocation.io, 'No entry matches. Names must be exact; --search also finds the beginning of a word.')
     return flags.follow ? printer.follow(entries) : 0
   },

@@ -7,7 +7,7 @@ import { runCommand } from '../../../../test/support/run-command.ts'
 test.each([
   [1, '2026  entry 2\n', 'There are older entries. To see them, set --limit higher than 1.\n'],
   [2, '2026  entry 1\n2026  entry 2\n', ''],
-])('with --limit=%i, a person is told whether the list is cut', async (limit, stdout, stderr) => {
+])('with --limit=%i, the command says whether there are older entries', async (limit, stdout, stderr) => {
   const entries = [2, 1].map((id) => ({ id, at: '2026-01-05T12:00:00Z', text: `entry ${id}`, alerts: [] }))
   await using server = createServer((request, response) => {
     const asked = Number(new URL(request.url ?? '', 'http://server').searchParams.get('limit'))

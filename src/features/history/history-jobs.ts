@@ -1,19 +1,18 @@
 // The jobs of the worker thread that writes and searches the history.
 
 import { existsSync } from 'node:fs'
-import type { Instant } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import { quarantineFile } from '../../platform/storage/recovery/quarantine-file.ts'
 import type { HistoryDatabase } from './history-database.ts'
-import type {
-  HistoryFile,
-  HistoryQuery,
-  HistoryScan,
-  HistoryStatus,
-  HistorySummaryQuery,
-  ScannedIds,
-} from './history-entry.ts'
+import type { HistoryFile, HistoryStatus } from './history-entry.ts'
 import { indexLog } from './log/index-log.ts'
+import type { HistoryReader } from './searchable-history.ts'
+
+interface HistoryRead {
+  readonly file: HistoryFile
+  readonly method: keyof HistoryReader
+  readonly query: unknown
+}
 
 /**
  * Returns the jobs. The first job opens the history's file, which stays open until the thread ends. If a job finds that the file is
@@ -50,12 +49,6 @@ export function historyJobs(clock: Pick<Clock, 'now'>) {
     }
   }
 
-  /** Returns a job that answers a query. */
-  function reading<Query, T>(read: (database: HistoryDatabase, query: Query) => T) {
-    return ({ file, query }: { readonly file: HistoryFile; readonly query: Query }): Promise<T> =>
-      use(file, (database) => read(database, query))
-  }
-
   return {
     historyStatus: (file: HistoryFile): Promise<HistoryStatus> => use(file, ({ status }) => status),
     indexHistory: ({ file, paths }: { readonly file: HistoryFile; readonly paths: readonly string[] }): Promise<void> =>
@@ -66,12 +59,9 @@ export function historyJobs(clock: Pick<Clock, 'now'>) {
         database.shrink()
       }),
     closeHistory: close,
-    searchHistory: reading((database, query: HistoryQuery) => database.search(query)),
-    scanHistory: reading((database, query: HistoryScan) => database.scan(query)),
-    lookUpInHistory: reading((database, query: ScannedIds) => database.lookUp(query)),
-    summarizeHistory: reading((database, query: HistorySummaryQuery) => database.summarize(query)),
-    historicalConfig: reading((database, time: Instant) => database.configAt(time)),
-    historicalPayload: reading((database, id: number) => database.payloadOf(id)),
+    // HistoryThread passes the query that the method takes.
+    readHistory: ({ file, method, query }: HistoryRead): Promise<unknown> =>
+      use(file, (database) => database[method](query as never)),
   }
 }
 

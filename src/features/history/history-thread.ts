@@ -6,23 +6,11 @@ import { type Duration, hour, type Instant, minute } from '../../model/time/inst
 import { type Clock, every, type Timer } from '../../platform/event-loop/clock.ts'
 import { shareNextRun } from '../../platform/event-loop/share-next-run.ts'
 import type { WorkerPool } from '../../platform/event-loop/workers/worker-pool.ts'
-import type {
-  EncodedBatch,
-  HistoryFile,
-  HistoryPage,
-  HistoryQuery,
-  HistoryScan,
-  HistoryStatus,
-  HistoryStore,
-  HistorySummary,
-  HistorySummaryQuery,
-  ScannedIds,
-  ScannedPage,
-  StoredConfig,
-} from './history-entry.ts'
+import type { EncodedBatch, HistoryFile, HistoryStatus, HistoryStore } from './history-entry.ts'
 import type { HistoryJobs } from './history-jobs.ts'
 import { findRoom, shares } from './history-room.ts'
 import { LogWriter } from './log/log-writer.ts'
+import type { HistoryReader } from './searchable-history.ts'
 
 /** A log with this many entries is indexed as soon as the server is not busy. A reader, or a shutdown, waits half a second for fewer. */
 const largeLog = { entries: 10_000, files: 20 }
@@ -100,29 +88,12 @@ export class HistoryThread implements HistoryStore {
     return this.status()
   }
 
-  async search(query: HistoryQuery): Promise<HistoryPage> {
-    return this.#options.pool.run('searchHistory', { file: await this.#fileForReader(), query })
-  }
-
-  async scan(query: HistoryScan): Promise<ScannedPage> {
-    return this.#options.pool.run('scanHistory', { file: await this.#fileForReader(), query })
-  }
-
-  async lookUp(query: ScannedIds): Promise<readonly string[]> {
-    return this.#options.pool.run('lookUpInHistory', { file: await this.#fileForReader(), query })
-  }
-
-  async summarize(query: HistorySummaryQuery): Promise<HistorySummary> {
-    return this.#options.pool.run('summarizeHistory', { file: await this.#fileForReader(), query })
-  }
-
-  async configAt(time: Instant): Promise<StoredConfig | undefined> {
-    return this.#options.pool.run('historicalConfig', { file: await this.#fileForReader(), query: time })
-  }
-
-  payloadOf(id: number): Promise<string | undefined> {
-    return this.#options.pool.run('historicalPayload', { file: this.#file, query: id })
-  }
+  readonly search = this.#reader('search')
+  readonly scan = this.#reader('scan')
+  readonly lookUp = this.#reader('lookUp')
+  readonly summarize = this.#reader('summarize')
+  readonly configAt = this.#reader('configAt')
+  readonly payloadOf = this.#reader('payloadOf')
 
   /** Indexes the log unless it is large, so that the database alone has the whole history after an ordinary shutdown. */
   async [Symbol.asyncDispose](): Promise<void> {
@@ -198,6 +169,15 @@ export class HistoryThread implements HistoryStore {
       this.#timer = undefined
       if (!isIdle) this.#indexWhenIdle()
     })
+  }
+
+  /** Returns a function that calls this method of the database in the thread. */
+  #reader<Method extends keyof HistoryReader>(method: Method): HistoryReader[Method] {
+    return (async (query: unknown) => {
+      // The id of a payload comes from a search, so its entry is indexed already.
+      const file = method === 'payloadOf' ? this.#file : await this.#fileForReader()
+      return this.#options.pool.run('readHistory', { file, method, query })
+    }) as HistoryReader[Method]
   }
 
   async #fileForReader(): Promise<HistoryFile> {

@@ -57,10 +57,10 @@ export function historyFeature(needs: Needs): Contribution & { readonly reader: 
   const configText = (): string => writeSnapshot(coordinator.config)
   const isClustered = expectsOtherMembers(needs.options)
   const { hasPayloads } = file
-  const recorder = opened.use(new HistoryRecorder({ clock, bus, store, configText, hasPayloads }))
-  recorder.add(clock.now(), 'server started', isClustered ? { details: { isClustered } } : {})
-  opened.defer(() => recorder.add(clock.now(), 'server stopped', {}))
-  const reader = searchableHistory(store, recorder)
+  const { queue } = opened.use(new HistoryRecorder({ clock, bus, store, configText, hasPayloads }))
+  queue.add(clock.now(), 'server started', isClustered ? { details: { isClustered } } : {})
+  opened.defer(() => void queue.add(clock.now(), 'server stopped', {}))
+  const reader = searchableHistory(store, queue)
   const drops = needs.logger.throttled()
   return {
     reader,
@@ -69,20 +69,20 @@ export function historyFeature(needs: Needs): Contribution & { readonly reader: 
       readCounter({
         name: 'tocsin_history_events_total',
         help: 'Entries of the history since the start, by kind.',
-        read: () => [...recorder.recorded].map(([kind, value]) => ({ labels: { kind }, value })),
+        read: () => [...queue.added].map(([kind, value]) => ({ labels: { kind }, value })),
       }),
       readCounter({
         name: 'tocsin_history_dropped_total',
         help: 'Entries of the history that were dropped, because they could not be written fast enough.',
-        read: () => recorder.dropped,
+        read: () => queue.dropped,
       }),
-      gauge({ name: 'tocsin_history_size_bytes', help: 'Size of the history on disk.', read: () => recorder.size }),
+      gauge({ name: 'tocsin_history_size_bytes', help: 'Size of the history on disk.', read: () => queue.size }),
     ],
     logLines: {
       'history entry dropped': () =>
         drops.warn('History entry dropped, because entries arrive faster than they can be written'),
     },
-    start: () => recordReceivedNotifications(recorder, needs),
+    start: () => recordReceivedNotifications(queue, needs),
     dispose: () => opened.disposeAsync(),
   }
 }

@@ -77,7 +77,7 @@ test('entries are written within a second, with ids after the last one in the fi
       [43, 500],
     ],
   ])
-  expect(recorder.size).toBe(7)
+  expect(recorder.queue.size).toBe(7)
 })
 
 test('what happens again extends its entry, before and after the entry is written', async () => {
@@ -127,7 +127,7 @@ test.each([
       fire(`${i}`, `${i}`.padEnd(length))
       if (i % 200 === 0) await clock.advance(1)
     }
-    await recorder.flush()
+    await recorder.queue.flush()
     expect(batches.flatMap(({ entries }) => entries).length).toBe(count)
   },
 )
@@ -136,15 +136,15 @@ test('alerts are dropped and counted when too many wait', async () => {
   const { recorder, fire, disk } = setUp()
   disk.isFull = true
   for (let i = 0; i < 50_003; i++) fire(`${i}`)
-  await recorder.flush()
-  expect([recorder.dropped, recorder.recorded.get('alert firing')]).toEqual([3, 50_003])
+  await recorder.queue.flush()
+  expect([recorder.queue.dropped, recorder.queue.added.get('alert firing')]).toEqual([3, 50_003])
 })
 
 test('a flush ends although new entries arrive during each write', async () => {
   const { clock, recorder, open, writtenGroups, disk } = setUp()
   disk.onWrite = () => open('later')
   open('a')
-  await recorder.flush()
+  await recorder.queue.flush()
   expect(writtenGroups()).toEqual(['a'])
   await clock.advance(1000)
   expect(writtenGroups()).toEqual(['a', 'later'])
@@ -182,9 +182,9 @@ test('entries are dropped and counted when too many wait', async () => {
   const { recorder, open, batches, writtenGroups, problems, disk } = setUp()
   disk.isFull = true
   for (let i = 0; i < 50_003; i++) open(`${i}`)
-  expect(recorder.dropped).toBe(3)
+  expect(recorder.queue.dropped).toBe(3)
   expect(problems.filter(({ type }) => type === 'history entry dropped')).toHaveLength(3)
-  expect(recorder.recorded.get('group opened')).toBe(50_003)
+  expect(recorder.queue.added.get('group opened')).toBe(50_003)
   disk.isFull = false
   await recorder[Symbol.asyncDispose]()
   expect(writtenGroups()).toHaveLength(50_001)

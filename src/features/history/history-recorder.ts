@@ -2,7 +2,6 @@
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { EventOf } from '../../model/events/event.ts'
-import type { EventBus } from '../../model/events/event-bus.ts'
 import { type IntegrationRef, integrationFields, integrationName } from '../../model/integration-name.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
@@ -10,19 +9,17 @@ import type { Notification } from '../../model/notification.ts'
 import { isFromOutbox } from '../../model/origin.ts'
 import { type Duration, hour, type Instant } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
-import type { Clock } from '../../platform/event-loop/clock.ts'
 import {
   type EntryFields,
   endedUnsent,
   type HistoryAlert,
   type HistoryKind,
-  type HistoryStore,
   maxEntrySpan,
   sentByOther,
   type TextPairs,
 } from './history-entry.ts'
 import { recordInterventions } from './intervention-entries.ts'
-import { HistoryQueue, type QueuedEntry } from './queue/history-queue.ts'
+import { HistoryQueue, type HistoryQueueOptions, type QueuedEntry } from './queue/history-queue.ts'
 import { scheduleDetails, silenceDetails } from './silence-entries.ts'
 
 /**
@@ -34,10 +31,7 @@ const changeSpan: Duration = hour
 /** The maximum length of the error report about a configuration, in characters. A configuration may have hundreds of errors. */
 const maxConfigError = 4000
 
-export interface HistoryRecorderOptions {
-  readonly clock: Clock
-  readonly bus: EventBus
-  readonly store: HistoryStore
+export interface HistoryRecorderOptions extends HistoryQueueOptions {
   /** Returns the text of the configuration in force, without its secrets. */
   readonly configText: () => string
   /** Whether to record what is sent to the integrations. */
@@ -70,9 +64,10 @@ interface LastEntry {
 }
 
 export class HistoryRecorder implements AsyncDisposable {
+  /** Also takes the entries for which there is no event. */
+  readonly queue: HistoryQueue
   readonly #options: HistoryRecorderOptions
-  readonly #unsubscribe: readonly (() => void)[]
-  readonly #queue: HistoryQueue
+  readonly #unsubscribe: () => void
   /** The entry about the last change of each alert that has changed since it started firing. */
   readonly #lastChanges = new Map<Fingerprint, QueuedEntry>()
   /** The last entries about each group, by group key and then by the subject of the entry. */
@@ -83,103 +78,66 @@ export class HistoryRecorder implements AsyncDisposable {
 
   constructor(options: HistoryRecorderOptions) {
     this.#options = options
-    this.#queue = new HistoryQueue(options)
-    const { bus } = options
-    this.#unsubscribe = [
-      bus.on('alert changed', (event) => this.#alertChanged(event)),
-      bus.on('alert removed', ({ alert }) => {
+    this.queue = new HistoryQueue(options)
+    this.#unsubscribe = options.bus.listen({
+      'alert changed': (event) => this.#alertChanged(event),
+      'alert removed': ({ alert }) => {
         this.#lastChanges.delete(alert.labels.fingerprint)
         this.#recordExpiry(alert)
-      }),
-      bus.on('resolved alerts removed', ({ alerts }) => {
+      },
+      'resolved alerts removed': ({ alerts }) => {
         for (const alert of alerts) this.#recordExpiry(alert)
-      }),
-      ...recordInterventions(bus, (kind, fields) => this.#record(kind, fields)),
-      bus.on('group opened', ({ groupKey, receiver }) => this.#record('group opened', { groupKey, receiver })),
-      bus.on('group closed', ({ groupKey }) => {
+      },
+      ...recordInterventions((kind, fields) => this.#record(kind, fields)),
+      'group opened': ({ groupKey, receiver }) => this.#record('group opened', { groupKey, receiver }),
+      'group closed': ({ groupKey }) => {
         this.#lastOfGroups.delete(groupKey)
         this.#record('group closed', { groupKey })
-      }),
-      bus.on('deliveries ended', ({ groupKey }) => this.#lastOfGroups.delete(groupKey)),
-      bus.on('notice queued', ({ type, groupKey, receiver, alert }) =>
+      },
+      'deliveries ended': ({ groupKey }) => this.#lastOfGroups.delete(groupKey),
+      'notice queued': ({ type, groupKey, receiver, alert }) =>
         this.#record(type, {
           groupKey,
           receiver,
           alerts: [withLabels(alert)],
           annotations: textPairsOf(alert.annotations),
         }),
-      ),
-      bus.on('notification held', ({ type, integration, groupKey, alerts, reason, until }) => {
+      'notification held': ({ type, integration, groupKey, alerts, reason, until }) => {
         const details = { reason, dueAt: timestampOf(until).text, ended: endedAmong(alerts) }
         this.#record(type, { groupKey, ...integrationFields(integration), alerts: referencesTo(alerts), details })
-      }),
-      bus.on('end not sent', ({ type, integration, groupKey, alerts }) =>
+      },
+      'end not sent': ({ type, integration, groupKey, alerts }) =>
         this.#record(type, { groupKey, ...integrationFields(integration), alerts: referencesTo(alerts) }),
-      ),
-      bus.on('attempt unanswered', (event) => this.#unanswered(event)),
-      bus.on('fallback started', ({ type, receiver, fallback }) =>
-        this.#record(type, { receiver, details: { fallback } }),
-      ),
-      bus.on('fallback ended', ({ type, receiver, fallback }) =>
-        this.#record(type, { receiver, details: { fallback } }),
-      ),
-      bus.on('notification stopped', (event) => this.#notificationStopped(event)),
-      bus.on('notification attempted', (event) => this.#attempted(event)),
-      bus.on('notification sent', (event) => this.#sent(event)),
-      bus.on('notification failed', (event) => this.#failed(event)),
-      bus.on('schedule changed', (event) =>
-        this.#record(`schedule ${event.change}`, { details: scheduleDetails(event) }),
-      ),
-      bus.on('schedule failed', (event) => this.#record('schedule failed', { details: scheduleDetails(event) })),
-      bus.on('silence set', (event) =>
+      'attempt unanswered': (event) => this.#unanswered(event),
+      'fallback started': ({ type, receiver, fallback }) => this.#record(type, { receiver, details: { fallback } }),
+      'fallback ended': ({ type, receiver, fallback }) => this.#record(type, { receiver, details: { fallback } }),
+      'notification stopped': (event) => this.#notificationStopped(event),
+      'notification attempted': (event) => this.#attempted(event),
+      'notification sent': (event) => this.#sent(event),
+      'notification failed': (event) => this.#failed(event),
+      'schedule changed': (event) => this.#record(`schedule ${event.change}`, { details: scheduleDetails(event) }),
+      'schedule failed': (event) => this.#record('schedule failed', { details: scheduleDetails(event) }),
+      'silence set': (event) =>
         this.#record(event.previous ? 'silence changed' : 'silence created', { details: silenceDetails(event) }),
-      ),
-      bus.on('silence expired', (event) => this.#record('silence expired', { details: silenceDetails(event) })),
-      bus.on('config loaded', ({ file, hash }) => this.#configLoaded(file, hash)),
-      bus.on('config part refused', ({ part: { name, error = '' } }) =>
+      'silence expired': (event) => this.#record('silence expired', { details: silenceDetails(event) }),
+      'config loaded': ({ file, hash }) => this.#configLoaded(file, hash),
+      'config part refused': ({ part: { name, error = '' } }) =>
         this.#record('config refused', { details: { file: name, error: error.slice(0, maxConfigError) } }),
-      ),
-      bus.on('config refused', ({ file, error }) =>
+      'config refused': ({ file, error }) =>
         this.#record('config refused', { details: { file, error: error.slice(0, maxConfigError) } }),
-      ),
-    ]
-  }
-
-  /** The number of entries of each kind since the start, including dropped ones. */
-  get recorded(): ReadonlyMap<HistoryKind, number> {
-    return this.#queue.added
-  }
-
-  /** The number of entries that were dropped since the start. */
-  get dropped(): number {
-    return this.#queue.dropped
-  }
-
-  /** The size of the data on disk after the last write, in bytes. */
-  get size(): number {
-    return this.#queue.size
-  }
-
-  /** Writes all entries that are not on disk yet. Resolves even if the write fails. */
-  flush(): Promise<void> {
-    return this.#queue.flush()
+    })
   }
 
   /** Stops listening, and writes the remaining entries. */
   async [Symbol.asyncDispose](): Promise<void> {
-    for (const unsubscribe of this.#unsubscribe) unsubscribe()
-    await this.#queue[Symbol.asyncDispose]()
-  }
-
-  /** Adds an entry for which there is no event, or whose time is not the present. */
-  add(at: Instant, kind: HistoryKind, fields: EntryFields): void {
-    this.#queue.add(at, kind, fields)
+    this.#unsubscribe()
+    await this.queue[Symbol.asyncDispose]()
   }
 
   /** Adds an entry about a notification, with what was sent if payloads are recorded. */
   #recordWithPayload(kind: HistoryKind, fields: EntryFields, payload: (() => string) | undefined): void {
     const { clock, hasPayloads } = this.#options
-    this.#queue.add(clock.now(), kind, fields, hasPayloads ? payload?.() : undefined)
+    this.queue.add(clock.now(), kind, fields, hasPayloads ? payload?.() : undefined)
   }
 
   #sent(event: EventOf<'notification sent'>): void {
@@ -228,7 +186,12 @@ export class HistoryRecorder implements AsyncDisposable {
     // The failure that ends this attempt needs an entry with its own time.
     this.#lastOfGroups.get(groupKey)?.delete(failuresOf(integration))
     const details = { ended: endedAmong(alerts) }
-    this.add(startedAt, type, { groupKey, ...integrationFields(integration), alerts: referencesTo(alerts), details })
+    this.queue.add(startedAt, type, {
+      groupKey,
+      ...integrationFields(integration),
+      alerts: referencesTo(alerts),
+      details,
+    })
   }
 
   #configLoaded(file: string, hash: number): void {
@@ -244,14 +207,14 @@ export class HistoryRecorder implements AsyncDisposable {
     if (previous !== undefined && isResolvedAt(previous, now)) this.#recordExpiry(previous)
     if (isResolved && (previous === undefined || previous.endsAt.at < Math.min(now, alert.startsAt.at))) {
       const details = { startsAt: alert.startsAt.text, endsAt: alert.endsAt.text, hasArrivedEnded: true }
-      this.add(now, 'alert resolved', {
+      this.queue.add(now, 'alert resolved', {
         alerts: [withLabels(alert)],
         annotations: textPairsOf(alert.annotations),
         details,
       })
     } else if (previous === undefined || isResolvedAt(previous, now) !== isResolved) {
       if (previous !== undefined) this.#lastChanges.delete(alert.labels.fingerprint)
-      this.#queue.addAlert(now, isResolved ? 'alert resolved' : 'alert firing', alert)
+      this.queue.addAlert(now, isResolved ? 'alert resolved' : 'alert firing', alert)
     } else if (!isResolved && !previous.annotations.equals(alert.annotations)) {
       this.#annotationsChanged(alert, now)
     }
@@ -261,10 +224,10 @@ export class HistoryRecorder implements AsyncDisposable {
     const { fingerprint } = alert.labels
     const last = this.#lastChanges.get(fingerprint)
     if (last !== undefined && now - last.at < changeSpan) {
-      this.#queue.repeat(last, now)
+      this.queue.repeat(last, now)
       return
     }
-    const entry = this.#queue.add(now, 'alert changed', alert)
+    const entry = this.queue.add(now, 'alert changed', alert)
     if (entry !== undefined) this.#lastChanges.set(fingerprint, entry)
   }
 
@@ -273,7 +236,7 @@ export class HistoryRecorder implements AsyncDisposable {
     const { labels, startsAt, endsAt, updatedAt } = alert
     if (isResolvedAt(alert, updatedAt.at) || this.#expired.has(alert)) return
     this.#expired.add(alert)
-    this.#queue.add(endsAt.at, 'alert expired', {
+    this.queue.add(endsAt.at, 'alert expired', {
       alerts: [{ fingerprint: labels.fingerprint }],
       details: { startsAt: startsAt.text, endsAt: endsAt.text },
     })
@@ -369,7 +332,7 @@ export class HistoryRecorder implements AsyncDisposable {
     const isRepetition = last?.content === content && last.position === position - 1
     if (isRepetition && now - last.entry.at < maxEntrySpan) {
       last.position = position
-      this.#queue.repeat(last.entry, now)
+      this.queue.repeat(last.entry, now)
       return
     }
     const entry = this.#record(kind, { groupKey, ...fields() })
@@ -384,7 +347,7 @@ export class HistoryRecorder implements AsyncDisposable {
 
   /** Adds an entry. Returns undefined if it was dropped. */
   #record(kind: HistoryKind, fields: EntryFields): QueuedEntry | undefined {
-    return this.#queue.add(this.#options.clock.now(), kind, fields)
+    return this.queue.add(this.#options.clock.now(), kind, fields)
   }
 }
 

@@ -10,7 +10,7 @@ import { originOfKey } from '../../model/origin.ts'
 import type { Duration } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import type { Services } from '../feature.ts'
-import type { HistoryRecorder } from './history-recorder.ts'
+import type { HistoryQueue } from './queue/history-queue.ts'
 
 /** Each correction of a held entry makes it one millisecond younger. It is no new notification. */
 const maxCorrections: Duration = 10
@@ -18,7 +18,7 @@ const maxCorrections: Duration = 10
 type Sources = Pick<Services, 'clock' | 'alerts' | 'coordinator' | 'notificationLog'>
 
 /** Call this when a configuration is in force. What was sent before is left out, because the history lacks the alerts of that time. */
-export function recordReceivedNotifications(recorder: Pick<HistoryRecorder, 'add'>, sources: Sources): void {
+export function recordReceivedNotifications(queue: Pick<HistoryQueue, 'add'>, sources: Sources): void {
   const startedAt = sources.clock.now()
   sources.notificationLog.onMerge((entry, known) => {
     const { at, groupKey, receiver, integration: name, index, sender } = entry
@@ -32,7 +32,7 @@ export function recordReceivedNotifications(recorder: Pick<HistoryRecorder, 'add
     })
     for (const [state, own] of Map.groupBy(received, (each) => each.state)) {
       const [first] = own
-      recorder.add(at, kinds[state], {
+      queue.add(at, kinds[state], {
         groupKey,
         ...integrationFields(integration),
         alerts: own.map(({ fingerprint }) => ({ fingerprint })),

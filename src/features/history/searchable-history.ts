@@ -3,7 +3,7 @@
 import { PublicError } from '../../api/response/api-response.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { HistoryStore, HistorySummary } from './history-entry.ts'
-import type { HistoryRecorder } from './history-recorder.ts'
+import type { HistoryQueue } from './queue/history-queue.ts'
 
 /** What readers can ask of the history. */
 export type HistoryReader = Pick<HistoryStore, 'search' | 'scan' | 'lookUp' | 'summarize' | 'configAt' | 'payloadOf'>
@@ -14,7 +14,7 @@ function unreadable(cause: unknown): never {
 }
 
 /** Returns a history whose results include everything that has happened before the search. It rejects with a PublicError. */
-export function searchableHistory(store: HistoryStore, recorder: HistoryRecorder): HistoryReader {
+export function searchableHistory(store: HistoryStore, queue: HistoryQueue): HistoryReader {
   /** The summaries that end at `to`, by their queries. Every open web page requests one each minute, and most of them request the same. */
   let summaries: { readonly to: Instant; readonly byQuery: Map<string, Promise<HistorySummary>> } | undefined
   return {
@@ -23,22 +23,22 @@ export function searchableHistory(store: HistoryStore, recorder: HistoryRecorder
       if (summaries?.to !== query.to) summaries = { to: query.to, byQuery: new Map() }
       const { byQuery } = summaries
       const key = JSON.stringify(query)
-      const summary = byQuery.get(key) ?? recorder.flush().then(() => store.summarize(query).catch(unreadable))
+      const summary = byQuery.get(key) ?? queue.flush().then(() => store.summarize(query).catch(unreadable))
       byQuery.set(key, summary)
       summary.catch(() => byQuery.delete(key))
       return summary
     },
     configAt: async (time) => {
-      await recorder.flush()
+      await queue.flush()
       return store.configAt(time).catch(unreadable)
     },
     lookUp: (query) => store.lookUp(query).catch(unreadable),
     scan: async (query) => {
-      await recorder.flush()
+      await queue.flush()
       return store.scan(query).catch(unreadable)
     },
     search: async (query) => {
-      await recorder.flush()
+      await queue.flush()
       return store.search(query).catch(unreadable)
     },
   }

@@ -9,6 +9,6 @@ import { ReportWorkers } from './report-workers.ts'
 /** Contributes GET /report. */
 export function reportFeature({ clock, api, installed }: Pick<Services, 'clock' | 'api' | 'installed'>): Contribution {
   const history = installed.of(historyFeature).reader
-  const workers = history && new ReportWorkers({ clock, history, simulations: installed.of(simulationFeature).workers })
+  const workers = history && new ReportWorkers(clock, installed.of(simulationFeature).workers)
   return { routes: [reportRoute(workers, api)], dispose: () => workers?.[Symbol.asyncDispose]() }
 }

@@ -3,13 +3,14 @@
 import { Matcher } from '../../model/matchers/matcher.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
-import type { CurrentItem } from '../simulation/api/simulation-workers.ts'
+import { serverOf } from '../simulation/server-calls.ts'
 import { decodeUpload, withPartsInForce } from '../simulation/uploaded-config.ts'
 import { replayAdvice } from './advice/replay-advice.ts'
 import { countHistory } from './count-history.ts'
 import { scanPages } from './counts/scan-entries.ts'
 import type { ReportSource } from './report-source.ts'
-import type { ReportCalls, ReportJobs } from './report-workers.ts'
+import type { ReportJobs } from './report-workers.ts'
+import type { WireReportMessage } from './schema.ts'
 
 const progressInterval: Duration = 200
 
@@ -18,16 +19,12 @@ export function reportJobs(clock: Pick<Clock, 'now'>): ReportJobs {
   return {
     async makeReport({ upload, request, timeout }, callBack) {
       const deadline = clock.now() + timeout
-      // The server answers with the result of its function of this name.
-      const remote = <Name extends keyof ReportCalls>(name: Name) =>
-        ((input: unknown) => callBack({ name, input })) as ReportCalls[Name]
-      const send = remote('send')
-      const history = { search: remote('search'), scan: remote('scan'), lookUp: remote('lookUp') }
+      const { history, current, send } = serverOf<WireReportMessage>(callBack)
       const source: ReportSource = {
         config: withPartsInForce(decodeUpload(upload), upload),
         history,
         historyStart: await findStart(history, request.to),
-        current: await readAll(remote('current')),
+        current: await Array.fromAsync(current()),
       }
       const query = {
         ...request,
@@ -62,12 +59,6 @@ export function reportJobs(clock: Pick<Clock, 'now'>): ReportJobs {
       return report
     },
   }
-}
-
-async function readAll(nextPage: ReportCalls['current']): Promise<readonly CurrentItem[]> {
-  const items: CurrentItem[] = []
-  for (let page = await nextPage(); page.length > 0; page = await nextPage()) items.push(...page)
-  return items
 }
 
 /** Only asks for kinds that are never repeated, because a repeated entry is retained for longer than the others of its time. */

@@ -1,6 +1,5 @@
 // GET /api/tocsin/v1/report.
 
-import { PassThrough } from 'node:stream'
 import * as v from 'valibot'
 import type { ApiDeps } from '../../api/api-deps.ts'
 import { invalidRequest, problem } from '../../api/api-route.ts'
@@ -13,9 +12,10 @@ import { parseDuration } from '../../model/time/duration.ts'
 import { type Duration, day } from '../../model/time/instant.ts'
 import { WorkerBusyError, WorkerEndedError } from '../../platform/event-loop/workers/worker-pool.ts'
 import { historyIsOff, withoutHistory } from '../history/history-routes.ts'
+import { progressResponse } from '../simulation/api/simulation-routes.ts'
 import { reportCsv } from './report-csv.ts'
 import type { ReportWorkers } from './report-workers.ts'
-import { WireReport, type WireReportMessage } from './schema.ts'
+import { WireReport } from './schema.ts'
 
 const parameters = {
   last: w.optional(
@@ -63,25 +63,14 @@ export function reportRoute(workers: ReportWorkers | undefined, api: ApiDeps): T
       const request = { from: to - last, to, receiver: query.receiver || undefined, matchers, timeZone, replays }
       // Reports have a queue of their own, and must not keep other readers out.
       releaseSlot()
-      if (format !== 'jsonl')
-        return workers.report(request, untilClosed()).then(
-          (json) =>
-            format === 'csv'
-              ? { status: 200, headers: { 'content-type': 'text/csv; charset=utf-8' }, body: reportCsv(json) }
-              : { json },
-          (error: Error) => problemResponse(503, describe(error)),
-        )
-      const lines = new PassThrough()
-      const send = (message: WireReportMessage): void => void lines.write(`${JSON.stringify(message)}\n`)
-      void workers
-        .report(request, untilClosed(), send)
-        .then(
-          (result) => send({ result }),
-          (error: Error) => send({ error: describe(error) }),
-        )
-        .finally(() => lines.end())
-      // Without the second header, nginx buffers the progress.
-      return { status: 200, headers: { 'content-type': 'application/jsonl', 'x-accel-buffering': 'no' }, body: lines }
+      if (format === 'jsonl') return progressResponse((send) => workers.report(request, untilClosed(), send), describe)
+      return workers.report(request, untilClosed()).then(
+        (json) =>
+          format === 'csv'
+            ? { status: 200, headers: { 'content-type': 'text/csv; charset=utf-8' }, body: reportCsv(json) }
+            : { json },
+        (error: Error) => problemResponse(503, describe(error)),
+      )
     },
   })
 }

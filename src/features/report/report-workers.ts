@@ -2,13 +2,12 @@
 
 import { type Duration, minute, second } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
-import { WorkerEndedError, WorkerPool } from '../../platform/event-loop/workers/worker-pool.ts'
+import { WorkerEndedError, type WorkerPool } from '../../platform/event-loop/workers/worker-pool.ts'
 import type { CallBack } from '../../platform/event-loop/workers/worker-protocol.ts'
-import { simulationWorkerFile } from '../../platform/package-files.ts'
 import type { HistoryQuery } from '../history/history-entry.ts'
-import type { CurrentItem, SimulationWorkers, Upload } from '../simulation/api/simulation-workers.ts'
-import { WorkerProcess } from '../simulation/api/worker-process.ts'
-import type { ReportQuery, ReportSource } from './report-source.ts'
+import type { SimulationWorkers, Upload } from '../simulation/api/simulation-workers.ts'
+import { processPool } from '../simulation/api/worker-process.ts'
+import type { ReportQuery } from './report-source.ts'
 import type { WireReport, WireReportMessage } from './schema.ts'
 
 /** After this time, no more advice is replayed. A process that has not answered a minute later is terminated. */
@@ -24,33 +23,13 @@ export type ReportJobs = {
   ): Promise<WireReport>
 }
 
-/** What the job asks of the server. */
-export type ReportCalls = ReportSource['history'] & {
-  /** Returns the next alerts and silences, and at last an empty list. */
-  current(): Promise<readonly CurrentItem[]>
-  send(message: WireReportMessage): Promise<void>
-}
-
-interface ReportWorkersOptions extends Pick<ReportSource, 'history'> {
-  readonly clock: Clock
-  readonly simulations: Pick<SimulationWorkers, 'inForce'>
-}
-
 export class ReportWorkers implements AsyncDisposable {
-  readonly #options: ReportWorkersOptions
+  readonly #simulations: SimulationWorkers
   readonly #pool: WorkerPool<ReportJobs>
 
-  constructor(options: ReportWorkersOptions) {
-    this.#options = options
-    this.#pool = new WorkerPool({
-      clock: options.clock,
-      file: simulationWorkerFile,
-      startWorker: (file, maxHeap) => new WorkerProcess(file, maxHeap),
-      maxWaiting: 8,
-      // In a container, the heap must run out before its memory does.
-      maxHeap: Math.min(512, (process.constrainedMemory() || Number.POSITIVE_INFINITY) / 2 ** 20 / 4),
-      idleTime: 10 * second,
-    })
+  constructor(clock: Clock, simulations: SimulationWorkers) {
+    this.#simulations = simulations
+    this.#pool = processPool({ clock, maxWaiting: 8, maxHeap: 512, memoryShare: 1 / 4, idleTime: 10 * second })
   }
 
   /** Rejects if too many others are waiting, if counting exceeds the time or the memory, and when `signal` aborts. */
@@ -59,20 +38,12 @@ export class ReportWorkers implements AsyncDisposable {
     signal: AbortSignal,
     onMessage?: (message: WireReportMessage) => void,
   ): Promise<WireReport> {
-    const { upload, currentPages } = this.#options.simulations.inForce()
+    const upload = this.#simulations.inForce()
     let partial: WireReport | undefined
-    const calls: ReportCalls = {
-      ...this.#options.history,
-      current: async () => currentPages.next().value ?? [],
-      async send(message) {
-        if ('partial' in message) partial = message.partial
-        onMessage?.(message)
-      },
-    }
-    const onCall: CallBack = (call) => {
-      const { name, input } = call as { name: keyof ReportCalls; input: never } // The job passes what that function takes.
-      return calls[name](input)
-    }
+    const onCall = this.#simulations.answerCalls((message: WireReportMessage) => {
+      if ('partial' in message) partial = message.partial
+      onMessage?.(message)
+    })
     try {
       return await this.#pool.run(
         'makeReport',

@@ -4,11 +4,11 @@ import { parseMatchers } from '../../model/matchers/matcher-parser.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { CallBack } from '../../platform/event-loop/workers/worker-protocol.ts'
 import { fromCloneableConfig } from '../../platform/network/cloneable-config.ts'
-import type { HistoryPage } from '../history/history-entry.ts'
-import type { CurrentItem, SimulationCall, SimulationJobs } from './api/simulation-workers.ts'
+import type { SimulationJobs } from './api/simulation-workers.ts'
 import { previewReceiver } from './preview/preview-receiver.ts'
 import { type HistorySource, searchAll } from './replay/history-source.ts'
 import { simulateHistory } from './replay/simulate-history.ts'
+import { serverOf } from './server-calls.ts'
 import { checkUpload, decodeUpload, withPartsInForce } from './uploaded-config.ts'
 
 /** In characters. */
@@ -48,25 +48,15 @@ export function uploadJobs(clock: Pick<Clock, 'now'>): SimulationJobs {
         to,
         timeout,
         clock,
-        onProgress: (progress) => void callBack({ type: 'progress', progress } satisfies SimulationCall),
+        onProgress: serverOf(callBack).send,
       })
     }),
   }
 }
 
 function serverSource(callBack: CallBack): HistorySource {
-  // The type of each answer depends on the type of the call.
-  const call = <T>(request: SimulationCall) => callBack(request) as Promise<T>
-  return {
-    entries: (selection) => searchAll((query) => call<HistoryPage>({ type: 'search', query }), selection),
-    async *current() {
-      for (;;) {
-        const items = await call<readonly CurrentItem[]>({ type: 'current' })
-        if (items.length === 0) return
-        yield* items
-      }
-    },
-  }
+  const { history, current } = serverOf(callBack)
+  return { entries: (selection) => searchAll(history.search, selection), current }
 }
 
 /** The event loop of the server copies results and errors. With aliases, a short configuration can make both enormous. */

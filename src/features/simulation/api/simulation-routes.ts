@@ -3,7 +3,7 @@
 import { createReadStream } from 'node:fs'
 import { PassThrough } from 'node:stream'
 import { invalidRequest, problem } from '../../../api/api-route.ts'
-import { errorResponse, jsonResponse, problemResponse } from '../../../api/response/api-response.ts'
+import { type ApiResponse, errorResponse, jsonResponse, problemResponse } from '../../../api/response/api-response.ts'
 import type { BodyFormat, TocsinRoute } from '../../../api/tocsin/tocsin-route.ts'
 import { defineRoute, timeParameter } from '../../../api/tocsin/tocsin-route.ts'
 import * as w from '../../../api/wire.ts'
@@ -49,9 +49,7 @@ export function simulationRoutes(
   ) =>
     simulator
       .preview({ receiver: query.receiver ?? '', matchers: query.matchers ?? '' }, text, signal)
-      .then(jsonResponse, (error: Error) =>
-        problemResponse(error instanceof WorkerBusyError ? 503 : 422, describe(error)),
-      )
+      .then(jsonResponse, failedCheck)
   return [
     defineRoute({
       method: 'GET',
@@ -94,17 +92,10 @@ export function simulationRoutes(
         const to = Math.min(query.to ?? Number.POSITIVE_INFINITY, clock.now())
         const { from = to - day } = query
         if (from >= to) return errorResponse(400, badRange)
-        const lines = new PassThrough()
-        const send = (message: WireSimulationMessage): void => void lines.write(`${JSON.stringify(message)}\n`)
-        void simulator
-          .simulate({ text, from, to }, untilClosed(), (progress) => send({ progress }))
-          .then(
-            (result) => send({ result }),
-            (error: Error) => send({ error: describe(error) }),
-          )
-          .finally(() => lines.end())
-        // Without the second header, nginx buffers the progress.
-        return { status: 200, headers: { 'content-type': 'application/jsonl', 'x-accel-buffering': 'no' }, body: lines }
+        return progressResponse(
+          (send) => simulator.simulate({ text, from, to }, untilClosed(), (progress) => send({ progress })),
+          describe,
+        )
       },
     }),
     defineRoute({
@@ -118,12 +109,7 @@ export function simulationRoutes(
         422: problem('The check needs too much time or memory'),
         503: problem('Too many checks are waiting'),
       },
-      handle: ({ body, untilClosed }) =>
-        simulator
-          .check(body, untilClosed())
-          .then(jsonResponse, (error: Error) =>
-            problemResponse(error instanceof WorkerBusyError ? 503 : 422, describe(error)),
-          ),
+      handle: ({ body, untilClosed }) => simulator.check(body, untilClosed()).then(jsonResponse, failedCheck),
     }),
     defineRoute({
       method: 'GET',
@@ -140,6 +126,27 @@ export function simulationRoutes(
       handle: () => ({ stream: createReadStream(packageFile('config/alertmanager.schema.json')) }),
     }),
   ]
+}
+
+/** Responds with a line of JSON for each message that `run` sends. The last line has the result, or an error. */
+export function progressResponse(
+  run: (send: (message: object) => void) => Promise<unknown>,
+  describeError: (error: Error) => string,
+): ApiResponse {
+  const lines = new PassThrough()
+  const send = (message: object): void => void lines.write(`${JSON.stringify(message)}\n`)
+  void run(send)
+    .then(
+      (result) => send({ result }),
+      (error: Error) => send({ error: describeError(error) }),
+    )
+    .finally(() => lines.end())
+  // Without the second header, nginx buffers the progress.
+  return { status: 200, headers: { 'content-type': 'application/jsonl', 'x-accel-buffering': 'no' }, body: lines }
+}
+
+function failedCheck(error: Error): ApiResponse {
+  return problemResponse(error instanceof WorkerBusyError ? 503 : 422, describe(error))
 }
 
 function describe(error: Error): string {

@@ -10,16 +10,14 @@ import { isResolvedAt } from '../../../model/alert.ts'
 import type { MatcherMode } from '../../../model/matchers/matcher-parser.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import { type Duration, minute, second } from '../../../model/time/instant.ts'
-import { WorkerPool, type WorkerPoolOptions } from '../../../platform/event-loop/workers/worker-pool.ts'
+import type { WorkerPool } from '../../../platform/event-loop/workers/worker-pool.ts'
 import type { CallBack } from '../../../platform/event-loop/workers/worker-protocol.ts'
 import { type CloneableConfig, toCloneableConfig } from '../../../platform/network/cloneable-config.ts'
-import { simulationWorkerFile } from '../../../platform/package-files.ts'
-import type { HistoryQuery } from '../../history/history-entry.ts'
 import type { WireHistoryEntry } from '../../history/schema.ts'
 import type { HistoryReader } from '../../history/searchable-history.ts'
 import type { WirePreview } from '../preview/schema.ts'
 import type { WireConfigCheck, WireSimulation, WireSimulationProgress } from '../schema.ts'
-import { WorkerProcess } from './worker-process.ts'
+import { processPool } from './worker-process.ts'
 
 const maxCheckTime: Duration = 30 * second
 
@@ -79,11 +77,12 @@ export type SimulationJobs = {
   ): Promise<WireSimulation>
 }
 
-/** What a simulation asks of the server. `current` returns the next alerts and silences of the server, and at last an empty list. */
-export type SimulationCall =
-  | { readonly type: 'search'; readonly query: HistoryQuery }
-  | { readonly type: 'current' }
-  | { readonly type: 'progress'; readonly progress: WireSimulationProgress }
+/** What a job asks of the server. */
+export interface ServerCalls<Message> extends Pick<HistoryReader, 'search' | 'scan' | 'lookUp'> {
+  /** Returns the next alerts and silences, and at last an empty list. */
+  current(): Promise<readonly CurrentItem[]>
+  send(message: Message): Promise<void>
+}
 
 /** A firing alert or a silence that a server has now. It may be older than the history. */
 export type CurrentItem = Pick<
@@ -109,15 +108,8 @@ export class SimulationWorkers implements AsyncDisposable {
 
   constructor(options: SimulationWorkersOptions) {
     this.#options = options
-    const pool: WorkerPoolOptions = {
-      clock: options.clock,
-      file: simulationWorkerFile,
-      startWorker: (file, maxHeap) => new WorkerProcess(file, maxHeap),
-    }
-    // In a container, the heaps must run out before its memory does.
-    const memory = (process.constrainedMemory() || Number.POSITIVE_INFINITY) / 2 ** 20
-    this.#checks = new WorkerPool({ ...pool, maxWaiting: 8, maxHeap: Math.min(256, memory / 8) })
-    this.#simulations = new WorkerPool({ ...pool, maxWaiting: 0, maxHeap: Math.min(512, memory / 4) })
+    this.#checks = processPool({ clock: options.clock, maxWaiting: 8, maxHeap: 256, memoryShare: 1 / 8 })
+    this.#simulations = processPool({ clock: options.clock, maxWaiting: 0, maxHeap: 512, memoryShare: 1 / 4 })
   }
 
   check(text: string, signal: AbortSignal): Promise<WireConfigCheck> {
@@ -138,7 +130,7 @@ export class SimulationWorkers implements AsyncDisposable {
       now: clock.now(),
       inForce,
     }
-    return this.#checks.run('previewUpload', input, { signal, onCall: this.#answerCalls(), maxTime: maxCheckTime })
+    return this.#checks.run('previewUpload', input, { signal, onCall: this.answerCalls(), maxTime: maxCheckTime })
   }
 
   /** Also rejects if the configuration is invalid. */
@@ -151,33 +143,36 @@ export class SimulationWorkers implements AsyncDisposable {
     const input = { ...request, ...this.#upload(request.text), timeout: maxSimulationTime, isClustered: isClustered() }
     return this.#simulations.run('simulateUpload', input, {
       signal,
-      onCall: this.#answerCalls(onProgress),
+      onCall: this.answerCalls(onProgress),
       maxTime: maxSimulationTime + minute,
       isLarge: true,
     })
   }
 
   /** What another feature needs to replay the configuration in force in a process of its own. */
-  inForce(): { readonly upload: Upload; readonly currentPages: Iterator<readonly CurrentItem[], undefined> } {
+  inForce(): Upload {
     const upload = this.#upload(this.#options.config().textWithoutSecrets())
     const isUsed = (name: string): boolean =>
       [upload.snapshot, upload.overlay?.text].some((text) => text?.includes(`\${${name}`))
     const variables = Object.entries(upload.expandsEnvironment ? process.env : {}).filter(([name]) => isUsed(name))
-    return { upload: { ...upload, variables: Object.fromEntries(variables) }, currentPages: this.#currentPages() }
+    return { ...upload, variables: Object.fromEntries(variables) }
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     await Promise.all([this.#checks[Symbol.asyncDispose](), this.#simulations[Symbol.asyncDispose]()])
   }
 
-  #answerCalls(onProgress?: (progress: WireSimulationProgress) => void): CallBack {
-    const current = this.#currentPages()
-    return async (message) => {
-      const call = message as SimulationCall // The jobs make no other calls.
-      if (call.type === 'progress') return onProgress?.(call.progress)
-      return call.type === 'current'
-        ? (current.next().value ?? [])
-        : (this.#options.history?.search(call.query) ?? { entries: [] })
+  /** Returns the function that answers the calls of one job. Without a history, a search finds nothing. */
+  answerCalls<Message>(onMessage?: (message: Message) => void): CallBack {
+    const pages = this.#currentPages()
+    const calls: Partial<ServerCalls<Message>> = {
+      ...(this.#options.history ?? { search: async () => ({ entries: [] }) }),
+      current: async () => pages.next().value ?? [],
+      send: async (message) => onMessage?.(message),
+    }
+    return async (call) => {
+      const { name, input } = call as { name: keyof typeof calls; input: never } // The job passes what that function takes.
+      return calls[name]?.(input)
     }
   }
 

@@ -39,7 +39,7 @@ export interface WorkerPoolOptions {
    */
   readonly maxHeap?: number
   /** Starts something else in place of a thread, such as a child process. */
-  readonly startWorker?: (file: URL, maxHeap: number | undefined) => PoolWorker
+  readonly startWorker?: (file: URL) => PoolWorker
   /** The pool terminates a thread that was idle for this long, to free its memory. Default: a minute. */
   readonly idleTime?: Duration
 }
@@ -162,7 +162,7 @@ export class WorkerPool<J extends Jobs> implements AsyncDisposable {
   #startThread(): Thread {
     const { file, maxHeap, startWorker } = this.#options
     const worker: PoolWorker =
-      startWorker?.(file, maxHeap) ??
+      startWorker?.(file) ??
       new Worker(file, {
         resourceLimits: maxHeap === undefined ? {} : { maxOldGenerationSizeMb: maxHeap },
       })

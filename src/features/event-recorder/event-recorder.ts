@@ -6,6 +6,7 @@ import type { Instant } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
+import { camelCase } from '../../platform/schema/fields/object.ts'
 import { integerText, message, timestampText } from './event-message.ts'
 import type { EventOutput, EventSchema, SerializedEvent } from './event-output.ts'
 import { type EventSources, observeEvents, type RecordedEvent } from './observe-events.ts'
@@ -50,7 +51,7 @@ export class EventRecorder implements AsyncDisposable {
     this.#unsubscribe = observeEvents(bus, sources, (event) => this.#record(event))
     this.#record({
       type: 'alertmanager_startup_event',
-      describe: () => ({ alertmanagerStartupEvent: message({ version: build.version, buildContext: build.context }) }),
+      describe: () => message({ version: build.version, buildContext: build.context }),
     })
   }
 
@@ -72,7 +73,7 @@ export class EventRecorder implements AsyncDisposable {
   /** Writes the waiting events and the event of the shutdown, and closes the outputs. */
   async [Symbol.asyncDispose](): Promise<void> {
     this.#unsubscribe()
-    this.#record({ type: 'alertmanager_shutdown_event', describe: () => ({ alertmanagerShutdownEvent: {} }) })
+    this.#record({ type: 'alertmanager_shutdown_event', describe: () => ({}) })
     await this.#writing
     this.setOutputs([])
     await Promise.all(this.#closing)
@@ -133,12 +134,12 @@ export class EventRecorder implements AsyncDisposable {
     }
   }
 
-  #serialize({ at, clusterPosition, describe }: WaitingEvent, schema: EventSchema): string {
+  #serialize({ type, at, clusterPosition, describe }: WaitingEvent, schema: EventSchema): string {
     return JSON.stringify(
       message({
         '@timestamp': timestampText(timestampOf(at)),
         instance: this.#options.instance,
-        data: describe(schema),
+        data: { [camelCase(type)]: describe(schema) },
         clusterPosition: schema === 'v1' ? clusterPosition : integerText(clusterPosition),
       }),
     )

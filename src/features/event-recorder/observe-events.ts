@@ -7,7 +7,6 @@ import { groupHash } from '../../integrations/rendering/group-hash.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { EventOf, GroupRef } from '../../model/events/event.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
-import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
 import type { NotificationReason } from '../../model/notification.ts'
@@ -43,9 +42,9 @@ export interface EventSources {
 }
 
 export interface RecordedEvent {
-  /** The name of the type in Alertmanager's metrics. */
+  /** The name of the type in Alertmanager's metrics. In camel case, it is the field of `data` that has the message. */
   readonly type: string
-  /** Returns the field `data` of the event. This function is called later, because describing an event takes long. */
+  /** Returns the message of this type. This function is called later, because describing an event takes long. */
   readonly describe: (schema: EventSchema) => Message
 }
 
@@ -68,93 +67,73 @@ export function observeEvents(
   record: (event: RecordedEvent) => void,
 ): () => void {
   const { clock } = sources
-  const suppressed = new SuppressedAlerts()
+  /** The alerts that the latest flush of each group has left out, because they are silenced or inhibited. */
+  const suppressed = new Map<string, readonly Alert[]>()
   /** A group that closes and opens again has the same key, but another UUID. As in Alertmanager, only notifications have it. */
   const uuids = new Map<string, string>()
   const forget = (groupKey: string): void => {
     uuids.delete(groupKey)
-    suppressed.forget(groupKey)
+    suppressed.delete(groupKey)
   }
-  const unsubscribe = [
-    bus.on('alert changed', ({ alert, previous, now }) => {
+  return bus.listen({
+    'alert changed': ({ alert, previous, now }) => {
       if (previous !== undefined) return
       record({
         type: 'alert_created',
-        describe: (schema) => ({ alertCreated: { alert: alertMessage(alert, now, schema) } }),
+        describe: (schema) => ({ alert: alertMessage(alert, now, schema) }),
       })
-    }),
-    bus.on('alert grouped', ({ alert, group }) => {
+    },
+    'alert grouped': ({ alert, group }) => {
       const now = clock.now()
       record({
         type: 'alert_grouped',
         describe: (schema) => ({
-          alertGrouped: { alert: groupedAlertMessage(alert, now, schema), groupInfo: groupMessage(group, schema) },
+          alert: groupedAlertMessage(alert, now, schema),
+          groupInfo: groupMessage(group, schema),
         }),
       })
-    }),
-    bus.on('resolved alerts removed', ({ alerts, group }) => {
+    },
+    'resolved alerts removed': ({ alerts, group }) => {
       const now = clock.now()
       for (const alert of alerts) {
         const describe = (schema: EventSchema): Message => ({
-          alertResolved: { alert: groupedAlertMessage(alert, now, schema), groupInfo: groupMessage(group, schema) },
+          alert: groupedAlertMessage(alert, now, schema),
+          groupInfo: groupMessage(group, schema),
         })
         record({ type: 'alert_resolved', describe })
       }
-    }),
-    bus.on('group flushed', ({ notification }) => suppressed.forget(notification.groupKey)),
-    bus.on('group opened', ({ groupKey }) => uuids.set(groupKey, randomUUID())),
-    bus.on('group closed', ({ groupKey }) => forget(groupKey)),
+    },
+    'group flushed': ({ notification }) => suppressed.delete(notification.groupKey),
+    'group opened': ({ groupKey }) => uuids.set(groupKey, randomUUID()),
+    'group closed': ({ groupKey }) => forget(groupKey),
     // A reload drops the groups that no route leads to any more, without closing them.
-    bus.on('config loaded', () => {
+    'config loaded': () => {
       const open = new Set(sources.groupKeys())
       for (const groupKey of uuids.keys()) if (!open.has(groupKey)) forget(groupKey)
-    }),
-    bus.on('notification stopped', (event) => {
+    },
+    'notification stopped': (event) => {
       if (event.reason !== 'silenced' && event.reason !== 'inhibited') return
-      suppressed.add(event)
+      const { groupKey, alerts } = event.notification
+      const stopped = new Set(event.alerts.map(({ fingerprint }) => fingerprint))
+      const muted = alerts.filter(({ labels }) => stopped.has(labels.fingerprint))
+      suppressed.set(groupKey, [...(suppressed.get(groupKey) ?? []), ...muted])
       for (const each of suppressionsIn(event, sources)) record(each)
-    }),
-    bus.on('notification sent', (event) => {
+    },
+    'notification sent': (event) => {
       const { notification } = event
-      const muted = suppressed.of(notification.groupKey)
+      const muted = suppressed.get(notification.groupKey) ?? []
       const matchers = sources.matchersOf(notification.routeId)
       const groupUuid = uuids.get(notification.groupKey)
-      const describe = (schema: EventSchema): Message => ({
-        notification: notificationMessage(event, { muted, matchers, groupUuid }, schema),
-      })
+      const describe = (schema: EventSchema): Message =>
+        notificationMessage(event, { muted, matchers, groupUuid }, schema)
       record({ type: 'notification', describe })
-    }),
-    bus.on('silence set', ({ silence, previous, isReplicated }) => {
+    },
+    'silence set': ({ silence, previous, isReplicated }) => {
       if (isReplicated) return
-      const described = (schema: EventSchema): Message => ({ silence: silenceMessage(silence, schema) })
-      if (previous === undefined)
-        record({ type: 'silence_created', describe: (schema) => ({ silenceCreated: described(schema) }) })
-      else record({ type: 'silence_updated', describe: (schema) => ({ silenceUpdated: described(schema) }) })
-    }),
-  ]
-  return () => {
-    for (const each of unsubscribe) each()
-  }
-}
-
-/** The alerts that the latest flush of each group has left out, because they are silenced or inhibited. */
-class SuppressedAlerts {
-  readonly #byGroup = new Map<string, readonly Alert[]>()
-
-  add({ notification, alerts }: EventOf<'notification stopped'>): void {
-    const { groupKey } = notification
-    const stopped = new Set<Fingerprint>(alerts.map(({ fingerprint }) => fingerprint))
-    const muted = notification.alerts.filter(({ labels }) => stopped.has(labels.fingerprint))
-    this.#byGroup.set(groupKey, [...this.of(groupKey), ...muted])
-  }
-
-  of(groupKey: string): readonly Alert[] {
-    return this.#byGroup.get(groupKey) ?? []
-  }
-
-  forget(groupKey: string): void {
-    this.#byGroup.delete(groupKey)
-  }
+      const type = previous === undefined ? 'silence_created' : 'silence_updated'
+      record({ type, describe: (schema) => ({ silence: silenceMessage(silence, schema) }) })
+    },
+  })
 }
 
 /** Returns an event for each alert that is inhibited, or for each pair of a silence and an alert. */
@@ -170,13 +149,12 @@ function* suppressionsIn(
       const rule = findInhibitRule(labels, notification.now)
       yield {
         type: 'inhibition_muted_alert',
-        describe: (schema) => ({
-          inhibitionMutedAlert: message({
+        describe: (schema) =>
+          message({
             inhibitRules: rule === undefined ? [] : [inhibitRuleMessage(rule)],
             mutedAlert: mutedAlertMessage(labels, schema),
             inhibitingFingerprints: by.map(fingerprintText),
           }),
-        }),
       }
       continue
     }
@@ -186,10 +164,8 @@ function* suppressionsIn(
       yield {
         type: 'silence_muted_alert',
         describe: (schema) => ({
-          silenceMutedAlert: {
-            silence: silenceMessage(silence, schema),
-            mutedAlert: mutedAlertMessage(labels, schema),
-          },
+          silence: silenceMessage(silence, schema),
+          mutedAlert: mutedAlertMessage(labels, schema),
         }),
       }
     }

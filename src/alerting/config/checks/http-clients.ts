@@ -13,51 +13,40 @@ import type { DecodedConfig } from '../config.ts'
 export async function checkHttpClients({ config, context }: DecodedConfig): Promise<readonly Finding[]> {
   const checked = new Set<HttpClientConfig>()
   const problems: Finding[] = []
+  const report: Report = (section, key, message, hint) =>
+    problems.push({ range: context.positionOf(section, key).range, message, hint })
   for (const receiver of config.receivers) {
     if (!config.receiversInUse.has(receiver.name)) continue
     for (const integration of receiver.integrations) {
-      // Every integration with an http_config has it in the property `httpConfig`.
-      const http = (integration.config as { readonly httpConfig?: HttpClientConfig }).httpConfig
+      const http = integration.config.httpConfig
       if (http === undefined || checked.has(http)) continue
       checked.add(http)
-      for (const found of await checkHttpClient(http)) {
-        problems.push({
-          range: context.positionOf(found.section, found.key).range,
-          message: found.message,
-          hint: found.hint,
-        })
-      }
+      checkSecretReferences(http, report)
+      await checkTls(http.tlsConfig, report)
+      if (http.oauth2?.tlsConfig !== undefined) await checkTls(http.oauth2.tlsConfig, report)
     }
   }
   return problems
 }
 
-interface TlsProblem {
-  readonly section: object
-  readonly key: string
-  readonly message: string
-  readonly hint: string
-}
-
-async function checkHttpClient(http: HttpClientConfig): Promise<readonly TlsProblem[]> {
-  const ofTokens = http.oauth2?.tlsConfig === undefined ? [] : await checkTls(http.oauth2.tlsConfig)
-  return [...secretReferences(http), ...(await checkTls(http.tlsConfig)), ...ofTokens]
-}
+type Report = (section: object, key: string, message: string, hint: string) => void
 
 /**
  * Finds references to secrets in a secret manager. Alertmanager supports no secret manager, so it does not start with
  * such a reference.
  */
-function secretReferences({ basicAuth, authorization, oauth2, tlsConfig }: HttpClientConfig): readonly TlsProblem[] {
-  const found: TlsProblem[] = []
+function checkSecretReferences(
+  { basicAuth, authorization, oauth2, tlsConfig }: HttpClientConfig,
+  report: Report,
+): void {
   const refuse = (section: object | undefined, key: string, reference: string | undefined): void => {
     if (section === undefined || reference === undefined || reference === '') return
-    found.push({
+    report(
       section,
       key,
-      message: `${key} refers to a secret manager, which is not supported`,
-      hint: `Use ${key.replace(/_ref$/, '_file')}.`,
-    })
+      `${key} refers to a secret manager, which is not supported`,
+      `Use ${key.replace(/_ref$/, '_file')}.`,
+    )
   }
   refuse(basicAuth, 'username_ref', basicAuth?.usernameRef)
   refuse(basicAuth, 'password_ref', basicAuth?.passwordRef)
@@ -67,93 +56,60 @@ function secretReferences({ basicAuth, authorization, oauth2, tlsConfig }: HttpC
   refuse(tlsConfig, 'ca_ref', tlsConfig.caRef)
   refuse(tlsConfig, 'cert_ref', tlsConfig.certRef)
   refuse(tlsConfig, 'key_ref', tlsConfig.keyRef)
-  return found
 }
 
-async function checkTls(tls: TlsConfig): Promise<readonly TlsProblem[]> {
+async function checkTls(tls: TlsConfig, report: Report): Promise<void> {
   const { minVersion, maxVersion } = tls
   if (minVersion !== '' && maxVersion !== '' && tlsVersions.indexOf(maxVersion) < tlsVersions.indexOf(minVersion)) {
-    return [
-      {
-        section: tls,
-        key: 'max_version',
-        message: 'max_version is older than min_version',
-        hint: 'Swap the two, or remove one.',
-      },
-    ]
+    report(tls, 'max_version', 'max_version is older than min_version', 'Swap the two, or remove one.')
+    return
   }
-  const ca = await pemOf(tls, { text: tls.ca, file: tls.caFile, key: 'ca' })
-  const cert = await pemOf(tls, { text: tls.cert, file: tls.certFile, key: 'cert' })
-  const key = await pemOf(tls, { text: tls.key?.reveal() ?? '', file: tls.keyFile, key: 'key' })
-  return [...ca.found, ...cert.found, ...key.found, ...checkAuthorities(tls, ca), ...checkPair(tls, cert, key)]
+  const ca = await pemOf(tls, { text: tls.ca, file: tls.caFile, key: 'ca' }, report)
+  const cert = await pemOf(tls, { text: tls.cert, file: tls.certFile, key: 'cert' }, report)
+  const key = await pemOf(tls, { text: tls.key?.reveal() ?? '', file: tls.keyFile, key: 'key' }, report)
+  checkAuthorities(tls, ca, report)
+  checkPair(tls, cert, key, report)
 }
 
 interface Pem {
   readonly text: string | undefined
   readonly key: string
-  readonly found: readonly TlsProblem[]
 }
 
-async function pemOf(tls: TlsConfig, source: { text: string; file: string; key: string }): Promise<Pem> {
-  if (source.text !== '') return { text: source.text, key: source.key, found: [] }
+async function pemOf(
+  tls: TlsConfig,
+  source: { text: string; file: string; key: string },
+  report: Report,
+): Promise<Pem> {
+  if (source.text !== '') return { text: source.text, key: source.key }
   const key = `${source.key}_file`
-  if (source.file === '') return { text: undefined, key, found: [] }
+  if (source.file === '') return { text: undefined, key }
   try {
-    return { text: await readFile(source.file, 'utf8'), key, found: [] }
+    return { text: await readFile(source.file, 'utf8'), key }
   } catch (error) {
     const message = `cannot read ${key}: ${(error as NodeJS.ErrnoException).message}`
-    return {
-      text: undefined,
-      key,
-      found: [{ section: tls, key, message, hint: 'Check the path and its permissions.' }],
-    }
+    report(tls, key, message, 'Check the path and its permissions.')
+    return { text: undefined, key }
   }
 }
 
-function checkAuthorities(tls: TlsConfig, { text, key }: Pem): readonly TlsProblem[] {
-  if (text === undefined || certificatesIn(text).some(isCertificate)) return []
-  return [
-    {
-      section: tls,
-      key,
-      message: `${key} contains no certificate`,
-      hint: 'Use one or more certificates in PEM format.',
-    },
-  ]
+function checkAuthorities(tls: TlsConfig, { text, key }: Pem, report: Report): void {
+  if (text === undefined || certificatesIn(text).some(isCertificate)) return
+  report(tls, key, `${key} contains no certificate`, 'Use one or more certificates in PEM format.')
 }
 
-function checkPair(tls: TlsConfig, cert: Pem, key: Pem): readonly TlsProblem[] {
-  if (cert.text === undefined || key.text === undefined) return []
+function checkPair(tls: TlsConfig, cert: Pem, key: Pem, report: Report): void {
+  if (cert.text === undefined || key.text === undefined) return
   const [first] = certificatesIn(cert.text)
   if (first === undefined || !isCertificate(first)) {
-    return [
-      {
-        section: tls,
-        key: cert.key,
-        message: `${cert.key} contains no certificate`,
-        hint: 'Use a certificate in PEM format.',
-      },
-    ]
+    report(tls, cert.key, `${cert.key} contains no certificate`, 'Use a certificate in PEM format.')
+    return
   }
   try {
-    if (new X509Certificate(first).checkPrivateKey(createPrivateKey(key.text))) return []
-    return [
-      {
-        section: tls,
-        key: key.key,
-        message: `${key.key} does not belong to ${cert.key}`,
-        hint: 'Use the private key of the certificate.',
-      },
-    ]
+    if (new X509Certificate(first).checkPrivateKey(createPrivateKey(key.text))) return
+    report(tls, key.key, `${key.key} does not belong to ${cert.key}`, 'Use the private key of the certificate.')
   } catch {
-    return [
-      {
-        section: tls,
-        key: key.key,
-        message: `${key.key} contains no private key`,
-        hint: 'Use a private key in PEM format without a password.',
-      },
-    ]
+    report(tls, key.key, `${key.key} contains no private key`, 'Use a private key in PEM format without a password.')
   }
 }
 

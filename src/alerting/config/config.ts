@@ -145,28 +145,35 @@ export function* decodeConfig(text: string, options: ParseOptions): Chunked<Deco
     throw new ConfigError(context.diagnostics.problems)
   }
   const complete = { ...inherited, route: inherited.route }
-  return {
-    config: configOf(complete, {
-      file,
-      text,
-      overlay: overlay && {
-        file: overlay.file,
-        text: overlay.text,
-        textWithoutSecrets: once(() => overlay.withoutSecrets()),
-      },
-      templateSet,
-      expandedValues: variables?.secrets ?? [],
-      original: once(() => printConfig(complete, [variables])),
-      textWithoutSecrets: once(() => source.withoutSecrets()),
-      warnings: context.diagnostics.warnings,
-      lineOf: (value) => context.lineOf(value),
-    }),
-    decoded,
-    context,
-    complete,
-    options,
-    variables,
-  }
+  const { global, route, outboundHeartbeat: outbound } = complete
+  const config: Config = Object.freeze({
+    file,
+    text,
+    overlay: overlay && {
+      file: overlay.file,
+      text: overlay.text,
+      textWithoutSecrets: once(() => overlay.withoutSecrets()),
+    },
+    templateSet,
+    expandedValues: variables?.secrets ?? [],
+    original: once(() => printConfig(complete, [variables])),
+    textWithoutSecrets: once(() => source.withoutSecrets()),
+    warnings: context.diagnostics.warnings,
+    parts: [],
+    hash: configHash(text + (overlay?.text ?? '')),
+    global,
+    templates: complete.templates,
+    ...alertRulesOf(complete, { route, lineOf: (value) => context.lineOf(value) }),
+    receivers: complete.receivers.map(receiverConfigOf),
+    receiversInUse: receiversInUse(complete),
+    heartbeats: complete.heartbeats,
+    outboundHeartbeat: outbound && { ...outbound, httpConfig: outbound.httpConfig ?? global.httpConfig },
+    silenceDefaults: complete.silenceDefaults,
+    silenceEvents: complete.silenceEvents,
+    tracing: complete.tracing,
+    eventRecorder: complete.eventRecorder,
+  })
+  return { config, decoded, context, complete, options, variables }
 }
 
 /** Prints a configuration as Alertmanager does, without the values of the variables that were expanded in its files. */
@@ -198,37 +205,6 @@ function withInherited(decoded: ConfigFile, context: DecodeContext): ConfigFile 
     inheritGlobals(receiver, global, { context, inUse: inUse.has(receiver.name) }),
   )
   return { ...decoded, global: normalizeGlobals(global, decoded.receivers), receivers }
-}
-
-function configOf(
-  complete: CompleteFile,
-  {
-    lineOf,
-    ...source
-  }: Pick<
-    Config,
-    'file' | 'text' | 'overlay' | 'textWithoutSecrets' | 'templateSet' | 'expandedValues' | 'original' | 'warnings'
-  > & {
-    readonly lineOf: (value: object) => number
-  },
-): Config {
-  const { global, templates, route, tracing, eventRecorder, outboundHeartbeat: outbound } = complete
-  return Object.freeze({
-    ...source,
-    parts: [],
-    hash: configHash(source.text + (source.overlay?.text ?? '')),
-    global,
-    templates,
-    ...alertRulesOf(complete, { route, lineOf }),
-    receivers: complete.receivers.map(receiverConfigOf),
-    receiversInUse: receiversInUse(complete),
-    heartbeats: complete.heartbeats,
-    outboundHeartbeat: outbound && { ...outbound, httpConfig: outbound.httpConfig ?? global.httpConfig },
-    silenceDefaults: complete.silenceDefaults,
-    silenceEvents: complete.silenceEvents,
-    tracing,
-    eventRecorder,
-  })
 }
 
 /**

@@ -197,10 +197,8 @@ function toCheck(
   decoded: DecodedConfig,
   { clock, retention, purpose, environment, hasHints = false }: LoadOptions,
 ): CheckedConfig {
-  const { templateSet } = decoded.config
   return {
     ...decoded,
-    templateSet,
     now: clock.now(),
     retention,
     hasHints,

@@ -10,7 +10,7 @@ import {
   matchMap,
   matchRegexpMap,
 } from '../../platform/schema/fields/label-fields.ts'
-import { type Decoded, object } from '../../platform/schema/fields/object.ts'
+import { type Decoded, initialValues, object } from '../../platform/schema/fields/object.ts'
 import { text } from '../../platform/schema/fields/text-fields.ts'
 
 const members = {
@@ -73,16 +73,7 @@ export const inhibitRuleConfig = object<typeof members, InhibitRuleConfig>('an i
   restore: (value) => value.written,
   // If the list of rules contains a null, this value is used: a rule without matchers. Alertmanager accepts a null,
   // too.
-  zero: finish({
-    name: '',
-    sourceMatch: new Map(),
-    sourceMatchRe: new Map(),
-    sourceMatchers: [],
-    targetMatch: new Map(),
-    targetMatchRe: new Map(),
-    targetMatchers: [],
-    equal: undefined,
-  }),
+  zero: finish(initialValues(members)),
 })
 
 function finish(written: WrittenRule): InhibitRuleConfig {

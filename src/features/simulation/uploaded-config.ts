@@ -78,10 +78,9 @@ export function withPartsInForce(main: DecodedConfig, { snapshot = '' }: Upload)
 export async function checkUpload(upload: Upload, now: Instant): Promise<WireConfigCheck> {
   try {
     const decoded = decodeUpload(upload)
-    const { config, context } = decoded
+    const { context } = decoded
     const checked = {
       ...decoded,
-      templateSet: config.templateSet,
       now,
       retention: undefined,
       isForStart: false,

@@ -27,9 +27,9 @@ const constantAnnotations = /url|link|runbook|playbook|dashboard|^tocsin_/i
 const sentence = '271828'
 
 /** Its findings are hints: rules with a fixed summary never show the mistake. */
-export function* checkCommonValues({ decoded, context, config, templateSet, now }: CheckedConfig): Generator<Finding> {
+export function* checkCommonValues({ decoded, context, config, now }: CheckedConfig): Generator<Finding> {
   for (const node of context.templates) {
-    const read = namesRead(node.text, templateSet)
+    const read = namesRead(node.text, config.templateSet)
     const owner = decoded.receivers.find((receiver) => {
       const { start = 0, end = 0 } = context.rangeOf(receiver) ?? {}
       return start <= node.range.start && node.range.end <= end
@@ -45,7 +45,7 @@ export function* checkCommonValues({ decoded, context, config, templateSet, now 
     if (cause === undefined || routes.length === 0) continue
     try {
       const [one = '', two = ''] = [1, 2].map((count) =>
-        templateSet.renderText(node.text, groupOf(count, read, varies), now).trim(),
+        config.templateSet.renderText(node.text, groupOf(count, read, varies), now).trim(),
       )
       const isEmpty = one !== '' && two === ''
       if (!isEmpty && (two.includes(sentence) || !one.includes(sentence))) continue

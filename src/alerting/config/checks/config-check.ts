@@ -3,13 +3,10 @@
 
 import type { Duration, Instant } from '../../../model/time/instant.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
-import type { TemplateSet } from '../../../platform/template/template-set.ts'
 import type { DecodedConfig } from '../config.ts'
 
-/** A decoded configuration, and the other inputs of the checks. */
+/** A decoded configuration with the templates of its files, and the other inputs of the checks. */
 export interface CheckedConfig extends DecodedConfig {
-  /** The default templates, and those of the files that `templates` refers to. */
-  readonly templateSet: TemplateSet
   readonly now: Instant
   /** How long the notification log remembers notifications. Undefined if the configuration is only checked, and not used. */
   readonly retention: Duration | undefined

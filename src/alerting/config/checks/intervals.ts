@@ -5,8 +5,6 @@ import { formatDuration } from '../../../model/time/duration.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { TimeInterval } from '../../../model/time/time-interval.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
-import type { Route } from '../../routing/route.ts'
-import type { RouteConfig } from '../../routing/route-schema.ts'
 import type { CheckedConfig } from './config-check.ts'
 import { writtenRoutes } from './written-routes.ts'
 
@@ -38,29 +36,27 @@ function isPast({ years, months, location }: TimeInterval, now: Instant): boolea
 }
 
 export function* checkRepeatIntervals(checked: CheckedConfig): Generator<Finding> {
-  for (const [route, { written }] of writtenRoutes(checked)) yield* checkRepeats(route, written, checked)
-}
-
-/** `route` has the values that it inherits. `decoded` has only the values that are in the file. */
-function* checkRepeats(route: Route, decoded: RouteConfig, checked: CheckedConfig): Generator<Finding> {
   const { context, retention } = checked
-  const { groupInterval, repeatInterval } = route
-  const key = decoded.repeatInterval === undefined ? 'group_interval' : 'repeat_interval'
-  const { range } = context.positionOf(decoded, key)
-  // A child route that inherits both intervals would only repeat the warning of its parent.
-  const isOwn = decoded.repeatInterval !== undefined || decoded.groupInterval !== undefined
-  if (isOwn && repeatInterval < groupInterval) {
-    yield {
-      range,
-      message: `the repeat_interval ${formatDuration(repeatInterval)} is shorter than the group_interval ${formatDuration(groupInterval)}`,
-      hint: 'Notifications are repeated every group_interval. Shorten group_interval to repeat them sooner.',
+  // `route` has the values that it inherits. `written` has only the values that are in the file.
+  for (const [route, { written }] of writtenRoutes(checked)) {
+    const { groupInterval, repeatInterval } = route
+    const key = written.repeatInterval === undefined ? 'group_interval' : 'repeat_interval'
+    const { range } = context.positionOf(written, key)
+    // A child route that inherits both intervals would only repeat the warning of its parent.
+    const isOwn = written.repeatInterval !== undefined || written.groupInterval !== undefined
+    if (isOwn && repeatInterval < groupInterval) {
+      yield {
+        range,
+        message: `the repeat_interval ${formatDuration(repeatInterval)} is shorter than the group_interval ${formatDuration(groupInterval)}`,
+        hint: 'Notifications are repeated every group_interval. Shorten group_interval to repeat them sooner.',
+      }
     }
-  }
-  if (decoded.repeatInterval !== undefined && retention !== undefined && repeatInterval > retention) {
-    yield {
-      range,
-      message: `the repeat_interval ${formatDuration(repeatInterval)} is longer than --data.retention`,
-      hint: 'Notifications may be repeated sooner, because the notification log forgets them. Raise --data.retention.',
+    if (written.repeatInterval !== undefined && retention !== undefined && repeatInterval > retention) {
+      yield {
+        range,
+        message: `the repeat_interval ${formatDuration(repeatInterval)} is longer than --data.retention`,
+        hint: 'Notifications may be repeated sooner, because the notification log forgets them. Raise --data.retention.',
+      }
     }
   }
 }

@@ -38,13 +38,13 @@ export function* checkJsonBodies(checked: CheckedConfig): Generator<Finding> {
 }
 
 /** Whether a template is meant to render JSON, and the text of an alert can break it. */
-function isUnescapedJson(template: string, contentType: string, { templateSet, now }: CheckedConfig): boolean {
-  const called = /\btemplate\b/.test(template) ? templateSet.sources.map(({ text }) => text) : []
+function isUnescapedJson(template: string, contentType: string, { config, now }: CheckedConfig): boolean {
+  const called = /\btemplate\b/.test(template) ? config.templateSet.sources.map(({ text }) => text) : []
   const names = new Set([template, ...called].flatMap((text) => text.match(/(?<=[."])\w+/g) ?? []))
   return (['firing', 'resolved'] as const).some((status) => {
     const renderWith = (value: string): string => {
       const data = templateDataFromJson(withValues(sampleData(now, status), { names, value }))
-      return templateSet.renderText(template, data, now, Budget.forMainThread())
+      return config.templateSet.renderText(template, data, now, Budget.forMainThread())
     }
     try {
       const plain = renderWith('x')

@@ -28,7 +28,7 @@ interface Sample {
 }
 
 export async function* checkTemplates(checked: CheckedConfig): AsyncGenerator<Finding> {
-  const { context, decoded, templateSet, now } = checked
+  const { context, decoded, config, now } = checked
   const samples = (['firing', 'resolved'] as const).map((status) => ({
     status,
     data: templateDataFromJson(sampleData(now, status)),
@@ -39,7 +39,7 @@ export async function* checkTemplates(checked: CheckedConfig): AsyncGenerator<Fi
     if (valid.has(node.text)) continue
     await nextTurn()
     const budget = checked.isBounded ? Budget.forMainThread() : undefined
-    const failure = firstFailure(samples, ({ data }) => templateSet.renderText(node.text, data, now, budget))
+    const failure = firstFailure(samples, ({ data }) => config.templateSet.renderText(node.text, data, now, budget))
     if (failure === undefined || budget?.isExceeded) {
       valid.add(node.text)
       continue
@@ -50,7 +50,7 @@ export async function* checkTemplates(checked: CheckedConfig): AsyncGenerator<Fi
     yield {
       range: rangeIn(node, error.message, context),
       message: `this template fails${status === 'resolved' ? ' when all alerts are resolved' : ''}: ${reason}`,
-      hint: templateHint(reason, templateSet),
+      hint: templateHint(reason, config.templateSet),
     }
   }
 }

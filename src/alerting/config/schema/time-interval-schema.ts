@@ -25,14 +25,7 @@ function range(options: {
   print: (range: InclusiveRange) => string
   hint: string
 }): Field<InclusiveRange> {
-  return parsedText({
-    format: 'range',
-    zero: { begin: 0, end: 0 },
-    parse: options.parse,
-    print: options.print,
-    isZero: () => false,
-    hint: options.hint,
-  })
+  return parsedText({ ...options, format: 'range', zero: { begin: 0, end: 0 }, isZero: () => false })
 }
 
 const timeMembers = {

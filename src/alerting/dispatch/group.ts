@@ -15,9 +15,8 @@ import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
 import { type Duration, type Instant, zeroTimestamp } from '../../model/time/instant.ts'
-import type { Clock } from '../../platform/event-loop/clock.ts'
+import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
 import type { Route } from '../routing/route.ts'
-import { FlushSchedule } from './flush-schedule.ts'
 import { GroupAlerts } from './group-alerts.ts'
 import type { GroupTimer } from './group-timers.ts'
 
@@ -46,7 +45,10 @@ export interface GroupOptions {
   readonly key: string
   readonly clock: Clock
   readonly owner: GroupOwner
-  /** The time at which the first flush is due. See FlushSchedule. */
+  /**
+   * The time at which the first flush is due. If this time has passed, the first flush happens at once. The following
+   * flushes happen as if the first one had been on time.
+   */
   readonly firstFlush: Instant
   /** When the group was opened. The group does not have to notify of alerts that resolved before this time. */
   readonly openedAt: Instant
@@ -66,12 +68,14 @@ export class Group {
   readonly key: string
   readonly #clock: Clock
   readonly #retention: Duration
-  readonly #schedule: FlushSchedule
   readonly #alerts: GroupAlerts
   #route: Route
   #name: string
   #hasForeignKey: boolean
   #owner: GroupOwner
+  #nextFlush: Instant = 0
+  /** There is a single timer, which is set again at each flush. */
+  #flushTimer: Timer | undefined
   /** The number of flushes, including those in earlier processes. */
   #flushes: number
   /** The receiver has been notified of all alerts that resolved up to this time. */
@@ -96,7 +100,7 @@ export class Group {
     this.#resolvedNotifiedThrough = timer?.resolvedNotifiedThrough ?? openedAt - 1
     this.#isDelivered = timer?.isDelivered ?? true
     this.#alerts = new GroupAlerts(this.#flushes > 0)
-    this.#schedule = new FlushSchedule({ clock, firstFlush, flush: () => this.#flush(clock.now()) })
+    this.#flushAt(firstFlush)
   }
 
   get route(): Route {
@@ -129,7 +133,7 @@ export class Group {
   }
 
   get nextFlush(): Instant {
-    return this.#schedule.nextFlush
+    return this.#nextFlush
   }
 
   /** The alerts in no particular order, including resolved alerts of which the receiver has not been notified yet. */
@@ -224,7 +228,8 @@ export class Group {
    */
   clockStepped(by: Duration, find: (fingerprint: Fingerprint) => Alert | undefined): void {
     for (const alert of [...this.#alerts]) this.#alerts.set(find(alert.labels.fingerprint) ?? alert)
-    this.#schedule.clockStepped(by)
+    // The remaining time until the next flush does not change, so the timer does not have to be set again.
+    this.#nextFlush += by
     this.#resolvedNotifiedThrough += by
     this.#owner.onTimerChange(this)
   }
@@ -233,12 +238,20 @@ export class Group {
   stop(): void {
     if (this.#isStopped) return
     this.#isStopped = true
-    this.#schedule.stop()
+    this.#flushTimer?.cancel()
     this.#owner.onStop(this)
   }
 
+  #flushAt(at: Instant): void {
+    this.#nextFlush = at
+    this.#flushTimer = this.#clock.at(at, () => this.#flush(this.#clock.now()))
+  }
+
   #bringFlushForward(latest: Instant): void {
-    if (!this.#isStopped && this.#schedule.bringForward(latest)) this.#owner.onTimerChange(this)
+    if (this.#isStopped || this.#nextFlush <= latest) return
+    this.#flushTimer?.cancel()
+    this.#flushAt(latest)
+    this.#owner.onTimerChange(this)
   }
 
   /**
@@ -247,7 +260,9 @@ export class Group {
    */
   #flush(now: Instant): void {
     if (this.#isStopped || this.#postpone((later) => this.#flush(later))) return
-    this.#schedule.advance(this.#route.groupInterval, now)
+    const { groupInterval } = this.#route
+    // If this flush is late, the following ones still happen on time.
+    this.#flushAt(now + groupInterval - ((now - this.#nextFlush) % groupInterval))
     this.#alerts.markAllProcessed()
     void this.#notify(this.#takeSnapshot(now))
   }

@@ -1,35 +1,14 @@
 // Alertmanager's metrics about notifications (notify/metrics.go), and two of our own.
 
+import { integrations as definitions } from '../../integrations/registry.ts'
 import type { StopReason } from '../../model/events/event.ts'
 import type { IntegrationRef } from '../../model/integration-name.ts'
 import type { FailureReason } from '../../model/notification.ts'
 import type { MetricGroup } from '../../platform/telemetry/exposition.ts'
 import { Counter, gauge, Histogram } from '../../platform/telemetry/instruments.ts'
 
-/**
- * Alertmanager's integrations. Unless the metrics have the label receiver_name, each integration has a series from the start, even if no
- * receiver uses it.
- */
-const integrationNames = [
-  'discord',
-  'email',
-  'incidentio',
-  'jira',
-  'mattermost',
-  'msteams',
-  'msteamsv2',
-  'opsgenie',
-  'pagerduty',
-  'pushover',
-  'rocketchat',
-  'slack',
-  'sns',
-  'telegram',
-  'victorops',
-  'webex',
-  'webhook',
-  'wechat',
-] as const
+/** Unless the metrics have the label receiver_name, each integration has a series from the start, even if no receiver uses it. */
+const integrationNames = definitions.map(({ name }) => name).sort()
 
 const failureReasons: readonly FailureReason[] = [
   'other',

@@ -12,8 +12,6 @@ import type { Recurrence } from '../recurrence/recurrence.ts'
 import type { ScheduleDraft } from '../schedule.ts'
 import type { WirePostableSchedule, WireRecurrence } from '../schema.ts'
 
-class InvalidField extends Error {}
-
 /** Like `jsonBody`, but a field that is null counts as absent. */
 export const scheduleBody: BodyFormat = {
   ...jsonBody,
@@ -37,46 +35,44 @@ export function parseSchedule(body: WirePostableSchedule, now: Instant): Parsed<
   return { ok: true, value: { matchers, recurrence: recurrence.value, createdBy, comment, annotations } }
 }
 
-export function parseRecurrence(fields: Partial<WireRecurrence>, now: Instant): Parsed<Recurrence> {
-  try {
-    return { ok: true, value: readRecurrence(fields, now) }
-  } catch (error) {
-    if (!(error instanceof InvalidField)) throw error
-    return invalid(error.message)
-  }
-}
-
-function readRecurrence({ exceptions = [], ...texts }: Partial<WireRecurrence>, now: Instant): Recurrence {
+export function parseRecurrence(
+  { exceptions = [], ...texts }: Partial<WireRecurrence>,
+  now: Instant,
+): Parsed<Recurrence> {
   const optional = (name: keyof typeof texts): string => texts[name]?.trim() ?? ''
   const [cron, rrule, until] = [optional('cron'), optional('rrule'), optional('until')]
-  if ((cron === '') === (rrule === '')) throw new InvalidField('a schedule needs either cron or rrule')
+  if ((cron === '') === (rrule === '')) return invalid('a schedule needs either cron or rrule')
   const zone = readZone(optional('timeZone'))
-  const start = optional('start') || (rrule && formatZonedTime(now, zone).slice(0, 10))
-  return {
+  if (!zone.ok) return zone
+  const duration = readDuration(optional('duration'))
+  if (!duration.ok) return duration
+  const start = optional('start') || (rrule && formatZonedTime(now, zone.value).slice(0, 10))
+  const value = {
     ...(cron === '' ? { rrule } : { cron }),
-    timeZone: zone.name,
-    duration: readDuration(optional('duration')),
+    timeZone: zone.value.name,
+    duration: duration.value,
     ...(start !== '' && { start }),
     ...(until !== '' && { until }),
     exceptions,
   }
+  return { ok: true, value }
 }
 
-function readZone(name: string): Location {
-  if (name === 'Local') throw new InvalidField('timeZone cannot be Local, which may differ between instances')
+function readZone(name: string): Parsed<Location> {
+  if (name === 'Local') return invalid('timeZone cannot be Local, which may differ between instances')
   try {
-    return Location.parse(name)
+    return { ok: true, value: Location.parse(name) }
   } catch {
-    throw new InvalidField(`timeZone ${JSON.stringify(name)} is unknown: use a name such as Europe/Berlin`)
+    return invalid(`timeZone ${JSON.stringify(name)} is unknown: use a name such as Europe/Berlin`)
   }
 }
 
-function readDuration(written: string): Duration {
+function readDuration(written: string): Parsed<Duration> {
   try {
     const duration = parseDuration(written)
-    if (duration >= minute && duration <= 365 * day) return duration
+    if (duration >= minute && duration <= 365 * day) return { ok: true, value: duration }
   } catch {
     // The message below covers this case, too.
   }
-  throw new InvalidField('duration must be from 1m to 1y, and written like 2h30m')
+  return invalid('duration must be from 1m to 1y, and written like 2h30m')
 }

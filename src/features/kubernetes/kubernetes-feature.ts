@@ -17,8 +17,8 @@ export async function kubernetesFeature({ clock, bus, logger, coordinator, optio
     read: () => (isUp === undefined ? [] : Number(isUp)),
   })
   if (options.kubernetes === undefined) return { metrics: [up] }
-  const { watchResources } = await import('./resource-controller.ts')
-  const controller = await watchResources(options.kubernetes, { clock, bus })
+  const { ResourceController } = await import('./resource-controller.ts')
+  const controller = await ResourceController.start(options.kubernetes, { clock, bus })
   const dispose = (): Promise<void> => controller[Symbol.asyncDispose]()
   return {
     metrics: [up],

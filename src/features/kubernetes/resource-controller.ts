@@ -58,10 +58,14 @@ export class ResourceController implements AsyncDisposable {
   #isResyncDue = false
   #reported: { readonly problem: string | undefined } | undefined
 
-  /** Starts to watch, and resolves when the resources have been read, or cannot be. The controller disposes of the API. */
-  static async start(options: KubernetesOptions, dependencies: Dependencies): Promise<ResourceController> {
-    const controller = new ResourceController(options, dependencies)
-    await withTimeout(maxStartDelay, controller.#selected.started().then(controller.#reconcileNext), dependencies.clock)
+  /** Starts to watch, and resolves when the resources have been read, or cannot be. Throws an Error if there are no usable credentials. */
+  static async start(
+    options: KubernetesOptions,
+    { clock, bus }: Omit<Dependencies, 'api'>,
+  ): Promise<ResourceController> {
+    const api = await openKubernetesClient(options.kubeconfig, clock)
+    const controller = new ResourceController(options, { api, clock, bus })
+    await withTimeout(maxStartDelay, controller.#selected.started().then(controller.#reconcileNext), clock)
     return controller
   }
 
@@ -164,12 +168,4 @@ export class ResourceController implements AsyncDisposable {
     this.#reported = { problem }
     this.#dependencies.bus.emit({ type: 'kubernetes state changed', problem })
   }
-}
-
-/** Connects to the API server, and starts a controller. Throws an Error if there are no usable credentials. */
-export async function watchResources(
-  options: KubernetesOptions,
-  { clock, bus }: Omit<Dependencies, 'api'>,
-): Promise<ResourceController> {
-  return ResourceController.start(options, { clock, bus, api: await openKubernetesClient(options.kubeconfig, clock) })
 }

@@ -3,7 +3,6 @@
 import type { Coordinator } from '../../alerting/coordinator/coordinator.ts'
 import { type Group, snapshotOf } from '../../alerting/dispatch/group.ts'
 import { firingMessage, type ReceiptOf } from '../../alerting/pipeline/delivery/receipts.ts'
-import { matchRoutes } from '../../alerting/routing/route.ts'
 import type { Caller } from '../../api/identity/caller.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import type { Acknowledgement } from '../../model/acknowledgement.ts'
@@ -90,9 +89,7 @@ function* lastNotified({ firing, messages }: LinkedAlerts, { coordinator, now }:
   for (const alert of firing) {
     const { labels, startsAt } = alert
     yield
-    const groups = matchRoutes(current.config.route, labels).flatMap(
-      (route) => current.dispatcher.findGroup(route, labels) ?? [],
-    )
+    const groups = current.dispatcher.groupsOf(labels)
     // To those who were notified, a dip that no message has reported does not begin another episode.
     const waits = groups.flatMap((group) => escalator.of(group)?.waits.progressOf(alert)?.renotify?.at ?? [])
     const since = Math.min(startsAt.at, ...waits)

@@ -1,7 +1,7 @@
 // Runs the heartbeats of the configuration in force: those that Tocsin expects, and the one that it sends.
 
 import type { AlertStore } from '../../alerting/alerts/alert-store.ts'
-import type { HeartbeatConfig, OutboundHeartbeatConfig } from '../../alerting/config/schema/heartbeat-schema.ts'
+import type { Config } from '../../alerting/config/config.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { type HeartbeatStates, missingHeartbeatName } from '../../model/heartbeat.ts'
 import { alertNameLabel } from '../../model/labels/label-set.ts'
@@ -21,10 +21,7 @@ import { OutboundHeartbeat, type OutboundHeartbeatOptions } from './outbound-hea
 export interface HeartbeatsOptions extends Omit<ExpectedHeartbeatOptions, 'saved'>, OutboundHeartbeatOptions {
   readonly alerts: AlertStore
   readonly records: RecordStore
-  readonly config: () => {
-    readonly heartbeats: readonly HeartbeatConfig[]
-    readonly outboundHeartbeat: OutboundHeartbeatConfig | undefined
-  }
+  readonly config: () => Pick<Config, 'heartbeats' | 'outboundHeartbeat'>
 }
 
 /** Must be created before the configuration is first loaded. */

@@ -380,8 +380,8 @@ function searchableText(receiver: string | undefined, details: WireHistoryDetail
 function prepareStatements(database: Database.Database) {
   const prepare = <P extends unknown[], R = unknown>(sql: string) => database.prepare<P, R>(sql)
   return {
-    lastId: prepare<[], number | null>('SELECT max(id) FROM entries').pluck() as Database.Statement<[], number | null>,
-    firstId: prepare<[], number | null>('SELECT min(id) FROM entries').pluck() as Database.Statement<[], number | null>,
+    lastId: prepare<[], number | null>('SELECT max(id) FROM entries').pluck(),
+    firstId: prepare<[], number | null>('SELECT min(id) FROM entries').pluck(),
     lastIdInBacklog: prepare<[], number | null>('SELECT max(last_entry) FROM backlog').pluck(),
     pageCount: prepare<[], number>('PRAGMA page_count').pluck(),
     freePages: prepare<[], number>('PRAGMA freelist_count').pluck(),
@@ -410,9 +410,7 @@ function prepareStatements(database: Database.Database) {
     ).pluck(),
     oldest: prepare<[number], number>('SELECT id FROM entries ORDER BY at, id LIMIT ?').pluck(),
     alertsOf: prepare<[number], number>('SELECT alert FROM entry_alerts WHERE entry = ?').pluck(),
-    groupOf: prepare<[number], number | null>(
-      'SELECT group_key FROM entries WHERE id = ?',
-    ).pluck() as Database.Statement<[number], number | null>,
+    groupOf: prepare<[number], number | null>('SELECT group_key FROM entries WHERE id = ?').pluck(),
     deleteGroup: prepare(
       'DELETE FROM group_keys AS g WHERE id = ? AND NOT EXISTS (SELECT 1 FROM entries WHERE group_key = g.id)',
     ),

@@ -1,5 +1,6 @@
 // The entries of the history: what has happened to alerts, groups, notifications, silences and the configuration.
 
+import type { MatcherInput } from '../../alerting/silences/silence-rules.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import { type Duration, day, type Instant } from '../../model/time/instant.ts'
 import type { WireHistoryDetails, WireHistoryEntry, WireHistorySummary } from './schema.ts'
@@ -109,11 +110,7 @@ export interface HistoryStatus {
 /** Selects entries. All conditions have to be met. */
 export interface HistoryQuery {
   /** Matchers for the labels of an alert: at least one alert of the entry matches all of them. */
-  readonly matchers?: readonly {
-    readonly type: '=' | '!=' | '=~' | '!~'
-    readonly name: string
-    readonly value: string
-  }[]
+  readonly matchers?: readonly MatcherInput[]
   readonly fingerprint?: Fingerprint
   /** Words to search for. Each has to be the start of a word in the entry or in the labels of its alerts. */
   readonly text?: string

@@ -1,12 +1,10 @@
 // Tests the integrations of a receiver at the same time.
 
 import { randomUUID } from 'node:crypto'
-import type { IntegrationConfig } from '../../integrations/integration.ts'
+import type { Config } from '../../alerting/config/config.ts'
 import { rendererFactory } from '../../integrations/rendering/renderers.ts'
 import { integrationName } from '../../model/integration-name.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
-import type { Secret } from '../../platform/schema/secret.ts'
-import type { TemplateSet } from '../../platform/template/template-set.ts'
 import type { Transports } from './restricted-transports.ts'
 import type { WireReceiverTest, WireTestAttempt } from './schema.ts'
 import { testIntegration } from './test-integration.ts'
@@ -14,11 +12,7 @@ import { testIntegration } from './test-integration.ts'
 interface TestContext extends Transports {
   readonly clock: Clock
   readonly externalURL: string
-  readonly config: {
-    readonly templateSet: TemplateSet
-    readonly expandedValues: readonly Secret[]
-    readonly receivers: readonly { readonly name: string; readonly integrations: readonly IntegrationConfig[] }[]
-  }
+  readonly config: Pick<Config, 'templateSet' | 'expandedValues' | 'receivers'>
 }
 
 /** Returns the attempts in the order of the integrations, and closes the transports. No route needs to refer to the receiver. */
@@ -27,9 +21,7 @@ export async function testReceiver(
   { config, ...context }: TestContext,
 ): Promise<readonly WireTestAttempt[]> {
   const all = config.receivers.find(({ name }) => name === test.receiver)?.integrations ?? []
-  const entries = all.filter(
-    ({ name, index }) => !test.integration || test.integration === integrationName({ name, index }),
-  )
+  const entries = all.filter((entry) => !test.integration || test.integration === integrationName(entry))
   const createRenderers = rendererFactory(config.templateSet)
   const attempts = await Promise.all(
     entries.map((entry) => {

@@ -2,6 +2,7 @@
 
 import { open, readdir, readFile, stat, utimes } from 'node:fs/promises'
 import { dirname } from 'node:path'
+import { ChangeQueue } from '../../../platform/event-loop/change-queue.ts'
 import type { EncodedBatch } from '../history-entry.ts'
 import { encodeFrame, framesIn, logFile, logFilesAmong } from './log-format.ts'
 
@@ -23,7 +24,7 @@ export class LogWriter {
   /** The file to which this process appends. The last one of an earlier process may end in half a frame. */
   #current: LogFile | undefined
   #lastNumber = 0
-  #previous: Promise<unknown> = Promise.resolve()
+  readonly #changes = new ChangeQueue()
   /** The id of the last entry; 0 when there is none. */
   lastId = 0
 
@@ -55,7 +56,7 @@ export class LogWriter {
 
   /** Resolves when the batch is on the disk (fsync). */
   append(batch: EncodedBatch): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#changes.run(this.#database, async () => {
       const file =
         this.#current !== undefined && this.#current.bytes < maxFileSize ? this.#current : await this.#begin()
       await this.#write(file, await encodeFrame(batch))
@@ -66,7 +67,7 @@ export class LogWriter {
 
   /** Resolves with the paths of all files so far, to which nothing is appended any more. On a full disk, no new file takes their place yet. */
   close(): Promise<readonly string[]> {
-    return this.#inTurn(async () => {
+    return this.#changes.run(this.#database, async () => {
       const paths = this.#files.map(({ path }) => path)
       this.#current = undefined
       await this.#begin().catch(() => undefined)
@@ -80,12 +81,6 @@ export class LogWriter {
     if (this.#current === undefined) return
     const { mtimeMs } = await stat(this.#database)
     await utimes(this.#current.path, (mtimeMs + 1) / 1000, (mtimeMs + 1) / 1000)
-  }
-
-  #inTurn<T>(task: () => Promise<T>): Promise<T> {
-    const result = this.#previous.then(task)
-    this.#previous = result.catch(() => undefined)
-    return result
   }
 
   /** After a failure, the same name is tried again. */

@@ -1,5 +1,6 @@
 // Reads the recording of some alert names only, so that a replay takes time and memory for them, and not for the whole history.
 
+import { quoteMeta } from '../../../formats/go/text/quote-meta.ts'
 import type { CurrentItem } from '../../simulation/api/simulation-workers.ts'
 import { type HistorySource, searchAll } from '../../simulation/replay/history-source.ts'
 import { readEntries } from '../../simulation/replay/read-entries.ts'
@@ -13,7 +14,7 @@ export async function readRecording(
   { from, to, names, onEntry }: Period & { readonly names: ReadonlySet<string>; readonly onEntry: () => void },
 ): Promise<Recording> {
   const isNamed = ({ labels }: CurrentItem['alerts'][number]): boolean => names.has(labels.alertname ?? '')
-  const value = Array.from(names, (name) => name.replace(/[\\.+*?()|[\]{}^$]/g, '\\$&')).join('|')
+  const value = Array.from(names, quoteMeta).join('|')
   const [first = ''] = names
   // The history has an index only for equality.
   const matchers = [

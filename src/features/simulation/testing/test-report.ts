@@ -1,5 +1,6 @@
 // Formats the results of `tocsin test`, for people and for machines.
 
+import { escapeHtml } from '../../../model/message/markup.ts'
 import type { FileCoverage } from './coverage.ts'
 import type { TestResult } from './run-config-test.ts'
 import type { FileResult } from './test-runner.ts'
@@ -108,10 +109,5 @@ function attribute(text: string): string {
 
 /** XML cannot contain control characters, not even escaped. */
 function escapeXml(text: string): string {
-  return text
-    .replaceAll(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/g, '\ufffd')
-    .replaceAll('&', '&amp;')
-    .replaceAll('<', '&lt;')
-    .replaceAll('>', '&gt;')
-    .replaceAll('"', '&quot;')
+  return escapeHtml(text.replaceAll(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/g, '\ufffd'))
 }

@@ -148,9 +148,9 @@ describe('SilenceStore', () => {
     const { clock, store, open } = setUp()
     await set(store, silence(clock))
     await clock.advance(25 * hour - 1)
-    expect([await store.gc(), store.size]).toEqual([0, 1])
+    expect([await store.gc(), store.rows.size]).toEqual([0, 1])
     await clock.advance(1)
-    expect([await store.gc(), store.size, open().size]).toEqual([1, 0, 0])
+    expect([await store.gc(), store.rows.size, open().rows.size]).toEqual([1, 0, 0])
   })
 
   it('counts by state', async () => {
@@ -168,18 +168,18 @@ describe('SilenceStore', () => {
 
   it('changes its version whenever a result changes, also by the passing of time', async () => {
     const { clock, store } = setUp()
-    const versions = [store.version]
+    const versions = [store.versionAt(clock.now())]
     await set(store, silence(clock, { startsAt: timestampOf(clock.now() + minute) }))
-    versions.push(store.version)
+    versions.push(store.versionAt(clock.now()))
     await clock.advance(30 * second)
-    const before = store.version
+    const before = store.versionAt(clock.now())
     expect(before).toBe(versions.at(-1))
     await clock.advance(30 * second)
-    versions.push(store.version)
+    versions.push(store.versionAt(clock.now()))
     await clock.advance(hour)
-    versions.push(store.version)
+    versions.push(store.versionAt(clock.now()))
     await set(store, silence(clock))
-    versions.push(store.version)
+    versions.push(store.versionAt(clock.now()))
     expect(new Set(versions).size).toBe(versions.length)
   })
 
@@ -188,10 +188,10 @@ describe('SilenceStore', () => {
     const id = await set(store, silence(clock))
     const then = clock.now()
     clock.step(then + 48 * hour)
-    const late = store.version
+    const late = store.versionAt(clock.now())
     expect(store.silencedBy(node1, clock.now())).toEqual([])
     clock.step(then + minute)
-    expect(store.version).not.toBe(late)
+    expect(store.versionAt(clock.now())).not.toBe(late)
     expect(store.silencedBy(node1, clock.now())).toEqual([id])
   })
 
@@ -249,10 +249,10 @@ describe('SilenceStore when writes fail', () => {
       isDone = true
     })
     await settle()
-    expect([isDone, store.size]).toEqual([false, 0])
+    expect([isDone, store.rows.size]).toEqual([false, 0])
     release()
     await done
-    expect(store.size).toBe(1)
+    expect(store.rows.size).toBe(1)
   })
 })
 
@@ -277,7 +277,7 @@ describe('SilenceStore when the storage is usable again', () => {
       await storage[Symbol.asyncDispose]()
 
       await using again = await onDisk()
-      expect(setUp({ storage: again }).store.size).toBe(3)
+      expect(setUp({ storage: again }).store.rows.size).toBe(3)
     } finally {
       rmSync(directory, { recursive: true })
     }

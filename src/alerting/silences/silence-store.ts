@@ -96,19 +96,10 @@ export class SilenceStore {
     while (this.#index.load(100)) yield
   }
 
-  get size(): number {
-    return this.#rows.size
-  }
-
   /**
    * Changes whenever a result of `silencedBy` may have changed, because of an edit or because time has passed. Callers
    * use it to invalidate their caches.
    */
-  get version(): number {
-    return this.versionAt(this.#options.clock.now())
-  }
-
-  /** Like `version`, but for the time `now`, such as the time of a flush. */
   versionAt(now: Instant): number {
     return this.#index.versionAt(now)
   }

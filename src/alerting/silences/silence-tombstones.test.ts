@@ -37,5 +37,5 @@ test('a member that has missed the end of a silence does not bring it back after
   expect(tombstones.all()).toHaveLength(1)
   await clock.advance(30 * day)
   await store.gc()
-  expect([store.size, tombstones.all()]).toEqual([0, []])
+  expect([store.rows.size, tombstones.all()]).toEqual([0, []])
 })

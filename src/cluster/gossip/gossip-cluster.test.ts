@@ -190,7 +190,7 @@ test('an instance that starts later has everything before it may notify', async 
   let isMyTurn = false
   void late.cluster.turns.take('key')?.then(() => {
     isMyTurn = true
-    expect([late.silences.size, late.notificationLog.size]).toEqual([1, 1])
+    expect([late.silences.rows.size, late.notificationLog.size]).toEqual([1, 1])
   })
   await instances.clock.advance(second)
   expect(isMyTurn).toBe(true)
@@ -261,7 +261,7 @@ test('damaged state of another member is reported, and has no effect', async () 
     })
   await instances.clock.advance(second)
   expect(a.events.filter(({ type }) => type === 'gossip invalid')).toHaveLength(2)
-  expect([a.silences.size, a.notificationLog.size]).toEqual([0, 0])
+  expect([a.silences.rows.size, a.notificationLog.size]).toEqual([0, 0])
 })
 
 const keys = Array.from({ length: 20 }, (_, index) => `key ${index}`)
@@ -298,7 +298,7 @@ test('what was lost with a connection arrives when it is open again', async () =
   const id = await a.silence('too large for gossip '.repeat(100))
   await instances.clock.advance(100)
   instances.network.unreachable.clear()
-  expect(b.silences.size).toBe(0)
+  expect(b.silences.rows.size).toBe(0)
   await instances.clock.advance(0.5 * second)
   expect(b.silences.get(id)).toBeDefined()
 })

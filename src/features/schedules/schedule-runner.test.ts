@@ -75,7 +75,7 @@ test('members create the same silences without hearing from each other', async (
   await clock.advance(3 * hour)
   expect(pending()).toBe('06 first, 07 first, 08 first')
   await exchange('silences')
-  expect(a.silences.size).toBe(4)
+  expect(a.silences.rows.size).toBe(4)
 })
 
 test('a late member does not bring back a silence that a user has expired', async () => {

@@ -34,6 +34,7 @@ export class DeliveryChain {
   readonly rateLimits: RateLimits
   readonly receipts: Receipts
   readonly present: PresentState
+  readonly #queue: QueuedNotices
   readonly #outbox: Outbox
   readonly #openDigests: OpenDigests
 
@@ -47,10 +48,15 @@ export class DeliveryChain {
       refresh: (waiting) =>
         present.prepare(waiting.alerts)
           ? waiting
-          : presentNotification(queue.stillQueued(waiting), present, clock.now()),
+          : presentNotification(this.#queue.stillQueued(waiting), present, clock.now()),
     })
-    const queue: QueuedNotices = new QueuedNotices({ ...options, onChange: (notice) => this.#outbox.changed(notice) })
-    const shared = { ...options, queue, loops: this.loops, sendsResolved: this.loops.sendsResolved.bind(this.loops) }
+    this.#queue = new QueuedNotices({ ...options, onChange: (notice) => this.#outbox.changed(notice) })
+    const shared = {
+      ...options,
+      queue: this.#queue,
+      loops: this.loops,
+      sendsResolved: this.loops.sendsResolved.bind(this.loops),
+    }
     this.receipts = new Receipts({ ...shared, dueAtOf: (digest) => this.#outbox.dueAtOf(digest) })
     const parts = { ...shared, receipts: this.receipts }
     this.fallbacks = new Fallbacks(parts)
@@ -70,6 +76,11 @@ export class DeliveryChain {
     this.rateLimits.configure(policies)
     this.#outbox.start(new Set(receivers.keys()))
     this.#openDigests.start()
+  }
+
+  /** The fallbacks that have open alerts, and the receivers of digests. They are owed the ends, whatever a new configuration says. */
+  owedReceivers(): readonly string[] {
+    return [...this.fallbacks.used().map(({ fallback }) => fallback), ...this.#queue.receiversOfDigests()]
   }
 
   /** See `SendNotice`. */

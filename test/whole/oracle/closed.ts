@@ -117,7 +117,12 @@ function deadlineFor(evidence: Evidence, message: Message, alerts: readonly stri
             .viewsDuring(other.member, at, other.at)
             .some((view) => view.isUp && alerts.some((alert) => view.firing.has(alert)))),
     )
-    if (isReplaced && evidence.views.length > 1) return undefined
+    // Exception 14. A notification that is held beyond a partition replaces the entry too, without any message.
+    const mayBeHeldElsewhere = views.some(
+      (view) => view.from <= at && view.isPartitioned && chainOf(view.setup, receiver)[0]?.limit,
+    )
+    if ((isReplaced || (mayBeHeldElsewhere && stepReceivers.includes(receiver))) && evidence.views.length > 1)
+      return undefined
     return ways.size > 1 || between.some(isExcused) || evidence.hasLostDisk(since, deadline) ? undefined : deadline
   }
   return undefined

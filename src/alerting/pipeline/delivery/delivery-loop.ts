@@ -27,7 +27,7 @@
 // integration was notified of while the loop was waiting or backing off.
 
 import type { AttemptResult } from '../../../integrations/integration.ts'
-import { isResolvedAt } from '../../../model/alert.ts'
+import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { EventOf } from '../../../model/events/event.ts'
 import type { EventBus } from '../../../model/events/event-bus.ts'
 import { type IntegrationRef, integrationName } from '../../../model/integration-name.ts'
@@ -51,7 +51,7 @@ import {
   type NotificationUpdate,
   senderOf,
 } from './notification-update.ts'
-import { isOpen, type ReceiptOf } from './receipts.ts'
+import { firingMessage, isOpen, type ReceiptOf } from './receipts.ts'
 import type { Sender } from './sender.ts'
 
 /**
@@ -325,7 +325,7 @@ export class DeliveryLoop {
     const endSpan = this.#options.traceStage?.('duplicate', notification)
     const last = log.find(notification.groupKey, integration)
     const isAcknowledged = this.#options.isAcknowledged?.(notification) === true
-    const update = findUpdate(notification, {
+    const update = findUpdate(this.#withoutUnsent(notification), {
       last,
       sendResolved: sender.sendResolved,
       isAcknowledged,
@@ -363,6 +363,19 @@ export class DeliveryLoop {
     if (!transitions[name].includes(next.name))
       this.#options.bus.assert(false, `a delivery loop does not go from ${name} to ${next.name}`)
     this.#state = next
+  }
+
+  /** The entry of a step lists an alert that only waits for a digest. If that alert is answered, it would be news in a message about another one. */
+  #withoutUnsent(notification: Notification): Notification {
+    const { origin, groupKey, alerts, now } = notification
+    if (origin.kind !== 'step' || origin.withheld.length === 0) return notification
+    const withheld = new Set(origin.withheld)
+    const receiptOf = this.#options.receiptsOf?.(groupKey, this.integration)
+    const isUnsent = (alert: Alert): boolean =>
+      withheld.has(alert.labels.fingerprint) &&
+      !isResolvedAt(alert, now) &&
+      !(receiptOf && firingMessage(receiptOf(alert.labels)))
+    return { ...notification, alerts: alerts.filter((alert) => !isUnsent(alert)) }
   }
 
   #isUnlisted({ alerts, origin }: Notification, last: LoggedNotification | undefined): boolean {

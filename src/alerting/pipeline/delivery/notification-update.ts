@@ -82,7 +82,8 @@ export function findUpdate(notification: Notification, context: UpdateContext): 
   const identityOf = identityIn(last, isNotice)
   const compared = identify(firing, resolved, identityOf)
   const news = notificationReason({
-    last: last && inOwnTime(last),
+    // What was held in this very millisecond may have preceded the reason to notify again.
+    last: hold && last?.at === now ? { ...last, at: now - 1 } : last && inOwnTime(last),
     // A digest may have reported the last end, but it cannot close the incident of the group.
     ...(hold?.hasIncident && { isOpen: true }),
     ...compared,

@@ -14,8 +14,10 @@ import type { Instant } from '../../../model/time/instant.ts'
 import type { Clock } from '../../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../../platform/records/record-store.ts'
+import { entryKey } from '../../notification-log/log-entry.ts'
+import type { NotificationLog } from '../../notification-log/notification-log.ts'
 import { digestEnvelope, type Envelope } from '../outbox/outbox-entry.ts'
-import type { QueuedNotices } from '../outbox/queued-notices.ts'
+import type { QueuedEntry, QueuedNotices } from '../outbox/queued-notices.ts'
 import { withHold } from './entry-data.ts'
 import type { NotificationUpdate } from './notification-update.ts'
 import { awaitsFirstAttempt, firingMessage, type Receipt, type Receipts } from './receipts.ts'
@@ -24,6 +26,7 @@ export interface RateLimitsOptions {
   readonly clock: Clock
   readonly bus: EventBus
   readonly records: RecordStore
+  readonly notificationLog: Pick<NotificationLog, 'get'>
   readonly receipts: Receipts
   readonly queue: QueuedNotices
 }
@@ -126,7 +129,8 @@ export class RateLimits {
     const receipts = (): readonly Receipt[] =>
       alerts.map(({ labels }) => labels).map(this.#options.receipts.of(groupKey, integration))
     const mayWait = (): boolean => patientReasons.includes(reason) && !receipts().some(awaitsFirstAttempt)
-    const followsAcknowledgement = renotify?.reason === 'acknowledgement ended' && renotify.at > (lastNotified ?? 0)
+    const followsAcknowledgement =
+      renotify?.reason === 'acknowledgement ended' && (reason === renotify.reason || renotify.at > (lastNotified ?? 0))
     const isUrgent = nextStep && (followsAcknowledgement || (dueAt >= nextStep.at && !mayWait()))
     // The digest drops the ends of what a step has never got.
     const isInVain = origin.kind === 'step' && reason === 'all alerts resolved' && !receipts().some(firingMessage)
@@ -135,8 +139,15 @@ export class RateLimits {
     return {
       key,
       counted: { groupKey: name, dueAt: end },
-      digest: isHeld ? digestEnvelope(integration, dueAt) : undefined,
+      digest: isHeld ? this.#unsentDigest(integration, dueAt) : undefined,
     }
+  }
+
+  /** A reload that shortens the windows has a digest sent before the time in its key. */
+  #unsentDigest(integration: IntegrationRef, dueAt: Instant): Envelope {
+    const envelope = digestEnvelope(integration, dueAt)
+    const isSent = this.#options.notificationLog.get(entryKey(envelope.groupKey, integration)) !== undefined
+    return isSent ? this.#unsentDigest(integration, dueAt + 1) : envelope
   }
 
   /** What an integration has accepted need not be in its digests. A group's own message is newer than anything that it has had held. */
@@ -144,14 +155,20 @@ export class RateLimits {
     const { queue, clock } = this.#options
     for (const { envelope, entries } of queue.digestsOf(integration)) {
       if (envelope.groupKey === groupKey) continue
-      const said = alerts.flatMap((alert) =>
-        (entries.get(alert.labels.fingerprint) ?? []).filter((entry) =>
-          origin.kind === 'digest'
-            ? isCoveredBy(entry.alert, alert, clock.now())
-            : (entry.source?.groupKey ?? groupKey) === groupKey,
-        ),
-      )
+      const [said, owed]: [QueuedEntry[], QueuedEntry[]] = [[], []]
+      for (const alert of alerts) {
+        for (const entry of entries.get(alert.labels.fingerprint) ?? []) {
+          const { source } = entry
+          const isDigest = origin.kind === 'digest'
+          if (isDigest ? isCoveredBy(entry.alert, alert, clock.now()) : (source?.groupKey ?? groupKey) === groupKey)
+            said.push(entry)
+          // The end was held while this digest was under way.
+          else if (isDigest && source?.isNew && !isResolvedAt(alert, clock.now()))
+            owed.push({ ...entry, source: { ...source, isNew: false } })
+        }
+      }
       void queue.remove(said)
+      void queue.add(owed)
     }
   }
 

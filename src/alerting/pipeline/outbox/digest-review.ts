@@ -72,6 +72,7 @@ export function reviewDigest(entries: readonly QueuedEntry[], context: DigestCon
     }
     if (receipt.state === 'none' && verdict === 'rerouted' && hasNext && sendResolved && isEndOwedToStep(entry, now)) {
       late.push(entry)
+      corrections.set(entry, 'firing')
       continue
     }
     finished.push(entry)
@@ -104,14 +105,19 @@ function isEndOwedToStep({ alert, source }: QueuedEntry, now: Instant): boolean 
 /** @param corrections what the integration really has of the alerts */
 function correctLog(
   corrections: ReadonlyMap<QueuedEntry, AlertStatus | undefined>,
-  { integration, notificationLog }: DigestContext,
+  { integration, notificationLog, receipts, groupKey: digestKey }: DigestContext,
 ): Promise<unknown> {
+  const receiptOf = receipts.of(digestKey, integration)
   const writes: Promise<void>[] = []
-  for (const [groupKey, own] of Map.groupBy(corrections, ([{ source }]) => source?.groupKey)) {
+  for (const [groupKey, all] of Map.groupBy(corrections, ([{ source }]) => source?.groupKey)) {
     const last = groupKey === undefined ? undefined : notificationLog.get(entryKey(groupKey, integration))
     const hold = holdIn(last?.data)
-    // A later notification of the group has all of its alerts again.
-    if (last === undefined || hold === undefined || own.some(([{ envelope }]) => hold.dueAt > envelope.dueAt)) continue
+    if (last === undefined || hold === undefined) continue
+    // A later notification of the group has all of its alerts again, unless this digest has been accepted later still.
+    const own = all.filter(([{ envelope, alert }]) => {
+      const receipt = receiptOf(alert.labels)
+      return hold.dueAt <= envelope.dueAt || (receipt.state !== 'none' && (receipt.at ?? 0) > last.at)
+    })
     const identityOf = identityIn(last, false)
     writes.push(
       notificationLog.correct(last.key, new Map(own.map(([{ alert }, status]) => [identityOf(alert.labels), status]))),

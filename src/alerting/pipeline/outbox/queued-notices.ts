@@ -83,6 +83,10 @@ export class QueuedNotices {
       .sort((one, other) => (one.envelope.groupKey < other.envelope.groupKey ? -1 : 1))
   }
 
+  receiversOfDigests(): Iterable<string> {
+    return this.#digests.keys()
+  }
+
   /** Adds entries, or replaces their earlier versions. Resolves with true when they are on disk, and with false if the write has failed. */
   add(entries: readonly OutboxEntry[]): Promise<boolean> {
     return inBatches(entries, (given) => {

@@ -19,6 +19,7 @@ export type NotificationReason =
   /** Only Tocsin has these: see `Renotification`. */
   | 'silence ended'
   | 'acknowledgement ended'
+  | 'suppression ended'
   | 'shift began'
 
 /** Something that makes firing alerts news again. An integration that was last notified before `at` is notified again. */

@@ -173,6 +173,50 @@ test('routes whose matchers are edited with a restart keep their incidents and t
   ])
 })
 
+describe('with a second line and a lead', () => {
+  const steps = [...escalate, { after: '30m', receiver: 'c' }]
+  const time_intervals = [{ name: 'm', time_intervals: [{ times: [{ start_time: '12:20', end_time: '12:42' }] }] }]
+  const inhibit_rules = [{ source_matchers: ['alertname=S'], target_matchers: ['alertname=A'] }]
+  const second = '15m30s /b first notification: A'
+
+  test.each<[string, YamlObject, Steps]>([
+    ['a maintenance window', { mute_time_intervals: ['m'] }, {}],
+    ['an inhibition', { matchers: ['alertname=S'], receiver: 'none' }, { '20m': fire('S'), '42m': end('S') }],
+  ])('no one is skipped after %s', async (_, route, actions) => {
+    const yaml = team(
+      { escalate: steps, routes: [route] },
+      { time_intervals, inhibit_rules, receivers: [{ name: 'none' }] },
+    )
+    expect(await night(yaml, actions, '2h')).toEqual([
+      first,
+      second,
+      '42m /a suppression ended: A',
+      '57m /b suppression ended: A',
+      '1h12m /c first notification: A',
+    ])
+  })
+
+  test('a second line that calls the lead is not paged for that', async () => {
+    expect(await night(team({ escalate: steps }), { '17m': ack('A'), '25m': escalateNow('A') })).toEqual([
+      first,
+      second,
+      '25m /a acknowledgement ended: A',
+      '25m /c first notification: A',
+    ])
+  })
+
+  test('a second line can call the lead after a handover', async () => {
+    const routes = [
+      { mute_time_intervals: ['m'], continue: true },
+      { receiver: 'd', active_time_intervals: ['m'] },
+    ]
+    const yaml = team({ escalate: steps, routes }, { time_intervals, receivers: [webhook('d')] })
+    expect(await night(yaml, { '17m': ack('A'), '25m': escalateNow('A') }, '26m')).toContain(
+      '25m /c first notification: A',
+    )
+  })
+})
+
 test('the night of the guide', async () => {
   const yaml = team({ group_wait: '0s', escalate: [...escalate, { after: '45m', receiver: 'c' }] })
   const dips = {

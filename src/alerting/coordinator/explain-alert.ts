@@ -143,11 +143,11 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
       .suppressionsOf(snapshotOf({ route, key, labels, alerts: [subject] }, now), at)
       .map((suppression) => locateSuppression(suppression, { ...sources, labels: alert.labels, route })),
     addresses: explain({ snapshot, handle: group, flushes }),
-    steps: steps.flatMap(({ snapshot, handle, dueAt, resumesAt }) =>
+    steps: steps.flatMap(({ snapshot, handle, dueAt }) =>
       explain({
         snapshot,
         handle,
-        flushes: flushes && { ...flushes, first: dueAt ?? firstFlushFrom(resumesAt, flushes), answered: undefined },
+        flushes: flushes && { ...flushes, first: dueAt ?? flushes.first },
       })
         .slice(0, 1)
         .map((address) => ({ ...address, dueAt })),

@@ -2,7 +2,6 @@
 // ones, but only those at which something may have changed, because a silence may last for thousands.
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
-import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import {
   type Notification,
@@ -12,7 +11,8 @@ import {
 } from '../../model/notification.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
-import type { Answer } from '../escalation/progress.ts'
+import type { GroupWaits } from '../escalation/group-waits.ts'
+import { advance, answerOf, hasRestarted } from '../escalation/progress.ts'
 import type { Address } from '../pipeline/delivery/fallbacks.ts'
 import { identityIn } from '../pipeline/delivery/notification-update.ts'
 import { awaitsFirstAttempt } from '../pipeline/delivery/receipts.ts'
@@ -37,12 +37,12 @@ export interface Flushes {
   /** The later ones follow this time, at multiples of the interval. */
   readonly phase: Instant
   readonly interval: Duration
-  /** There is a further flush as soon as one of these alerts is unanswered again, but not before `from`. */
-  readonly answered?: { readonly alerts: ReadonlyMap<Fingerprint, Answer>; readonly from: Instant } | undefined
+  /** On a route with steps, there is a further flush when the wait of an alert begins again, but not before `from`. */
+  readonly escalation?: { readonly waits: Pick<GroupWaits, 'progressOf'>; readonly from: Instant } | undefined
 }
 
 export interface ForecastSources {
-  readonly pipeline: Pick<Pipeline, 'preview' | 'suppressionsOf'>
+  readonly pipeline: Pick<Pipeline, 'preview' | 'suppressionsOf' | 'silenced'>
   readonly deliveries: Pick<DeliveryChain, 'loops' | 'rateLimits'>
   readonly silences: Pick<SilenceStore, 'get'>
   readonly acknowledgements: Pick<AcknowledgementStore, 'find' | 'endOf'>
@@ -53,6 +53,11 @@ interface PlayedFlush extends Passage {
   readonly passing: ReadonlySet<Alert>
   /** When a suppression, an acknowledgement or a shift ends next. */
   readonly changesAt: Instant
+}
+
+interface Restart {
+  readonly at: Instant
+  readonly reasons: (Renotification | undefined)[]
 }
 
 interface HeldAlert {
@@ -105,16 +110,20 @@ export class Forecaster {
     // A digest that leaves out a new alert takes it off the entry of its group.
     const dropped = this.#held(target).filter(({ isListed, isNew }) => isNew && !isListed)
     let dropAt = dropped[0]?.dueAt ?? never
-    const answerEnds = this.#answerEnds()
-    let [at, last, hasEnds] = [Math.min(this.#flushes.first, answerEnds[0]?.at ?? never), target.last, true]
-    for (let count = 0; count < maxFlushes && at < never; count++) {
+    const isStep = this.#snapshot.origin.kind === 'step'
+    const nextRestart = this.#restarts(isStep ? about : undefined)
+    let [scheduled, last, hasEnds] = [this.#flushes.first, target.last, true]
+    for (let count = 0; count < maxFlushes; count++) {
+      const { at, reasons } = nextRestart(scheduled) ?? { at: scheduled, reasons: [] }
+      // Whether a step is reached again depends on people.
+      if (at === never || (isStep && reasons.length > 0)) return
       if (last !== undefined && at >= dropAt) {
         const gone = new Set(dropped.map(({ labels }) => labels).map(identityIn(last, false)))
         last = { ...last, firing: last.firing.filter((identity) => !gone.has(identity)) }
         dropAt = never
       }
       const { notification: passed, isPostponed, changesAt } = this.#passageAt(at, { hasEnds })
-      const notification = withRenotification(passed, [answerEnds.find((end) => end.at === at)])
+      const notification = withRenotification(passed, reasons)
       const update = loops.updateFor(notification, { last, sendResolved })
       if (update?.alerts.some(({ labels }) => labels.equals(about ?? labels))) {
         const digest = rateLimits.digestFor(update, notification, integration)
@@ -125,31 +134,49 @@ export class Forecaster {
       // A repeat needs more than the repeat interval. If this flush has passed that time without one, something else must change first.
       const repeatAt = Math.min(last?.at ?? never, last?.receivedAt ?? never) + notification.repeatInterval + 1
       const freeAt = about === undefined ? 0 : this.#endOfSuppressions(about, at)
-      const scheduled = firstFlushFrom(
+      scheduled = firstFlushFrom(
         Math.max(at + 1, freeAt || Math.min(repeatAt > at ? repeatAt : never, changesAt, dropAt)),
         this.#flushes,
       )
-      at = Math.min(scheduled, answerEnds.find((end) => end.at > at)?.at ?? never)
     }
   }
 
-  /** Returns the flushes that the ends of answers cause, in order. */
-  #answerEnds(): readonly Renotification[] {
-    const { acknowledgements } = this.#sources
-    const answered = new Map(this.#flushes.answered?.alerts)
-    const ends: Renotification[] = []
-    let at = this.#flushes.answered?.from ?? never
-    for (let count = 0; count < maxFlushes && answered.size > 0 && at < never; count++) {
-      const { passing, changesAt } = this.#passageAt(at, { hasEnds: false })
-      for (const { labels } of passing) {
-        const answer = answered.get(labels.fingerprint)
-        if (answer === undefined || acknowledgements.find(labels.fingerprint, at)) continue
-        answered.delete(labels.fingerprint)
-        ends.push({ at, reason: `${answer} ended` })
+  /** Returns a function that plays the waits of the alerts up to a time, and stops when one of them begins again. */
+  #restarts(about: LabelSet | undefined): (until: Instant) => Restart | undefined {
+    const { acknowledgements, pipeline } = this.#sources
+    const { escalation, interval: maxGap } = this.#flushes
+    if (escalation === undefined) return () => undefined
+    const snapshot = this.#snapshot
+    const firing = snapshot.alerts.filter(
+      (alert) => !isResolvedAt(alert, snapshot.now) && alert.labels.equals(about ?? alert.labels),
+    )
+    const states = new Map(firing.map((alert) => [alert, escalation.waits.progressOf(alert)]))
+    let [next, count] = [escalation.from, 0]
+    return (until) => {
+      while (next <= until && next < never && count++ < maxFlushes) {
+        const now = next
+        const { passing, changesAt } = this.#passageAt(now, { hasEnds: false })
+        const silenced = pipeline.silenced({ ...snapshot, now, alerts: firing.filter((alert) => !passing.has(alert)) })
+        const reasons: Restart['reasons'] = []
+        for (const [alert, known] of states) {
+          const { fingerprint } = alert.labels
+          const answer = answerOf(acknowledgements.find(fingerprint, now), silenced.has(fingerprint))
+          const progress = advance(known, {
+            alert,
+            isSuppressed: !passing.has(alert),
+            answer,
+            flushedAt: undefined,
+            now,
+            maxGap,
+          })
+          states.set(alert, progress)
+          if (hasRestarted(known, progress)) reasons.push(progress?.renotify)
+        }
+        next = changesAt
+        if (reasons.length > 0) return { at: now, reasons }
       }
-      at = changesAt
+      return undefined
     }
-    return ends
   }
 
   /** Returns the alerts that wait for a digest, and whether it is going to list them. */
@@ -179,7 +206,8 @@ export class Forecaster {
     const { pipeline, acknowledgements, timeIntervals } = this.#sources
     const snapshot = this.#snapshot
     const alerts = hasEnds ? snapshot.alerts : snapshot.alerts.filter((alert) => !isResolvedAt(alert, snapshot.now))
-    let changesAt = (isShift(snapshot, timeIntervals) && activityOf(snapshot, timeIntervals, at).until) || never
+    const isPagedAgain = this.#flushes.escalation !== undefined || isShift(snapshot, timeIntervals)
+    let changesAt = (isPagedAgain && activityOf(snapshot, timeIntervals, at).until) || never
     const passage = pipeline.preview({ ...snapshot, alerts }, at, (reason, stopped) => {
       // Time intervals stop all alerts alike.
       for (const { by } of reason === 'silenced' ? stopped : stopped.slice(0, 1))

@@ -83,7 +83,7 @@ export class Generation {
   /** Starts nothing. Throws an Error if an integration cannot be built. */
   constructor(config: Config, options: GenerationOptions & LastingParts) {
     const { clock, bus, silences, deliveries, escalator, traceFlush = (_, notify) => notify() } = options
-    const owedReceivers = [...escalator.usedReceivers(), ...deliveries.fallbacks.used().map(({ fallback }) => fallback)]
+    const owedReceivers = [...escalator.usedReceivers(), ...deliveries.owedReceivers()]
     const { receivers, composer } = buildReceivers(config, { ...options, owedReceivers })
     this.#receiverLabels = new Map(config.receivers.map((receiver) => [receiver.name, receiver.labels]))
     this.#options = options
@@ -173,9 +173,14 @@ export class Generation {
     const { clock, startAt, escalator } = this.#options
     const { nextFlush: phase, route } = group
     const from = Math.max(clock.now(), startAt())
-    const { answered: alerts, flushBeforeStep = phase } = escalator.of(group) ?? {}
+    const { waits, steps = [], flushBeforeStep = phase } = escalator.of(group) ?? {}
     const first = Math.max(Math.min(phase, flushBeforeStep), from)
-    return { first, phase, interval: route.groupInterval, answered: alerts && { alerts, from } }
+    return {
+      first,
+      phase,
+      interval: route.groupInterval,
+      escalation: waits && steps.length > 0 ? { waits, from } : undefined,
+    }
   }
 
   /** When the receiver of a group gets its next message if no alert changes. Undefined if none is in sight, or the group is too large. */

@@ -2,8 +2,7 @@
 // the next review. It reads only the present state, so a review too many does no harm.
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
-import type { Fingerprint } from '../../model/labels/fingerprint.ts'
-import { type Notification, withRenotification } from '../../model/notification.ts'
+import { type Notification, type Renotification, withRenotification } from '../../model/notification.ts'
 import { stepKey } from '../../model/origin.ts'
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
 import type { Timer } from '../../platform/event-loop/clock.ts'
@@ -14,7 +13,7 @@ import { matchRoutes } from '../routing/route.ts'
 import type { EscalationSources } from './escalation-sources.ts'
 import { FirstLine } from './first-line.ts'
 import { GroupWaits, type WaitSources } from './group-waits.ts'
-import { type Answer, isDueAt, renotifyOfNew } from './progress.ts'
+import { isDueAt, renotifyOfNew } from './progress.ts'
 import type { ReviewQueue } from './review-queue.ts'
 import { StepDelivery } from './step-delivery.ts'
 import { isSameStep, type Step, stepsOf } from './steps.ts'
@@ -45,8 +44,6 @@ interface ForecastStep {
   readonly handle: object
   /** When the alert reaches the step. Undefined if it has. */
   readonly dueAt: Instant | undefined
-  /** No flush before this time has the alert as due. */
-  readonly resumesAt: Instant
 }
 
 export class EscalatingGroup {
@@ -108,7 +105,7 @@ export class EscalatingGroup {
       return progress === undefined ? renotifyOfNew(alert, clock.now()) : progress.renotify
     })
     const since = resumedSince(this.waits.wait, now, this.group.route.groupInterval) ?? now
-    if (origin.kind === 'step') return withRenotification(this.#withNextStep(notification, since), reasons)
+    if (origin.kind === 'step') return this.#amendStep(notification, since, reasons)
     const nextStep = { at: since + first.after, after: first.after }
     return withRenotification({ ...notification, nextStep }, [...reasons, this.#firstLine.overtaking])
   }
@@ -122,16 +119,6 @@ export class EscalatingGroup {
   /** The steps of the group's route. */
   get steps(): readonly Step[] {
     return stepsOf(this.group.route, this.#sources.current())
-  }
-
-  /** The answers of the alerts for which the group is flushed as soon as they are unanswered again. */
-  get answered(): ReadonlyMap<Fingerprint, Answer> {
-    const answers = new Map<Fingerprint, Answer>()
-    for (const alert of this.steps.length === 0 ? [] : this.group.alerts) {
-      const answer = this.waits.progressOf(alert)?.answer
-      if (answer !== undefined) answers.set(alert.labels.fingerprint, answer)
-    }
-    return answers
   }
 
   /** When the next step has the group flushed, so that the first line comes first. Undefined if that has all alerts. */
@@ -176,9 +163,7 @@ export class EscalatingGroup {
     const describe = (step: Step, dueAt?: Instant): ForecastStep => {
       const handle = this.#deliveryOf(step)
       const isComing = !isStopped && this.#isInForce(step)
-      const isSuspended = isComing && !isDueAt(this.waits.progressOf(alert), step.id)
-      const resumesAt = isSuspended ? (this.waits.wait.since ?? 0) + step.after : 0
-      return { snapshot: handle.snapshot(step, isComing ? [alert.labels.fingerprint] : []), handle, dueAt, resumesAt }
+      return { snapshot: handle.snapshot(step, isComing ? [alert.labels.fingerprint] : []), handle, dueAt }
     }
     return [
       ...reached.map((step) => describe(step)),
@@ -186,8 +171,11 @@ export class EscalatingGroup {
     ]
   }
 
-  /** Returns the step that a person can ask for: the first that an alert has not reached. Undefined if the alert is suppressed. */
-  stepOnRequest(alert: Alert): Step | undefined {
+  /**
+   * Returns the step that a person can ask for: the first that an alert has not reached. Undefined if the alert is suppressed.
+   * @param tried receivers that the alert has reached on another route. They are passed over if a later step is left.
+   */
+  stepOnRequest(alert: Alert, tried: readonly string[]): Step | undefined {
     const { clock, current } = this.#sources
     const { route, key, labels } = this.group
     const now = clock.now()
@@ -196,7 +184,8 @@ export class EscalatingGroup {
       !current().unsuppressed(snapshotOf({ route, key, labels, alerts: [alert] }, now))[0]
     )
       return undefined
-    return (this.stateOf(alert)?.awaited ?? this.steps)[0]
+    const awaited = this.stateOf(alert)?.awaited ?? this.steps
+    return awaited.find(({ receiver }) => !tried.includes(receiver)) ?? awaited[0]
   }
 
   /** Pages a step at once, after the route's receiver. */
@@ -227,7 +216,7 @@ export class EscalatingGroup {
     if (!this.#hasUsedSteps) return !this.#isStopped
     // After a downtime, the group's own flush is due too. It brings another review, and must come first.
     if (flushed === undefined && this.group.nextFlush <= this.#sources.clock.now()) return false
-    await this.#firstLine.headStart
+    await this.#firstLine.headStart()
     const results = await Promise.all(await this.#sources.queue.add(this.#handOver(flushed !== undefined)))
     return !this.#isStopped && results.every(Boolean)
   }
@@ -243,7 +232,7 @@ export class EscalatingGroup {
     this.cancelTimer()
     const { group, waits, steps } = this
     const now = this.#sources.clock.now()
-    const { hasAnswerEnded, changesAt } = yield* waits.observe(now, flushed)
+    const { hasRestart, changesAt } = yield* waits.observe(now, flushed)
     const since = runningSince(waits.wait) ?? Number.POSITIVE_INFINITY
     const { due = [], awaited = [] } = Object.groupBy(steps, ({ after }) => (since + after <= now ? 'due' : 'awaited'))
     const reaching: (readonly Alert[])[] = []
@@ -252,7 +241,7 @@ export class EscalatingGroup {
     const added = reaching.flat()
     const isBehind =
       this.#firstLine.overtakeDigest(added, now) || (!flushed && added.length > 0 && this.#firstLineLacksAlerts)
-    if (isBehind || (hasAnswerEnded && steps.length > 0)) group.flushNow()
+    if (isBehind || (hasRestart && steps.length > 0)) group.flushNow()
     const times = [changesAt, ...awaited.map(({ after }) => since + after)]
     // Time intervals begin and end at whole minutes.
     if (group.route.muteTimeIntervals.length + group.route.activeTimeIntervals.length > 0)
@@ -299,18 +288,27 @@ export class EscalatingGroup {
     return results
   }
 
-  /** A step that a person has asked for is as urgent as if the next one were due. */
-  #withNextStep(notification: Notification, since: Instant): Notification {
+  #amendStep(
+    notification: Notification,
+    since: Instant,
+    reasons: readonly (Renotification | undefined)[],
+  ): Notification {
     const { steps, group, waits } = this
     const own = steps.find((step) => stepKey(group.key, step) === notification.groupKey)
     if (own === undefined) return notification
-    const requested = steps.filter(({ id }) => waits.wait.requests?.some(({ step }) => step === id))
-    if (requested.some(({ after }) => after >= own.after))
-      return { ...notification, nextStep: { at: since, after: own.after } }
+    const { requests = [], requestedAt } = waits.wait
+    const requested = steps.findLast(({ id }) => requests.some(({ step }) => step === id))?.after ?? 0
+    // Whoever gives up an acknowledgement to call a later step is not paged for that.
+    const isGivenUp = (each: Renotification | undefined): boolean =>
+      requested > own.after && each?.reason === 'acknowledgement ended' && each.at <= requestedAt
+    const amended = withRenotification(
+      notification,
+      reasons.filter((each) => !isGivenUp(each)),
+    )
+    // A step that a person has asked for is as urgent as if the next one were due.
+    if (requested >= own.after) return { ...amended, nextStep: { at: since, after: own.after } }
     const next = steps.find(({ after }) => after > own.after)
-    return next
-      ? { ...notification, nextStep: { at: since + next.after, after: next.after - own.after } }
-      : notification
+    return next ? { ...amended, nextStep: { at: since + next.after, after: next.after - own.after } } : amended
   }
 
   #isInForce(step: Step): boolean {
@@ -333,8 +331,11 @@ export class EscalatingGroup {
     const [alert] = group.alerts
     if (from === group.route.receiver) return true
     const routes = alert === undefined ? [] : matchRoutes(config.route, alert.labels)
-    const hasOwner = routes.some(({ key, receiver }) => key === group.route.key && receiver === from)
-    return !hasOwner && dispatcher.groupsWithKey(group.key)[0] === group
+    const siblings = dispatcher.groupsWithKey(group.key)
+    const hasOwner =
+      siblings.some(({ route }) => route.receiver === from) ||
+      routes.some(({ key, receiver }) => key === group.route.key && receiver === from)
+    return !hasOwner && siblings[0] === group
   }
 
   #deliveryOf(step: Step): StepDelivery {

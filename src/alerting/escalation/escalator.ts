@@ -108,7 +108,8 @@ export class Escalator {
 
   /** Returns the steps that `escalateNow` would page for an alert. */
   stepsOnRequest(alert: Alert): readonly Step[] {
-    return this.#groupsWith(alert.labels).flatMap((group) => this.#viewOf(group)?.stepOnRequest(alert) ?? [])
+    const tried = this.#triedReceivers(alert)
+    return this.#groupsWith(alert.labels).flatMap((group) => this.#viewOf(group)?.stepOnRequest(alert, tried) ?? [])
   }
 
   /**
@@ -124,7 +125,7 @@ export class Escalator {
     const ends: Promise<unknown>[] = []
     for (const alert of alerts) {
       for (const escalating of this.#groupsWith(alert.labels).flatMap((group) => this.#adopt(group) ?? [])) {
-        const step = escalating.stepOnRequest(alert)
+        const step = escalating.stepOnRequest(alert, this.#triedReceivers(alert))
         if (step === undefined) continue
         const known = requests.get(escalating) ?? { step, fingerprints: [] }
         known.fingerprints.push(alert.labels.fingerprint)
@@ -207,6 +208,14 @@ export class Escalator {
           this.#byId.get(id)?.group.has(fingerprint) || (!isAlone() && fires(alerts.find(fingerprint))),
       ),
     )
+  }
+
+  /** Returns the receivers of the steps that an alert had reached where its escalation has stopped, as in the shift before. */
+  #triedReceivers(alert: Alert): readonly string[] {
+    const states = this.groupsOf(alert.labels).map((each) => each.stateOf(alert))
+    return states.length < 2
+      ? []
+      : states.flatMap((state) => (state?.isStopped ? state.reached.map(({ receiver }) => receiver) : []))
   }
 
   #groupsWith(labels: LabelSet): readonly Group[] {

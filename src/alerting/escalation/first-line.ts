@@ -26,8 +26,14 @@ export class FirstLine {
   }
 
   /** Resolves when the steps may follow the latest message. */
-  get headStart(): Promise<unknown> {
-    return this.#headStart
+  async headStart(): Promise<void> {
+    const { clock } = this.#sources
+    const deadline = clock.now() + maxHeadStart
+    // A later flush may replace the message before it has been tried.
+    for (let awaited: unknown; awaited !== this.#headStart && clock.now() < deadline; ) {
+      awaited = this.#headStart
+      await withTimeout(deadline - clock.now(), this.#headStart, clock)
+    }
   }
 
   /** Has the first line notified of the alerts that its rate limit still held when a step was due. */

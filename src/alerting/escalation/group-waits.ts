@@ -9,7 +9,7 @@ import type { Instant } from '../../model/time/instant.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
 import { type EscalationRecords, recordId } from './escalation-records.ts'
 import type { EscalationSources } from './escalation-sources.ts'
-import { type Answer, advance, type Progress } from './progress.ts'
+import { type Answer, advance, answerOf, hasRestarted, type Progress } from './progress.ts'
 import type { Step } from './steps.ts'
 import { advanceGroup, type GroupWait, noWait, runningSince, type Wait } from './wait.ts'
 
@@ -22,8 +22,8 @@ export interface WaitSources extends Pick<EscalationSources, 'current' | 'acknow
 
 /** What `observe` has found. */
 interface Findings {
-  /** Whether the answer to an alert has ended, which the route's receiver has to learn at once. */
-  readonly hasAnswerEnded: boolean
+  /** Whether the wait of an alert has begun again, which the route's receiver has to learn at once. */
+  readonly hasRestart: boolean
   /** When an alert expires or an acknowledgement runs out next. No event reports that. */
   readonly changesAt: Instant
 }
@@ -72,7 +72,7 @@ export class GroupWaits {
   *observe(now: Instant, flushed: Notification | undefined): Generator<void, Findings, void> {
     const maxGap = this.#group.route.groupInterval
     const unanswered = new Map<Fingerprint, Alert>()
-    let [hasNewAnswer, hasAnswerEnded, gapFrom] = [false, false, 0]
+    let [hasNewAnswer, hasRestart, gapFrom] = [false, false, 0]
     let [longest, changesAt] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]
     this.#wait = this.#wait === undefined ? this.#takeOverWait() : this.wait
     for (const slice of this.#slices(now)) {
@@ -80,7 +80,7 @@ export class GroupWaits {
         const { fingerprint } = alert.labels
         const known = this.progressOf(alert)
         // Even if another member has seen the answer end first, the steps of this one have to wait for the first line.
-        const wasAnswered = (this.#progress.get(fingerprint) ?? known)?.answer !== undefined
+        const before = this.#progress.get(fingerprint) ?? known
         const flushedAt = this.#group.isUnprocessed(fingerprint) ? undefined : flushed?.now
         const progress = advance(known, { alert, isSuppressed, answer, flushedAt, now, maxGap })
         this.#setProgress(fingerprint, progress, known)
@@ -98,7 +98,7 @@ export class GroupWaits {
         )
         if (isSuppressed || answer !== undefined) continue
         unanswered.set(fingerprint, alert)
-        hasAnswerEnded ||= wasAnswered
+        hasRestart ||= before?.answer !== undefined || hasRestarted(before, progress)
         longest = Math.min(longest, progress?.since ?? longest)
       }
       yield
@@ -109,7 +109,7 @@ export class GroupWaits {
       if (!this.#group.has(fingerprint)) this.#progress.delete(fingerprint)
     const gap = unanswered.size > 0 ? undefined : gapFrom || now
     this.#setWait(advanceGroup(this.wait, { now, maxGap, hasNewAnswer, longest, gapFrom: gap }))
-    return { hasAnswerEnded, changesAt }
+    return { hasRestart, changesAt }
   }
 
   /** Notes that an alert has reached a step. */
@@ -153,8 +153,7 @@ export class GroupWaits {
       const silenced = current().silenced({ ...slice, alerts: alerts.filter((alert) => !passing.has(alert)) })
       yield alerts.map((alert) => {
         const { fingerprint } = alert.labels
-        const silence = silenced.has(fingerprint) ? 'silence' : undefined
-        const answer = acknowledgements.find(fingerprint) ? 'acknowledgement' : silence
+        const answer = answerOf(acknowledgements.find(fingerprint), silenced.has(fingerprint))
         return { alert, isSuppressed: !passing.has(alert), answer }
       })
     }

@@ -13,7 +13,7 @@ export type Answer = 'acknowledgement' | 'silence'
 /** An alert from its first notification until its end is reported. The names of the fields must not change, because they are stored. */
 export interface Progress extends EpisodeMark, Wait {
   readonly answer?: Answer | undefined
-  /** When the alert began, or its last answer ended. A receiver that was last notified before then is notified again. */
+  /** When the alert began, or its wait had to begin again. A receiver that was last notified before then is notified again. */
   readonly renotify?: Renotification | undefined
   readonly reached: readonly ReachedStep[]
 }
@@ -22,8 +22,6 @@ interface ReachedStep {
   readonly id: string
   /** The `since` of the wait that has led to the step. */
   readonly since: Instant
-  /** Set after a long suppression. The step gets no repeats until its `after` has passed again. */
-  readonly isSuspended?: boolean
 }
 
 /** The present state of an alert. */
@@ -54,14 +52,24 @@ export function advance(known: Progress | undefined, seen: Observation): Progres
   if (progress.answer !== undefined) {
     // A message that the receiver gets meanwhile, by another route, already follows the end of the answer.
     if (isSuppressed) return progress.pausedAt === undefined ? { ...progress, pausedAt: now } : progress
-    const renotify = { at: progress.pausedAt ?? now, reason: `${progress.answer} ended` } as const
-    return { ...progress, answer: undefined, renotify, since: now, pausedAt: undefined, reached: [] }
+    return restarted(progress, { at: progress.pausedAt ?? now, reason: `${progress.answer} ended` }, now)
   }
   if (isSuppressed) return paused(progress, now)
   if (runningSince(progress) !== undefined) return progress
   const since = resumedSince(progress, now, maxGap)
-  const reached = since ? progress.reached : progress.reached.map((step) => ({ ...step, isSuspended: true }))
-  return { ...progress, since: since ?? now, pausedAt: undefined, reached }
+  if (since !== undefined) return { ...progress, since, pausedAt: undefined }
+  // With `now`, a member that notices the end a moment later would repeat the message of another.
+  return restarted(
+    progress,
+    { at: Math.min(now, (progress.pausedAt ?? now) + maxGap), reason: 'suppression ended' },
+    now,
+  )
+}
+
+/** Whether the wait has begun again between two states of an alert. The first line is then notified at once. */
+export function hasRestarted(before: Progress | undefined, after: Progress | undefined): boolean {
+  const reason = after?.renotify?.reason ?? 'new alerts added'
+  return before !== undefined && reason !== 'new alerts added' && before.renotify !== after?.renotify
 }
 
 /** Returns the `renotify` of an alert that is new. The notification log may still have its last episode, if that has ended while it was suppressed. */
@@ -73,7 +81,13 @@ export function renotifyOfNew({ startsAt }: Alert, now: Instant): Renotification
 /** Whether the receiver of a step is to be notified of the alert. */
 export function isDueAt(progress: Progress | undefined, stepId: string): boolean {
   if (progress === undefined || runningSince(progress) === undefined) return false
-  return progress.reached.some(({ id, isSuspended }) => id === stepId && !isSuspended)
+  return progress.reached.some(({ id }) => id === stepId)
+}
+
+/** Returns how a person has answered an alert, if anyone has. */
+export function answerOf(acknowledgement: object | undefined, isSilenced: boolean): Answer | undefined {
+  if (acknowledgement !== undefined) return 'acknowledgement'
+  return isSilenced ? 'silence' : undefined
 }
 
 /** An acknowledgement counts before the first flush, too: another route may have notified the same receiver. */
@@ -94,6 +108,10 @@ function afterDip(known: Progress, { alert, now, maxGap }: Observation): Progres
   if (isSameEpisode(known, alert)) return known
   const goesOn = known.answer !== undefined || resumedSince(known, now, maxGap) !== undefined
   return goesOn ? { ...known, createdAt: now, alertStartsAt: alert.startsAt.at } : undefined
+}
+
+function restarted(progress: Progress, renotify: Renotification, now: Instant): Progress {
+  return { ...progress, answer: undefined, renotify, since: now, pausedAt: undefined, reached: [] }
 }
 
 function paused(progress: Progress, pausedAt: Instant): Progress {

@@ -114,6 +114,7 @@ function wireAlert(
     summary: annotations.get('summary') || annotations.get('description'),
     startsAt: isoTime(startsAt.at),
     ...(acknowledgement && { acknowledgedBy: acknowledgement.createdBy }),
+    ...(acknowledgement?.comment && { note: acknowledgement.comment }),
     ...(acknowledgement?.endsAt !== undefined && { acknowledgedUntil: isoTime(acknowledgement.endsAt) }),
   }
 }

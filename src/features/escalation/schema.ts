@@ -38,6 +38,7 @@ export const WireLinkedGroup = w.component('LinkedGroup', 'The alerts to which a
         summary: w.text,
         startsAt: w.time,
         acknowledgedBy: w.optional(w.text),
+        note: w.optional(w.about(w.text, 'The comment of its acknowledgement.')),
         acknowledgedUntil: w.optional(w.time),
       }),
     ),

@@ -56,6 +56,7 @@ const reasons: Readonly<Record<NotificationReason, string>> = {
   'repeat interval elapsed': 'NOTIFY_REASON_REPEAT_INTERVAL_ELAPSED',
   // Alertmanager's format has no such reason.
   'acknowledgement ended': 'NOTIFY_REASON_REPEAT_INTERVAL_ELAPSED',
+  'suppression ended': 'NOTIFY_REASON_REPEAT_INTERVAL_ELAPSED',
   'shift began': 'NOTIFY_REASON_REPEAT_INTERVAL_ELAPSED',
   'silence ended': 'NOTIFY_REASON_REPEAT_INTERVAL_ELAPSED',
 }

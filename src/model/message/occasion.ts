@@ -26,6 +26,7 @@ const renotifications: Readonly<Record<string, string>> = {
   'repeat interval elapsed': 'This is a reminder.',
   'silence ended': 'A silence has ended, and this still fires.',
   'acknowledgement ended': 'An acknowledgement has ended, and this still fires.',
+  'suppression ended': 'This was inhibited or muted for a while, and still fires.',
   'shift began': 'Your shift has begun, and this still fires.',
 } satisfies Partial<Record<NotificationReason, string>>
 

@@ -11,6 +11,7 @@ const reasons = new Map([
   ['some alerts resolved', t`some alerts resolved`],
   ['all alerts resolved', t`all alerts resolved`],
   ['acknowledgement ended', t`acknowledgement ended`],
+  ['suppression ended', t`suppression ended`],
   ['shift began', t`shift began`],
   ['silence ended', t`silence ended`],
   ['repeat interval elapsed', t`repeat interval elapsed`],

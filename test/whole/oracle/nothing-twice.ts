@@ -5,6 +5,7 @@ import type { Message } from '../trace.ts'
 import { areGrouped, chainOf, integrationOf, receiverOf, routesOf, stepsOf, wayOf } from './answers.ts'
 import { type Evidence, names, noticeInterval } from './evidence.ts'
 import type { View } from './knowledge.ts'
+import { mayHaveLongGap } from './waits.ts'
 
 export function* nothingTwice(evidence: Evidence): Generator<string> {
   const latest = new Map<string, Message>()
@@ -171,7 +172,7 @@ function mayRepeat(evidence: Evidence, message: Message, previous: Message): boo
   return isGroup && isDue && (!isAcknowledged || mayBeForgotten || message.isFallback)
 }
 
-/** A shift is sent what fires when it begins. A route with steps also pages when an answer has ended, and for an episode whose forerunner's end was not sent. */
+/** A shift is sent what fires when it begins. A route with steps also pages when an answer or a long suppression has ended, and for an episode whose forerunner's end was not sent. */
 function isNewsAgain(
   evidence: Evidence,
   alert: string,
@@ -195,7 +196,13 @@ function isNewsAgain(
       message.at,
     )
     .some(({ acknowledged }) => !acknowledged.has(alert))
-  return alert in teams && (isHandover || (hasSteps && views.some(wasAtRest) && (isUnanswered || message.isDigest)))
+  return (
+    alert in teams &&
+    (isHandover ||
+      (hasSteps &&
+        (views.some(wasAtRest) || mayHaveLongGap(evidence, alert, previous.at, message.at)) &&
+        (isUnanswered || message.isDigest)))
+  )
 }
 
 /** A view in which a heartbeat is in doubt equals no other. @param alert leaves out the alerts of other groups */

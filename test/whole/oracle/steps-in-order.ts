@@ -1,4 +1,4 @@
-// Invariants 10 and 11. The first line is tried before any step, also for a repeat and after an acknowledgement. No step is woken for an alert that
+// Invariants 10 and 11. The first line is tried before any step, also for a repeat and after an acknowledgement or a long suppression. No step is woken for an alert that
 // has resolved or was answered, not even by a retry.
 
 import { stepReceivers, teams } from '../scenario.ts'
@@ -6,6 +6,7 @@ import { isAccepted, type Message } from '../trace.ts'
 import { receiverOf, routesOf, stepsOf } from './answers.ts'
 import { type Evidence, longestBackoff, noticeInterval } from './evidence.ts'
 import type { View } from './knowledge.ts'
+import { lastLongGap } from './waits.ts'
 
 /** The message of a step. */
 export interface StepMessage {
@@ -112,7 +113,8 @@ function whyOutOfOrder(
           ? each.at >= since && (each.isCut || each.firing.includes(alert))
           : each.at >= since - noticeInterval - longestBackoff),
     )
-  if (!isTried(0)) return `comes before the first line has been tried for ${alert}`
+  if (!isTried(isDigest ? 0 : lastLongGap(evidence, { alert, from: escalatedFrom, at })))
+    return `comes before the first line has been tried for ${alert}`
   const views = evidence.viewsDuring(member, 0, at - evidence.lag)
   // Beyond a partition, the acknowledgement may have ended, and the first line been paged.
   const answer = views.findLast(

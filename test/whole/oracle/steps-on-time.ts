@@ -7,7 +7,7 @@ import { areGrouped, chainOf, endpointsOf, receiverOf, routesOf, stepsOf } from 
 import { accepts, type Evidence, maxHeadStart, names, noticeInterval } from './evidence.ts'
 import { isSuppressedOn, type Stretch, stretches, type View } from './knowledge.ts'
 import { findFault, stepMessages } from './steps-in-order.ts'
-import { certainRuns, longestWait } from './waits.ts'
+import { certainRuns, lastLongGap, longestWait } from './waits.ts'
 
 export function* stepsOnTime(evidence: Evidence): Generator<string> {
   if (evidence.trace.scenario.setup.escalate === undefined) return
@@ -111,7 +111,8 @@ function* findLate(evidence: Evidence, wait: Wait): Generator<string> {
   for (const { stretch, at: start } of own) {
     // An end that no flush has seen is none for the receivers.
     const gaps = stretches(views, (view) => !view.mayFire.has(alert) && view.to <= stretch.from)
-    const episode = gaps.findLast(({ from, to, setup }) => to - from > evidence.flushTime(setup))?.to ?? 0
+    const lastEnd = gaps.findLast(({ from, to, setup }) => to - from > evidence.flushTime(setup))?.to ?? 0
+    const episode = Math.max(lastEnd, lastLongGap(evidence, { alert, from, at: stretch.from }))
     for (const { after, receiver: name } of stepsOf(stretch.setup, routeIn(stretch.setup) ?? { receiver: from })) {
       const receiver = chainOf(stretch.setup, name)[0] as Receiver
       const withGroup = runs.flatMap(({ from, to, since }) => {

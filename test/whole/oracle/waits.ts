@@ -1,8 +1,8 @@
 // How long a group has been unanswered by invariant 9: at least, and at most. The two differ where the trace leaves a flush or a dip open.
 
-import { areGrouped } from './answers.ts'
+import { areGrouped, routesOf, stepsOf, wayOf } from './answers.ts'
 import type { Evidence } from './evidence.ts'
-import { isSuppressed, type View } from './knowledge.ts'
+import { isSuppressed, isSuppressedOn, stretches, type View } from './knowledge.ts'
 
 /** A period in which a wait runs, with the time at which it would have begun without its pauses. */
 export interface Run {
@@ -104,4 +104,32 @@ export function longestWait(evidence: Evidence, { alert, from, earliest, at }: Q
     else if (own.get(alert)?.waited === 0 && to < at - lag) longest = 0
   }
   return longest
+}
+
+/** Whether a suppression on one of its routes may have kept an alert from waiting for `group_interval`, until some time in a period. */
+export function mayHaveLongGap(evidence: Evidence, alert: string, from: number, to: number): boolean {
+  const shortest = Math.min(...evidence.setups.map(({ groupInterval }) => groupInterval)) * 1000 - evidence.lag
+  return evidence.views.some((_, member) => {
+    let gapFrom: number | undefined
+    return evidence.viewsDuring(member, from - shortest - 2 * evidence.lag, to).some((view) => {
+      if (routesOf(view.setup, alert).some((route) => isSuppressedOn(view, alert, route))) gapFrom ??= view.from
+      else if (view.isActive) gapFrom = undefined
+      return gapFrom !== undefined && Math.min(view.to, to) - gapFrom >= shortest
+    })
+  })
+}
+
+/** Returns when the last suppression began that has certainly lasted for `group_interval`, on all routes to a receiver. 0 if there was none. */
+export function lastLongGap(evidence: Evidence, { alert, from = '', at }: Omit<Question, 'earliest'>): number {
+  const hasSteps = ({ setup }: View) =>
+    routesOf(setup, alert).some((route) => route.receiver === from && stepsOf(setup, route).length > 0)
+  const isGap = (view: View) => view.isActive && view.firing.has(alert) && isSuppressed(view, alert, from)
+  const longest = Math.max(...evidence.setups.map(({ groupInterval }) => groupInterval)) * 1000 + 2 * evidence.lag
+  const gap = stretches(evidence.viewsDuring(0, 0, at), isGap).findLast(
+    (each) => each.to <= at && each.to - each.from > longest && evidence.allDuring(each.from, each.to - 1).every(isGap),
+  )
+  // Steps and groups that a reload adds know nothing of it.
+  const views = gap === undefined ? [] : evidence.allDuring(0, at)
+  const isUnchanged = views.every(hasSteps) && new Set(views.map(({ setup }) => wayOf(setup, true))).size === 1
+  return gap && isUnchanged && !evidence.hasLostDisk(0, at) ? gap.from : 0
 }

@@ -26,7 +26,7 @@ export function FiringAlerts({ alerts }: Pick<WireLinkedGroup, 'alerts'>) {
         <NewSilenceLink search={silenceSearch(alerts)}>{t`Silence ${alerts.length}`}</NewSilenceLink>
       )}
       {alerts.map((alert) => {
-        const { annotations, acknowledgedBy: createdBy, acknowledgedUntil } = alert
+        const { annotations, acknowledgedBy: createdBy, acknowledgedUntil, note } = alert
         const texts = new Set(textNames.map((name) => labelOf(annotations, name))).difference(
           new Set(['', comparison.sharedText]),
         )
@@ -54,6 +54,13 @@ export function FiringAlerts({ alerts }: Pick<WireLinkedGroup, 'alerts'>) {
                     acknowledged by {createdBy} until <ShortTime at={acknowledgedUntil} />
                   </Trans>
                 )}
+              </p>
+            )}
+            {note !== undefined && (
+              <p>
+                <strong>
+                  <TextWithLinks text={note} />
+                </strong>
               </p>
             )}
           </article>

@@ -217,7 +217,6 @@ export class Group {
   /** Flushes the group between two flushes of its schedule, which stays as it is. */
   flushNow(): void {
     if (this.#isStopped || this.#postpone(() => this.flushNow())) return
-    this.#alerts.markAllProcessed()
     // An attempt gets as much time as at any other flush.
     void this.#notify({ ...this.#takeSnapshot(this.#clock.now()), untilNextFlush: this.#route.groupInterval })
   }
@@ -263,7 +262,6 @@ export class Group {
     const { groupInterval } = this.#route
     // If this flush is late, the following ones still happen on time.
     this.#flushAt(now + groupInterval - ((now - this.#nextFlush) % groupInterval))
-    this.#alerts.markAllProcessed()
     void this.#notify(this.#takeSnapshot(now))
   }
 
@@ -305,6 +303,7 @@ export class Group {
   }
 
   #takeSnapshot(now: Instant): Notification {
+    this.#alerts.markAllProcessed()
     return snapshotOf(this, now, ++this.#flushes)
   }
 

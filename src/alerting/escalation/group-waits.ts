@@ -70,7 +70,9 @@ export class GroupWaits {
 
   /** Brings all waits up to date, and yields in between. @param flushed the group's own notification, if it is being flushed */
   *observe(now: Instant, flushed: Notification | undefined): Generator<void, Findings, void> {
-    const maxGap = this.#group.route.groupInterval
+    const { receiver, groupInterval: maxGap } = this.#group.route
+    const siblings = this.#sources.current().dispatcher.groupsWithKey(this.#group.key)
+    const hasTwin = siblings.some((each) => each !== this.#group && each.route.receiver === receiver)
     const unanswered = new Map<Fingerprint, Alert>()
     let [hasNewAnswer, hasRestart, gapFrom] = [false, false, 0]
     let [longest, changesAt] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]
@@ -82,7 +84,7 @@ export class GroupWaits {
         // Even if another member has seen the answer end first, the steps of this one have to wait for the first line.
         const before = this.#progress.get(fingerprint) ?? known
         const flushedAt = this.#group.isUnprocessed(fingerprint) ? undefined : flushed?.now
-        const progress = advance(known, { alert, isSuppressed, answer, flushedAt, now, maxGap })
+        const progress = advance(known, { alert, isSuppressed, answer, flushedAt, hasTwin, now, maxGap })
         this.#setProgress(fingerprint, progress, known)
         const wasWaiting = this.#unanswered.has(fingerprint) || known?.since !== undefined
         if (isResolvedAt(alert, now)) {

@@ -31,6 +31,8 @@ export interface Observation {
   readonly answer: Answer | undefined
   /** The time of the flush, if the alert is observed because a flush has included it. */
   readonly flushedAt: Instant | undefined
+  /** Whether another route has the same key and receiver, and may have notified in place of this one. */
+  readonly hasTwin?: boolean
   readonly now: Instant
   /** A gap of this length or more begins the wait again. */
   readonly maxGap: Duration
@@ -90,9 +92,10 @@ export function answerOf(acknowledgement: object | undefined, isSilenced: boolea
   return isSilenced ? 'silence' : undefined
 }
 
-/** An acknowledgement counts before the first flush, too: another route may have notified the same receiver. */
-function begin({ alert, isSuppressed, answer, flushedAt, now }: Observation): Progress | undefined {
-  if (answer !== 'acknowledgement' && (flushedAt === undefined || isSuppressed)) return undefined
+/** An answer counts before the first flush, too: another route may have notified the same receiver. */
+function begin({ alert, isSuppressed, answer, flushedAt, hasTwin, now }: Observation): Progress | undefined {
+  const isAnswered = answer === 'acknowledgement' || (answer === 'silence' && hasTwin)
+  if (!isAnswered && (flushedAt === undefined || isSuppressed)) return undefined
   const since = flushedAt ?? now
   return {
     createdAt: since,

@@ -62,7 +62,9 @@ export function viewsOf(trace: Trace): readonly (readonly View[])[] {
   }
   const pending = trace.events.toSorted((one, other) => one.at - other.at)
   const times = changeTimes(trace)
-  const sentAt = new Set(trace.messages.map(({ at }) => at))
+  // In a cluster, a flush is followed by its message when it is the member's turn.
+  const turn = members.length > 1 ? 1000 : 0
+  const isSentAt = (time: number) => trace.messages.some(({ at }) => time <= at && at <= time + turn)
   const addViews = (from: number, to: number): void => {
     const isRolling = new Set(members.flatMap(({ isUp, setup }) => (isUp ? setup : []))).size > 1
     for (const [member, state] of members.entries())
@@ -71,7 +73,7 @@ export function viewsOf(trace: Trace): readonly (readonly View[])[] {
   for (const [index, from] of times.entries()) {
     while (pending[0] !== undefined && pending[0].at <= from) {
       // A message may have been sent between two changes of one millisecond.
-      if (sentAt.has(from)) addViews(from, from)
+      if (isSentAt(from)) addViews(from, from)
       apply(pending.shift() as TraceEvent, members, around)
       share(members.filter(({ isUp }, member) => isUp && member !== around.isolated))
     }

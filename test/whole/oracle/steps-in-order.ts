@@ -124,10 +124,16 @@ function whyOutOfOrder(
       view.acknowledged.has(alert) &&
       evidence.allDuring(view.from, view.from).every((each) => !each.isUp || each.acknowledged.has(alert)),
   )
-  // Steps that a reload adds later know nothing of it.
+  // Steps that a reload adds later know nothing of it, nor does anyone if it has gone with the only disk that had it.
   const hadSteps = ({ setup }: View) =>
     routesOf(setup, alert).some((route) => firstLines.includes(route.receiver) && stepsOf(setup, route).length > 0)
-  if (answer !== undefined && hadSteps(answer) && answer.to <= at && !isTried(answer.to - evidence.lag))
+  if (
+    answer !== undefined &&
+    hadSteps(answer) &&
+    answer.to <= at &&
+    !evidence.hasLostDisk(answer.to, answer.to) &&
+    !isTried(answer.to - evidence.lag)
+  )
     return `bypasses whoever had acknowledged ${alert} until ${evidence.time(answer.to)}`
   const isPlainRepeat =
     isRepeat &&

@@ -112,7 +112,9 @@ function* findLate(evidence: Evidence, wait: Wait): Generator<string> {
     // An end that no flush has seen is none for the receivers.
     const gaps = stretches(views, (view) => !view.mayFire.has(alert) && view.to <= stretch.from)
     const lastEnd = gaps.findLast(({ from, to, setup }) => to - from > evidence.flushTime(setup))?.to ?? 0
-    const episode = Math.max(lastEnd, lastLongGap(evidence, { alert, from, at: stretch.from }))
+    const lastGap = lastLongGap(evidence, { alert, from, at: stretch.from })
+    // Whoever has called a later step is not paged again.
+    const episode = evidence.hasEvent(['escalated'], lastGap, stretch.to) ? lastEnd : Math.max(lastEnd, lastGap)
     for (const { after, receiver: name } of stepsOf(stretch.setup, routeIn(stretch.setup) ?? { receiver: from })) {
       const receiver = chainOf(stretch.setup, name)[0] as Receiver
       const withGroup = runs.flatMap(({ from, to, since }) => {

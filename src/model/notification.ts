@@ -1,6 +1,6 @@
 // A notification: the alerts of a group at one flush, and why they are sent.
 
-import type { Alert } from './alert.ts'
+import { type Alert, isResolvedAt } from './alert.ts'
 import type { LabelSet } from './labels/label-set.ts'
 import type { MessageStyle } from './message/message-style.ts'
 import type { Origin } from './origin.ts'
@@ -26,6 +26,11 @@ export type NotificationReason =
 export interface Renotification {
   readonly at: Instant
   readonly reason: NotificationReason
+}
+
+/** Returns the fingerprints of the alerts that a notification calls firing. */
+export function firingIn({ alerts, now }: Notification): ReadonlySet<string> {
+  return new Set(alerts.flatMap((alert) => (isResolvedAt(alert, now) ? [] : alert.labels.fingerprint)))
 }
 
 /** Returns the notification with the latest of its own renotification and these. */

@@ -16,7 +16,12 @@ const episode = (from: number, to: number, name = alert): Step[] => [
   { at: from, do: 'fire', alert: name },
   { at: to, do: 'resolve', alert: name },
 ]
-const answer = (at: number, status: 200 | 403 | 503): Step => ({ at, do: 'answer', receiver: 'second', with: status })
+const answer = (at: number, status: 200 | 403 | 503, receiver = 'second'): Step => ({
+  at,
+  do: 'answer',
+  receiver,
+  with: status,
+})
 const shifts = [
   { team: 'web', receiver: 'chat', isMuted: true },
   { team: 'web', receiver: 'chat', isNight: true },
@@ -33,6 +38,11 @@ test.each<[string, readonly Step[], number, Partial<Setup>?]>([
   ],
   ['an acknowledgement that runs out', [...episode(1, 7000), { at: 1000, do: 'acknowledge', alert, for: 4000 }], 2],
   ['a retry after the end', [...episode(1, 950), answer(2, 503), answer(951, 200)], 0],
+  [
+    'a retry of the first line after the end',
+    [...episode(1, 340), answer(2, 503, 'chat'), answer(350, 200, 'chat')],
+    0,
+  ],
   [
     'a dead letter after an acknowledgement',
     [

@@ -59,6 +59,8 @@ export function findFault(
 }
 
 export function* stepsInOrder(evidence: Evidence): Generator<string> {
+  for (const message of evidence.accepted)
+    if (wakesFirstLineInVain(evidence, message)) yield `${evidence.describe(message)} pages for what is over`
   for (const step of stepMessages(evidence)) {
     const { message, earlier } = step
     const fault = findFault(
@@ -79,6 +81,15 @@ export function* stepsInOrder(evidence: Evidence): Generator<string> {
     )
       yield `${evidence.describe(message)} has only ends of alerts that it never got`
   }
+}
+
+/** A first attempt may follow its flush late: after a slow response, or when the turn comes from a member that hangs. */
+function wakesFirstLineInVain(evidence: Evidence, { at, firing, escalatedFrom, isCut }: Message): boolean {
+  if (escalatedFrom !== undefined || isCut || firing.length === 0 || evidence.views.length > 1) return false
+  const escalates = (alert: string) =>
+    evidence.setups.every((setup) => routesOf(setup, alert).every((route) => stepsOf(setup, route).length > 0))
+  const isOver = (alert: string) => evidence.allDuring(at - 7000, at).every(({ mayFire }) => !mayFire.has(alert))
+  return firing.every((alert) => alert in teams && escalates(alert) && isOver(alert))
 }
 
 /** Whether all alerts of a message have come by a step. A digest does not say that for each alert. */

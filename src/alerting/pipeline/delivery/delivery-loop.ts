@@ -31,7 +31,13 @@ import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { EventOf } from '../../../model/events/event.ts'
 import type { EventBus } from '../../../model/events/event-bus.ts'
 import { type IntegrationRef, integrationName } from '../../../model/integration-name.ts'
-import { type Delivery, type DeliveryData, joinProblems, type Notification } from '../../../model/notification.ts'
+import {
+  type Delivery,
+  type DeliveryData,
+  firingIn,
+  joinProblems,
+  type Notification,
+} from '../../../model/notification.ts'
 import { isFromOutbox } from '../../../model/origin.ts'
 import { type Duration, hour, type Instant } from '../../../model/time/instant.ts'
 import type { Clock } from '../../../platform/event-loop/clock.ts'
@@ -322,6 +328,7 @@ export class DeliveryLoop {
     const sender = findSender()
     if (sender === undefined || sender.isClosing || notification.alerts.length === 0)
       return this.#settle(pending, false)
+    if (this.#isInVain(pending)) return void this.#giveUp(pending)
     const endSpan = this.#options.traceStage?.('duplicate', notification)
     const last = log.find(notification.groupKey, integration)
     const isAcknowledged = this.#options.isAcknowledged?.(notification) === true
@@ -363,6 +370,17 @@ export class DeliveryLoop {
     if (!transitions[name].includes(next.name))
       this.#options.bus.assert(false, `a delivery loop does not go from ${name} to ${next.name}`)
     this.#state = next
+  }
+
+  /** On a route that escalates, a retry wakes no one for a problem that is over. The next flush sends whatever is owed then. */
+  #isInVain(pending: PendingNotification): boolean {
+    const { notification } = pending
+    const { turns, refresh } = this.#options
+    if (notification.nextStep === undefined || notification.origin.kind !== 'group' || refresh === undefined)
+      return false
+    const isRetry = this.#lastError !== undefined || turns.failures(this.#keyOf(pending)) > 0
+    const firing = firingIn(notification)
+    return isRetry && firing.size > 0 && firing.isDisjointFrom(firingIn(refresh(notification)))
   }
 
   /** The entry of a step lists an alert that only waits for a digest. If that alert is answered, it would be news in a message about another one. */

@@ -6,7 +6,7 @@ import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { DeliveryPolicy, Fallback } from '../../../model/delivery-policy.ts'
 import { escalatedFromAnnotation } from '../../../model/escalation.ts'
 import type { EventBus } from '../../../model/events/event-bus.ts'
-import type { Notification } from '../../../model/notification.ts'
+import { firingIn, type Notification } from '../../../model/notification.ts'
 import { fallbackKey, originOfKey } from '../../../model/origin.ts'
 import { type Duration, hour, type Instant, second } from '../../../model/time/instant.ts'
 import type { Clock, Timer } from '../../../platform/event-loop/clock.ts'
@@ -434,10 +434,6 @@ export class Fallbacks {
     this.#outages.delete(receiver)
     this.#options.bus.emit({ type: 'fallback ended', receiver, fallback: outage.fallback })
   }
-}
-
-function firingIn({ alerts, now }: Notification): ReadonlySet<string> {
-  return new Set(alerts.flatMap((alert) => (isResolvedAt(alert, now) ? [] : alert.labels.fingerprint)))
 }
 
 function isFiring({ alerts, now }: Notification): boolean {

@@ -7,7 +7,8 @@ import type { Notice } from '../../model/notice.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
-import { DeliveryLoops, type DeliveryLoopsOptions, type Redelivery } from '../pipeline/delivery/delivery-loops.ts'
+import type { DeliveryLoopOptions } from '../pipeline/delivery/delivery-loop.ts'
+import { DeliveryLoops, type Redelivery } from '../pipeline/delivery/delivery-loops.ts'
 import { Fallbacks } from '../pipeline/delivery/fallbacks.ts'
 import { presentNotification } from '../pipeline/delivery/present-notification.ts'
 import { RateLimits } from '../pipeline/delivery/rate-limits.ts'
@@ -17,7 +18,7 @@ import { Outbox } from '../pipeline/outbox/outbox.ts'
 import { QueuedNotices } from '../pipeline/outbox/queued-notices.ts'
 import type { PresentState } from '../pipeline/present-state.ts'
 
-export interface DeliveryChainOptions extends Omit<DeliveryLoopsOptions, 'hold' | 'refresh' | 'receiptsOf'> {
+export interface DeliveryChainOptions extends Omit<DeliveryLoopOptions, 'hold' | 'refresh' | 'receiptsOf'> {
   readonly records: RecordStore
   readonly alerts: AlertStore
   readonly present: PresentState

@@ -22,7 +22,7 @@ import type { GroupTimers } from '../dispatch/group-timers.ts'
 import type { Escalator } from '../escalation/escalator.ts'
 import { Inhibitor } from '../inhibition/inhibitor.ts'
 import type { InhibitRuleConfig } from '../inhibition/rule-schema.ts'
-import type { DeliveryLoopsOptions } from '../pipeline/delivery/delivery-loops.ts'
+import type { DeliveryLoopOptions } from '../pipeline/delivery/delivery-loop.ts'
 import { Pipeline } from '../pipeline/pipeline.ts'
 import type { ReviewedAlert, Way } from '../pipeline/present-state.ts'
 import { isShift, startOfShift } from '../pipeline/shifts.ts'
@@ -41,7 +41,7 @@ import { alertsInGroupOf, reviewAlerts } from './review-alerts.ts'
 import type { RenderRouteLabels } from './route-label-renderer.ts'
 import { routeLabelRenderer } from './route-label-renderer.ts'
 
-export interface GenerationOptions extends ReceiverOptions, Pick<DeliveryLoopsOptions, 'turns' | 'traceStage'> {
+export interface GenerationOptions extends ReceiverOptions, Pick<DeliveryLoopOptions, 'turns' | 'traceStage'> {
   readonly bus: EventBus
   /** Calls `notify`, and traces the flush until the promise resolves. */
   readonly traceFlush?: (notification: Notification, notify: () => Promise<boolean>) => Promise<boolean>

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { deliveredAlert, deliveryOf, resolvedAt } from '../../../test/support/delivery.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
+import { plainDelivery } from '../../../test/support/plain-delivery.ts'
 import { memoryStorage } from '../../../test/support/storage/memory-storage.ts'
 import { clusterOfOne } from '../../cluster/cluster-of-one.ts'
 import type { SendResult } from '../../integrations/contract.ts'
@@ -36,7 +37,14 @@ function setUp(results: SendResult[], { sendResolved = true } = {}) {
     },
     async close() {},
   }
-  const deliveries = new DeliveryLoops({ clock, bus, random: () => 0, notificationLog, turns: clusterOfOne().turns })
+  const deliveries = new DeliveryLoops({
+    ...plainDelivery,
+    clock,
+    bus,
+    random: () => 0,
+    notificationLog,
+    turns: clusterOfOne().turns,
+  })
   deliveries.replaceIntegrations(new Map([['team', [integration]]]))
   const pipeline = new Pipeline({
     bus,
@@ -44,6 +52,7 @@ function setUp(results: SendResult[], { sendResolved = true } = {}) {
     silences: { silencedBy: () => [] },
     receiverLabels: () => undefined,
     timeIntervals: new Map(),
+    amend: (notification) => notification,
     fallbacks: {
       notify: (...flush) => deliveries.notify(...flush),
       drop: (group) => deliveries.drop(group),

@@ -16,7 +16,7 @@ import { createStages, type StageSources } from './stages.ts'
 export interface PipelineOptions extends StageSources, Pick<StageObservers, 'traceStage'> {
   readonly bus: EventBus
   /** Adds `renotify` and `nextStep` to a notification that has passed the stages. */
-  readonly amend?: (notification: Notification) => Notification
+  readonly amend: (notification: Notification) => Notification
   readonly fallbacks: Pick<Fallbacks, 'notify' | 'drop' | 'openAlerts'>
 }
 
@@ -108,6 +108,6 @@ export class Pipeline {
       ? addResolved(flushed, { passed: passed.alerts, open: fallbacks.openAlerts(flushed) })
       : { alerts: passed.alerts, isPostponed: false }
     const notification = alerts === passed.alerts ? passed : { ...passed, alerts }
-    return { notification: amend?.(notification) ?? notification, isPostponed }
+    return { notification: amend(notification), isPostponed }
   }
 }

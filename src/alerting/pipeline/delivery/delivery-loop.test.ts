@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { notificationWith, sampleAlert } from '../../../../test/support/delivery.ts'
 import { ManualClock, settle } from '../../../../test/support/manual-clock.ts'
+import { plainDelivery } from '../../../../test/support/plain-delivery.ts'
 import { faultyStorage } from '../../../../test/support/storage/faulty-storage.ts'
 import { memoryStorage } from '../../../../test/support/storage/memory-storage.ts'
 import type { SendResult } from '../../../integrations/contract.ts'
@@ -44,7 +45,7 @@ function setUp(send: Integration['send'], more: Partial<Integration> = {}, peerT
     end: () => reports.push(`${seconds()} ended`),
     failures: () => 0,
   }
-  const deliveries = new DeliveryLoops({ clock, bus, random: () => 0.5, notificationLog, turns })
+  const deliveries = new DeliveryLoops({ ...plainDelivery, clock, bus, random: () => 0.5, notificationLog, turns })
   const sent: { at: number; alerts: string }[] = []
   const integration: Integration = {
     name: 'webhook',
@@ -472,6 +473,7 @@ test('a group does not count as notified until its digest is on disk', async () 
   const { storage, disk } = faultyStorage()
   const shared = { clock, bus, turns, notificationLog, records: new RecordStore({ clock, storage }) }
   const deliveries: DeliveryLoops = new DeliveryLoops({
+    ...plainDelivery,
     ...shared,
     random: () => 0,
     hold: (...held) => limits.hold(...held),

@@ -85,29 +85,34 @@ export interface Resend {
   readonly onResult: (result: AttemptResult) => void
 }
 
+/** What all delivery loops share. */
 export interface DeliveryLoopOptions {
   readonly clock: Clock
   readonly bus: EventBus
   /** Returns a number from 0 up to but not including 1, for the jitter of the back-off. */
   readonly random: () => number
-  readonly log: NotificationLog
+  readonly notificationLog: NotificationLog
   /** Whether all firing alerts of a notification are acknowledged. */
-  readonly isAcknowledged?: ((notification: Notification) => boolean) | undefined
+  readonly isAcknowledged: (notification: Notification) => boolean
+  /** Decides which member of the cluster makes the next attempt. */
+  readonly turns: Turns
+  readonly traceStage?: TraceStage | undefined
+  /** Applies the receiver's rate limit. */
+  readonly hold: HoldUpdate
+  /** Returns what the integration has of the alerts of a group. */
+  readonly receiptsOf: (groupKey: string, integration: IntegrationRef) => ReceiptOf
+  /** Brings a notice, a digest or a resend up to date before each attempt. No flush of a group does that for it. */
+  readonly refresh: (waiting: Notification) => Notification
+}
+
+/** What ties one loop to its integration, and to the other loops. */
+interface LoopTies {
   readonly integration: IntegrationRef
   /**
    * Returns the sender of the integration in the current configuration, or undefined if a reload has removed the
    * integration.
    */
   readonly findSender: () => Sender | undefined
-  /** Decides which member of the cluster makes the next attempt. */
-  readonly turns: Turns
-  readonly traceStage?: TraceStage | undefined
-  /** Applies the receiver's rate limit. */
-  readonly hold?: HoldUpdate | undefined
-  /** Returns what the integration has of the alerts of a group. */
-  readonly receiptsOf?: ((groupKey: string, integration: IntegrationRef) => ReceiptOf) | undefined
-  /** Brings a notice, a digest or a resend up to date before each attempt. No flush of a group does that for it. */
-  readonly refresh?: ((waiting: Notification) => Notification) | undefined
   /** Returns an attempt of another loop that may make a notification needless, if one is under way. The loop waits for it. */
   readonly rivalOf: (notification: Notification) => Promise<unknown> | undefined
   /** The functions that end the pauses of this integration's loops. */
@@ -169,7 +174,9 @@ export interface LoopActivity {
 }
 
 export class DeliveryLoop {
+  readonly integration: IntegrationRef
   readonly #options: DeliveryLoopOptions
+  readonly #ties: LoopTies
   readonly #backoff: Backoff
   #state: State = { name: 'idle' }
   /**
@@ -186,14 +193,12 @@ export class DeliveryLoop {
   #running: Promise<void> = Promise.resolve()
   #attempt: Promise<unknown> | undefined
 
-  constructor(options: DeliveryLoopOptions) {
+  constructor(options: DeliveryLoopOptions, ties: LoopTies) {
+    this.integration = ties.integration
     this.#options = options
+    this.#ties = ties
     this.#backoff = new Backoff(options.random)
     this.#turn = new DeliveryTurn(options)
-  }
-
-  get integration(): IntegrationRef {
-    return this.#options.integration
   }
 
   /**
@@ -293,7 +298,7 @@ export class DeliveryLoop {
         }
         const held = update.pending.resend
           ? undefined
-          : this.#options.hold?.(update, update.pending.notification, this.integration)
+          : this.#options.hold(update, update.pending.notification, this.integration)
         if (held !== undefined) {
           this.#enter({ name: 'recording', current: update.pending })
           // A digest that is not on disk would not survive a crash, so the group must not count as notified. Its next flush tries again.
@@ -321,8 +326,9 @@ export class DeliveryLoop {
    */
   #compare(pending: PendingNotification): PendingUpdate | undefined {
     this.#enter({ name: 'comparing' })
-    const { bus, log, integration, findSender, refresh } = this.#options
-    if (refresh !== undefined && (pending.resend || pending.isOvertaken || isFromOutbox(pending.notification.origin)))
+    const { bus, notificationLog: log, refresh } = this.#options
+    const { integration, findSender } = this.#ties
+    if (pending.resend || pending.isOvertaken || isFromOutbox(pending.notification.origin))
       pending.notification = refresh(pending.notification)
     const { notification } = pending
     const sender = findSender()
@@ -331,7 +337,7 @@ export class DeliveryLoop {
     if (this.#isInVain(pending)) return void this.#giveUp(pending)
     const endSpan = this.#options.traceStage?.('duplicate', notification)
     const last = log.find(notification.groupKey, integration)
-    const isAcknowledged = this.#options.isAcknowledged?.(notification) === true
+    const isAcknowledged = this.#options.isAcknowledged(notification)
     const update = findUpdate(this.#withoutUnsent(notification), {
       last,
       sendResolved: sender.sendResolved,
@@ -376,8 +382,7 @@ export class DeliveryLoop {
   #isInVain(pending: PendingNotification): boolean {
     const { notification } = pending
     const { turns, refresh } = this.#options
-    if (notification.nextStep === undefined || notification.origin.kind !== 'group' || refresh === undefined)
-      return false
+    if (notification.nextStep === undefined || notification.origin.kind !== 'group') return false
     const isRetry = this.#lastError !== undefined || turns.failures(this.#keyOf(pending)) > 0
     const firing = firingIn(notification)
     return isRetry && firing.size > 0 && firing.isDisjointFrom(firingIn(refresh(notification)))
@@ -388,11 +393,9 @@ export class DeliveryLoop {
     const { origin, groupKey, alerts, now } = notification
     if (origin.kind !== 'step' || origin.withheld.length === 0) return notification
     const withheld = new Set(origin.withheld)
-    const receiptOf = this.#options.receiptsOf?.(groupKey, this.integration)
+    const receiptOf = this.#options.receiptsOf(groupKey, this.integration)
     const isUnsent = (alert: Alert): boolean =>
-      withheld.has(alert.labels.fingerprint) &&
-      !isResolvedAt(alert, now) &&
-      !(receiptOf && firingMessage(receiptOf(alert.labels)))
+      withheld.has(alert.labels.fingerprint) && !isResolvedAt(alert, now) && !firingMessage(receiptOf(alert.labels))
     return { ...notification, alerts: alerts.filter((alert) => !isUnsent(alert)) }
   }
 
@@ -402,26 +405,27 @@ export class DeliveryLoop {
   }
 
   #reportUnsentEnds({ groupKey, alerts: all, now }: Notification): void {
-    const { bus, integration, receiptsOf } = this.#options
+    const { bus, receiptsOf } = this.#options
     const ended = all.filter((alert) => isResolvedAt(alert, now))
-    const receiptOf = ended.length > 0 ? receiptsOf?.(groupKey, integration) : undefined
-    const alerts = receiptOf ? ended.filter(({ labels }) => isOpen(receiptOf(labels))) : []
-    if (alerts.length > 0) bus.emit({ type: 'end not sent', integration, groupKey, alerts })
+    if (ended.length === 0) return
+    const receiptOf = receiptsOf(groupKey, this.integration)
+    const alerts = ended.filter(({ labels }) => isOpen(receiptOf(labels)))
+    if (alerts.length > 0) bus.emit({ type: 'end not sent', integration: this.integration, groupKey, alerts })
   }
 
   #rivalOf({ resend, notification }: PendingNotification): Promise<unknown> | undefined {
-    return resend ? undefined : this.#options.rivalOf(notification)
+    return resend ? undefined : this.#ties.rivalOf(notification)
   }
 
   #keyOf({ notification }: PendingNotification): string {
-    return entryKey(notification.groupKey, this.#options.integration)
+    return entryKey(notification.groupKey, this.integration)
   }
 
   #start(pending: PendingNotification): void {
     if (pending.isStarted) return
     pending.isStarted = true
-    const { bus, integration } = this.#options
-    bus.emit({ type: 'notification started', integration, notification: pending.notification })
+    const { bus } = this.#options
+    bus.emit({ type: 'notification started', integration: this.integration, notification: pending.notification })
   }
 
   /**
@@ -463,13 +467,13 @@ export class DeliveryLoop {
     pending.resend?.onResult(result)
     if (!result.sent) return this.#handleFailure(update, result, startedAt)
     this.#backoff.reset()
-    const { integration, bus, pauses } = this.#options
+    const { integration, pauses } = this.#ties
     for (const end of pauses) end()
     const { leftOut = [] } = result
     const { attempts } = pending
     const { insteadOf } = this.#turn
     const took = this.#options.clock.now() - startedAt
-    bus.emit({
+    this.#options.bus.emit({
       type: 'notification sent',
       integration,
       notification,
@@ -484,15 +488,7 @@ export class DeliveryLoop {
     })
     const data = result.data ?? previous
     const included = leftOut.length > 0 && new Set(alerts).difference(new Set(leftOut))
-    await this.#record(
-      update,
-      included
-        ? withIncluded(
-            data,
-            Array.from(included, ({ labels }) => labels.fingerprint),
-          )
-        : data,
-    )
+    await this.#record(update, included ? withIncluded(data, included) : data)
   }
 
   async #handleFailure({ pending, reason }: PendingUpdate, failure: FailedAttempt, startedAt: Instant): Promise<void> {
@@ -500,7 +496,7 @@ export class DeliveryLoop {
     const { turns } = this.#options
     const key = this.#keyOf(pending)
     if (!failure.retry || pending.resend) {
-      this.#options.log.retain(key)
+      this.#options.notificationLog.retain(key)
       this.#turn.fail(key, 0)
       this.#backoff.reset()
       this.#giveUp(pending, { notification: pending.notification, reason })
@@ -526,15 +522,15 @@ export class DeliveryLoop {
 
   /** Without its entry in the notification log, an integration that is down for long would never be sent the end of what it knows. */
   #delay(pending: PendingNotification, error: string): void {
-    const { bus, log, integration } = this.#options
-    log.retain(this.#keyOf(pending))
-    bus.emit({ type: 'notification delayed', integration, notification: pending.notification, error })
+    const { bus, notificationLog } = this.#options
+    notificationLog.retain(this.#keyOf(pending))
+    bus.emit({ type: 'notification delayed', integration: this.integration, notification: pending.notification, error })
   }
 
   /** Enters the state `recording`. Writes to the notification log what the integration has been notified of. */
   async #record({ pending, firing, resolved }: PendingUpdate, data: DeliveryData | undefined): Promise<void> {
     this.#enter({ name: 'recording', current: pending })
-    const { clock, log, integration } = this.#options
+    const { clock, notificationLog } = this.#options
     const { notification } = pending
     const { groupKey, now: flushedAt, notifyResolvedWhenMuted, origin, fallbackFor } = notification
     // The log usually removes an entry after two repeat intervals, and with an interval of 0, retains it as long as possible. That is needed
@@ -543,12 +539,12 @@ export class DeliveryLoop {
       !notifyResolvedWhenMuted &&
       origin.kind === 'group' &&
       fallbackFor === undefined &&
-      !this.#options.isAcknowledged?.(notification)
+      !this.#options.isAcknowledged(notification)
     const repeatInterval = isRepeated ? notification.repeatInterval : 0
     const endSpan = this.#options.traceStage?.('record', notification)
-    await log.record({
+    await notificationLog.record({
       groupKey,
-      integration,
+      integration: this.integration,
       at: clock.now(),
       flushedAt,
       firing,
@@ -563,16 +559,16 @@ export class DeliveryLoop {
 
   /** Enters the state `backing off`. Resolves after `wait`, or earlier if the loop is cancelled or hurried. */
   async #backOff(wait: Duration, { mayHurry }: { readonly mayHurry: boolean }): Promise<void> {
-    const { clock, pauses } = this.#options
+    const { clock } = this.#options
     const { promise, resolve } = Promise.withResolvers<boolean>()
     const until = clock.now() + wait
     const [end, hurry] = [() => resolve(false), () => resolve(true)]
     const timer = clock.at(until, end)
-    if (mayHurry) pauses.add(hurry)
+    if (mayHurry) this.#ties.pauses.add(hurry)
     this.#enter({ name: 'backing off', end, until })
     this.#wasHurried = await promise
     timer.cancel()
-    pauses.delete(hurry)
+    this.#ties.pauses.delete(hurry)
   }
 
   #becomeIdle(): void {
@@ -582,7 +578,7 @@ export class DeliveryLoop {
     this.#latest?.settle(false)
     this.#latest = undefined
     this.#enter({ name: 'idle' })
-    this.#options.onIdle(this)
+    this.#ties.onIdle(this)
   }
 
   #settle(pending: PendingNotification, isDelivered: boolean): undefined {
@@ -597,20 +593,19 @@ export class DeliveryLoop {
    */
   #giveUp(pending: PendingNotification, refused?: EventOf<'notification failed'>['refused']): void {
     this.#settle(pending, false)
-    const { bus, integration, findSender } = this.#options
+    const { integration, findSender } = this.#ties
     // Failures of an integration that a reload has removed are not reported.
     if (pending.lastFailure === undefined || findSender() === undefined) return
     const { reason, error, payload } = pending.lastFailure
-    const { receiver, name, index } = integration
     const { attempts, notification } = pending
     const why = refused === undefined ? '' : ' due to unrecoverable error'
-    bus.emit({
+    this.#options.bus.emit({
       type: 'notification failed',
       integration,
       groupKey: notification.groupKey,
       alerts: notification.alerts,
       reason,
-      error: `${receiver}/${integrationName({ name, index })}: notify retry canceled${why} after ${attempts} attempts: ${error}`,
+      error: `${integration.receiver}/${integrationName(integration)}: notify retry canceled${why} after ${attempts} attempts: ${error}`,
       lastError: error,
       ...(refused && { refused }),
       attempts,

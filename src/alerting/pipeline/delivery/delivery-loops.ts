@@ -2,28 +2,14 @@
 // replaces the integrations, but the delivery loops continue.
 
 import type { AttemptResult, Integration } from '../../../integrations/integration.ts'
-import type { EventBus } from '../../../model/events/event-bus.ts'
 import { type IntegrationRef, integrationName, isSameIntegration } from '../../../model/integration-name.ts'
 import type { Notification } from '../../../model/notification.ts'
 import { type Duration, second } from '../../../model/time/instant.ts'
-import { type Clock, withTimeout } from '../../../platform/event-loop/clock.ts'
+import { withTimeout } from '../../../platform/event-loop/clock.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
-import type { NotificationLog } from '../../notification-log/notification-log.ts'
-import type { Turns } from '../turns.ts'
 import { DeliveryLoop, type DeliveryLoopOptions, type LoopActivity, type Resend } from './delivery-loop.ts'
 import { findUpdate, type LoggedNotification, type NotificationUpdate } from './notification-update.ts'
 import { Sender } from './sender.ts'
-
-export interface DeliveryLoopsOptions
-  extends Pick<DeliveryLoopOptions, 'traceStage' | 'hold' | 'receiptsOf' | 'isAcknowledged' | 'refresh'> {
-  readonly clock: Clock
-  readonly bus: EventBus
-  /** Returns a number from 0 up to but not including 1, for the jitter of the back-off. */
-  readonly random: () => number
-  readonly notificationLog: NotificationLog
-  /** Decides which member of the cluster makes the next attempt. */
-  readonly turns: Turns
-}
 
 /** How long a person waits while other members of the cluster have the turn. */
 const resendPatience: Duration = 5 * second
@@ -52,7 +38,7 @@ export type GroupHandle = object
  * for each other.
  */
 export class DeliveryLoops {
-  readonly #options: DeliveryLoopsOptions
+  readonly #options: DeliveryLoopOptions
   /** The lists are changed in place, so that the garbage collector frees ended loops early: see docs/HAZARDS.md. */
   readonly #loops = new Map<GroupHandle, DeliveryLoop[]>()
   /** The integrations of the current configuration, by receiver. */
@@ -66,10 +52,10 @@ export class DeliveryLoops {
   readonly #ending = new Set<Promise<void>>()
   /** The attempts that people have asked for, by the keys of their entries in the notification log. */
   readonly #resends = new Map<string, Promise<unknown>>()
-  /** See `DeliveryLoopOptions.pauses`. By receiver and integration. */
+  /** See `LoopTies.pauses`. By receiver and integration. */
   readonly #pauses = new Map<string, Set<() => void>>()
 
-  constructor(options: DeliveryLoopsOptions) {
+  constructor(options: DeliveryLoopOptions) {
     this.#options = options
   }
 
@@ -142,11 +128,7 @@ export class DeliveryLoops {
     notification: Notification,
     { last, sendResolved }: Pick<Target, 'last' | 'sendResolved'>,
   ): NotificationUpdate | undefined {
-    return findUpdate(notification, {
-      last,
-      sendResolved,
-      isAcknowledged: this.#options.isAcknowledged?.(notification) === true,
-    })
+    return findUpdate(notification, { last, sendResolved, isAcknowledged: this.#options.isAcknowledged(notification) })
   }
 
   /** Makes one attempt in a loop of its own, for which that of the group waits. Resolves with the reason if nothing was sent. */
@@ -228,23 +210,10 @@ export class DeliveryLoops {
     const loops = this.#loops.get(group) ?? []
     const known = loops.find((loop) => isSameIntegration(loop.integration, integration))
     if (known !== undefined) return known
-    // A spread of the options, which have many more keys, would be slow: each flush makes a loop.
-    const { clock, bus, random, notificationLog: log, turns } = this.#options
-    const { traceStage, hold, receiptsOf, isAcknowledged, refresh } = this.#options
     const name = `${integration.receiver}/${integrationName(integration)}`
     const pauses = this.#pauses.get(name) ?? new Set()
     this.#pauses.set(name, pauses)
-    const loop = new DeliveryLoop({
-      clock,
-      bus,
-      random,
-      log,
-      turns,
-      traceStage,
-      hold,
-      receiptsOf,
-      isAcknowledged,
-      refresh,
+    const loop = new DeliveryLoop(this.#options, {
       integration,
       pauses,
       findSender: () => this.#findSender(integration),

@@ -1,6 +1,7 @@
 // What Tocsin adds to the data of an entry in the notification log. Alertmanager's fields have no place for a notification that a rate limit has
 // held, or that was too large for its message. The names must not change, because they are stored. The functions are pure.
 
+import type { Alert } from '../../../model/alert.ts'
 import type { DeliveryData } from '../../../model/notification.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 
@@ -34,8 +35,8 @@ export function includedIn(data: DeliveryData | undefined): ReadonlySet<string> 
   return typeof data?.tocsinIncluded === 'string' ? new Set(data.tocsinIncluded.split(' ')) : undefined
 }
 
-export function withIncluded(data: DeliveryData | undefined, fingerprints: readonly string[]): DeliveryData {
-  return { ...data, tocsinIncluded: fingerprints.join(' ') }
+export function withIncluded(data: DeliveryData | undefined, alerts: Iterable<Alert>): DeliveryData {
+  return { ...data, tocsinIncluded: Array.from(alerts, ({ labels }) => labels.fingerprint).join(' ') }
 }
 
 /** Returns only what the integration itself has stored. */

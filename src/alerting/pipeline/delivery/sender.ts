@@ -4,7 +4,6 @@
 // Each attempt needs a permit. A slow attempt gives its permit back before it ends, so that it does not delay the
 // notifications of other groups. It goes on without the permit.
 
-import type { SendResult } from '../../../integrations/contract.ts'
 import type { AttemptResult, Integration } from '../../../integrations/integration.ts'
 import { errorMessage } from '../../../model/error-message.ts'
 import type { EventBus } from '../../../model/events/event-bus.ts'
@@ -91,7 +90,15 @@ export class Sender {
     this.#underWay.push(sending)
     const result = await sending.result
     this.#underWay.splice(this.#underWay.indexOf(sending), 1)
-    this.#emitAttempted({ delivery, result, attempt, startedAt })
+    this.#bus.emit({
+      type: 'notification attempted',
+      integration: this.ref,
+      groupKey: delivery.notification.groupKey,
+      alerts: delivery.alerts,
+      attempt,
+      took: this.#clock.now() - startedAt,
+      ...(result.sent ? {} : { error: result.error, retry: result.retry }),
+    })
     return result
   }
 
@@ -145,19 +152,6 @@ export class Sender {
       timer.cancel()
       releasePermit()
     }
-  }
-
-  #emitAttempted(attempted: { delivery: Delivery; result: SendResult; attempt: number; startedAt: Instant }): void {
-    const { delivery, result, attempt, startedAt } = attempted
-    this.#bus.emit({
-      type: 'notification attempted',
-      integration: this.ref,
-      groupKey: delivery.notification.groupKey,
-      alerts: delivery.alerts,
-      attempt,
-      took: this.#clock.now() - startedAt,
-      ...(result.sent ? {} : { error: result.error, retry: result.retry }),
-    })
   }
 }
 

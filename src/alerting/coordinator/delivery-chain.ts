@@ -4,29 +4,19 @@
 import type { Integration } from '../../integrations/integration.ts'
 import type { DeliveryPolicy, DeliveryState } from '../../model/delivery-policy.ts'
 import type { Notice } from '../../model/notice.ts'
-import type { Duration, Instant } from '../../model/time/instant.ts'
-import type { RecordStore } from '../../platform/records/record-store.ts'
-import type { AlertStore } from '../alerts/alert-store.ts'
 import type { DeliveryLoopOptions } from '../pipeline/delivery/delivery-loop.ts'
 import { DeliveryLoops, type Redelivery } from '../pipeline/delivery/delivery-loops.ts'
 import { Fallbacks } from '../pipeline/delivery/fallbacks.ts'
 import { presentNotification } from '../pipeline/delivery/present-notification.ts'
 import { RateLimits } from '../pipeline/delivery/rate-limits.ts'
 import { Receipts } from '../pipeline/delivery/receipts.ts'
+import type { DeliverySources } from '../pipeline/delivery-sources.ts'
 import { OpenDigests } from '../pipeline/outbox/open-digests.ts'
 import { Outbox } from '../pipeline/outbox/outbox.ts'
 import { QueuedNotices } from '../pipeline/outbox/queued-notices.ts'
 import type { PresentState } from '../pipeline/present-state.ts'
 
-export interface DeliveryChainOptions extends Omit<DeliveryLoopOptions, 'hold' | 'refresh' | 'receiptsOf'> {
-  readonly records: RecordStore
-  readonly alerts: AlertStore
-  readonly present: PresentState
-  readonly retention: Duration
-  readonly externalURL: () => string
-  /** Nothing is sent before this time. */
-  readonly startAt: () => Instant
-}
+export type DeliveryChainOptions = DeliverySources & Omit<DeliveryLoopOptions, 'hold' | 'refresh' | 'receiptsOf'>
 
 export class DeliveryChain {
   /** Where the pipeline hands its notifications over. */
@@ -52,14 +42,13 @@ export class DeliveryChain {
           : presentNotification(this.#queue.stillQueued(waiting), present, clock.now()),
     })
     this.#queue = new QueuedNotices({ ...options, onChange: (notice) => this.#outbox.changed(notice) })
-    const shared = {
+    this.receipts = new Receipts({
       ...options,
       queue: this.#queue,
-      loops: this.loops,
-      sendsResolved: this.loops.sendsResolved.bind(this.loops),
-    }
-    this.receipts = new Receipts({ ...shared, dueAtOf: (digest) => this.#outbox.dueAtOf(digest) })
-    const parts = { ...shared, receipts: this.receipts }
+      sendsResolved: (integration) => this.loops.sendsResolved(integration),
+      dueAtOf: (digest) => this.#outbox.dueAtOf(digest),
+    })
+    const parts = { ...options, queue: this.#queue, loops: this.loops, receipts: this.receipts }
     this.fallbacks = new Fallbacks(parts)
     this.#openDigests = new OpenDigests(parts)
     this.rateLimits = new RateLimits(parts)

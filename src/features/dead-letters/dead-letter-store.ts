@@ -2,20 +2,18 @@
 // trying at each flush, as in Alertmanager, but they forget a notification when its alerts resolve.
 
 import { entryKey } from '../../alerting/notification-log/log-entry.ts'
-import type { NotificationLog } from '../../alerting/notification-log/notification-log.ts'
 import type { EventOf } from '../../model/events/event.ts'
 import { isFromOutbox } from '../../model/origin.ts'
 import { minute } from '../../model/time/instant.ts'
 import { every, type Timer } from '../../platform/event-loop/clock.ts'
-import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import { shareNextRun } from '../../platform/event-loop/share-next-run.ts'
 import type { RecordCollection, RecordWrite } from '../../platform/records/record-collection.ts'
+import type { Services } from '../feature.ts'
 import {
   type DeadLetter,
   deadLetterId,
-  decodeDeadLetter,
-  encodeDeadLetter,
   isSameRefusal,
+  letterFormat,
   maxDeadLetters,
   missingAlerts,
   newLetter,
@@ -26,10 +24,7 @@ import {
 } from './dead-letter.ts'
 import { DelayedAlerts, type DelayedAlertsOptions } from './delayed-alerts.ts'
 
-interface DeadLetterStoreOptions extends Omit<DelayedAlertsOptions, 'keep'> {
-  readonly scheduler: FairScheduler
-  readonly notificationLog: Pick<NotificationLog, 'get'>
-}
+type DeadLetterStoreOptions = Omit<DelayedAlertsOptions, 'keep'> & Pick<Services, 'scheduler' | 'notificationLog'>
 
 /** The dead letters of all members of the cluster. Has no timer while there are none, and no alert is delayed. */
 export class DeadLetterStore implements Disposable {
@@ -43,7 +38,7 @@ export class DeadLetterStore implements Disposable {
   constructor(options: DeadLetterStoreOptions) {
     this.#options = options
     const { bus, records } = options
-    this.#records = records.collection({ name: 'dead letters', encode: encodeDeadLetter, decode: decodeDeadLetter })
+    this.#records = records.collection({ name: 'dead letters', ...letterFormat })
     this.#delayed = new DelayedAlerts({ ...options, keep: (letter) => this.#keep(letter) })
     this.#records.subscribe(() => bus.emit({ type: 'dead letters changed' }))
     for (const collection of [this.#records, this.#delayed.records]) collection.subscribe(() => this.#wake())

@@ -165,8 +165,10 @@ interface StoredOrigin {
   readonly closesDigest?: true
 }
 
+export const letterFormat = { encode: encodeDeadLetter, decode: decodeDeadLetter }
+
 /** Returns the JSON of a dead letter. */
-export function encodeDeadLetter({ notification: { origin, ...notification }, ...letter }: DeadLetter): unknown {
+function encodeDeadLetter({ notification: { origin, ...notification }, ...letter }: DeadLetter): unknown {
   const stored: StoredOrigin = {
     ...(origin.kind === 'step' && { escalation: origin }),
     ...(isFromOutbox(origin) && { isNotice: true }),
@@ -184,7 +186,7 @@ function decodeOrigin({ escalation, isNotice, digestOf, closesDigest }: StoredOr
 }
 
 /** Restores a dead letter from its JSON. Throws or returns undefined if the value has another form. */
-export function decodeDeadLetter(json: unknown): DeadLetter | undefined {
+function decodeDeadLetter(json: unknown): DeadLetter | undefined {
   const { notification, ...letter } = json as Stored<DeadLetter> // checked below, as far as the list depends on it
   const texts = [letter.id, letter.error, letter.integration.receiver, letter.integration.name, notification.groupKey]
   const times = [

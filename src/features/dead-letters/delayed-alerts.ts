@@ -4,18 +4,15 @@
 import { wayOf } from '../../alerting/pipeline/delivery/present-notification.ts'
 import { isResolvedAt } from '../../model/alert.ts'
 import type { EventOf } from '../../model/events/event.ts'
-import type { EventBus } from '../../model/events/event-bus.ts'
 import { fallbackKey, isFromOutbox } from '../../model/origin.ts'
 import type { Duration } from '../../model/time/instant.ts'
-import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../platform/records/record-collection.ts'
-import type { RecordStore } from '../../platform/records/record-store.ts'
+import type { Services } from '../feature.ts'
 import {
   type DeadLetter,
   deadLetterId,
-  decodeDeadLetter,
-  encodeDeadLetter,
   type LetterSources,
+  letterFormat,
   maxDeadLetters,
   missingAlerts,
   newLetter,
@@ -25,10 +22,7 @@ import {
   withoutAlerts,
 } from './dead-letter.ts'
 
-export interface DelayedAlertsOptions {
-  readonly clock: Clock
-  readonly bus: EventBus
-  readonly records: RecordStore
+export interface DelayedAlertsOptions extends Pick<Services, 'clock' | 'bus' | 'records'> {
   readonly deliveries: LetterSources
   /** How long a dead letter is kept. */
   readonly retention: Duration
@@ -43,11 +37,7 @@ export class DelayedAlerts {
 
   constructor(options: DelayedAlertsOptions) {
     this.#options = options
-    this.records = options.records.collection({
-      name: 'delayed alerts',
-      encode: encodeDeadLetter,
-      decode: decodeDeadLetter,
-    })
+    this.records = options.records.collection({ name: 'delayed alerts', ...letterFormat })
     options.bus.listen({
       'notification delayed': (event) => this.#delayed(event),
       'notification sent': ({ notification: { groupKey }, ...sent }) => this.#passedOn({ ...sent, groupKey }),

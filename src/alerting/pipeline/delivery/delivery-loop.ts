@@ -29,7 +29,6 @@
 import type { AttemptResult } from '../../../integrations/integration.ts'
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { EventOf } from '../../../model/events/event.ts'
-import type { EventBus } from '../../../model/events/event-bus.ts'
 import { type IntegrationRef, integrationName } from '../../../model/integration-name.ts'
 import {
   type Delivery,
@@ -40,11 +39,9 @@ import {
 } from '../../../model/notification.ts'
 import { isFromOutbox } from '../../../model/origin.ts'
 import { type Duration, hour, type Instant } from '../../../model/time/instant.ts'
-import type { Clock } from '../../../platform/event-loop/clock.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
-import type { NotificationLog } from '../../notification-log/notification-log.ts'
+import type { DeliverySources } from '../delivery-sources.ts'
 import type { TraceStage } from '../stage.ts'
-import type { Turns } from '../turns.ts'
 import { Backoff } from './backoff.ts'
 import { DeliveryTurn } from './delivery-turn.ts'
 import { withIncluded } from './entry-data.ts'
@@ -86,16 +83,11 @@ export interface Resend {
 }
 
 /** What all delivery loops share. */
-export interface DeliveryLoopOptions {
-  readonly clock: Clock
-  readonly bus: EventBus
+export interface DeliveryLoopOptions extends Pick<DeliverySources, 'clock' | 'bus' | 'notificationLog' | 'turns'> {
   /** Returns a number from 0 up to but not including 1, for the jitter of the back-off. */
   readonly random: () => number
-  readonly notificationLog: NotificationLog
   /** Whether all firing alerts of a notification are acknowledged. */
   readonly isAcknowledged: (notification: Notification) => boolean
-  /** Decides which member of the cluster makes the next attempt. */
-  readonly turns: Turns
   readonly traceStage?: TraceStage | undefined
   /** Applies the receiver's rate limit. */
   readonly hold: HoldUpdate

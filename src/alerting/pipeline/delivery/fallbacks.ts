@@ -5,18 +5,15 @@
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { DeliveryPolicy, Fallback } from '../../../model/delivery-policy.ts'
 import { escalatedFromAnnotation } from '../../../model/escalation.ts'
-import type { EventBus } from '../../../model/events/event-bus.ts'
 import { firingIn, type Notification } from '../../../model/notification.ts'
 import { fallbackKey, originOfKey } from '../../../model/origin.ts'
 import { type Duration, hour, type Instant, second } from '../../../model/time/instant.ts'
-import type { Clock, Timer } from '../../../platform/event-loop/clock.ts'
+import type { Timer } from '../../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
-import type { RecordStore } from '../../../platform/records/record-store.ts'
-import type { NotificationLog } from '../../notification-log/notification-log.ts'
+import type { DeliverySources } from '../delivery-sources.ts'
 import { withListedAlerts } from '../outbox/digest-summary.ts'
 import { digestEnvelope } from '../outbox/outbox-entry.ts'
 import type { QueuedNotices } from '../outbox/queued-notices.ts'
-import type { PresentState } from '../present-state.ts'
 import type { DeliveryLoops, GroupHandle, Target } from './delivery-loops.ts'
 import { holdIn } from './entry-data.ts'
 import { annotate, redirect } from './fallback-notification.ts'
@@ -29,15 +26,10 @@ const gracePeriod: Duration = 10 * second
 /** How long a receiver counts as failing after alerts have resolved that it never accepted, unless it accepts others. */
 const failureMemory: Duration = hour
 
-export interface FallbacksOptions {
-  readonly clock: Clock
-  readonly bus: EventBus
-  readonly records: RecordStore
-  readonly notificationLog: Pick<NotificationLog, 'entries'>
+export interface FallbacksOptions extends DeliverySources {
   readonly loops: DeliveryLoops
   readonly receipts: Receipts
   readonly queue: Pick<QueuedNotices, 'get' | 'digestsOf'>
-  readonly present: PresentState
 }
 
 /** A notification as it goes to its receiver or to a fallback. */

@@ -5,28 +5,21 @@ import { hash } from 'node:crypto'
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { DeliveryPolicy, DeliveryState, RateLimit } from '../../../model/delivery-policy.ts'
 import type { EventOf } from '../../../model/events/event.ts'
-import type { EventBus } from '../../../model/events/event-bus.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
 import { noticeLabel } from '../../../model/notice.ts'
 import type { DeliveryData, Notification, NotificationReason } from '../../../model/notification.ts'
 import type { Instant } from '../../../model/time/instant.ts'
-import type { Clock } from '../../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
-import type { RecordStore } from '../../../platform/records/record-store.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
-import type { NotificationLog } from '../../notification-log/notification-log.ts'
+import type { DeliverySources } from '../delivery-sources.ts'
 import { digestEnvelope, type Envelope } from '../outbox/outbox-entry.ts'
 import type { QueuedEntry, QueuedNotices } from '../outbox/queued-notices.ts'
 import { withHold } from './entry-data.ts'
 import type { NotificationUpdate } from './notification-update.ts'
 import { awaitsFirstAttempt, firingMessage, type Receipt, type Receipts } from './receipts.ts'
 
-export interface RateLimitsOptions {
-  readonly clock: Clock
-  readonly bus: EventBus
-  readonly records: RecordStore
-  readonly notificationLog: Pick<NotificationLog, 'get'>
+export interface RateLimitsOptions extends Pick<DeliverySources, 'clock' | 'bus' | 'records' | 'notificationLog'> {
   readonly receipts: Receipts
   readonly queue: QueuedNotices
 }

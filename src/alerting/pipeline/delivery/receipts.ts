@@ -6,9 +6,8 @@ import type { IntegrationRef } from '../../../model/integration-name.ts'
 import type { LabelSet } from '../../../model/labels/label-set.ts'
 import { fallbackKey, isFromOutbox, originOfKey } from '../../../model/origin.ts'
 import type { Instant } from '../../../model/time/instant.ts'
-import type { Clock } from '../../../platform/event-loop/clock.ts'
 import { entryKey, type LogEntry } from '../../notification-log/log-entry.ts'
-import type { NotificationLog } from '../../notification-log/notification-log.ts'
+import type { DeliverySources } from '../delivery-sources.ts'
 import { digestEnvelope, partKey } from '../outbox/outbox-entry.ts'
 import type { QueuedNotice, QueuedNotices } from '../outbox/queued-notices.ts'
 import { holdIn, includedIn } from './entry-data.ts'
@@ -63,9 +62,7 @@ export function awaitsFirstAttempt(receipt: Receipt): boolean {
   return receipt.state === 'held' && isOpen(receipt) && !receipt.earlier && !receipt.isRetried
 }
 
-export interface ReceiptsOptions {
-  readonly clock: Clock
-  readonly notificationLog: Pick<NotificationLog, 'get'>
+export interface ReceiptsOptions extends Pick<DeliverySources, 'clock' | 'notificationLog'> {
   readonly queue: Pick<QueuedNotices, 'digestsOf'>
   /** When a digest is sent first. A reload may have brought that forward. */
   readonly dueAtOf: (digest: QueuedNotice) => Instant

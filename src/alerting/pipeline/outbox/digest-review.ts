@@ -6,22 +6,19 @@ import { escalatedFromAnnotation } from '../../../model/escalation.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
-import type { NotificationLog } from '../../notification-log/notification-log.ts'
 import { holdIn } from '../delivery/entry-data.ts'
 import { identityIn } from '../delivery/notification-update.ts'
 import { reviewHeld } from '../delivery/present-notification.ts'
 import { isOpen, type Receipts } from '../delivery/receipts.ts'
-import type { PresentState } from '../present-state.ts'
+import type { DeliverySources } from '../delivery-sources.ts'
 import type { QueuedEntry } from './queued-notices.ts'
 
-export interface DigestContext {
+export interface DigestContext extends DeliverySources {
   readonly groupKey: string
   readonly integration: IntegrationRef
   /** Undefined if the configuration no longer has the integration. */
   readonly sendResolved: boolean | undefined
-  readonly notificationLog: NotificationLog
   readonly receipts: Receipts
-  readonly present: PresentState
   readonly windowEnd: (receiver: string, at: Instant) => Instant | undefined
   readonly now: Instant
 }

@@ -5,36 +5,22 @@ import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import { fallbackAnnotation } from '../../../model/delivery-policy.ts'
 import { escalatedFromAnnotation } from '../../../model/escalation.ts'
 import type { EventOf } from '../../../model/events/event.ts'
-import type { EventBus } from '../../../model/events/event-bus.ts'
 import { isNoticeAlert } from '../../../model/notice.ts'
 import type { Notification } from '../../../model/notification.ts'
-import { type Duration, type Instant, minute } from '../../../model/time/instant.ts'
+import { minute } from '../../../model/time/instant.ts'
 import { timestampOf } from '../../../model/time/timestamp.ts'
-import { type Clock, every, type Timer } from '../../../platform/event-loop/clock.ts'
+import { every, type Timer } from '../../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
-import type { RecordStore } from '../../../platform/records/record-store.ts'
-import type { AlertStore } from '../../alerts/alert-store.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
 import type { DeliveryLoops } from '../delivery/delivery-loops.ts'
 import { annotate } from '../delivery/fallback-notification.ts'
 import { reviewHeld } from '../delivery/present-notification.ts'
-import type { PresentState } from '../present-state.ts'
-import type { Turns } from '../turns.ts'
+import type { DeliverySources } from '../delivery-sources.ts'
 import { closingSummary, withListedAlerts } from './digest-summary.ts'
 import { noticeNotification, type OutboxEntry, outboxFormat, retryInterval } from './outbox-entry.ts'
 
-export interface OpenDigestsOptions {
-  readonly clock: Clock
-  readonly bus: EventBus
-  readonly records: RecordStore
-  readonly alerts: Pick<AlertStore, 'get'>
-  readonly turns: Pick<Turns, 'settling'>
-  readonly present: PresentState
-  /** Nothing is sent before this time. */
-  readonly startAt: () => Instant
+export interface OpenDigestsOptions extends DeliverySources {
   readonly loops: Pick<DeliveryLoops, 'notify' | 'release' | 'sendsResolved'>
-  /** How long a digest is remembered. */
-  readonly retention: Duration
 }
 
 /** The summary of a digest, addressed to the integration that has accepted it. */

@@ -1,41 +1,27 @@
 // Delivers Tocsin's own notices, including digests. Every member of a cluster flushes each of them like a group: it reads the present state, and
 // passes the result to its delivery loops. The turns and the notification log then ensure that only one member sends it.
 
-import type { Alert } from '../../../model/alert.ts'
 import type { EventOf } from '../../../model/events/event.ts'
-import type { EventBus } from '../../../model/events/event-bus.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
 import type { Notice } from '../../../model/notice.ts'
 import type { Notification } from '../../../model/notification.ts'
-import type { Duration, Instant } from '../../../model/time/instant.ts'
-import type { Clock, Timer } from '../../../platform/event-loop/clock.ts'
-import type { NotificationLog } from '../../notification-log/notification-log.ts'
+import type { Instant } from '../../../model/time/instant.ts'
+import type { Timer } from '../../../platform/event-loop/clock.ts'
 import type { DeliveryLoops } from '../delivery/delivery-loops.ts'
 import type { Fallbacks } from '../delivery/fallbacks.ts'
 import type { Receipts } from '../delivery/receipts.ts'
-import type { PresentState } from '../present-state.ts'
+import type { DeliverySources } from '../delivery-sources.ts'
 import { type DigestReview, reviewDigest } from './digest-review.ts'
 import { digestEnvelope, digestNotification, noticeEntry, noticeNotification, retryInterval } from './outbox-entry.ts'
-import type { QueuedNotice, QueuedNotices } from './queued-notices.ts'
+import type { QueuedEntry, QueuedNotice, QueuedNotices } from './queued-notices.ts'
 
-export interface OutboxOptions {
-  readonly clock: Clock
-  readonly bus: EventBus
+export interface OutboxOptions extends DeliverySources {
   readonly queue: QueuedNotices
   readonly receipts: Receipts
-  readonly notificationLog: NotificationLog
-  readonly present: PresentState
-  readonly loops: Pick<DeliveryLoops, 'activityOf'>
+  readonly loops: Pick<DeliveryLoops, 'activityOf' | 'sendsResolved'>
   readonly fallbacks: Pick<Fallbacks, 'notify' | 'release' | 'drop' | 'addressesOf'>
-  /** Undefined if the configuration does not use the integration. */
-  readonly sendsResolved: (integration: IntegrationRef) => boolean | undefined
-  /** Nothing is flushed before this time. */
-  readonly startAt: () => Instant
   /** Returns the end of the receiver's window that contains this time. Undefined if it has no rate limit. */
   readonly windowEnd: (receiver: string, at: Instant) => Instant | undefined
-  readonly externalURL: () => string
-  /** How long a notice that cannot be delivered is retried. */
-  readonly retention: Duration
 }
 
 interface Schedule {
@@ -135,13 +121,15 @@ export class Outbox {
     const now = clock.now()
     const { receiver, digestOf, dueAt } = notice.envelope
     this.#flushAt(notice, now + retryInterval)
-    const isKnown = digestOf ? this.#options.sendsResolved(digestOf) !== undefined : this.#receivers?.has(receiver)
+    const isKnown = digestOf
+      ? this.#options.loops.sendsResolved(digestOf) !== undefined
+      : this.#receivers?.has(receiver)
     schedule.unknownSince = isKnown ? undefined : (schedule.unknownSince ?? now)
     // Another member may already have a configuration with this receiver, or still have one.
     if (schedule.unknownSince !== undefined && now < schedule.unknownSince + retryInterval) return
     const entries = [...notice.entries.values()].flat()
     bus.assert(entries.length > 0, 'the outbox flushes only notices that have entries')
-    const { listed, finished, late, lost, corrected } = this.#review(notice, now)
+    const { listed, finished, late, lost, corrected } = this.#review(notice.envelope, entries, now)
     const circumstances = { now, externalURL: this.#options.externalURL(), flush: schedule.flushes + 1 }
     const [first] = listed
     if (first === undefined || finished.length > 0) {
@@ -169,18 +157,17 @@ export class Outbox {
     else await this.#options.queue.remove(entries)
   }
 
-  #review({ envelope: { groupKey, digestOf }, entries }: QueuedNotice, now: Instant): DigestReview {
-    const { present, sendsResolved } = this.#options
-    const all = [...entries.values()].flat()
+  #review({ groupKey, digestOf }: QueuedNotice['envelope'], all: readonly QueuedEntry[], now: Instant): DigestReview {
+    const { present, loops } = this.#options
     if (digestOf !== undefined)
       return reviewDigest(all, {
         ...this.#options,
         groupKey,
         integration: digestOf,
-        sendResolved: sendsResolved(digestOf),
+        sendResolved: loops.sendsResolved(digestOf),
         now,
       })
-    const alerts: readonly Alert[] = all.map(({ alert }) => alert)
+    const alerts = all.map(({ alert }) => alert)
     const isOutdated = alerts.some(present.isOutdated)
     return { listed: isOutdated ? [] : alerts, finished: isOutdated ? all : [], late: [], lost: [] }
   }

@@ -4,9 +4,8 @@ import { hash } from 'node:crypto'
 import type { Alert } from '../../../model/alert.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
 import type { Notification } from '../../../model/notification.ts'
-import type { Duration } from '../../../model/time/instant.ts'
 import type { RecordCollection, RecordWrite } from '../../../platform/records/record-collection.ts'
-import type { RecordStore } from '../../../platform/records/record-store.ts'
+import type { DeliverySources } from '../delivery-sources.ts'
 import { type Envelope, type OutboxEntry, outboxFormat, partKey } from './outbox-entry.ts'
 
 /** How many records are changed before the disk is awaited, which lets the event loop serve others. */
@@ -27,10 +26,7 @@ export interface QueuedNotice {
   readonly entries: ReadonlyMap<string, readonly QueuedEntry[]>
 }
 
-export interface QueuedNoticesOptions {
-  readonly records: RecordStore
-  /** How long a notice that cannot be delivered is retried. */
-  readonly retention: Duration
+export interface QueuedNoticesOptions extends Pick<DeliverySources, 'records' | 'retention'> {
   /** Called when an entry was added to a notice or removed from it, by whichever member. */
   readonly onChange: (notice: QueuedNotice) => void
 }

@@ -46,7 +46,7 @@ export function apiSources({ clock, coordinator, notificationLog, lastResults, m
 async function groupViews(coordinator: Coordinator, now: Instant, budget: TimeBudget): Promise<readonly GroupView[]> {
   const generation = coordinator.current
   const views: GroupView[] = []
-  for (const group of [...generation.groups()]) {
+  for (const group of [...generation.dispatcher.groups()]) {
     const routeLabels = generation.routeLabels(group, now)
     if (budget.countItem()) await budget.yield()
     views.push({

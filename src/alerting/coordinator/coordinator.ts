@@ -21,6 +21,7 @@ import type { DeliveryChainOptions } from './delivery-chain.ts'
 import { DeliveryChain } from './delivery-chain.ts'
 import type { GenerationOptions } from './generation.ts'
 import { Generation } from './generation.ts'
+import { alertsInGroupOf } from './review-alerts.ts'
 
 /** Interval between removals of resolved alerts from the inhibitor. */
 const inhibitorGcInterval: Duration = 15 * minute
@@ -68,7 +69,7 @@ export class Coordinator {
         prepare: (alerts) => this.#prepareReview(alerts.map(({ labels }) => labels)),
         review: (alerts, wayOf) => this.current.review(alerts, wayOf),
         amend: (notification) => this.current.amend(notification),
-        groupOf: (notification) => this.current.groupOf(notification),
+        groupOf: (notification) => alertsInGroupOf(notification, this.current.dispatcher),
         isOutdated: (alert) => options.isNoticeOutdated?.(alert) === true,
       },
     })
@@ -128,7 +129,8 @@ export class Coordinator {
     this.#startAt += by
     if (this.#current === undefined) return
     for (const alert of alerts.all()) this.#current.inhibitor.alertChanged(alert, now)
-    for (const group of this.#current.groups()) group.clockStepped(by, (fingerprint) => alerts.find(fingerprint))
+    for (const group of this.#current.dispatcher.groups())
+      group.clockStepped(by, (fingerprint) => alerts.find(fingerprint))
     this.escalator.clockStepped(by)
   }
 
@@ -160,7 +162,7 @@ export class Coordinator {
   #alertsInGroups(): ReadonlySet<Fingerprint> | undefined {
     if (this.#current === undefined) return undefined
     const found = new Set<Fingerprint>()
-    for (const group of this.#current.groups()) {
+    for (const group of this.#current.dispatcher.groups()) {
       for (const { labels } of group.alerts) found.add(labels.fingerprint)
     }
     return found

@@ -1,12 +1,13 @@
 // A configuration with everything that is built from it, and that a reload therefore replaces: the receivers, the inhibitor, the pipeline and
 // the dispatcher. It answers the questions whose answers depend on the configuration.
 
+import type { MessageComposer } from '../../integrations/composing/message-composer.ts'
 import type { Integration } from '../../integrations/integration.ts'
-import type { RenderedRouteLabels } from '../../integrations/rendering/render-route-labels.ts'
-import { hasTemplates } from '../../integrations/rendering/render-route-labels.ts'
+import type { RenderedRouteLabels, UnrenderedNotification } from '../../integrations/rendering/render-route-labels.ts'
+import { hasTemplates, renderRouteLabels } from '../../integrations/rendering/render-route-labels.ts'
+import { budgetFor } from '../../integrations/rendering/renderers.ts'
 import type { Alert } from '../../model/alert.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
-import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
 import type { MatcherIndex } from '../../model/matchers/matcher-index.ts'
@@ -37,9 +38,7 @@ import type { AlertExplanation } from './explain-alert.ts'
 import { explainAlert, hypotheticalAlert } from './explain-alert.ts'
 import { type Flushes, Forecaster, type ForecastSources } from './forecast.ts'
 import { matcherListsOf } from './matcher-lists.ts'
-import { alertsInGroupOf, reviewAlerts } from './review-alerts.ts'
-import type { RenderRouteLabels } from './route-label-renderer.ts'
-import { routeLabelRenderer } from './route-label-renderer.ts'
+import { reviewAlerts } from './review-alerts.ts'
 
 export interface GenerationOptions extends ReceiverOptions, Pick<DeliveryLoopOptions, 'turns' | 'traceStage'> {
   readonly bus: EventBus
@@ -71,14 +70,15 @@ export class Generation {
   readonly config: Config
   readonly receivers: ReadonlyMap<string, readonly Integration[]>
   readonly inhibitor: Inhibitor
+  readonly pipeline: Pipeline
   readonly dispatcher: Dispatcher
   readonly #options: GenerationOptions & LastingParts
   /** The lists of matchers with which routes and inhibition rules match alerts. */
   readonly #matcherLists: MatcherIndex<readonly Matcher[]>
   readonly #receiverLabels: ReadonlyMap<string, LabelSet>
-  readonly #pipeline: Pipeline
-  readonly #forecastSources: ForecastSources
-  readonly #renderRouteLabels: RenderRouteLabels
+  readonly #forecastSources: ForecastSources & LastingParts
+  /** If undefined, all labels of routes are rendered in the main thread, however long that takes. */
+  readonly #composer: MessageComposer | undefined
 
   /** Starts nothing. Throws an Error if an integration cannot be built. */
   constructor(config: Config, options: GenerationOptions & LastingParts) {
@@ -91,8 +91,8 @@ export class Generation {
     this.receivers = receivers
     this.inhibitor = new Inhibitor(config.inhibitRules)
     this.#matcherLists = matcherListsOf(config)
-    this.#renderRouteLabels = routeLabelRenderer({ config, composer, externalURL: options.externalURL })
-    this.#pipeline = new Pipeline({
+    this.#composer = composer
+    this.pipeline = new Pipeline({
       bus,
       inhibitor: this.inhibitor,
       silences,
@@ -102,7 +102,7 @@ export class Generation {
       traceStage: options.traceStage,
       fallbacks: deliveries.fallbacks,
     })
-    this.#forecastSources = { ...options, pipeline: this.#pipeline, timeIntervals: config.timeIntervals }
+    this.#forecastSources = { ...options, pipeline: this.pipeline, timeIntervals: config.timeIntervals }
     this.dispatcher = new Dispatcher({
       clock,
       bus,
@@ -120,11 +120,6 @@ export class Generation {
         escalator.stopped(group)
       },
     })
-  }
-
-  /** All open groups. */
-  groups(): Iterable<Group> {
-    return this.dispatcher.groups()
   }
 
   /** Returns the rule by which an alert with these labels is inhibited at `now`, if there is one. */
@@ -162,7 +157,6 @@ export class Generation {
     const now = Math.min(at, clock.now())
     return explainAlert(alerts.get(labels.fingerprint) ?? hypotheticalAlert(labels, now), {
       ...this.#forecastSources,
-      ...this.#options,
       ...{ rules, inhibitor, dispatcher, now, at },
       flushesOf: (group) => this.flushesOf(group),
     })
@@ -200,7 +194,7 @@ export class Generation {
       root: this.config.route,
       alerts,
       escalator,
-      pipeline: this.#pipeline,
+      pipeline: this.pipeline,
       now: clock.now(),
     })
   }
@@ -208,21 +202,6 @@ export class Generation {
   /** See `PresentState.amend`. */
   amend(notification: Notification): Notification {
     return this.#options.escalator.amend(this.#withRenotification(notification))
-  }
-
-  /** See `Pipeline.unsuppressed`. */
-  unsuppressed(notification: Notification): readonly Alert[] {
-    return this.#pipeline.unsuppressed(notification)
-  }
-
-  /** See `Pipeline.silenced`. */
-  silenced(notification: Notification): ReadonlySet<Fingerprint> {
-    return this.#pipeline.silenced(notification)
-  }
-
-  /** See `PresentState.groupOf`. */
-  groupOf(notification: Notification): Iterable<Alert> {
-    return alertsInGroupOf(notification, this.dispatcher)
   }
 
   /** The names of the time intervals that mute a route at `now`. */
@@ -241,10 +220,10 @@ export class Generation {
     const slow = this.#options.silences.computeSlowMatches(notification.alerts.map(({ labels }) => labels))
     const ended = this.#options.endedSilences.computeSlowMatches(notification)
     if (slow === undefined && ended === undefined && !(rendered instanceof Promise))
-      return this.#pipeline.run(this.#withRouteLabels(notification, rendered), group)
+      return this.pipeline.run(this.#withRouteLabels(notification, rendered), group)
     return Promise.all([rendered, slow, ended]).then(
       ([result]) =>
-        group.isCurrent(notification) && this.#pipeline.run(this.#withRouteLabels(notification, result), group),
+        group.isCurrent(notification) && this.pipeline.run(this.#withRouteLabels(notification, result), group),
     )
   }
 
@@ -278,6 +257,14 @@ export class Generation {
       { at: silenceEnd ?? 0, reason: 'silence ended' },
       { at: shiftStart ?? 0, reason: 'shift began' },
     ])
+  }
+
+  /** Returns a promise only if rendering the labels takes long. */
+  #renderRouteLabels(notification: UnrenderedNotification): RenderedRouteLabels | Promise<RenderedRouteLabels> {
+    const externalURL = this.#options.externalURL()
+    if (this.#composer !== undefined) return this.#composer.renderRouteLabels(notification, externalURL)
+    const budget = budgetFor(notification.alerts)
+    return renderRouteLabels(notification, { templates: this.config.templateSet, externalURL, budget })
   }
 
   #withRouteLabels(notification: Notification, { labels, failed }: RenderedRouteLabels): Notification {

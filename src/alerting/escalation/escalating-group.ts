@@ -179,11 +179,8 @@ export class EscalatingGroup {
     const { clock, current } = this.#sources
     const { route, key, labels } = this.group
     const now = clock.now()
-    if (
-      isResolvedAt(alert, now) ||
-      !current().unsuppressed(snapshotOf({ route, key, labels, alerts: [alert] }, now))[0]
-    )
-      return undefined
+    const snapshot = snapshotOf({ route, key, labels, alerts: [alert] }, now)
+    if (isResolvedAt(alert, now) || current().pipeline.unsuppressed(snapshot).length === 0) return undefined
     const awaited = this.stateOf(alert)?.awaited ?? this.steps
     return awaited.find(({ receiver }) => !tried.includes(receiver)) ?? awaited[0]
   }

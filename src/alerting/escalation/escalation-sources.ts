@@ -1,9 +1,7 @@
 // What escalations need of the rest of the server.
 
 import type { Integration } from '../../integrations/integration.ts'
-import type { Alert } from '../../model/alert.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
-import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { Notification } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
@@ -12,6 +10,7 @@ import type { Dispatcher } from '../dispatch/dispatcher.ts'
 import type { Group } from '../dispatch/group.ts'
 import type { Inhibitor } from '../inhibition/inhibitor.ts'
 import type { Fallbacks } from '../pipeline/delivery/fallbacks.ts'
+import type { Pipeline } from '../pipeline/pipeline.ts'
 import type { PresentState } from '../pipeline/present-state.ts'
 import type { Route } from '../routing/route.ts'
 
@@ -21,8 +20,7 @@ export interface InForce {
   readonly receivers: ReadonlyMap<string, readonly Integration[]>
   readonly inhibitor: Inhibitor
   readonly dispatcher: Dispatcher
-  unsuppressed(notification: Notification): readonly Alert[]
-  silenced(notification: Notification): ReadonlySet<Fingerprint>
+  readonly pipeline: Pick<Pipeline, 'unsuppressed' | 'silenced'>
   notify(notification: Notification, group: Pick<Group, 'isCurrent'>): Promise<boolean>
 }
 

@@ -151,8 +151,9 @@ export class GroupWaits {
     for (let from = 0; from < all.length; from += sliceSize) {
       const alerts = all.slice(from, from + sliceSize)
       const slice = { ...snapshotOf({ route, key, labels, alerts: [] }, now), alerts }
-      const passing = new Set(current().unsuppressed(slice))
-      const silenced = current().silenced({ ...slice, alerts: alerts.filter((alert) => !passing.has(alert)) })
+      const { pipeline } = current()
+      const passing = new Set(pipeline.unsuppressed(slice))
+      const silenced = pipeline.silenced({ ...slice, alerts: alerts.filter((alert) => !passing.has(alert)) })
       yield alerts.map((alert) => {
         const { fingerprint } = alert.labels
         const answer = answerOf(acknowledgements.find(fingerprint), silenced.has(fingerprint))

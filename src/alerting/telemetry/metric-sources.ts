@@ -31,9 +31,9 @@ export function metricSources({
     budget: scheduler.startJob(),
   })
   return {
-    alertsByState: () => countAlertStates(coordinator.current.groups(), alertStates()),
-    alertsByGroup: () => countAlertStatesByGroup(coordinator.current.groups(), alertStates()),
-    groups: () => [...coordinator.current.groups()].length,
+    alertsByState: () => countAlertStates(coordinator.current.dispatcher.groups(), alertStates()),
+    alertsByGroup: () => countAlertStatesByGroup(coordinator.current.dispatcher.groups(), alertStates()),
+    groups: () => [...coordinator.current.dispatcher.groups()].length,
     silencesByState: () => ({
       active: silences.count('active'),
       pending: silences.count('pending'),

@@ -26,7 +26,7 @@ export async function findLinkedAlerts(link: string, sources: LinkSources): Prom
   const { clock, scheduler, coordinator } = sources
   const budget = scheduler.startJob()
   const { messages, paged } = await runWithinBudget(readLog(link, 'firing', sources), budget)
-  const open = [...coordinator.current.groups()]
+  const open = [...coordinator.current.dispatcher.groups()]
   const own = open.filter((group) => isLinkedGroup(group, link))
   // The notification log forgets the messages of a shift that is off duty for long.
   const isForgotten = own.length + messages.length === 0
@@ -39,7 +39,7 @@ export async function findLinkedAlerts(link: string, sources: LinkSources): Prom
     // The end of a shift does not end the problem.
     const snapshot = { ...snapshotOf(group, now), muteTimeIntervals: [], activeTimeIntervals: [] }
     if (budget.isExhausted) await budget.yield()
-    unsuppressed.push(coordinator.current.unsuppressed(snapshot))
+    unsuppressed.push(coordinator.current.pipeline.unsuppressed(snapshot))
     if (budget.isExhausted) await budget.yield()
   }
   const stillFiring = (alerts: readonly Alert[]): readonly Alert[] =>

@@ -32,7 +32,7 @@ export function startEventRecorder(options: StartEventRecorderOptions): EventRec
     sources: {
       clock,
       matchersOf: (routeId) => matchersOfRoutes.get(routeId) ?? [],
-      groupKeys: () => Array.from(coordinator.current.groups(), ({ key }) => key),
+      groupKeys: () => Array.from(coordinator.current.dispatcher.groups(), ({ key }) => key),
       findSilence: (id) => silences.get(id),
       findInhibitRule: (labels, now) => coordinator.current.findInhibitRule(labels, now),
     },

@@ -1,7 +1,7 @@
 // Finds the receivers that the alerts of a group have reached besides that of their route: escalation steps and fallbacks.
 
 import type { Coordinator } from '../alerting/coordinator/coordinator.ts'
-import { type Group, snapshotOf } from '../alerting/dispatch/group.ts'
+import type { Group } from '../alerting/dispatch/group.ts'
 import { firingMessage } from '../alerting/pipeline/delivery/receipts.ts'
 import type { GroupView } from '../api/api-deps.ts'
 import type { Instant } from '../model/time/instant.ts'
@@ -9,15 +9,15 @@ import type { Instant } from '../model/time/instant.ts'
 /** Returns a function that names them for an alert of the group. Undefined if the group has neither steps nor a fallback. */
 export function furtherReceivers(
   group: Group,
-  { deliveries, escalator, config }: Coordinator,
+  coordinator: Coordinator,
   now: Instant,
 ): ReturnType<GroupView['furtherReceivers']> {
+  const { deliveries, escalator, config } = coordinator
   const { receiver } = group.route
   const escalating = escalator.of(group)
   const fallback = config.receivers.find(({ name }) => name === receiver)?.fallback?.receiver
   if (escalating === undefined && fallback === undefined) return undefined
-  const addresses = [...deliveries.fallbacks.addressesOf(snapshotOf(group, now)), ...(escalating?.addresses() ?? [])]
-  const targets = addresses.flatMap((address) => address.targets)
+  const targets = coordinator.recipientsOf(group, now)
   const isStandingIn = fallback !== undefined && deliveries.stateOf(receiver).fallbackSince !== undefined
   return (alert) => {
     const notified = targets.filter(({ receiptOf }) => firingMessage(receiptOf(alert.labels)))

@@ -15,7 +15,9 @@ import { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.
 import type { Config } from '../config/config.ts'
 import type { LoadScope } from '../config/load-config.ts'
 import { newlyRefused, statusOf } from '../config/parts/part-snapshots.ts'
+import { type Group, snapshotOf } from '../dispatch/group.ts'
 import { Escalator, type EscalatorOptions } from '../escalation/escalator.ts'
+import type { Recipient } from '../pipeline/delivery/fallbacks.ts'
 import { EndedSilences } from '../silences/ended-silences.ts'
 import type { DeliveryChainOptions } from './delivery-chain.ts'
 import { DeliveryChain } from './delivery-chain.ts'
@@ -117,6 +119,12 @@ export class Coordinator {
   /** The configuration in force. Throws an Error before the first load. */
   get config(): Config {
     return this.current.config
+  }
+
+  /** Returns the integrations that a group may have notified: those of its receiver, of its steps, and of their fallbacks. */
+  recipientsOf(group: Group, now: Instant): readonly Recipient[] {
+    const own = this.deliveries.fallbacks.addressesOf(snapshotOf(group, now)).flatMap(({ targets }) => targets)
+    return [...own, ...(this.escalator.of(group)?.recipients() ?? [])]
   }
 
   /**

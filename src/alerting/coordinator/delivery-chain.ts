@@ -7,7 +7,7 @@ import type { Notice } from '../../model/notice.ts'
 import type { DeliveryLoopOptions } from '../pipeline/delivery/delivery-loop.ts'
 import { DeliveryLoops, type Redelivery } from '../pipeline/delivery/delivery-loops.ts'
 import { Fallbacks } from '../pipeline/delivery/fallbacks.ts'
-import { presentNotification } from '../pipeline/delivery/present-notification.ts'
+import { prepareWithGroup, presentNotification } from '../pipeline/delivery/present-notification.ts'
 import { RateLimits } from '../pipeline/delivery/rate-limits.ts'
 import { Receipts } from '../pipeline/delivery/receipts.ts'
 import type { DeliverySources } from '../pipeline/delivery-sources.ts'
@@ -86,7 +86,7 @@ export class DeliveryChain {
   /** Makes one attempt with the present state of an earlier notification. Resolves with the reason if nothing was sent. */
   async redeliver(redelivery: Redelivery): Promise<string | undefined> {
     const { notification } = redelivery
-    await this.present.prepare([...notification.alerts, ...this.present.groupOf(notification)])
+    await prepareWithGroup(notification, this.present)
     const problem = await this.loops.redeliver(redelivery)
     if (problem === undefined) this.#outbox.reconsider(notification.groupKey)
     return problem

@@ -176,16 +176,16 @@ function explainAddresses(
       receiver,
       groupKey,
       dueAt,
-      targets: targets.map(({ receiptOf, ...target }) => {
+      targets: targets.map((target) => {
         const update = deliveries.loops.updateFor(passed, target)
         const own = index === 0 ? forecaster : undefined
         return {
           ...target,
-          receipt: receiptOf(about),
+          receipt: target.receiptOf(about),
           reason: update?.alerts.length ? update.reason : undefined,
           isAcknowledged: acknowledgements.covers(passed),
-          next: own?.next({ ...target, receiptOf }, about),
-          around: own && around(at, own.flushes({ ...target, receiptOf }, about)),
+          next: own?.next(target, about),
+          around: own && around(at, own.flushes(target, about)),
         }
       }),
     }))

@@ -13,7 +13,7 @@ import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import type { GroupWaits } from '../escalation/group-waits.ts'
 import { advance, answerOf, hasRestarted } from '../escalation/progress.ts'
-import type { Address } from '../pipeline/delivery/fallbacks.ts'
+import type { Recipient } from '../pipeline/delivery/fallbacks.ts'
 import { identityIn } from '../pipeline/delivery/notification-update.ts'
 import { awaitsFirstAttempt } from '../pipeline/delivery/receipts.ts'
 import type { Passage, Pipeline, Suppression } from '../pipeline/pipeline.ts'
@@ -93,7 +93,7 @@ export class Forecaster {
   }
 
   /** Returns the first message. @param about only messages with this alert count */
-  next(target: Address['targets'][number], about?: LabelSet): Forecast | undefined {
+  next(target: Recipient, about?: LabelSet): Forecast | undefined {
     const [flush] = this.flushes(target, about)
     const { latest, nextAttempt } = target.activity ?? {}
     const isRetried = nextAttempt !== undefined && latest?.alerts.some(({ labels }) => labels.equals(about ?? labels))
@@ -104,7 +104,7 @@ export class Forecaster {
   }
 
   /** Yields the messages that the coming flushes cause. @param about only messages with this alert count */
-  *flushes(target: Address['targets'][number], about?: LabelSet): Generator<Forecast> {
+  *flushes(target: Recipient, about?: LabelSet): Generator<Forecast> {
     const { integration, sendResolved } = target
     const { loops, rateLimits } = this.#sources.deliveries
     // A digest that leaves out a new alert takes it off the entry of its group.
@@ -180,7 +180,7 @@ export class Forecaster {
   }
 
   /** Returns the alerts that wait for a digest, and whether it is going to list them. */
-  #held({ receiptOf, sendResolved }: Address['targets'][number]): readonly HeldAlert[] {
+  #held({ receiptOf, sendResolved }: Recipient): readonly HeldAlert[] {
     const { alerts, now } = this.#snapshot
     return alerts.flatMap((alert) => {
       const receipt = receiptOf(alert.labels)

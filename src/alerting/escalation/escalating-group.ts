@@ -7,7 +7,7 @@ import { stepKey } from '../../model/origin.ts'
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
 import type { Timer } from '../../platform/event-loop/clock.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
-import type { Address } from '../pipeline/delivery/fallbacks.ts'
+import type { Recipient } from '../pipeline/delivery/fallbacks.ts'
 import { firingMessage } from '../pipeline/delivery/receipts.ts'
 import { matchRoutes } from '../routing/route.ts'
 import type { EscalationSources } from './escalation-sources.ts'
@@ -194,16 +194,15 @@ export class EscalatingGroup {
     await this.#advanced()
   }
 
-  /** Returns the receivers of all steps that the group has or had, and their fallbacks. */
-  addresses(steps = this.#allSteps()): readonly Address[] {
-    return steps.flatMap((step) => this.#deliveryOf(step).addresses(step))
+  /** Returns the integrations of all steps that the group has or had, and of their fallbacks. */
+  recipients(): readonly Recipient[] {
+    return this.#allSteps().flatMap((step) => this.#deliveryOf(step).recipients(step))
   }
 
   /** Returns the steps of an alert whose receiver, or its fallback, has accepted a message in which the alert fires. */
   pagedSteps(alert: Alert): readonly Step[] {
-    const hasAlert = ({ targets }: Address): boolean =>
-      targets.some(({ receiptOf }) => firingMessage(receiptOf(alert.labels)))
-    return this.#allSteps().filter((step) => this.addresses([step]).some(hasAlert))
+    const hasAlert = ({ receiptOf }: Recipient) => firingMessage(receiptOf(alert.labels))
+    return this.#allSteps().filter((step) => this.#deliveryOf(step).recipients(step).some(hasAlert))
   }
 
   /** Resolves with true if nothing is left to deliver. @param flushed the group's own notification, if it is being flushed */

@@ -5,22 +5,20 @@ import type { Renotification } from '../../model/notification.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
 import { pause, withTimeout } from '../../platform/event-loop/clock.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
-import type { Address } from '../pipeline/delivery/fallbacks.ts'
+import type { Recipient } from '../pipeline/delivery/fallbacks.ts'
 import { awaitsFirstAttempt, isOpen, type Receipt } from '../pipeline/delivery/receipts.ts'
 import type { EscalationSources } from './escalation-sources.ts'
 
 /** How long steps wait at most for a message to the first line that is under way. */
 const maxHeadStart: Duration = 5 * second
 
-type Sources = Pick<EscalationSources, 'clock' | 'fallbacks'>
-
 export class FirstLine {
   readonly #group: Group
-  readonly #sources: Sources
+  readonly #sources: EscalationSources
   #headStart: Promise<unknown> = Promise.resolve()
   #overtaking: Renotification | undefined
 
-  constructor(group: Group, sources: Sources) {
+  constructor(group: Group, sources: EscalationSources) {
     this.#group = group
     this.#sources = sources
   }
@@ -91,7 +89,7 @@ export class FirstLine {
     )
   }
 
-  #targets(): Address['targets'] {
+  #targets(): readonly Recipient[] {
     const { fallbacks, clock } = this.#sources
     const { route, key, labels } = this.#group
     const [own] = fallbacks.addressesOf(snapshotOf({ route, key, labels, alerts: [] }, clock.now()), this.#group)

@@ -9,7 +9,7 @@ import type { Notification } from '../../model/notification.ts'
 import { stepKey } from '../../model/origin.ts'
 import { formatDuration } from '../../model/time/duration.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
-import type { Address } from '../pipeline/delivery/fallbacks.ts'
+import type { Recipient } from '../pipeline/delivery/fallbacks.ts'
 import { firingMessage, isOpen } from '../pipeline/delivery/receipts.ts'
 import type { EscalationSources } from './escalation-sources.ts'
 import type { GroupWaits } from './group-waits.ts'
@@ -70,9 +70,9 @@ export class StepDelivery {
     return isDelivered
   }
 
-  /** Returns the receiver of the step and its fallbacks. */
-  addresses(step: Step): readonly Address[] {
-    return this.#sources.fallbacks.addressesOf(this.#addressedTo(step, []))
+  /** Returns the integrations of the step's receiver and of its fallbacks. */
+  recipients(step: Step): readonly Recipient[] {
+    return this.#sources.fallbacks.addressesOf(this.#addressedTo(step, [])).flatMap(({ targets }) => targets)
   }
 
   /**
@@ -81,7 +81,7 @@ export class StepDelivery {
    */
   snapshot(step: Step, more: readonly Fingerprint[] = []): Notification {
     const due = this.#due.union(new Set(more))
-    const targets = this.addresses(step).flatMap((address) => address.targets)
+    const targets = this.recipients(step)
     const alerts = [...this.#group.alerts].filter((alert) => {
       if (due.has(alert.labels.fingerprint)) return true
       const open = targets.map(({ receiptOf }) => receiptOf(alert.labels)).filter(isOpen)

@@ -1,14 +1,14 @@
 // Describes the alerts of a link to acknowledge for its page.
 
 import type { Coordinator } from '../../alerting/coordinator/coordinator.ts'
-import { type Group, snapshotOf } from '../../alerting/dispatch/group.ts'
-import { firingMessage, type ReceiptOf } from '../../alerting/pipeline/delivery/receipts.ts'
+import type { Group } from '../../alerting/dispatch/group.ts'
+import type { Recipient } from '../../alerting/pipeline/delivery/fallbacks.ts'
+import { firingMessage } from '../../alerting/pipeline/delivery/receipts.ts'
 import type { Caller } from '../../api/identity/caller.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import type { Acknowledgement } from '../../model/acknowledgement.ts'
 import type { Alert } from '../../model/alert.ts'
 import { runbookNames, textNames } from '../../model/annotation-names.ts'
-import type { IntegrationRef } from '../../model/integration-name.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import { type LinkedAlerts, sortForCaller } from './linked-alerts.ts'
 import { maxListed, type WireLinkedGroup } from './schema.ts'
@@ -17,11 +17,6 @@ interface Visit {
   readonly coordinator: Coordinator
   readonly caller: Caller | undefined
   readonly now: Instant
-}
-
-interface Target {
-  readonly integration: IntegrationRef
-  readonly receiptOf: ReceiptOf
 }
 
 /** Yields between its steps. */
@@ -70,18 +65,13 @@ function* nextStep(alerts: readonly Alert[], { coordinator }: Visit) {
 /** Returns when each receiver last got one of the alerts: with the link, or on any of their present routes. 0 if the time is not known. */
 function* lastNotified({ firing, messages }: LinkedAlerts, { coordinator, now }: Visit) {
   const { deliveries, escalator, current } = coordinator
-  const linked = messages.map(({ groupKey, receiver, integration: name, index }): Target => {
+  const linked = messages.map(({ groupKey, receiver, integration: name, index }) => {
     const integration = { receiver, name, index }
     return { integration, receiptOf: deliveries.receipts.of(groupKey, integration) }
   })
-  const known = new Map<Group, readonly Target[]>()
-  const targetsOf = (group: Group): readonly Target[] => {
-    const targets =
-      known.get(group) ??
-      [
-        ...deliveries.fallbacks.addressesOf(snapshotOf(group, now)),
-        ...(escalator.of(group)?.addresses() ?? []),
-      ].flatMap((each) => each.targets)
+  const known = new Map<Group, readonly Recipient[]>()
+  const targetsOf = (group: Group): readonly Recipient[] => {
+    const targets = known.get(group) ?? coordinator.recipientsOf(group, now)
     known.set(group, targets)
     return targets
   }

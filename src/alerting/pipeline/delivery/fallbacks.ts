@@ -17,7 +17,7 @@ import type { QueuedNotices } from '../outbox/queued-notices.ts'
 import type { DeliveryLoops, GroupHandle, Target } from './delivery-loops.ts'
 import { holdIn } from './entry-data.ts'
 import { annotate, redirect } from './fallback-notification.ts'
-import { presentNotification } from './present-notification.ts'
+import { prepareWithGroup, presentNotification } from './present-notification.ts'
 import { isOpen, type ReceiptOf, type Receipts } from './receipts.ts'
 
 /** How long a receiver has for each notification, even if its fallback already stands in. It may have recovered. */
@@ -37,8 +37,11 @@ export interface Address {
   readonly notification: Notification
   /** For a fallback that is about to stand in: when it does at the latest, unless the receiver before it recovers. */
   readonly dueAt: Instant | undefined
-  readonly targets: readonly (Target & { readonly receiptOf: ReceiptOf })[]
+  readonly targets: readonly Recipient[]
 }
+
+/** An integration, with what it has of each alert. */
+export type Recipient = Target & { readonly receiptOf: ReceiptOf }
 
 /** The latest notification of a group, while it is not delivered. */
 interface Undelivered {
@@ -214,12 +217,11 @@ export class Fallbacks {
       checkAt: now,
     }
     this.#undelivered.set(group, undelivered)
-    undelivered.wasFiring ||= undelivered.notification !== notification && isFiring(undelivered.notification)
-    if (
-      undelivered.notification !== notification &&
-      !firingIn(undelivered.notification).isSubsetOf(firingIn(notification))
-    )
-      this.#stopRetries(group)
+    if (undelivered.notification !== notification) {
+      const before = firingIn(undelivered.notification)
+      undelivered.wasFiring ||= before.size > 0
+      if (!before.isSubsetOf(firingIn(notification))) this.#stopRetries(group)
+    }
     undelivered.notification = notification
     if (undelivered.timer === undefined) this.#checkAt(now + Math.min(gracePeriod, after), undelivered, group)
     return undelivered
@@ -285,10 +287,7 @@ export class Fallbacks {
 
   async #standIn(undelivered: Undelivered, group: GroupHandle, fallback: Fallback): Promise<void> {
     const { clock, bus, present } = this.#options
-    const preparing = present.prepare([
-      ...undelivered.notification.alerts,
-      ...present.groupOf(undelivered.notification),
-    ])
+    const preparing = prepareWithGroup(undelivered.notification, present)
     if (preparing !== undefined) await preparing
     if (this.#undelivered.get(group) !== undelivered) return
     const notification = presentNotification(undelivered.notification, present, clock.now())
@@ -377,7 +376,7 @@ export class Fallbacks {
   async #sendResolved(flushed: Notification, group: GroupHandle, fallbacks: readonly string[]): Promise<boolean> {
     const { loops, present, receipts, clock } = this.#options
     if (fallbacks.length === 0 || !flushed.alerts.some((alert) => isResolvedAt(alert, flushed.now))) return true
-    await present.prepare([...flushed.alerts, ...present.groupOf(flushed)])
+    await prepareWithGroup(flushed, present)
     const notification = presentNotification(flushed, present, clock.now())
     const { now } = notification
     // The fallback does not stand in, so it gets nothing again.

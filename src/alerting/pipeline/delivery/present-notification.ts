@@ -10,6 +10,11 @@ import { withListedAlerts } from '../outbox/digest-summary.ts'
 import type { PresentState, ReviewedAlert, Way } from '../present-state.ts'
 import { annotate } from './fallback-notification.ts'
 
+/** Like `PresentState.prepare`, for the alerts of a notification and those of its group. */
+export function prepareWithGroup(waiting: Notification, present: PresentState): Promise<unknown> | undefined {
+  return present.prepare([...waiting.alerts, ...present.groupOf(waiting)])
+}
+
 /**
  * Returns the notification with the alerts that a flush would send now, and those of its own that have ended since. It may have none.
  * `PresentState.prepare` must have been called.

@@ -26,12 +26,7 @@ export async function explainLive(
   await silences.computeSlowMatches([labels])
   const explained = deps.explain(labels, at)
   const { loaded: config, parts = [] } = deps.operation()
-  const context: LiveContext = {
-    ...deps,
-    labels,
-    now: clock.now(),
-    labelsOf: (id) => alerts.get(id)?.labels,
-  }
+  const context: LiveContext = { ...deps, labels, now: clock.now() }
   const alert = alerts.get(labels.fingerprint)
   const endedAt = alert !== undefined && isResolvedAt(alert, clock.now()) ? isoTime(alert.endsAt.at) : undefined
   const find = alert !== undefined && endedAt === undefined ? firingOutcomes : notFiringOutcomes

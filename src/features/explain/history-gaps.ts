@@ -51,7 +51,7 @@ export async function findGaps(
       gaps.push({ cause: 'stopped', from: previous.at, to: at, hidesNotifications: isClustered })
     else if (kind === 'server started' && previous !== undefined && previous.at <= to) {
       const diedAfter =
-        at > explained ? await lastSignOfLife(history, { since: previous.at, before: at, entries }) : undefined
+        at > explained ? await lastSignOfLife(history, { from: previous.at, to: at, entries }) : undefined
       gaps.push({ cause: 'killed', from: diedAfter, to: at, hidesNotifications: true })
     }
     previous = mark
@@ -62,13 +62,9 @@ export async function findGaps(
 /** Entries are written in order, so the history is complete up to its last one. */
 async function lastSignOfLife(
   history: Pick<HistoryReader, 'search'>,
-  {
-    since,
-    before,
-    entries,
-  }: { readonly since: Instant; readonly before: Instant; readonly entries: readonly StoredEntry[] },
+  { from, to, entries }: Omit<GapQuery, 'explained'>,
 ): Promise<Instant> {
-  const page = await history.search({ kinds: signsOfLife, to: before - 1, limit: 1 })
+  const page = await history.search({ kinds: signsOfLife, to: to - 1, limit: 1 })
   const times = [...page.entries, ...entries].flatMap(({ kind, until }) => (signsOfLife.includes(kind) ? until : []))
-  return Math.max(since, ...times.filter((time) => time < before))
+  return Math.max(from, ...times.filter((time) => time < to))
 }

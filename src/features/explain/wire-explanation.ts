@@ -12,16 +12,12 @@ import type { RouteTrace } from '../../alerting/routing/trace-routes.ts'
 import type { ApiDeps } from '../../api/api-deps.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import { originOf } from '../../model/config-origin.ts'
-import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Silence } from '../../model/silence.ts'
 import { scheduleOf } from '../../model/silence-annotations.ts'
 import type { WireExplainedGroup, WireRouteTrace, WireSuppression } from './schema.ts'
 
 /** Where the facts come from that the pipeline does not know. */
-export interface ExplanationContext extends Pick<ApiDeps, 'silences' | 'lastResult' | 'awaitedMember'> {
-  /** Returns the labels of an alert that inhibits others. Undefined if they are unknown. */
-  labelsOf(fingerprint: string): LabelSet | undefined
-}
+export type ExplanationContext = Pick<ApiDeps, 'alerts' | 'silences' | 'lastResult' | 'awaitedMember'>
 
 /** Returns a route and all routes below it, each with the reason why the alert does or does not belong to it. */
 export function wireTrace({ route, result, mismatch, routes }: RouteTrace): WireRouteTrace {
@@ -64,7 +60,7 @@ export function wireSuppression(
     by,
     ...(reason === 'silenced' && { silences: by.flatMap((id) => context.silences.get(id) ?? []).map(silenceFacts) }),
     ...(reason === 'inhibited' && {
-      sources: by.map((id) => context.labelsOf(id)?.toJSON()).filter((labels) => labels !== undefined),
+      sources: by.map((id) => context.alerts.get(id)?.labels.toJSON()).filter((labels) => labels !== undefined),
     }),
     ...(rule !== undefined && { rule: { name: rule.name, ...originOf(rule) } }),
     ...(until !== undefined && { until: isoTime(until) }),

@@ -159,7 +159,7 @@ export class SimulatedServer {
       labels,
       now,
       silences: this.#silences,
-      labelsOf: (fingerprint) => this.#alerts.get(fingerprint)?.labels,
+      alerts: this.#alerts,
       lastResult: (groupKey, integration) => this.#lastResults.find(groupKey, integration),
       awaitedMember: () => undefined,
     }

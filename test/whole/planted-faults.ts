@@ -58,8 +58,8 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   'an acknowledgement does not begin the wait again': {
     seed: 2,
     file: 'alerting/escalation/group-waits.ts',
-    right: "acknowledgements.find(fingerprint) ? 'acknowledgement' : silence",
-    wrong: 'silence',
+    right: 'answerOf(acknowledgements.find(fingerprint),',
+    wrong: 'answerOf(undefined,',
   },
   'each alert waits for itself': {
     seed: 3,
@@ -70,7 +70,7 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   'a step overtakes the first line when an answer ends': {
     seed: 4,
     file: 'alerting/escalation/escalating-group.ts',
-    right: 'hasAnswerEnded && steps.length > 0',
+    right: 'hasRestart && steps.length > 0',
     wrong: 'false',
   },
   'a digest is never closed': {

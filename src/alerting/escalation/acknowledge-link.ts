@@ -3,8 +3,7 @@
 import { percentEncoded } from '../../model/message/links.ts'
 import type { Notification } from '../../model/notification.ts'
 import { originOfKey } from '../../model/origin.ts'
-import { type Group, groupKeyFor } from '../dispatch/group.ts'
-import { type Route, walkRoutes } from '../routing/route.ts'
+import type { Group } from '../dispatch/group.ts'
 import { groupId } from './escalation-records.ts'
 
 /** A notification, or its entry in the notification log. */
@@ -31,13 +30,6 @@ export function hasLink(message: Message, link: string): boolean {
 /** Whether the messages of a group have this link. Its first part saves hashing the keys of all groups. */
 export function isLinkedGroup({ labels, key, route }: Group, link: string): boolean {
   return link.startsWith(labels.fingerprint) && hasLink({ groupKey: key, receiver: route.receiver }, link)
-}
-
-/** Whether a group has the labels of a link that no route can have made. The group has then taken the place of one that a reload has dissolved. */
-export function isSuccessor({ labels }: Group, link: string, root: Route): boolean {
-  const makesLink = (route: Route): boolean =>
-    hasLink({ groupKey: groupKeyFor(route, labels), receiver: route.receiver }, link)
-  return labels.size > 0 && link.startsWith(labels.fingerprint) && !walkRoutes(root).some(makesLink)
 }
 
 /** Identifies the group or the digest from which a message comes, also at a step or a fallback. Links that were sent depend on it. */

@@ -1,7 +1,7 @@
 // Finds the alerts to which a link to acknowledge leads, wherever they are routed now.
 
 import { snapshotOf } from '../../alerting/dispatch/group.ts'
-import { hasLink, isLinkedGroup, isSuccessor } from '../../alerting/escalation/acknowledge-link.ts'
+import { hasLink, isLinkedGroup } from '../../alerting/escalation/acknowledge-link.ts'
 import type { LogEntry } from '../../alerting/notification-log/log-entry.ts'
 import { loggedStates } from '../../alerting/pipeline/delivery/notification-update.ts'
 import { isWithinBounds } from '../../api/identity/alert-bounds.ts'
@@ -26,11 +26,7 @@ export async function findLinkedAlerts(link: string, sources: LinkSources): Prom
   const { clock, scheduler, coordinator } = sources
   const budget = scheduler.startJob()
   const { messages, paged } = await runWithinBudget(readLog(link, 'firing', sources), budget)
-  const open = [...coordinator.current.dispatcher.groups()]
-  const own = open.filter((group) => isLinkedGroup(group, link))
-  // The notification log forgets the messages of a shift that is off duty for long.
-  const isForgotten = own.length + messages.length === 0
-  const groups = isForgotten ? open.filter((group) => isSuccessor(group, link, coordinator.current.config.route)) : own
+  const groups = [...coordinator.current.dispatcher.groups()].filter((group) => isLinkedGroup(group, link))
   const all = [...paged, ...groups.flatMap(({ alerts }) => [...alerts])]
   await coordinator.deliveries.present.prepare(all)
   const now = clock.now()

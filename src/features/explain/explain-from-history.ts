@@ -46,10 +46,7 @@ export async function explainFromHistory(
   const { labels, at } = question
   const stored = deps.alerts.get(labels.fingerprint)
   const episode = await readEpisode(deps.history, { fingerprint: labels.fingerprint, at, stored })
-  const { end = at, gaps } = episode
-  // While this instance was down, its last configuration was in force nowhere.
-  const routedAt = gaps.some(({ from = 0, to }) => from < end && end < to) ? at : end
-  const routing = question.groups ? undefined : await deps.routePast(labels, routedAt)
+  const routing = question.groups ? undefined : await deps.routePast(labels, episode.end ?? at)
   const groups =
     question.groups ??
     routing?.groups.map(({ route: { receiver, id }, groupKey }) => ({

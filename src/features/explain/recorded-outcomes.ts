@@ -69,12 +69,17 @@ export function recordedOutcomes(
   const others = rowsOfAll(
     own.filter((entry) => !groups?.some((each) => each.receiver === entry.receiver && each.hasIntegrations)),
   )
+  // Another member may have a route that this one has never had.
+  const wasRouted = ({ receiver }: Outcome): boolean =>
+    own.some(
+      (entry) => entry.receiver === receiver && !(entry.kind === 'notification sent' && entry.details?.isSentByOther),
+    )
   return [
     ...routed,
     ...detours.filter(
       (row) => hasHeard(row) || row.cause === 'left out' || ['failing', 'sending', 'held'].includes(row.state),
     ),
-    ...(groups === undefined ? others : others.filter(hasHeard).map(asRerouted)),
+    ...(groups === undefined ? others : others.filter(hasHeard).map((row) => (wasRouted(row) ? asRerouted(row) : row))),
   ]
 }
 

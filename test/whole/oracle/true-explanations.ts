@@ -132,6 +132,15 @@ class Judge {
       this.#views(to - this.#lag, this.#time).every(({ setup }) => integrationOf(setup, endpointOf(row))?.sendResolved)
     )
       return 'it has send_resolved'
+    const hasMissedEpisode = this.#evidence.trace.events.some(
+      (event) =>
+        event.type === 'accepted' &&
+        event.id === alert &&
+        event.at >= to &&
+        event.until > event.at &&
+        !event.members.includes(member),
+    )
+    if (row.cause === 'arrived ended' && hasMissedEpisode) return undefined
     if (row.cause === 'arrived ended' && this.#episode !== undefined && this.#lag === 0) return 'the alert had fired'
     const isNegative = row.state === 'not notified' || (row.state === 'waiting' && row.notifiedAt === undefined)
     // A message does not say by which of several ways it has come.

@@ -133,7 +133,7 @@ test('a page from before a handover is escalated after it, and then acknowledged
     })),
   )
   await paged().toEqual(['day'])
-  await run('ack instance=db-2 --author=storage')
+  await run('ack instance=db-2 --author=storage --comment=restoring')
 
   // A reload ends the shift, so that the test does not wait for a full minute.
   await scratch.write('alertmanager.yml', configFor('night'))
@@ -147,6 +147,7 @@ test('a page from before a handover is escalated after it, and then acknowledged
   const confirm = page.getByRole('dialog').getByRole('button', { name: 'Escalate' })
   const acknowledge = page.getByRole('button', { name: 'Acknowledge 1 alert' })
   await page.getByText(/^night at/).waitFor()
+  await page.getByText('restoring').waitFor()
   const { y = 0, height = 0 } = (await acknowledge.boundingBox()) ?? {}
   expect(y + height).toBeLessThan(phone.viewport.height)
   expect(await accessibilityFaults(page)).toEqual([])

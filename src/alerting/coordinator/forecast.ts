@@ -38,7 +38,9 @@ export interface Flushes {
   readonly phase: Instant
   readonly interval: Duration
   /** On a route with steps, there is a further flush when the wait of an alert begins again, but not before `from`. */
-  readonly escalation?: { readonly waits: Pick<GroupWaits, 'progressOf'>; readonly from: Instant } | undefined
+  readonly escalation?:
+    | { readonly waits: Pick<GroupWaits, 'progressOf' | 'newsSince'>; readonly from: Instant }
+    | undefined
 }
 
 export interface ForecastSources {
@@ -181,14 +183,15 @@ export class Forecaster {
 
   /** Returns the alerts that wait for a digest, and whether it is going to list them. */
   #held({ receiptOf, sendResolved }: Recipient): readonly HeldAlert[] {
-    const { alerts, now } = this.#snapshot
+    const { alerts, origin, now } = this.#snapshot
     return alerts.flatMap((alert) => {
       const receipt = receiptOf(alert.labels)
       if (receipt.state !== 'held' || receipt.dueAt < now) return []
       // A step that is due before the digest has the alert sent first.
-      const step = awaitsFirstAttempt(receipt)
-        ? this.#passageAt(now, { hasEnds: true }).notification.nextStep
-        : undefined
+      const step =
+        origin.kind === 'group' && awaitsFirstAttempt(receipt, this.#flushes.escalation?.waits.newsSince(alert))
+          ? this.#passageAt(now, { hasEnds: true }).notification.nextStep
+          : undefined
       const dueAt =
         step && step.at > now && !this.#sources.acknowledgements.find(alert.labels.fingerprint)
           ? Math.min(step.at, receipt.dueAt)

@@ -62,7 +62,7 @@ export class EscalatingGroup {
     this.group = group
     this.waits = new GroupWaits(group, sources)
     this.#sources = sources
-    this.#firstLine = new FirstLine(group, sources)
+    this.#firstLine = new FirstLine(group, this.waits, sources)
   }
 
   /** Makes sure that there is a review at this time or earlier. */

@@ -6,20 +6,23 @@ import { type Duration, type Instant, second } from '../../model/time/instant.ts
 import { pause, withTimeout } from '../../platform/event-loop/clock.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
 import type { Recipient } from '../pipeline/delivery/fallbacks.ts'
-import { awaitsFirstAttempt, isOpen, type Receipt } from '../pipeline/delivery/receipts.ts'
+import { awaitsFirstAttempt, isOpen } from '../pipeline/delivery/receipts.ts'
 import type { EscalationSources } from './escalation-sources.ts'
+import type { GroupWaits } from './group-waits.ts'
 
 /** How long steps wait at most for a message to the first line that is under way. */
 const maxHeadStart: Duration = 5 * second
 
 export class FirstLine {
   readonly #group: Group
+  readonly #waits: GroupWaits
   readonly #sources: EscalationSources
   #headStart: Promise<unknown> = Promise.resolve()
   #overtaking: Renotification | undefined
 
-  constructor(group: Group, sources: EscalationSources) {
+  constructor(group: Group, waits: GroupWaits, sources: EscalationSources) {
     this.#group = group
+    this.#waits = waits
     this.#sources = sources
   }
 
@@ -51,9 +54,7 @@ export class FirstLine {
    * a reload, a downtime or a person has brought the two together. Returns true if the group has to be flushed for that reason.
    */
   overtakeDigest(alerts: readonly Alert[], now: Instant): boolean {
-    const digests = this.#held(alerts).filter(
-      (receipt) => awaitsFirstAttempt(receipt) && receipt.at > (this.#overtaking?.at ?? 0),
-    )
+    const digests = this.#held(alerts).filter(({ isUntried, at }) => isUntried && at > (this.#overtaking?.at ?? 0))
     if (digests.some(({ dueAt }) => dueAt <= now)) this.#waitFor(pause(this.#sources.clock, maxHeadStart))
     if (!digests.some(({ dueAt }) => dueAt > now)) return false
     this.#overtaking = { at: now, reason: 'new alerts added' }
@@ -77,14 +78,13 @@ export class FirstLine {
     this.#headStart = this.#headStart.then(() => message)
   }
 
-  #held(alerts: readonly Alert[]): readonly Extract<Receipt, { state: 'held' }>[] {
+  #held(alerts: readonly Alert[]): readonly { at: Instant; dueAt: Instant; isUntried: boolean }[] {
     const targets = alerts.length === 0 ? [] : this.#targets()
     return targets.flatMap(({ receiptOf }) =>
-      alerts.flatMap(({ labels, startsAt }) => {
-        const receipt = receiptOf(labels)
+      alerts.flatMap((alert) => {
+        const receipt = receiptOf(alert.labels)
         if (receipt.state !== 'held') return []
-        // A message about an earlier episode is no page for this one.
-        return (receipt.earlier?.at ?? 0) < startsAt.at ? { ...receipt, earlier: undefined } : receipt
+        return { ...receipt, isUntried: awaitsFirstAttempt(receipt, this.#waits.newsSince(alert)) }
       }),
     )
   }

@@ -68,6 +68,11 @@ export class GroupWaits {
     return (stored?.renotify?.at ?? 0) > (own.renotify?.at ?? 0) ? stored : own
   }
 
+  /** Returns when the alert began, or its wait began again. An earlier message is no page for this wait. */
+  newsSince(alert: Alert): Instant {
+    return Math.max(alert.startsAt.at, this.progressOf(alert)?.renotify?.at ?? 0)
+  }
+
   /** Brings all waits up to date, and yields in between. @param flushed the group's own notification, if it is being flushed */
   *observe(now: Instant, flushed: Notification | undefined): Generator<void, Findings, void> {
     const { receiver, groupInterval: maxGap } = this.#group.route

@@ -60,7 +60,7 @@ export function findFault(
 
 export function* stepsInOrder(evidence: Evidence): Generator<string> {
   for (const message of evidence.accepted)
-    if (wakesFirstLineInVain(evidence, message)) yield `${evidence.describe(message)} pages for what is over`
+    if (wakesFirstLineInVain(evidence, message)) yield `${evidence.describe(message)} pages for what has resolved`
   for (const step of stepMessages(evidence)) {
     const { message, earlier } = step
     const fault = findFault(

@@ -370,7 +370,7 @@ export class DeliveryLoop {
     this.#state = next
   }
 
-  /** On a route that escalates, a retry wakes no one for a problem that is over. The next flush sends whatever is owed then. */
+  /** On a route that escalates, a retry wakes no one for alerts that have resolved. The next flush sends whatever is owed then. */
   #isInVain(pending: PendingNotification): boolean {
     const { notification } = pending
     const { turns, refresh } = this.#options

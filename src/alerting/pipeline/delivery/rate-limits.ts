@@ -121,7 +121,8 @@ export class RateLimits {
     const dueAt = nextStep ? Math.min(end, windowEnd({ per: Math.ceil(nextStep.after / 2) }, now)) : end
     const receipts = (): readonly Receipt[] =>
       alerts.map(({ labels }) => labels).map(this.#options.receipts.of(groupKey, integration))
-    const mayWait = (): boolean => patientReasons.includes(reason) && !receipts().some(awaitsFirstAttempt)
+    const mayWait = (): boolean =>
+      patientReasons.includes(reason) && !receipts().some((receipt) => awaitsFirstAttempt(receipt))
     const followsAcknowledgement =
       renotify?.reason === 'acknowledgement ended' && (reason === renotify.reason || renotify.at > (lastNotified ?? 0))
     const isUrgent = nextStep && (followsAcknowledgement || (dueAt >= nextStep.at && !mayWait()))

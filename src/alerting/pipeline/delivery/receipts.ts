@@ -57,9 +57,13 @@ export function isOpen(receipt: Receipt): boolean {
   return receipt.state !== 'none' && receipt.status === 'firing'
 }
 
-/** Whether a firing alert is new to the integration, and waits for a digest that has not been tried. */
-export function awaitsFirstAttempt(receipt: Receipt): boolean {
-  return receipt.state === 'held' && isOpen(receipt) && !receipt.earlier && !receipt.isRetried
+/**
+ * Whether a firing alert is new to the integration, and waits for a digest that has not been tried.
+ * @param since messages before this time do not count
+ */
+export function awaitsFirstAttempt(receipt: Receipt, since: Instant = 0): boolean {
+  if (receipt.state !== 'held' || !isOpen(receipt) || receipt.isRetried) return false
+  return receipt.earlier === undefined || (receipt.earlier.at ?? 0) < since
 }
 
 export interface ReceiptsOptions extends Pick<DeliverySources, 'clock' | 'notificationLog'> {

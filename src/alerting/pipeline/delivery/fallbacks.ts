@@ -51,7 +51,7 @@ interface Undelivered {
   /** Whether an earlier one of the undelivered notifications had firing alerts. */
   wasFiring: boolean
   timer: Timer | undefined
-  /** When the timer fires. */
+  /** When the timer fires. If there was nothing to stand in for, the next flush sets it again. */
   checkAt: Instant
 }
 
@@ -291,7 +291,10 @@ export class Fallbacks {
     if (preparing !== undefined) await preparing
     if (this.#undelivered.get(group) !== undelivered) return
     const notification = presentNotification(undelivered.notification, present, clock.now())
-    if (!this.#isNeeded(notification)) return
+    if (!this.#isNeeded(notification)) {
+      undelivered.checkAt = undelivered.notification.now + notification.untilNextFlush + gracePeriod
+      return
+    }
     const { receiver } = notification
     const outage = this.#outages.get(receiver) ?? { since: clock.now(), fallback: fallback.receiver, groups: new Set() }
     this.#outages.set(receiver, outage)

@@ -13,6 +13,9 @@ import type { GroupWaits } from './group-waits.ts'
 /** How long steps wait at most for a message to the first line that is under way. */
 const maxHeadStart: Duration = 5 * second
 
+/** How much longer they wait while another member has the turn, which may have died. This is the default of --cluster.peer-timeout. */
+const maxTurnWait: Duration = 15 * second
+
 export class FirstLine {
   readonly #group: Group
   readonly #waits: GroupWaits
@@ -35,6 +38,8 @@ export class FirstLine {
       awaited = this.#headStart
       await withTimeout(deadline - clock.now(), this.#headStart, clock)
     }
+    while (clock.now() < deadline + maxTurnWait && this.#targets().some(({ activity }) => activity?.awaitsFirstTurn))
+      await pause(clock, second)
   }
 
   /** Has the first line notified of the alerts that its rate limit still held when a step was due. */

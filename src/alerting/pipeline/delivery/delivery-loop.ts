@@ -141,7 +141,7 @@ type State =
   | { readonly name: 'idle' | 'comparing' | 'waiting' }
   | { readonly name: 'sending'; readonly current: PendingNotification; readonly since: Instant }
   | { readonly name: 'recording'; readonly current: PendingNotification }
-  | { readonly name: 'awaiting its turn'; readonly end: () => void }
+  | { readonly name: 'awaiting its turn'; readonly end: () => void; readonly isFirst: boolean }
   | { readonly name: 'backing off'; readonly end: () => void; readonly until: Instant }
 
 /** The states that may follow each state. */
@@ -163,6 +163,8 @@ export interface LoopActivity {
   readonly attempt: { readonly notification: Notification; readonly since: Instant } | undefined
   /** When the loop retries after a failed attempt. Undefined unless it is backing off. */
   readonly nextAttempt: Instant | undefined
+  /** Whether it waits for another member of the cluster, and knows of no failed attempt. */
+  readonly awaitsFirstTurn: boolean
 }
 
 export class DeliveryLoop {
@@ -236,6 +238,7 @@ export class DeliveryLoop {
       latest: this.#latest?.notification,
       attempt: state.name === 'sending' ? { notification: state.current.notification, since: state.since } : undefined,
       nextAttempt: state.name === 'backing off' ? state.until : undefined,
+      awaitsFirstTurn: state.name === 'awaiting its turn' && state.isFirst,
     }
   }
 
@@ -284,7 +287,7 @@ export class DeliveryLoop {
         if (update === undefined) continue
         const wait = this.#turn.take(key)
         if (wait !== undefined) {
-          this.#enter({ name: 'awaiting its turn', end: wait.end })
+          this.#enter({ name: 'awaiting its turn', end: wait.end, isFirst: this.#options.turns.failures(key) === 0 })
           await wait.done
           continue
         }

@@ -3,16 +3,12 @@
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
-import {
-  type Notification,
-  type NotificationReason,
-  type Renotification,
-  withRenotification,
-} from '../../model/notification.ts'
+import { type Notification, type NotificationReason, withRenotification } from '../../model/notification.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import type { GroupWaits } from '../escalation/group-waits.ts'
-import { advance, answerOf, hasRestarted } from '../escalation/progress.ts'
+import { type Outlook, PlayedWaits } from '../escalation/played-waits.ts'
+import { answerOf } from '../escalation/progress.ts'
 import type { Recipient } from '../pipeline/delivery/fallbacks.ts'
 import { identityIn } from '../pipeline/delivery/notification-update.ts'
 import { awaitsFirstAttempt } from '../pipeline/delivery/receipts.ts'
@@ -38,9 +34,7 @@ export interface Flushes {
   readonly phase: Instant
   readonly interval: Duration
   /** On a route with steps, there is a further flush when the wait of an alert begins again, but not before `from`. */
-  readonly escalation?:
-    | { readonly waits: Pick<GroupWaits, 'progressOf' | 'newsSince'>; readonly from: Instant }
-    | undefined
+  readonly escalation?: { readonly waits: GroupWaits; readonly from: Instant } | undefined
 }
 
 export interface ForecastSources {
@@ -55,11 +49,6 @@ interface PlayedFlush extends Passage {
   readonly passing: ReadonlySet<Alert>
   /** When a suppression, an acknowledgement or a shift ends next. */
   readonly changesAt: Instant
-}
-
-interface Restart {
-  readonly at: Instant
-  readonly reasons: (Renotification | undefined)[]
 }
 
 interface HeldAlert {
@@ -113,10 +102,10 @@ export class Forecaster {
     const dropped = this.#held(target).filter(({ isListed, isNew }) => isNew && !isListed)
     let dropAt = dropped[0]?.dueAt ?? never
     const isStep = this.#snapshot.origin.kind === 'step'
-    const nextRestart = this.#restarts(isStep ? about : undefined)
+    const waits = this.#playWaits(isStep ? about : undefined)
     let [scheduled, last, hasEnds] = [this.#flushes.first, target.last, true]
     for (let count = 0; count < maxFlushes; count++) {
-      const { at, reasons } = nextRestart(scheduled) ?? { at: scheduled, reasons: [] }
+      const { at, reasons } = waits?.nextRestart(scheduled) ?? { at: scheduled, reasons: [] }
       // Whether a step is reached again depends on people.
       if (at === never || (isStep && reasons.length > 0)) return
       if (last !== undefined && at >= dropAt) {
@@ -125,7 +114,7 @@ export class Forecaster {
         dropAt = never
       }
       const { notification: passed, isPostponed, changesAt } = this.#passageAt(at, { hasEnds })
-      const notification = withRenotification(passed, reasons)
+      const notification = withRenotification(waits?.amend(passed) ?? passed, reasons)
       const update = loops.updateFor(notification, { last, sendResolved })
       if (update?.alerts.some(({ labels }) => labels.equals(about ?? labels))) {
         const digest = rateLimits.digestFor(update, notification, integration)
@@ -143,42 +132,26 @@ export class Forecaster {
     }
   }
 
-  /** Returns a function that plays the waits of the alerts up to a time, and stops when one of them begins again. */
-  #restarts(about: LabelSet | undefined): (until: Instant) => Restart | undefined {
+  /** Returns undefined on a route without steps. @param only leaves out the other alerts */
+  #playWaits(only: LabelSet | undefined): PlayedWaits | undefined {
     const { acknowledgements, pipeline } = this.#sources
     const { escalation, interval: maxGap } = this.#flushes
-    if (escalation === undefined) return () => undefined
+    if (escalation === undefined) return undefined
     const snapshot = this.#snapshot
     const firing = snapshot.alerts.filter(
-      (alert) => !isResolvedAt(alert, snapshot.now) && alert.labels.equals(about ?? alert.labels),
+      (alert) => !isResolvedAt(alert, snapshot.now) && alert.labels.equals(only ?? alert.labels),
     )
-    const states = new Map(firing.map((alert) => [alert, escalation.waits.progressOf(alert)]))
-    let [next, count] = [escalation.from, 0]
-    return (until) => {
-      while (next <= until && next < never && count++ < maxFlushes) {
-        const now = next
-        const { passing, changesAt } = this.#passageAt(now, { hasEnds: false })
-        const silenced = pipeline.silenced({ ...snapshot, now, alerts: firing.filter((alert) => !passing.has(alert)) })
-        const reasons: Restart['reasons'] = []
-        for (const [alert, known] of states) {
-          const { fingerprint } = alert.labels
-          const answer = answerOf(acknowledgements.find(fingerprint, now), silenced.has(fingerprint))
-          const progress = advance(known, {
-            alert,
-            isSuppressed: !passing.has(alert),
-            answer,
-            flushedAt: undefined,
-            now,
-            maxGap,
-          })
-          states.set(alert, progress)
-          if (hasRestarted(known, progress)) reasons.push(progress?.renotify)
-        }
-        next = changesAt
-        if (reasons.length > 0) return { at: now, reasons }
+    const outlookAt = (now: Instant): Outlook => {
+      const { passing, changesAt } = this.#passageAt(now, { hasEnds: false })
+      const silenced = pipeline.silenced({ ...snapshot, now, alerts: firing.filter((alert) => !passing.has(alert)) })
+      return {
+        passing,
+        changesAt,
+        answerTo: ({ labels: { fingerprint } }) =>
+          answerOf(acknowledgements.find(fingerprint, now), silenced.has(fingerprint)),
       }
-      return undefined
     }
+    return new PlayedWaits({ ...escalation, firing, maxGap, outlookAt })
   }
 
   /** Returns the alerts that wait for a digest, and whether it is going to list them. */

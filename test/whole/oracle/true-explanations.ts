@@ -1,7 +1,15 @@
 // Invariant 8. Each statement of an explanation is compared with what the clients have done and the receivers have seen. Only "not known" needs
 // no evidence.
 
-import { type Explanation, endpointOf, type HistoryEntry, isAccepted, type Message, type Outcome } from '../trace.ts'
+import {
+  type Explanation,
+  endpointOf,
+  type HistoryEntry,
+  isAccepted,
+  type Message,
+  type Outcome,
+  type TraceEvent,
+} from '../trace.ts'
 import { chainOf, integrationOf, receiverOf, routesOf, wayOf } from './answers.ts'
 import { accepts, type Evidence, longestBackoff, maxHeadStart, names, noticeInterval } from './evidence.ts'
 import { isMuted, isSuppressedOn, stretches, type View } from './knowledge.ts'
@@ -13,6 +21,10 @@ export function* trueExplanations(evidence: Evidence): Generator<string> {
     if (fault !== undefined)
       yield `at ${evidence.time(askedAt)}, member ${member} explains ${alert} at ${evidence.time(at)}, but ${fault}: ${answer.summary}`
   }
+}
+
+function isPostOfFiring(event: TraceEvent, alert: string): event is Extract<TraceEvent, { type: 'accepted' }> {
+  return event.type === 'accepted' && event.kind === 'alert' && event.alert === alert && event.until > event.at
 }
 
 const timeOf = (text: string | undefined): number => Date.parse(text ?? '')
@@ -48,7 +60,16 @@ class Judge {
         (event.until === event.at || this.#views(event.at, event.at)[0]?.episodes.get(asked.alert) === event.at) &&
         event.at < Math.min(to, this.#time),
     )
-    this.#episode = last < 0 ? undefined : { from: Math.max(from, restart?.at ?? 0), to }
+    // Nor does one show an episode that ends in the millisecond in which it begins.
+    const blink = evidence.trace.events.findLast(
+      (event) =>
+        isPostOfFiring(event, asked.alert) &&
+        event.at > to &&
+        event.at <= this.#time &&
+        event.members.includes(asked.member),
+    )
+    if (blink !== undefined) this.#episode = { from: blink.at, to: blink.at }
+    else this.#episode = last < 0 ? undefined : { from: Math.max(from, restart?.at ?? 0), to }
   }
 
   findFault(): string | undefined {
@@ -133,12 +154,7 @@ class Judge {
     )
       return 'it has send_resolved'
     const hasMissedEpisode = this.#evidence.trace.events.some(
-      (event) =>
-        event.type === 'accepted' &&
-        event.id === alert &&
-        event.at >= to &&
-        event.until > event.at &&
-        !event.members.includes(member),
+      (event) => isPostOfFiring(event, alert) && event.at >= to && !event.members.includes(member),
     )
     if (row.cause === 'arrived ended' && hasMissedEpisode) return undefined
     if (row.cause === 'arrived ended' && this.#episode !== undefined && this.#lag === 0) return 'the alert had fired'

@@ -245,17 +245,20 @@ export class EscalatingGroup {
     this.wake(Math.min(...times))
   }
 
-  /** Lets the unanswered alerts reach a step that is due, if a flush has had them. Returns those that were not due at it before. */
+  /** Lets the unanswered alerts reach a step that is due, if a flush has had them. Returns those that this member has yet to hand over. */
   *#reach(step: Step, since: Instant): Generator<void, readonly Alert[], void> {
     const { records, bus } = this.#sources
+    const delivery = this.#deliveryOf(step)
     const added: Alert[] = []
     let first = 0
     for (const alert of this.waits.unanswered.values()) {
       const progress = this.waits.progressOf(alert)
-      if (progress === undefined || isDueAt(progress, step.id)) continue
-      if (!progress.reached.some(({ id }) => id === step.id)) first++
+      if (progress === undefined) continue
+      if (!isDueAt(progress, step.id)) {
+        first++
+        this.waits.reach(alert, step, since)
+      } else if (delivery.has(alert)) continue
       added.push(alert)
-      this.waits.reach(alert, step, since)
       yield
     }
     const { from, receiver } = step

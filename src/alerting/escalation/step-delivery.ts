@@ -44,6 +44,11 @@ export class StepDelivery {
     return flush === this.#flushes
   }
 
+  /** Whether an alert was due at the last flush of the step. */
+  has({ labels }: Alert): boolean {
+    return this.#due.has(labels.fingerprint)
+  }
+
   /** Whether the receiver cannot wait for the next flush of the group: further alerts are due, or a retry has one that no longer is. */
   differsFrom(due: DueAlerts): boolean {
     return !due.isSubsetOf(this.#due) || (this.#undelivered.size > 0 && due.size < this.#due.size)

@@ -4,7 +4,7 @@ import { isJsonObject } from '../../formats/go/json-object.ts'
 import { type EpisodeMark, isSameEpisode } from '../../model/acknowledgement.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { Renotification } from '../../model/notification.ts'
-import { type Duration, type Instant, isInstant } from '../../model/time/instant.ts'
+import { type Duration, type Instant, isInstant, minute } from '../../model/time/instant.ts'
 import { decodeWait, resumedSince, runningSince, shiftedWait, type Wait } from './wait.ts'
 
 /** How a person has answered an alert. */
@@ -61,11 +61,8 @@ export function advance(known: Progress | undefined, seen: Observation): Progres
   const since = resumedSince(progress, now, maxGap)
   if (since !== undefined) return { ...progress, since, pausedAt: undefined }
   // With `now`, a member that notices the end a moment later would repeat the message of another.
-  return restarted(
-    progress,
-    { at: Math.min(now, (progress.pausedAt ?? now) + maxGap), reason: 'suppression ended' },
-    now,
-  )
+  const at = Math.max(now - minute, (progress.pausedAt ?? 0) + maxGap)
+  return restarted(progress, { at, reason: 'suppression ended' }, now)
 }
 
 /** Whether the wait has begun again between two states of an alert. The first line is then notified at once. */

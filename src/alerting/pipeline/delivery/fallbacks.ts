@@ -62,6 +62,11 @@ interface Outage {
   readonly groups: Set<GroupHandle>
 }
 
+interface FallbackPair {
+  readonly receiver: string
+  readonly fallback: string
+}
+
 /** Decorates `DeliveryLoops`, which documents `notify`, `drop` and `release`. */
 export class Fallbacks {
   readonly #options: FallbacksOptions
@@ -84,8 +89,8 @@ export class Fallbacks {
     this.#failingSince = options.records.collection({ name: 'failing receivers', decode })
     // A person may send the dead letter of a former fallback again.
     options.bus.on('notification sent', ({ notification: { groupKey, fallbackFor, receiver: fallback } }) => {
-      const receiver = fallbackFor && originOfKey(groupKey).failed.at(-1)
-      if (receiver) this.#noteIfFormer(receiver, fallback)
+      if (fallbackFor === undefined) return
+      for (const pair of pairsLeadingTo(fallback, groupKey)) this.#noteIfFormer(pair.receiver, pair.fallback)
     })
     options.clock.onStep((by) => {
       for (const undelivered of this.#undelivered.values()) undelivered.since += by
@@ -93,12 +98,12 @@ export class Fallbacks {
   }
 
   /** Returns the fallbacks that stand in, or have open alerts, each with its receiver. They stay in use whatever a new configuration says. */
-  used(): readonly { readonly receiver: string; readonly fallback: string }[] {
+  used(): readonly FallbackPair[] {
     const pairs = Array.from(this.#outages, ([receiver, { fallback }]) => ({ receiver, fallback }))
-    for (const { groupKey, receiver: fallback, firing } of this.#options.notificationLog.entries()) {
-      const receiver = firing.length > 0 ? originOfKey(groupKey).failed.at(-1) : undefined
-      if (receiver !== undefined && !pairs.some((pair) => pair.receiver === receiver && pair.fallback === fallback))
-        pairs.push({ receiver, fallback })
+    for (const { groupKey, receiver: last, firing } of this.#options.notificationLog.entries()) {
+      for (const { receiver, fallback } of firing.length > 0 ? pairsLeadingTo(last, groupKey) : [])
+        if (!pairs.some((pair) => pair.receiver === receiver && pair.fallback === fallback))
+          pairs.push({ receiver, fallback })
     }
     return pairs
   }
@@ -432,4 +437,10 @@ export class Fallbacks {
 
 function isFiring({ alerts, now }: Notification): boolean {
   return alerts.some((alert) => !isResolvedAt(alert, now))
+}
+
+/** Returns the whole way by which a notification has come to a fallback. Its end takes the same way, also through fallbacks that have failed. */
+function pairsLeadingTo(last: string, groupKey: string): readonly FallbackPair[] {
+  const { failed } = originOfKey(groupKey)
+  return failed.map((receiver, index) => ({ receiver, fallback: failed[index + 1] ?? last }))
 }

@@ -333,7 +333,7 @@ export class DeliveryLoop {
     const endSpan = this.#options.traceStage?.('duplicate', notification)
     const last = log.find(notification.groupKey, integration)
     const isAcknowledged = this.#options.isAcknowledged(notification)
-    const update = findUpdate(this.#withoutUnsent(notification), {
+    const update = findUpdate(this.#withoutUnsent(pending), {
       last,
       sendResolved: sender.sendResolved,
       isAcknowledged,
@@ -384,13 +384,16 @@ export class DeliveryLoop {
   }
 
   /** The entry of a step lists an alert that only waits for a digest. If that alert is answered, it would be news in a message about another one. */
-  #withoutUnsent(notification: Notification): Notification {
+  #withoutUnsent({ notification, resend }: PendingNotification): Notification {
     const { origin, groupKey, alerts, now } = notification
     if (origin.kind !== 'step' || origin.withheld.length === 0) return notification
     const withheld = new Set(origin.withheld)
     const receiptOf = this.#options.receiptsOf(groupKey, this.integration)
+    // The rate limit keeps back the end of such an alert, but a resend does not pass it.
     const isUnsent = (alert: Alert): boolean =>
-      withheld.has(alert.labels.fingerprint) && !isResolvedAt(alert, now) && !firingMessage(receiptOf(alert.labels))
+      withheld.has(alert.labels.fingerprint) &&
+      (resend !== undefined || !isResolvedAt(alert, now)) &&
+      !firingMessage(receiptOf(alert.labels))
     return { ...notification, alerts: alerts.filter((alert) => !isUnsent(alert)) }
   }
 

@@ -36,6 +36,8 @@ export interface Integration {
    */
   readonly index: number
   readonly sendResolved: boolean
+  /** Whether its messages have a link to acknowledge. The link finds its alerts in the notification log. */
+  readonly hasLinks?: boolean
   /**
    * The configured `timeout` of one attempt, which the integration enforces itself. If it is absent, the caller must
    * limit the attempt.

@@ -26,6 +26,7 @@ export function withAcknowledgements(
 ): Integration {
   return {
     ...integration,
+    hasLinks: externalURL !== undefined,
     send(plain, signal) {
       const { notification, alerts } = plain
       const delivery =

@@ -6,7 +6,6 @@ import { historyFeature } from '../history/history-feature.ts'
 import { escalateNowRoute } from './escalate-now-route.ts'
 import { escalationRoutes } from './escalation-routes.ts'
 import { explainEscalation } from './explain-escalation.ts'
-import { keepLinksOfDissolvedGroups } from './linked-alerts.ts'
 
 export function escalationFeature(
   needs: Pick<
@@ -19,7 +18,6 @@ export function escalationFeature(
     help: 'The total number of alerts that this instance has found due for an escalation step, by the receiver of the step.',
     labels: ['receiver'],
   })
-  needs.bus.on('config loaded', () => keepLinksOfDissolvedGroups(needs))
   return {
     routes: [...escalationRoutes(needs, needs.installed.of(historyFeature).reader), escalateNowRoute(needs)],
     explanation: { explain: (labels) => ({ sentences: explainEscalation(labels, needs) }) },

@@ -82,16 +82,3 @@ export function* readLog(link: string, status: AlertStatus, { notificationLog, a
   }
   return { messages, paged }
 }
-
-/** Call this after a load. No flush renews the entries of a group that it has dissolved, so their links would stop working when these expire. */
-export function keepLinksOfDissolvedGroups({ notificationLog, coordinator, alerts, clock }: LinkSources): void {
-  const { config, dispatcher } = coordinator.current
-  if (!config.receivers.some(({ acknowledgeLinks }) => acknowledgeLinks)) return
-  const fires = (alert: Alert | undefined): boolean => alert !== undefined && !isResolvedAt(alert, clock.now())
-  for (const { key, groupKey, receiver, firing, expiresAt } of notificationLog.entries()) {
-    // During a downtime, the other members may have sent the ends, and forgotten that.
-    if (expiresAt <= clock.now() && !firing.some((fingerprint) => fires(alerts.get(fingerprint)))) continue
-    const isOpen = dispatcher.groupsWithKey(groupKey).some(({ route }) => route.receiver === receiver)
-    if (firing.length > 0 && !isOpen && originOfKey(groupKey).groupKey === groupKey) notificationLog.retain(key)
-  }
-}

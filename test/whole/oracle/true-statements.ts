@@ -2,7 +2,7 @@
 
 import { teams } from '../scenario.ts'
 import type { Countdown, HistoryEntry, LinkPage, Message } from '../trace.ts'
-import { areGrouped, chainOf, endpointsOf, receiverOf, routesOf, wayOf } from './answers.ts'
+import { areGrouped, chainOf, endpointsOf, receiverOf, routesOf } from './answers.ts'
 import { accepts, type Evidence, longestBackoff, names, noticeInterval } from './evidence.ts'
 import { isSuppressed, type View } from './knowledge.ts'
 
@@ -127,10 +127,6 @@ function offerFault(evidence: Evidence, { askedAt, member, message, alerts }: Li
     !evidence.knowsOf({ member, at: askedAt - evidence.lag }, message)
   )
     return undefined
-  // Exception 9: the entry had expired when a reload dissolved its group.
-  const { repeatInterval } = evidence.setupAt(at, member)
-  const later = evidence.viewsDuring(member, at + 2 * repeatInterval * 1000, askedAt)
-  if (new Set(later.map(({ setup }) => wayOf(setup, true))).size > 1) return undefined
   const lasts = (alert: string) =>
     evidence
       .allDuring(at, askedAt)

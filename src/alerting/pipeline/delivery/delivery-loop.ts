@@ -526,15 +526,16 @@ export class DeliveryLoop {
   }
 
   /** Enters the state `recording`. Writes to the notification log what the integration has been notified of. */
-  async #record({ pending, firing, resolved }: PendingUpdate, data: DeliveryData | undefined): Promise<void> {
+  async #record({ pending, sender, firing, resolved }: PendingUpdate, data: DeliveryData | undefined): Promise<void> {
     this.#enter({ name: 'recording', current: pending })
     const { clock, notificationLog } = this.#options
     const { notification } = pending
     const { groupKey, now: flushedAt, notifyResolvedWhenMuted, origin, fallbackFor } = notification
     // The log usually removes an entry after two repeat intervals, and with an interval of 0, retains it as long as possible. That is needed
-    // wherever the end may come without a repeat before it.
+    // wherever the end may come, or a link be opened, without a repeat before it.
     const isRepeated =
       !notifyResolvedWhenMuted &&
+      !sender.hasLinks &&
       origin.kind === 'group' &&
       fallbackFor === undefined &&
       !this.#options.isAcknowledged(notification)

@@ -61,6 +61,10 @@ export class Sender {
     return this.#integration.sendResolved
   }
 
+  get hasLinks(): boolean {
+    return this.#integration.hasLinks === true
+  }
+
   /** True once the sender is drained or closed: no attempt may start any more. */
   get isClosing(): boolean {
     return this.#isClosing

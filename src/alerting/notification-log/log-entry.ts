@@ -38,6 +38,11 @@ export interface LogEntry {
   readonly version?: Instant
   /** When the entry was received from another member of the cluster. Undefined for this instance's own entries, and after a restart. */
   readonly receivedAt?: Instant
+  /**
+   * For a received entry: the `firing` of the entry that it has replaced. The sender may not have known all of these alerts. Undefined if
+   * that entry was read from the disk, because others may have followed it during the downtime.
+   */
+  readonly replacedFiring?: readonly string[]
   /** The name of the member that has notified. Undefined if that was an Alertmanager, and after a restart. */
   readonly sender?: string
   /** Encoded fields of Alertmanager that Tocsin does not use, such as `muted_alerts`. They are passed on to the other members. */

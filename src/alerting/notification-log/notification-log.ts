@@ -159,7 +159,8 @@ export class NotificationLog implements AsyncDisposable {
       // After a restart, a time far in the future would prevent repeated notifications until then.
       const times = entry.at > now + minute && { at: now, version: entryVersion(entry) }
       const known = this.#entries.get(entry.key)
-      const received = { ...entry, ...times, receivedAt: now }
+      const replaced = known && (known.receivedAt ?? known.sender) !== undefined && { replacedFiring: known.firing }
+      const received = { ...entry, ...times, ...replaced, receivedAt: now }
       this.#entries.set(received)
       this.#onMerge(received, known)
     }

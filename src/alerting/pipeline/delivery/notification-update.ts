@@ -40,6 +40,8 @@ export interface LoggedNotification extends LastNotification {
   readonly flushedAt?: Instant
   /** When this instance received the entry from another member of the cluster. Undefined if this instance wrote the entry itself. */
   readonly receivedAt?: Instant
+  /** See `LogEntry.replacedFiring`. */
+  readonly replacedFiring?: readonly string[]
   /** The name of the member that has notified, if it is known. */
   readonly sender?: string
 }
@@ -138,9 +140,10 @@ function addedAlerts(
  */
 function earlierEnds(last: LoggedNotification, isNotice: boolean): (alert: Alert) => boolean {
   const statusOf = loggedStates(last, isNotice)
+  const formerStatusOf = loggedStates(last.replacedFiring && { firing: last.replacedFiring, resolved: [] }, isNotice)
   const madeAt = last.flushedAt ?? last.at
   return ({ labels, updatedAt }) => {
-    const status = statusOf(labels)
+    const status = statusOf(labels) ?? formerStatusOf(labels)
     return status === 'resolved' ? updatedAt.at <= madeAt : status === undefined && updatedAt.at < madeAt
   }
 }

@@ -123,7 +123,11 @@ function deadlineFor(evidence: Evidence, message: Message, alerts: readonly stri
     )
     if ((isReplaced || (mayBeHeldElsewhere && stepReceivers.includes(receiver))) && evidence.views.length > 1)
       return undefined
-    return ways.size > 1 || between.some(isExcused) || evidence.hasLostDisk(since, deadline) ? undefined : deadline
+    // Exception 3. The members share a digest, and any of them takes out an end that it suppresses.
+    const deciding = isDirect(evidence, { ...message, isFallback: false })
+      ? between
+      : [...between, ...everywhere.filter(({ isUp }) => isUp)]
+    return ways.size > 1 || deciding.some(isExcused) || evidence.hasLostDisk(since, deadline) ? undefined : deadline
   }
   return undefined
 }

@@ -99,10 +99,10 @@ function isExcused(evidence: Evidence, debt: Debt, { from, to }: Stretch): boole
   const { end, messages, events } = evidence.trace
   const later = evidence.allDuring(from, end)
   const receiver = receiverOf(endpoint)
-  // A digest leaves out what is suppressed at its time.
+  // A digest leaves out what is suppressed at its time. It outlasts a reload that removes the limit.
+  const mayHold = (view: View) => view.mayFire.has(alert) && chainOf(view.setup, receiver).some(({ limit }) => limit)
   const isLeftOut =
-    later.some(({ setup }) => chainOf(setup, receiver).some(({ limit }) => limit)) &&
-    later.some((view) => isSuppressed(view, alert, receiver))
+    evidence.allDuring(0, end).some(mayHold) && later.some((view) => isSuppressed(view, alert, receiver))
   const hangs = messages.some((each) => each.answer === 'hang' && each.endpoint === endpoint && each.at < to)
   const isKilled = events.some((event) => event.type === 'stopped' && event.isKilled && event.at >= from)
   const isRerouted = later.some((view) => view.mayFire.has(alert) && !routeOf(view.setup, debt))

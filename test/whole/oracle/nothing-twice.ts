@@ -152,9 +152,13 @@ function mayRepeat(evidence: Evidence, message: Message, previous: Message): boo
     .viewsDuring(member, previous.at - noticeInterval - evidence.lag, at)
     .map((view) => stateOf(view))
   if (hasSilentChanges && (!message.isDigest || message.isFallback) && new Set(states).size > 1) return true
-  const hasSilenceEnded = between.some(({ silenceEnds }, index) =>
-    between.slice(index).some((view) => silenceEnds.keys().some((id) => !view.silenceEnds.has(id))),
-  )
+  // A member may learn of a silence only after its end.
+  const hasSilenceEnded = evidence.views.some((_, other) => {
+    const views = evidence.viewsDuring(other, previous.at - evidence.lag, at)
+    return views.some(({ silenceEnds }, index) =>
+      silenceEnds.keys().some((id) => views[index + 1]?.silenceEnds.has(id) === false),
+    )
+  })
   if (setups.some(({ renotifies }) => renotifies) && hasSilenceEnded && !message.isDigest) return true
   const isGroup = !message.isDigest && firing.some((alert) => alert in teams)
   const isDue = setups.some(({ repeatInterval }) => at - previous.at >= repeatInterval * 1000)

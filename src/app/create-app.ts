@@ -111,6 +111,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     isNoticeOutdated: installed.hooks.isNoticeOutdated,
     isAlone: () => membership.cluster.members.length <= 1,
     retention: options.retention,
+    peerTimeout: (options.cluster ?? options.engine)?.peerTimeout,
     startAt: startedAt + options.dispatch.startDelay,
     configFile: options.configFile,
     loadConfig: configLoader(options.configFile, {

@@ -70,7 +70,7 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   'a step overtakes the first line when an answer ends': {
     seed: 4,
     file: 'alerting/escalation/escalating-group.ts',
-    right: 'hasRestart && steps.length > 0',
+    right: 'hasNewWait && steps.length > 0',
     wrong: 'false',
   },
   'a digest is never closed': {

@@ -31,7 +31,7 @@ const inhibitorGcInterval: Duration = 15 * minute
 export interface CoordinatorOptions
   extends GenerationOptions,
     Omit<DeliveryChainOptions, 'present' | 'startAt' | 'isAcknowledged'>,
-    Pick<EscalatorOptions, 'scheduler' | 'isAlone'> {
+    Pick<EscalatorOptions, 'scheduler' | 'isAlone' | 'peerTimeout'> {
   /** See `PresentState.isOutdated`. */
   readonly isNoticeOutdated?: (alert: Alert) => boolean
   /** Begins the span in which this number of alerts is routed. Returns undefined if nothing is traced. */

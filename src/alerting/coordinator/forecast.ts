@@ -105,7 +105,7 @@ export class Forecaster {
     const waits = this.#playWaits(isStep ? about : undefined)
     let [scheduled, last, hasEnds] = [this.#flushes.first, target.last, true]
     for (let count = 0; count < maxFlushes; count++) {
-      const { at, reasons } = waits?.nextRestart(scheduled) ?? { at: scheduled, reasons: [] }
+      const { at, reasons } = waits?.nextNewWait(scheduled) ?? { at: scheduled, reasons: [] }
       // Whether a step is reached again depends on people.
       if (at === never || (isStep && reasons.length > 0)) return
       if (last !== undefined && at >= dropAt) {

@@ -228,7 +228,7 @@ export class EscalatingGroup {
     this.cancelTimer()
     const { group, waits, steps } = this
     const now = this.#sources.clock.now()
-    const { hasRestart, changesAt } = yield* waits.observe(now, flushed)
+    const { hasNewWait, changesAt } = yield* waits.observe(now, flushed)
     const since = runningSince(waits.wait) ?? Number.POSITIVE_INFINITY
     const { due = [], awaited = [] } = Object.groupBy(steps, ({ after }) => (since + after <= now ? 'due' : 'awaited'))
     const reaching: (readonly Alert[])[] = []
@@ -237,7 +237,7 @@ export class EscalatingGroup {
     const added = reaching.flat()
     const isBehind =
       this.#firstLine.overtakeDigest(added, now) || (!flushed && added.length > 0 && this.#firstLineLacksAlerts)
-    if (isBehind || (hasRestart && steps.length > 0)) group.flushNow()
+    if (isBehind || (hasNewWait && steps.length > 0)) group.flushNow()
     const times = [changesAt, ...awaited.map(({ after }) => since + after)]
     // Time intervals begin and end at whole minutes.
     if (group.route.muteTimeIntervals.length + group.route.activeTimeIntervals.length > 0)

@@ -3,7 +3,7 @@
 import type { Integration } from '../../integrations/integration.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import type { Notification } from '../../model/notification.ts'
-import type { Instant } from '../../model/time/instant.ts'
+import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import type { Dispatcher } from '../dispatch/dispatcher.ts'
@@ -32,5 +32,7 @@ export interface EscalationSources {
   readonly present: Pick<PresentState, 'prepare'>
   /** No step is sent before this time. */
   readonly startAt: () => Instant
+  /** --cluster.peer-timeout. Undefined without a cluster. */
+  readonly peerTimeout?: Duration | undefined
   readonly current: () => InForce
 }

@@ -13,9 +13,6 @@ import type { GroupWaits } from './group-waits.ts'
 /** How long steps wait at most for a message to the first line that is under way. */
 const maxHeadStart: Duration = 5 * second
 
-/** How much longer they wait while another member has the turn, which may have died. This is the default of --cluster.peer-timeout. */
-const maxTurnWait: Duration = 15 * second
-
 export class FirstLine {
   readonly #group: Group
   readonly #waits: GroupWaits
@@ -31,14 +28,15 @@ export class FirstLine {
 
   /** Resolves when the steps may follow the latest message. */
   async headStart(): Promise<void> {
-    const { clock } = this.#sources
+    const { clock, peerTimeout = 0 } = this.#sources
     const deadline = clock.now() + maxHeadStart
     // A later flush may replace the message before it has been tried.
     for (let awaited: unknown; awaited !== this.#headStart && clock.now() < deadline; ) {
       awaited = this.#headStart
       await withTimeout(deadline - clock.now(), this.#headStart, clock)
     }
-    while (clock.now() < deadline + maxTurnWait && this.#targets().some(({ activity }) => activity?.awaitsFirstTurn))
+    // The member that has the turn may have died.
+    while (clock.now() < deadline + peerTimeout && this.#targets().some(({ activity }) => activity?.awaitsFirstTurn))
       await pause(clock, second)
   }
 
@@ -66,9 +64,10 @@ export class FirstLine {
     return true
   }
 
-  /** Whether one of the alerts waits for a digest. That is due within half of the first step's `after`; one that takes longer has been tried. */
+  /** Whether one of the alerts waits for a digest. That is due within half of the first step's `after`; one that takes longer, without a downtime, has been tried. */
   awaitsDigest(alerts: readonly Alert[], firstAfter: Duration): boolean {
-    return this.#held(alerts).some(({ at }) => this.#sources.clock.now() <= at + firstAfter / 2)
+    const { clock, startAt } = this.#sources
+    return this.#held(alerts).some(({ at }) => clock.now() <= Math.max(at, startAt()) + firstAfter / 2)
   }
 
   /** Whether it has not got one of the alerts, and is not being sent it. A digest may have dropped an alert while that was suppressed. */

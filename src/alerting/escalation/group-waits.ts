@@ -9,21 +9,21 @@ import type { Instant } from '../../model/time/instant.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
 import { type EscalationRecords, recordId } from './escalation-records.ts'
 import type { EscalationSources } from './escalation-sources.ts'
-import { type Answer, advance, answerOf, hasRestarted, type Progress } from './progress.ts'
+import { type Answer, advance, answerOf, hasBegunAgain, outlastsDip, type Progress } from './progress.ts'
 import type { Step } from './steps.ts'
 import { advanceGroup, type GroupWait, noWait, runningSince, type Wait } from './wait.ts'
 
 /** How many alerts are observed without a look at the time budget. */
 const sliceSize = 100
 
-export interface WaitSources extends Pick<EscalationSources, 'current' | 'acknowledgements'> {
+export interface WaitSources extends Pick<EscalationSources, 'current' | 'acknowledgements' | 'clock' | 'startAt'> {
   readonly records: EscalationRecords
 }
 
 /** What `observe` has found. */
 interface Findings {
   /** Whether the wait of an alert has begun again, which the route's receiver has to learn at once. */
-  readonly hasRestart: boolean
+  readonly hasNewWait: boolean
   /** When an alert expires or an acknowledgement runs out next. No event reports that. */
   readonly changesAt: Instant
 }
@@ -58,6 +58,13 @@ export class GroupWaits {
     return isValid ? stored : { ...stored, since: undefined }
   }
 
+  /** See `Observation.hasTwin`. */
+  get hasTwin(): boolean {
+    const { key, route } = this.#group
+    const siblings = this.#sources.current().dispatcher.groupsWithKey(key)
+    return siblings.some((each) => each !== this.#group && each.route.receiver === route.receiver)
+  }
+
   /** Returns undefined until a flush has let the alert pass. */
   progressOf(alert: Alert): Progress | undefined {
     const { fingerprint } = alert.labels
@@ -75,11 +82,10 @@ export class GroupWaits {
 
   /** Brings all waits up to date, and yields in between. @param flushed the group's own notification, if it is being flushed */
   *observe(now: Instant, flushed: Notification | undefined): Generator<void, Findings, void> {
-    const { receiver, groupInterval: maxGap } = this.#group.route
-    const siblings = this.#sources.current().dispatcher.groupsWithKey(this.#group.key)
-    const hasTwin = siblings.some((each) => each !== this.#group && each.route.receiver === receiver)
+    const { groupInterval: maxGap } = this.#group.route
+    const { hasTwin } = this
     const unanswered = new Map<Fingerprint, Alert>()
-    let [hasNewAnswer, hasRestart, gapFrom] = [false, false, 0]
+    let [hasNewAnswer, hasNewWait, gapFrom] = [false, false, 0]
     let [longest, changesAt] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]
     this.#wait = this.#wait === undefined ? this.#takeOverWait() : this.wait
     for (const slice of this.#slices(now)) {
@@ -105,7 +111,7 @@ export class GroupWaits {
         )
         if (isSuppressed || answer !== undefined) continue
         unanswered.set(fingerprint, alert)
-        hasRestart ||= before?.answer !== undefined || hasRestarted(before, progress)
+        hasNewWait ||= before?.answer !== undefined || hasBegunAgain(before, progress)
         longest = Math.min(longest, progress?.since ?? longest)
       }
       yield
@@ -116,7 +122,7 @@ export class GroupWaits {
       if (!this.#group.has(fingerprint)) this.#progress.delete(fingerprint)
     const gap = unanswered.size > 0 ? undefined : gapFrom || now
     this.#setWait(advanceGroup(this.wait, { now, maxGap, hasNewAnswer, longest, gapFrom: gap }))
-    return { hasRestart, changesAt }
+    return { hasNewWait, changesAt }
   }
 
   /** Notes that an alert has reached a step. */
@@ -167,10 +173,15 @@ export class GroupWaits {
     }
   }
 
-  /** A record of an earlier episode counts only if it says when that has ended. */
+  /** A record of an earlier episode counts only if it says when that has ended, and if the next review finds the gap short. */
   #stored(alert: Alert): Progress | undefined {
-    const stored = this.#sources.records.progress(this.id, alert.labels.fingerprint)
-    return stored && (stored.pausedAt !== undefined || isSameEpisode(stored, alert)) ? stored : undefined
+    const { records, clock, startAt } = this.#sources
+    const stored = records.progress(this.id, alert.labels.fingerprint)
+    if (stored === undefined || isSameEpisode(stored, alert)) return stored
+    const reviewAt = Math.max(clock.now(), startAt())
+    return stored.pausedAt !== undefined && outlastsDip(stored, reviewAt, this.#group.route.groupInterval)
+      ? stored
+      : undefined
   }
 
   #setProgress(fingerprint: Fingerprint, progress: Progress | undefined, known: Progress | undefined): void {

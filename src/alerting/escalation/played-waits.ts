@@ -4,7 +4,7 @@ import type { Alert } from '../../model/alert.ts'
 import type { Notification, Renotification } from '../../model/notification.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { GroupWaits } from './group-waits.ts'
-import { type Answer, advance, hasRestarted, type Progress } from './progress.ts'
+import { type Answer, advance, hasBegunAgain, type Progress } from './progress.ts'
 import { advanceGroup, type GroupWait, resumedSince, runningSince } from './wait.ts'
 
 /** What holds for the alerts from some time on. */
@@ -16,7 +16,7 @@ export interface Outlook {
 }
 
 /** A flush out of turn, because waits begin again. */
-interface Restart {
+interface NewWait {
   readonly at: Instant
   readonly reasons: (Renotification | undefined)[]
 }
@@ -49,7 +49,7 @@ export class PlayedWaits {
   }
 
   /** Plays up to a time, and stops earlier if the wait of an alert begins again. */
-  nextRestart(until: Instant): Restart | undefined {
+  nextNewWait(until: Instant): NewWait | undefined {
     while (this.#next <= until && Number.isFinite(this.#next) && this.#changes++ < maxChanges) {
       const at = this.#next
       const reasons = this.#observe(at)
@@ -66,17 +66,18 @@ export class PlayedWaits {
     return { ...notification, nextStep: { ...nextStep, at: since + nextStep.after } }
   }
 
-  #observe(now: Instant): Restart['reasons'] {
-    const { outlookAt, maxGap } = this.#options
+  #observe(now: Instant): NewWait['reasons'] {
+    const { outlookAt, maxGap, waits } = this.#options
+    const { hasTwin } = waits
     const { passing, answerTo, changesAt } = outlookAt(now)
-    const reasons: Restart['reasons'] = []
+    const reasons: NewWait['reasons'] = []
     let gapFrom: Instant | undefined = now
     let longest = Number.POSITIVE_INFINITY
     for (const [alert, known] of this.#progress) {
       const [isSuppressed, answer] = [!passing.has(alert), answerTo(alert)]
-      const progress = advance(known, { alert, isSuppressed, answer, flushedAt: undefined, now, maxGap })
+      const progress = advance(known, { alert, isSuppressed, answer, flushedAt: undefined, hasTwin, now, maxGap })
       this.#progress.set(alert, progress)
-      if (hasRestarted(known, progress)) reasons.push(progress?.renotify)
+      if (hasBegunAgain(known, progress)) reasons.push(progress?.renotify)
       if (!isSuppressed && answer === undefined) gapFrom = undefined
       longest = Math.min(longest, runningSince(progress) ?? longest)
     }

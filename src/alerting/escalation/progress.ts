@@ -54,7 +54,7 @@ export function advance(known: Progress | undefined, seen: Observation): Progres
   if (progress.answer !== undefined) {
     // A message that the receiver gets meanwhile, by another route, already follows the end of the answer.
     if (isSuppressed) return progress.pausedAt === undefined ? { ...progress, pausedAt: now } : progress
-    return restarted(progress, { at: progress.pausedAt ?? now, reason: `${progress.answer} ended` }, now)
+    return begunAgain(progress, { at: progress.pausedAt ?? now, reason: `${progress.answer} ended` }, now)
   }
   if (isSuppressed) return paused(progress, now)
   if (runningSince(progress) !== undefined) return progress
@@ -62,11 +62,11 @@ export function advance(known: Progress | undefined, seen: Observation): Progres
   if (since !== undefined) return { ...progress, since, pausedAt: undefined }
   // With `now`, a member that notices the end a moment later would repeat the message of another.
   const at = Math.max(now - minute, (progress.pausedAt ?? 0) + maxGap)
-  return restarted(progress, { at, reason: 'suppression ended' }, now)
+  return begunAgain(progress, { at, reason: 'suppression ended' }, now)
 }
 
 /** Whether the wait has begun again between two states of an alert. The first line is then notified at once. */
-export function hasRestarted(before: Progress | undefined, after: Progress | undefined): boolean {
+export function hasBegunAgain(before: Progress | undefined, after: Progress | undefined): boolean {
   const reason = after?.renotify?.reason ?? 'new alerts added'
   return before !== undefined && reason !== 'new alerts added' && before.renotify !== after?.renotify
 }
@@ -103,14 +103,17 @@ function begin({ alert, isSuppressed, answer, flushedAt, hasTwin, now }: Observa
   }
 }
 
-/** An alert that has fired again goes on where it was, unless the gap was long. */
-function afterDip(known: Progress, { alert, now, maxGap }: Observation): Progress | undefined {
-  if (isSameEpisode(known, alert)) return known
-  const goesOn = known.answer !== undefined || resumedSince(known, now, maxGap) !== undefined
-  return goesOn ? { ...known, createdAt: now, alertStartsAt: alert.startsAt.at } : undefined
+/** Whether an alert that is found to fire again at this time goes on where it was. It does unless the gap was long. */
+export function outlastsDip(known: Progress, at: Instant, maxGap: Duration): boolean {
+  return known.answer !== undefined || resumedSince(known, at, maxGap) !== undefined
 }
 
-function restarted(progress: Progress, renotify: Renotification, now: Instant): Progress {
+function afterDip(known: Progress, { alert, now, maxGap }: Observation): Progress | undefined {
+  if (isSameEpisode(known, alert)) return known
+  return outlastsDip(known, now, maxGap) ? { ...known, createdAt: now, alertStartsAt: alert.startsAt.at } : undefined
+}
+
+function begunAgain(progress: Progress, renotify: Renotification, now: Instant): Progress {
   return { ...progress, answer: undefined, renotify, since: now, pausedAt: undefined, reached: [] }
 }
 

@@ -140,7 +140,8 @@ function* findLate(evidence: Evidence, wait: Wait): Generator<string> {
         // What another member has sent during a partition, or before a restart, may belong to an episode that this one never saw end.
         const since =
           evidence.trace.scenario.members > 1 &&
-          views.some((view) => view.from < deadline && (view.isPartitioned || !view.isUp))
+          (evidence.hasLostDisk(0, deadline) ||
+            views.some((view) => view.from < deadline && (view.isPartitioned || !view.isUp)))
             ? 0
             : episode
         const isPaged = evidence.accepted.some(

@@ -165,6 +165,8 @@ class Judge {
       return `${row.receiver} was notified`
     const isUntried = row.cause === 'ended too soon' || (row.state === 'waiting' && row.next === undefined)
     if (!isUntried || row.fallbackFor !== undefined) return undefined
+    // Exception 14: the flushes and attempts are in a history that is gone.
+    if (this.#evidence.hasLostDisk(from, this.#asked.askedAt)) return undefined
     if (
       own.some(
         (each) =>
@@ -201,8 +203,6 @@ class Judge {
     )
     return (
       !isHeldUp &&
-      // Exception 14: the flushes are in a history that is gone.
-      !this.#evidence.hasLostDisk(from, this.#asked.askedAt) &&
       stretches(this.#views(from, this.#time), isIn).some(
         (each) => Math.min(each.to, this.#time) - each.from > this.#evidence.flushTime(each.setup) + 2 * this.#lag,
       )

@@ -95,7 +95,8 @@ export class GroupWaits {
         // Even if another member has seen the answer end first, the steps of this one have to wait for the first line.
         const before = this.#progress.get(fingerprint) ?? known
         const flushedAt = this.#group.isUnprocessed(fingerprint) ? undefined : flushed?.now
-        const progress = advance(known, { alert, isSuppressed, answer, flushedAt, hasTwin, now, maxGap })
+        const isInhibited = () => this.#sources.current().inhibitor.findInhibition(alert.labels, now) !== undefined
+        const progress = advance(known, { alert, isSuppressed, isInhibited, answer, flushedAt, hasTwin, now, maxGap })
         this.#setProgress(fingerprint, progress, known)
         const wasWaiting = this.#unanswered.has(fingerprint) || known?.since !== undefined
         if (isResolvedAt(alert, now)) {

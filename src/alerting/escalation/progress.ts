@@ -33,6 +33,8 @@ export interface Observation {
   readonly flushedAt: Instant | undefined
   /** Whether another route has the same key and receiver, and may have notified in place of this one. */
   readonly hasTwin?: boolean
+  /** A forecast leaves this out, because no inhibition begins in it. */
+  readonly isInhibited?: () => boolean
   readonly now: Instant
   /** A gap of this length or more begins the wait again. */
   readonly maxGap: Duration
@@ -89,10 +91,18 @@ export function answerOf(acknowledgement: object | undefined, isSilenced: boolea
   return isSilenced ? 'silence' : undefined
 }
 
-/** An answer counts before the first flush, too: another route may have notified the same receiver. */
-function begin({ alert, isSuppressed, answer, flushedAt, hasTwin, now }: Observation): Progress | undefined {
-  const isAnswered = answer === 'acknowledgement' || (answer === 'silence' && hasTwin)
-  if (!isAnswered && (flushedAt === undefined || isSuppressed)) return undefined
+/** An answer counts before the first flush, too, and so does what suppresses the alert at a twin: another route may have notified the same receiver. */
+function begin({
+  alert,
+  isSuppressed,
+  answer,
+  flushedAt,
+  hasTwin,
+  isInhibited,
+  now,
+}: Observation): Progress | undefined {
+  const isStopped = answer === 'acknowledgement' || (hasTwin && (answer === 'silence' || isInhibited?.()))
+  if (!isStopped && (flushedAt === undefined || isSuppressed)) return undefined
   const since = flushedAt ?? now
   return {
     createdAt: since,

@@ -131,7 +131,7 @@ export class AcknowledgementStore {
       return before && isSameEpisode(acknowledgement, before) && alert.startsAt.at - before.endsAt.at <= maxGap
     })
     const carried = { ...acknowledgement, alertStartsAt: alert.startsAt.at }
-    if (isDip) void this.#records.set(fingerprint, carried, { expiresAt: carried.endsAt })
+    if (isDip) void this.#records.set(fingerprint, carried, { expiresAt: carried.endsAt, isDerived: true })
     else this.#endIfOutdated(fingerprint)
   }
 

@@ -3,7 +3,7 @@
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { Clock } from '../event-loop/clock.ts'
 import type { StorageError } from '../storage/storage-error.ts'
-import type { RecordRow } from './record-row.ts'
+import type { RecordRow, WriteOptions } from './record-row.ts'
 
 const never: Instant = Date.UTC(9999, 0)
 
@@ -40,7 +40,7 @@ export type RecordContent = Pick<RecordRow, 'json' | 'validUntil'>
 interface RecordCollectionOptions<T> {
   readonly clock: Clock
   readonly format: RecordFormat<T>
-  readonly write: (key: string, content: RecordContent, tombstoneAge?: Duration) => RecordWrite
+  readonly write: (key: string, content: RecordContent, options?: WriteOptions) => RecordWrite
 }
 
 /** A map of records. It is read from memory, and changes apply at once. */
@@ -78,15 +78,19 @@ export class RecordCollection<T> {
   }
 
   /** Adds or replaces a record. By default, it never expires. */
-  set(key: string, value: T, { expiresAt = never }: { readonly expiresAt?: Instant | undefined } = {}): RecordWrite {
+  set(
+    key: string,
+    value: T,
+    { expiresAt = never, ...options }: WriteOptions & { readonly expiresAt?: Instant | undefined } = {},
+  ): RecordWrite {
     const { format, write } = this.#options
     const json = JSON.stringify(format.encode === undefined ? value : format.encode(value))
-    return write(key, { json, validUntil: Math.min(expiresAt, never) })
+    return write(key, { json, validUntil: Math.min(expiresAt, never) }, options)
   }
 
   /** Deletes a record. Does nothing if there is none. @param tombstoneAge in place of that of the format */
   async delete(key: string, tombstoneAge?: Duration): RecordWrite {
-    return this.#records.has(key) ? this.#options.write(key, { json: '', validUntil: 0 }, tombstoneAge) : undefined
+    return this.#records.has(key) ? this.#options.write(key, { json: '', validUntil: 0 }, { tombstoneAge }) : undefined
   }
 
   /** Calls `listener` after each change, but not when a record expires. Returns a function that removes the listener. */

@@ -16,20 +16,27 @@ export interface RecordRow extends Row {
   readonly validUntil: Instant
 }
 
-interface Circumstances {
+/** How a change ranks against those of other members, and how long it is remembered. */
+export interface WriteOptions {
+  /** How long a deletion is remembered at most. */
+  readonly tombstoneAge?: Duration | undefined
+  /** Whether the change follows from the known version, and must lose against any that another member has written since that one. */
+  readonly isDerived?: boolean | undefined
+}
+
+interface Circumstances extends WriteOptions {
   readonly previous: RecordRow | undefined
   readonly now: Instant
-  readonly tombstoneAge?: Duration | undefined
 }
 
 /** Returns the row that replaces `previous`. It is newer even if the clock that dated `previous` is ahead. */
 export function nextRow(
   content: Pick<RecordRow, 'key' | 'json' | 'validUntil'>,
-  { previous, now, tombstoneAge = maxTombstoneAge }: Circumstances,
+  { previous, now, isDerived, tombstoneAge = maxTombstoneAge }: Circumstances,
 ): RecordRow {
   return {
     ...content,
-    updatedAt: Math.max(Math.floor(now), (previous?.updatedAt ?? 0) + 1),
+    updatedAt: Math.max(isDerived ? 0 : Math.floor(now), (previous?.updatedAt ?? 0) + 1),
     expiresAt: Math.max(content.validUntil, Math.min(previous?.expiresAt ?? 0, now + tombstoneAge)),
   }
 }

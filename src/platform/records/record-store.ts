@@ -6,7 +6,7 @@ import type { Clock, Timer } from '../event-loop/clock.ts'
 import type { Storage, Table } from '../storage/storage.ts'
 import { StorageError } from '../storage/storage-error.ts'
 import { RecordCollection, type RecordContent, type RecordFormat, type RecordWrite } from './record-collection.ts'
-import { nextRow, parseRow, type RecordRow, versionOf } from './record-row.ts'
+import { nextRow, parseRow, type RecordRow, versionOf, type WriteOptions } from './record-row.ts'
 
 /** The time after which failed writes are retried. It is short, because the notification log relies on the outbox being on disk. */
 const retryInterval: Duration = second
@@ -53,8 +53,11 @@ export class RecordStore implements AsyncDisposable {
   collection<T>(format: RecordFormat<T>): RecordCollection<T> {
     if (this.#collections.has(format.name)) throw new Error(`the collection ${format.name} is open already`)
     const prefix = `${format.name}/`
-    const write = (key: string, content: RecordContent, tombstoneAge = format.tombstoneAge): RecordWrite =>
-      this.#write(prefix + key, content, tombstoneAge)
+    const write = (
+      key: string,
+      content: RecordContent,
+      { tombstoneAge = format.tombstoneAge, isDerived }: WriteOptions = {},
+    ): RecordWrite => this.#write(prefix + key, content, { tombstoneAge, isDerived })
     const collection = new RecordCollection({ clock: this.#clock, format, write })
     this.#collections.set(format.name, collection)
     for (const row of this.#rows.values()) if (row.key.startsWith(prefix)) this.#apply(row, false)
@@ -105,9 +108,9 @@ export class RecordStore implements AsyncDisposable {
     }
   }
 
-  #write(key: string, content: RecordContent, tombstoneAge: Duration | undefined): RecordWrite {
+  #write(key: string, content: RecordContent, options: WriteOptions): RecordWrite {
     const previous = this.#rows.get(key)
-    this.#apply(nextRow({ key, ...content }, { previous, now: this.#clock.now(), tombstoneAge }), false)
+    this.#apply(nextRow({ key, ...content }, { previous, now: this.#clock.now(), ...options }), false)
     this.#listener([key])
     return this.#persist([key])
   }

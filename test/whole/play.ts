@@ -52,8 +52,11 @@ class Player implements Disposable {
     for (const member of this.#members) await this.#start(member)
     for (const member of this.#members) await this.#lookWhenReady(member)
     for (const step of scenario.steps) {
-      await world.until(start + step.at * 1000)
+      // Steps that have waited for a slow one share a millisecond, in which the oracle could not say what a reader has seen.
+      const isCrowded = (step.do === 'explain' || step.do === 'glance') && this.#now > start + step.at * 1000
+      await world.until(isCrowded ? this.#now + 1 : start + step.at * 1000)
       if (!(skipsReads && (step.do === 'read' || step.do === 'glance'))) await this.#take(step)
+      if (isCrowded) await world.until(this.#now + 1)
     }
     await this.#repair()
     for (const alerts of [[], postedIn(scenario)]) {

@@ -302,7 +302,7 @@ class Judge {
     if (answer.assumes !== undefined && this.#hasChanged()) return true
     // In the future, the alerts of the present keep firing.
     const when = suppression?.reason === 'inhibited' ? Math.min(time, this.#time) : time
-    return this.#views(when - this.#lag, when).some((view) => {
+    return this.#evidence.possibleViews(this.#asked.member, when - this.#lag, when).some((view) => {
       if (suppression?.reason === 'silenced') return view.silenced.has(alert)
       if (suppression?.reason === 'inhibited')
         return view.setup.inhibits && alert === 'DiskFull' && view.firing.has('DatabaseDown')

@@ -4,18 +4,16 @@
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { DeliveryPolicy, Fallback } from '../../../model/delivery-policy.ts'
-import { escalatedFromAnnotation } from '../../../model/escalation.ts'
 import { firingIn, type Notification } from '../../../model/notification.ts'
 import { fallbackKey, originOfKey } from '../../../model/origin.ts'
 import { type Duration, hour, type Instant, second } from '../../../model/time/instant.ts'
 import type { Timer } from '../../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
-import { withListedAlerts } from '../outbox/digest-summary.ts'
-import { digestEnvelope } from '../outbox/outbox-entry.ts'
 import type { QueuedNotices } from '../outbox/queued-notices.ts'
 import type { DeliveryLoops, GroupHandle, Target } from './delivery-loops.ts'
 import { holdIn } from './entry-data.ts'
+import { withoutKnownAlerts } from './fallback-digest.ts'
 import { annotate, redirect } from './fallback-notification.ts'
 import { prepareWithGroup, presentNotification } from './present-notification.ts'
 import { isOpen, type ReceiptOf, type Receipts } from './receipts.ts'
@@ -306,49 +304,9 @@ export class Fallbacks {
     bus.assert(outage.fallback === fallback.receiver, 'an outage ends when a reload names another fallback')
     if (outage.groups.size === 0) bus.emit({ type: 'fallback started', receiver, fallback: fallback.receiver })
     outage.groups.add(group)
-    const next = redirect(this.#withoutKnown(notification, fallback.receiver), fallback.receiver)
+    const sources = { ...this.#options, isUndelivered: (digest: GroupHandle) => this.#undelivered.has(digest) }
+    const next = redirect(withoutKnownAlerts(notification, fallback.receiver, sources), fallback.receiver)
     if (next.alerts.length > 0) void this.notify(annotate(next), this.#handleFor(next, group))
-  }
-
-  /** Leaves out of a digest what the fallback has from the alert's group, or gets with an earlier digest of the same receiver. */
-  #withoutKnown(digest: Notification, fallback: string): Notification {
-    const { queue, loops, receipts } = this.#options
-    const { groupKey, receiver, alerts, now } = digest
-    const own = queue.get(groupKey)
-    if (digest.origin.kind !== 'digest' || own === undefined) return digest
-    const siblings = queue.digestsOf({ receiver }).filter((other) => other !== own)
-    const earlier = siblings.filter((other) => other.envelope.groupKey < groupKey && this.#undelivered.has(other))
-    const integrations = loops.targetsOf(redirect(digest, fallback), undefined)
-    // Once a fallback has the digest, `OpenDigests` sends it the ends.
-    if (integrations.every(({ last }) => last !== undefined)) return withListedAlerts(digest, [])
-    // Those of the same window may have been delivered since the fallback got them.
-    const ofWindow = loops
-      .targetsOf({ ...digest, origin: { kind: 'notice' } }, undefined)
-      .map(({ integration }) => digestEnvelope(integration, own.envelope.dueAt))
-    const digestKeys = [...ofWindow, ...siblings.map(({ envelope }) => envelope)].map((each) => each.groupKey)
-    const atFallback = new Map<string, readonly ReceiptOf[]>()
-    const hasFrom = (key: string, alert: Alert): boolean => {
-      const all =
-        atFallback.get(key) ??
-        integrations.map(({ integration }) => receipts.of(fallbackKey({ groupKey: key, receiver }), integration))
-      atFallback.set(key, all)
-      const [status, since] = isResolvedAt(alert, now) ? ['resolved', alert.endsAt.at] : ['firing', alert.startsAt.at]
-      return all
-        .map((receiptOf) => receiptOf(alert.labels))
-        .every((each) => each.state !== 'none' && each.status === status && (each.at ?? 0) >= since)
-    }
-    const isKnown = (alert: Alert): boolean => {
-      // If the fallback of a step has the alert at all, it gets the end in the way in which it got the alert.
-      if (isResolvedAt(alert, now) && alert.annotations.has(escalatedFromAnnotation)) return true
-      const { fingerprint } = alert.labels
-      const groups = own.entries.get(fingerprint)?.flatMap(({ source }) => source?.groupKey ?? []) ?? []
-      const keys = [...groups, ...digestKeys]
-      return earlier.some(({ entries }) => entries.has(fingerprint)) || keys.some((key) => hasFrom(key, alert))
-    }
-    return withListedAlerts(
-      digest,
-      alerts.slice(1).filter((alert) => !isKnown(alert)),
-    )
   }
 
   /** Resolves with true if the fallbacks need no further notification either. */

@@ -1,0 +1,97 @@
+// Decides which alerts of a failing digest go to a fallback. An alert may wait in the digests of several windows and integrations, and its group may
+// have reached the fallback by itself.
+
+import { type Alert, isResolvedAt } from '../../../model/alert.ts'
+import { escalatedFromAnnotation } from '../../../model/escalation.ts'
+import type { Notification } from '../../../model/notification.ts'
+import { fallbackKey, originOfKey } from '../../../model/origin.ts'
+import { withListedAlerts } from '../outbox/digest-summary.ts'
+import { digestEnvelope } from '../outbox/outbox-entry.ts'
+import type { QueuedNotice, QueuedNotices } from '../outbox/queued-notices.ts'
+import type { DeliveryLoops, Target } from './delivery-loops.ts'
+import { redirect } from './fallback-notification.ts'
+import { isOpen, type Receipt, type ReceiptOf, type Receipts } from './receipts.ts'
+
+interface Sources {
+  readonly queue: Pick<QueuedNotices, 'get' | 'digestsOf'>
+  readonly loops: Pick<DeliveryLoops, 'targetsOf'>
+  readonly receipts: Receipts
+  /** Whether a digest is due, and its receiver has not accepted it. */
+  readonly isUndelivered: (digest: QueuedNotice) => boolean
+}
+
+/** Leaves out of a digest what the fallback has from the alert's group, or gets with another digest. Other notifications stay as they are. */
+export function withoutKnownAlerts(digest: Notification, fallback: string, sources: Sources): Notification {
+  const { queue, loops, receipts, isUndelivered } = sources
+  const { origin, now } = digest
+  const own = origin.kind === 'digest' ? queue.get(originOfKey(digest.groupKey).groupKey) : undefined
+  if (origin.kind !== 'digest' || own === undefined) return digest
+  const { groupKey, receiver, dueAt } = own.envelope
+  const { hasMessage, hasAlert } = readFallback(redirect(digest, fallback), sources)
+  const siblings = queue.digestsOf({ receiver }).filter((other) => other !== own)
+  const coming = siblings.filter(
+    (other) =>
+      digest.fallbackFor === undefined &&
+      other.envelope.groupKey < groupKey &&
+      isUndelivered(other) &&
+      !hasMessage(other.envelope.groupKey),
+  )
+  // Those of the same window may have been delivered since the fallback got them.
+  const ofWindow = loops
+    .targetsOf({ ...digest, receiver, origin: { kind: 'notice' } }, undefined)
+    .map(({ integration }) => digestEnvelope(integration, dueAt))
+  const digestKeys = [own.envelope, ...ofWindow, ...siblings.map(({ envelope }) => envelope)].map(
+    (each) => each.groupKey,
+  )
+  const groupsOf = ({ labels }: Alert): readonly string[] =>
+    own.entries.get(labels.fingerprint)?.flatMap(({ source }) => source?.groupKey ?? []) ?? []
+  const isKnown = (alert: Alert): boolean =>
+    // If the fallback of a step has the alert at all, it gets the end in the way in which it got the alert.
+    (isResolvedAt(alert, now) && alert.annotations.has(escalatedFromAnnotation)) ||
+    coming.some(({ entries }) => entries.has(alert.labels.fingerprint)) ||
+    [...groupsOf(alert), ...digestKeys].some((key) => hasAlert(key, alert))
+  const listed = digest.alerts.slice(1)
+  const unknown = listed.filter((alert) => !isKnown(alert))
+  if (!hasMessage(groupKey)) return withListedAlerts(digest, unknown)
+
+  // Once a fallback has the digest, `OpenDigests` sends it the ends. But an alert that has dipped between two flushes is no news to its group.
+  const waitsHere = (receipt: Receipt): boolean =>
+    receipt.state === 'held' && isOpen(receipt) && receipt.digestKey === groupKey
+  const missed = unknown.filter(
+    (alert) =>
+      !isResolvedAt(alert, now) && groupsOf(alert).some((key) => waitsHere(receipts.of(key, origin.of)(alert.labels))),
+  )
+  const open = listed.filter((alert) => !isResolvedAt(alert, now) && hasAlert(groupKey, alert))
+  return withListedAlerts(digest, missed.length > 0 ? [...missed, ...open] : [])
+}
+
+/** What all integrations of a fallback have got from a group or a digest. The key is the one that this has at its own receiver. */
+interface FallbackState {
+  readonly hasMessage: (key: string) => boolean
+  /** Whether they have the present state of the alert. */
+  readonly hasAlert: (key: string, alert: Alert) => boolean
+}
+
+function readFallback(redirected: Notification, { loops, receipts }: Sources): FallbackState {
+  const { failed } = originOfKey(redirected.groupKey)
+  const known = new Map<string, readonly (Target & { readonly receiptOf: ReceiptOf })[]>()
+  const targetsOf = (key: string) => {
+    const groupKey = failed.reduce((before, receiver) => fallbackKey({ groupKey: before, receiver }), key)
+    const targets = loops
+      .targetsOf({ ...redirected, groupKey }, undefined)
+      .map((target) => ({ ...target, receiptOf: receipts.of(groupKey, target.integration) }))
+    known.set(key, targets)
+    return targets
+  }
+  return {
+    hasMessage: (key) => targetsOf(key).every(({ last }) => last !== undefined),
+    hasAlert(key, alert) {
+      const [status, since] = isResolvedAt(alert, redirected.now)
+        ? ['resolved', alert.endsAt.at]
+        : ['firing', alert.startsAt.at]
+      return (known.get(key) ?? targetsOf(key))
+        .map(({ receiptOf }) => receiptOf(alert.labels))
+        .every((each) => each.state !== 'none' && each.status === status && (each.at ?? 0) >= since)
+    },
+  }
+}

@@ -32,8 +32,8 @@ export interface View {
   readonly silenceEnds: ReadonlyMap<string, number>
 }
 
-/** `sinceDips` is `since` if short gaps do not count. */
-type KnownFact = Fact & Readonly<Record<'at' | 'since' | 'sinceDips', number>>
+/** `sinceDips` is `since` if short gaps do not count. `order` also orders the facts of one millisecond. */
+type KnownFact = Fact & Readonly<Record<'at' | 'order' | 'since' | 'sinceDips', number>>
 
 interface MemberState {
   facts: Map<string, KnownFact>
@@ -57,6 +57,7 @@ export function viewsOf(trace: Trace): readonly (readonly View[])[] {
     startDelay: (trace.scenario.startDelay ?? 0) * 1000,
     rules: [],
     isolated: undefined,
+    facts: 0,
     doubtUntil: 0,
     emptySince: trace.start,
   }
@@ -143,6 +144,8 @@ interface Around {
   startDelay: number
   rules: readonly AnswerRule[]
   isolated: number | undefined
+  /** How many facts the members have accepted. */
+  facts: number
   doubtUntil: number
   /** When a member last started with an empty disk. */
   emptySince: number
@@ -150,7 +153,9 @@ interface Around {
 
 function apply(event: TraceEvent, members: readonly MemberState[], around: Around): void {
   const state = 'member' in event ? members[event.member ?? -1] : undefined
-  if (event.type === 'accepted') for (const member of event.members) learn(members[member] as MemberState, event)
+  if (event.type === 'accepted')
+    for (const member of event.members) learn(members[member] as MemberState, { ...event, order: around.facts })
+  if (event.type === 'accepted') around.facts++
   if (state && event.type === 'started') {
     Object.assign(state, { isUp: true, activeFrom: event.at + around.startDelay, setup: around.setup })
     if (event.hasEmptyDisk) state.facts = new Map()
@@ -170,7 +175,7 @@ function castsDoubt({ type }: TraceEvent): boolean {
   return type === 'started' || type === 'healed'
 }
 
-function learn({ facts, setup }: MemberState, fact: Fact & { readonly at: number }): void {
+function learn({ facts, setup }: MemberState, fact: Fact & Pick<KnownFact, 'at' | 'order'>): void {
   const key = `${fact.kind}/${fact.id}`
   const known = facts.get(key)
   const since = known !== undefined && known.until > fact.at ? known.since : fact.at
@@ -183,7 +188,7 @@ function learn({ facts, setup }: MemberState, fact: Fact & { readonly at: number
 function share(connected: readonly MemberState[]): void {
   for (const { facts: from } of connected)
     for (const { facts: to } of connected)
-      for (const [key, fact] of from) if (fact.at > (to.get(key)?.at ?? 0)) to.set(key, fact)
+      for (const [key, fact] of from) if (fact.order > (to.get(key)?.order ?? -1)) to.set(key, fact)
 }
 
 function viewOf(

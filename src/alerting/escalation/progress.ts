@@ -54,8 +54,7 @@ export function advance(known: Progress | undefined, seen: Observation): Progres
     return isKnown ? progress : { ...progress, answer, since: undefined, pausedAt: undefined }
   }
   if (progress.answer !== undefined) {
-    // A message that the receiver gets meanwhile, by another route, already follows the end of the answer.
-    if (isSuppressed) return progress.pausedAt === undefined ? { ...progress, pausedAt: now } : progress
+    if (isSuppressed) return suppressedAfterAnswer(progress, seen)
     return begunAgain(progress, { at: progress.pausedAt ?? now, reason: `${progress.answer} ended` }, now)
   }
   if (isSuppressed) return paused(progress, now)
@@ -121,6 +120,13 @@ export function outlastsDip(known: Progress, at: Instant, maxGap: Duration): boo
 function afterDip(known: Progress, { alert, now, maxGap }: Observation): Progress | undefined {
   if (isSameEpisode(known, alert)) return known
   return outlastsDip(known, now, maxGap) ? { ...known, createdAt: now, alertStartsAt: alert.startsAt.at } : undefined
+}
+
+/** A message that the receiver gets meanwhile, by another route, already follows the end of the answer. It does not follow a later inhibition. */
+function suppressedAfterAnswer(progress: Progress, { hasTwin, isInhibited, now, maxGap }: Observation): Progress {
+  if (progress.pausedAt === undefined) return { ...progress, pausedAt: now }
+  const isSuperseded = hasTwin && now - progress.pausedAt >= maxGap && isInhibited?.()
+  return isSuperseded ? { ...progress, answer: undefined } : progress
 }
 
 function begunAgain(progress: Progress, renotify: Renotification, now: Instant): Progress {

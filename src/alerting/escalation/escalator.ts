@@ -61,6 +61,9 @@ export class Escalator {
         const isResend =
           previous && isResolvedAt(previous, now) === isResolvedAt(alert, now) && previous.endsAt.at <= alert.endsAt.at
         if (!isResend) this.#changed.push(alert.labels)
+        // There is no review during the start delay.
+        if (now < options.startAt() && previous && isResolvedAt(previous, now) && !isResolvedAt(alert, now))
+          for (const { waits } of this.groupsOf(alert.labels)) waits.bridgeDip(previous, alert, now)
       },
       'group closed': ({ groupKey }) => {
         if (options.current().dispatcher.groupsWithKey(groupKey).length === 0) records.forgetSteps(groupKey)

@@ -126,6 +126,18 @@ export class GroupWaits {
     return { hasNewWait, changesAt }
   }
 
+  /** Carries a wait that runs over a short gap which no review has seen. @param ended the version of the alert before it fired again */
+  bridgeDip(ended: Alert, { labels, startsAt }: Alert, now: Instant): void {
+    const stored = this.#stored(ended)
+    if (!stored || runningSince(stored) === undefined || now - ended.endsAt.at >= this.#group.route.groupInterval)
+      return
+    this.#sources.records.setProgress(this.id, labels.fingerprint, {
+      ...stored,
+      createdAt: now,
+      alertStartsAt: startsAt.at,
+    })
+  }
+
   /** Notes that an alert has reached a step. */
   reach(alert: Alert, { id }: Step, since: Instant): void {
     const known = this.progressOf(alert)

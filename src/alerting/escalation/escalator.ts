@@ -226,10 +226,13 @@ export class Escalator {
     return this.#options.current().dispatcher.groupsOf(labels)
   }
 
-  /** Returns the escalation of a group, or what it would be if it began now. Undefined if the group has no steps. */
+  /** Returns the escalation of a group, or what it would be if it began now. Undefined if the group has neither steps nor a wait. */
   #viewOf(group: Group): EscalatingGroup | undefined {
-    const hasSteps = group.route.escalate.length > 0 || this.#sources.records.usedSteps(group).length > 0
-    return this.#groups.get(group) ?? (hasSteps ? new EscalatingGroup(group, this.#sources) : undefined)
+    const { records } = this.#sources
+    const hasSteps = group.route.escalate.length > 0 || records.usedSteps(group).length > 0
+    // A wait whose steps a reload has removed must still see answers, because the next reload may bring steps back.
+    const isWatched = hasSteps || (records.hasWaits && records.wait(recordId(group)) !== undefined)
+    return this.#groups.get(group) ?? (isWatched ? new EscalatingGroup(group, this.#sources) : undefined)
   }
 
   #adopt(group: Group): EscalatingGroup | undefined {

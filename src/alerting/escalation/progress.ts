@@ -61,8 +61,11 @@ export function advance(known: Progress | undefined, seen: Observation): Progres
   if (runningSince(progress) !== undefined) return progress
   const since = resumedSince(progress, now, maxGap)
   if (since !== undefined) return { ...progress, since, pausedAt: undefined }
+  const longFrom = (progress.pausedAt ?? 0) + maxGap
+  // The gap was short, and no wait had begun before it.
+  if (now < longFrom) return begin(seen)
   // With `now`, a member that notices the end a moment later would repeat the message of another.
-  const at = Math.max(now - minute, (progress.pausedAt ?? 0) + maxGap)
+  const at = Math.max(now - minute, longFrom)
   return begunAgain(progress, { at, reason: 'suppression ended' }, now)
 }
 
@@ -106,7 +109,7 @@ function begin({
   return {
     createdAt: since,
     alertStartsAt: alert.startsAt.at,
-    since,
+    ...(isStopped ? { since: undefined, pausedAt: now } : { since }),
     renotify: renotifyOfNew(alert, since),
     reached: [],
   }

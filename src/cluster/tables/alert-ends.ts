@@ -15,7 +15,7 @@ import type { RecordCollection } from '../../platform/records/record-collection.
 import type { RecordStore } from '../../platform/records/record-store.ts'
 
 /** Prometheus lets an alert fire for four evaluation intervals or four minutes after each request. */
-const shortLifetime: Duration = 15 * minute
+export const shortLifetime: Duration = 15 * minute
 
 /** Shorter than the minute after which Prometheus repeats an end. */
 const recently: Duration = 30 * second

@@ -10,7 +10,7 @@ import { parseTimestamp, timestampOf } from '../../model/time/timestamp.ts'
 import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
 import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { SharedRow, SharedTable } from '../cluster.ts'
-import type { AlertEnds } from './alert-ends.ts'
+import { type AlertEnds, shortLifetime } from './alert-ends.ts'
 
 /** How long the table waits before it announces a change. In this time, the client usually sends the alert to the other members, too. */
 const announcementDelay: Duration = 300 * millisecond
@@ -45,6 +45,8 @@ export class SharedAlerts implements SharedTable {
   readonly #parser = new LabelSetParser()
   /** The fingerprints of changed alerts that are still to be announced. */
   readonly #changed = new Set<string>()
+  /** When clients last sent the alerts that this member has only got as resolved. A member that returns may still bring them as firing. */
+  readonly #ended = new Map<string, Instant>()
   #timer: Timer | undefined
   /** True while alerts of another member are stored. They are not announced again. */
   #isMerging = false
@@ -75,7 +77,7 @@ export class SharedAlerts implements SharedTable {
    * if it has resolved on the other, or if its annotations differ. It is also needed if this member would let it expire
    * earlier than the other: it has then missed a request of the client. And it is needed if it started earlier on the other
    * member, because an alert that a client posts without a start begins when a member receives it. One that started after this member has last
-   * received it is a new episode, and the end of the previous one may be on its way.
+   * received it is a new episode, and the end of the previous one may be on its way. The recent end of an unknown alert is needed once.
    */
   needs(key: string, version: string, known?: string): boolean {
     const { alerts, clock } = this.#options
@@ -84,6 +86,7 @@ export class SharedAlerts implements SharedTable {
       const [endsAt, annotations, startsAt] = text.split(' ')
       return { remaining: Number(endsAt) - clock.now(), annotations, startsAt: Number(startsAt) }
     }) as [AlertVersion, AlertVersion]
+    if ((known ?? alert) === undefined && !this.#ended.has(key)) return offered.remaining > -shortLifetime
     if (own.remaining <= 0) return offered.remaining > 0
     if (alert !== undefined && offered.startsAt > alert.updatedAt.at && offered.remaining > 0) return true
     if (offered.remaining <= 0 || own.annotations !== offered.annotations || offered.startsAt < own.startsAt)
@@ -99,10 +102,14 @@ export class SharedAlerts implements SharedTable {
       if (line !== '') received.push(this.#decode(JSON.parse(line), clock.now()))
       if (budget.countItem()) await budget.yield()
     }
+    for (const [key, sentAt] of this.#ended) {
+      if (sentAt > clock.now() - 2 * shortLifetime) break
+      this.#ended.delete(key)
+    }
     const newer = received.flatMap((offered) => {
       const alert = ends?.apply(offered) ?? offered
       const known = alerts.find(alert.labels.fingerprint)
-      return known === undefined && isResolvedAt(alert, clock.now()) ? [] : (newerAlert(alert, known) ?? [])
+      return (known === undefined ? this.#unlessEnded(alert) : newerAlert(alert, known)) ?? []
     })
     this.#isMerging = true
     // `put` emits its events before it returns the promise, so the flag is needed only during the call.
@@ -130,6 +137,18 @@ export class SharedAlerts implements SharedTable {
       this.#timer = undefined
       this.#changed.clear()
     }
+  }
+
+  /** Returns an alert that the store does not have, unless this version or a later one is resolved. */
+  #unlessEnded(alert: Alert): Alert | undefined {
+    const { clock } = this.#options
+    const { fingerprint } = alert.labels
+    if (alert.updatedAt.at < (this.#ended.get(fingerprint) ?? 0)) return undefined
+    if (!isResolvedAt(alert, clock.now())) return alert
+    // The oldest entries come first.
+    this.#ended.delete(fingerprint)
+    this.#ended.set(fingerprint, alert.updatedAt.at)
+    return undefined
   }
 
   /** Throws an Error when the value is not an alert. */

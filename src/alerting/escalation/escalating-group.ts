@@ -279,6 +279,16 @@ export class EscalatingGroup {
         : []
       const due = new Set(alerts.map(({ labels }) => labels.fingerprint))
       const delivery = this.#deliveryOf(step)
+      // Another member, at which the step is not due, may have held the message to the first line since the step was reached.
+      if (
+        this.#firstLine.overtakeDigest(
+          alerts.filter((alert) => !delivery.has(alert)),
+          this.#sources.clock.now(),
+        )
+      ) {
+        this.group.flushNow()
+        return [Promise.resolve(false)]
+      }
       // An alert that was inhibited for a moment returns with the next flush, as it does for the first line.
       if (isFlush || (delivery.differsFrom(due) && !this.#firstLine.lacks(alerts)))
         results.push(delivery.flush(step, due, { mayRepeat }))

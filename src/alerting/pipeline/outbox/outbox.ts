@@ -18,7 +18,7 @@ import type { QueuedEntry, QueuedNotice, QueuedNotices } from './queued-notices.
 export interface OutboxOptions extends DeliverySources {
   readonly queue: QueuedNotices
   readonly receipts: Receipts
-  readonly loops: Pick<DeliveryLoops, 'activityOf' | 'sendsResolved'>
+  readonly loops: Pick<DeliveryLoops, 'activityOf' | 'drop' | 'sendsResolved'>
   readonly fallbacks: Pick<Fallbacks, 'notify' | 'release' | 'drop' | 'addressesOf'>
   /** Returns the end of the receiver's window that contains this time. Undefined if it has no rate limit. */
   readonly windowEnd: (receiver: string, at: Instant) => Instant | undefined
@@ -133,7 +133,9 @@ export class Outbox {
     const circumstances = { now, externalURL: this.#options.externalURL(), flush: schedule.flushes + 1 }
     const [first] = listed
     if (first === undefined || finished.length > 0) {
-      fallbacks.drop(notice)
+      // The wait for the fallback goes on for the alerts that remain.
+      if (first === undefined) fallbacks.drop(notice)
+      else this.#options.loops.drop(notice)
       // All of them have one key, so that they add to one dead letter.
       if (digestOf && lost.length > 0)
         this.#abandon(digestNotification(digestEnvelope(digestOf, 0), lost, circumstances), 'ended')

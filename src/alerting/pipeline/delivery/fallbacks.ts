@@ -341,6 +341,8 @@ export class Fallbacks {
   /** Sends fallbacks, and their fallbacks, the ends of the alerts that they have as firing. Their incidents would stay open otherwise. */
   async #sendResolved(flushed: Notification, group: GroupHandle, fallbacks: readonly string[]): Promise<boolean> {
     const { loops, present, receipts, clock } = this.#options
+    // A digest may have other alerts at a fallback than here, so `OpenDigests` sends its ends.
+    if (flushed.origin.kind === 'digest') return true
     if (fallbacks.length === 0 || !flushed.alerts.some((alert) => isResolvedAt(alert, flushed.now))) return true
     await prepareWithGroup(flushed, present)
     const notification = presentNotification(flushed, present, clock.now())

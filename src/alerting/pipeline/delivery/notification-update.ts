@@ -73,7 +73,9 @@ export function findUpdate(notification: Notification, context: UpdateContext): 
   const firing = alerts.filter((alert) => !isResolvedAt(alert, now))
   const ended = firing.length === alerts.length ? [] : alerts.filter((alert) => isResolvedAt(alert, now))
   const isOwedAlert = ({ labels }: Alert): boolean => owed?.includes(labels.fingerprint) === true
-  const isEarlier = ended.length > 0 && last !== undefined ? earlierEnds(last, isNotice) : () => false
+  // `OpenDigests` knows which ends are owed, even if the last message has left their alerts out.
+  const isEarlier =
+    ended.length > 0 && last !== undefined && origin.kind !== 'digest end' ? earlierEnds(last, isNotice) : () => false
   const resolved = ended.filter((alert) => isOwedAlert(alert) || !isEarlier(alert))
   if (firing.length + resolved.length === 0) return undefined
 

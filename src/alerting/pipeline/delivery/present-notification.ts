@@ -23,8 +23,8 @@ export function presentNotification(waiting: Notification, present: PresentState
   const { origin, alerts } = waiting
   switch (origin.kind) {
     case 'digest end': {
-      const isFalse = ({ alert }: ReviewedAlert, index: number): boolean =>
-        isResolvedAt(alert, now) !== isResolvedAt(alerts[index + 1] ?? alert, now)
+      const isFalse = ({ alert, verdict }: ReviewedAlert, index: number): boolean =>
+        verdict === 'suppressed' || isResolvedAt(alert, now) !== isResolvedAt(alerts[index + 1] ?? alert, now)
       // `OpenDigests` makes another one if it is still needed.
       return reviewHeld(alerts.slice(1), origin.of.receiver, present).some(isFalse)
         ? { ...waiting, alerts: [] }

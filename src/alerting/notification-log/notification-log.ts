@@ -108,8 +108,13 @@ export class NotificationLog implements AsyncDisposable {
   /**
    * Changes what an entry says about some alerts, but not its time. Resolves like `record`.
    * @param states the right states of these alerts, by their identities. Undefined removes an alert from the entry.
+   * @param data replaces that of the entry, if any state changes
    */
-  async correct(key: string, states: ReadonlyMap<string, AlertStatus | undefined>): Promise<void> {
+  async correct(
+    key: string,
+    states: ReadonlyMap<string, AlertStatus | undefined>,
+    data?: LogEntry['data'],
+  ): Promise<void> {
     const entry = this.#entries.get(key)
     if (entry === undefined) return
     const corrected = (status: AlertStatus): readonly string[] => [
@@ -121,7 +126,7 @@ export class NotificationLog implements AsyncDisposable {
     ]
     const [firing, resolved] = [corrected('firing'), corrected('resolved')]
     if (`${firing} ${resolved}` === `${entry.firing} ${entry.resolved}`) return
-    this.#entries.set({ ...entry, firing, resolved, version: entryVersion(entry) + 1 })
+    this.#entries.set({ ...entry, ...(data && { data }), firing, resolved, version: entryVersion(entry) + 1 })
     this.#listener(key)
     await this.#flush()
   }

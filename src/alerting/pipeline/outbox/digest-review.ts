@@ -6,7 +6,7 @@ import { escalatedFromAnnotation } from '../../../model/escalation.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
-import { holdIn } from '../delivery/entry-data.ts'
+import { holdIn, withHold } from '../delivery/entry-data.ts'
 import { identityIn } from '../delivery/notification-update.ts'
 import { reviewHeld } from '../delivery/present-notification.ts'
 import { isOpen, type Receipts } from '../delivery/receipts.ts'
@@ -102,23 +102,32 @@ function isEndOwedToStep({ alert, source }: QueuedEntry, now: Instant): boolean 
 /** @param corrections what the integration really has of the alerts */
 function correctLog(
   corrections: ReadonlyMap<QueuedEntry, AlertStatus | undefined>,
-  { integration, notificationLog, receipts, groupKey: digestKey }: DigestContext,
+  { integration, notificationLog, receipts, alerts, now, groupKey: digestKey }: DigestContext,
 ): Promise<unknown> {
   const receiptOf = receipts.of(digestKey, integration)
   const writes: Promise<void>[] = []
   for (const [groupKey, all] of Map.groupBy(corrections, ([{ source }]) => source?.groupKey)) {
     const last = groupKey === undefined ? undefined : notificationLog.get(entryKey(groupKey, integration))
     const hold = holdIn(last?.data)
-    if (last === undefined || hold === undefined) continue
+    if (last === undefined) continue
     // A later notification of the group has all of its alerts again, unless this digest has been accepted later still.
     const own = all.filter(([{ envelope, alert }]) => {
       const receipt = receiptOf(alert.labels)
-      return hold.dueAt <= envelope.dueAt || (receipt.state !== 'none' && (receipt.at ?? 0) > last.at)
+      const isLater = receipt.state !== 'none' && (receipt.at ?? 0) > last.at
+      if (hold !== undefined) return hold.dueAt <= envelope.dueAt || isLater
+      // Only an alert that still fires is sure to have a group that will record its end.
+      const stored = alerts.get(alert.labels.fingerprint)
+      return isLater && isOpen(receipt) && stored !== undefined && !isResolvedAt(stored, now)
     })
+    const dueAt = own[0]?.[0].envelope.dueAt
+    if (dueAt === undefined) continue
+    // The hold leads the receipts to the digest.
+    const data = hold
+      ? undefined
+      : withHold(last.data, { dueAt, hasIncident: last.firing.length > 0, sentAt: undefined })
     const identityOf = identityIn(last, false)
-    writes.push(
-      notificationLog.correct(last.key, new Map(own.map(([{ alert }, status]) => [identityOf(alert.labels), status]))),
-    )
+    const states = new Map(own.map(([{ alert }, status]) => [identityOf(alert.labels), status]))
+    writes.push(notificationLog.correct(last.key, states, data))
   }
   return Promise.all(writes)
 }

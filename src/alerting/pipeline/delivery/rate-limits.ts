@@ -156,9 +156,9 @@ export class RateLimits {
           const isDigest = origin.kind === 'digest'
           if (isDigest ? isCoveredBy(entry.alert, alert, clock.now()) : (source?.groupKey ?? groupKey) === groupKey)
             said.push(entry)
-          // The end was held while this digest was under way.
-          else if (isDigest && source?.isNew && !isResolvedAt(alert, clock.now()))
-            owed.push({ ...entry, source: { ...source, isNew: false } })
+          // This digest has changed what the integration had when the other state was held.
+          else if (isDigest && source && source.isNew !== isResolvedAt(alert, clock.now()))
+            owed.push({ ...entry, source: { ...source, isNew: !source.isNew } })
         }
       }
       void queue.remove(said)

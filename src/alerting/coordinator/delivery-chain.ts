@@ -70,7 +70,11 @@ export class DeliveryChain {
 
   /** The fallbacks that have open alerts, and the receivers of digests. They are owed the ends, whatever a new configuration says. */
   owedReceivers(): readonly string[] {
-    return [...this.fallbacks.used().map(({ fallback }) => fallback), ...this.#queue.receiversOfDigests()]
+    return [
+      ...this.fallbacks.used().map(({ fallback }) => fallback),
+      ...this.#queue.receiversOfDigests(),
+      ...this.#openDigests.receivers(),
+    ]
   }
 
   /** See `SendNotice`. */

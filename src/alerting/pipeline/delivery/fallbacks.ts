@@ -99,7 +99,9 @@ export class Fallbacks {
   used(): readonly FallbackPair[] {
     const pairs = Array.from(this.#outages, ([receiver, { fallback }]) => ({ receiver, fallback }))
     for (const { groupKey, receiver: last, firing } of this.#options.notificationLog.entries()) {
-      for (const { receiver, fallback } of firing.length > 0 ? pairsLeadingTo(last, groupKey) : [])
+      // A digest that waits may still call an alert firing.
+      const mayBeOpen = firing.length > 0 || this.#options.queue.digestsOf({ receiver: last }).length > 0
+      for (const { receiver, fallback } of mayBeOpen ? pairsLeadingTo(last, groupKey) : [])
         if (!pairs.some((pair) => pair.receiver === receiver && pair.fallback === fallback))
           pairs.push({ receiver, fallback })
     }

@@ -59,6 +59,10 @@ export class OpenDigests {
     for (const key of this.#closing.keys()) this.#release(key)
   }
 
+  receivers(): readonly string[] {
+    return this.#open.values().map(({ envelope }) => envelope.receiver)
+  }
+
   #sent({
     notification: { groupKey, origin, fallbackFor, now },
     integration,

@@ -47,6 +47,40 @@ test.each<Case>([
     accepted: ['0m15s chat/slack: DiskFull', '10m0s chat/slack digest: DatabaseDown'],
   },
   {
+    name: 'a group closes its incident after a digest has reported that its alerts have expired',
+    setup: setup(limited, { groupBy: 'team', groupInterval: 300 }),
+    lifetime: 500,
+    steps: [fire(10), fire(30, 'DiskFull')],
+    until: 700,
+    accepted: [
+      '0m15s chat/webhook: DatabaseDown',
+      '10m0s chat/webhook digest resolved: DatabaseDown resolved, DiskFull resolved',
+      '10m15s chat/webhook: DatabaseDown resolved, DiskFull resolved',
+    ],
+  },
+  {
+    name: "a fallback's incident is closed after its digest has reported the ends",
+    setup: setup(
+      {},
+      {
+        groupBy: 'team',
+        groupInterval: 300,
+        receivers: [
+          { name: 'chat', ...through('webhook', false), ...withFallback },
+          { name: 'sms', ...through('webhook'), ...limited },
+        ],
+      },
+    ),
+    steps: [answer(1, 403), fire(10), fire(200, 'DiskFull'), resolve(500), resolve(500, 'DiskFull')],
+    until: 700,
+    deadLetters: ['chat/webhook: DatabaseDown,DiskFull'],
+    accepted: [
+      '2m15s sms/webhook fallback: DatabaseDown',
+      '10m0s sms/webhook fallback digest resolved: DatabaseDown resolved, DiskFull resolved',
+      '10m15s sms/webhook fallback: DatabaseDown resolved, DiskFull resolved',
+    ],
+  },
+  {
     name: 'a digest leaves out what was silenced',
     setup: setup(limited),
     steps: [...held, { at: 100, do: 'silence', alert: 'DatabaseDown', for: 800 }],

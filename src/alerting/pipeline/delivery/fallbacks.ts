@@ -15,6 +15,7 @@ import type { DeliveryLoops, GroupHandle, Target } from './delivery-loops.ts'
 import { holdIn } from './entry-data.ts'
 import { withoutKnownAlerts } from './fallback-digest.ts'
 import { annotate, redirect } from './fallback-notification.ts'
+import { loggedStates } from './notification-update.ts'
 import { prepareWithGroup, presentNotification } from './present-notification.ts'
 import { isOpen, type ReceiptOf, type Receipts } from './receipts.ts'
 
@@ -357,9 +358,16 @@ export class Fallbacks {
       const targets = loops.targetsOf(next, redirected)
       // An attempt under way may still open an incident, so the group keeps the ends until its next flush.
       const isSending = targets.some(({ activity }) => activity?.attempt && isFiring(activity.attempt.notification))
-      const sent = targets.map(({ integration }) => {
+      const sent = targets.map(({ integration, last }) => {
         const receiptOf = receipts.of(next.groupKey, integration)
-        const alerts = next.alerts.filter(({ labels }) => isOpen(receiptOf(labels)))
+        // A digest may have reported the last ends, but it cannot close the incident of the group.
+        const unclosed = loggedStates(
+          holdIn(last?.data)?.hasIncident && last?.firing.length === 0 ? last : undefined,
+          false,
+        )
+        const alerts = next.alerts.filter(
+          (alert) => isOpen(receiptOf(alert.labels)) || (isResolvedAt(alert, now) && unclosed(alert.labels)),
+        )
         const hasEnds = alerts.some((alert) => isResolvedAt(alert, now))
         return !hasEnds || loops.notifyOne(annotate({ ...next, alerts, ...onlyEnds }), redirected, integration)
       })

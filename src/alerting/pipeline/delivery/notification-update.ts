@@ -144,8 +144,11 @@ function earlierEnds(last: LoggedNotification, isNotice: boolean): (alert: Alert
   const statusOf = loggedStates(last, isNotice)
   const formerStatusOf = loggedStates(last.replacedFiring && { firing: last.replacedFiring, resolved: [] }, isNotice)
   const madeAt = last.flushedAt ?? last.at
-  return ({ labels, updatedAt }) => {
+  const hasIncident = holdIn(last.data)?.hasIncident
+  return ({ labels, updatedAt, endsAt }) => {
     const status = statusOf(labels) ?? formerStatusOf(labels)
+    // An alert expires without an update. A digest may have reported that, but it cannot close the incident of the group.
+    if (hasIncident && status === 'resolved' && endsAt.at > madeAt) return false
     return status === 'resolved' ? updatedAt.at <= madeAt : status === undefined && updatedAt.at < madeAt
   }
 }

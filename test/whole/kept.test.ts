@@ -81,6 +81,23 @@ test.each<Case>([
     ],
   },
   {
+    name: 'a fallback gets a silenced end that has waited for another silenced alert',
+    setup: setup(withFallback, { groupBy: 'team', notifyResolvedWhenMuted: true }),
+    steps: [
+      answer(1, 403),
+      fire(10),
+      { at: 200, do: 'silence', alert: 'DatabaseDown', for: 1200 },
+      { at: 200, do: 'silence', alert: 'DiskFull', for: 1200 },
+      fire(210, 'DiskFull'),
+      resolve(300),
+      resolve(400, 'DiskFull'),
+      answer(800, 200),
+    ],
+    until: 700,
+    deadLetters: ['chat/webhook: DatabaseDown'],
+    accepted: ['2m15s sms/webhook fallback: DatabaseDown', '7m15s sms/webhook fallback: DatabaseDown resolved'],
+  },
+  {
     name: 'a digest leaves out what was silenced',
     setup: setup(limited),
     steps: [...held, { at: 100, do: 'silence', alert: 'DatabaseDown', for: 800 }],

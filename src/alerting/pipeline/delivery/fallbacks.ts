@@ -350,6 +350,8 @@ export class Fallbacks {
     await prepareWithGroup(flushed, present)
     const notification = presentNotification(flushed, present, clock.now())
     const { now } = notification
+    // The ends wait while another alert of the group fires and is suppressed, so the group must keep them.
+    if (flushed.notifyResolvedWhenMuted && notification.alerts.length === 0) return false
     // The fallback does not stand in, so it gets nothing again.
     const onlyEnds = { repeatInterval: Number.MAX_SAFE_INTEGER, renotify: undefined }
     const results = fallbacks.flatMap((fallback) => {

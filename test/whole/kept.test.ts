@@ -98,6 +98,35 @@ test.each<Case>([
     accepted: ['2m15s sms/webhook fallback: DatabaseDown', '7m15s sms/webhook fallback: DatabaseDown resolved'],
   },
   {
+    name: 'the fallback of a fallback gets an alert that fires again while its digest still fails',
+    setup: setup(
+      {},
+      {
+        receivers: [
+          { name: 'chat', ...through('webhook'), ...limited, ...withFallback },
+          { name: 'sms', ...through('webhook'), fallback: { receiver: 'phone', after: 120 } },
+          { name: 'phone', ...through('webhook') },
+        ],
+      },
+    ),
+    steps: [
+      answer(1, 403),
+      { at: 1, do: 'answer', receiver: 'sms', with: 403 },
+      ...held,
+      resolve(1000),
+      fire(1900),
+      answer(3000, 200),
+    ],
+    until: 2900,
+    deadLetters: ['sms/webhook: DiskFull'],
+    accepted: [
+      '4m15s phone/webhook fallback: DiskFull',
+      '10m20s phone/webhook fallback digest: DatabaseDown',
+      '17m0s phone/webhook fallback digest resolved: DatabaseDown resolved',
+      '35m20s phone/webhook fallback digest: DatabaseDown',
+    ],
+  },
+  {
     name: 'a digest leaves out what was silenced',
     setup: setup(limited),
     steps: [...held, { at: 100, do: 'silence', alert: 'DatabaseDown', for: 800 }],

@@ -56,7 +56,10 @@ export function withoutKnownAlerts(digest: Notification, fallback: string, sourc
 
   // Once a fallback has the digest, `OpenDigests` sends it the ends. But an alert that has dipped between two flushes is no news to its group.
   const waitsHere = (receipt: Receipt): boolean =>
-    receipt.state === 'held' && isOpen(receipt) && receipt.digestKey === groupKey
+    receipt.state === 'held' &&
+    isOpen(receipt) &&
+    // A fallback that fails has been handed the alert with only one of the digests.
+    (receipt.digestKey === groupKey || digest.fallbackFor !== undefined)
   const missed = unknown.filter(
     (alert) =>
       !isResolvedAt(alert, now) && groupsOf(alert).some((key) => waitsHere(receipts.of(key, origin.of)(alert.labels))),

@@ -43,13 +43,11 @@ export function withoutKnownAlerts(digest: Notification, fallback: string, sourc
   const digestKeys = [own.envelope, ...ofWindow, ...siblings.map(({ envelope }) => envelope)].map(
     (each) => each.groupKey,
   )
-  const groupsOf = ({ labels }: Alert): readonly string[] =>
-    own.entries.get(labels.fingerprint)?.flatMap(({ source }) => source?.groupKey ?? []) ?? []
   const isKnown = (alert: Alert): boolean =>
     // If the fallback of a step has the alert at all, it gets the end in the way in which it got the alert.
     (isResolvedAt(alert, now) && alert.annotations.has(escalatedFromAnnotation)) ||
     coming.some(({ entries }) => entries.has(alert.labels.fingerprint)) ||
-    [...groupsOf(alert), ...digestKeys].some((key) => hasAlert(key, alert))
+    [...groupsOf(alert, own), ...digestKeys].some((key) => hasAlert(key, alert))
   const listed = digest.alerts.slice(1)
   const unknown = listed.filter((alert) => !isKnown(alert))
   if (!hasMessage(groupKey)) return withListedAlerts(digest, unknown)
@@ -62,10 +60,23 @@ export function withoutKnownAlerts(digest: Notification, fallback: string, sourc
     (receipt.digestKey === groupKey || digest.fallbackFor !== undefined)
   const missed = unknown.filter(
     (alert) =>
-      !isResolvedAt(alert, now) && groupsOf(alert).some((key) => waitsHere(receipts.of(key, origin.of)(alert.labels))),
+      !isResolvedAt(alert, now) &&
+      groupsOf(alert, own).some((key) => waitsHere(receipts.of(key, origin.of)(alert.labels))),
   )
   const open = listed.filter((alert) => !isResolvedAt(alert, now) && hasAlert(groupKey, alert))
   return withListedAlerts(digest, missed.length > 0 ? [...missed, ...open] : [])
+}
+
+/** Whether this is a digest for a fallback that has got all of its alerts from their groups while it waited. */
+export function isOvertaken(waiting: Notification, sources: Omit<Sources, 'isUndelivered'>): boolean {
+  if (waiting.origin.kind !== 'digest' || waiting.fallbackFor === undefined) return false
+  const digest = sources.queue.get(originOfKey(waiting.groupKey).groupKey)
+  const { hasAlert } = readFallback(waiting, sources)
+  return waiting.alerts.slice(1).every((alert) => groupsOf(alert, digest).some((key) => hasAlert(key, alert)))
+}
+
+function groupsOf({ labels }: Alert, digest: QueuedNotice | undefined): readonly string[] {
+  return digest?.entries.get(labels.fingerprint)?.flatMap(({ source }) => source?.groupKey ?? []) ?? []
 }
 
 /** What all integrations of a fallback have got from a group or a digest. The key is the one that this has at its own receiver. */
@@ -75,7 +86,10 @@ interface FallbackState {
   readonly hasAlert: (key: string, alert: Alert) => boolean
 }
 
-function readFallback(redirected: Notification, { loops, receipts }: Sources): FallbackState {
+function readFallback(
+  redirected: Notification,
+  { loops, receipts }: Pick<Sources, 'loops' | 'receipts'>,
+): FallbackState {
   const { failed } = originOfKey(redirected.groupKey)
   const known = new Map<string, readonly (Target & { readonly receiptOf: ReceiptOf })[]>()
   const targetsOf = (key: string) => {

@@ -139,6 +139,18 @@ function mayRepeat(evidence: Evidence, message: Message, previous: Message): boo
   if (isResent && evidence.viewsDuring(member, at - 2 * 60_000, at).some(({ isPartitioned }) => isPartitioned))
     return true
   if (firing.some((alert) => isNewsAgain(evidence, alert, { message, previous }))) return true
+  // A new episode is news to a fallback that has missed the end, if its receiver has meanwhile accepted a message without the old one.
+  const isNewEpisode = (alert: string) =>
+    between.some(({ episodes }) => (episodes.get(alert) ?? 0) > previous.at) &&
+    evidence.accepted.some(
+      (other) =>
+        other.at > previous.at &&
+        other.at <= at &&
+        receiverOf(other.endpoint) !== receiverOf(endpoint) &&
+        !other.firing.includes(alert) &&
+        alertsOf(other).some((each) => setups.some((setup) => areGrouped(setup, alert, each))),
+    )
+  if (message.isFallback && !message.isDigest && firing.some(isNewEpisode)) return true
   if (new Set(setups.map((setup) => identityOf(setup, endpoint))).size > 1) return true
   // A group that opens again after an edit of its matchers has another key, which the title of a chat message does not show.
   const isEdited = evidence.setups.some(({ routes = [] }) => routes.some(({ spelling }) => spelling))

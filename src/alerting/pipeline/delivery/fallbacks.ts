@@ -309,8 +309,26 @@ export class Fallbacks {
     if (outage.groups.size === 0) bus.emit({ type: 'fallback started', receiver, fallback: fallback.receiver })
     outage.groups.add(group)
     const sources = { ...this.#options, isUndelivered: (digest: GroupHandle) => this.#undelivered.has(digest) }
-    const next = redirect(withoutKnownAlerts(notification, fallback.receiver, sources), fallback.receiver)
+    const news = withoutKnownAlerts(this.#withNewEpisodes(notification), fallback.receiver, sources)
+    const next = redirect(news, fallback.receiver)
     if (next.alerts.length > 0) void this.notify(annotate(next), this.#handleFor(next, group))
+  }
+
+  /** An alert that fires again after the receiver has got its end is news, even to a fallback that has not got that end. */
+  #withNewEpisodes(notification: Notification): Notification {
+    const { origin, alerts, now, fallbackFor: receiver = notification.receiver } = notification
+    if (origin.kind !== 'group') return notification
+    const original = { ...notification, receiver, groupKey: origin.groupKey }
+    let at = 0
+    for (const { last } of this.#options.loops.targetsOf(original, undefined)) {
+      const statusOf = loggedStates(last, false)
+      for (const alert of alerts)
+        if (last && !isResolvedAt(alert, now) && statusOf(alert.labels) !== 'firing')
+          at = Math.max(at, Math.min(alert.startsAt.at, last.at))
+    }
+    return at > (notification.renotify?.at ?? 0)
+      ? { ...notification, renotify: { at, reason: 'new alerts added' } }
+      : notification
   }
 
   /** Resolves with true if the fallbacks need no further notification either. */

@@ -43,6 +43,7 @@ function deadlineFor(evidence: Evidence, message: Message, alerts: readonly stri
   const canClose = (view: View) =>
     view.isActive &&
     accepts(view, endpoint, member) &&
+    !keepsDigestOpen(view, message) &&
     !alerts.some((alert) => view.mayFire.has(alert) || isPostponed(view, alert))
   for (const { from, to, setup } of stretches(views, canClose)) {
     const origins = stepReceivers.includes(receiver)
@@ -134,6 +135,12 @@ function deadlineFor(evidence: Evidence, message: Message, alerts: readonly stri
 
 function isEverSuppressed(view: View, alert: string): boolean {
   return routesOf(view.setup, alert).some((route) => isSuppressedOn(view, alert, route))
+}
+
+/** An end in a fallback's digest waits while all alerts that still fire are suppressed. Alone, it would close their incident. */
+function keepsDigestOpen(view: View, { isDigest, isFallback, firing }: Message): boolean {
+  const open = firing.filter((alert) => view.mayFire.has(alert))
+  return isDigest && isFallback && open.length > 0 && open.every((alert) => isEverSuppressed(view, alert))
 }
 
 /** With `notify_resolved_when_muted`, an end waits while it would close the incident of an alert that fires, but is suppressed. */

@@ -127,6 +127,28 @@ test.each<Case>([
     ],
   },
   {
+    name: 'a group does not repeat the new episode that a digest has just named',
+    setup: setup({ ...limited, ...through('webhook', false) }),
+    steps: [...held, resolve(100), fire(598)],
+    until: 1000,
+    accepted: [first, '10m0s chat/webhook digest: DatabaseDown'],
+  },
+  {
+    name: 'a new episode follows a silence, although its digest had the old one as known',
+    setup: setup({ ...limited, ...through('webhook', false) }, { groupBy: 'team' }),
+    steps: [
+      fire(10),
+      fire(30, 'DiskFull'),
+      resolve(100),
+      resolve(100, 'DiskFull'),
+      fire(300),
+      { at: 500, do: 'silence', alert: 'DatabaseDown', for: 180 },
+    ],
+    until: 1000,
+    accepted: ['0m15s chat/webhook: DatabaseDown', '12m5s chat/webhook: DatabaseDown'],
+    deadLetters: ['chat/webhook: TocsinDigest,DiskFull'],
+  },
+  {
     name: 'a digest leaves out what was silenced',
     setup: setup(limited),
     steps: [...held, { at: 100, do: 'silence', alert: 'DatabaseDown', for: 800 }],

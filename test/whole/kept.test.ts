@@ -149,6 +149,38 @@ test.each<Case>([
     deadLetters: ['chat/webhook: TocsinDigest,DiskFull'],
   },
   {
+    name: 'a short episode is a dead letter although a fallback has an earlier one',
+    setup: setup(
+      {},
+      {
+        groupBy: 'team',
+        receivers: [
+          { name: 'chat', ...through('webhook'), ...withFallback },
+          { name: 'sms', ...through('webhook', false) },
+        ],
+      },
+    ),
+    steps: [
+      answer(1, 403),
+      fire(10, 'Pod1'),
+      fire(10, 'Pod2'),
+      answer(200, 200),
+      resolve(300, 'Pod2'),
+      answer(400, 503),
+      fire(410, 'Pod2'),
+      resolve(480, 'Pod2'),
+      answer(600, 200),
+      { at: 600, do: 'silence', alert: 'Pod2', for: day },
+    ],
+    until: 1000,
+    accepted: [
+      '2m15s sms/webhook fallback: Pod1, Pod2',
+      '4m15s chat/webhook: Pod1, Pod2',
+      '5m15s chat/webhook: Pod1, Pod2 resolved',
+    ],
+    deadLetters: ['chat/webhook: Pod2'],
+  },
+  {
     name: 'a digest leaves out what was silenced',
     setup: setup(limited),
     steps: [...held, { at: 100, do: 'silence', alert: 'DatabaseDown', for: 800 }],

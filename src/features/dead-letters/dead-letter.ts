@@ -85,7 +85,12 @@ export function missingAlerts(
   const receiptOf = receipts.of(notification.groupKey, integration)
   return notification.alerts.filter((alert) => {
     const own = receiptOf(alert.labels)
-    if (isOpen(own) || atFallbacks.some((target) => isOpen(target.receiptOf(alert.labels)))) return false
+    // What a fallback has got before the integration got an end is about an earlier episode.
+    const endedAt = own.state === 'named' ? (own.at ?? 0) : 0
+    const isAtFallback = atFallbacks
+      .map((target) => target.receiptOf(alert.labels))
+      .some((each) => each.state !== 'none' && isOpen(each) && (each.at ?? endedAt) >= endedAt)
+    if (isOpen(own) || isAtFallback) return false
     return since === undefined ? !isResolvedAt(alert, notification.now) : own.state === 'none' || (own.at ?? 0) < since
   })
 }

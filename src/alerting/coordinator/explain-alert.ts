@@ -5,6 +5,7 @@ import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { ConfigOrigin } from '../../model/config-origin.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification, NotificationReason } from '../../model/notification.ts'
+import { stepKey } from '../../model/origin.ts'
 import { hour, type Instant } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
@@ -130,7 +131,10 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
   const snapshot = snapshotOf({ route, key, labels, alerts: member === undefined ? [...alerts, subject] : alerts }, now)
   const flushes = group && sources.flushesOf(group)
   const explain = (what: Subject) => explainAddresses(what, alert.labels, sources)
-  const steps = (group && member && escalator.of(group)?.stepsFor(member)) ?? []
+  const escalating = group && escalator.of(group)
+  const steps = (member && escalating?.stepsFor(member)) ?? []
+  // A step that a reload has removed is only owed its ends.
+  const keysInForce = new Set(escalating?.steps.map((step) => stepKey(key, step)))
   return {
     route,
     groupKey: key,
@@ -147,7 +151,8 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
       explain({
         snapshot,
         handle,
-        flushes: flushes && { ...flushes, first: dueAt ?? flushes.first },
+        flushes:
+          flushes && keysInForce.has(snapshot.groupKey) ? { ...flushes, first: dueAt ?? flushes.first } : undefined,
       })
         .slice(0, 1)
         .map((address) => ({ ...address, dueAt })),
@@ -155,7 +160,7 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
   }
 }
 
-/** A group, or a step of it. `handle` and `flushes` are undefined if the group does not exist. */
+/** A group, or a step of it. `handle` and `flushes` are undefined if the group does not exist, and `flushes` also for a removed step. */
 interface Subject {
   readonly snapshot: Notification
   readonly handle: GroupHandle | undefined

@@ -40,7 +40,7 @@ export function laterOutcomes(context: LiveContext, group: ExplainedGroup, later
     own: (row) => laterProgress(context, row, later),
     fallback: (row) => ifNotified(fallbackProgress(context, row)),
     // Whether a step is reached until then depends on people, so its row only says when it would be.
-    step: (row) => (row.dueAt === undefined ? ifNotified(deliveryProgress(context, row)) : awaitedStep(row)),
+    step: (row) => (isAwaited(row) ? awaitedStep(row) : ifNotified(deliveryProgress(context, row))),
   })
 }
 
@@ -131,13 +131,16 @@ function fallbackProgress(context: LiveContext, row: Row): Progress | undefined 
 }
 
 function stepProgress(context: LiveContext, row: Row): Progress | undefined {
-  // A step that has the alert already, from a message about others, has no news when it is due.
-  const isNews = row.receipt.state !== 'named' || row.next?.at === row.dueAt || row.next?.by === 'digest'
   // During the start delay, no review has stopped the wait of a suppressed alert yet.
-  if (row.dueAt !== undefined && isNews) return row.group.suppressions.length > 0 ? undefined : awaitedStep(row)
+  if (isAwaited(row)) return row.group.suppressions.length > 0 ? undefined : awaitedStep(row)
   const progress = presentProgress(context, row)
   // A step that is due does not wait for a flush. The alert was acknowledged before it was sent, or the step was removed.
   return progress.state === 'waiting' && progress.next === undefined ? undefined : progress
+}
+
+/** A step that has the alert already, from a message about others, has no news when it is due. Nor has one whose message had no room for it. */
+function isAwaited({ dueAt, receipt: { state }, next }: Row): boolean {
+  return dueAt !== undefined && (state === 'none' || state === 'held' || next?.at === dueAt || next?.by === 'digest')
 }
 
 function awaitedStep({ dueAt, next }: Row): Progress {

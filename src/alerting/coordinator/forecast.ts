@@ -102,7 +102,9 @@ export class Forecaster {
     const dropped = this.#held(target).filter(({ isListed, isNew }) => isNew && !isListed)
     let dropAt = dropped[0]?.dueAt ?? never
     const isStep = this.#snapshot.origin.kind === 'step'
-    const waits = this.#playWaits(isStep ? about : undefined)
+    // A step gets an acknowledged alert only along with others, so their waits count.
+    const isAcknowledged = about && this.#sources.acknowledgements.find(about.fingerprint)
+    const waits = this.#playWaits(isStep && !isAcknowledged ? about : undefined)
     let [scheduled, last, hasEnds] = [this.#flushes.first, target.last, true]
     for (let count = 0; count < maxFlushes; count++) {
       const { at, reasons } = waits?.nextNewWait(scheduled) ?? { at: scheduled, reasons: [] }

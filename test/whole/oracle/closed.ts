@@ -1,4 +1,4 @@
-// Invariant 4. With `send_resolved`, whoever was sent a firing alert is sent its end, and the incident of a digest is closed.
+// Invariant 4. With `send_resolved`, whoever was sent a firing alert is sent its end, and the incident of a group or a digest is closed.
 
 import { stepReceivers, teams } from '../scenario.ts'
 import type { Message } from '../trace.ts'
@@ -19,12 +19,22 @@ export function* whatWasOpenedIsClosed(evidence: Evidence): Generator<string> {
       if (deadline !== undefined && !later.some((each) => each.at <= deadline && isEnd(each)))
         yield `the end of ${alert} has not followed ${evidence.describe(message)} by ${evidence.time(deadline)}`
     }
-    if (!message.isDigest || !message.isFiring) continue
-    // Both sides of a partition send a digest under one key, and the later one counts.
+    if (!message.isFiring || (message.key === '' && !message.isDigest)) continue
+    // Both sides of a partition send under one key, and the later one counts.
     if (evidence.allDuring(message.at, message.at).some(({ isPartitioned }) => isPartitioned)) continue
-    if (later.some(({ key, isDigest, isFiring, at }) => key === message.key && isDigest && isFiring && at > message.at))
+    if (
+      later.some(
+        ({ key, isDigest, isFiring, at }) =>
+          key === message.key && isDigest === message.isDigest && isFiring && at > message.at,
+      )
+    )
       continue
-    const deadline = message.firing.every((name) => name in teams) && deadlineFor(evidence, message, message.firing)
+    const setup = evidence.setupAt(message.at, message.member)
+    const alerts = message.isDigest
+      ? message.firing
+      : evidence.alerts.filter((other) => message.firing.some((alert) => areGrouped(setup, alert, other)))
+    const deadline =
+      alerts.length > 0 && alerts.every((name) => name in teams) && deadlineFor(evidence, message, alerts)
     const isClosed = (time: number) =>
       later.some(({ key, isFiring, at }) => key === message.key && !isFiring && at <= time)
     if (deadline && deadline + noticeInterval < evidence.trace.end && !isClosed(deadline + noticeInterval))

@@ -142,7 +142,10 @@ function whyOutOfOrder(
     answer !== undefined &&
     hadSteps(answer) &&
     answer.to <= at &&
-    !evidence.hasLostDisk(answer.to, answer.to) &&
+    !evidence.hasLostDisk(
+      answer.to,
+      evidence.viewsDuring(member, answer.to, at).find(({ isUp }) => isUp)?.from ?? at,
+    ) &&
     !isTried(answer.to - evidence.lag)
   )
     return `bypasses whoever had acknowledged ${alert} until ${evidence.time(answer.to)}`

@@ -167,13 +167,14 @@ export class Generation {
     const { clock, startAt, escalator } = this.#options
     const { nextFlush: phase, route } = group
     const from = Math.max(clock.now(), startAt())
-    const { waits, steps = [], flushBeforeStep = phase } = escalator.of(group) ?? {}
+    const { waits, steps = [], flushBeforeStep = phase } = escalator.viewOf(group) ?? {}
     const first = Math.max(Math.min(phase, flushBeforeStep), from)
     return {
       first,
       phase,
       interval: route.groupInterval,
-      escalation: waits && steps.length > 0 ? { waits, from } : undefined,
+      // A new group is first reviewed at its flush.
+      escalation: waits && steps.length > 0 ? { waits, from: escalator.of(group) ? from : first } : undefined,
     }
   }
 

@@ -106,13 +106,13 @@ export class Escalator {
       .current()
       .dispatcher.groupsWithKey(origin.groupKey)
       .find(({ route }) => route.id === routeId)
-    return (group && this.#viewOf(group))?.amend(notification) ?? notification
+    return (group && this.viewOf(group))?.amend(notification) ?? notification
   }
 
   /** Returns the steps that `escalateNow` would page for an alert. */
   stepsOnRequest(alert: Alert): readonly Step[] {
     const tried = this.#triedReceivers(alert)
-    return this.#groupsWith(alert.labels).flatMap((group) => this.#viewOf(group)?.stepOnRequest(alert, tried) ?? [])
+    return this.#groupsWith(alert.labels).flatMap((group) => this.viewOf(group)?.stepOnRequest(alert, tried) ?? [])
   }
 
   /**
@@ -227,7 +227,7 @@ export class Escalator {
   }
 
   /** Returns the escalation of a group, or what it would be if it began now. Undefined if the group has neither steps nor a wait. */
-  #viewOf(group: Group): EscalatingGroup | undefined {
+  viewOf(group: Group): EscalatingGroup | undefined {
     const { records } = this.#sources
     const hasSteps = group.route.escalate.length > 0 || records.usedSteps(group).length > 0
     // A wait whose steps a reload has removed must still see answers, because the next reload may bring steps back.
@@ -236,7 +236,7 @@ export class Escalator {
   }
 
   #adopt(group: Group): EscalatingGroup | undefined {
-    const adopted = this.#viewOf(group)
+    const adopted = this.viewOf(group)
     if (adopted === undefined || this.#groups.has(group)) return adopted
     this.#groups.set(group, adopted)
     this.#byId.set(adopted.waits.id, adopted)

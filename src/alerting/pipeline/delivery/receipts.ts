@@ -108,8 +108,8 @@ export class Receipts {
         // The time in the entry is only about the alerts of its own notification.
         const hasTime = hold ? receipt.state !== 'none' : isOpen(receipt)
         const status = isOpen(receipt) ? 'firing' : 'resolved'
-        // Without send_resolved, an episode is over as soon as the group has recorded its end.
-        const isOver = last?.firing.length === 0 && this.#options.sendsResolved(integration) === false
+        // Without send_resolved, an episode has ended as soon as the group has recorded its end.
+        const hasEnded = last?.firing.length === 0 && this.#options.sendsResolved(integration) === false
         return {
           state: 'held',
           status,
@@ -117,7 +117,7 @@ export class Receipts {
           dueAt,
           isRetried: envelope.dueAt <= clock.now() && dueAt > clock.now(),
           digestKey: envelope.groupKey,
-          earlier: entry.source?.isNew || isOver ? undefined : { ...earlier, ...(!hasTime && { at: undefined }) },
+          earlier: entry.source?.isNew || hasEnded ? undefined : { ...earlier, ...(!hasTime && { at: undefined }) },
         }
       }
       if (hold === undefined || heldIn === undefined || last === undefined || receipt.state === 'none') return receipt

@@ -59,6 +59,7 @@ export class OpenDigests {
     for (const key of this.#closing.keys()) this.#release(key)
   }
 
+  /** The receivers that have an open digest. */
   receivers(): readonly string[] {
     return this.#open.values().map(({ envelope }) => envelope.receiver)
   }

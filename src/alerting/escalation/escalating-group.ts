@@ -112,6 +112,7 @@ export class EscalatingGroup {
 
   stop(): void {
     this.#isStopped = true
+    this.waits.passOn()
     this.cancelTimer()
     for (const delivery of this.#deliveries.values()) delivery.release()
   }

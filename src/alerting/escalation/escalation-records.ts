@@ -20,7 +20,7 @@ export function groupId(groupKey: string, receiver: string): string {
 }
 
 /** Identifies the records of a group. Routes do not share them, even if they have the same matchers and receiver. */
-export function recordId({ key, name, route }: Group): string {
+export function recordId({ key, name, route }: Pick<Group, 'key' | 'name' | 'route'>): string {
   return groupId(key, route.receiver + twinNumber(route, name))
 }
 

@@ -6,7 +6,7 @@ import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { Notification } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
-import { type Group, snapshotOf } from '../dispatch/group.ts'
+import { type Group, groupKeyFor, snapshotOf } from '../dispatch/group.ts'
 import { type EscalationRecords, recordId } from './escalation-records.ts'
 import type { EscalationSources } from './escalation-sources.ts'
 import { type Answer, advance, answerOf, hasBegunAgain, outlastsDip, type Progress } from './progress.ts'
@@ -152,6 +152,17 @@ export class GroupWaits {
     const since = Math.min(now - after, runningSince(wait) ?? now)
     const requests = [...(wait.requests ?? []).filter(({ step }) => step !== id), { step: id, author }]
     this.#setWait({ since, changedAt: now, requestedAt: Math.max(now, wait.requestedAt + 1), requests })
+  }
+
+  /** Call this when the group stops. If it has kept its key through an edit of its route, the next group looks for the wait under the new key. */
+  passOn(): void {
+    const { hasForeignKey, size, route, labels, name } = this.#group
+    if (!hasForeignKey || size > 0) return
+    this.#sources.records.setWait(
+      recordId({ key: groupKeyFor(route, labels), name, route }),
+      this.wait,
+      route.groupInterval,
+    )
   }
 
   /** Goes by the records again. Call this when they were moved along with the wall clock. */

@@ -248,14 +248,14 @@ describe('the explanation', () => {
       {},
       '20m',
       '',
-      `${paged} Next: repetition at 16:15:30. c (webhook), escalation from a: waiting. Next: notification at 12:33:30, unless the alert is acknowledged or suppressed.`,
+      `${paged} Next: repetition at 16:15:30. c (webhook), escalation from a: waiting. Next: notification at 12:33:30, unless an alert of its group is acknowledged or suppressed.`,
     ],
     [
       'of a later time',
       {},
       '20m',
       '&at=2026-01-05T13:00:00Z',
-      `${paged} c (webhook), escalation from a: waiting. Next: notification at 12:33:30, unless the alert is acknowledged or suppressed.`,
+      `${paged} c (webhook), escalation from a: waiting. Next: notification at 12:33:30, unless an alert of its group is acknowledged or suppressed.`,
     ],
     ['of the past', {}, '1h', '&at=2026-01-05T12:20:00Z', paged],
     [

@@ -10,7 +10,7 @@ import {
   type Outcome,
   type TraceEvent,
 } from '../trace.ts'
-import { chainOf, integrationOf, receiverOf, routesOf, wayOf } from './answers.ts'
+import { areGrouped, chainOf, integrationOf, receiverOf, routesOf, wayOf } from './answers.ts'
 import { accepts, type Evidence, longestBackoff, maxHeadStart, names, noticeInterval } from './evidence.ts'
 import { isMuted, isSuppressedOn, stretches, type View } from './knowledge.ts'
 
@@ -252,6 +252,17 @@ class Judge {
         ))
     )
       return undefined
+    const isAnswered = ({ silenced, acknowledged }: View, other: string) =>
+      silenced.has(other) || acknowledged.has(other)
+    // A review has seen the answers that were there when the question was asked, except during the start delay.
+    const hasNewAnswer = (view: View) =>
+      [...view.firing].some(
+        (other) =>
+          areGrouped(view.setup, alert, other) &&
+          isAnswered(view, other) &&
+          !(first?.isActive && isAnswered(first, other)),
+      )
+    if (row.next?.event === 'escalation' && views.some(hasNewAnswer)) return undefined
     const arrives = this.#messages(row).some(
       (each) =>
         isAccepted(each) && (names(each, alert) || each.isCut) && each.at >= askedAt - this.#lag && each.at <= deadline,
@@ -302,7 +313,7 @@ class Judge {
     if (answer.assumes !== undefined && this.#hasChanged()) return true
     // In the future, the alerts of the present keep firing.
     const when = suppression?.reason === 'inhibited' ? Math.min(time, this.#time) : time
-    return this.#evidence.possibleViews(this.#asked.member, when - this.#lag, when).some((view) => {
+    return this.#evidence.possibleViews(this.#asked.member, when - this.#lag - 1, when).some((view) => {
       if (suppression?.reason === 'silenced') return view.silenced.has(alert)
       if (suppression?.reason === 'inhibited')
         return view.setup.inhibits && alert === 'DiskFull' && view.firing.has('DatabaseDown')

@@ -17,6 +17,7 @@ import type { LoadScope } from '../config/load-config.ts'
 import { newlyRefused, statusOf } from '../config/parts/part-snapshots.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
 import { Escalator, type EscalatorOptions } from '../escalation/escalator.ts'
+import { entryKey } from '../notification-log/log-entry.ts'
 import type { Recipient } from '../pipeline/delivery/fallbacks.ts'
 import { EndedSilences } from '../silences/ended-silences.ts'
 import type { DeliveryChainOptions } from './delivery-chain.ts'
@@ -90,6 +91,7 @@ export class Coordinator {
       startAt,
       current: () => this.current,
     })
+    options.bus.on('alert acknowledged', ({ fingerprint }) => this.#retainEntriesOf(fingerprint))
     options.alerts.setReferenceSource(() => this.#alertsInGroups())
     this.#gcTimer = every(options.clock, inhibitorGcInterval, () =>
       this.#current?.inhibitor.dropResolved(options.clock.now()),
@@ -256,5 +258,17 @@ export class Coordinator {
     this.deliveries.configure(next.config.receivers, next.receivers)
     next.dispatcher.adoptGroups(replaced?.dispatcher, alerts.includingPendingResolves(), now)
     this.escalator.adoptGroups()
+  }
+
+  /** No flush renews the entries of an alert while it is suppressed. Without them, it would be sent as new although it is acknowledged. */
+  #retainEntriesOf(fingerprint: Fingerprint): void {
+    const { alerts, notificationLog } = this.#options
+    const alert = alerts.get(fingerprint)
+    for (const {
+      key,
+      route: { receiver },
+    } of (alert && this.#current?.dispatcher.groupsOf(alert.labels)) ?? [])
+      for (const { name, index } of this.current.receivers.get(receiver) ?? [])
+        notificationLog.retain(entryKey(key, { receiver, name, index }))
   }
 }

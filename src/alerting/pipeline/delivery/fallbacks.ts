@@ -15,7 +15,7 @@ import type { DeliveryLoops, GroupHandle, Target } from './delivery-loops.ts'
 import { holdIn } from './entry-data.ts'
 import { isOvertaken, withoutKnownAlerts } from './fallback-digest.ts'
 import { annotate, redirect } from './fallback-notification.ts'
-import { loggedStates } from './notification-update.ts'
+import { isLeftOpen, loggedStates } from './notification-update.ts'
 import { prepareWithGroup, presentNotification } from './present-notification.ts'
 import { isOpen, type ReceiptOf, type Receipts } from './receipts.ts'
 
@@ -381,13 +381,8 @@ export class Fallbacks {
       const isSending = targets.some(({ activity }) => activity?.attempt && isFiring(activity.attempt.notification))
       const sent = targets.map(({ integration, last }) => {
         const receiptOf = receipts.of(next.groupKey, integration)
-        // A digest may have reported the last ends, but it cannot close the incident of the group.
-        const unclosed = loggedStates(
-          holdIn(last?.data)?.hasIncident && last?.firing.length === 0 ? last : undefined,
-          false,
-        )
         const alerts = next.alerts.filter(
-          (alert) => isOpen(receiptOf(alert.labels)) || (isResolvedAt(alert, now) && unclosed(alert.labels)),
+          (alert) => isOpen(receiptOf(alert.labels)) || (isResolvedAt(alert, now) && isLeftOpen(last)),
         )
         const hasEnds = alerts.some((alert) => isResolvedAt(alert, now))
         return !hasEnds || loops.notifyOne(annotate({ ...next, alerts, ...onlyEnds }), redirected, integration)

@@ -153,12 +153,22 @@ function earlierEnds(last: LoggedNotification, isNotice: boolean): (alert: Alert
   }
 }
 
+/** Whether a group's incident is still open, although a digest has reported or dropped all of its alerts. Any end of the group closes it. */
+export function isLeftOpen(last: LoggedNotification | undefined): boolean {
+  return last?.firing.length === 0 && holdIn(last.data)?.hasIncident === true
+}
+
 /** Returns the alerts of a notification that an integration with this entry may get. See `StepOrigin.withheld`. */
-export function alertsFor(last: LastNotification | undefined, { alerts, origin }: Notification): readonly Alert[] {
+export function alertsFor(
+  last: LoggedNotification | undefined,
+  { alerts, origin, now }: Notification,
+): readonly Alert[] {
   if (origin.kind !== 'step' || origin.withheld.length === 0) return alerts
   const withheld = new Set(origin.withheld)
   const statusOf = loggedStates(last, false)
-  return alerts.filter(({ labels }) => !withheld.has(labels.fingerprint) || statusOf(labels) === 'firing')
+  const isOwed = (alert: Alert): boolean =>
+    statusOf(alert.labels) === 'firing' || (isLeftOpen(last) && isResolvedAt(alert, now))
+  return alerts.filter((alert) => !withheld.has(alert.labels.fingerprint) || isOwed(alert))
 }
 
 function reasonForOwed(firing: readonly Alert[], resolved: readonly Alert[]): NotificationReason {

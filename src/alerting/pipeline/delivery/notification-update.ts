@@ -76,7 +76,8 @@ export function findUpdate(notification: Notification, context: UpdateContext): 
   // `OpenDigests` knows which ends are owed, even if the last message has left their alerts out.
   const isEarlier =
     ended.length > 0 && last !== undefined && origin.kind !== 'digest end' ? earlierEnds(last, isNotice) : () => false
-  const resolved = ended.filter((alert) => isOwedAlert(alert) || !isEarlier(alert))
+  const isNewEnd = (alert: Alert): boolean => isOwedAlert(alert) || !isEarlier(alert)
+  const resolved = ended.filter(isNewEnd)
   if (firing.length + resolved.length === 0) return undefined
 
   const withheld = origin.kind === 'step' ? new Set(origin.withheld) : undefined
@@ -106,8 +107,11 @@ export function findUpdate(notification: Notification, context: UpdateContext): 
   if (reason === undefined) return undefined
   const isFirst = reason === 'first notification'
   const ownIdentity = identityIn(undefined, isNotice)
+  // An earlier end that the entry lacks may never have been sent, because it was suppressed.
+  const statusOf = loggedStates(resolved.length === ended.length ? undefined : last, isNotice)
+  const logged = ended.filter((alert) => isNewEnd(alert) || statusOf(alert.labels))
   const identities =
-    identityOf === ownIdentity && resolved.length === ended.length ? compared : identify(firing, ended, ownIdentity)
+    identityOf === ownIdentity && resolved.length === logged.length ? compared : identify(firing, logged, ownIdentity)
   return {
     reason,
     ...((reason === 'new alerts added' || notification.repeated) && { added: addedAlerts(firing, notification, last) }),
@@ -115,7 +119,7 @@ export function findUpdate(notification: Notification, context: UpdateContext): 
       ? firing
       : resolved.length === ended.length
         ? alerts
-        : alerts.filter((alert) => !isResolvedAt(alert, now) || isOwedAlert(alert) || !isEarlier(alert)),
+        : alerts.filter((alert) => !isResolvedAt(alert, now) || isNewEnd(alert)),
     previous: isFirst ? undefined : ownData(last?.data),
     hasIncident: !isFirst && hold?.hasIncident !== false,
     lastNotified: last?.at,

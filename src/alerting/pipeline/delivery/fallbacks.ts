@@ -4,7 +4,7 @@
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { DeliveryPolicy, Fallback } from '../../../model/delivery-policy.ts'
-import { firingIn, type Notification } from '../../../model/notification.ts'
+import { firingIn, type Notification, withRenotification } from '../../../model/notification.ts'
 import { fallbackKey, originOfKey } from '../../../model/origin.ts'
 import { type Duration, hour, type Instant, second } from '../../../model/time/instant.ts'
 import type { Timer } from '../../../platform/event-loop/clock.ts'
@@ -297,7 +297,7 @@ export class Fallbacks {
     const preparing = prepareWithGroup(undelivered.notification, present)
     if (preparing !== undefined) await preparing
     if (this.#undelivered.get(group) !== undelivered) return
-    const notification = presentNotification(undelivered.notification, present, clock.now())
+    const notification = this.#withNewEpisodes(presentNotification(undelivered.notification, present, clock.now()))
     if (!this.#isNeeded(notification)) {
       undelivered.checkAt = undelivered.notification.now + notification.untilNextFlush + gracePeriod
       return
@@ -309,14 +309,14 @@ export class Fallbacks {
     if (outage.groups.size === 0) bus.emit({ type: 'fallback started', receiver, fallback: fallback.receiver })
     outage.groups.add(group)
     const sources = { ...this.#options, isUndelivered: (digest: GroupHandle) => this.#undelivered.has(digest) }
-    const news = withoutKnownAlerts(this.#withNewEpisodes(notification), fallback.receiver, sources)
-    const next = redirect(news, fallback.receiver)
+    const next = redirect(withoutKnownAlerts(notification, fallback.receiver, sources), fallback.receiver)
     if (next.alerts.length > 0) void this.notify(annotate(next), this.#handleFor(next, group))
   }
 
   /** An alert that fires again after the receiver has got its end is news, even to a fallback that has not got that end. */
   #withNewEpisodes(notification: Notification): Notification {
     const { origin, alerts, now, fallbackFor: receiver = notification.receiver } = notification
+    // At a step, the escalation says what is news again.
     if (origin.kind !== 'group') return notification
     const original = { ...notification, receiver, groupKey: origin.groupKey }
     let at = 0
@@ -326,9 +326,7 @@ export class Fallbacks {
         if (last && !isResolvedAt(alert, now) && statusOf(alert.labels) !== 'firing')
           at = Math.max(at, Math.min(alert.startsAt.at, last.at))
     }
-    return at > (notification.renotify?.at ?? 0)
-      ? { ...notification, renotify: { at, reason: 'new alerts added' } }
-      : notification
+    return withRenotification(notification, [{ at, reason: 'new alerts added' }])
   }
 
   /** Resolves with true if the fallbacks need no further notification either. */

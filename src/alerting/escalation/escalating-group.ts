@@ -304,7 +304,8 @@ export class EscalatingGroup {
     reasons: readonly (Renotification | undefined)[],
   ): Notification {
     const { steps, group, waits } = this
-    const own = steps.find((step) => stepKey(group.key, step) === notification.groupKey)
+    // The key at a step's fallback begins with that of the step.
+    const own = steps.find((step) => notification.groupKey.startsWith(stepKey(group.key, step)))
     if (own === undefined) return notification
     const { requests = [], requestedAt } = waits.wait
     const requested = steps.findLast(({ id }) => requests.some(({ step }) => step === id))?.after ?? 0

@@ -5,7 +5,7 @@ import type { DeliveryChain } from '../../alerting/coordinator/delivery-chain.ts
 import { entryKey } from '../../alerting/notification-log/log-entry.ts'
 import { isOpen } from '../../alerting/pipeline/delivery/receipts.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
-import type { IntegrationRef } from '../../model/integration-name.ts'
+import { type IntegrationRef, isSameIntegration } from '../../model/integration-name.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification, NotificationReason } from '../../model/notification.ts'
 import { isFromOutbox, type Origin, originOfKey, type StepOrigin } from '../../model/origin.ts'
@@ -78,15 +78,14 @@ export function missingAlerts(
   { integration, since }: { readonly integration: IntegrationRef; readonly since?: Instant },
   { fallbacks, receipts }: LetterSources,
 ): readonly Alert[] {
-  const atFallbacks = fallbacks
-    .addressesOf(notification)
-    .slice(1)
-    .flatMap(({ targets }) => targets)
+  const [address, ...others] = fallbacks.addressesOf(notification)
+  const atFallbacks = others.flatMap(({ targets }) => targets)
+  const last = address?.targets.find((target) => isSameIntegration(target.integration, integration))?.last
   const receiptOf = receipts.of(notification.groupKey, integration)
   return notification.alerts.filter((alert) => {
     const own = receiptOf(alert.labels)
-    // What a fallback has got before the integration got an end is about an earlier episode.
-    const endedAt = own.state === 'named' ? (own.at ?? 0) : 0
+    // What a fallback has got before the alert began is about an earlier episode, if the integration has since been notified without it.
+    const endedAt = Math.min(alert.startsAt.at, last?.at ?? 0)
     const isAtFallback = atFallbacks
       .map((target) => target.receiptOf(alert.labels))
       .some((each) => each.state !== 'none' && isOpen(each) && (each.at ?? endedAt) >= endedAt)

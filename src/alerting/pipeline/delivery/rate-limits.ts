@@ -178,10 +178,10 @@ export class RateLimits {
   }
 }
 
-/** Whether a held copy adds nothing to the one that was sent: it has the same state, or is the end of an earlier episode. */
+/** Whether a held copy adds nothing to the one that was sent: it has the same state, or an earlier one. */
 function isCoveredBy(held: Alert, sent: Alert, now: Instant): boolean {
   // In both copies, only a resolved alert has an end.
-  if (isResolvedAt(sent, now)) return isResolvedAt(held, now)
+  if (isResolvedAt(sent, now)) return isResolvedAt(held, now) || held.updatedAt.at < sent.endsAt.at
   return !isResolvedAt(held, now) || held.updatedAt.at < sent.updatedAt.at
 }
 

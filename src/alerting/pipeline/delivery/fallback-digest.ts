@@ -5,6 +5,7 @@ import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import { escalatedFromAnnotation } from '../../../model/escalation.ts'
 import type { Notification } from '../../../model/notification.ts'
 import { fallbackKey, originOfKey } from '../../../model/origin.ts'
+import type { Instant } from '../../../model/time/instant.ts'
 import { withListedAlerts } from '../outbox/digest-summary.ts'
 import { digestEnvelope } from '../outbox/outbox-entry.ts'
 import type { QueuedNotice, QueuedNotices } from '../outbox/queued-notices.ts'
@@ -29,13 +30,11 @@ export function withoutKnownAlerts(digest: Notification, fallback: string, sourc
   const { groupKey, receiver, dueAt } = own.envelope
   const { hasMessage, hasAlert } = readFallback(redirect(digest, fallback), sources)
   const siblings = queue.digestsOf({ receiver }).filter((other) => other !== own)
-  const coming = siblings.filter(
-    (other) =>
-      digest.fallbackFor === undefined &&
-      other.envelope.groupKey < groupKey &&
-      isUndelivered(other) &&
-      !hasMessage(other.envelope.groupKey),
+  const { passedOn = [], unsent = [] } = Object.groupBy(
+    siblings.filter(({ envelope }) => envelope.groupKey < groupKey),
+    ({ envelope }) => (hasMessage(envelope.groupKey) ? 'passedOn' : 'unsent'),
   )
+  const coming = digest.fallbackFor === undefined ? unsent.filter(isUndelivered) : []
   // Those of the same window may have been delivered since the fallback got them.
   const ofWindow = loops
     .targetsOf({ ...digest, receiver, origin: { kind: 'notice' } }, undefined)
@@ -46,6 +45,8 @@ export function withoutKnownAlerts(digest: Notification, fallback: string, sourc
   const isKnown = (alert: Alert): boolean =>
     // If the fallback of a step has the alert at all, it gets the end in the way in which it got the alert.
     (isResolvedAt(alert, now) && alert.annotations.has(escalatedFromAnnotation)) ||
+    // The end of an episode belongs to the first digest that had it, whose entry in the notification log may no longer list it.
+    (isResolvedAt(alert, now) && passedOn.some((other) => heldStart(alert, other) === heldStart(alert, own))) ||
     coming.some(({ entries }) => entries.has(alert.labels.fingerprint)) ||
     [...groupsOf(alert, own), ...digestKeys].some((key) => hasAlert(key, alert))
   const listed = digest.alerts.slice(1)
@@ -79,6 +80,11 @@ function groupsOf({ labels }: Alert, digest: QueuedNotice | undefined): readonly
   return digest?.entries.get(labels.fingerprint)?.flatMap(({ source }) => source?.groupKey ?? []) ?? []
 }
 
+/** Returns the start of the episode for which a digest holds an alert, if it does. */
+function heldStart({ labels }: Alert, digest: QueuedNotice): Instant | undefined {
+  return digest.entries.get(labels.fingerprint)?.[0]?.alert.startsAt.at
+}
+
 /** What all integrations of a fallback have got from a group or a digest. The key is the one that this has at its own receiver. */
 interface FallbackState {
   readonly hasMessage: (key: string) => boolean
@@ -103,8 +109,9 @@ function readFallback(
   return {
     hasMessage: (key) => targetsOf(key).every(({ last }) => last !== undefined),
     hasAlert(key, alert) {
+      // An alert that the store has forgotten seems to have ended just now.
       const [status, since] = isResolvedAt(alert, redirected.now)
-        ? ['resolved', alert.endsAt.at]
+        ? ['resolved', Math.min(alert.endsAt.at, alert.updatedAt.at)]
         : ['firing', alert.startsAt.at]
       return (known.get(key) ?? targetsOf(key))
         .map(({ receiptOf }) => receiptOf(alert.labels))

@@ -1,0 +1,72 @@
+// Outages in which a page was once lost, late or doubled, in a way that the oracle cannot see.
+
+import { expect, test } from 'vitest'
+import { play } from './play.ts'
+import type { Receiver, Setup, Step } from './scenario.ts'
+import { isAccepted, type Trace } from './trace.ts'
+
+const fire = (at: number, alert = 'DiskFull'): Step => ({ at, do: 'fire', alert })
+const resolve = (at: number, alert = 'DiskFull'): Step => ({ at, do: 'resolve', alert })
+const down = (at: number, receiver = 'chat'): Step => ({ at, do: 'answer', receiver, with: 503 })
+const up = (at: number, receiver = 'chat'): Step => ({ at, do: 'answer', receiver, with: 200 })
+const fallback = (receiver: string) => ({ fallback: { receiver, after: 60 } })
+const webhook = { kind: 'webhook', sendResolved: true } as const
+const limited = { ...fallback('sms'), limit: { notifications: 1, per: 300 } }
+
+/** DiskFull waits in a digest that fails. */
+const held = [fire(10, 'HighLatency'), down(100), fire(110)]
+
+/** All receivers work again at 2000 s. */
+function outage(
+  named: Record<string, Partial<Receiver>>,
+  steps: readonly Step[],
+  { members = 1, ...more }: Partial<Setup> & { members?: number } = {},
+): Promise<Trace> {
+  const receivers = Object.entries(named).map(([name, each]) => ({ name, integrations: [webhook], ...each }))
+  const setup: Setup = { groupBy: 'team', groupWait: 5, groupInterval: 60, repeatInterval: 14_400, receivers, ...more }
+  return play({ members, lifetime: 86_400, setup, steps: [...steps, { at: 2000, do: 'look' }] })
+}
+
+/** Returns the seconds at which a receiver has accepted DiskFull in a state, until it has caught up after the outage. */
+function times({ messages, start }: Trace, receiver: string, status: 'firing' | 'resolved'): readonly number[] {
+  return messages
+    .filter((each) => isAccepted(each) && each.endpoint === `${receiver}/webhook` && each[status].includes('DiskFull'))
+    .map(({ at }) => (at - start) / 1000)
+    .filter((at) => at < 2400)
+}
+
+test.each<[string, readonly Step[]]>([
+  ['a new episode', [resolve(320), fire(620)]],
+  ['an acknowledgement that runs out', [{ at: 320, do: 'acknowledge', alert: 'DiskFull', for: 300 }]],
+])("a step's second fallback is paged for %s", async (_, steps) => {
+  const trace = await outage(
+    { chat: {}, second: fallback('deputy'), deputy: fallback('lead'), lead: {} },
+    [down(0, 'second'), fire(10), down(300, 'deputy'), ...steps],
+    { escalate: [{ after: 47, receiver: 'second' }] },
+  )
+  expect(times(trace, 'lead', 'firing')).toHaveLength(1)
+})
+
+test('without send_resolved, an episode that has reached no one is a dead letter although a fallback has the one before', async () => {
+  const chat = { ...fallback('sms'), integrations: [{ ...webhook, sendResolved: false }] }
+  const steps = [down(0), fire(10), up(200), down(300, 'sms'), resolve(320), down(600), fire(620), resolve(800)]
+  const { deadLetters } = await outage({ chat, sms: {} }, steps)
+  expect(deadLetters).toMatchObject([{ endpoint: 'chat/webhook', alerts: ['DiskFull'] }])
+})
+
+test.each(['chat', 'sms'])('%s gets an end once, although several failing digests have it', async (receiver) => {
+  const steps = [fire(120, 'DatabaseDown'), fire(305, 'CertExpiry'), resolve(570), resolve(700, 'DatabaseDown')]
+  const trace = await outage({ chat: limited, sms: {} }, [...held, ...steps])
+  expect(times(trace, receiver, 'resolved')).toHaveLength(1)
+})
+
+test('a fallback does not get an end again when the store forgets the alert', async () => {
+  const chat = { ...limited, integrations: [webhook, { ...webhook, kind: 'webhook2' }] } as const
+  const steps = [...held, fire(305, 'CertExpiry'), resolve(400), fire(520), resolve(1000)]
+  expect(times(await outage({ chat, sms: {} }, steps), 'sms', 'resolved')).toEqual([420, 1020])
+})
+
+test('the attempts of two members count once towards a rate limit after a digest has left an alert out', async () => {
+  const steps: Step[] = [...held, fire(120, 'DatabaseDown'), { at: 340, do: 'silence', alert: 'DiskFull', for: 300 }]
+  expect(times(await outage({ chat: limited, sms: {} }, steps, { members: 2 }), 'sms', 'firing')).toEqual([665])
+})

@@ -64,10 +64,8 @@ function* namedInTime(evidence: Evidence, debt: Debt): Generator<string> {
         evidence.delayOf(receiver, from) + (index < depth ? (receiver.fallback?.after ?? 0) * 1000 + evidence.lag : 0)
       const deadline = from + evidence.flushTime(setup) + chain.reduce((sum, each, index) => sum + wait(each, index), 0)
       if (deadline >= to) continue
-      const since = episodeStart(evidence, debt, from)
-      const isNamed = (message: Message) =>
-        message.at >= since && message.at <= deadline && (message.firing.includes(alert) || message.isCut)
-      if (!toChain(evidence, debt).some(isNamed))
+      const isNamed = (message: Message) => message.at <= deadline && (message.firing.includes(alert) || message.isCut)
+      if (!inEpisode(evidence, debt, from).some(isNamed))
         yield `${alert} fires from ${evidence.time(from)}, and ${endpoint} has not learnt it by ${evidence.time(deadline)}`
     }
   }
@@ -80,9 +78,7 @@ function* namedOrDeadLetter(evidence: Evidence, debt: Debt): Generator<string> {
   for (const stretch of stretches(views, (view) => view.firing.has(alert) && passes(view, debt))) {
     const { from, to, setup } = stretch
     if (from + evidence.flushTime(setup) + 2000 >= to || to > end || isExcused(evidence, debt, stretch)) continue
-    const since = episodeStart(evidence, debt, from)
-    if (toChain(evidence, debt).some((message) => message.at >= since && (names(message, alert) || message.isCut)))
-      continue
+    if (inEpisode(evidence, debt, from).some((message) => names(message, alert) || message.isCut)) continue
     const fallbacks = evidence.setups.flatMap((each) =>
       chainOf(each, receiverOf(endpoint)).slice(1).flatMap(endpointsOf),
     )
@@ -117,23 +113,18 @@ function isExcused(evidence: Evidence, debt: Debt, { from, to }: Stretch): boole
   return isRerouted || isResent || isLeftOut || (hangs && isKilled) || evidence.hasLostDisk(from, end)
 }
 
-/** Returns the messages that the integration, or any fallback, has accepted. */
-function toChain({ accepted }: Evidence, { endpoint }: Debt): readonly Message[] {
-  return accepted.filter((message) => message.endpoint === endpoint || message.isFallback)
-}
-
 /**
- * Returns the time before which no message counts for the present episode: the integration has learnt of an end then, or a flush has certainly
- * recorded one. As in Alertmanager, an alert that resolves and fires again between two flushes, or while it is suppressed, is no news.
+ * Returns the messages to the integration, or to any fallback, that count for the present episode. They follow the last end that the integration
+ * has learnt or a flush has certainly recorded, and the last end under their own key.
+ * As in Alertmanager, an alert that resolves and fires again between two flushes, or while it is suppressed, is no news.
  */
-function episodeStart(evidence: Evidence, debt: Debt, before: number): number {
+function inEpisode(evidence: Evidence, debt: Debt, before: number): readonly Message[] {
   const { member, views, alert, endpoint } = debt
-  if (evidence.hasLostDisk(0, before) || evidence.hasSeveralWays(alert, receiverOf(endpoint))) return 0
+  const toChain = evidence.accepted.filter((message) => message.endpoint === endpoint || message.isFallback)
+  if (evidence.hasLostDisk(0, before) || evidence.hasSeveralWays(alert, receiverOf(endpoint))) return toChain
   const isKnown = ({ at }: Message) =>
     evidence.viewsDuring(member, at - evidence.lag, before).some((view) => view.isUp && !view.firing.has(alert))
-  const ends = evidence.accepted.filter(
-    (each) => each.endpoint === endpoint && each.at < before && each.resolved.includes(alert) && isKnown(each),
-  )
+  const ends = toChain.filter((each) => each.at < before && each.resolved.includes(alert) && isKnown(each))
   const isRecorded = (view: View) =>
     !view.mayFire.has(alert) &&
     passes(view, debt) &&
@@ -148,7 +139,12 @@ function episodeStart(evidence: Evidence, debt: Debt, before: number): number {
         .viewsDuring(member, from - 1, from - 1)
         .every((view) => view.firing.has(alert) && passes(view, debt) && view.setup === setup),
   )
-  return Math.max(ends.at(-1)?.at ?? 0, recorded.at(-1)?.from ?? 0)
+  const since = Math.max(ends.findLast((end) => end.endpoint === endpoint)?.at ?? 0, recorded.at(-1)?.from ?? 0)
+  const hasEnded = (message: Message) =>
+    ends.some(
+      (end) => end === message || (end.endpoint === message.endpoint && end.key === message.key && end.at > message.at),
+    )
+  return toChain.filter((message) => message.at >= since && !hasEnded(message))
 }
 
 /** A silence that runs until its end, and is longer than `remind_before`, gets its reminder. */

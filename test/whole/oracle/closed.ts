@@ -1,7 +1,7 @@
 // Invariant 4. With `send_resolved`, whoever was sent a firing alert is sent its end, and the incident of a group or a digest is closed.
 
 import { stepReceivers, teams } from '../scenario.ts'
-import type { Message } from '../trace.ts'
+import { isAccepted, type Message } from '../trace.ts'
 import { areGrouped, chainOf, integrationOf, receiverOf, routesOf, wayOf } from './answers.ts'
 import { accepts, type Evidence, names, noticeInterval } from './evidence.ts'
 import { isSuppressedOn, sendsMutedEnds, stretches, type View } from './knowledge.ts'
@@ -128,12 +128,7 @@ function deadlineFor(evidence: Evidence, message: Message, alerts: readonly stri
             .viewsDuring(other.member, at, other.at)
             .some((view) => view.isUp && alerts.some((alert) => view.firing.has(alert)))),
     )
-    // Exception 14. A notification that is held beyond a partition replaces the entry too, without any message.
-    const mayBeHeldElsewhere = views.some(
-      (view) => view.from <= at && view.isPartitioned && chainOf(view.setup, receiver)[0]?.limit,
-    )
-    if ((isReplaced || (mayBeHeldElsewhere && stepReceivers.includes(receiver))) && evidence.views.length > 1)
-      return undefined
+    if ((isReplaced || mayBeHeldElsewhere(evidence, message)) && evidence.views.length > 1) return undefined
     // Exception 3. The members share a digest, and any of them takes out an end that it suppresses.
     const deciding = isDirect(evidence, { ...message, isFallback: false })
       ? between
@@ -141,6 +136,29 @@ function deadlineFor(evidence: Evidence, message: Message, alerts: readonly stri
     return ways.size > 1 || deciding.some(isExcused) || evidence.hasLostDisk(since, deadline) ? undefined : deadline
   }
   return undefined
+}
+
+/**
+ * Exception 14. A notification that is held beyond a partition replaces the entry too, without any message. That takes a step whose rate limit
+ * may be used up, and a member that has not sent it these alerts itself.
+ */
+function mayBeHeldElsewhere(evidence: Evidence, { endpoint, member, at, firing, isDigest }: Message): boolean {
+  const receiver = receiverOf(endpoint)
+  const view = evidence.viewsDuring(member, at, at).find(({ isPartitioned }) => isPartitioned)
+  const limit = view && chainOf(view.setup, receiver)[0]?.limit
+  if (!limit || !stepReceivers.includes(receiver)) return false
+  const near = evidence.trace.messages.filter(
+    (each) => each.endpoint === endpoint && Math.abs(each.at - at) <= limit.per * 1000,
+  )
+  const hasSent = (other: number) =>
+    near.some(
+      (each) =>
+        each.member === other &&
+        isAccepted(each) &&
+        each.at >= at - evidence.lag &&
+        firing.every((alert) => each.firing.includes(alert)),
+    )
+  return (isDigest || near.length > limit.notifications) && !evidence.views.every((_, other) => hasSent(other))
 }
 
 function isEverSuppressed(view: View, alert: string): boolean {

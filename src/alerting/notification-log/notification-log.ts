@@ -106,7 +106,7 @@ export class NotificationLog implements AsyncDisposable {
   }
 
   /**
-   * Changes what an entry says about some alerts, but not its time. Resolves like `record`.
+   * Changes what an entry says about some alerts. Its time grows by a millisecond, so that the other members take it over. Resolves like `record`.
    * @param states the right states of these alerts, by their identities. Undefined removes an alert from the entry.
    * @param data replaces that of the entry, if any state changes
    */
@@ -126,7 +126,14 @@ export class NotificationLog implements AsyncDisposable {
     ]
     const [firing, resolved] = [corrected('firing'), corrected('resolved')]
     if (`${firing} ${resolved}` === `${entry.firing} ${entry.resolved}`) return
-    this.#entries.set({ ...entry, ...(data && { data }), firing, resolved, version: entryVersion(entry) + 1 })
+    this.#entries.set({
+      ...entry,
+      ...(data && { data }),
+      firing,
+      resolved,
+      at: entry.at + 1,
+      version: entryVersion(entry) + 1,
+    })
     this.#listener(key)
     await this.#flush()
   }

@@ -27,7 +27,7 @@ export interface NotificationUpdate {
   readonly previous: DeliveryData | undefined
   /** Whether the integration has received a message about this group alone since the group began to fire. */
   readonly hasIncident: boolean
-  /** When the integration was last notified of this group, as all members of a cluster have it. Undefined if the notification log has no entry. */
+  /** When the integration was last notified of this group. Undefined if the notification log has no entry. */
   readonly lastNotified: Instant | undefined
   /** The identities of all firing alerts, for the notification log. `resolved` has those of all resolved alerts. */
   readonly firing: readonly string[]
@@ -36,8 +36,6 @@ export interface NotificationUpdate {
 
 export interface LoggedNotification extends LastNotification {
   readonly data?: DeliveryData
-  /** See `LogEntry.version`. */
-  readonly version?: Instant
   /** See `LogEntry.flushedAt`. */
   readonly flushedAt?: Instant
   /** When this instance received the entry from another member of the cluster. Undefined if this instance wrote the entry itself. */
@@ -124,7 +122,7 @@ export function findUpdate(notification: Notification, context: UpdateContext): 
         : alerts.filter((alert) => !isResolvedAt(alert, now) || isNewEnd(alert)),
     previous: isFirst ? undefined : ownData(last?.data),
     hasIncident: !isFirst && hold?.hasIncident !== false,
-    lastNotified: last?.version ?? last?.at,
+    lastNotified: last?.at,
     ...identities,
   }
 }

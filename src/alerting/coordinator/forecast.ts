@@ -85,13 +85,19 @@ export class Forecaster {
 
   /** Returns the first message. @param about only messages with this alert count */
   next(target: Recipient, about?: LabelSet): Forecast | undefined {
-    const [flush] = this.flushes(target, about)
     const { latest, nextAttempt } = target.activity ?? {}
     const isRetried = nextAttempt !== undefined && latest?.alerts.some(({ labels }) => labels.equals(about ?? labels))
     const waiting: Forecast[] = isRetried ? [{ at: nextAttempt, by: 'attempt' }] : []
     for (const { labels, dueAt, isListed } of this.#held(target))
       if (isListed && labels.equals(about ?? labels)) waiting.push({ at: dueAt, by: 'digest' })
-    return [...waiting, ...(flush ? [flush] : [])].sort((one, other) => one.at - other.at)[0]
+    let digestAt: Instant | undefined
+    for (const forecast of this.flushes(target, about)) {
+      waiting.push(forecast)
+      digestAt ??= forecast.at
+      // A later flush may be too urgent to be held, and then overtakes the digest.
+      if (forecast.by !== 'digest' || forecast.at > digestAt) break
+    }
+    return waiting.sort((one, other) => one.at - other.at)[0]
   }
 
   /** Yields the messages that the coming flushes cause. @param about only messages with this alert count */

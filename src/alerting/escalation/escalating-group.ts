@@ -55,8 +55,6 @@ export class EscalatingGroup {
   #timer: Timer | undefined
   #reviewAt: Instant = Number.POSITIVE_INFINITY
   #isStopped = false
-  /** The shared record of the used steps goes when the group closes at any member, which need not have sent their ends. */
-  #hasUsedSteps = false
 
   constructor(group: Group, sources: GroupSources) {
     this.group = group
@@ -209,8 +207,9 @@ export class EscalatingGroup {
   /** Resolves with true if nothing is left to deliver. @param flushed the group's own notification, if it is being flushed */
   async #review(flushed?: Notification): Promise<boolean> {
     await this.#advanced(flushed)
-    this.#hasUsedSteps ||= this.#sources.records.usedSteps(this.group).length > 0
-    if (!this.#hasUsedSteps) return !this.#isStopped
+    // The shared record of the used steps goes when the group closes at any member, which need not have sent their ends.
+    const hasEnds = flushed?.alerts.some((alert) => isResolvedAt(alert, flushed.now))
+    if (!hasEnds && this.#sources.records.usedSteps(this.group).length === 0) return !this.#isStopped
     // After a downtime, the group's own flush is due too. It brings another review, and must come first.
     if (flushed === undefined && this.group.nextFlush <= this.#sources.clock.now()) return false
     await this.#firstLine.headStart()

@@ -159,7 +159,11 @@ export class Escalator {
 
   /** The receivers of the steps that open groups have used. They are owed the ends, whatever a new configuration says. */
   usedReceivers(): Iterable<string> {
-    return this.#sources.records.usedReceivers()
+    const { isAlone, current } = this.#options
+    // Another member may still use the present steps until it is reloaded, too.
+    const steps =
+      this.#hasSteps && !isAlone() ? [...walkRoutes(current().config.route)].flatMap(({ escalate }) => escalate) : []
+    return [...this.#sources.records.usedReceivers(), ...steps.map(({ receiver }) => receiver)]
   }
 
   /** Yields each alert whose escalation has begun, once for each of its routes. */

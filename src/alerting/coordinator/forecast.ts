@@ -34,7 +34,9 @@ export interface Flushes {
   readonly phase: Instant
   readonly interval: Duration
   /** On a route with steps, there is a further flush when the wait of an alert begins again, but not before `from`. */
-  readonly escalation?: { readonly waits: GroupWaits; readonly from: Instant } | undefined
+  readonly escalation?:
+    | { readonly waits: GroupWaits; readonly nextStepAt: Instant | undefined; readonly from: Instant }
+    | undefined
 }
 
 export interface ForecastSources {
@@ -173,9 +175,10 @@ export class Forecaster {
         origin.kind === 'group' && awaitsFirstAttempt(receipt, this.#flushes.escalation?.waits.newsSince(alert))
           ? this.#passageAt(now, { hasEnds: true }).notification.nextStep
           : undefined
+      const stepAt = step && (step.at > now ? step.at : this.#flushes.escalation?.nextStepAt)
       const dueAt =
-        step && step.at > now && !this.#sources.acknowledgements.find(alert.labels.fingerprint)
-          ? Math.min(step.at, receipt.dueAt)
+        stepAt !== undefined && !this.#sources.acknowledgements.find(alert.labels.fingerprint)
+          ? Math.min(stepAt, receipt.dueAt)
           : receipt.dueAt
       const { passing } = this.#passageAt(dueAt, { hasEnds: true })
       const isListed = passing.has(alert) && (sendResolved || !isResolvedAt(alert, now))

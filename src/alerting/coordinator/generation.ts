@@ -167,14 +167,15 @@ export class Generation {
     const { clock, startAt, escalator } = this.#options
     const { nextFlush: phase, route } = group
     const from = Math.max(clock.now(), startAt())
-    const { waits, steps = [], flushBeforeStep = phase } = escalator.viewOf(group) ?? {}
+    const { waits, steps = [], nextStepAt, flushBeforeStep = phase } = escalator.viewOf(group) ?? {}
     const first = Math.max(Math.min(phase, flushBeforeStep), from)
     return {
       first,
       phase,
       interval: route.groupInterval,
       // A new group is first reviewed at its flush.
-      escalation: waits && steps.length > 0 ? { waits, from: escalator.of(group) ? from : first } : undefined,
+      escalation:
+        waits && steps.length > 0 ? { waits, nextStepAt, from: escalator.of(group) ? from : first } : undefined,
     }
   }
 

@@ -120,11 +120,16 @@ export class EscalatingGroup {
     return stepsOf(this.group.route, this.#sources.current())
   }
 
+  /** When the next step is due. Undefined if none is left, or if the wait does not run. */
+  get nextStepAt(): Instant | undefined {
+    const since = runningSince(this.waits.wait)
+    return since && this.steps.map(({ after }) => since + after).find((at) => at > this.#sources.clock.now())
+  }
+
   /** When the next step has the group flushed, so that the first line comes first. Undefined if that has all alerts. */
   get flushBeforeStep(): Instant | undefined {
-    const since = runningSince(this.waits.wait)
-    const next = since && this.steps.find(({ after }) => since + after > this.#sources.clock.now())
-    return next && this.#firstLineLacksAlerts ? since + next.after : undefined
+    const { nextStepAt } = this
+    return nextStepAt !== undefined && this.#firstLineLacksAlerts ? nextStepAt : undefined
   }
 
   get #firstLineLacksAlerts(): boolean {

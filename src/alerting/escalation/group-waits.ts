@@ -75,9 +75,9 @@ export class GroupWaits {
     return (stored?.renotify?.at ?? 0) > (own.renotify?.at ?? 0) ? stored : own
   }
 
-  /** Returns when the alert began, or its wait began again. An earlier message is no page for this wait. */
+  /** Returns when the alert began, or its wait began again. A dip does not count. An earlier message is no page for this wait. */
   newsSince(alert: Alert): Instant {
-    return Math.max(alert.startsAt.at, this.progressOf(alert)?.renotify?.at ?? 0)
+    return this.progressOf(alert)?.renotify?.at ?? alert.startsAt.at
   }
 
   /** Brings all waits up to date, and yields in between. @param flushed the group's own notification, if it is being flushed */

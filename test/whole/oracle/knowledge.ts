@@ -175,12 +175,15 @@ function castsDoubt({ type }: TraceEvent): boolean {
   return type === 'started' || type === 'healed'
 }
 
-function learn({ facts, setup }: MemberState, fact: Fact & Pick<KnownFact, 'at' | 'order'>): void {
+function learn({ facts, setup, activeFrom }: MemberState, fact: Fact & Pick<KnownFact, 'at' | 'order'>): void {
   const key = `${fact.kind}/${fact.id}`
   const known = facts.get(key)
   const since = known !== undefined && known.until > fact.at ? known.since : fact.at
   const longestDip = Math.max(setup.groupWait, setup.groupInterval) * 1000
-  const sinceDips = known !== undefined && known.until + longestDip >= fact.at ? known.sinceDips : fact.at
+  // No flush reports an end during the start delay, and a client that posts it again moves it.
+  const isMovedEnd = fact.until <= fact.at && fact.at < activeFrom
+  const sinceDips =
+    known !== undefined && (isMovedEnd || known.until + longestDip >= fact.at) ? known.sinceDips : fact.at
   facts.set(key, { ...fact, since, sinceDips })
 }
 

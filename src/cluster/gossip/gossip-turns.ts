@@ -130,9 +130,10 @@ export class GossipTurns implements Turns {
 
   end(key: string): void {
     const holder = this.#holderOf(key)
-    if (holder === this.#options.self) this.#report('ended', key)
     // The attempt of another member goes on, even if this one has nothing to send.
-    else if (holder !== undefined) return
+    if (holder !== undefined && holder !== this.#options.self) return
+    // The failures decide the order. If only one member forgot them, two could take themselves for the first.
+    if (holder !== undefined || this.failures(key) > 0) this.#report('ended', key)
     this.#underWay.delete(key)
     this.#forget(key)
   }
@@ -169,7 +170,10 @@ export class GossipTurns implements Turns {
     }
     if (logVersion < this.#options.logVersion(key) || (type === 'granted' && member !== this.#options.self)) return
     if (type === 'ended') {
-      if (this.#holderOf(key) === member) this.#forget(key)
+      const holder = this.#holderOf(key)
+      const { waiting, notBefore = 0 } = this.#attempts.get(key) ?? {}
+      const isIdle = holder === undefined && !waiting?.size && notBefore <= this.#now()
+      if (holder === member || isIdle) this.#forget(key)
       return
     }
     const attempts = this.#attemptsOf(key)

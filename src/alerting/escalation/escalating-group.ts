@@ -55,6 +55,8 @@ export class EscalatingGroup {
   #timer: Timer | undefined
   #reviewAt: Instant = Number.POSITIVE_INFINITY
   #isStopped = false
+  /** The steps that the shared record has had. It goes when the group closes at any member, which need not have sent their ends. */
+  readonly #usedSteps = new Map<string, Step>()
 
   constructor(group: Group, sources: GroupSources) {
     this.group = group
@@ -212,9 +214,9 @@ export class EscalatingGroup {
   /** Resolves with true if nothing is left to deliver. @param flushed the group's own notification, if it is being flushed */
   async #review(flushed?: Notification): Promise<boolean> {
     await this.#advanced(flushed)
-    // The shared record of the used steps goes when the group closes at any member, which need not have sent their ends.
+    // Ends may be owed even if the shared record has gone during a downtime.
     const hasEnds = flushed?.alerts.some((alert) => isResolvedAt(alert, flushed.now))
-    if (!hasEnds && this.#sources.records.usedSteps(this.group).length === 0) return !this.#isStopped
+    if (!hasEnds && this.#usedSteps.size === 0) return !this.#isStopped
     // After a downtime, the group's own flush is due too. It brings another review, and must come first.
     if (flushed === undefined && this.group.nextFlush <= this.#sources.clock.now()) return false
     await this.#firstLine.headStart()
@@ -333,9 +335,8 @@ export class EscalatingGroup {
   /** Returns the steps of the route, and those that the group had used before a reload removed them. */
   #allSteps(): readonly Step[] {
     const { group, steps } = this
-    const removed = this.#sources.records
-      .usedSteps(group)
-      .filter((used) => !steps.some((step) => isSameStep(step, used)))
+    for (const step of this.#sources.records.usedSteps(group)) this.#usedSteps.set(stepKey('', step), step)
+    const removed = [...this.#usedSteps.values()].filter((used) => !steps.some((step) => isSameStep(step, used)))
     return [...steps, ...removed.filter((step) => this.#owns(step))]
   }
 

@@ -82,8 +82,10 @@ export class ExpectedHeartbeat {
   received(at: Instant): void {
     const isFirst = this.#unsaved === undefined
     this.#unsaved = Math.max(at, this.#unsaved ?? at)
-    // A receipt that a crash loses would make the alert fire early.
-    if (isFirst) this.#checkAt(Math.max(this.#options.clock.now(), this.#checkedAt + minCheckInterval))
+    if (!isFirst) return
+    // A receipt that a crash loses would make the alert fire early. One that ends the alert must come before the next flush.
+    const pause = this.#firingAlert() === undefined ? minCheckInterval : 0
+    this.#checkAt(Math.max(this.#options.clock.now(), this.#checkedAt + pause))
   }
 
   /** Keeps the remaining time after the wall clock was changed by `by` milliseconds. */

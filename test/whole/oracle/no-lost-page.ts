@@ -75,9 +75,12 @@ function* namedInTime(evidence: Evidence, debt: Debt): Generator<string> {
 function* namedOrDeadLetter(evidence: Evidence, debt: Debt): Generator<string> {
   const { views, alert, endpoint } = debt
   const { deadLetters, end } = evidence.trace
+  // An alert becomes a dead letter when it resolves. A heartbeat may still be missing at the end.
+  const resolvedUntil = views.findLast(({ mayFire, from }) => !mayFire.has(alert) && from < end)?.to ?? 0
   for (const stretch of stretches(views, (view) => view.firing.has(alert) && passes(view, debt))) {
     const { from, to, setup } = stretch
-    if (from + evidence.flushTime(setup) + 2000 >= to || to > end || isExcused(evidence, debt, stretch)) continue
+    if (from + evidence.flushTime(setup) + 2000 >= to || to > resolvedUntil || isExcused(evidence, debt, stretch))
+      continue
     if (inEpisode(evidence, debt, from).some((message) => names(message, alert) || message.isCut)) continue
     const fallbacks = evidence.setups.flatMap((each) =>
       chainOf(each, receiverOf(endpoint)).slice(1).flatMap(endpointsOf),

@@ -135,8 +135,9 @@ class Judge {
     const { from = 0, to = 0 } = this.#episode ?? {}
     const own = this.#messages(row).filter((each) => each.member === member && each.at <= this.#time)
     const at = timeOf(row.at)
+    // The history has whole milliseconds.
     const hasFailed = own.some(
-      (each) => each.confirmedAt === undefined && each.at <= at && each.at > at - 2 * noticeInterval,
+      (each) => each.confirmedAt === undefined && each.at < at + 1 && each.at > at - 2 * noticeInterval,
     )
     const isOpen = (each: Message) =>
       Math.abs(each.at - at) < 100 &&
@@ -161,7 +162,12 @@ class Judge {
     const isNegative = row.state === 'not notified' || (row.state === 'waiting' && row.notifiedAt === undefined)
     // A message does not say by which of several ways it has come.
     if (this.#evidence.hasSeveralWays(alert, row.receiver) && !this.#isOnlyWay(row)) return undefined
-    if (isNegative && this.#confirmed().some((each) => this.#messages(row).includes(each)))
+    const isOfOtherRoute = ({ escalatedFrom }: Message) =>
+      escalatedFrom !== row.escalatedFrom &&
+      this.#asked.answer.outcomes.some(
+        (other) => other.receiver === row.receiver && other.escalatedFrom === escalatedFrom && other.notifiedAt,
+      )
+    if (isNegative && this.#confirmed().some((each) => this.#messages(row).includes(each) && !isOfOtherRoute(each)))
       return `${row.receiver} was notified`
     const isUntried = row.cause === 'ended too soon' || (row.state === 'waiting' && row.next === undefined)
     if (!isUntried || row.fallbackFor !== undefined) return undefined

@@ -22,8 +22,8 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   'what a digest has left out counts as notified': {
     seed: 22,
     file: 'alerting/pipeline/outbox/digest-review.ts',
-    right: 'else if (entry.source?.isNew)',
-    wrong: 'else if (false)',
+    right: 'if (source?.isNew)',
+    wrong: 'if (false)',
   },
   'an explanation takes the end of an alert for a notification of it': {
     seed: 26,

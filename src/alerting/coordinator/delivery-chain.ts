@@ -6,7 +6,7 @@ import type { DeliveryPolicy, DeliveryState } from '../../model/delivery-policy.
 import type { Notice } from '../../model/notice.ts'
 import type { DeliveryLoopOptions } from '../pipeline/delivery/delivery-loop.ts'
 import { DeliveryLoops, type Redelivery } from '../pipeline/delivery/delivery-loops.ts'
-import { isOvertaken } from '../pipeline/delivery/fallback-digest.ts'
+import { isNeedlessDigest } from '../pipeline/delivery/fallback-digest.ts'
 import { Fallbacks } from '../pipeline/delivery/fallbacks.ts'
 import { prepareWithGroup, presentNotification } from '../pipeline/delivery/present-notification.ts'
 import { RateLimits } from '../pipeline/delivery/rate-limits.ts'
@@ -40,7 +40,7 @@ export class DeliveryChain {
       refresh: (waiting) => {
         if (present.prepare(waiting.alerts)) return waiting
         const notification = presentNotification(this.#queue.stillQueued(waiting), present, clock.now())
-        return isOvertaken(notification, parts) ? { ...notification, alerts: [] } : notification
+        return isNeedlessDigest(notification, parts) ? { ...notification, alerts: [] } : notification
       },
     })
     this.#queue = new QueuedNotices({ ...options, onChange: (notice) => this.#outbox.changed(notice) })

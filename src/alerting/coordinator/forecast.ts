@@ -9,8 +9,9 @@ import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-s
 import type { GroupWaits } from '../escalation/group-waits.ts'
 import { type Outlook, PlayedWaits } from '../escalation/played-waits.ts'
 import { answerOf } from '../escalation/progress.ts'
+import { markIfDropped } from '../pipeline/delivery/entry-data.ts'
 import type { Recipient } from '../pipeline/delivery/fallbacks.ts'
-import { identityIn } from '../pipeline/delivery/notification-update.ts'
+import { identityIn, type LoggedNotification, notifiedAt } from '../pipeline/delivery/notification-update.ts'
 import { awaitsFirstAttempt } from '../pipeline/delivery/receipts.ts'
 import type { Passage, Pipeline, Suppression } from '../pipeline/pipeline.ts'
 import { isShift } from '../pipeline/shifts.ts'
@@ -106,8 +107,7 @@ export class Forecaster {
   *flushes(target: Recipient, about?: LabelSet): Generator<Forecast> {
     const { integration, sendResolved } = target
     const { loops, rateLimits } = this.#sources.deliveries
-    // A digest that leaves out a new alert takes it off the entry of its group.
-    const dropped = this.#held(target).filter(({ isListed, isNew }) => isNew && !isListed)
+    const dropped = this.#held(target).filter(({ isListed }) => !isListed)
     let dropAt = dropped[0]?.dueAt ?? never
     const isStep = this.#snapshot.origin.kind === 'step'
     // A step gets an acknowledged alert only along with others, so their waits count.
@@ -119,8 +119,7 @@ export class Forecaster {
       // Whether a step is reached again depends on people.
       if (at === never || (isStep && reasons.length > 0)) return
       if (last !== undefined && at >= dropAt) {
-        const gone = new Set(dropped.map(({ labels }) => labels).map(identityIn(last, false)))
-        last = { ...last, firing: last.firing.filter((identity) => !gone.has(identity)) }
+        last = withoutDropped(last, dropped)
         dropAt = never
       }
       const { notification: passed, isPostponed, changesAt } = this.#passageAt(at, { hasEnds })
@@ -133,7 +132,7 @@ export class Forecaster {
       if (update !== undefined) last = { at, firing: update.firing, resolved: update.resolved }
       hasEnds &&= isPostponed
       // A repeat needs more than the repeat interval. If this flush has passed that time without one, something else must change first.
-      const repeatAt = Math.min(last?.at ?? never, last?.receivedAt ?? never) + notification.repeatInterval + 1
+      const repeatAt = (last ? notifiedAt(last) : never) + notification.repeatInterval + 1
       const freeAt = about === undefined ? 0 : this.#endOfSuppressions(about, at)
       scheduled = firstFlushFrom(
         Math.max(at + 1, freeAt || Math.min(repeatAt > at ? repeatAt : never, changesAt, dropAt)),
@@ -221,4 +220,12 @@ export class Forecaster {
     if (reason === 'silenced') return Math.max(...by.map((id) => silences.get(id)?.endsAt.at ?? never))
     return (reason === 'inhibited' ? undefined : endOfMuting(this.#snapshot, timeIntervals, at)) ?? never
   }
+}
+
+/** Returns the entry of a group as `correctLog` leaves it, after a digest has left out these alerts. */
+function withoutDropped(last: LoggedNotification, dropped: readonly HeldAlert[]): LoggedNotification {
+  const identityOf = identityIn(last, false)
+  const byIdentity = new Map(dropped.map((held) => [identityOf(held.labels), held]))
+  const firing = last.firing.filter((identity) => !byIdentity.get(identity)?.isNew)
+  return { ...markIfDropped(last, (identity) => byIdentity.has(identity)), firing }
 }

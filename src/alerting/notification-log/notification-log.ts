@@ -1,7 +1,6 @@
 // Records what each integration was last notified of for each group, in memory and on disk. The pipeline reads these entries to decide
 // whether a notification is due (notification-reason.ts). They prevent a notification from being repeated early, even after a restart.
 
-import type { AlertStatus } from '../../model/alert.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import type { IntegrationRef } from '../../model/integration-name.ts'
 import type { DeliveryData } from '../../model/notification.ts'
@@ -33,7 +32,7 @@ export interface Delivered {
   readonly resolved: readonly string[]
   readonly repeatInterval: Duration
   /** Data that the integration needs for its next notification of the group, such as the id of a message. */
-  readonly data?: DeliveryData
+  readonly data?: DeliveryData | undefined
 }
 
 export interface NotificationLogOptions {
@@ -105,36 +104,10 @@ export class NotificationLog implements AsyncDisposable {
     this.#listener(key)
   }
 
-  /**
-   * Changes what an entry says about some alerts. Its time grows by a millisecond, so that the other members take it over. Resolves like `record`.
-   * @param states the right states of these alerts, by their identities. Undefined removes an alert from the entry.
-   * @param data replaces that of the entry, if any state changes
-   */
-  async correct(
-    key: string,
-    states: ReadonlyMap<string, AlertStatus | undefined>,
-    data?: LogEntry['data'],
-  ): Promise<void> {
-    const entry = this.#entries.get(key)
-    if (entry === undefined) return
-    const corrected = (status: AlertStatus): readonly string[] => [
-      ...new Set(
-        [...entry[status], ...states.keys()].filter(
-          (identity) => !states.has(identity) || states.get(identity) === status,
-        ),
-      ),
-    ]
-    const [firing, resolved] = [corrected('firing'), corrected('resolved')]
-    if (`${firing} ${resolved}` === `${entry.firing} ${entry.resolved}`) return
-    this.#entries.set({
-      ...entry,
-      ...(data && { data }),
-      firing,
-      resolved,
-      at: entry.at + 1,
-      version: entryVersion(entry) + 1,
-    })
-    this.#listener(key)
+  /** Replaces an entry with a changed copy. Its time grows by a millisecond, so that the other members take it over. Resolves like `record`. */
+  async correct(entry: LogEntry): Promise<void> {
+    this.#entries.set({ ...entry, at: entry.at + 1, version: entryVersion(entry) + 1 })
+    this.#listener(entry.key)
     await this.#flush()
   }
 

@@ -44,7 +44,7 @@ import type { DeliverySources } from '../delivery-sources.ts'
 import type { TraceStage } from '../stage.ts'
 import { Backoff } from './backoff.ts'
 import { DeliveryTurn } from './delivery-turn.ts'
-import { withIncluded } from './entry-data.ts'
+import { withIncluded, withUnsentEnds } from './entry-data.ts'
 import {
   alertsFor,
   findUpdate,
@@ -549,7 +549,7 @@ export class DeliveryLoop {
       firing,
       resolved,
       repeatInterval,
-      ...(data && { data }),
+      data: sender.sendResolved || resolved.length === 0 ? data : withUnsentEnds(data),
     })
     endSpan?.(0)
     this.#turn.end(this.#keyOf(pending))

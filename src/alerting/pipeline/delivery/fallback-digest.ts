@@ -59,17 +59,16 @@ export function withoutKnownAlerts(digest: Notification, fallback: string, sourc
     isOpen(receipt) &&
     // A fallback that fails has been handed the alert with only one of the digests.
     (receipt.digestKey === groupKey || digest.fallbackFor !== undefined)
+  const inGroup = receipts.byGroup(origin.of)
   const missed = unknown.filter(
-    (alert) =>
-      !isResolvedAt(alert, now) &&
-      groupsOf(alert, own).some((key) => waitsHere(receipts.of(key, origin.of)(alert.labels))),
+    (alert) => !isResolvedAt(alert, now) && groupsOf(alert, own).some((key) => waitsHere(inGroup(key)(alert.labels))),
   )
   const open = listed.filter((alert) => !isResolvedAt(alert, now) && hasAlert(groupKey, alert))
   return withListedAlerts(digest, missed.length > 0 ? [...missed, ...open] : [])
 }
 
 /** Whether this is a digest for a fallback that has got all of its alerts from their groups while it waited. */
-export function isOvertaken(waiting: Notification, sources: Omit<Sources, 'isUndelivered'>): boolean {
+export function isNeedlessDigest(waiting: Notification, sources: Omit<Sources, 'isUndelivered'>): boolean {
   if (waiting.origin.kind !== 'digest' || waiting.fallbackFor === undefined) return false
   const digest = sources.queue.get(originOfKey(waiting.groupKey).groupKey)
   const { hasAlert } = readFallback(waiting, sources)

@@ -13,7 +13,7 @@ import type { DeliverySources } from '../delivery-sources.ts'
 import type { QueuedNotices } from '../outbox/queued-notices.ts'
 import type { DeliveryLoops, GroupHandle, Target } from './delivery-loops.ts'
 import { holdIn } from './entry-data.ts'
-import { isOvertaken, withoutKnownAlerts } from './fallback-digest.ts'
+import { isNeedlessDigest, withoutKnownAlerts } from './fallback-digest.ts'
 import { annotate, redirect } from './fallback-notification.ts'
 import { isLeftOpen, loggedStates } from './notification-update.ts'
 import { prepareWithGroup, presentNotification } from './present-notification.ts'
@@ -267,7 +267,7 @@ export class Fallbacks {
   #isNeeded(notification: Notification): boolean {
     const { loops } = this.#options
     return (
-      !isOvertaken(notification, this.#options) &&
+      !isNeedlessDigest(notification, this.#options) &&
       loops
         .targetsOf(notification, undefined)
         // A resend has a later state than the notification that has failed.

@@ -88,7 +88,7 @@ export function findUpdate(notification: Notification, context: UpdateContext): 
   const compared = identify(firing, resolved, identityOf)
   const news = notificationReason({
     // What was held in this very millisecond may have preceded the reason to notify again.
-    last: hold && last?.at === now ? { ...last, at: now - 1 } : last && inOwnTime(last),
+    last: last && { ...last, at: Math.min(notifiedAt(last), hold && last.at === now ? now - 1 : last.at) },
     // A digest may have reported the last end, but it cannot close the incident of the group.
     ...(hold?.hasIncident && { isOpen: true }),
     ...compared,
@@ -179,9 +179,11 @@ function reasonForOwed(firing: readonly Alert[], resolved: readonly Alert[]): No
   return firing.length === 0 ? 'all alerts resolved' : resolved.length > 0 ? 'some alerts resolved' : 'new alerts added'
 }
 
-/** If another member with a fast clock has notified, its time would delay the next repeated notification, so the time of receipt counts. */
-function inOwnTime(last: LoggedNotification): LastNotification {
-  return last.receivedAt === undefined || last.receivedAt >= last.at ? last : { ...last, at: last.receivedAt }
+/** Returns the time from which the repeat interval counts. */
+export function notifiedAt({ at, receivedAt = at, data }: LoggedNotification): Instant {
+  const hold = holdIn(data)
+  // The time of a member with a fast clock would delay the repeat.
+  return (hold?.isDropped ? hold.sentAt : undefined) ?? Math.min(at, receivedAt)
 }
 
 /** Returns a function that says in which state an entry lists an alert, if it does. `Receipts` says what the integration really has. */

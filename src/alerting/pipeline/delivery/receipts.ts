@@ -10,7 +10,7 @@ import { entryKey, type LogEntry } from '../../notification-log/log-entry.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
 import { digestEnvelope, partKey } from '../outbox/outbox-entry.ts'
 import type { QueuedNotice, QueuedNotices } from '../outbox/queued-notices.ts'
-import { holdIn, includedIn } from './entry-data.ts'
+import { hasUnsentEnds, holdIn, includedIn } from './entry-data.ts'
 import { loggedStates } from './notification-update.ts'
 
 /** What an integration has of an alert. */
@@ -105,6 +105,9 @@ export class Receipts {
         if (entry === undefined) continue
         const accepted = sent(labels)
         if (accepted.state !== 'none') return accepted
+        // The member that has held the alert did not know of the group's message.
+        if (!hold && entry.source?.isNew && isOpen(receipt) && (last?.at ?? 0) >= entry.alert.startsAt.at)
+          return receipt
         // The time in the entry is only about the alerts of its own notification.
         const hasTime = hold ? receipt.state !== 'none' : isOpen(receipt)
         const status = isOpen(receipt) ? 'firing' : 'resolved'
@@ -135,7 +138,17 @@ export class Receipts {
         }
       if (receipt.status === 'resolved') return none
       // The alert was not new, or has gone with an earlier digest. Or its digest is closed, and no longer says what it had.
-      return { ...earlier, at: undefined }
+      return hold.isDropped ? earlier : { ...earlier, at: undefined }
+    }
+  }
+
+  /** Like `of`, for questions about the alerts of many groups. The entry of each group is read once. */
+  byGroup(integration: IntegrationRef): (groupKey: string) => ReceiptOf {
+    const known = new Map<string, ReceiptOf>()
+    return (groupKey) => {
+      const receiptOf = known.get(groupKey) ?? this.of(groupKey, integration)
+      known.set(groupKey, receiptOf)
+      return receiptOf
     }
   }
 
@@ -184,7 +197,7 @@ export class Receipts {
     const origin = originOfKey(groupKey)
     const statusOf = loggedStates(entry, isFromOutbox(origin))
     const included = includedIn(data)
-    const hasEnds = this.#options.sendsResolved(integration) === true
+    const hasEnds = this.#options.sendsResolved(integration) === true && !hasUnsentEnds(data)
     const message = {
       at,
       ...(origin.kind === 'digest' && { digestKey: groupKey }),

@@ -1,16 +1,15 @@
-// Decides what becomes of each entry of a digest that is due. A group counts as notified as soon as its alerts are held, so the group's entry in
-// the notification log is corrected if the digest says something else in the end, or nothing.
+// Decides what becomes of each entry of a digest that is due.
 
-import { type Alert, type AlertStatus, isResolvedAt } from '../../../model/alert.ts'
+import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import { escalatedFromAnnotation } from '../../../model/escalation.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
-import { holdIn, withHold } from '../delivery/entry-data.ts'
-import { identityIn } from '../delivery/notification-update.ts'
 import { reviewHeld } from '../delivery/present-notification.ts'
-import { isOpen, type Receipts } from '../delivery/receipts.ts'
+import { isOpen, type Receipt, type Receipts } from '../delivery/receipts.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
+import type { ReviewedAlert } from '../present-state.ts'
+import { type Correction, correctLog } from './correct-log.ts'
 import type { QueuedEntry } from './queued-notices.ts'
 
 export interface DigestContext extends DeliverySources {
@@ -41,8 +40,9 @@ export function reviewDigest(entries: readonly QueuedEntry[], context: DigestCon
   const { groupKey, integration, sendResolved, notificationLog, receipts, present, now } = context
   const isSent = notificationLog.get(entryKey(groupKey, integration)) !== undefined
   const receiptOf = receipts.of(groupKey, integration)
+  const inGroup = receipts.byGroup(integration)
   const hasNext = context.windowEnd(integration.receiver, now) !== undefined
-  const corrections = new Map<QueuedEntry, AlertStatus | undefined>()
+  const corrections: Correction[] = []
   const [listed, lost] = [new Map<string, Alert>(), new Map<string, Alert>()]
   const [finished, late]: [QueuedEntry[], QueuedEntry[]] = [[], []]
   const reviewed = reviewHeld(
@@ -54,6 +54,11 @@ export function reviewDigest(entries: readonly QueuedEntry[], context: DigestCon
     const entry = entries[index] as QueuedEntry
     const { fingerprint } = alert.labels
     const receipt = receiptOf(alert.labels)
+    // Beyond a partition, another member may have sent what this one has held.
+    if (!isSent && entry.source?.isNew && isDirectPage(inGroup(entry.source.groupKey)(alert.labels), entry)) {
+      finished.push(entry)
+      continue
+    }
     // No step is woken for an alert that has ended before the step has got it.
     const isUnsentStep = entry.source?.isNew === true && alert.annotations.has(escalatedFromAnnotation)
     // A firing alert of an integration that is gone reaches the new integrations through its group.
@@ -69,13 +74,11 @@ export function reviewDigest(entries: readonly QueuedEntry[], context: DigestCon
     }
     if (receipt.state === 'none' && verdict === 'rerouted' && hasNext && sendResolved && isEndOwedToStep(entry, now)) {
       late.push(entry)
-      corrections.set(entry, 'firing')
+      corrections.push({ entry, receipt, status: 'firing' })
       continue
     }
     finished.push(entry)
-    if (receipt.state !== 'none') corrections.set(entry, receipt.status)
-    else if (entry.source?.isNew) corrections.set(entry, undefined)
-    else if (verdict === 'rerouted') corrections.set(entry, 'firing')
+    corrections.push({ entry, receipt, status: statusAfter(entry, receipt, verdict) })
     if (
       receipt.state === 'none' &&
       entry.source?.isNew &&
@@ -94,40 +97,23 @@ export function reviewDigest(entries: readonly QueuedEntry[], context: DigestCon
   }
 }
 
+/** Whether a message of the group itself has had the firing alert of an entry. */
+function isDirectPage(receipt: Receipt, { alert }: QueuedEntry): boolean {
+  return receipt.state === 'named' && isOpen(receipt) && !receipt.digestKey && (receipt.at ?? 0) >= alert.startsAt.at
+}
+
+/** See `Correction.status`. */
+function statusAfter(
+  { source }: QueuedEntry,
+  receipt: Receipt,
+  verdict: ReviewedAlert['verdict'],
+): Correction['status'] {
+  if (receipt.state !== 'none') return receipt.status
+  if (source?.isNew) return 'nothing'
+  return verdict === 'rerouted' ? 'firing' : undefined
+}
+
 /** A step is owed the end of an alert that fires again without having reached it. Its group may have closed since, so only this entry knows that. */
 function isEndOwedToStep({ alert, source }: QueuedEntry, now: Instant): boolean {
   return source?.isNew === false && isResolvedAt(alert, now) && alert.annotations.has(escalatedFromAnnotation)
-}
-
-/** @param corrections what the integration really has of the alerts */
-function correctLog(
-  corrections: ReadonlyMap<QueuedEntry, AlertStatus | undefined>,
-  { integration, notificationLog, receipts, alerts, now, groupKey: digestKey }: DigestContext,
-): Promise<unknown> {
-  const receiptOf = receipts.of(digestKey, integration)
-  const writes: Promise<void>[] = []
-  for (const [groupKey, all] of Map.groupBy(corrections, ([{ source }]) => source?.groupKey)) {
-    const last = groupKey === undefined ? undefined : notificationLog.get(entryKey(groupKey, integration))
-    const hold = holdIn(last?.data)
-    if (last === undefined) continue
-    // A later notification of the group has all of its alerts again, unless this digest has been accepted later still.
-    const own = all.filter(([{ envelope, alert }]) => {
-      const receipt = receiptOf(alert.labels)
-      const isLater = receipt.state !== 'none' && (receipt.at ?? 0) > last.at
-      if (hold !== undefined) return hold.dueAt <= envelope.dueAt || isLater
-      // Only an alert that still fires is sure to have a group that will record its end.
-      const stored = alerts.get(alert.labels.fingerprint)
-      return isLater && isOpen(receipt) && stored !== undefined && !isResolvedAt(stored, now)
-    })
-    const dueAt = own[0]?.[0].envelope.dueAt
-    if (dueAt === undefined) continue
-    // The hold leads the receipts to the digest.
-    const data = hold
-      ? undefined
-      : withHold(last.data, { dueAt, hasIncident: last.firing.length > 0, sentAt: undefined })
-    const identityOf = identityIn(last, false)
-    const states = new Map(own.map(([{ alert }, status]) => [identityOf(alert.labels), status]))
-    writes.push(notificationLog.correct(last.key, states, data))
-  }
-  return Promise.all(writes)
 }

@@ -256,19 +256,18 @@ export class Coordinator {
     this.#endedSilences.setDefault(next.config.silenceDefaults?.renotify ?? false)
     this.#current = next
     this.deliveries.configure(next.config.receivers, next.receivers)
-    next.dispatcher.adoptGroups(replaced?.dispatcher, alerts.includingPendingResolves(), now)
-    this.escalator.adoptGroups()
+    this.escalator.regroup(() =>
+      next.dispatcher.adoptGroups(replaced?.dispatcher, alerts.includingPendingResolves(), now),
+    )
   }
 
   /** No flush renews the entries of an alert while it is suppressed. Without them, it would be sent as new although it is acknowledged. */
   #retainEntriesOf(fingerprint: Fingerprint): void {
     const { alerts, notificationLog } = this.#options
     const alert = alerts.get(fingerprint)
-    for (const {
-      key,
-      route: { receiver },
-    } of (alert && this.#current?.dispatcher.groupsOf(alert.labels)) ?? [])
-      for (const { name, index } of this.current.receivers.get(receiver) ?? [])
-        notificationLog.retain(entryKey(key, { receiver, name, index }))
+    if (alert === undefined) return
+    for (const { key, route } of this.#current?.dispatcher.groupsOf(alert.labels) ?? [])
+      for (const { name, index } of this.current.receivers.get(route.receiver) ?? [])
+        notificationLog.retain(entryKey(key, { receiver: route.receiver, name, index }))
   }
 }

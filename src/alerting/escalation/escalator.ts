@@ -248,11 +248,14 @@ export class Escalator {
     return adopted
   }
 
-  /** Call this when the groups of a new configuration are in place. */
-  adoptGroups(): void {
+  /** Follows a new configuration. @param adoptGroups puts its groups in place */
+  regroup(adoptGroups: () => void): void {
+    const before = [...this.#groups.values()]
+    adoptGroups()
     this.#hasSteps = walkRoutes(this.#options.current().config.route).some(({ escalate }) => escalate.length > 0)
     for (const { waits, group } of [...this.#groups.values()]) if (waits.id !== recordId(group)) this.stopped(group)
     for (const group of this.#options.current().dispatcher.groups()) this.#adopt(group)
+    for (const { waits } of before) if (!this.#byId.has(waits.id)) waits.pause()
     this.#wakeAll()
   }
 

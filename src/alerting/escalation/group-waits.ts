@@ -9,9 +9,9 @@ import type { Instant } from '../../model/time/instant.ts'
 import { type Group, groupKeyFor, snapshotOf } from '../dispatch/group.ts'
 import { type EscalationRecords, recordId } from './escalation-records.ts'
 import type { EscalationSources } from './escalation-sources.ts'
-import { type Answer, advance, answerOf, hasBegunAgain, outlastsDip, type Progress } from './progress.ts'
+import { type Answer, advance, answerOf, carriedOver, hasBegunAgain, outlastsDip, type Progress } from './progress.ts'
 import type { Step } from './steps.ts'
-import { advanceGroup, type GroupWait, noWait, runningSince, type Wait } from './wait.ts'
+import { advanceGroup, type GroupWait, noWait, paused, runningSince, type Wait } from './wait.ts'
 
 /** How many alerts are observed without a look at the time budget. */
 const sliceSize = 100
@@ -127,15 +127,11 @@ export class GroupWaits {
   }
 
   /** Carries a wait that runs over a short gap which no review has seen. @param ended the version of the alert before it fired again */
-  bridgeDip(ended: Alert, { labels, startsAt }: Alert, now: Instant): void {
+  bridgeDip(ended: Alert, alert: Alert, now: Instant): void {
     const stored = this.#stored(ended)
     if (!stored || runningSince(stored) === undefined || now - ended.endsAt.at >= this.#group.route.groupInterval)
       return
-    this.#sources.records.setProgress(this.id, labels.fingerprint, {
-      ...stored,
-      createdAt: now,
-      alertStartsAt: startsAt.at,
-    })
+    this.#sources.records.setProgress(this.id, alert.labels.fingerprint, carriedOver(stored, alert, now))
   }
 
   /** Notes that an alert has reached a step. */
@@ -163,6 +159,13 @@ export class GroupWaits {
       this.wait,
       route.groupInterval,
     )
+  }
+
+  /** Call this when a reload has removed the group. If another one brings it back, the time in between is a gap. */
+  pause(): void {
+    const now = this.#sources.clock.now()
+    for (const [fingerprint, known] of this.#progress) this.#setProgress(fingerprint, paused(known, now), known)
+    this.#setWait({ ...paused(this.wait, now), changedAt: now })
   }
 
   /** Goes by the records again. Call this when they were moved along with the wall clock. */

@@ -5,7 +5,7 @@ import { type EpisodeMark, isSameEpisode } from '../../model/acknowledgement.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { Renotification } from '../../model/notification.ts'
 import { type Duration, type Instant, isInstant, minute } from '../../model/time/instant.ts'
-import { decodeWait, resumedSince, runningSince, shiftedWait, type Wait } from './wait.ts'
+import { decodeWait, paused, resumedSince, runningSince, shiftedWait, type Wait } from './wait.ts'
 
 /** How a person has answered an alert. */
 export type Answer = 'acknowledgement' | 'silence'
@@ -120,9 +120,14 @@ export function outlastsDip(known: Progress, at: Instant, maxGap: Duration): boo
   return known.answer !== undefined || resumedSince(known, at, maxGap) !== undefined
 }
 
+/** Returns the progress of an alert's last episode as that of the present one. */
+export function carriedOver(known: Progress, { startsAt }: Alert, now: Instant): Progress {
+  return { ...known, createdAt: now, alertStartsAt: startsAt.at }
+}
+
 function afterDip(known: Progress, { alert, now, maxGap }: Observation): Progress | undefined {
   if (isSameEpisode(known, alert)) return known
-  return outlastsDip(known, now, maxGap) ? { ...known, createdAt: now, alertStartsAt: alert.startsAt.at } : undefined
+  return outlastsDip(known, now, maxGap) ? carriedOver(known, alert, now) : undefined
 }
 
 /** A message that the receiver gets meanwhile, by another route, already follows the end of the answer. It does not follow a later inhibition. */
@@ -134,10 +139,6 @@ function suppressedAfterAnswer(progress: Progress, { hasTwin, isInhibited, now, 
 
 function begunAgain(progress: Progress, renotify: Renotification, now: Instant): Progress {
   return { ...progress, answer: undefined, renotify, since: now, pausedAt: undefined, reached: [] }
-}
-
-function paused(progress: Progress, pausedAt: Instant): Progress {
-  return runningSince(progress) === undefined ? progress : { ...progress, pausedAt }
 }
 
 /** Returns the progress after the wall clock was set by `by` milliseconds. */

@@ -30,6 +30,11 @@ export function runningSince(wait: Wait | undefined): Instant | undefined {
   return wait?.pausedAt === undefined ? wait?.since : undefined
 }
 
+/** Returns the same object if the wait does not run. */
+export function paused<W extends Wait>(wait: W, pausedAt: Instant): W {
+  return runningSince(wait) === undefined ? wait : { ...wait, pausedAt }
+}
+
 /** Returns the `since` of a wait that goes on now. Undefined if its gap has lasted for `maxGap` or more. */
 export function resumedSince({ since, pausedAt }: Wait, now: Instant, maxGap: Duration): Instant | undefined {
   if (since === undefined || pausedAt === undefined) return since

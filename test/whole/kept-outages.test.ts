@@ -70,3 +70,16 @@ test('the attempts of two members count once towards a rate limit after a digest
   const steps: Step[] = [...held, fire(120, 'DatabaseDown'), { at: 340, do: 'silence', alert: 'DiskFull', for: 300 }]
   expect(times(await outage({ chat: limited, sms: {} }, steps, { members: 2 }), 'sms', 'firing')).toEqual([665])
 })
+
+test('a fallback that has got an end is paged for the next episode, although its receiver still has the first as firing', async () => {
+  const steps = [fire(10), fire(10, 'DatabaseDown'), down(100), resolve(300), fire(600)]
+  const trace = await outage({ chat: fallback('sms'), sms: {} }, steps)
+  expect(times(trace, 'sms', 'firing')).toEqual([625])
+})
+
+test('without send_resolved, an alert of a failing digest is no dead letter if the fallback has got it', async () => {
+  const chat = { ...limited, integrations: [{ ...webhook, sendResolved: false }] }
+  const trace = await outage({ chat, sms: {} }, [...held, resolve(500)])
+  expect(times(trace, 'sms', 'firing')).toHaveLength(1)
+  expect(trace.deadLetters).toEqual([])
+})

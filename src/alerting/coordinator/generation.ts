@@ -203,7 +203,8 @@ export class Generation {
 
   /** See `PresentState.amend`. */
   amend(notification: Notification): Notification {
-    return this.#options.escalator.amend(this.#withRenotification(notification))
+    const { escalator, deliveries } = this.#options
+    return escalator.amend(deliveries.fallbacks.amend(this.#withRenotification(notification)))
   }
 
   /** The names of the time intervals that mute a route at `now`. */

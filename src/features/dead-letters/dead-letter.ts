@@ -3,6 +3,7 @@
 import { hash } from 'node:crypto'
 import type { DeliveryChain } from '../../alerting/coordinator/delivery-chain.ts'
 import { entryKey } from '../../alerting/notification-log/log-entry.ts'
+import { episodeStarts } from '../../alerting/pipeline/delivery/new-episodes.ts'
 import { isOpen } from '../../alerting/pipeline/delivery/receipts.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { type IntegrationRef, isSameIntegration } from '../../model/integration-name.ts'
@@ -81,14 +82,13 @@ export function missingAlerts(
   const [address, ...others] = fallbacks.addressesOf(notification)
   const atFallbacks = others.flatMap(({ targets }) => targets)
   const last = address?.targets.find((target) => isSameIntegration(target.integration, integration))?.last
+  const startOf = episodeStarts(last)
   const receiptOf = receipts.of(notification.groupKey, integration)
   return notification.alerts.filter((alert) => {
     const own = receiptOf(alert.labels)
-    // What a fallback has got before the alert began is about an earlier episode, if the integration has since been notified without it.
-    const endedAt = Math.min(alert.startsAt.at, last?.at ?? 0)
     const isAtFallback = atFallbacks
       .map((target) => target.receiptOf(alert.labels))
-      .some((each) => each.state !== 'none' && isOpen(each) && (each.at ?? endedAt) >= endedAt)
+      .some((each) => each.state !== 'none' && isOpen(each) && (each.at === undefined || each.at >= startOf(alert)))
     if (isOpen(own) || isAtFallback) return false
     return since === undefined ? !isResolvedAt(alert, notification.now) : own.state === 'none' || (own.at ?? 0) < since
   })

@@ -151,6 +151,12 @@ function mayRepeat(evidence: Evidence, message: Message, previous: Message): boo
         alertsOf(other).some((each) => setups.some((setup) => areGrouped(setup, alert, each))),
     )
   if (message.isFallback && !message.isDigest && firing.some(isNewEpisode)) return true
+  // Likewise to a receiver that has missed an end which a fallback has got.
+  const hasEndedAtFallback = (alert: string) =>
+    evidence.accepted.some(
+      (other) => other.isFallback && other.resolved.includes(alert) && other.at > previous.at && other.at <= at,
+    )
+  if (!message.isFallback && !message.isDigest && firing.some(hasEndedAtFallback)) return true
   if (new Set(setups.map((setup) => identityOf(setup, endpoint))).size > 1) return true
   // A group that opens again after an edit of its matchers has another key, which the title of a chat message does not show.
   const isEdited = evidence.setups.some(({ routes = [] }) => routes.some(({ spelling }) => spelling))

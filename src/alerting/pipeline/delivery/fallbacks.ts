@@ -4,7 +4,7 @@
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { DeliveryPolicy, Fallback } from '../../../model/delivery-policy.ts'
-import { firingIn, type Notification, withRenotification } from '../../../model/notification.ts'
+import { firingIn, type Notification } from '../../../model/notification.ts'
 import { fallbackKey, originOfKey } from '../../../model/origin.ts'
 import { type Duration, hour, type Instant, second } from '../../../model/time/instant.ts'
 import type { Timer } from '../../../platform/event-loop/clock.ts'
@@ -15,7 +15,8 @@ import type { DeliveryLoops, GroupHandle, Target } from './delivery-loops.ts'
 import { holdIn } from './entry-data.ts'
 import { isNeedlessDigest, withoutKnownAlerts } from './fallback-digest.ts'
 import { annotate, redirect } from './fallback-notification.ts'
-import { isLeftOpen, loggedStates } from './notification-update.ts'
+import { episodeStarts, episodeStartsAfterFallback, withNewEpisodes } from './new-episodes.ts'
+import { isLeftOpen } from './notification-update.ts'
 import { prepareWithGroup, presentNotification } from './present-notification.ts'
 import { isOpen, type ReceiptOf, type Receipts } from './receipts.ts'
 
@@ -173,6 +174,34 @@ export class Fallbacks {
     return [address, ...others]
   }
 
+  /** Makes a new episode news to a receiver or a fallback that has missed the end of the last one. At a step, the escalation does that. */
+  amend(notification: Notification): Notification {
+    const { origin, receiver, fallbackFor } = notification
+    if (origin.kind !== 'group') return notification
+    if (fallbackFor !== undefined) {
+      const failed = this.#options.loops.targetsOf(
+        { ...notification, receiver: fallbackFor, groupKey: origin.groupKey },
+        undefined,
+      )
+      return withNewEpisodes(
+        notification,
+        failed.map(({ last }) => episodeStarts(last)),
+      )
+    }
+    if (!this.#fallbacks.has(receiver)) return notification
+    return withNewEpisodes(
+      notification,
+      this.standInsFor(notification).map(({ receiptOf }) => episodeStartsAfterFallback(receiptOf)),
+    )
+  }
+
+  /** Returns the integrations of all fallbacks of a notification's receiver. */
+  standInsFor(notification: Notification): readonly Recipient[] {
+    return this.addressesOf(notification)
+      .slice(1)
+      .flatMap(({ targets }) => targets)
+  }
+
   /** Returns the alerts of a notification whose end is owed to an integration of its receiver, or of a fallback. */
   openAlerts(notification: Notification): ReadonlySet<Alert> {
     const targets = this.addressesOf(notification).flatMap((address) => address.targets)
@@ -297,7 +326,7 @@ export class Fallbacks {
     const preparing = prepareWithGroup(undelivered.notification, present)
     if (preparing !== undefined) await preparing
     if (this.#undelivered.get(group) !== undelivered) return
-    const notification = this.#withNewEpisodes(presentNotification(undelivered.notification, present, clock.now()))
+    const notification = presentNotification(undelivered.notification, present, clock.now())
     if (!this.#isNeeded(notification)) {
       undelivered.checkAt = undelivered.notification.now + notification.untilNextFlush + gracePeriod
       return
@@ -310,23 +339,7 @@ export class Fallbacks {
     outage.groups.add(group)
     const sources = { ...this.#options, isUndelivered: (digest: GroupHandle) => this.#undelivered.has(digest) }
     const next = redirect(withoutKnownAlerts(notification, fallback.receiver, sources), fallback.receiver)
-    if (next.alerts.length > 0) void this.notify(annotate(next), this.#handleFor(next, group))
-  }
-
-  /** An alert that fires again after the receiver has got its end is news, even to a fallback that has not got that end. */
-  #withNewEpisodes(notification: Notification): Notification {
-    const { origin, alerts, now, fallbackFor: receiver = notification.receiver } = notification
-    // At a step, the escalation says what is news again.
-    if (origin.kind !== 'group') return notification
-    const original = { ...notification, receiver, groupKey: origin.groupKey }
-    let at = 0
-    for (const { last } of this.#options.loops.targetsOf(original, undefined)) {
-      const statusOf = loggedStates(last, false)
-      for (const alert of alerts)
-        if (last && !isResolvedAt(alert, now) && statusOf(alert.labels) !== 'firing')
-          at = Math.max(at, Math.min(alert.startsAt.at, last.at))
-    }
-    return withRenotification(notification, [{ at, reason: 'new alerts added' }])
+    if (next.alerts.length > 0) void this.notify(this.amend(annotate(next)), this.#handleFor(next, group))
   }
 
   /** Resolves with true if the fallbacks need no further notification either. */

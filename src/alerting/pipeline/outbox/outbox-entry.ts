@@ -97,7 +97,7 @@ export function digestNotification(
   circumstances: Circumstances & Pick<Notification, 'flush'>,
 ): Notification {
   const path = `/#/history?receiver=${encodeURIComponent(envelope.receiver)}`
-  const now = Math.min(envelope.dueAt || circumstances.now, circumstances.now)
+  const now = Math.min(envelope.dueAt, circumstances.now)
   const summary = alertOf({ labels: { alertname: digestName }, annotations: {}, path }, { ...circumstances, now })
   return withListedAlerts(noticeNotification(envelope, summary, circumstances), listed)
 }

@@ -12,6 +12,7 @@ import type { Fallbacks } from '../delivery/fallbacks.ts'
 import type { Receipts } from '../delivery/receipts.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
 import { type DigestReview, reviewDigest } from './digest-review.ts'
+import { withListedAlerts } from './digest-summary.ts'
 import { digestEnvelope, digestNotification, noticeEntry, noticeNotification, retryInterval } from './outbox-entry.ts'
 import type { QueuedEntry, QueuedNotice, QueuedNotices } from './queued-notices.ts'
 
@@ -19,7 +20,7 @@ export interface OutboxOptions extends DeliverySources {
   readonly queue: QueuedNotices
   readonly receipts: Receipts
   readonly loops: Pick<DeliveryLoops, 'activityOf' | 'drop' | 'sendsResolved'>
-  readonly fallbacks: Pick<Fallbacks, 'notify' | 'release' | 'drop' | 'addressesOf'>
+  readonly fallbacks: Pick<Fallbacks, 'notify' | 'release' | 'drop' | 'addressesOf' | 'standInsFor'>
   /** Returns the end of the receiver's window that contains this time. Undefined if it has no rate limit. */
   readonly windowEnd: (receiver: string, at: Instant) => Instant | undefined
 }
@@ -136,9 +137,8 @@ export class Outbox {
       // The wait for the fallback goes on for the alerts that remain.
       if (first === undefined) fallbacks.drop(notice)
       else this.#options.loops.drop(notice)
-      // All of them have one key, so that they add to one dead letter.
       if (digestOf && lost.length > 0)
-        this.#abandon(digestNotification(digestEnvelope(digestOf, 0), lost, circumstances), 'ended')
+        this.#reportLost(digestNotification(notice.envelope, lost, circumstances), digestOf)
       await corrected
       if (digestOf !== undefined && late.length > 0) await this.#postpone(late, digestOf)
       // This flushes the notice again if anything is left.
@@ -178,6 +178,17 @@ export class Outbox {
     const after = Math.max(this.#options.clock.now(), entries[0]?.envelope.dueAt ?? 0)
     const envelope = digestEnvelope(integration, this.#options.windowEnd(integration.receiver, after) ?? after + 1)
     await this.#options.queue.add(entries.map(({ alert, source }) => ({ envelope, alert, source })))
+  }
+
+  /** @param digest has the alerts that have ended before an integration without `send_resolved` got them */
+  #reportLost(digest: Notification, integration: IntegrationRef): void {
+    const standIns = this.#options.fallbacks.standInsFor(digest)
+    const lost = digest.alerts
+      .slice(1)
+      .filter(({ labels }) => standIns.every(({ receiptOf }) => receiptOf(labels).state === 'none'))
+    // All of them have one key, so that they add to one dead letter.
+    const { groupKey } = digestEnvelope(integration, 0)
+    if (lost.length > 0) this.#abandon(withListedAlerts({ ...digest, groupKey }, lost), 'ended')
   }
 
   #abandon(notification: Notification, reason: EventOf<'notice dropped'>['reason']): void {

@@ -5,7 +5,7 @@
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { DeliveryPolicy, Fallback } from '../../../model/delivery-policy.ts'
 import { firingIn, type Notification } from '../../../model/notification.ts'
-import { fallbackKey, originOfKey } from '../../../model/origin.ts'
+import { fallbackKey } from '../../../model/origin.ts'
 import { type Duration, hour, type Instant, second } from '../../../model/time/instant.ts'
 import type { Timer } from '../../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
@@ -13,6 +13,7 @@ import type { DeliverySources } from '../delivery-sources.ts'
 import type { QueuedNotices } from '../outbox/queued-notices.ts'
 import type { DeliveryLoops, GroupHandle, Target } from './delivery-loops.ts'
 import { holdIn } from './entry-data.ts'
+import { FallbackChains, type FallbackPair } from './fallback-chains.ts'
 import { isNeedlessDigest, withoutKnownAlerts } from './fallback-digest.ts'
 import { annotate, redirect } from './fallback-notification.ts'
 import { episodeStarts, episodeStartsAfterFallback, withNewEpisodes } from './new-episodes.ts'
@@ -62,11 +63,6 @@ interface Outage {
   readonly groups: Set<GroupHandle>
 }
 
-interface FallbackPair {
-  readonly receiver: string
-  readonly fallback: string
-}
-
 /** Decorates `DeliveryLoops`, which documents `notify`, `drop` and `release`. */
 export class Fallbacks {
   readonly #options: FallbacksOptions
@@ -78,20 +74,14 @@ export class Fallbacks {
   /** The handle under which a group is delivered to the fallback. The fallback of a fallback treats it as a group again. */
   readonly #redirected = new Map<GroupHandle, { readonly groupKey: string }>()
   readonly #outages = new Map<string, Outage>()
-  #fallbacks: ReadonlyMap<string, Fallback> = new Map()
-  /** By receiver: its fallbacks of earlier configurations that may have open alerts. They are sent only the ends. */
-  readonly #former = new Map<string, readonly string[]>()
+  readonly #chains: FallbackChains
 
   constructor(options: FallbacksOptions) {
     this.#options = options
     const decode = (json: unknown) => (typeof json === 'number' ? json : undefined)
     this.#saved = options.records.collection({ name: 'undelivered', decode })
     this.#failingSince = options.records.collection({ name: 'failing receivers', decode })
-    // A person may send the dead letter of a former fallback again.
-    options.bus.on('notification sent', ({ notification: { groupKey, fallbackFor, receiver: fallback } }) => {
-      if (fallbackFor === undefined) return
-      for (const pair of pairsLeadingTo(fallback, groupKey)) this.#noteIfFormer(pair.receiver, pair.fallback)
-    })
+    this.#chains = new FallbackChains(options)
     options.clock.onStep((by) => {
       for (const undelivered of this.#undelivered.values()) undelivered.since += by
     })
@@ -99,25 +89,18 @@ export class Fallbacks {
 
   /** Returns the fallbacks that stand in, or have open alerts, each with its receiver. They stay in use whatever a new configuration says. */
   used(): readonly FallbackPair[] {
-    const pairs = Array.from(this.#outages, ([receiver, { fallback }]) => ({ receiver, fallback }))
-    for (const { groupKey, receiver: last, firing } of this.#options.notificationLog.entries()) {
-      // A digest that waits may still call an alert firing.
-      const mayBeOpen = firing.length > 0 || this.#options.queue.digestsOf({ receiver: last }).length > 0
-      for (const { receiver, fallback } of mayBeOpen ? pairsLeadingTo(last, groupKey) : [])
-        if (!pairs.some((pair) => pair.receiver === receiver && pair.fallback === fallback))
-          pairs.push({ receiver, fallback })
-    }
-    return pairs
+    return [
+      ...Array.from(this.#outages, ([receiver, { fallback }]) => ({ receiver, fallback })),
+      ...this.#chains.open(),
+    ]
   }
 
   /** Takes over the fallbacks of a configuration. They must not form a cycle. */
   configure(policies: readonly DeliveryPolicy[]): void {
-    const previous = this.#fallbacks
-    this.#fallbacks = new Map(policies.flatMap(({ name, fallback }) => (fallback ? [[name, fallback]] : [])))
-    this.#former.clear()
-    for (const { receiver, fallback } of this.used()) this.#noteIfFormer(receiver, fallback)
+    const previous = this.#chains.current
+    this.#chains.configure(policies, this.used())
     for (const [group, { notification, since }] of [...this.#undelivered]) {
-      const fallback = this.#fallbacks.get(notification.receiver)
+      const fallback = this.#chains.current.get(notification.receiver)
       if (fallback?.receiver === previous.get(notification.receiver)?.receiver || !this.#undelivered.has(group))
         continue
       this.#releaseFallback(group)
@@ -126,8 +109,8 @@ export class Fallbacks {
   }
 
   notify(notification: Notification, group: GroupHandle): Promise<boolean> {
-    const fallback = this.#fallbacks.get(notification.receiver)
-    const former = this.#former.get(notification.receiver)
+    const fallback = this.#chains.current.get(notification.receiver)
+    const former = this.#chains.formerOf(notification)
     const accepted = this.#options.loops.notify(notification, group)
     const redirected = this.#redirected.get(group)
     // The ends that still wait for a fallback may be outdated. The group has kept them, so they are handed over again.
@@ -137,7 +120,7 @@ export class Fallbacks {
       fallback === undefined
         ? accepted
         : accepted.then((isDelivered) => isDelivered && this.#delivered(notification, group))
-    if (former === undefined) return delivered
+    if (former.length === 0) return delivered
     return Promise.all([delivered, this.#sendResolved(notification, group, former)]).then((results) =>
       results.every(Boolean),
     )
@@ -159,10 +142,10 @@ export class Fallbacks {
       return { ...target, receiptOf: before ? receipts.atFallback(own, target.integration, before) : own }
     })
     const address = { notification, targets, dueAt: undefined }
-    const fallback = this.#fallbacks.get(receiver)
+    const fallback = this.#chains.current.get(receiver)
     const isStandingIn = group && this.#outages.get(receiver)?.groups.has(group)
     const undelivered = group && !isStandingIn ? this.#undelivered.get(group) : undefined
-    const others = this.#fallbacksOf(notification).flatMap((name) => {
+    const others = this.#chains.allOf(notification).flatMap((name) => {
       const redirected = redirect(notification, name)
       // After a restart, the outage may be overdue, and the fallback may know everything already.
       const isComing = undelivered && name === fallback?.receiver && this.#isNeeded(redirected)
@@ -188,7 +171,7 @@ export class Fallbacks {
         failed.map(({ last }) => episodeStarts(last)),
       )
     }
-    if (!this.#fallbacks.has(receiver)) return notification
+    if (!this.#chains.current.has(receiver)) return notification
     return withNewEpisodes(
       notification,
       this.standInsFor(notification).map(({ receiptOf }) => episodeStartsAfterFallback(receiptOf)),
@@ -231,12 +214,6 @@ export class Fallbacks {
     this.#undelivered.clear()
   }
 
-  #noteIfFormer(receiver: string, fallback: string): void {
-    const known = this.#former.get(receiver) ?? []
-    if (this.#fallbacks.get(receiver)?.receiver !== fallback && !known.includes(fallback))
-      this.#former.set(receiver, [...known, fallback])
-  }
-
   #watch(notification: Notification, group: GroupHandle, { after }: Fallback): Undelivered {
     const { clock } = this.#options
     const now = clock.now()
@@ -276,7 +253,7 @@ export class Fallbacks {
   #check(undelivered: Undelivered, group: GroupHandle): void {
     const { clock } = this.#options
     const { notification, since } = undelivered
-    const fallback = this.#fallbacks.get(notification.receiver)
+    const fallback = this.#chains.current.get(notification.receiver)
     undelivered.timer = undefined
     if (fallback === undefined) return
     // Another member, or a person with the dead letter, may have delivered what was refused here.
@@ -306,13 +283,6 @@ export class Fallbacks {
         )
         .some((target) => loops.updateFor(notification, target)?.alerts.length)
     )
-  }
-
-  /** Former fallbacks may form a cycle with present ones, so those through which the notification has come are left out. */
-  #fallbacksOf({ receiver, groupKey }: Notification): readonly string[] {
-    const current = this.#fallbacks.get(receiver)?.receiver
-    const former = this.#former.get(receiver)?.filter((name) => !originOfKey(groupKey).failed.includes(name)) ?? []
-    return current === undefined ? former : [current, ...former]
   }
 
   #standDown(group: GroupHandle): void {
@@ -345,7 +315,7 @@ export class Fallbacks {
   /** Resolves with true if the fallbacks need no further notification either. */
   async #delivered(notification: Notification, group: GroupHandle): Promise<boolean> {
     const undelivered = this.#undelivered.get(group)
-    const fallback = [this.#fallbacks.get(notification.receiver)?.receiver ?? []].flat()
+    const fallback = [this.#chains.current.get(notification.receiver)?.receiver ?? []].flat()
     if (undelivered !== undefined) this.#updateFailingSince(notification, undelivered)
     if (undelivered?.notification === notification) this.drop(group)
     // A slow receiver may always be one flush behind, which is no failure.
@@ -398,7 +368,7 @@ export class Fallbacks {
         const hasEnds = alerts.some((alert) => isResolvedAt(alert, now))
         return !hasEnds || loops.notifyOne(annotate({ ...next, alerts, ...onlyEnds }), redirected, integration)
       })
-      return [!isSending, ...sent, this.#sendResolved(next, redirected, this.#fallbacksOf(next))]
+      return [!isSending, ...sent, this.#sendResolved(next, redirected, this.#chains.allOf(next))]
     })
     return (await Promise.all(results)).every(Boolean)
   }
@@ -434,10 +404,4 @@ export class Fallbacks {
 
 function isFiring({ alerts, now }: Notification): boolean {
   return alerts.some((alert) => !isResolvedAt(alert, now))
-}
-
-/** Returns the whole way by which a notification has come to a fallback. Its end takes the same way, also through fallbacks that have failed. */
-function pairsLeadingTo(last: string, groupKey: string): readonly FallbackPair[] {
-  const { failed } = originOfKey(groupKey)
-  return failed.map((receiver, index) => ({ receiver, fallback: failed[index + 1] ?? last }))
 }

@@ -1,0 +1,81 @@
+// Which receivers stand in for which: the fallbacks of the configuration, and those of earlier ones that may still have open alerts. The latter are
+// sent only the ends.
+
+import type { DeliveryPolicy, Fallback } from '../../../model/delivery-policy.ts'
+import type { Notification } from '../../../model/notification.ts'
+import { originOfKey } from '../../../model/origin.ts'
+import type { DeliverySources } from '../delivery-sources.ts'
+import type { QueuedNotices } from '../outbox/queued-notices.ts'
+
+export interface FallbackPair {
+  readonly receiver: string
+  readonly fallback: string
+}
+
+interface Sources extends Pick<DeliverySources, 'bus' | 'notificationLog'> {
+  readonly queue: Pick<QueuedNotices, 'digestsOf'>
+}
+
+export class FallbackChains {
+  readonly #sources: Sources
+  readonly #former = new Map<string, readonly string[]>()
+  #current: ReadonlyMap<string, Fallback> = new Map()
+
+  constructor(sources: Sources) {
+    this.#sources = sources
+    // A person may send the dead letter of a former fallback again.
+    sources.bus.on('notification sent', ({ notification }) => {
+      if (notification.fallbackFor !== undefined) this.#noteFormer(pairsLeadingTo(notification))
+    })
+  }
+
+  /** The fallbacks of the configuration, by receiver. */
+  get current(): ReadonlyMap<string, Fallback> {
+    return this.#current
+  }
+
+  /** Takes over the fallbacks of a configuration. @param used those that may be owed ends */
+  configure(policies: readonly DeliveryPolicy[], used: readonly FallbackPair[]): void {
+    this.#current = new Map(policies.flatMap(({ name, fallback }) => (fallback ? [[name, fallback]] : [])))
+    this.#former.clear()
+    this.#noteFormer(used)
+  }
+
+  /** Yields the fallbacks that may have open alerts, once for each group. */
+  *open(): Generator<FallbackPair> {
+    const { notificationLog, queue } = this.#sources
+    for (const entry of notificationLog.entries()) {
+      // A digest that waits may still call an alert firing.
+      if (entry.firing.length > 0 || queue.digestsOf({ receiver: entry.receiver }).length > 0)
+        yield* pairsLeadingTo(entry)
+    }
+  }
+
+  /** Former fallbacks may form a cycle with present ones, so those through which the notification has come are left out. */
+  formerOf({ receiver, groupKey }: Notification): readonly string[] {
+    return this.#former.get(receiver)?.filter((name) => !originOfKey(groupKey).failed.includes(name)) ?? []
+  }
+
+  /** Returns the fallback of a notification's receiver, followed by its former ones. */
+  allOf(notification: Notification): readonly string[] {
+    const current = this.#current.get(notification.receiver)
+    return [...(current ? [current.receiver] : []), ...this.formerOf(notification)]
+  }
+
+  #noteFormer(pairs: readonly FallbackPair[]): void {
+    for (const { receiver, fallback } of pairs) {
+      const known = this.#former.get(receiver) ?? []
+      if (this.#current.get(receiver)?.receiver !== fallback && !known.includes(fallback))
+        this.#former.set(receiver, [...known, fallback])
+    }
+  }
+}
+
+/** Returns the whole way by which a notification has come to a fallback. Its end takes the same way, also through fallbacks that have failed. */
+function pairsLeadingTo({
+  receiver: last,
+  groupKey,
+}: Pick<Notification, 'receiver' | 'groupKey'>): readonly FallbackPair[] {
+  const { failed } = originOfKey(groupKey)
+  return failed.map((receiver, index) => ({ receiver, fallback: failed[index + 1] ?? last }))
+}

@@ -16,7 +16,7 @@ import { GroupWaits, type WaitSources } from './group-waits.ts'
 import { isDueAt, renotifyOfNew } from './progress.ts'
 import type { ReviewQueue } from './review-queue.ts'
 import { StepDelivery } from './step-delivery.ts'
-import { isSameStep, type Step, stepsOf } from './steps.ts'
+import { isSameStep, type Step, stepsOf, unionOfSteps } from './steps.ts'
 import { resumedSince, runningSince } from './wait.ts'
 
 /** A review reads all alerts of its group, so a storm of changes in a large group is looked at less often. */
@@ -56,7 +56,7 @@ export class EscalatingGroup {
   #reviewAt: Instant = Number.POSITIVE_INFINITY
   #isStopped = false
   /** The steps that the shared record has had. It goes when the group closes at any member, which need not have sent their ends. */
-  readonly #usedSteps = new Map<string, Step>()
+  #usedSteps: readonly Step[] = []
 
   constructor(group: Group, sources: GroupSources) {
     this.group = group
@@ -216,7 +216,7 @@ export class EscalatingGroup {
     await this.#advanced(flushed)
     // Ends may be owed even if the shared record has gone during a downtime.
     const hasEnds = flushed?.alerts.some((alert) => isResolvedAt(alert, flushed.now))
-    if (!hasEnds && this.#usedSteps.size === 0) return !this.#isStopped
+    if (!hasEnds && this.#usedSteps.length === 0) return !this.#isStopped
     // After a downtime, the group's own flush is due too. It brings another review, and must come first.
     if (flushed === undefined && this.group.nextFlush <= this.#sources.clock.now()) return false
     await this.#firstLine.headStart()
@@ -240,6 +240,7 @@ export class EscalatingGroup {
     const { due = [], awaited = [] } = Object.groupBy(steps, ({ after }) => (since + after <= now ? 'due' : 'awaited'))
     const reaching: (readonly Alert[])[] = []
     for (const step of due) reaching.push(yield* this.#reach(step, since))
+    this.#usedSteps = unionOfSteps(this.#usedSteps, this.#sources.records.usedSteps(group))
     for (const step of this.#allSteps()) this.#deliveryOf(step).withdraw(step, waits.unanswered)
     const added = reaching.flat()
     const isBehind =
@@ -334,10 +335,11 @@ export class EscalatingGroup {
 
   /** Returns the steps of the route, and those that the group had used before a reload removed them. */
   #allSteps(): readonly Step[] {
-    const { group, steps } = this
-    for (const step of this.#sources.records.usedSteps(group)) this.#usedSteps.set(stepKey('', step), step)
-    const removed = [...this.#usedSteps.values()].filter((used) => !steps.some((step) => isSameStep(step, used)))
-    return [...steps, ...removed.filter((step) => this.#owns(step))]
+    const used = unionOfSteps(this.#usedSteps, this.#sources.records.usedSteps(this.group))
+    return unionOfSteps(
+      this.steps,
+      used.filter((step) => this.#owns(step)),
+    )
   }
 
   /** The groups of several routes may have one key. A step belongs to the route from which it came, or to the first if that is gone. */

@@ -29,6 +29,11 @@ export function isSameStep(one: Step, other: Step): boolean {
   return one.id === other.id && one.from === other.from
 }
 
+/** Returns some steps, followed by those of `others` that are not among them. */
+export function unionOfSteps(steps: readonly Step[], others: readonly Step[]): readonly Step[] {
+  return [...steps, ...others.filter((other) => !steps.some((step) => isSameStep(step, other)))]
+}
+
 /** Restores steps from their JSON. Throws or returns undefined if the value has another form. */
 export function decodeSteps(json: unknown): readonly Step[] | undefined {
   const steps = json as readonly Step[] // checked below

@@ -157,6 +157,14 @@ describe('escalate now', () => {
     ])
   })
 
+  test('pages one step for simultaneous requests that expect the same receiver', async () => {
+    await using testbed = await openVirtualTestbed({ config: yaml })
+    await playTimeline({ steps: [at(0, fire('A'))], until: 60 }, testbed)
+    const ask = async (name: string) => (await testbed.call(escalate({ link, onRequest: [name] }).call)).status
+    expect(await Promise.all(['b', 'b', 'b'].map(ask))).toEqual([200, 409, 409])
+    expect(await ask('c')).toBe(200)
+  })
+
   test('is in the history of the alert', async () => {
     const explanation = await played({ '5m': escalate({ link }) }).explains('labels=alertname="A"')
     expect(JSON.stringify(explanation.history)).toContain('day-shift escalated to b.')

@@ -1,5 +1,6 @@
 // POST /api/tocsin/v1/escalations: a person asks for the next step.
 
+import PQueue from 'p-queue'
 import { refusal } from '../../api/api-route.ts'
 import { checkBounds } from '../../api/identity/alert-bounds.ts'
 import type { Caller } from '../../api/identity/caller.ts'
@@ -11,12 +12,15 @@ import type { Alert } from '../../model/alert.ts'
 import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
 import type { Services } from '../feature.ts'
 import { findLinkedAlerts, type LinkSources, sortForCaller } from './linked-alerts.ts'
+import { receiversOnRequest } from './linked-group.ts'
 import { WirePostableEscalation, WireRequestedStep } from './schema.ts'
 
 type Needs = LinkSources & Pick<Services, 'bus'>
 
 /** Each request pages a further step, so a client cannot split the alerts of a large group among several. It sends their link instead. */
 export function escalateNowRoute(needs: Needs): TocsinRoute {
+  // Otherwise, two requests could both pass the check of `onRequest` before either has paged.
+  const queue = new PQueue({ concurrency: 1 })
   return defineRoute({
     method: 'POST',
     path: '/escalations',
@@ -27,8 +31,9 @@ export function escalateNowRoute(needs: Needs): TocsinRoute {
       200: { description: 'The steps whose notifications follow', schema: w.list(WireRequestedStep) },
       400: refusal('The request is invalid, or no alert has a further step'),
       403: refusal('An alert is outside the bounds of the role'),
+      409: refusal('`onRequest` has changed, for example because someone else has escalated'),
     },
-    async handle({ body: { fingerprints, link, createdBy }, caller }) {
+    async handle({ body: { fingerprints, link, onRequest, createdBy }, caller }) {
       const author = caller?.identity?.name ?? createdBy
       if (!isUserName(author)) return errorResponse(400, 'createdBy must be a name of 1 to 256 characters')
       if ((fingerprints === undefined) === (link === undefined))
@@ -39,10 +44,15 @@ export function escalateNowRoute(needs: Needs): TocsinRoute {
           : await alertsOfLink(link, { ...needs, caller })
       const outside = checkBounds(alerts, caller, 'escalate')
       if (outside !== undefined) return outside
-      const steps = await escalate(alerts, { ...needs, author })
-      return steps.length > 0
-        ? { json: steps }
-        : errorResponse(400, 'no one was paged: the alerts have no further step, are suppressed, or do not fire')
+      return queue.add(async () => {
+        const next = await runWithinBudget(receiversOnRequest(alerts, needs), needs.scheduler.startJob())
+        if (onRequest !== undefined && new Set(next).symmetricDifference(new Set(onRequest)).size > 0)
+          return errorResponse(409, 'no one was paged: the next step has changed')
+        const steps = await escalate(alerts, { ...needs, author })
+        return steps.length > 0
+          ? { json: steps }
+          : errorResponse(400, 'no one was paged: the alerts have no further step, are suppressed, or do not fire')
+      })
     },
   })
 }

@@ -41,7 +41,8 @@ export function* describeLink(linked: LinkedAlerts, visit: Visit): Generator<voi
   }
 }
 
-function* receiversOnRequest(alerts: readonly Alert[], { coordinator }: Visit) {
+/** Returns the receivers that escalating these alerts would page, and yields after each alert. */
+export function* receiversOnRequest(alerts: readonly Alert[], { coordinator }: Pick<Visit, 'coordinator'>) {
   const receivers = new Set<string>()
   for (const alert of alerts) {
     for (const { receiver } of coordinator.escalator.stepsOnRequest(alert)) receivers.add(receiver)

@@ -63,6 +63,7 @@ export type WireResolvedAlert = w.Json<typeof WireResolvedAlert>
 export const WirePostableEscalation = w.component('PostableEscalation', 'The body of POST /api/tocsin/v1/escalations. It has either `fingerprints` or `link`.', {
   fingerprints: w.optional(fingerprints, 'The fingerprints of alerts.'),
   link: w.optional(linkedGroup, 'The last part of the path of a link. It selects its alerts within the bounds of the caller: those that are not acknowledged, or else all.'),
+  onRequest: w.optional(w.list(w.text), 'The `onRequest` that the client has read. If it has changed since, no one is paged.'),
   createdBy: w.optional(w.text, 'Required unless the client is authenticated. Then its name is used instead.'),
 })
 export type WirePostableEscalation = w.Json<typeof WirePostableEscalation>

@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { WirePostableEscalation, WireRequestedStep } from '../../../../features/escalation/schema.ts'
+import { ApiError } from '../../../api/client.ts'
 import { failureText } from '../../../api/failure-text.ts'
 import type { QueryName } from '../../../api/query-names.ts'
 import { Button } from '../../../components/button/button.tsx'
@@ -14,7 +15,7 @@ import { useIdentity } from '../../../identity/use-identity.ts'
 import { useServices } from '../../../services.tsx'
 
 export interface EscalationOffer {
-  readonly alerts: Omit<WirePostableEscalation, 'createdBy'>
+  readonly alerts: Omit<WirePostableEscalation, 'createdBy' | 'onRequest'>
   /** Who would be paged. */
   readonly onRequest: readonly string[]
   /** Without a login. By default, the last name used in this browser. */
@@ -25,42 +26,56 @@ const listed = (names: readonly string[]): string => [...new Set(names)].join(',
 
 export function EscalateDialog({
   alerts,
-  onRequest,
+  onRequest: offered,
   suggestedName,
   onClose,
 }: EscalationOffer & { readonly onClose: () => void }) {
   const { client, queries, settings, toasts } = useServices()
   const identityName = useIdentity()?.name
   const [name, setName] = useState(suggestedName ?? settings.creator.value)
+  // A live update must not change whom the button pages after the person has read it.
+  const [onRequest] = useState(offered)
   const createdBy = identityName ?? name.trim()
   const { mutate, error, isPending } = useMutation({
     mutationFn: () =>
       client.request<readonly WireRequestedStep[]>('api/tocsin/v1/escalations', {
         method: 'POST',
-        body: { ...alerts, createdBy },
+        body: { ...alerts, onRequest, createdBy },
       }),
     onSuccess(steps) {
       const receivers = listed(steps.map(({ receiver }) => receiver))
       toasts.done(t`Escalated to ${receivers}.`)
       if (createdBy !== suggestedName) settings.creator.set(createdBy)
+      onClose()
+    },
+    onSettled() {
       for (const query of ['escalations', 'acknowledgements', 'linked-group'] satisfies QueryName[])
         void queries.invalidateQueries({ queryKey: [query] })
-      onClose()
     },
   })
   const receivers = listed(onRequest)
+  const isOutdated = error instanceof ApiError && error.status === 409
+  const failure = isOutdated
+    ? t`The next step has changed, so you have paged no one. Close this dialog to see who has been notified.`
+    : error && failureText(error)
   return (
     <DialogForm
       title={t`Escalate now`}
       description={t`Pages ${receivers} at once. The escalated alerts are then not acknowledged, and later steps come earlier.`}
-      submit={<Button type="submit" variant="primary" disabled={isPending || createdBy === ''}>{t`Escalate`}</Button>}
+      submit={
+        <Button
+          type="submit"
+          variant="primary"
+          disabled={isPending || isOutdated || createdBy === ''}
+        >{t`Escalate`}</Button>
+      }
       onSubmit={mutate}
       onClose={onClose}
     >
       {identityName === undefined && (
         <TextField label={t`Your name`} value={name} onChange={setName} autoFocus={name === ''} />
       )}
-      <FieldError text={error === null ? undefined : failureText(error)} />
+      <FieldError text={failure ?? undefined} />
     </DialogForm>
   )
 }

@@ -166,7 +166,9 @@ test('a page from before a handover is escalated after it, and then acknowledged
   await page.getByText(/^third at/).waitFor()
 
   await page.getByText('1 h', { exact: true }).tap()
+  await page.getByLabel('Note').fill('do not restart')
   await acknowledge.tap()
+  await late.page.getByText('do not restart').waitFor()
   await page.getByText('acknowledged by day until').waitFor()
   const { createdAt, endsAt } = JSON.parse(await run('ack query -o json')).find(
     ({ createdBy }: { createdBy: string }) => createdBy === 'day',

@@ -131,7 +131,13 @@ describe('send_acknowledged', () => {
   test.each<[string, Steps, ...string[]]>([
     ['sends one notice', { '10m': crash() }, first, notice('2m')],
     ['sends one notice for several alerts', { '0s': fire('A', 'B'), '2m': ack('A B') }, `${first} B`, notice('2m')],
-    ['ignores a changed note', { '3m': ack('A', { comment: 'more' }) }, first, notice('2m')],
+    ['reports a new note', { '3m': ack('A', { comment: 'more' }) }, first, notice('2m'), notice('3m')],
+    [
+      'ignores a changed end and a removed note',
+      { '2m': ack('A', { comment: 'on it' }), '3m': ack('A', { comment: 'on it', ...until('18:00') }), '4m': ack('A') },
+      first,
+      notice('2m'),
+    ],
     [
       'reports that someone else takes over',
       { '3m': ack('A', { createdBy: 'bo' }) },

@@ -66,8 +66,12 @@ export function acknowledgementRoutes(
           return errorResponse(400, 'only firing alerts can be acknowledged, and these are resolved or unknown')
         const outside = checkBounds(firing, caller, 'acknowledge')
         if (outside !== undefined) return outside
-        // A change of only the note or the end is not announced.
-        const taken = firing.filter(({ labels }) => store.find(labels.fingerprint)?.createdBy !== input.value.createdBy)
+        // A change of only the end is not announced, nor is the removal of a note.
+        const { createdBy, comment } = input.value
+        const taken = firing.filter(({ labels }) => {
+          const before = store.find(labels.fingerprint)
+          return before?.createdBy !== createdBy || (comment !== '' && comment !== before.comment)
+        })
         const [error] = await Promise.all([store.acknowledge(firing, input.value), announce(taken, input.value)])
         if (error !== undefined) return notOnDisk(error)
         const made = firing.flatMap(({ labels }) => {

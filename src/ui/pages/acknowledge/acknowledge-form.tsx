@@ -5,7 +5,7 @@ import { useMutation } from '@tanstack/react-query'
 import { useParams, useSearch } from '@tanstack/react-router'
 import { useState } from 'react'
 import type { WireLinkedGroup } from '../../../features/escalation/schema.ts'
-import { breaksPolicy, failureText } from '../../api/failure-text.ts'
+import { failureText } from '../../api/failure-text.ts'
 import { Button } from '../../components/button/button.tsx'
 import { ChoiceGroup } from '../../components/field/choice-group.tsx'
 import { FieldError } from '../../components/field/field-error.tsx'
@@ -23,13 +23,9 @@ export function AcknowledgeForm({ unacknowledged: fingerprints, onRequest }: Wir
   const { group: link = '' } = useParams({ strict: false })
   const identityName = useIdentity()?.name
   const [name, setName] = useState(settings.creator.value || receiver)
-  const [comment, setComment] = useState<string>()
+  const [comment, setComment] = useState('')
   const [duration, setDuration] = useState('resolved')
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: useAcknowledgementChanges().save,
-    // The policy for silences may ask for a note.
-    onError: (failure) => breaksPolicy(failure) && setComment(comment ?? ''),
-  })
+  const { mutate, error, isPending } = useMutation({ mutationFn: useAcknowledgementChanges().save })
   if (!useMaySilence()) return <p>{t`Viewers cannot acknowledge alerts. Ask an admin for the role silencer.`}</p>
   const createdBy = identityName ?? name.trim()
   return (
@@ -42,11 +38,10 @@ export function AcknowledgeForm({ unacknowledged: fingerprints, onRequest }: Wir
             if (createdBy === '') return event.currentTarget.querySelector('input')?.focus()
             if (createdBy !== receiver) settings.creator.set(createdBy)
             const endsAt = endAfter(duration, clock.now())
-            mutate({ fingerprints, createdBy, comment: comment?.trim() ?? '', ...(endsAt && { endsAt }) })
+            mutate({ fingerprints, createdBy, comment: comment.trim(), ...(endsAt && { endsAt }) })
           }}
         >
           {identityName === undefined && <TextField label={t`Your name`} value={name} onChange={setName} />}
-          {comment !== undefined && <TextField label={t`Note`} value={comment} onChange={setComment} autoFocus />}
           <ChoiceGroup
             label={t`Duration`}
             isLabelHidden
@@ -54,6 +49,7 @@ export function AcknowledgeForm({ unacknowledged: fingerprints, onRequest }: Wir
             onChange={setDuration}
             choices={durationChoices([1, 4])}
           />
+          <TextField label={t`Note`} value={comment} onChange={setComment} />
           <div className={classes.submit} data-submit-bar>
             <Button type="submit" variant="primary" disabled={isPending}>
               {plural(fingerprints.length, { one: 'Acknowledge # alert', other: 'Acknowledge # alerts' })}

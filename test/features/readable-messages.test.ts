@@ -44,6 +44,19 @@ test('what has changed since the last message', async () => {
   `)
 })
 
+test.each([
+  ['day-shift', 'day-shift is'],
+  ['storage', '2 people are'],
+])('alerts that day-shift and %s have all acknowledged', async (createdBy, who) => {
+  const steps = {
+    '0s': posted(disk('db-1', 0), disk('db-2', 0)),
+    '5s': [acknowledge('db-1'), acknowledge('db-2', { createdBy })],
+  }
+  expect(await lastMessage(steps, '1m')).toContain(
+    `[ACKNOWLEDGED] DiskFull in eu-1: 2 new (critical)\n${who} already working on this.`,
+  )
+})
+
 test('an alert that times out', async () => {
   expect(
     await lastMessage({ '0s': posted(disk('db-1', 0, 4)) }, '6m', { a: { time_zone: 'UTC' } }),

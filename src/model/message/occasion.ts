@@ -1,5 +1,6 @@
 // Says why a message has come, where its alerts alone do not. The function is pure.
 
+import { acknowledgedByAnnotation } from '../acknowledgement.ts'
 import type { Alert } from '../alert.ts'
 import { fallbackAnnotation } from '../delivery-policy.ts'
 import { escalatedAfterAnnotation, escalatedByAnnotation, escalatedFromAnnotation } from '../escalation.ts'
@@ -18,7 +19,7 @@ interface Circumstances {
   readonly reason: string
   /** The most important alert. Steps and fallbacks have marked it. */
   readonly first: Alert | undefined
-  readonly isFiring: boolean
+  readonly firing: readonly Alert[]
   readonly hasExpired: boolean
 }
 
@@ -31,7 +32,7 @@ const renotifications: Readonly<Record<string, string>> = {
 } satisfies Partial<Record<NotificationReason, string>>
 
 /** Returns nothing for an ordinary notification of a change. */
-export function occasionsOf({ origin, reason, first, isFiring, hasExpired }: Circumstances): readonly Occasion[] {
+export function occasionsOf({ origin, reason, first, firing, hasExpired }: Circumstances): readonly Occasion[] {
   const [failed, from, after, by] = [
     fallbackAnnotation,
     escalatedFromAnnotation,
@@ -41,9 +42,13 @@ export function occasionsOf({ origin, reason, first, isFiring, hasExpired }: Cir
   const wait = after?.replace(/[a-z]+/g, (unit) => ` ${unit === 'm' ? 'min' : unit} `).trim()
   const cause = by ? `${by} asks for your help` : `no one has answered for ${wait}`
   const again = renotifications[reason]
+  const authors = new Set(firing.map(({ annotations }) => annotations.get(acknowledgedByAnnotation)))
+  const who = authors.size === 1 ? `${[...authors][0]} is` : `${authors.size} people are`
   const occasions: Occasion[] = []
+  if (authors.size > 0 && !authors.has(''))
+    occasions.push({ tag: 'ACKNOWLEDGED', sentence: `${who} already working on this.` })
   if (failed) occasions.push({ tag: 'FALLBACK', sentence: `You get this because ${failed} could not be reached.` })
-  if (from && isFiring) occasions.push({ tag: 'ESCALATED', sentence: `Escalated from ${from}: ${cause}.` })
+  if (from && firing.length > 0) occasions.push({ tag: 'ESCALATED', sentence: `Escalated from ${from}: ${cause}.` })
   if (origin === 'digest')
     occasions.push({ tag: 'DIGEST', sentence: 'A rate limit has held these alerts back, so they come together.' })
   if (origin === 'digest end') occasions.push({ tag: 'DIGEST', sentence: 'This is about an earlier digest.' })

@@ -100,7 +100,7 @@ export function outlineOf(source: OutlineSource): Outline {
   const firing = sections.filter(fires).flatMap((section) => section.alerts)
   const [first = source.alerts[0]?.alert] = alerts
   const expired = sections.find(({ change }) => change === 'no longer reported')?.alerts[0]
-  const occasions = occasionsOf({ origin, reason, first, isFiring: firing.length > 0, hasExpired: !!expired })
+  const occasions = occasionsOf({ origin, reason, first, firing, hasExpired: !!expired })
   const naming = nameAlerts(
     alerts.map(({ labels }) => labels),
     groupLabels,

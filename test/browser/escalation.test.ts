@@ -175,6 +175,13 @@ test('a page from before a handover is escalated after it, and then acknowledged
   )
   expect((Date.parse(endsAt) - Date.parse(createdAt)) / 3_600_000).toBeCloseTo(1)
 
+  const own = late.page.getByRole('article').filter({ hasText: 'do not restart' })
+  await own.getByRole('button', { name: 'Change acknowledgement' }).tap()
+  await late.page.getByLabel('Your name').fill('night')
+  await late.page.getByRole('dialog').getByRole('button', { name: 'Acknowledge' }).tap()
+  await own.getByText('acknowledged by night until').waitFor()
+  await late.page.getByText('acknowledged by storage').waitFor()
+
   await page.getByRole('link', { name: 'All alerts' }).tap()
   await page.getByRole('button', { name: 'Actions' }).first().tap()
   await page.getByRole('menuitem', { name: 'Escalate now' }).tap()

@@ -9,18 +9,27 @@ import { type AlertComparison, compareAlerts } from '../../alerts/alert-comparis
 import { runbookHref } from '../../alerts/external-links.ts'
 import { LineLabels } from '../../alerts/line-labels.tsx'
 import { severityOf } from '../../alerts/severity.ts'
+import { Button } from '../../components/button/button.tsx'
 import { SafeLink, TextWithLinks } from '../../components/text/safe-link.tsx'
 import { Age, ShortTime } from '../../components/time/times.tsx'
 import { silenceSearch } from '../../filter/alert-links.ts'
 import { type Label, labelOf, sortedLabels } from '../../filter/labels.ts'
+import { useMaySilence } from '../../identity/use-identity.ts'
 import { NewSilenceLink } from '../../silences/new-silence-link.tsx'
+import { useAcknowledge } from '../alerts/acknowledge/use-acknowledge.tsx'
+import { useAcknowledgements } from '../alerts/acknowledge/use-acknowledgements.ts'
 import classes from './acknowledge-page.module.css'
 
 /** Each alert with its description, its runbook and a link that silences it. */
 export function FiringAlerts({ alerts }: Pick<WireLinkedGroup, 'alerts'>) {
   const comparison = compareAlerts(alerts)
+  const { acknowledge, dialog } = useAcknowledge()
+  // The dialog begins with the note and the end from this list.
+  const isLoaded = useAcknowledgements() !== undefined
+  const mayChange = useMaySilence() && isLoaded
   return (
     <>
+      {dialog}
       <Shared comparison={comparison} />
       {alerts.length > 1 && (
         <NewSilenceLink search={silenceSearch(alerts)}>{t`Silence ${alerts.length}`}</NewSilenceLink>
@@ -30,6 +39,16 @@ export function FiringAlerts({ alerts }: Pick<WireLinkedGroup, 'alerts'>) {
         const texts = new Set(textNames.map((name) => labelOf(annotations, name))).difference(
           new Set(['', comparison.sharedText]),
         )
+        const change = (): void => {
+          const alike = alerts.filter(
+            (each) =>
+              each.acknowledgedBy === createdBy && each.acknowledgedUntil === acknowledgedUntil && each.note === note,
+          )
+          acknowledge(
+            alike.map(({ fingerprint }) => fingerprint),
+            true,
+          )
+        }
         return (
           <article key={alert.fingerprint} className={classes.alert} data-severity={severityOf(alert.labels)}>
             <Age at={alert.startsAt} />
@@ -63,6 +82,7 @@ export function FiringAlerts({ alerts }: Pick<WireLinkedGroup, 'alerts'>) {
                 </strong>
               </p>
             )}
+            {createdBy !== undefined && mayChange && <Button onClick={change}>{t`Change acknowledgement`}</Button>}
           </article>
         )
       })}

@@ -77,6 +77,20 @@ test('a fallback that has got an end is paged for the next episode, although its
   expect(times(trace, 'sms', 'firing')).toEqual([625])
 })
 
+test.each([false, true])(
+  'a fallback that was paged learns once of an acknowledgement (its receiver too: %s)',
+  async (sendAcknowledged) => {
+    const steps: Step[] = [down(0), fire(10), { at: 200, do: 'acknowledge', alert: 'DiskFull' }]
+    const { messages } = await outage(
+      { chat: { ...fallback('sms'), sendAcknowledged }, sms: { sendAcknowledged: true } },
+      steps,
+    )
+    expect(
+      messages.filter(({ endpoint, acknowledged }) => endpoint === 'sms/webhook' && acknowledged.length > 0),
+    ).toHaveLength(1)
+  },
+)
+
 test('without send_resolved, an alert of a failing digest is no dead letter if the fallback has got it', async () => {
   const chat = { ...limited, integrations: [{ ...webhook, sendResolved: false }] }
   const trace = await outage({ chat, sms: {} }, [...held, resolve(500)])

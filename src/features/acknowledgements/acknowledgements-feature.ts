@@ -1,12 +1,11 @@
 // The API, the notices and the metrics of acknowledgements. src/alerting/acknowledgements keeps them.
 
-import { matchRoutes } from '../../alerting/routing/route.ts'
-import type { LabelSet } from '../../model/labels/label-set.ts'
 import { gauge } from '../../platform/telemetry/instruments.ts'
 import type { Contribution, Services } from '../feature.ts'
 import { acknowledgedText } from '../history/history-text.ts'
 import { acknowledgementNotices } from './acknowledgement-notices.ts'
 import { acknowledgementRoutes, wireAcknowledgement } from './acknowledgement-routes.ts'
+import { receiversToNotify } from './receivers-to-notify.ts'
 import { WireExplainedAcknowledgement } from './schema.ts'
 
 type Needs = Pick<Services, 'clock' | 'logger' | 'scheduler' | 'alerts' | 'coordinator'>
@@ -25,7 +24,7 @@ export function acknowledgementsFeature(needs: Needs): Contribution {
       announce(alerts, input) {
         const notices = acknowledgementNotices(alerts, {
           ...input,
-          receiversOf: (labels) => receiversToNotify(labels, needs),
+          receiversOf: receiversToNotify(needs),
         })
         return Promise.all(notices.map((notice) => coordinator.deliveries.sendNotice(notice)))
       },
@@ -47,15 +46,4 @@ export function acknowledgementsFeature(needs: Needs): Contribution {
       },
     },
   }
-}
-
-/** Returns the receivers of an alert that have `send_acknowledged`, except those whose routes are muted. */
-function receiversToNotify(labels: LabelSet, { clock, coordinator }: Needs): readonly string[] {
-  const { route: root, receivers } = coordinator.config
-  const routed = matchRoutes(root, labels)
-    .filter((route) => coordinator.current.mutedBy(route, clock.now()).length === 0)
-    .map(({ receiver }) => receiver)
-  return [...routed, ...coordinator.escalator.pagedReceivers(labels)].filter((receiver) =>
-    receivers.some(({ name, sendAcknowledged }) => sendAcknowledged && name === receiver),
-  )
 }

@@ -25,7 +25,10 @@ export function explainEscalation(
     if (!isAnswered && state.awaited.length === 0) return []
     return `Its escalation from ${route.receiver} is stopped. Once it is neither acknowledged nor suppressed, it goes ${listed((isAnswered ? steps : state.awaited).map(waitText))} at the latest.`
   }
-  return matchRoutes(coordinator.config.route, labels).flatMap(sentenceOf)
+  const routes = matchRoutes(coordinator.config.route, labels)
+  // The shifts that are off duty would all say the same.
+  const active = routes.filter((route) => coordinator.current.mutedBy(route, clock.now()).length === 0)
+  return (active.some(({ escalate }) => escalate.length > 0) ? active : routes).flatMap(sentenceOf)
 }
 
 function waitText({ receiver, after }: Step): string {

@@ -129,6 +129,8 @@ export interface Delivery {
   readonly acknowledgeURL?: string | undefined
   /** Who has acknowledged firing alerts, such as `day-shift (2 of 3 alerts)`. Absent if no one has. */
   readonly acknowledgedBy?: string | undefined
+  /** The notes of these acknowledgements, in one line. */
+  readonly acknowledgedNote?: string | undefined
   /** When the integration was last notified of the group. Undefined if the notification log has no entry. */
   readonly lastNotified?: Instant
   /**

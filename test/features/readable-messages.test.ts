@@ -57,6 +57,21 @@ test.each([
   )
 })
 
+test('a new shift learns that it takes over, from whom, and what they have noted', async () => {
+  const shift = { recurrence: { rrule: 'FREQ=DAILY', start: '2026-01-05T12:30', duration: '8h' } }
+  const yaml = config({
+    global: { message_style: 'readable' },
+    route: { ...defaultTimings, routes: [{ receiver: 'a', active_time_intervals: ['late'] }] },
+    receivers: [webhook('a')],
+    time_intervals: [{ name: 'late', time_intervals: [shift] }],
+  })
+  const steps = { '0s': posted(disk('db-1', 0)), '5m': acknowledge('db-1', { comment: '@all do not\nrestart' }) }
+  const [request] = await timelineOf(yaml, steps).until('40m').play()
+  expect(request?.payload).toMatchObject({
+    text: expect.stringMatching(/day-shift is already.*note: "＠all do not restart".*Your shift has begun/s),
+  })
+})
+
 test('an alert that times out', async () => {
   expect(
     await lastMessage({ '0s': posted(disk('db-1', 0, 4)) }, '6m', { a: { time_zone: 'UTC' } }),

@@ -1,6 +1,7 @@
 // Adds to a message who has acknowledged its alerts, and the link to do so. That happens at each attempt, so it is also true of a retry or a digest.
 
 import type { AttemptResult, Integration } from '../../integrations/integration.ts'
+import { truncateRunes } from '../../integrations/rendering/truncate.ts'
 import { acknowledgedByAnnotation, withoutMarkup } from '../../model/acknowledgement.ts'
 import { type Alert, isResolvedAt, withAnnotations } from '../../model/alert.ts'
 import { alertNameLabel } from '../../model/labels/label-set.ts'
@@ -16,8 +17,9 @@ interface Sources {
   readonly externalURL: (() => string) | undefined
 }
 
-/** More names would take the room of the alerts in a short message. */
+/** More names, or longer notes, would take the room of the alerts in a short message. */
 const maxNames = 3
+const maxNoteLength = 200
 
 /** Returns an integration whose deliveries have `acknowledgeURL` and `acknowledgedBy` where these apply. */
 export function withAcknowledgements(
@@ -56,6 +58,7 @@ function canBeAcknowledged(alert: Alert, { notification: { origin, now } }: Deli
 function* withAuthors(delivery: Delivery, acknowledgements: Sources['acknowledgements']): Chunked<Delivery> {
   const alerts = [...delivery.alerts]
   const authors: string[] = []
+  const notes = new Set<string>()
   let firing = 0
   for (const [index, alert] of alerts.entries()) {
     if (!canBeAcknowledged(alert, delivery)) continue
@@ -64,6 +67,7 @@ function* withAuthors(delivery: Delivery, acknowledgements: Sources['acknowledge
     if (acknowledgement === undefined) continue
     const author = withoutMarkup(acknowledgement.createdBy)
     authors.push(author)
+    if (acknowledgement.comment !== '' && notes.size < maxNames) notes.add(acknowledgement.comment)
     alerts[index] = withAnnotations(alert, [[acknowledgedByAnnotation, author]])
     yield 'short'
   }
@@ -71,5 +75,6 @@ function* withAuthors(delivery: Delivery, acknowledgements: Sources['acknowledge
   const names = [...new Set(authors)]
   const listed = names.slice(0, maxNames).join(', ') + (names.length > maxNames ? ', …' : '')
   const share = authors.length < firing ? ` (${authors.length} of ${firing} alerts)` : ''
-  return { ...delivery, alerts, acknowledgedBy: listed + share }
+  const note = truncateRunes([...notes].join('; ').replace(/\s+/g, ' ').trim(), maxNoteLength)
+  return { ...delivery, alerts, acknowledgedBy: listed + share, acknowledgedNote: withoutMarkup(note) }
 }

@@ -56,9 +56,9 @@ test.each([
   const long = 'x'.repeat(50_000)
   const oversized = deliveryOf([deliveredAlert({ alertname: 'Disk', long }, { annotations: { long } })])
   const service = createFakeVendor({ vendor, entry }, [{ body: '{"access_token": "t", "issues": []}' }])
-  await service.send({ ...oversized, acknowledgeURL, acknowledgedBy: 'day-shift' })
+  await service.send({ ...oversized, acknowledgeURL, acknowledgedBy: 'day-shift', acknowledgedNote: 'do not restart' })
   const { url = '', body = '' } = service.requests.at(-1) ?? {}
   const sent = String(body).startsWith('{') ? String(body) : [...new URLSearchParams(`${url}&${body}`).values()].join()
   expect(sent).toContain(acknowledgeURL)
-  expect(sent).toContain('Acknowledged by day-shift')
+  expect(sent).toContain(`Acknowledged by day-shift${vendor === 'pagerduty' ? ']' : ': do not restart'}`)
 })

@@ -48,7 +48,7 @@ export function payloadOf(
   maxAlerts = 0,
 ): Payload {
   const { notification } = delivery
-  const { reason, added, acknowledgeURL, style } = delivery
+  const { reason, added, acknowledgeURL, acknowledgedNote, style } = delivery
   const all = delivery.alerts.map((alert): MessageAlert => {
     if (isResolvedAt(alert, notification.now)) return { status: 'resolved', alert, isNew: false }
     return { status: 'firing', alert, isNew: added?.has(alert.labels.fingerprint) ?? reason === 'first notification' }
@@ -68,6 +68,7 @@ export function payloadOf(
     ...(reportFitting && { reportFitting }),
     acknowledgeURL,
     acknowledgedBy: delivery.acknowledgedBy,
+    acknowledgedNote,
     groupKey: notification.groupKey,
     truncatedAlerts: all.length - alerts.length,
     isReadable: style?.isReadable,
@@ -81,6 +82,7 @@ export function payloadOf(
         reason,
         externalURL,
         acknowledgeURL,
+        acknowledgedNote,
         zone: style?.zone,
       })
       return outline

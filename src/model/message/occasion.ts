@@ -4,7 +4,7 @@ import { acknowledgedByAnnotation } from '../acknowledgement.ts'
 import type { Alert } from '../alert.ts'
 import { fallbackAnnotation } from '../delivery-policy.ts'
 import { escalatedAfterAnnotation, escalatedByAnnotation, escalatedFromAnnotation } from '../escalation.ts'
-import type { NotificationReason } from '../notification.ts'
+import type { NotificationReason, Renotification } from '../notification.ts'
 import type { Origin } from '../origin.ts'
 
 /** One cause of a message. */
@@ -14,9 +14,11 @@ export interface Occasion {
   readonly sentence: string
 }
 
-interface Circumstances {
+export interface Circumstances {
   readonly origin: Origin['kind']
   readonly reason: string
+  readonly renotify?: Renotification | undefined
+  readonly acknowledgedNote?: string | undefined
   /** The most important alert. Steps and fallbacks have marked it. */
   readonly first: Alert | undefined
   readonly firing: readonly Alert[]
@@ -32,7 +34,8 @@ const renotifications: Readonly<Record<string, string>> = {
 } satisfies Partial<Record<NotificationReason, string>>
 
 /** Returns nothing for an ordinary notification of a change. */
-export function occasionsOf({ origin, reason, first, firing, hasExpired }: Circumstances): readonly Occasion[] {
+export function occasionsOf(circumstances: Circumstances): readonly Occasion[] {
+  const { origin, reason, renotify, acknowledgedNote, first, firing, hasExpired } = circumstances
   const [failed, from, after, by] = [
     fallbackAnnotation,
     escalatedFromAnnotation,
@@ -41,12 +44,17 @@ export function occasionsOf({ origin, reason, first, firing, hasExpired }: Circu
   ].map((name) => first?.annotations.get(name))
   const wait = after?.replace(/[a-z]+/g, (unit) => ` ${unit === 'm' ? 'min' : unit} `).trim()
   const cause = by ? `${by} asks for your help` : `no one has answered for ${wait}`
-  const again = renotifications[reason]
+  const isHandover =
+    reason === 'first notification' &&
+    renotify?.reason === 'shift began' &&
+    firing.some(({ startsAt }) => startsAt.at < renotify.at)
+  const again = renotifications[isHandover ? 'shift began' : reason]
   const authors = new Set(firing.map(({ annotations }) => annotations.get(acknowledgedByAnnotation)))
   const who = authors.size === 1 ? `${[...authors][0]} is` : `${authors.size} people are`
   const occasions: Occasion[] = []
   if (authors.size > 0 && !authors.has(''))
     occasions.push({ tag: 'ACKNOWLEDGED', sentence: `${who} already working on this.` })
+  if (acknowledgedNote) occasions.push({ sentence: `Acknowledged with the note: "${acknowledgedNote}"` })
   if (failed) occasions.push({ tag: 'FALLBACK', sentence: `You get this because ${failed} could not be reached.` })
   if (from && firing.length > 0) occasions.push({ tag: 'ESCALATED', sentence: `Escalated from ${from}: ${cause}.` })
   if (origin === 'digest')

@@ -11,7 +11,7 @@ import { severities, severityFrom } from '../severity.ts'
 import { type Instant, minute } from '../time/instant.ts'
 import { nameAlerts } from './alert-names.ts'
 import { type Link, linksOf, linkTo, percentEncoded, silenceURL } from './links.ts'
-import { type Occasion, occasionsOf } from './occasion.ts'
+import { type Circumstances, type Occasion, occasionsOf } from './occasion.ts'
 import { type SpokenTime, spokenDuration, spokenTimes } from './spoken-time.ts'
 
 /** An alert of a message. */
@@ -23,7 +23,7 @@ export interface MessageAlert {
 }
 
 /** The notification that an outline is made of. */
-export interface OutlineSource {
+export interface OutlineSource extends Pick<Circumstances, 'renotify' | 'acknowledgedNote'> {
   readonly alerts: readonly MessageAlert[]
   readonly origin: Origin['kind']
   readonly reason: string
@@ -92,7 +92,7 @@ export function fires({ change }: Pick<Section, 'change'>): boolean {
 
 /** Takes time in proportion to the number of labels in all alerts. */
 export function outlineOf(source: OutlineSource): Outline {
-  const { origin, reason, externalURL, groupLabels, receiver, now, zone } = source
+  const { origin, externalURL, groupLabels, receiver, now, zone } = source
   const spokenTime = spokenTimes(now, zone)
   // The first alert of a digest is its summary.
   const sections = sectionsOf(origin === 'group' || origin === 'step' ? source.alerts : source.alerts.slice(1))
@@ -100,7 +100,7 @@ export function outlineOf(source: OutlineSource): Outline {
   const firing = sections.filter(fires).flatMap((section) => section.alerts)
   const [first = source.alerts[0]?.alert] = alerts
   const expired = sections.find(({ change }) => change === 'no longer reported')?.alerts[0]
-  const occasions = occasionsOf({ origin, reason, first, firing, hasExpired: !!expired })
+  const occasions = occasionsOf({ ...source, first, firing, hasExpired: !!expired })
   const naming = nameAlerts(
     alerts.map(({ labels }) => labels),
     groupLabels,

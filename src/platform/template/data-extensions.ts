@@ -18,6 +18,7 @@ export interface DataExtensions {
   readonly threadKey?: () => string
   readonly acknowledgeURL?: string | undefined
   readonly acknowledgedBy?: string | undefined
+  readonly acknowledgedNote?: string | undefined
   readonly externalURL: string
   readonly alerts: readonly MessageAlert[]
   /** See `MessageStyle`. */
@@ -56,6 +57,7 @@ export const dataMethods = methodsOf<DataExtensions>({
   ThreadKey: ({ threadKey }) => threadKey?.() ?? '',
   AcknowledgeURL: ({ acknowledgeURL = '' }) => acknowledgeURL,
   AcknowledgedBy: ({ acknowledgedBy = '' }) => acknowledgedBy,
+  AcknowledgedNote: ({ acknowledgedNote = '' }) => acknowledgedNote,
   SilenceURL: ({ externalURL, alerts }) =>
     silenceURL(
       externalURL,

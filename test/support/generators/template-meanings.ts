@@ -34,6 +34,9 @@ export const dataMeanings: readonly { title: string; type: GoType; meanings: Rea
         'In a webhook: a key that is the same from the first notification of a group until the group has resolved.',
       ),
       AcknowledgeURL: own('The link to acknowledge the alerts. Empty unless the receiver has `acknowledge_links`.'),
+      AcknowledgedNote: own(
+        'The notes of those who have acknowledged the alerts, in one line of at most 200 characters.',
+      ),
       AcknowledgedBy: own('Who has acknowledged the alerts, such as `day-shift (2 of 3 alerts)`. Empty if no one has.'),
       SilenceURL: own('The link to a form that silences the alerts.'),
       IsReadable: own('Whether `message_style` is `readable`.'),

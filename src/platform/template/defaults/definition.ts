@@ -38,9 +38,10 @@ export function withAcknowledgeLink(text: string): string {
   return `{{ with .AcknowledgeURL }}${text}{{ end }}`
 }
 
-/** Prints `Acknowledged by day-shift` between two texts if any of the alerts is acknowledged, and otherwise nothing. */
-export function acknowledgedBy(before: string, after: string): string {
-  return `{{ with .AcknowledgedBy }}${before}Acknowledged by {{ . }}${after}{{ end }}`
+/** Prints `Acknowledged by day-shift: the note` between two texts if any of the alerts is acknowledged, and otherwise nothing. */
+export function acknowledgedBy(before: string, after: string, { hasNote = true } = {}): string {
+  const note = hasNote ? '{{ with .AcknowledgedNote }}: {{ . }}{{ end }}' : ''
+  return `{{ if .AcknowledgedBy }}${before}Acknowledged by {{ .AcknowledgedBy }}${note}${after}{{ end }}`
 }
 
 /** The link as plain text, which phones make clickable, and who has acknowledged. */

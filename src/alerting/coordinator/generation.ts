@@ -197,6 +197,7 @@ export class Generation {
       alerts,
       escalator,
       pipeline: this.pipeline,
+      dispatcher: this.dispatcher,
       now: clock.now(),
     })
   }

@@ -20,10 +20,11 @@ interface ReviewSources {
   readonly alerts: Pick<AlertStore, 'find'>
   readonly pipeline: Pick<Pipeline, 'unsuppressed'>
   readonly escalator: Pick<Escalator, 'isDue'>
+  readonly dispatcher: Pick<Dispatcher, 'findGroup'>
   readonly now: Instant
 }
 
-/** See `PresentState.review`. An alert passes if any route to the receiver lets it pass. */
+/** See `PresentState.review`. An alert passes if any of its routes lets it pass. */
 export function reviewAlerts(
   copies: readonly Alert[],
   wayOf: (alert: Alert) => Way,
@@ -38,8 +39,7 @@ export function reviewAlerts(
   // An end is still owed after its route is gone.
   const formerRoute: Route = { ...root, muteTimeIntervals: [], activeTimeIntervals: [] }
   const routed = reviews.flatMap((review) => {
-    const { receiver, from = receiver } = review.way
-    const own = matchRoutes(root, review.alert.labels).filter((route) => route.receiver === from)
+    const own = routesOf(review.alert, review.way, sources)
     const routes = own.length === 0 && isResolvedAt(review.alert, now) ? [formerRoute] : own
     if (routes.length > 0) review.verdict = 'suppressed'
     return routes.map((route) => ({ route, review }))
@@ -69,6 +69,17 @@ export function alertsInGroupOf(
   const from = origin.kind === 'step' ? origin.from : fallbackFor
   const groups = dispatcher.groupsOf(first.labels)
   return groups.find(({ key, route }) => route.receiver === from && key === origin.groupKey)?.alerts ?? []
+}
+
+function routesOf(
+  { labels }: Alert,
+  { receiver, from = receiver, groupKey }: Way,
+  { root, dispatcher }: ReviewSources,
+): readonly Route[] {
+  const routes = matchRoutes(root, labels).filter((route) => route.receiver === from)
+  if (groupKey === undefined || routes.length < 2) return routes
+  const own = routes.filter((route) => dispatcher.findGroup(route, labels)?.key === groupKey)
+  return own.length > 0 ? own : routes
 }
 
 function presentVersion(copy: Alert, { alerts, now }: ReviewSources): Alert {

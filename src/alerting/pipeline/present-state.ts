@@ -16,6 +16,8 @@ export interface Way {
   readonly receiver: string
   /** If the receiver is that of a step: the receiver of the route. */
   readonly from?: string | undefined
+  /** The key of its group. While that is open, other routes to the receiver do not count. */
+  readonly groupKey?: string | undefined
   /** A digest closes no group's incident, so `notify_resolved_when_muted` lets each of its ends pass. */
   readonly isInDigest?: boolean
 }

@@ -92,7 +92,11 @@ function withAlerts(
 
 /** Returns the way of the alerts of a group or a step. */
 export function wayOf({ origin, receiver, fallbackFor = receiver }: Notification): Way {
-  return { receiver: fallbackFor, from: origin.kind === 'step' ? origin.from : undefined }
+  return {
+    receiver: fallbackFor,
+    from: origin.kind === 'step' ? origin.from : undefined,
+    groupKey: 'groupKey' in origin ? origin.groupKey : undefined,
+  }
 }
 
 /**

@@ -127,12 +127,16 @@ function whyOutOfOrder(
   if (!isTried(isDigest ? 0 : lastLongGap(evidence, { alert, from: escalatedFrom, at })))
     return `comes before the first line has been tried for ${alert}`
   const views = evidence.viewsDuring(member, 0, at - evidence.lag)
-  // Beyond a partition, the acknowledgement may have ended, and the first line been paged.
+  const changes = evidence.trace.events.flatMap((event) =>
+    event.type === 'accepted' && event.kind === 'acknowledgement' && event.alert === alert ? event : [],
+  )
+  // Beyond a partition, or while this member was down, the acknowledgement may have ended, and the first line been paged.
   const answer = views.findLast(
     (view) =>
       view.isActive &&
       view.firing.has(alert) &&
       view.acknowledged.has(alert) &&
+      (changes.findLast((change) => change.at <= view.from)?.until ?? 0) > view.from &&
       evidence.allDuring(view.from, view.from).every((each) => !each.isUp || each.acknowledged.has(alert)),
   )
   // Steps that a reload adds later know nothing of it, nor does anyone if it has gone with the only disk that had it.

@@ -162,10 +162,13 @@ class Judge {
     const isNegative = row.state === 'not notified' || (row.state === 'waiting' && row.notifiedAt === undefined)
     // A message does not say by which of several ways it has come.
     if (this.#evidence.hasSeveralWays(alert, row.receiver) && !this.#isOnlyWay(row)) return undefined
-    const isOfOtherRoute = ({ escalatedFrom }: Message) =>
-      escalatedFrom !== row.escalatedFrom &&
+    // A receiver that was renamed has rows for its steps and fallbacks under both names.
+    const isOfOtherRoute = (message: Message) =>
       this.#asked.answer.outcomes.some(
-        (other) => other.receiver === row.receiver && other.escalatedFrom === escalatedFrom && other.notifiedAt,
+        (other) =>
+          (other.escalatedFrom !== row.escalatedFrom || other.fallbackFor !== row.fallbackFor) &&
+          this.#messages(other).includes(message) &&
+          timeOf(other.notifiedAt) + 1 > message.at,
       )
     if (isNegative && this.#confirmed().some((each) => this.#messages(row).includes(each) && !isOfOtherRoute(each)))
       return `${row.receiver} was notified`

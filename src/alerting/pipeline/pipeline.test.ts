@@ -106,5 +106,5 @@ test('a resolve that is not sent keeps the stored data', async () => {
   const { run, stored } = setUp([store({ ts: '1' })], { sendResolved: false })
   await run(firing)
   await run(resolved)
-  expect(stored()).toEqual({ ts: '1', tocsinUnsentEnds: 1 })
+  expect(stored()).toEqual({ ts: '1', tocsinEnds: '' })
 })

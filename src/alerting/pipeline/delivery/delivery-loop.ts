@@ -44,7 +44,7 @@ import type { DeliverySources } from '../delivery-sources.ts'
 import type { TraceStage } from '../stage.ts'
 import { Backoff } from './backoff.ts'
 import { DeliveryTurn } from './delivery-turn.ts'
-import { withIncluded, withUnsentEnds } from './entry-data.ts'
+import { withFingerprints } from './entry-data.ts'
 import {
   alertsFor,
   findUpdate,
@@ -486,7 +486,7 @@ export class DeliveryLoop {
     })
     const data = result.data ?? previous
     const included = leftOut.length > 0 && new Set(alerts).difference(new Set(leftOut))
-    await this.#record(update, included ? withIncluded(data, included) : data)
+    await this.#record(update, included ? withFingerprints(data, 'tocsinIncluded', included) : data)
   }
 
   async #handleFailure({ pending, reason }: PendingUpdate, failure: FailedAttempt, startedAt: Instant): Promise<void> {
@@ -526,7 +526,10 @@ export class DeliveryLoop {
   }
 
   /** Enters the state `recording`. Writes to the notification log what the integration has been notified of. */
-  async #record({ pending, sender, firing, resolved }: PendingUpdate, data: DeliveryData | undefined): Promise<void> {
+  async #record(
+    { pending, sender, alerts, firing, resolved }: PendingUpdate,
+    data: DeliveryData | undefined,
+  ): Promise<void> {
     this.#enter({ name: 'recording', current: pending })
     const { clock, notificationLog } = this.#options
     const { notification } = pending
@@ -540,6 +543,7 @@ export class DeliveryLoop {
       fallbackFor === undefined &&
       !this.#options.isAcknowledged(notification)
     const repeatInterval = isRepeated ? notification.repeatInterval : 0
+    const ends = resolved.length === 0 ? [] : alerts.filter((alert) => isResolvedAt(alert, flushedAt))
     const endSpan = this.#options.traceStage?.('record', notification)
     await notificationLog.record({
       groupKey,
@@ -549,7 +553,7 @@ export class DeliveryLoop {
       firing,
       resolved,
       repeatInterval,
-      data: sender.sendResolved || resolved.length === 0 ? data : withUnsentEnds(data),
+      data: ends.length < resolved.length ? withFingerprints(data, 'tocsinEnds', ends) : data,
     })
     endSpan?.(0)
     this.#turn.end(this.#keyOf(pending))

@@ -53,22 +53,23 @@ export function markIfDropped<Entry extends Pick<LogEntry, 'firing' | 'data'>>(
   return { ...entry, data: withHold(data, { ...hold, isDropped: true }) }
 }
 
-/** Whether an entry was written without `send_resolved`. Whoever reads it may have another configuration. */
-export function hasUnsentEnds(data: DeliveryData | undefined): boolean {
-  return data?.tocsinUnsentEnds !== undefined
+/**
+ * The fields that name those alerts of an entry which its message had. Each is present only if the message lacked some.
+ * `tocsinIncluded`: the message had no room for all alerts. `tocsinEnds`: it had no `send_resolved`, or an earlier message had some of the ends.
+ */
+type AlertList = 'tocsinIncluded' | 'tocsinEnds'
+
+export function fingerprintsIn(data: DeliveryData | undefined, list: AlertList): ReadonlySet<string> | undefined {
+  const text = data?.[list]
+  return typeof text === 'string' ? new Set(text.split(' ')) : undefined
 }
 
-export function withUnsentEnds(data: DeliveryData | undefined): DeliveryData {
-  return { ...data, tocsinUnsentEnds: 1 }
-}
-
-/** If the last message has left alerts out, returns the fingerprints of those that it had. There are fewer of them. */
-export function includedIn(data: DeliveryData | undefined): ReadonlySet<string> | undefined {
-  return typeof data?.tocsinIncluded === 'string' ? new Set(data.tocsinIncluded.split(' ')) : undefined
-}
-
-export function withIncluded(data: DeliveryData | undefined, alerts: Iterable<Alert>): DeliveryData {
-  return { ...data, tocsinIncluded: Array.from(alerts, ({ labels }) => labels.fingerprint).join(' ') }
+export function withFingerprints(
+  data: DeliveryData | undefined,
+  list: AlertList,
+  alerts: Iterable<Alert>,
+): DeliveryData {
+  return { ...data, [list]: Array.from(alerts, ({ labels }) => labels.fingerprint).join(' ') }
 }
 
 /** Returns only what the integration itself has stored. */

@@ -112,9 +112,12 @@ function readFallback(
       const [status, since] = isResolvedAt(alert, redirected.now)
         ? ['resolved', Math.min(alert.endsAt.at, alert.updatedAt.at)]
         : ['firing', alert.startsAt.at]
-      return (known.get(key) ?? targetsOf(key))
-        .map(({ receiptOf }) => receiptOf(alert.labels))
-        .every((each) => each.state !== 'none' && each.status === status && (each.at ?? 0) >= since)
+      return (known.get(key) ?? targetsOf(key)).every(({ receiptOf, last }) => {
+        const receipt = receiptOf(alert.labels)
+        if (receipt.state === 'none' || receipt.status !== status) return false
+        // An end that an earlier message had has no time of its own.
+        return (receipt.at ?? (status === 'resolved' && last ? last.at : 0)) >= since
+      })
     },
   }
 }

@@ -172,10 +172,7 @@ export class Fallbacks {
       )
     }
     if (!this.#chains.current.has(receiver)) return notification
-    return withNewEpisodes(
-      notification,
-      this.standInsFor(notification).map(({ receiptOf }) => episodeStartsAfterFallback(receiptOf)),
-    )
+    return withNewEpisodes(notification, this.standInsFor(notification).map(episodeStartsAfterFallback))
   }
 
   /** Returns the integrations of all fallbacks of a notification's receiver. */

@@ -4,6 +4,7 @@
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import { type Notification, withRenotification } from '../../../model/notification.ts'
 import type { Instant } from '../../../model/time/instant.ts'
+import type { Target } from './delivery-loops.ts'
 import { type LoggedNotification, loggedStates } from './notification-update.ts'
 import type { ReceiptOf } from './receipts.ts'
 
@@ -17,13 +18,16 @@ export function episodeStarts(last: LoggedNotification | undefined): (alert: Ale
   return ({ labels, startsAt }) => (last && statusOf(labels) !== 'firing' ? Math.min(startsAt.at, last.at) : 0)
 }
 
-/** Like `episodeStarts`, for a message to the receiver. @param receiptOf those of an integration of a fallback */
-export function episodeStartsAfterFallback(receiptOf: ReceiptOf): (alert: Alert) => Instant {
+/** Like `episodeStarts`, for a message to the receiver. Takes an integration of a fallback. */
+export function episodeStartsAfterFallback({
+  receiptOf,
+  last,
+}: Target & { readonly receiptOf: ReceiptOf }): (alert: Alert) => Instant {
   return ({ labels, startsAt }) => {
     const receipt = receiptOf(labels)
     // An end in a digest does not close the incident of the group.
     const hasEnd = receipt.state === 'named' && receipt.status === 'resolved' && receipt.digestKey === undefined
-    return hasEnd ? Math.min(startsAt.at, receipt.at ?? 0) : 0
+    return hasEnd ? Math.min(startsAt.at, last?.at ?? 0) : 0
   }
 }
 

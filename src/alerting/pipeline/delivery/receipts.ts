@@ -10,7 +10,7 @@ import { entryKey, type LogEntry } from '../../notification-log/log-entry.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
 import { digestEnvelope, partKey } from '../outbox/outbox-entry.ts'
 import type { QueuedNotice, QueuedNotices } from '../outbox/queued-notices.ts'
-import { hasUnsentEnds, holdIn, includedIn } from './entry-data.ts'
+import { fingerprintsIn, holdIn } from './entry-data.ts'
 import { loggedStates } from './notification-update.ts'
 
 /** What an integration has of an alert. */
@@ -196,8 +196,9 @@ export class Receipts {
     const { at, groupKey, data, receivedAt, sender = '' } = entry
     const origin = originOfKey(groupKey)
     const statusOf = loggedStates(entry, isFromOutbox(origin))
-    const included = includedIn(data)
-    const hasEnds = this.#options.sendsResolved(integration) === true && !hasUnsentEnds(data)
+    const included = fingerprintsIn(data, 'tocsinIncluded')
+    const ends = fingerprintsIn(data, 'tocsinEnds')
+    const hasEnds = this.#options.sendsResolved(integration) === true
     const message = {
       at,
       ...(origin.kind === 'digest' && { digestKey: groupKey }),
@@ -207,6 +208,8 @@ export class Receipts {
       const status = statusOf(labels)
       // Without send_resolved, an entry lists ends that were not sent.
       if (status === undefined || (status === 'resolved' && !hasEnds)) return none
+      if (status === 'resolved' && ends?.has(labels.fingerprint) === false)
+        return { state: 'named', status, ...message, at: undefined }
       return { state: included?.has(labels.fingerprint) === false ? 'left out' : 'named', status, ...message }
     }
   }

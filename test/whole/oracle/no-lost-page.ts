@@ -3,7 +3,7 @@
 
 import type { Receiver, Setup } from '../scenario.ts'
 import type { Message, Trace } from '../trace.ts'
-import { chainOf, endpointsOf, integrationOf, receiverOf, routesOf } from './answers.ts'
+import { chainOf, endpointsOf, integrationOf, receiverOf, routesOf, wayOf } from './answers.ts'
 import { accepts, type Evidence, names } from './evidence.ts'
 import { isSuppressed, isSuppressedOn, type Stretch, stretches, type View } from './knowledge.ts'
 
@@ -142,7 +142,13 @@ function inEpisode(evidence: Evidence, debt: Debt, before: number): readonly Mes
         .viewsDuring(member, from - 1, from - 1)
         .every((view) => view.firing.has(alert) && passes(view, debt) && view.setup === setup),
   )
-  const since = Math.max(ends.findLast((end) => end.endpoint === endpoint)?.at ?? 0, recorded.at(-1)?.from ?? 0)
+  // Exception 14. Members that group alerts differently have different incidents, and a flush of only one of them may see a dip.
+  const isForAll = ({ at }: Message) =>
+    new Set(evidence.allDuring(at, at).map(({ setup }) => wayOf(setup, true))).size === 1
+  const since = Math.max(
+    ends.findLast((end) => end.endpoint === endpoint && isForAll(end))?.at ?? 0,
+    recorded.at(-1)?.from ?? 0,
+  )
   const hasEnded = (message: Message) =>
     ends.some(
       (end) => end === message || (end.endpoint === message.endpoint && end.key === message.key && end.at > message.at),

@@ -6,7 +6,7 @@ import type { IntegrationRef } from '../../../model/integration-name.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import { entryKey, type LogEntry } from '../../notification-log/log-entry.ts'
 import { holdIn, markIfDropped, withHold } from '../delivery/entry-data.ts'
-import { identityIn } from '../delivery/notification-update.ts'
+import { identityIn, loggedStates } from '../delivery/notification-update.ts'
 import { isOpen, type Receipt } from '../delivery/receipts.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
 import type { QueuedEntry } from './queued-notices.ts'
@@ -54,7 +54,10 @@ function corrected(last: LogEntry, corrections: readonly Correction[]): LogEntry
   const dueAt = corrections[0]?.entry.envelope.dueAt
   if (dueAt === undefined) return last
   const identityOf = identityIn(last, false)
-  const byIdentity = new Map(corrections.map((each) => [identityOf(each.entry.alert.labels), each]))
+  const statusOf = loggedStates(last, false)
+  // Only what the digest has said may add an alert. The incident that had it may have been closed since.
+  const valid = corrections.filter(({ entry, receipt }) => receipt.state !== 'none' || statusOf(entry.alert.labels))
+  const byIdentity = new Map(valid.map((each) => [identityOf(each.entry.alert.labels), each]))
   const listOf = (status: AlertStatus): readonly string[] => {
     const kept = last[status].filter((identity) => (byIdentity.get(identity)?.status ?? status) === status)
     return [

@@ -13,7 +13,7 @@ import { matchRoutes } from '../routing/route.ts'
 import type { EscalationSources } from './escalation-sources.ts'
 import { FirstLine } from './first-line.ts'
 import { GroupWaits, type WaitSources } from './group-waits.ts'
-import { isDueAt, renotifyOfNew } from './progress.ts'
+import { isDueAt } from './progress.ts'
 import type { ReviewQueue } from './review-queue.ts'
 import { StepDelivery } from './step-delivery.ts'
 import { isSameStep, type Step, stepsOf, unionOfSteps } from './steps.ts'
@@ -91,7 +91,7 @@ export class EscalatingGroup {
 
   /** Adds to a notification of the group or of a step, which has passed the stages, what the escalation asks of its delivery. */
   amend(notification: Notification): Notification {
-    const { acknowledgements, clock } = this.#sources
+    const { acknowledgements } = this.#sources
     const { alerts, origin, now } = notification
     const [first] = this.steps
     if (first === undefined) return notification
@@ -101,8 +101,7 @@ export class EscalatingGroup {
       if (isResolvedAt(alert, now) || withheld.has(fingerprint) || acknowledgements.find(fingerprint, now))
         return undefined
       // The copy in a notification has lost its end.
-      const progress = this.waits.progressOf(this.group.get(fingerprint) ?? alert)
-      return progress === undefined ? renotifyOfNew(alert, clock.now()) : progress.renotify
+      return this.waits.renotifyOf(this.group.get(fingerprint) ?? alert)
     })
     const since = resumedSince(this.waits.wait, now, this.group.route.groupInterval) ?? now
     if (origin.kind === 'step') return this.#amendStep(notification, since, reasons)

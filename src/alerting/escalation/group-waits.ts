@@ -4,12 +4,21 @@
 import { isSameEpisode } from '../../model/acknowledgement.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
-import type { Notification } from '../../model/notification.ts'
+import type { Notification, Renotification } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import { type Group, groupKeyFor, snapshotOf } from '../dispatch/group.ts'
 import { type EscalationRecords, recordId } from './escalation-records.ts'
 import type { EscalationSources } from './escalation-sources.ts'
-import { type Answer, advance, answerOf, carriedOver, hasBegunAgain, outlastsDip, type Progress } from './progress.ts'
+import {
+  type Answer,
+  advance,
+  answerOf,
+  carriedOver,
+  hasBegunAgain,
+  outlastsDip,
+  type Progress,
+  renotifyOfNew,
+} from './progress.ts'
 import type { Step } from './steps.ts'
 import { advanceGroup, type GroupWait, noWait, paused, runningSince, type Wait } from './wait.ts'
 
@@ -73,6 +82,12 @@ export class GroupWaits {
     // If another member has seen the answer end first, the receivers must not be notified of that twice.
     const stored = own.answer && this.#stored(alert)
     return (stored?.renotify?.at ?? 0) > (own.renotify?.at ?? 0) ? stored : own
+  }
+
+  /** Returns the `renotify` that a flush finds for an alert. Before the first one here, the record of another member counts. */
+  renotifyOf(alert: Alert): Renotification | undefined {
+    const progress = this.progressOf(alert) ?? this.#stored(alert)
+    return progress === undefined ? renotifyOfNew(alert, this.#sources.clock.now()) : progress.renotify
   }
 
   /** Returns when the alert began, or its wait began again. A dip does not count. An earlier message is no page for this wait. */

@@ -165,7 +165,12 @@ function* reminded(evidence: Evidence, member: number, views: readonly View[]): 
       view.isActive && view.silenceEnds.get(id) === until && accepts(view, 'notices/webhook', member)
     const isDue =
       until < evidence.trace.end && evidence.viewsDuring(member, until - before - 2 * 60_000, until - 1).every(works)
-    if (isDue && !evidence.accepted.some(({ reminder }) => reminder?.id === id && reminder.until === until))
+    // The silence may end before the turn has come from a member whose request hangs.
+    const hanging = before < evidence.lag ? evidence.troubled.filter(({ answer }) => answer === 'hang') : []
+    if (
+      isDue &&
+      ![...evidence.accepted, ...hanging].some(({ reminder }) => reminder?.id === id && reminder.until === until)
+    )
       yield `the silence that ends at ${evidence.time(until)} had no reminder`
   }
 }

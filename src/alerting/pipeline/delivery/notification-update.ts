@@ -151,8 +151,8 @@ function earlierEnds(last: LoggedNotification, isNotice: boolean): (alert: Alert
   const hasIncident = holdIn(last.data)?.hasIncident
   return ({ labels, updatedAt, endsAt }) => {
     const status = statusOf(labels) ?? formerStatusOf(labels)
-    // An alert expires without an update. A digest may have reported that, but it cannot close the incident of the group.
-    if (hasIncident && status === 'resolved' && endsAt.at > madeAt) return false
+    // An alert expires without an update. A digest may have reported or dropped it, but it cannot close the incident of the group.
+    if (hasIncident && endsAt.at > madeAt) return false
     return status === 'resolved' ? updatedAt.at <= madeAt : status === undefined && updatedAt.at < madeAt
   }
 }

@@ -179,14 +179,18 @@ export class Receipts {
     }
   }
 
-  /** A large digest has several parts. */
+  /** A large digest has several parts. They are read at the first question, because most groups have no alert in most digests. */
   #inDigest(digestKey: string, integration: IntegrationRef): ReceiptOf {
-    const parts: ReceiptOf[] = []
+    const entries: LogEntry[] = []
     for (;;) {
-      const entry = this.#options.notificationLog.get(entryKey(partKey(digestKey, parts.length + 1), integration))
-      if (entry === undefined)
-        return (labels) => parts.map((part) => part(labels)).find(({ state }) => state !== 'none') ?? none
-      parts.push(this.#inMessage(entry, integration))
+      const entry = this.#options.notificationLog.get(entryKey(partKey(digestKey, entries.length + 1), integration))
+      if (entry === undefined) break
+      entries.push(entry)
+    }
+    let parts: readonly ReceiptOf[] | undefined
+    return (labels) => {
+      parts ??= entries.map((entry) => this.#inMessage(entry, integration))
+      return parts.map((part) => part(labels)).find(({ state }) => state !== 'none') ?? none
     }
   }
 

@@ -21,9 +21,9 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   },
   'what a digest has left out counts as notified': {
     seed: 22,
-    file: 'alerting/pipeline/outbox/digest-review.ts',
-    right: 'if (source?.isNew)',
-    wrong: 'if (false)',
+    file: 'alerting/pipeline/outbox/correct-log.ts',
+    right: "entry.source?.isNew ? 'nothing' : undefined",
+    wrong: 'undefined',
   },
   'an explanation takes the end of an alert for a notification of it': {
     seed: 26,

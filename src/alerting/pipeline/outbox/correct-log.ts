@@ -20,6 +20,11 @@ export interface Correction {
   readonly status: AlertStatus | 'nothing' | undefined
 }
 
+/** Returns the correction for an entry that leaves the outbox without having been sent. */
+export function unsent(entry: QueuedEntry): Correction {
+  return { entry, receipt: { state: 'none' }, status: entry.source?.isNew ? 'nothing' : undefined }
+}
+
 interface Context extends Pick<DeliverySources, 'notificationLog' | 'alerts'> {
   readonly integration: IntegrationRef
   readonly now: Instant

@@ -8,8 +8,7 @@ import { entryKey } from '../../notification-log/log-entry.ts'
 import { reviewHeld } from '../delivery/present-notification.ts'
 import { isOpen, type Receipt, type Receipts } from '../delivery/receipts.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
-import type { ReviewedAlert } from '../present-state.ts'
-import { type Correction, correctLog } from './correct-log.ts'
+import { type Correction, correctLog, unsent } from './correct-log.ts'
 import type { QueuedEntry } from './queued-notices.ts'
 
 export interface DigestContext extends DeliverySources {
@@ -78,7 +77,9 @@ export function reviewDigest(entries: readonly QueuedEntry[], context: DigestCon
       continue
     }
     finished.push(entry)
-    corrections.push({ entry, receipt, status: statusAfter(entry, receipt, verdict) })
+    if (receipt.state !== 'none') corrections.push({ entry, receipt, status: receipt.status })
+    else if (verdict === 'rerouted' && !entry.source?.isNew) corrections.push({ entry, receipt, status: 'firing' })
+    else corrections.push(unsent(entry))
     if (
       receipt.state === 'none' &&
       entry.source?.isNew &&
@@ -100,17 +101,6 @@ export function reviewDigest(entries: readonly QueuedEntry[], context: DigestCon
 /** Whether a message of the group itself has had the firing alert of an entry. */
 function isDirectPage(receipt: Receipt, { alert }: QueuedEntry): boolean {
   return receipt.state === 'named' && isOpen(receipt) && !receipt.digestKey && (receipt.at ?? 0) >= alert.startsAt.at
-}
-
-/** See `Correction.status`. */
-function statusAfter(
-  { source }: QueuedEntry,
-  receipt: Receipt,
-  verdict: ReviewedAlert['verdict'],
-): Correction['status'] {
-  if (receipt.state !== 'none') return receipt.status
-  if (source?.isNew) return 'nothing'
-  return verdict === 'rerouted' ? 'firing' : undefined
 }
 
 /** A step is owed the end of an alert that fires again without having reached it. Its group may have closed since, so only this entry knows that. */

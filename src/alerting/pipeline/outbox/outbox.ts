@@ -11,6 +11,7 @@ import type { DeliveryLoops } from '../delivery/delivery-loops.ts'
 import type { Fallbacks } from '../delivery/fallbacks.ts'
 import type { Receipts } from '../delivery/receipts.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
+import { correctLog, unsent } from './correct-log.ts'
 import { type DigestReview, reviewDigest } from './digest-review.ts'
 import { withListedAlerts } from './digest-summary.ts'
 import { digestEnvelope, digestNotification, noticeEntry, noticeNotification, retryInterval } from './outbox-entry.ts'
@@ -151,6 +152,7 @@ export class Outbox {
       : noticeNotification(notice.envelope, first, circumstances)
     if (!isKnown || now >= dueAt + retention) {
       this.#abandon(notification, isKnown ? 'expired' : 'unknown receiver')
+      if (digestOf) await correctLog(entries.map(unsent), { ...this.#options, integration: digestOf, now })
       return void this.#options.queue.remove(entries)
     }
     if (!(await fallbacks.notify(notification, notice)) || this.#receivers === undefined) return

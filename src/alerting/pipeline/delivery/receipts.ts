@@ -95,12 +95,15 @@ export class Receipts {
     if (hold === undefined && waiting.length === 0) return listed
     const heldIn = hold && digestEnvelope(integration, hold.dueAt).groupKey
     const inDigest = heldIn === undefined ? () => none : this.#inDigest(heldIn, integration)
+    // An escalation step may bring the digest of the group's last notification ahead of an older one.
+    const isLast = ({ envelope }: QueuedNotice): number => Number(envelope.dueAt === hold?.dueAt)
+    const newestFirst = waiting.toReversed().sort((one, other) => isLast(other) - isLast(one))
     const earlier: Accepted = { state: 'named', status: 'firing', at: hold ? hold.sentAt : last?.at }
     return (labels) => {
       const receipt = listed(labels)
       // The entry of another member may arrive before the news that its message has taken the alert out of the digest.
       if (hold === undefined && last?.receivedAt !== undefined && receipt.state !== 'none') return receipt
-      for (const { envelope, entries, dueAt, sent } of waiting.toReversed()) {
+      for (const { envelope, entries, dueAt, sent } of newestFirst) {
         const entry = entries.get(labels.fingerprint)?.find(({ source }) => source?.groupKey === groupKey)
         if (entry === undefined) continue
         const accepted = sent(labels)

@@ -242,7 +242,7 @@ export class DeliveryLoop {
     }
   }
 
-  /** Call this before a resend for an entry of the notification log. A retry must not call firing what the resend has called resolved. */
+  /** Call this when a resend for an entry of the notification log was accepted. A retry must not call firing what the resend has called resolved. */
   overtake(key: string): void {
     if (this.#latest !== undefined && this.#keyOf(this.#latest) === key) this.#latest.isOvertaken = true
   }

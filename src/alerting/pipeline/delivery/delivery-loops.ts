@@ -138,11 +138,14 @@ export class DeliveryLoops {
     const key = entryKey(notification.groupKey, integration)
     const others = [...this.#loops.values()].flat()
     if (others.some((loop) => loop.isSending(key)) || this.#resends.has(key)) return 'it is being sent already'
-    for (const loop of others) loop.overtake(key)
     const handle = {}
     const loop = this.#loopFor(handle, integration)
     const results: AttemptResult[] = []
-    const ended = loop.notify(notification, { ...resend, onResult: (result) => results.push(result) })
+    const onResult = (result: AttemptResult): void => {
+      results.push(result)
+      if (result.sent) for (const other of others) other.overtake(key)
+    }
+    const ended = loop.notify(notification, { ...resend, onResult })
     this.#resends.set(key, ended)
     await withTimeout(resendPatience, ended, this.#options.clock)
     const isLate = loop.size > 0

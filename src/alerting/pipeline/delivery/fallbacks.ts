@@ -17,7 +17,7 @@ import { FallbackChains, type FallbackPair } from './fallback-chains.ts'
 import { isNeedlessDigest, withoutKnownAlerts } from './fallback-digest.ts'
 import { annotate, redirect } from './fallback-notification.ts'
 import { episodeStarts, episodeStartsAfterFallback, withNewEpisodes } from './new-episodes.ts'
-import { isLeftOpen } from './notification-update.ts'
+import { closingEnds } from './notification-update.ts'
 import { prepareWithGroup, presentNotification } from './present-notification.ts'
 import { isOpen, type ReceiptOf, type Receipts } from './receipts.ts'
 
@@ -185,9 +185,7 @@ export class Fallbacks {
   /** Returns the alerts of a notification whose end is owed to an integration of its receiver, or of a fallback. */
   openAlerts(notification: Notification): ReadonlySet<Alert> {
     const targets = this.addressesOf(notification).flatMap((address) => address.targets)
-    return new Set(
-      notification.alerts.filter(({ labels }) => targets.some(({ receiptOf }) => isOpen(receiptOf(labels)))),
-    )
+    return new Set(targets.flatMap((target) => openAt(target, notification)))
   }
 
   drop(group: GroupHandle): void {
@@ -358,10 +356,7 @@ export class Fallbacks {
       // An attempt under way may still open an incident, so the group keeps the ends until its next flush.
       const isSending = targets.some(({ activity }) => activity?.attempt && isFiring(activity.attempt.notification))
       const sent = targets.map(({ integration, last }) => {
-        const receiptOf = receipts.of(next.groupKey, integration)
-        const alerts = next.alerts.filter(
-          (alert) => isOpen(receiptOf(alert.labels)) || (isResolvedAt(alert, now) && isLeftOpen(last)),
-        )
+        const alerts = openAt({ last, receiptOf: receipts.of(next.groupKey, integration) }, next)
         const hasEnds = alerts.some((alert) => isResolvedAt(alert, now))
         return !hasEnds || loops.notifyOne(annotate({ ...next, alerts, ...onlyEnds }), redirected, integration)
       })
@@ -397,6 +392,15 @@ export class Fallbacks {
     this.#outages.delete(receiver)
     this.#options.bus.emit({ type: 'fallback ended', receiver, fallback: outage.fallback })
   }
+}
+
+/** Returns the alerts of a notification whose end is owed to an integration. */
+function openAt(
+  { last, receiptOf }: Pick<Recipient, 'last' | 'receiptOf'>,
+  { alerts, now }: Notification,
+): readonly Alert[] {
+  const isClosing = closingEnds(last, now)
+  return alerts.filter((alert) => isOpen(receiptOf(alert.labels)) || isClosing(alert))
 }
 
 function isFiring({ alerts, now }: Notification): boolean {

@@ -157,9 +157,14 @@ function earlierEnds(last: LoggedNotification, isNotice: boolean): (alert: Alert
   }
 }
 
-/** Whether a group's incident is still open, although a digest has reported or dropped all of its alerts. Any end of the group closes it. */
-export function isLeftOpen(last: LoggedNotification | undefined): boolean {
-  return last?.firing.length === 0 && holdIn(last.data)?.hasIncident === true
+/**
+ * Returns a function that says whether the end of an alert is needed to close the group's incident, even if a digest has reported it. Once
+ * digests have reported or dropped all alerts of the entry, any end will do.
+ */
+export function closingEnds(last: LoggedNotification | undefined, now: Instant): (alert: Alert) => boolean {
+  if (last === undefined || !holdIn(last.data)?.hasIncident) return () => false
+  const statusOf = loggedStates(last, false)
+  return (alert) => isResolvedAt(alert, now) && (last.firing.length === 0 || statusOf(alert.labels) === 'firing')
 }
 
 /** Returns the alerts of a notification that an integration with this entry may get. See `StepOrigin.withheld`. */
@@ -170,8 +175,8 @@ export function alertsFor(
   if (origin.kind !== 'step' || origin.withheld.length === 0) return alerts
   const withheld = new Set(origin.withheld)
   const statusOf = loggedStates(last, false)
-  const isOwed = (alert: Alert): boolean =>
-    statusOf(alert.labels) === 'firing' || (isLeftOpen(last) && isResolvedAt(alert, now))
+  const isClosing = closingEnds(last, now)
+  const isOwed = (alert: Alert): boolean => statusOf(alert.labels) === 'firing' || isClosing(alert)
   return alerts.filter((alert) => !withheld.has(alert.labels.fingerprint) || isOwed(alert))
 }
 

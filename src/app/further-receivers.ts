@@ -17,7 +17,7 @@ export function furtherReceivers(
   const escalating = escalator.of(group)
   const fallback = config.receivers.find(({ name }) => name === receiver)?.fallback?.receiver
   if (escalating === undefined && fallback === undefined) return undefined
-  const targets = coordinator.recipientsOf(group, now)
+  const targets = coordinator.recipientsAt(now)(group)
   const isStandingIn = fallback !== undefined && deliveries.stateOf(receiver).fallbackSince !== undefined
   return (alert) => {
     const notified = targets.filter(({ receiptOf }) => firingMessage(receiptOf(alert.labels)))

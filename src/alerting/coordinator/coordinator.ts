@@ -123,10 +123,20 @@ export class Coordinator {
     return this.current.config
   }
 
-  /** Returns the integrations that a group may have notified: those of its receiver, of its steps, and of their fallbacks. */
-  recipientsOf(group: Group, now: Instant): readonly Recipient[] {
-    const own = this.deliveries.fallbacks.addressesOf(snapshotOf(group, now)).flatMap(({ targets }) => targets)
-    return [...own, ...(this.escalator.of(group)?.recipients() ?? [])]
+  /**
+   * Returns a function that lists the integrations that a group may have notified: those of its receiver, of its steps, and of their fallbacks.
+   * It reads each group once, so it is for the alerts of one request.
+   */
+  recipientsAt(now: Instant): (group: Group) => readonly Recipient[] {
+    const known = new Map<Group, readonly Recipient[]>()
+    return (group) => {
+      const recipients = known.get(group) ?? [
+        ...this.deliveries.fallbacks.addressesOf(snapshotOf(group, now)).flatMap(({ targets }) => targets),
+        ...(this.escalator.of(group)?.recipients() ?? []),
+      ]
+      known.set(group, recipients)
+      return recipients
+    }
   }
 
   /**

@@ -1,7 +1,3 @@
-// Who learns that someone has acknowledged an alert.
-
-import type { Group } from '../../alerting/dispatch/group.ts'
-import type { Recipient } from '../../alerting/pipeline/delivery/fallbacks.ts'
 import { firingMessage } from '../../alerting/pipeline/delivery/receipts.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Services } from '../feature.ts'
@@ -17,17 +13,14 @@ export function receiversToNotify({
   const { current, escalator } = coordinator
   const now = clock.now()
   const interested = current.config.receivers.filter(({ sendAcknowledged }) => sendAcknowledged)
-  const recipients = new Map<Group, readonly Recipient[]>()
-  const pagedBy = (group: Group, labels: LabelSet): readonly string[] => {
-    const all = recipients.get(group) ?? coordinator.recipientsOf(group, now)
-    recipients.set(group, all)
-    return all.flatMap(({ receiptOf, integration }) => (firingMessage(receiptOf(labels)) ? integration.receiver : []))
-  }
+  const recipientsOf = coordinator.recipientsAt(now)
   return (labels) => {
     if (interested.length === 0) return []
     const groups = current.dispatcher.groupsOf(labels).filter(({ route }) => current.mutedBy(route, now).length === 0)
     const routed = [...groups.map(({ route }) => route.receiver), ...escalator.pagedReceivers(labels)]
-    const paged = groups.flatMap((group) => pagedBy(group, labels))
+    const paged = groups
+      .flatMap(recipientsOf)
+      .flatMap(({ receiptOf, integration }) => (firingMessage(receiptOf(labels)) ? integration.receiver : []))
     const concerned = interested.filter(({ name }) => routed.includes(name) || paged.includes(name))
     // The notice to a receiver that fails reaches its fallback anyway.
     const getsCopy = (name: string): boolean => concerned.some(({ fallback }) => fallback?.receiver === name)

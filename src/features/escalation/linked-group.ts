@@ -1,8 +1,6 @@
 // Describes the alerts of a link to acknowledge for its page.
 
 import type { Coordinator } from '../../alerting/coordinator/coordinator.ts'
-import type { Group } from '../../alerting/dispatch/group.ts'
-import type { Recipient } from '../../alerting/pipeline/delivery/fallbacks.ts'
 import { firingMessage } from '../../alerting/pipeline/delivery/receipts.ts'
 import type { Caller } from '../../api/identity/caller.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
@@ -70,12 +68,7 @@ function* lastNotified({ firing, messages }: LinkedAlerts, { coordinator, now }:
     const integration = { receiver, name, index }
     return { integration, receiptOf: deliveries.receipts.of(groupKey, integration) }
   })
-  const known = new Map<Group, readonly Recipient[]>()
-  const targetsOf = (group: Group): readonly Recipient[] => {
-    const targets = known.get(group) ?? coordinator.recipientsOf(group, now)
-    known.set(group, targets)
-    return targets
-  }
+  const recipientsOf = coordinator.recipientsAt(now)
   const notified = new Map<string, Instant>()
   for (const alert of firing) {
     const { labels, startsAt } = alert
@@ -84,7 +77,7 @@ function* lastNotified({ firing, messages }: LinkedAlerts, { coordinator, now }:
     // To those who were notified, a dip that no message has reported does not begin another episode.
     const waits = groups.flatMap((group) => escalator.of(group)?.waits.progressOf(alert)?.renotify?.at ?? [])
     const since = Math.min(startsAt.at, ...waits)
-    for (const { integration, receiptOf } of [...groups.flatMap(targetsOf), ...linked]) {
+    for (const { integration, receiptOf } of [...groups.flatMap(recipientsOf), ...linked]) {
       const message = firingMessage(receiptOf(labels))
       // An earlier message was about an earlier episode.
       if (message !== undefined && (message.at ?? since) >= since)

@@ -5,7 +5,7 @@ import type { Receiver, Setup } from '../scenario.ts'
 import type { Message, Trace } from '../trace.ts'
 import { chainOf, endpointsOf, integrationOf, receiverOf, routesOf, wayOf } from './answers.ts'
 import { accepts, type Evidence, names } from './evidence.ts'
-import { isSuppressed, isSuppressedOn, type Stretch, stretches, type View } from './knowledge.ts'
+import { during, isSuppressed, isSuppressedOn, type Stretch, stretches, type View } from './knowledge.ts'
 
 /** A member that owes an integration the news of an alert. */
 interface Debt {
@@ -75,11 +75,12 @@ function* namedInTime(evidence: Evidence, debt: Debt): Generator<string> {
 function* namedOrDeadLetter(evidence: Evidence, debt: Debt): Generator<string> {
   const { views, alert, endpoint } = debt
   const { deadLetters, end } = evidence.trace
-  // An alert becomes a dead letter when it resolves. A heartbeat may still be missing at the end.
-  const resolvedUntil = views.findLast(({ mayFire, from }) => !mayFire.has(alert) && from < end)?.to ?? 0
+  // An alert becomes a dead letter when it resolves. A heartbeat may still be missing at the end, and be suppressed.
+  const isUndecided = (since: number) =>
+    during(views, since, end).every(({ mayFire }) => mayFire.has(alert)) && !passes(views.at(-1) as View, debt)
   for (const stretch of stretches(views, (view) => view.firing.has(alert) && passes(view, debt))) {
     const { from, to, setup } = stretch
-    if (from + evidence.flushTime(setup) + 2000 >= to || to > resolvedUntil || isExcused(evidence, debt, stretch))
+    if (from + evidence.flushTime(setup) + 2000 >= to || isUndecided(from) || isExcused(evidence, debt, stretch))
       continue
     if (inEpisode(evidence, debt, from).some((message) => names(message, alert) || message.isCut)) continue
     const fallbacks = evidence.setups.flatMap((each) =>

@@ -279,6 +279,19 @@ describe('the explanation', () => {
     expect(summary).toContain('Next: repetition at 2026-01-05T16:25:00')
   })
 
+  test('leaves out the steps of a shift that is off duty', async () => {
+    const time_intervals = [{ name: 'day', time_intervals: [{ times: [{ start_time: '08:00', end_time: '18:00' }] }] }]
+    const routes = [
+      { active_time_intervals: ['day'], continue: true },
+      { mute_time_intervals: ['day'], receiver: 'night' },
+    ]
+    const yaml = escalating({ routes }, { time_intervals, receivers: [webhook('night')] })
+    const { summary } = await timelineOf(yaml, { '0s': fire('A') })
+      .until('10s')
+      .explains('labels=alertname="A"')
+    expect(summary.match(/counted from when \w+/g)).toEqual(['counted from when a'])
+  })
+
   test('says that the steps are stopped', async () => {
     expect(await rows({ '20m': ack('A') }, '21m')).toContain('Its escalation from a is stopped.')
   })

@@ -215,7 +215,8 @@ export class EscalatingGroup {
     await this.#advanced(flushed)
     // Ends may be owed even if the shared record has gone during a downtime.
     const hasEnds = flushed?.alerts.some((alert) => isResolvedAt(alert, flushed.now))
-    if (!hasEnds && this.#usedSteps.length === 0) return !this.#isStopped
+    const isRetrying = this.#deliveries.values().some((delivery) => delivery.isUndelivered)
+    if (!hasEnds && !isRetrying && this.#usedSteps.length === 0) return !this.#isStopped
     // After a downtime, the group's own flush is due too. It brings another review, and must come first.
     if (flushed === undefined && this.group.nextFlush <= this.#sources.clock.now()) return false
     await this.#firstLine.headStart()

@@ -45,6 +45,11 @@ export class StepDelivery {
     return flush === this.#flushes
   }
 
+  /** Whether the last notification has yet to be delivered. */
+  get isUndelivered(): boolean {
+    return this.#undelivered.size > 0
+  }
+
   /** Whether an alert was due at the last flush of the step. */
   has({ labels }: Alert): boolean {
     return this.#due.has(labels.fingerprint)
@@ -52,12 +57,12 @@ export class StepDelivery {
 
   /** Whether the receiver cannot wait for the next flush of the group: further alerts are due, or a retry has one that no longer is. */
   differsFrom(due: DueAlerts): boolean {
-    return !due.isSubsetOf(this.#due) || (this.#undelivered.size > 0 && due.size < this.#due.size)
+    return !due.isSubsetOf(this.#due) || (this.isUndelivered && due.size < this.#due.size)
   }
 
   /** Takes the alerts that have resolved or were answered out of a notification that is being retried. */
   withdraw(step: Step, unanswered: ReadonlyMap<Fingerprint, Alert>): void {
-    if (this.#undelivered.size > 0 && !this.#due.isSubsetOf(unanswered))
+    if (this.isUndelivered && !this.#due.isSubsetOf(unanswered))
       void this.flush(step, this.#due.intersection(unanswered), { mayRepeat: false })
   }
 

@@ -1,6 +1,7 @@
 // The first alert of a digest, which says what the others are. The functions are pure.
 
 import { type Alert, compareAlerts, isResolvedAt } from '../../../model/alert.ts'
+import { escalationAnnotations } from '../../../model/escalation.ts'
 import { alertNameLabel, commonTo, LabelSet } from '../../../model/labels/label-set.ts'
 import { digestName } from '../../../model/notice.ts'
 import type { Notification } from '../../../model/notification.ts'
@@ -27,10 +28,13 @@ export function withListedAlerts(digest: Notification, listed: readonly Alert[])
   ]
   // Templates may choose a channel or a priority by the common labels, so the summary must have them too.
   const common = commonTo(listed.map(({ labels }) => labels)).toJSON()
+  // Titles say by the common annotations that no one has answered.
+  const marks = commonTo(listed.map(({ annotations }) => annotations.only(escalationAnnotations))).toJSON()
   const summary: Alert = {
     ...previous,
     labels: LabelSet.fromRecord({ ...common, alertname: digestName }),
     annotations: LabelSet.fromRecord({
+      ...marks,
       summary: `Alerts that the rate limit of ${origin.kind === 'digest' ? origin.of.receiver : fallbackFor} has held back: ${firing.length} firing, ${resolved.length} resolved`,
       description: lists.join('; '),
     }),

@@ -165,13 +165,21 @@ describe('escalate now', () => {
     expect(await ask('c')).toBe(200)
   })
 
+  test('names a later step that is due too, because the group has reached it while the alert was acknowledged', async () => {
+    await using testbed = await openVirtualTestbed({ config: yaml })
+    await playTimeline({ steps: [at(0, fire('A', 'B')), at(60, ack('A'))], until: 3000 }, testbed)
+    const { body } = await testbed.call(escalate({ fingerprints: [fingerprintOf('A')] }).call)
+    expect(JSON.parse(body)).toEqual([{ from: 'a', receiver: 'b', alsoDue: ['c'] }])
+  })
+
   test('is in the history of the alert', async () => {
     const explanation = await played({ '5m': escalate({ link }) }).explains('labels=alertname="A"')
     expect(JSON.stringify(explanation.history)).toContain('day-shift escalated to b.')
   })
 
   test.each([
-    [{ link }, 'no further step'],
+    [{ link }, 'no further step after c'],
+    [{ fingerprints: [fingerprintOf('Z')] }, 'none of the alerts fires'],
     [{ link, createdBy: '' }, 'createdBy must be'],
     [{}, 'either fingerprints or link'],
     [{ link: 'abc' }, 'cut off'],

@@ -224,6 +224,18 @@ test('the message says from whom and after how long, and only a receiver that as
   expect([own, ...ends].map((payload) => Object.hasOwn(payload ?? {}, 'acknowledgeURL'))).toEqual([false, false, false])
 })
 
+test('the digest of a step says from whom its alerts have come', async () => {
+  const limited = { ...webhook('b'), rate_limit: { notifications: 1, per: '15m' } }
+  const yaml = escalating({ group_by: ['alertname'] }, { receivers: [limited] })
+  const requests = await timelineOf(yaml, { '0s': fire('A', 'B') })
+    .until('16m')
+    .play()
+  expect(requests.at(-1)?.payload).toMatchObject({
+    groupLabels: { alertname: 'TocsinDigest' },
+    commonAnnotations: { tocsin_escalated_from: 'a', tocsin_escalated_after: '12m' },
+  })
+})
+
 describe('the explanation', () => {
   const rows = async (more: Steps, until: string, query = '') => {
     const { summary } = await timelineOf(escalating(), { '0s': fire('A'), ...more })
@@ -248,14 +260,14 @@ describe('the explanation', () => {
       {},
       '20m',
       '',
-      `${paged} Next: repetition at 16:15:30. c (webhook), escalation from a: waiting. Next: notification at 12:33:30, unless an alert of its group is acknowledged or suppressed.`,
+      `${paged} Next: repetition at 16:15:30. c (webhook), escalation from a: waiting. Next: notification at 12:33:30, unless this alert is acknowledged or suppressed.`,
     ],
     [
       'of a later time',
       {},
       '20m',
       '&at=2026-01-05T13:00:00Z',
-      `${paged} c (webhook), escalation from a: waiting. Next: notification at 12:33:30, unless an alert of its group is acknowledged or suppressed.`,
+      `${paged} c (webhook), escalation from a: waiting. Next: notification at 12:33:30, unless this alert is acknowledged or suppressed.`,
     ],
     ['of the past', {}, '1h', '&at=2026-01-05T12:20:00Z', paged],
     [
@@ -290,6 +302,26 @@ describe('the explanation', () => {
       .until('10s')
       .explains('labels=alertname="A"')
     expect(summary.match(/counted from when \w+/g)).toEqual(['counted from when a'])
+  })
+
+  test('announces no step for the time after the end of a shift', async () => {
+    const time_intervals = [{ name: 'day', time_intervals: [{ times: [{ start_time: '08:00', end_time: '12:20' }] }] }]
+    const yaml = escalating({ routes: [{ active_time_intervals: ['day'] }] }, { time_intervals })
+    const { summary, outcomes } = await timelineOf(yaml, { '0s': fire('A') })
+      .until('5m')
+      .explains('labels=alertname="A"')
+    expect(outcomes.map(({ receiver }) => receiver)).toEqual(['a', 'b'])
+    expect(summary).toMatch(/goes off duty at 2026-01-05T12:20:00\S*, before it escalates to c\./)
+  })
+
+  test.each([
+    ['A', false],
+    ['B', true],
+  ])('says of %s whether an answer to another alert may delay its steps: %s', async (name, expected) => {
+    const { summary } = await timelineOf(escalating(), { '0s': fire('A'), '2m': fire('B') })
+      .until('7m')
+      .explains(`labels=alertname="${name}"`)
+    expect(summary.includes('may delay the steps')).toBe(expected)
   })
 
   test('says that the steps are stopped', async () => {

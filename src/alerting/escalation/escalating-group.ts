@@ -9,6 +9,7 @@ import type { Timer } from '../../platform/event-loop/clock.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
 import type { Recipient } from '../pipeline/delivery/fallbacks.ts'
 import { firingMessage } from '../pipeline/delivery/receipts.ts'
+import { type Activity, activityOf } from '../pipeline/time-intervals.ts'
 import { matchRoutes } from '../routing/route.ts'
 import type { EscalationSources } from './escalation-sources.ts'
 import { FirstLine } from './first-line.ts'
@@ -33,9 +34,11 @@ export interface EscalatingAlert {
   readonly from: string
   /** Whether it is acknowledged or suppressed. */
   readonly isStopped: boolean
-  /** The steps that it has not reached, each with its time unless it is stopped. */
+  /** The steps that it has not reached, each with its time unless it is stopped, or the route goes off duty before. */
   readonly awaited: readonly (Step & { readonly at: Instant | undefined })[]
   readonly reached: readonly Step[]
+  /** When time intervals begin to mute the route, if a step would be due only after that. */
+  readonly offDutyAt: Instant | undefined
 }
 
 /** What a forecast needs of a step. */
@@ -55,6 +58,8 @@ export class EscalatingGroup {
   #timer: Timer | undefined
   #reviewAt: Instant = Number.POSITIVE_INFINITY
   #isStopped = false
+  /** That of the route, from the first question until the next review. */
+  #activity: Activity | undefined
   /** The steps that the shared record has had. It goes when the group closes at any member, which need not have sent their ends. */
   #usedSteps: readonly Step[] = []
 
@@ -72,7 +77,7 @@ export class EscalatingGroup {
     this.cancelTimer()
     this.#reviewAt = at
     const earliest = Math.max(startAt(), clock.now() + Math.floor(this.group.size * pausePerAlert))
-    this.#timer = clock.at(Math.max(at, earliest), () => void this.#review())
+    this.#timer = clock.at(Math.max(at, earliest), () => this.#woken())
   }
 
   cancelTimer(): void {
@@ -151,13 +156,17 @@ export class EscalatingGroup {
     const earliest = Math.max(startAt(), progress ? clock.now() : group.nextFlush)
     const isReached = ({ id, from }: Step): boolean =>
       from === group.route.receiver && progress?.reached.some((each) => each.id === id) === true
+    const awaited = this.steps
+      .filter((step) => !isReached(step))
+      .map((step) => ({ ...step, at: since && Math.max(since + step.after, earliest) }))
+    const endOfDuty = since && this.#endOfDuty()
+    const isOffDuty = ({ at }: EscalatingAlert['awaited'][number]): boolean => !!at && !!endOfDuty && at >= endOfDuty
     return {
       alert,
       from: group.route.receiver,
       isStopped: since === undefined,
-      awaited: this.steps
-        .filter((step) => !isReached(step))
-        .map((step) => ({ ...step, at: since && Math.max(since + step.after, earliest) })),
+      awaited: awaited.map((step) => (isOffDuty(step) ? { ...step, at: undefined } : step)),
+      offDutyAt: awaited.some(isOffDuty) ? endOfDuty : undefined,
       reached: this.#allSteps().filter(isReached),
     }
   }
@@ -210,6 +219,18 @@ export class EscalatingGroup {
     return this.#allSteps().filter((step) => this.#deliveryOf(step).recipients(step).some(hasAlert))
   }
 
+  /** The start may be postponed after the timer was set, until this instance has caught up with its cluster. */
+  #woken(): void {
+    const { clock, present, startAt } = this.#sources
+    const settling = present.prepare([])
+    if (settling !== undefined) void settling.then(() => this.#woken())
+    else if (clock.now() >= startAt()) void this.#review()
+    else {
+      this.cancelTimer()
+      this.wake(startAt())
+    }
+  }
+
   /** Resolves with true if nothing is left to deliver. @param flushed the group's own notification, if it is being flushed */
   async #review(flushed?: Notification): Promise<boolean> {
     await this.#advanced(flushed)
@@ -233,6 +254,7 @@ export class EscalatingGroup {
   *#advance(flushed: Notification | undefined): Generator<void, void, void> {
     if (this.#isStopped) return
     this.cancelTimer()
+    this.#activity = undefined
     const { group, waits, steps } = this
     const now = this.#sources.clock.now()
     const { hasNewWait, changesAt } = yield* waits.observe(now, flushed)
@@ -327,6 +349,12 @@ export class EscalatingGroup {
     if (requested >= own.after) return { ...amended, nextStep: { at: since, after: own.after } }
     const next = steps.find(({ after }) => after > own.after)
     return next ? { ...amended, nextStep: { at: since + next.after, after: next.after - own.after } } : amended
+  }
+
+  #endOfDuty(): Instant | undefined {
+    const { current, clock } = this.#sources
+    this.#activity ??= activityOf(this.group.route, current().config.timeIntervals, clock.now())
+    return this.#activity.isActive ? this.#activity.until : undefined
   }
 
   #isInForce(step: Step): boolean {

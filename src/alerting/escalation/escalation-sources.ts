@@ -12,11 +12,16 @@ import type { Inhibitor } from '../inhibition/inhibitor.ts'
 import type { Fallbacks } from '../pipeline/delivery/fallbacks.ts'
 import type { Pipeline } from '../pipeline/pipeline.ts'
 import type { PresentState } from '../pipeline/present-state.ts'
+import type { TimeIntervals } from '../pipeline/time-intervals.ts'
 import type { Route } from '../routing/route.ts'
 
 /** The parts of `Generation` that escalations use. */
 export interface InForce {
-  readonly config: { readonly route: Route; readonly inhibitRules: readonly unknown[] }
+  readonly config: {
+    readonly route: Route
+    readonly inhibitRules: readonly unknown[]
+    readonly timeIntervals: TimeIntervals
+  }
   readonly receivers: ReadonlyMap<string, readonly Integration[]>
   readonly inhibitor: Inhibitor
   readonly dispatcher: Dispatcher

@@ -17,6 +17,7 @@ import { isDueAt } from './progress.ts'
 import { ReviewQueue } from './review-queue.ts'
 import type { Step } from './steps.ts'
 import { SuppressionWatch, type WatchSources } from './suppression-watch.ts'
+import { runningSince } from './wait.ts'
 
 export interface EscalatorOptions extends WatchSources, EscalationSources {
   readonly alerts: Pick<AlertStore, 'subscribe' | 'find'>
@@ -30,6 +31,8 @@ export interface EscalatorOptions extends WatchSources, EscalationSources {
 interface RequestedStep {
   readonly step: Step
   readonly fingerprints: Fingerprint[]
+  /** The steps that one of these alerts had not reached before, by their ids. In the result, only those that are due now. */
+  readonly added: Map<string, Step>
 }
 
 export class Escalator {
@@ -121,7 +124,7 @@ export class Escalator {
    * @param author the user who asks for it
    */
   async escalateNow(alerts: readonly Alert[], author: string): Promise<readonly RequestedStep[]> {
-    const { present, acknowledgements, scheduler } = this.#options
+    const { present, acknowledgements, scheduler, clock } = this.#options
     await present.prepare(alerts)
     const budget = scheduler.startJob()
     const requests = new Map<EscalatingGroup, RequestedStep>()
@@ -130,7 +133,8 @@ export class Escalator {
       for (const escalating of this.#groupsWith(alert.labels).flatMap((group) => this.#adopt(group) ?? [])) {
         const step = escalating.stepOnRequest(alert, this.#triedReceivers(alert))
         if (step === undefined) continue
-        const known = requests.get(escalating) ?? { step, fingerprints: [] }
+        const known: RequestedStep = requests.get(escalating) ?? { step, fingerprints: [], added: new Map() }
+        for (const each of escalating.stateOf(alert)?.awaited ?? escalating.steps) known.added.set(each.id, each)
         known.fingerprints.push(alert.labels.fingerprint)
         // Of the steps of one group, the latest counts. The earlier ones become due with it.
         requests.set(escalating, step.after > known.step.after ? { ...known, step } : known)
@@ -145,6 +149,10 @@ export class Escalator {
       ...ends,
       ...Array.from(requests, ([escalating, { step }]) => escalating.escalateNow(step, author)),
     ])
+    for (const [{ waits }, { added }] of requests) {
+      const waited = clock.now() - (runningSince(waits.wait) ?? clock.now())
+      for (const { id, after } of added.values()) if (after > waited) added.delete(id)
+    }
     return [...requests.values()]
   }
 

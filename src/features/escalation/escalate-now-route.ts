@@ -8,7 +8,7 @@ import { isUserName } from '../../api/identity/identity.ts'
 import { errorResponse } from '../../api/response/api-response.ts'
 import { defineRoute, type TocsinRoute } from '../../api/tocsin/tocsin-route.ts'
 import * as w from '../../api/wire.ts'
-import type { Alert } from '../../model/alert.ts'
+import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
 import type { Services } from '../feature.ts'
 import { findLinkedAlerts, type LinkSources, sortForCaller } from './linked-alerts.ts'
@@ -47,14 +47,28 @@ export function escalateNowRoute(needs: Needs): TocsinRoute {
       return queue.add(async () => {
         const next = await runWithinBudget(receiversOnRequest(alerts, needs), needs.scheduler.startJob())
         if (onRequest !== undefined && new Set(next).symmetricDifference(new Set(onRequest)).size > 0)
-          return errorResponse(409, 'no one was paged: the next step has changed')
+          return errorResponse(
+            409,
+            `no one was paged: ${next.length > 0 ? `the next step is now ${next.join(', ')}` : whyNoStep(alerts, needs)}`,
+          )
         const steps = await escalate(alerts, { ...needs, author })
-        return steps.length > 0
-          ? { json: steps }
-          : errorResponse(400, 'no one was paged: the alerts have no further step, are suppressed, or do not fire')
+        return steps.length > 0 ? { json: steps } : errorResponse(400, `no one was paged: ${whyNoStep(alerts, needs)}`)
       })
     },
   })
+}
+
+/** Names the reason of the first alert that fires. */
+function whyNoStep(alerts: readonly Alert[], { coordinator, clock }: Needs): string {
+  const { escalator, current } = coordinator
+  const alert = alerts.find((each) => !isResolvedAt(each, clock.now()))
+  if (alert === undefined) return 'none of the alerts fires'
+  const groups = current.dispatcher.groupsOf(alert.labels).flatMap((group) => escalator.viewOf(group) ?? [])
+  const finished = groups.find((group) => group.stateOf(alert)?.awaited.length === 0)?.steps.at(-1)
+  if (finished !== undefined) return `there is no further step after ${finished.receiver}`
+  return groups.some(({ steps }) => steps.length > 0)
+    ? 'the alert is silenced, inhibited or muted'
+    : 'no route of the alert has `escalate`'
 }
 
 async function alertsOfLink(
@@ -75,6 +89,8 @@ async function escalate(
     const [from, receiver]: [string, string] = JSON.parse(key)
     const fingerprints = [...new Set(ofGroups.flatMap((each) => each.fingerprints))]
     bus.emit({ type: 'escalation requested', from, receiver, author, fingerprints })
-    return { from, receiver }
+    const alsoDue = new Set(ofGroups.flatMap(({ added }) => Array.from(added.values(), (step) => step.receiver)))
+    alsoDue.delete(receiver)
+    return { from, receiver, ...(alsoDue.size > 0 && { alsoDue: [...alsoDue] }) }
   })
 }

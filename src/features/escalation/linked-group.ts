@@ -35,7 +35,7 @@ export function* describeLink(linked: LinkedAlerts, visit: Visit): Generator<voi
     onRequest: yield* receiversOnRequest(toEscalate, visit),
     notified: notified.flatMap(([receiver, at]) => (at === 0 ? [] : { receiver, at: isoTime(at) })),
     notifiedEarlier: notified.flatMap(([receiver, at]) => (at === 0 ? receiver : [])),
-    ...(next && { next: { receiver: next.receiver, at: isoTime(next.at) } }),
+    ...next,
   }
 }
 
@@ -51,14 +51,18 @@ export function* receiversOnRequest(alerts: readonly Alert[], { coordinator }: P
 
 function* nextStep(alerts: readonly Alert[], { coordinator }: Visit) {
   let next: { readonly receiver: string; readonly at: Instant } | undefined
+  let offDutyAt: Instant | undefined
   for (const alert of alerts) {
     for (const group of coordinator.escalator.groupsOf(alert.labels)) {
-      const [{ receiver = '', at = undefined } = {}] = group.stateOf(alert)?.awaited ?? []
+      const state = group.stateOf(alert)
+      const [{ receiver = '', at = undefined } = {}] = state?.awaited ?? []
+      offDutyAt ??= state?.offDutyAt
       if (at !== undefined && at < (next?.at ?? Number.POSITIVE_INFINITY)) next = { receiver, at }
     }
     yield
   }
-  return next
+  if (next !== undefined) return { next: { ...next, at: isoTime(next.at) } }
+  return offDutyAt === undefined ? {} : { offDutyAt: isoTime(offDutyAt) }
 }
 
 /** Returns when each receiver last got one of the alerts: with the link, or on any of their present routes. 0 if the time is not known. */

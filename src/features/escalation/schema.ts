@@ -12,7 +12,7 @@ export const linkedGroup = v.pipe(v.string(badGroup), v.regex(/^[0-9a-f]{32}$/, 
 
 const WireNextStep = w.component('NextStep', 'The escalation step for which an alert waits.', {
   receiver: w.text,
-  at: w.optional(w.time, 'Absent while the alert is acknowledged or suppressed.'),
+  at: w.optional(w.time, 'Absent while the alert is acknowledged or suppressed, and if its route goes off duty before.'),
 })
 
 const onRequest = w.about(w.list(w.text), 'The receivers that POST /api/tocsin/v1/escalations would page now, on all routes.')
@@ -49,6 +49,7 @@ export const WireLinkedGroup = w.component('LinkedGroup', 'The alerts to which a
   notified: w.about(w.list(w.object({ receiver: w.text, at: w.time })), 'The receivers that have accepted a message in which one of them fires, and when they last did.'),
   notifiedEarlier: w.about(w.list(w.text), 'Further such receivers, for which the time is no longer known, because their rate limit has held a later message.'),
   next: w.optional(WireNextStep, 'The earliest step that is due unless the alerts are acknowledged.'),
+  offDutyAt: w.optional(w.time, 'Present instead of `next` if the route goes off duty before its next step: when it does.'),
   onRequest,
 })
 export type WireLinkedGroup = w.Json<typeof WireLinkedGroup>
@@ -71,5 +72,6 @@ export type WirePostableEscalation = w.Json<typeof WirePostableEscalation>
 export const WireRequestedStep = w.component('RequestedStep', 'An escalation step that is paged on request.', {
   from: w.about(w.text, 'The receiver of the route.'),
   receiver: w.text,
+  alsoDue: w.optional(w.list(w.text), 'The receivers of further steps that the request has made due, if there are any.'),
 })
 export type WireRequestedStep = w.Json<typeof WireRequestedStep>

@@ -118,7 +118,7 @@ function nextText({ next }: Outcome): string {
   if (event === 'turn') return `${otherMember(member)} notifies, or else this one`
   if (at === undefined)
     return event === 'notification' ? 'notification with the next flush' : `${event} as soon as possible`
-  if (event === 'escalation') return `notification at ${at}, unless an alert of its group is acknowledged or suppressed`
+  if (event === 'escalation') return `notification at ${at}, unless this alert is acknowledged or suppressed`
   if (event === 'fallback') return `notification at ${at}, unless the failing receiver recovers`
   return `${event === 'end' ? 'resolved notification' : event} at ${at}`
 }

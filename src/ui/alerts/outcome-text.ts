@@ -83,8 +83,7 @@ function nextText({ next }: Outcome): string {
   if (event === 'attempt') return at === undefined ? t`attempt as soon as possible` : t`attempt at ${at}`
   if (event === 'digest') return at === undefined ? t`digest as soon as possible` : t`digest at ${at}`
   if (at === undefined) return t`notification with the next flush`
-  if (event === 'escalation')
-    return t`notification at ${at}, unless an alert of its group is acknowledged or suppressed`
+  if (event === 'escalation') return t`notification at ${at}, unless this alert is acknowledged or suppressed`
   if (event === 'fallback') return t`notification at ${at}, unless the failing receiver recovers`
   if (event === 'end') return t`resolved notification at ${at}`
   return event === 'repetition' ? t`repetition at ${at}` : t`notification at ${at}`

@@ -45,10 +45,12 @@ const add = defineCommand({
       (flags.duration === 0 ? undefined : wireTime(new SystemClock().now() + flags.duration))
     await using api = await connect({ flags, io })
     const fields = { createdBy: flags.author || userName(), comment: flags.comment, endsAt }
+    const before = await api.get<readonly WireAcknowledgement[]>(path, 'list')
     const made: WireAcknowledgement[] = []
     for (const fingerprints of inBatches(await findFingerprints(api, selection)))
       made.push(...(await api.post<readonly WireAcknowledgement[]>(path, { fingerprints, ...fields }, 'list')))
     print(made, { flags, io })
+    for (const line of takeovers(before, made)) io.stderr(`${singleLine(line)}\n`)
     return 0
   },
 })
@@ -79,6 +81,18 @@ const remove = defineCommand({
 })
 
 export const ack = defineGroup({ name: 'ack', summary: 'Acknowledge alerts.', commands: [add, query, remove] })
+
+/** Says whose acknowledgements were replaced. They may still be working on the alerts, and their notes are gone from the list. */
+function takeovers(before: readonly WireAcknowledgement[], made: readonly WireAcknowledgement[]): ReadonlySet<string> {
+  const authors = new Map(made.map(({ fingerprint, createdBy }) => [fingerprint, createdBy]))
+  const replaced = before.filter(({ fingerprint, createdBy }) => (authors.get(fingerprint) ?? createdBy) !== createdBy)
+  return new Set(
+    replaced.map(
+      ({ labels: { alertname = 'an alert' }, createdBy, comment }) =>
+        `You have taken over ${alertname} from ${createdBy}${comment && `, whose note was: ${comment}`}`,
+    ),
+  )
+}
 
 function* inBatches(fingerprints: readonly string[]): Generator<readonly string[]> {
   for (let start = 0; start < fingerprints.length; start += batchSize)

@@ -1,30 +1,82 @@
 // `escalate`: pages the next escalation step of firing alerts.
 
 import type { WireRequestedStep } from '../../../features/escalation/schema.ts'
-import { text } from '../../../platform/command-line/flag-kinds.ts'
+import type { WireExplanation, WireOutcome } from '../../../features/explain/schema.ts'
+import { type Duration, second } from '../../../model/time/instant.ts'
+import { text, texts } from '../../../platform/command-line/flag-kinds.ts'
+import { pause, SystemClock } from '../../../platform/event-loop/clock.ts'
 import { findFingerprints, readAlertSelection, selectsAlerts } from '../alert-selection.ts'
-import { connect } from '../client/api-client.ts'
+import { type ApiClient, connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { formatTable } from '../output/align-columns.ts'
-import { jsonLine } from '../output/output-format.ts'
+import { jsonLine, localTimes } from '../output/output-format.ts'
 import { printList } from '../output/terminal.ts'
 import { matcherMode, userName } from '../read-arguments.ts'
 import { singleLine } from './single-line.ts'
 
+/** A step may wait five seconds for the message to the first line. */
+const patience: Duration = 10 * second
+
+/** The delivery is followed for this many alerts. Each of them takes a request. */
+const maxFollowed = 10
+
+const undelivered: readonly WireOutcome['state'][] = ['waiting', 'sending', 'failing', 'held']
+
 export const escalate = defineCommand({
   name: 'escalate',
   summary: 'Notify the next escalation step of firing alerts now, and end their acknowledgements.',
-  details: '  tocsin escalate DiskFull instance=db-7',
+  details: `  tocsin escalate DiskFull instance=db-7 --to=second-line
+
+Waits up to ten seconds for the notification, and exits with 1 if the step has not accepted it by then.`,
   ...selectsAlerts,
-  flags: { author: text({ short: 'a', placeholder: 'AUTHOR', help: 'Who asks for it. Your user name by default.' }) },
+  flags: {
+    author: text({ short: 'a', placeholder: 'AUTHOR', help: 'Who asks for it. Your user name by default.' }),
+    to: texts({
+      placeholder: 'RECEIVER',
+      help: 'Notify no one unless this is the next step. Someone else may have escalated already.',
+    }),
+  },
   run: async ({ flags, operands, io }) => {
     const selection = readAlertSelection(operands, { mode: matcherMode(flags), command: 'escalate' })
     await using api = await connect({ flags, io })
+    const fingerprints = await findFingerprints(api, selection)
     // There are no batches, because a second request about a group would page a further step.
-    const body = { fingerprints: await findFingerprints(api, selection), createdBy: flags.author || userName() }
+    const body = {
+      fingerprints,
+      createdBy: flags.author || userName(),
+      ...(flags.to.length > 0 && { onRequest: flags.to }),
+    }
     const steps = await api.post<readonly WireRequestedStep[]>('api/tocsin/v1/escalations', body, 'list')
-    const rows = steps.map(({ from, receiver }) => [from, receiver].map(singleLine))
+    const rows = steps.map(({ from, receiver, alsoDue = [] }) =>
+      [from, [receiver, ...alsoDue].join(', ')].map(singleLine),
+    )
     printList(flags.output === 'json' ? jsonLine(steps) : formatTable(['From', 'Escalated To'], rows), { flags, io })
-    return 0
+    const missed = await awaitDelivery(api, steps, fingerprints)
+    const withLocalTimes = localTimes(flags)
+    for (const line of new Set(missed.map(({ text }) => text)))
+      io.stderr(`Not delivered: ${singleLine(withLocalTimes(line))}\n`)
+    return missed.length > 0 ? 1 : 0
   },
 })
+
+/** Returns the outcomes of the steps that have accepted nothing. Whoever has asked for help would otherwise believe that it is coming. */
+async function awaitDelivery(
+  api: ApiClient,
+  steps: readonly WireRequestedStep[],
+  fingerprints: readonly string[],
+): Promise<readonly WireOutcome[]> {
+  const clock = new SystemClock()
+  const deadline = clock.now() + patience
+  for (;;) {
+    await pause(clock, second / 2)
+    const explanations = await Array.fromAsync(fingerprints.slice(0, maxFollowed), (fingerprint) =>
+      api.get<WireExplanation>('api/tocsin/v1/explain', { key: 'summary' }, [['fingerprint', fingerprint]]),
+    )
+    const outcomes = explanations.flatMap((each) => each.outcomes)
+    const missed = steps.flatMap(({ from, receiver }) => {
+      const own = outcomes.filter((each) => each.receiver === receiver && each.escalatedFrom === from)
+      return own.some(({ state }) => state === 'notified') ? [] : own.filter(({ state }) => undelivered.includes(state))
+    })
+    if (missed.length === 0 || clock.now() >= deadline) return missed
+  }
+}

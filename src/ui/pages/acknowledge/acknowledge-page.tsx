@@ -49,7 +49,7 @@ export function AcknowledgePage() {
 }
 
 function LinkedGroup({ group, hasResolved }: { readonly group: WireLinkedGroup; readonly hasResolved: boolean }) {
-  const { firing, suppressed, alerts, unacknowledged, outOfBounds, notified, notifiedEarlier, next } = group
+  const { firing, suppressed, alerts, unacknowledged, outOfBounds, notified, notifiedEarlier } = group
   if (firing === 0)
     return (
       <>
@@ -60,7 +60,6 @@ function LinkedGroup({ group, hasResolved }: { readonly group: WireLinkedGroup; 
         )}
       </>
     )
-  const receiver = next?.receiver
   return (
     <>
       <PageTitle>
@@ -85,13 +84,7 @@ function LinkedGroup({ group, hasResolved }: { readonly group: WireLinkedGroup; 
         ))}
         <dt>{t`Next step`}</dt>
         <dd>
-          {next?.at === undefined ? (
-            t`none`
-          ) : (
-            <Trans>
-              {receiver} at <ShortTime at={next.at} />
-            </Trans>
-          )}
+          <NextStep {...group} />
         </dd>
       </dl>
       {unacknowledged.length + group.onRequest.length > 0 && <AcknowledgeForm {...group} />}
@@ -104,5 +97,21 @@ function LinkedGroup({ group, hasResolved }: { readonly group: WireLinkedGroup; 
         </p>
       )}
     </>
+  )
+}
+
+function NextStep({ next, offDutyAt }: WireLinkedGroup) {
+  const receiver = next?.receiver
+  if (next?.at !== undefined)
+    return (
+      <Trans>
+        {receiver} at <ShortTime at={next.at} />
+      </Trans>
+    )
+  if (offDutyAt === undefined) return t`none`
+  return (
+    <Trans>
+      none before this route goes off duty at <ShortTime at={offDutyAt} />
+    </Trans>
   )
 }

@@ -43,7 +43,7 @@ export function EscalateDialog({
         body: { ...alerts, onRequest, createdBy },
       }),
     onSuccess(steps) {
-      const receivers = listed(steps.map(({ receiver }) => receiver))
+      const receivers = listed(steps.flatMap(({ receiver, alsoDue = [] }) => [receiver, ...alsoDue]))
       toasts.done(t`Escalated to ${receivers}.`)
       if (createdBy !== suggestedName) settings.creator.set(createdBy)
       onClose()

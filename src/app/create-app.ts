@@ -5,6 +5,7 @@ import { hostname } from 'node:os'
 import { join } from 'node:path'
 import { configLoader } from '../alerting/config/load-config.ts'
 import { Coordinator } from '../alerting/coordinator/coordinator.ts'
+import { downtimeUntil } from '../alerting/coordinator/resend-wait.ts'
 import { coreMetrics } from '../alerting/telemetry/core-metrics.ts'
 import { logEvents } from '../alerting/telemetry/log-events.ts'
 import { metricSources } from '../alerting/telemetry/metric-sources.ts'
@@ -24,7 +25,7 @@ import { features } from '../features/feature-list.ts'
 import { InstalledFeatures } from '../features/installed-features.ts'
 import { logDeferredMails } from '../integrations/log-deferred-mails.ts'
 import { EventBus } from '../model/events/event-bus.ts'
-import { type Duration, second } from '../model/time/instant.ts'
+import { type Duration, type Instant, second } from '../model/time/instant.ts'
 import { runWithinBudget } from '../platform/event-loop/chunked.ts'
 import { every, withTimeout } from '../platform/event-loop/clock.ts'
 import { FairScheduler } from '../platform/event-loop/fair-scheduler.ts'
@@ -52,6 +53,8 @@ export interface App {
   /** The HTTP server. Tests can inject requests into it before it listens. */
   readonly server: ApiServer
   readonly metrics: Pick<MetricRegistry, 'all'>
+  /** When the start delay ends. The time is final once the server is ready. */
+  startAt(): Instant
   /** Starts to listen. If an address is not available, throws an Error that names the address. */
   listen(): Promise<Listeners>
   /** Resolves when the code that `listen` has begun to load for the configured integrations is loaded. */
@@ -113,6 +116,8 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     retention: options.retention,
     peerTimeout: (options.cluster ?? options.engine)?.peerTimeout,
     startAt: startedAt + options.dispatch.startDelay,
+    downtime:
+      options.dispatch.startDelay > 0 ? undefined : downtimeUntil(clock.now(), alerts.includingPendingResolves()),
     configFile: options.configFile,
     loadConfig: configLoader(options.configFile, {
       clock,
@@ -197,6 +202,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   return {
     server,
     metrics,
+    startAt: () => coordinator.startAt,
     prepared: () => prepared,
     listen: async () => {
       const listeners = await listen(server, {

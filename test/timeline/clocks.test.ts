@@ -64,7 +64,7 @@ describe('a clock that was set while the server was down', () => {
       .every('1m', { to: '30m' }, post('A'))
       .at('10m10s', crashAndSetClock(86_400))
       .until('25m')
-      .sends('30s /a first notification: A', '10m10s /a all alerts resolved: -A', '11m30s /a first notification: A')
+      .sends('30s /a first notification: A', '12m10s /a repeat interval elapsed: A')
   })
 })
 

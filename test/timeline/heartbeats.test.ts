@@ -109,7 +109,7 @@ describe('the outbound heartbeat', () => {
       name: 'says why it is withheld',
       flags: ['--dispatch.start-delay=1h'],
       at: [],
-      problem: '--dispatch.start-delay has not elapsed',
+      problem: 'the start delay has not elapsed',
     },
     {
       name: 'goes on after failures',

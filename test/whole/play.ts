@@ -59,6 +59,8 @@ class Player implements Disposable {
       if (isCrowded) await world.until(this.#now + 1)
     }
     await this.#repair()
+    for (const event of this.#events)
+      if (event.type === 'start delayed' && event.until > this.#now) await world.until(event.until)
     for (const alerts of [[], postedIn(scenario)]) {
       for (const alert of alerts) await this.#take({ at: 0, do: 'resolve', alert })
       await world.until(this.#now + (calm ?? longestWait(this.#setup) + (scenario.startDelay ?? 0)) * 1000)
@@ -99,7 +101,10 @@ class Player implements Disposable {
         if (member.isUp) return
         // A member that has missed a reload has outdated parts.
         await this.#start(member, step.without === 'parts' && member.setup !== this.#setup ? undefined : step.without)
-        return this.#lookWhenReady(member)
+        await this.#lookWhenReady(member)
+        if (!this.#around.scenario.startDelay && member.startAt > this.#now)
+          this.#events.push({ at, type: 'start delayed', member: member.index, until: member.startAt })
+        return
       case 'stop':
       case 'kill':
         if (!member.isUp) return

@@ -24,6 +24,7 @@ import type { DeliveryChainOptions } from './delivery-chain.ts'
 import { DeliveryChain } from './delivery-chain.ts'
 import type { GenerationOptions } from './generation.ts'
 import { Generation } from './generation.ts'
+import { type Downtime, resendWait } from './resend-wait.ts'
 import { alertsInGroupOf } from './review-alerts.ts'
 
 /** Interval between removals of resolved alerts from the inhibitor. */
@@ -39,6 +40,8 @@ export interface CoordinatorOptions
   readonly traceDispatch?: (alerts: number) => { end(): void } | undefined
   /** No group is flushed before this time. */
   readonly startAt: Instant
+  /** If given, `startAt` is postponed for the alerts that may expire because of it. */
+  readonly downtime?: Downtime | undefined
   /** The path of the configuration file, for messages. */
   readonly configFile: string
   /** Loads the configuration file. Throws an Error with all problems of the file. */
@@ -269,6 +272,23 @@ export class Coordinator {
     this.escalator.regroup(() =>
       next.dispatcher.adoptGroups(replaced?.dispatcher, alerts.includingPendingResolves(), now),
     )
+    if (replaced === undefined) this.#awaitResends()
+  }
+
+  /** Postpones the first flushes: see resend-wait.ts. Other members may have accepted the resends, so this waits for their state. */
+  #awaitResends(): void {
+    const { downtime, turns, bus, clock } = this.#options
+    if (downtime === undefined) return
+    const settling = turns.settling?.()
+    if (settling !== undefined) return void settling.then(() => this.#awaitResends())
+    let wait = 0
+    for (const { alerts } of this.current.dispatcher.groups())
+      for (const alert of alerts) wait = Math.max(wait, resendWait(alert, downtime))
+    // The wall clock may have been set back since the start.
+    const until = Math.min(downtime.to, clock.now()) + wait
+    if (until <= clock.now()) return
+    this.#startAt = until
+    bus.emit({ type: 'start delayed', until })
   }
 
   /** No flush renews the entries of an alert while it is suppressed. Without them, it would be sent as new although it is acknowledged. */

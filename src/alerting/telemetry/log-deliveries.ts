@@ -16,6 +16,10 @@ export function logDeliveries({ logger }: { readonly logger: Logger }): Listener
     'fallback started': ({ receiver, fallback }) =>
       logger.warn('A receiver fails, notifying its fallback', { receiver, fallback }),
     'fallback ended': ({ receiver, fallback }) => logger.info('A fallback is no longer needed', { receiver, fallback }),
+    'start delayed': ({ until }) =>
+      logger.info('Notifications wait for clients to resend the alerts from before the downtime', {
+        until: timestampOf(until).text,
+      }),
     'notification held': ({ integration: { receiver }, until }) => {
       if (loggedDigests.get(receiver) === until) return
       loggedDigests.set(receiver, until)

@@ -45,6 +45,11 @@ export type DeliveryEvent =
   /** Emitted when a fallback stands in for the first group of a receiver. */
   | { readonly type: 'fallback started'; readonly receiver: string; readonly fallback: string }
   /** Emitted when it stands in for no group any more: the receiver has recovered, or there is nothing left to send. */
+  | {
+      /** Emitted when a start waits for alerts that have expired during the downtime to be resent. Nothing is sent before `until`. */
+      readonly type: 'start delayed'
+      readonly until: Instant
+    }
   | { readonly type: 'fallback ended'; readonly receiver: string; readonly fallback: string }
   | {
       /** Emitted when the alerts of a notification go into a digest, which is due at `until`. */

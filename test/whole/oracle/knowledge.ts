@@ -161,6 +161,7 @@ function apply(event: TraceEvent, members: readonly MemberState[], around: Aroun
     if (event.hasEmptyDisk) state.facts = new Map()
     if (event.hasEmptyDisk) around.emptySince = event.at
   }
+  if (state && event.type === 'start delayed') state.activeFrom = event.until
   if (state && event.type === 'stopped') state.isUp = false
   if (event.type === 'isolated') around.isolated = event.member
   if (event.type === 'healed') around.isolated = undefined
@@ -242,7 +243,7 @@ function changeTimes({ scenario, events, start, end }: Trace): readonly number[]
   const times = [start]
   for (const event of events) {
     times.push(event.at)
-    if (event.type === 'accepted') times.push(event.until)
+    if (event.type === 'accepted' || event.type === 'start delayed') times.push(event.until)
     if (event.type === 'started') times.push(event.at + (scenario.startDelay ?? 0) * 1000)
     if (expectEvery > 0 && castsDoubt(event)) times.push(event.at + heartbeatDoubt, event.at + expectEvery)
     if (event.type === 'accepted' && event.alert === 'Watchdog') times.push(event.at + expectEvery)

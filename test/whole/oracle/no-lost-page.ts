@@ -33,6 +33,21 @@ export function* noLostPage(evidence: Evidence): Generator<string> {
     }
     yield* reminded(evidence, member, views)
   }
+  yield* needlessDelays(evidence)
+}
+
+/** A start waits at most two minutes for resends, and only if an alert has timed out or is about to. */
+function* needlessDelays(evidence: Evidence): Generator<string> {
+  const { events, scenario } = evidence.trace
+  for (const delay of events.filter((event) => event.type === 'start delayed')) {
+    const timesOut = events.some(
+      (event) =>
+        event.type === 'accepted' && event.kind === 'alert' && event.at < event.until && event.until < delay.until,
+    )
+    // The trace does not say for how long Tocsin posts the alert about a heartbeat.
+    if (delay.until - delay.at > 121_000 || !(timesOut || scenario.setup.heartbeat))
+      yield `member ${delay.member} waits from ${evidence.time(delay.at)} until ${evidence.time(delay.until)}`
+  }
 }
 
 function routeOf(setup: Setup, { alert, endpoint, way }: Debt) {

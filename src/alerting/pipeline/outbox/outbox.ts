@@ -121,6 +121,8 @@ export class Outbox {
     if (preparing !== undefined) await preparing
     if (this.#schedules.get(notice) !== schedule) return
     const now = clock.now()
+    // The start may have been postponed since the timer was set.
+    if (now < this.#options.startAt()) return this.#flushAt(notice, now)
     const { receiver, digestOf, dueAt } = notice.envelope
     this.#flushAt(notice, now + retryInterval)
     const isKnown = digestOf

@@ -1,0 +1,31 @@
+// How long a start waits for clients to resend their alerts. An alert expires during a downtime although it still fires, because no one has
+// accepted its resends. Reporting that end would close its incident, end its acknowledgement, and page everyone again a minute later.
+// Alertmanager has no such ends, because it starts without alerts. The functions are pure.
+
+import type { Alert } from '../../model/alert.ts'
+import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
+
+/** Prometheus' default --rules.alert.resend-delay plus its default evaluation interval. */
+const maxWait: Duration = 2 * minute
+
+/** The time in which this instance has received no alert. */
+export interface Downtime {
+  readonly from: Instant
+  readonly to: Instant
+}
+
+/** Returns the downtime that ends now. @param stored the alerts on this instance's own disk */
+export function downtimeUntil(now: Instant, stored: Iterable<Alert>): Downtime {
+  return { from: Iterator.from(stored).reduce((latest, { updatedAt }) => Math.max(latest, updatedAt.at), 0), to: now }
+}
+
+/**
+ * Returns how long after a downtime an alert may still be resent. 0 unless the downtime may cause it to expire. Prometheus gives an alert four of
+ * its intervals to live (rules/alerting.go, sendAlerts), and resends it within two.
+ */
+export function resendWait({ updatedAt, endsAt }: Alert, { from, to }: Downtime): Duration {
+  const longestPause = Math.floor((endsAt.at - updatedAt.at) / 2)
+  const wait = Math.min(longestPause, maxWait)
+  const wasBeingResent = longestPause > 0 && from <= updatedAt.at + longestPause
+  return wasBeingResent && endsAt.at < to + wait / 2 ? wait : 0
+}

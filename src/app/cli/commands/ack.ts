@@ -45,9 +45,10 @@ const add = defineCommand({
       (flags.duration === 0 ? undefined : wireTime(new SystemClock().now() + flags.duration))
     await using api = await connect({ flags, io })
     const fields = { createdBy: flags.author || userName(), comment: flags.comment, endsAt }
+    const selected = await findFingerprints(api, selection)
     const before = await api.get<readonly WireAcknowledgement[]>(path, 'list')
     const made: WireAcknowledgement[] = []
-    for (const fingerprints of inBatches(await findFingerprints(api, selection)))
+    for (const fingerprints of inBatches(selected))
       made.push(...(await api.post<readonly WireAcknowledgement[]>(path, { fingerprints, ...fields }, 'list')))
     print(made, { flags, io })
     for (const line of takeovers(before, made)) io.stderr(`${singleLine(line)}\n`)

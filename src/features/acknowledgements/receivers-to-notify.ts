@@ -1,3 +1,5 @@
+// Who learns that someone has acknowledged an alert.
+
 import { firingMessage } from '../../alerting/pipeline/delivery/receipts.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Services } from '../feature.ts'

@@ -74,7 +74,9 @@ function withoutNotification(decisions: readonly Decision[], episode: Episode): 
   // The notification that the notification log knows is then from before this episode.
   if (causes.at(-1)?.kind === 'notification unnecessary' && !isOfDigest && last?.kind !== 'alerts left out')
     return { state: 'nothing new' }
-  const obstacle = last && obstacleIn(last, episode)
+  // The attempt of a digest may outlast later ones with the end of the alert.
+  const obstacle =
+    last?.kind === 'attempt unanswered' ? openAttempt([last], episode) : last && obstacleIn(last, episode)
   const isDropped = obstacle?.state === 'failing' && end !== undefined && decisions.at(-1) !== last && !isOfDigest
   if (obstacle !== undefined && !isDropped) return obstacle
   // Nothing more is sent once a flush has found that the end is no news.

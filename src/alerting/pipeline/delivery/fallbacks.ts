@@ -17,7 +17,7 @@ import { FallbackChains, type FallbackPair } from './fallback-chains.ts'
 import { isNeedlessDigest, withoutKnownAlerts } from './fallback-digest.ts'
 import { annotate, redirect } from './fallback-notification.ts'
 import { episodeStarts, episodeStartsAfterFallback, withNewEpisodes } from './new-episodes.ts'
-import { closingEnds } from './notification-update.ts'
+import { owedEnds } from './notification-update.ts'
 import { prepareWithGroup, presentNotification } from './present-notification.ts'
 import { isOpen, type ReceiptOf, type Receipts } from './receipts.ts'
 
@@ -399,8 +399,8 @@ function openAt(
   { last, receiptOf }: Pick<Recipient, 'last' | 'receiptOf'>,
   { alerts, now }: Notification,
 ): readonly Alert[] {
-  const isClosing = closingEnds(last, now)
-  return alerts.filter((alert) => isOpen(receiptOf(alert.labels)) || isClosing(alert))
+  const isOwedEnd = owedEnds(last, now)
+  return alerts.filter((alert) => isOpen(receiptOf(alert.labels)) || isOwedEnd(alert))
 }
 
 function isFiring({ alerts, now }: Notification): boolean {

@@ -146,7 +146,7 @@ function addedAlerts(
  */
 function earlierEnds(last: LoggedNotification, isNotice: boolean): (alert: Alert) => boolean {
   const statusOf = loggedStates(last, isNotice)
-  const formerStatusOf = loggedStates(last.replacedFiring && { firing: last.replacedFiring, resolved: [] }, isNotice)
+  const formerStatusOf = replacedStates(last, isNotice)
   const madeAt = last.flushedAt ?? last.at
   const hasIncident = holdIn(last.data)?.hasIncident
   return ({ labels, updatedAt, endsAt }) => {
@@ -158,13 +158,30 @@ function earlierEnds(last: LoggedNotification, isNotice: boolean): (alert: Alert
 }
 
 /**
- * Returns a function that says whether the end of an alert is needed to close the group's incident, even if a digest has reported it. Once
- * digests have reported or dropped all alerts of the entry, any end will do.
+ * Returns a function that says whether the end of an alert is owed, even if its receipt is not open. It was overlooked, or it closes the group's
+ * incident, which a digest cannot. Once digests have reported or dropped all alerts of the entry, any end will do for that.
  */
-export function closingEnds(last: LoggedNotification | undefined, now: Instant): (alert: Alert) => boolean {
-  if (last === undefined || !holdIn(last.data)?.hasIncident) return () => false
+export function owedEnds(last: LoggedNotification | undefined, now: Instant): (alert: Alert) => boolean {
+  const isOverlooked = overlookedEnds(last)
+  if (last === undefined || !holdIn(last.data)?.hasIncident) return isOverlooked
   const statusOf = loggedStates(last, false)
-  return (alert) => isResolvedAt(alert, now) && (last.firing.length === 0 || statusOf(alert.labels) === 'firing')
+  return (alert) =>
+    isOverlooked(alert) ||
+    (isResolvedAt(alert, now) && (last.firing.length === 0 || statusOf(alert.labels) === 'firing'))
+}
+
+/** Returns a function that says whether another member has notified without an alert that had just ended, because it has never had the alert. */
+export function overlookedEnds(last: LoggedNotification | undefined): (alert: Alert) => boolean {
+  if (last?.replacedFiring === undefined) return () => false
+  const [statusOf, formerStatusOf] = [loggedStates(last, false), replacedStates(last, false)]
+  return (alert) => isResolvedAt(alert, last.at) && !statusOf(alert.labels) && !!formerStatusOf(alert.labels)
+}
+
+function replacedStates(
+  { replacedFiring: firing }: LoggedNotification,
+  isNotice: boolean,
+): ReturnType<typeof loggedStates> {
+  return loggedStates(firing && { firing, resolved: [] }, isNotice)
 }
 
 /** Returns the alerts of a notification that an integration with this entry may get. See `StepOrigin.withheld`. */
@@ -175,8 +192,8 @@ export function alertsFor(
   if (origin.kind !== 'step' || origin.withheld.length === 0) return alerts
   const withheld = new Set(origin.withheld)
   const statusOf = loggedStates(last, false)
-  const isClosing = closingEnds(last, now)
-  const isOwed = (alert: Alert): boolean => statusOf(alert.labels) === 'firing' || isClosing(alert)
+  const isOwedEnd = owedEnds(last, now)
+  const isOwed = (alert: Alert): boolean => statusOf(alert.labels) === 'firing' || isOwedEnd(alert)
   return alerts.filter((alert) => !withheld.has(alert.labels.fingerprint) || isOwed(alert))
 }
 

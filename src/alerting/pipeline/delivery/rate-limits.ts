@@ -16,7 +16,7 @@ import type { DeliverySources } from '../delivery-sources.ts'
 import { digestEnvelope, type Envelope } from '../outbox/outbox-entry.ts'
 import type { QueuedEntry, QueuedNotices } from '../outbox/queued-notices.ts'
 import { withHold } from './entry-data.ts'
-import type { NotificationUpdate } from './notification-update.ts'
+import { type NotificationUpdate, overlookedEnds } from './notification-update.ts'
 import { awaitsFirstAttempt, firingMessage, type Receipt, type Receipts } from './receipts.ts'
 
 export interface RateLimitsOptions extends Pick<DeliverySources, 'clock' | 'bus' | 'records' | 'notificationLog'> {
@@ -74,7 +74,7 @@ export class RateLimits {
     integration: IntegrationRef,
   ): Promise<DeliveryData | undefined> | undefined {
     if (!this.#limits.has(integration.receiver)) return undefined
-    const { clock, bus, queue, receipts } = this.#options
+    const { clock, bus, queue, receipts, notificationLog } = this.#options
     const window = this.#windowOf(update, { ...notification, now: clock.now() }, integration)
     if (window === undefined) return undefined
     const { digest: envelope, key, counted } = window
@@ -85,10 +85,11 @@ export class RateLimits {
     bus.emit({ type: 'notification held', integration, groupKey, alerts, reason, until: dueAt })
     const receiptOf = receipts.of(groupKey, integration)
     const earlier = alerts.map(({ labels }) => firingMessage(receiptOf(labels)))
+    const isOverlooked = overlookedEnds(notificationLog.get(entryKey(groupKey, integration)))
     const entries = alerts.map((alert, index) =>
       origin.kind === 'notice'
         ? { envelope, alert: withNoticeLabel(alert, notification) }
-        : { envelope, alert, source: { groupKey, isNew: earlier[index] === undefined } },
+        : { envelope, alert, source: { groupKey, isNew: earlier[index] === undefined && !isOverlooked(alert) } },
     )
     // An entry has room for one time, and the alerts may have come in different messages.
     const [sentAt, ...others] = new Set(earlier.flatMap((message) => (message ? [message.at] : [])))

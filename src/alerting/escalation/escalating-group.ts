@@ -61,12 +61,13 @@ export class EscalatingGroup {
   /** That of the route, from the first question until the next review. */
   #activity: Activity | undefined
   /** The steps that the shared record has had. It goes when the group closes at any member, which need not have sent their ends. */
-  #usedSteps: readonly Step[] = []
+  #usedSteps: readonly Step[]
 
   constructor(group: Group, sources: GroupSources) {
     this.group = group
     this.waits = new GroupWaits(group, sources)
     this.#sources = sources
+    this.#usedSteps = sources.records.usedSteps(group)
     this.#firstLine = new FirstLine(group, this.waits, sources)
   }
 

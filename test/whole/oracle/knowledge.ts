@@ -73,8 +73,8 @@ export function viewsOf(trace: Trace): readonly (readonly View[])[] {
   }
   for (const [index, from] of times.entries()) {
     while (pending[0] !== undefined && pending[0].at <= from) {
-      // A message may have been sent between two changes of one millisecond.
-      if (isSentAt(from)) addViews(from, from)
+      // A message may have been sent between two changes of one millisecond, or an inhibition have paused.
+      if (isSentAt(from) || endsDipOfSource(pending[0], members)) addViews(from, from)
       apply(pending.shift() as TraceEvent, members, around)
       share(members.filter(({ isUp }, member) => isUp && member !== around.isolated))
     }
@@ -170,6 +170,12 @@ function apply(event: TraceEvent, members: readonly MemberState[], around: Aroun
     if (!each.isUp || (event.type === 'reloaded' && (state ?? each) === each)) each.setup = around.setup
   if (event.type === 'answers') around.rules = [...around.rules, event.rule]
   if (castsDoubt(event)) around.doubtUntil = event.at + heartbeatDoubt
+}
+
+/** Whether the alert that inhibits is posted in the millisecond in which it has ended. */
+function endsDipOfSource(event: TraceEvent, members: readonly MemberState[]): boolean {
+  if (event.type !== 'accepted' || event.kind !== 'alert' || event.alert !== 'DatabaseDown') return false
+  return members.some(({ setup, facts }) => setup.inhibits && facts.get(`alert/${event.id}`)?.until === event.at)
 }
 
 function castsDoubt({ type }: TraceEvent): boolean {

@@ -57,3 +57,6 @@ test('a restart delays nothing', () =>
 
 test('a restart does not wait for an alert whose client had already stopped sending it', () =>
   firing().at('8m30s', fire('B'), restart()).until('10m').sends(first, '9m /a first notification: B'))
+
+test('a restart does not take a quiet time for a downtime', () =>
+  firing().at('8m30s', restart()).at('8m40s', fire('B')).until('10m').sends(first, '9m10s /a first notification: B'))

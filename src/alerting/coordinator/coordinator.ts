@@ -281,9 +281,7 @@ export class Coordinator {
     if (downtime === undefined) return
     const settling = turns.settling?.()
     if (settling !== undefined) return void settling.then(() => this.#awaitResends())
-    let wait = 0
-    for (const { alerts } of this.current.dispatcher.groups())
-      for (const alert of alerts) wait = Math.max(wait, resendWait(alert, downtime))
+    const wait = resendWait(this.current.dispatcher.groups(), downtime)
     // The wall clock may have been set back since the start.
     const until = Math.min(downtime.to, clock.now()) + wait
     if (until <= clock.now()) return

@@ -4,6 +4,7 @@
 
 import type { Alert } from '../../model/alert.ts'
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
+import type { Group } from '../dispatch/group.ts'
 
 /** Prometheus' default --rules.alert.resend-delay plus its default evaluation interval. */
 const maxWait: Duration = 2 * minute
@@ -20,10 +21,23 @@ export function downtimeUntil(now: Instant, stored: Iterable<Alert>): Downtime {
 }
 
 /**
+ * Returns how long a start waits. A time without alerts may also be a quiet one, so a missed flush has to show that this instance was down for
+ * more than a moment.
+ */
+export function resendWait(groups: Iterable<Pick<Group, 'alerts' | 'nextFlush'>>, downtime: Downtime): Duration {
+  let [wait, overdue] = [0, 0]
+  for (const { alerts, nextFlush } of groups) {
+    overdue = Math.max(overdue, downtime.to - nextFlush)
+    for (const alert of alerts) wait = Math.max(wait, waitFor(alert, downtime))
+  }
+  return overdue >= wait / 10 ? wait : 0
+}
+
+/**
  * Returns how long after a downtime an alert may still be resent. 0 unless the downtime may cause it to expire. Prometheus gives an alert four of
  * its intervals to live (rules/alerting.go, sendAlerts), and resends it within two.
  */
-export function resendWait({ updatedAt, endsAt }: Alert, { from, to }: Downtime): Duration {
+function waitFor({ updatedAt, endsAt }: Alert, { from, to }: Downtime): Duration {
   const longestPause = Math.floor((endsAt.at - updatedAt.at) / 2)
   const wait = Math.min(longestPause, maxWait)
   const wasBeingResent = longestPause > 0 && from <= updatedAt.at + longestPause

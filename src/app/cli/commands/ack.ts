@@ -46,7 +46,8 @@ const add = defineCommand({
     await using api = await connect({ flags, io })
     const fields = { createdBy: flags.author || userName(), comment: flags.comment, endsAt }
     const selected = await findFingerprints(api, selection)
-    const before = await api.get<readonly WireAcknowledgement[]>(path, 'list')
+    // A busy server refuses GET requests first. That must not keep anyone from acknowledging.
+    const before = await api.get<readonly WireAcknowledgement[]>(path, 'list').catch(() => [])
     const made: WireAcknowledgement[] = []
     for (const fingerprints of inBatches(selected))
       made.push(...(await api.post<readonly WireAcknowledgement[]>(path, { fingerprints, ...fields }, 'list')))

@@ -40,7 +40,7 @@ export interface CoordinatorOptions
   readonly traceDispatch?: (alerts: number) => { end(): void } | undefined
   /** No group is flushed before this time. */
   readonly startAt: Instant
-  /** If given, `startAt` is postponed for the alerts that may expire because of it. */
+  /** If given, `startAt` is postponed when alerts have expired during this downtime, or are about to. */
   readonly downtime?: Downtime | undefined
   /** The path of the configuration file, for messages. */
   readonly configFile: string

@@ -58,7 +58,7 @@ export class EscalatingGroup {
   #timer: Timer | undefined
   #reviewAt: Instant = Number.POSITIVE_INFINITY
   #isStopped = false
-  /** That of the route, from the first question until the next review. */
+  /** Until when the route is on duty. Cached until the next review, because `stateOf` needs it for each alert. */
   #activity: Activity | undefined
   /** The steps that the shared record has had. It goes when the group closes at any member, which need not have sent their ends. */
   #usedSteps: readonly Step[]
@@ -220,7 +220,7 @@ export class EscalatingGroup {
     return this.#allSteps().filter((step) => this.#deliveryOf(step).recipients(step).some(hasAlert))
   }
 
-  /** The start may be postponed after the timer was set, until this instance has caught up with its cluster. */
+  /** Reviews the group when its timer fires. The start delay is final only after this instance has caught up with its cluster. */
   #woken(): void {
     const { clock, present, startAt } = this.#sources
     const settling = present.prepare([])

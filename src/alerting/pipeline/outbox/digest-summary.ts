@@ -28,7 +28,7 @@ export function withListedAlerts(digest: Notification, listed: readonly Alert[])
   ]
   // Templates may choose a channel or a priority by the common labels, so the summary must have them too.
   const common = commonTo(listed.map(({ labels }) => labels)).toJSON()
-  // Titles say by the common annotations that no one has answered.
+  // Default titles take [ESCALATED …] from the common annotations.
   const marks = commonTo(listed.map(({ annotations }) => annotations.only(escalationAnnotations))).toJSON()
   const summary: Alert = {
     ...previous,

@@ -165,6 +165,8 @@ test('a page from before a handover is escalated after it, and then acknowledged
   expect(smtp.mails.at(-1)?.subject).toMatch(/^\[ESCALATED from night[\w-]* by /)
   await page.getByText(/^third at/).waitFor()
 
+  // The list of acknowledgements may arrive later than the page's own data.
+  await late.page.route('**/v1/acknowledgements', (route) => sleep(2000).then(() => route.continue()))
   await page.getByText('1 h', { exact: true }).tap()
   await page.getByLabel('Note').fill('do not restart')
   await acknowledge.tap()
@@ -181,6 +183,7 @@ test('a page from before a handover is escalated after it, and then acknowledged
   await late.page.getByRole('dialog').getByRole('button', { name: 'Acknowledge' }).tap()
   await own.getByText('acknowledged by night until').waitFor()
   await late.page.getByText('acknowledged by storage').waitFor()
+  await late.page.unrouteAll({ behavior: 'wait' })
 
   await page.getByRole('link', { name: 'All alerts' }).tap()
   await page.getByRole('button', { name: 'Actions' }).first().tap()

@@ -24,9 +24,8 @@ import classes from './acknowledge-page.module.css'
 export function FiringAlerts({ alerts }: Pick<WireLinkedGroup, 'alerts'>) {
   const comparison = compareAlerts(alerts)
   const { acknowledge, dialog } = useAcknowledge()
-  // The dialog begins with the note and the end from this list.
-  const isLoaded = useAcknowledgements() !== undefined
-  const mayChange = useMaySilence() && isLoaded
+  const known = useAcknowledgements()
+  const maySilence = useMaySilence()
   return (
     <>
       {dialog}
@@ -39,6 +38,9 @@ export function FiringAlerts({ alerts }: Pick<WireLinkedGroup, 'alerts'>) {
         const texts = new Set(textNames.map((name) => labelOf(annotations, name))).difference(
           new Set(['', comparison.sharedText]),
         )
+        // The dialog begins with the note and the end from this list, which is refreshed apart from the page.
+        const listed = known?.get(alert.fingerprint)
+        const isListed = listed?.comment === (note ?? '') && listed.endsAt === acknowledgedUntil
         const change = (): void => {
           const alike = alerts.filter(
             (each) =>
@@ -82,7 +84,9 @@ export function FiringAlerts({ alerts }: Pick<WireLinkedGroup, 'alerts'>) {
                 </strong>
               </p>
             )}
-            {createdBy !== undefined && mayChange && <Button onClick={change}>{t`Change acknowledgement`}</Button>}
+            {createdBy !== undefined && maySilence && (
+              <Button onClick={change} disabled={!isListed}>{t`Change acknowledgement`}</Button>
+            )}
           </article>
         )
       })}

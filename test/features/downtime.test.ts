@@ -60,3 +60,15 @@ test('a restart does not wait for an alert whose client had already stopped send
 
 test('a restart does not take a quiet time for a downtime', () =>
   firing().at('8m30s', restart()).at('8m40s', fire('B')).until('10m').sends(first, '9m10s /a first notification: B'))
+
+test('an alert of a rule survives a downtime that lies between two flushes', () => {
+  const generatorURL = 'http://prometheus.example/graph'
+  const evaluate = post(alert('A', { startsAt: '2026-01-05T12:00:00Z', endsAt: 'now+4m', generatorURL }))
+  return timeline(config({ route, receivers: [webhook('b')] }))
+    .every('1m', { to: '6m30s' }, evaluate)
+    .at('2m', ack('A'))
+    .at('6m10s', down(4))
+    .every('1m', { from: '7m', to: '1h' }, evaluate)
+    .until('1h')
+    .sends(first)
+})

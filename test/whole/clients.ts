@@ -83,7 +83,11 @@ export class Clients {
     this.#confirm(members, { kind: 'alert', id: alert, alert, until }, at)
     for (const member of members)
       await member.call('POST /api/v2/alerts', [
-        { labels: { alertname: alert, team: teams[alert] ?? 'none' }, ...times },
+        {
+          labels: { alertname: alert, team: teams[alert] ?? 'none' },
+          generatorURL: 'http://prometheus.example',
+          ...times,
+        },
       ])
   }
 

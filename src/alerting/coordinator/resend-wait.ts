@@ -21,16 +21,20 @@ export function downtimeUntil(now: Instant, stored: Iterable<Alert>): Downtime {
 }
 
 /**
- * Returns how long a start waits. A time without alerts may also be a quiet one, so a missed flush has to show that this instance was down for
- * more than a moment.
+ * Returns how long a start waits. A time without alerts may also be a quiet one. It counts as a downtime if a flush was missed, or if the alert of
+ * a rule is expiring: Prometheus would have resent that, or reported its end.
  */
 export function resendWait(groups: Iterable<Pick<Group, 'alerts' | 'nextFlush'>>, downtime: Downtime): Duration {
-  let [wait, overdue] = [0, 0]
+  let [wait, overdue, isRuleSilent] = [0, 0, false]
   for (const { alerts, nextFlush } of groups) {
     overdue = Math.max(overdue, downtime.to - nextFlush)
-    for (const alert of alerts) wait = Math.max(wait, waitFor(alert, downtime))
+    for (const alert of alerts) {
+      const own = waitFor(alert, downtime)
+      wait = Math.max(wait, own)
+      isRuleSilent ||= own > 0 && !alert.timeout && alert.generatorURL !== ''
+    }
   }
-  return overdue >= wait / 10 ? wait : 0
+  return isRuleSilent || overdue >= wait / 10 ? wait : 0
 }
 
 /**

@@ -8,6 +8,7 @@ import { secondsOf } from '../support/timeline/timeline-case.ts'
 import { playTimeline } from '../support/timeline/timeline-player.ts'
 import { openVirtualTestbed } from '../support/timeline/timeline-virtual.ts'
 import {
+  alert,
   at,
   config,
   defaultTimings,
@@ -65,6 +66,25 @@ describe('the link', () => {
       notified: [{ receiver: 'a' }, { receiver: 'b' }],
       next: { receiver: 'c' },
     })
+  })
+
+  test.each(['now+50m', 'now+9h'] as const)(
+    'says who was notified of an alert that has no start, and ends at %s',
+    async (endsAt) => {
+      const send = post(alert('A', { endsAt }))
+      const yaml = linking({ escalate: [{ after: '5m', receiver: 'c' }] })
+      const { notified } = await openLink(yaml, { '0s': send, '40m': send, '80m': send })
+      expect(notified).toMatchObject([{ receiver: 'a' }, { receiver: 'c' }])
+    },
+  )
+
+  test('names everyone whom escalating would page after a handover', async () => {
+    const second = (after: string) => ({ after, receiver: 'c' })
+    const routes = [
+      { ...day, escalate: [second('5m')] },
+      { ...night, escalate: [second('3h'), { after: '4h', receiver: 'a' }] },
+    ]
+    expect((await openLink(linking({ routes }), {})).onRequest).toEqual(['c', 'a'])
   })
 
   test.each<[string, Steps, string[]]>([
@@ -168,7 +188,7 @@ describe('escalate now', () => {
   test('names a later step that is due too, because the group has reached it while the alert was acknowledged', async () => {
     await using testbed = await openVirtualTestbed({ config: yaml })
     await playTimeline({ steps: [at(0, fire('A', 'B')), at(60, ack('A'))], until: 3000 }, testbed)
-    const { body } = await testbed.call(escalate({ fingerprints: [fingerprintOf('A')] }).call)
+    const { body } = await testbed.call(escalate({ fingerprints: [fingerprintOf('A')], onRequest: ['b', 'c'] }).call)
     expect(JSON.parse(body)).toEqual([{ from: 'a', receiver: 'b', alsoDue: ['c'] }])
   })
 

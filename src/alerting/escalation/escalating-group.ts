@@ -200,6 +200,15 @@ export class EscalatingGroup {
     return awaited.find(({ receiver }) => !tried.includes(receiver)) ?? awaited[0]
   }
 
+  /** Returns `stepOnRequest` and the steps that become due with it: those before it, and those that other alerts of the group have reached. */
+  stepsOnRequest(alert: Alert, tried: readonly string[]): readonly Step[] {
+    const step = this.stepOnRequest(alert, tried)
+    if (step === undefined) return []
+    const now = this.#sources.clock.now()
+    const waited = Math.max(step.after, now - (runningSince(this.waits.wait) ?? now))
+    return (this.stateOf(alert)?.awaited ?? this.steps).filter(({ after }) => after <= waited)
+  }
+
   /** Pages a step at once, after the route's receiver. */
   async escalateNow(step: Step, author: string): Promise<void> {
     // An answer that no review has seen yet would begin the wait again.

@@ -115,7 +115,7 @@ export class Escalator {
   /** Returns the steps that `escalateNow` would page for an alert. */
   stepsOnRequest(alert: Alert): readonly Step[] {
     const tried = this.#triedReceivers(alert)
-    return this.#groupsWith(alert.labels).flatMap((group) => this.viewOf(group)?.stepOnRequest(alert, tried) ?? [])
+    return this.#groupsWith(alert.labels).flatMap((group) => this.viewOf(group)?.stepsOnRequest(alert, tried) ?? [])
   }
 
   /**

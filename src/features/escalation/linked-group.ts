@@ -79,8 +79,10 @@ function* lastNotified({ firing, messages }: LinkedAlerts, { coordinator, now }:
     yield
     const groups = current.dispatcher.groupsOf(labels)
     // To those who were notified, a dip that no message has reported does not begin another episode.
-    const waits = groups.flatMap((group) => escalator.of(group)?.waits.progressOf(alert)?.renotify?.at ?? [])
-    const since = Math.min(startsAt.at, ...waits)
+    const waits = groups.flatMap((group) => escalator.of(group)?.waits.progressOf(alert) ?? [])
+    // If a client sends an end but no start, the start equals the end.
+    const start = startsAt.at <= now ? startsAt.at : 0
+    const since = Math.min(start, ...waits.map(({ renotify, createdAt }) => renotify?.at ?? createdAt))
     for (const { integration, receiptOf } of [...groups.flatMap(recipientsOf), ...linked]) {
       const message = firingMessage(receiptOf(labels))
       // An earlier message was about an earlier episode.

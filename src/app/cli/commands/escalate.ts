@@ -33,7 +33,7 @@ Waits up to ten seconds for the notification, and exits with 1 if the step has n
     author: text({ short: 'a', placeholder: 'AUTHOR', help: 'Who asks for it. Your user name by default.' }),
     to: texts({
       placeholder: 'RECEIVER',
-      help: 'Notify no one unless this is the next step. Someone else may have escalated already.',
+      help: 'Notify no one unless exactly these receivers are next. Someone else may have escalated already.',
     }),
   },
   run: async ({ flags, operands, io }) => {

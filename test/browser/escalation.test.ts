@@ -198,3 +198,46 @@ test('a page from before a handover is escalated after it, and then acknowledged
     expect(history).toContain(text)
   expect(tab.complaints).toEqual([])
 })
+
+test('the page of a link names who could not be reached, and the next shift', async () => {
+  await using scratch = await scratchDirectory()
+  await using smtp = await mailServer()
+  await using browser = await openBrowser()
+  const start = new Date(Date.now() + 3_600_000).toISOString().slice(0, 16)
+  const config = {
+    global: { smtp_smarthost: smtp.smarthost, smtp_from: 'tocsin@example.org', smtp_require_tls: false },
+    route: {
+      ...{ receiver: 'day', group_wait: '1s', escalate: [{ after: '2h', receiver: 'lead' }] },
+      routes: [
+        { receiver: 'pager', escalate: [], continue: true },
+        { receiver: 'day', mute_time_intervals: ['night'], continue: true },
+        { receiver: 'night', active_time_intervals: ['night'] },
+      ],
+    },
+    time_intervals: [
+      { name: 'night', time_intervals: [{ recurrence: { rrule: 'FREQ=DAILY', start, duration: '8h' } }] },
+    ],
+    receivers: [
+      { name: 'pager', webhook_configs: [{ url: `http://127.0.0.1:${await freePort()}` }] },
+      ...['day', 'night', 'lead'].map((name) => ({
+        name,
+        acknowledge_links: true,
+        email_configs: [{ to: `${name}@example.org` }],
+      })),
+    ],
+  }
+  const configFile = await scratch.write('alertmanager.yml', JSON.stringify(config))
+  await using router = await startRouter('tocsin', { configFile, directory: scratch.path })
+  const annotations = { description: 'The disk of the database is almost full. '.repeat(12) }
+  await router.post('/api/v2/alerts', [{ labels: { alertname: 'DiskFull' }, annotations }])
+  await expect.poll(() => smtp.mails, { timeout: 20_000 }).toHaveLength(1)
+
+  const link = /#\/acknowledge\/[^"]+/.exec(smtp.mails[0]?.html ?? '')?.[0]
+  await using tab = await openPage(browser, `${router.url}/${link}`, phone)
+  await expect
+    .poll(() => tab.page.getByRole('main').innerText(), { timeout: 20_000 })
+    .toMatch(/Notified\s+day at.*Not reached\s+pager \(webhook\)\s+Up next\s+night at/s)
+  const { y = 0, height = 0 } = (await tab.page.getByText('Until resolved').boundingBox()) ?? {}
+  expect(y + height).toBeLessThan(phone.viewport.height)
+  expect(tab.complaints).toEqual([])
+})

@@ -42,15 +42,15 @@ export function AcknowledgeForm({ unacknowledged: fingerprints, onRequest }: Wir
           }}
         >
           {identityName === undefined && <TextField label={t`Your name`} value={name} onChange={setName} />}
-          <ChoiceGroup
-            label={t`Duration`}
-            isLabelHidden
-            value={duration}
-            onChange={setDuration}
-            choices={durationChoices([1, 4])}
-          />
           <TextField label={t`Note`} value={comment} onChange={setComment} />
           <div className={classes.submit} data-submit-bar>
+            <ChoiceGroup
+              label={t`Duration`}
+              isLabelHidden
+              value={duration}
+              onChange={setDuration}
+              choices={durationChoices([1, 4])}
+            />
             <Button type="submit" variant="primary" disabled={isPending}>
               {plural(fingerprints.length, { one: 'Acknowledge # alert', other: 'Acknowledge # alerts' })}
             </Button>

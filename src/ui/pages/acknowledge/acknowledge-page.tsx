@@ -1,7 +1,6 @@
 // The page to which the link in a message leads: what fires, who was paged, what comes next, and the buttons to answer. It is made for a phone.
 
 import { plural, t } from '@lingui/core/macro'
-import { Trans } from '@lingui/react/macro'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
 import type { WireLinkedGroup, WireResolvedAlert } from '../../../features/escalation/schema.ts'
@@ -10,10 +9,10 @@ import { failureText } from '../../api/failure-text.ts'
 import type { QueryName } from '../../api/query-names.ts'
 import { FieldError } from '../../components/field/field-error.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
-import { ShortTime } from '../../components/time/times.tsx'
 import { useServices } from '../../services.tsx'
 import { AcknowledgeForm } from './acknowledge-form.tsx'
 import classes from './acknowledge-page.module.css'
+import { DeliveryFacts } from './delivery-facts.tsx'
 import { FiringAlerts, ResolvedAlerts } from './linked-alerts.tsx'
 
 export function AcknowledgePage() {
@@ -49,7 +48,7 @@ export function AcknowledgePage() {
 }
 
 function LinkedGroup({ group, hasResolved }: { readonly group: WireLinkedGroup; readonly hasResolved: boolean }) {
-  const { firing, suppressed, alerts, unacknowledged, outOfBounds, notified, notifiedEarlier } = group
+  const { firing, suppressed, alerts, unacknowledged, outOfBounds } = group
   if (firing === 0)
     return (
       <>
@@ -69,24 +68,7 @@ function LinkedGroup({ group, hasResolved }: { readonly group: WireLinkedGroup; 
       </PageTitle>
       <FiringAlerts alerts={alerts} />
       {firing > alerts.length && <p>{t`… and ${firing - alerts.length} more`}</p>}
-      <dl className={classes.facts}>
-        <dt>{t`Notified`}</dt>
-        {notified.length + notifiedEarlier.length === 0 && <dd>{t`no one yet`}</dd>}
-        {notifiedEarlier.map((receiver) => (
-          <dd key={receiver}>{receiver}</dd>
-        ))}
-        {notified.map(({ receiver, at }) => (
-          <dd key={receiver}>
-            <Trans>
-              {receiver} at <ShortTime at={at} />
-            </Trans>
-          </dd>
-        ))}
-        <dt>{t`Next step`}</dt>
-        <dd>
-          <NextStep {...group} />
-        </dd>
-      </dl>
+      <DeliveryFacts {...group} />
       {unacknowledged.length + group.onRequest.length > 0 && <AcknowledgeForm {...group} />}
       {outOfBounds > 0 && (
         <p>
@@ -97,21 +79,5 @@ function LinkedGroup({ group, hasResolved }: { readonly group: WireLinkedGroup; 
         </p>
       )}
     </>
-  )
-}
-
-function NextStep({ next, offDutyAt }: WireLinkedGroup) {
-  const receiver = next?.receiver
-  if (next?.at !== undefined)
-    return (
-      <Trans>
-        {receiver} at <ShortTime at={next.at} />
-      </Trans>
-    )
-  if (offDutyAt === undefined) return t`none`
-  return (
-    <Trans>
-      none before this route goes off duty at <ShortTime at={offDutyAt} />
-    </Trans>
   )
 }

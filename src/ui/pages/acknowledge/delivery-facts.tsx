@@ -1,0 +1,89 @@
+// Who has got the alerts of a link, who could not be reached, and who comes next.
+
+import { t } from '@lingui/core/macro'
+import { Trans } from '@lingui/react/macro'
+import type { WireLinkedGroup } from '../../../features/escalation/schema.ts'
+import type { WireOutcome } from '../../../features/explain/schema.ts'
+import { useExplanation } from '../../api/queries.ts'
+import { ShortTime } from '../../components/time/times.tsx'
+import classes from './acknowledge-page.module.css'
+
+interface TimedReceiver {
+  readonly receiver: string
+  readonly at: string
+}
+
+/** Failures and the next shift come from the explanation of the first alert, which is an unanswered one if there is any. */
+export function DeliveryFacts({ alerts, notified, notifiedEarlier, next, offDutyAt }: WireLinkedGroup) {
+  const { data, isPending } = useExplanation(alerts[0]?.fingerprint ?? '')
+  const { outcomes = [] } = data ?? {}
+  const coming = next?.at === undefined ? nextFirstNotification(outcomes) : undefined
+  return (
+    <dl className={classes.facts}>
+      <dt>{t`Notified`}</dt>
+      {notified.length + notifiedEarlier.length === 0 && <dd>{t`no one yet`}</dd>}
+      {notifiedEarlier.map((receiver) => (
+        <dd key={receiver}>{receiver}</dd>
+      ))}
+      {notified.map((each) => (
+        <dd key={each.receiver}>
+          <ReceiverAt {...each} />
+        </dd>
+      ))}
+      <Failures outcomes={outcomes} />
+      <dt>{coming ? t`Up next` : t`Next step`}</dt>
+      <dd>
+        {coming ? <ReceiverAt {...coming} /> : <NextStep next={next} offDutyAt={offDutyAt} isPending={isPending} />}
+      </dd>
+    </dl>
+  )
+}
+
+function Failures({ outcomes }: { readonly outcomes: readonly WireOutcome[] }) {
+  const names = outcomes
+    .filter(({ state }) => state === 'failing')
+    .map(({ receiver, integration }) => (integration ? `${receiver} (${integration.name})` : receiver))
+  if (names.length === 0) return null
+  return (
+    <>
+      <dt>{t`Not reached`}</dt>
+      <dd>
+        <strong>{[...new Set(names)].join(', ')}</strong>
+      </dd>
+    </>
+  )
+}
+
+interface NextStepProps {
+  readonly next: WireLinkedGroup['next']
+  readonly offDutyAt: string | undefined
+  /** Whether it is not known yet if another shift follows. */
+  readonly isPending: boolean
+}
+
+function NextStep({ next, offDutyAt, isPending }: NextStepProps) {
+  if (next?.at !== undefined) return <ReceiverAt receiver={next.receiver} at={next.at} />
+  if (isPending) return '…'
+  if (offDutyAt === undefined) return t`none`
+  return (
+    <Trans>
+      none before this route goes off duty at <ShortTime at={offDutyAt} />
+    </Trans>
+  )
+}
+
+function ReceiverAt({ receiver, at }: TimedReceiver) {
+  return (
+    <Trans>
+      {receiver} at <ShortTime at={at} />
+    </Trans>
+  )
+}
+
+/** Returns the earliest notification to a route that is not notifying yet, such as the next shift. */
+function nextFirstNotification(outcomes: readonly WireOutcome[]): TimedReceiver | undefined {
+  return outcomes
+    .filter(({ state }) => state === 'suppressed' || state === 'waiting' || state === 'held')
+    .flatMap(({ receiver, next }) => (next?.at === undefined ? [] : { receiver, at: next.at }))
+    .sort((one, other) => Date.parse(one.at) - Date.parse(other.at))[0]
+}

@@ -272,6 +272,8 @@ export class Coordinator {
     this.escalator.regroup(() =>
       next.dispatcher.adoptGroups(replaced?.dispatcher, alerts.includingPendingResolves(), now),
     )
+    // An entry from before a route owed its muted ends would expire during a long mute.
+    for (const group of next.dispatcher.groups()) if (group.route.notifyResolvedWhenMuted) this.#retainEntries(group)
     if (replaced === undefined) this.#awaitResends()
   }
 
@@ -291,11 +293,13 @@ export class Coordinator {
 
   /** No flush renews the entries of an alert while it is suppressed. Without them, it would be sent as new although it is acknowledged. */
   #retainEntriesOf(fingerprint: Fingerprint): void {
-    const { alerts, notificationLog } = this.#options
-    const alert = alerts.get(fingerprint)
+    const alert = this.#options.alerts.get(fingerprint)
     if (alert === undefined) return
-    for (const { key, route } of this.#current?.dispatcher.groupsOf(alert.labels) ?? [])
-      for (const { name, index } of this.current.receivers.get(route.receiver) ?? [])
-        notificationLog.retain(entryKey(key, { receiver: route.receiver, name, index }))
+    for (const group of this.#current?.dispatcher.groupsOf(alert.labels) ?? []) this.#retainEntries(group)
+  }
+
+  #retainEntries({ key, route: { receiver } }: Group): void {
+    for (const { name, index } of this.current.receivers.get(receiver) ?? [])
+      this.#options.notificationLog.retain(entryKey(key, { receiver, name, index }))
   }
 }

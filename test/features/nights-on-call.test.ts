@@ -160,6 +160,46 @@ test('in a rota, each shift is sent what fires when it begins, and its incident 
   ])
 })
 
+describe('a problem that outlasts --data.retention', () => {
+  const slow = { group_interval: '1h', repeat_interval: '4h' }
+  const recurrence = { rrule: 'FREQ=WEEKLY;INTERVAL=2', start: '2025-12-29T14:00', duration: '7d' }
+  const time_intervals = [{ name: 'week', time_intervals: [{ location: 'UTC', recurrence }] }]
+  const routes = [
+    { active_time_intervals: ['week'], continue: true },
+    { receiver: 'c', mute_time_intervals: ['week'], escalate: [] },
+  ]
+  const endsOf = async (yaml: string, steps: Steps) =>
+    (await night(yaml, { ...steps, '150h': end('A') }, '152h'))
+      .filter((line) => line.endsWith('-A'))
+      .map((line) => line.split(' ')[1])
+      .toSorted()
+
+  test('is closed at the shift before, and at its step', async () => {
+    expect(await endsOf(team({ ...slow, routes }, { time_intervals }), {})).toEqual(['/a', '/b', '/c'])
+  })
+
+  test('is closed at a fallback that has stood in', async () => {
+    const receivers = [{ ...webhook('a'), fallback: 'c', fallback_after: '5m' }]
+    const outage = { '1s': receiver('/a', { answers: 503 }), '10m': receiver('/a', { answers: 200 }) }
+    expect(await endsOf(team({ ...slow, escalate: [] }, { receivers }), outage)).toEqual(['/a', '/c'])
+  })
+
+  test('is closed under the key of the digest that has reported it', async () => {
+    const receivers = [{ ...webhook('a'), rate_limit: { notifications: 1, per: '1h' } }]
+    const yaml = team({ ...slow, group_by: ['alertname'], repeat_interval: '2d', escalate: [] }, { receivers })
+    const lines = await night(yaml, { '1m': fire('B'), '2m': [ack('B'), end('A')], '150h': end('B') }, '152h')
+    expect(lines.filter((line) => line.includes('TocsinDigest')).slice(0, 2)).toEqual([
+      '1h /a first notification: TocsinDigest B',
+      '6d6h1m /a all alerts resolved: -TocsinDigest',
+    ])
+  })
+
+  test('is not paged again after a long silence if it is acknowledged', async () => {
+    const steps = { '2m': ack('A'), '3m': silence('s', 'alertname="A"', { until: 'now+140h' }) }
+    expect(await night(team(slow), steps, '145h')).toEqual([first])
+  })
+})
+
 test('routes whose matchers are edited with a restart keep their incidents and their waits', async () => {
   const matching = (...matchers: string[]) => team({ routes: matchers.map((matcher) => ({ matchers: [matcher] })) })
   const steps = { '10m': fire('B'), '20m': restart(matching('alertname=~"B|X"', 'alertname=~"A|Y"')), '30m': end('A') }

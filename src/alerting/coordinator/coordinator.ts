@@ -17,13 +17,13 @@ import type { LoadScope } from '../config/load-config.ts'
 import { newlyRefused, statusOf } from '../config/parts/part-snapshots.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
 import { Escalator, type EscalatorOptions } from '../escalation/escalator.ts'
-import { entryKey } from '../notification-log/log-entry.ts'
 import type { Recipient } from '../pipeline/delivery/fallbacks.ts'
 import { EndedSilences } from '../silences/ended-silences.ts'
 import type { DeliveryChainOptions } from './delivery-chain.ts'
 import { DeliveryChain } from './delivery-chain.ts'
 import type { GenerationOptions } from './generation.ts'
 import { Generation } from './generation.ts'
+import { isStillNeeded } from './needed-entries.ts'
 import { type Downtime, resendWait } from './resend-wait.ts'
 import { alertsInGroupOf } from './review-alerts.ts'
 
@@ -94,7 +94,7 @@ export class Coordinator {
       startAt,
       current: () => this.current,
     })
-    options.bus.on('alert acknowledged', ({ fingerprint }) => this.#retainEntriesOf(fingerprint))
+    options.notificationLog.retainWhile((entry) => !!this.#current && isStillNeeded(entry, this, options.clock.now()))
     options.alerts.setReferenceSource(() => this.#alertsInGroups())
     this.#gcTimer = every(options.clock, inhibitorGcInterval, () =>
       this.#current?.inhibitor.dropResolved(options.clock.now()),
@@ -272,8 +272,6 @@ export class Coordinator {
     this.escalator.regroup(() =>
       next.dispatcher.adoptGroups(replaced?.dispatcher, alerts.includingPendingResolves(), now),
     )
-    // An entry from before a route owed its muted ends would expire during a long mute.
-    for (const group of next.dispatcher.groups()) if (group.route.notifyResolvedWhenMuted) this.#retainEntries(group)
     if (replaced === undefined) this.#awaitResends()
   }
 
@@ -289,17 +287,5 @@ export class Coordinator {
     if (until <= clock.now()) return
     this.#startAt = until
     bus.emit({ type: 'start delayed', until })
-  }
-
-  /** No flush renews the entries of an alert while it is suppressed. Without them, it would be sent as new although it is acknowledged. */
-  #retainEntriesOf(fingerprint: Fingerprint): void {
-    const alert = this.#options.alerts.get(fingerprint)
-    if (alert === undefined) return
-    for (const group of this.#current?.dispatcher.groupsOf(alert.labels) ?? []) this.#retainEntries(group)
-  }
-
-  #retainEntries({ key, route: { receiver } }: Group): void {
-    for (const { name, index } of this.current.receivers.get(receiver) ?? [])
-      this.#options.notificationLog.retain(entryKey(key, { receiver, name, index }))
   }
 }

@@ -4,7 +4,7 @@
 import type { EventBus } from '../../model/events/event-bus.ts'
 import type { IntegrationRef } from '../../model/integration-name.ts'
 import type { DeliveryData } from '../../model/notification.ts'
-import { type Duration, type Instant, millisecond, minute, second } from '../../model/time/instant.ts'
+import { type Duration, hour, type Instant, millisecond, minute, second } from '../../model/time/instant.ts'
 import { type Clock, withTimeout } from '../../platform/event-loop/clock.ts'
 import { rowSegments } from '../../platform/storage/row-segments.ts'
 import type { Storage } from '../../platform/storage/storage.ts'
@@ -19,6 +19,9 @@ const writeDelay: Duration = 100 * millisecond
 
 /** The next notification of a group waits for the entry of the previous one, but not for longer than this. */
 const maxWriteTime: Duration = second
+
+/** How long before its expiry a needed entry is retained. The other members of a cluster do not take over an entry that has expired. */
+const renewalMargin: Duration = hour
 
 /** A notification that was delivered. */
 export interface Delivered {
@@ -53,6 +56,7 @@ export class NotificationLog implements AsyncDisposable {
   readonly #entries: WriteBehindTable<LogEntry>
   #onMerge: (entry: LogEntry, known: LogEntry | undefined) => void = () => undefined
   #listener: (key: string) => void = () => undefined
+  #isNeeded: (entry: LogEntry) => boolean = () => false
 
   /** Reads the existing entries from the storage. */
   constructor({ clock, bus, storage, retention, member }: NotificationLogOptions) {
@@ -102,6 +106,11 @@ export class NotificationLog implements AsyncDisposable {
     if (entry === undefined || entry.expiresAt > now + this.#retention / 2) return
     this.#entries.set({ ...entry, expiresAt: now + this.#retention })
     this.#listener(key)
+  }
+
+  /** Has `gc` retain the entries for which `isNeeded` returns true. It is asked only about those that expire soon. */
+  retainWhile(isNeeded: (entry: LogEntry) => boolean): void {
+    this.#isNeeded = isNeeded
   }
 
   /** Replaces an entry with a changed copy. Its time grows by a millisecond, so that the other members take it over. Resolves like `record`. */
@@ -170,14 +179,17 @@ export class NotificationLog implements AsyncDisposable {
     }
   }
 
-  /** Deletes expired entries. Resolves with their number. */
+  /** Deletes expired entries, unless they are still needed. Resolves with their number. */
   async gc(): Promise<number> {
     const now = this.#clock.now()
     let removed = 0
-    for (const { key, expiresAt } of this.#entries.values()) {
-      if (expiresAt > now) continue
-      this.#entries.delete(key)
-      removed++
+    for (const entry of this.#entries.values()) {
+      if (entry.expiresAt > now + renewalMargin) continue
+      if (this.#isNeeded(entry)) this.retain(entry.key)
+      else if (entry.expiresAt <= now) {
+        this.#entries.delete(entry.key)
+        removed++
+      }
     }
     const error = await this.#flush()
     const took = this.#clock.now() - now

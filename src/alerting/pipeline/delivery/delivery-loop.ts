@@ -346,9 +346,8 @@ export class DeliveryLoop {
     if (update !== undefined && !isOutdated) return { ...update, pending, sender }
     this.#turn.end(this.#keyOf(pending))
     if (pending.resend) return this.#settle(pending, true)
-    // No repeat renews the entry of ends that the group keeps for another integration.
-    const isUnrepeated = last !== undefined && last.at < notification.now - notification.repeatInterval
-    if (isAcknowledged || isUnrepeated || notification.origin.kind === 'step') log.retain(this.#keyOf(pending))
+    // No repeat renews the entry of acknowledged alerts, or of ends that the group keeps for another integration.
+    if (last !== undefined && last.at < notification.now - notification.repeatInterval) log.retain(last.key)
     const alerts = alertsFor(last, notification).map((alert) => ({ fingerprint: alert.labels.fingerprint, by: [] }))
     if (alerts.length === 0) return this.#settle(pending, true)
     bus.emit({
@@ -537,11 +536,7 @@ export class DeliveryLoop {
     // The log usually removes an entry after two repeat intervals, and with an interval of 0, retains it as long as possible. That is needed
     // wherever the end may come, or a link be opened, without a repeat before it.
     const isRepeated =
-      !notifyResolvedWhenMuted &&
-      !sender.hasLinks &&
-      origin.kind === 'group' &&
-      fallbackFor === undefined &&
-      !this.#options.isAcknowledged(notification)
+      !notifyResolvedWhenMuted && !sender.hasLinks && origin.kind === 'group' && fallbackFor === undefined
     const repeatInterval = isRepeated ? notification.repeatInterval : 0
     const ends = resolved.length === 0 ? [] : alerts.filter((alert) => isResolvedAt(alert, flushedAt))
     const endSpan = this.#options.traceStage?.('record', notification)

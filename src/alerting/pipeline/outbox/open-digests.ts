@@ -7,7 +7,7 @@ import { escalatedFromAnnotation } from '../../../model/escalation.ts'
 import type { EventOf } from '../../../model/events/event.ts'
 import { isNoticeAlert } from '../../../model/notice.ts'
 import type { Notification } from '../../../model/notification.ts'
-import { minute } from '../../../model/time/instant.ts'
+import { type Instant, minute } from '../../../model/time/instant.ts'
 import { timestampOf } from '../../../model/time/timestamp.ts'
 import { every, type Timer } from '../../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
@@ -85,7 +85,18 @@ export class OpenDigests {
       unclosed: fallbackFor === undefined ? [] : firing,
       firing: firing.map(({ labels }) => labels.fingerprint),
     }
-    void this.#open.set(key, digest, { expiresAt: now + this.#options.retention })
+    this.#retain(key, digest, now)
+  }
+
+  /** Keeps a digest and its entry in the notification log for `--data.retention` from now. */
+  #retain(key: string, digest: OpenDigest, now: Instant): void {
+    const { retention, notificationLog } = this.#options
+    void this.#open.set(
+      key,
+      { ...digest, envelope: { ...digest.envelope, dueAt: now } },
+      { expiresAt: now + retention },
+    )
+    notificationLog.retain(key)
   }
 
   #wake(): void {
@@ -93,7 +104,7 @@ export class OpenDigests {
   }
 
   #check(): void {
-    const { clock, alerts, turns, startAt } = this.#options
+    const { clock, alerts, turns, startAt, retention } = this.#options
     const now = clock.now()
     if (turns.settling?.() !== undefined || now < startAt()) return
     const hasEnded = (alert: Alert | undefined): boolean => alert === undefined || isResolvedAt(alert, now)
@@ -102,6 +113,8 @@ export class OpenDigests {
       const ended = digest.firing.filter((fingerprint) => hasEnded(alerts.get(fingerprint))).length
       if (ended === digest.firing.length || (ended > 0 && digest.unclosed.length > 0))
         due.set(key, ended === digest.firing.length)
+      // The alerts may fire for longer than the digest is retained.
+      if (ended < digest.firing.length && digest.envelope.dueAt < now - retention / 2) this.#retain(key, digest, now)
     }
     for (const key of this.#closing.keys()) if (!due.has(key)) this.#release(key)
     for (const [key, isClosed] of due) void this.#sendEnds(key, isClosed)

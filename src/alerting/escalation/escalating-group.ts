@@ -41,6 +41,14 @@ export interface EscalatingAlert {
   readonly offDutyAt: Instant | undefined
 }
 
+/** What "Escalate now" pages. */
+export interface StepOffer {
+  /** The first step that the alert has not reached. */
+  readonly step: Step
+  /** That step and those that become due with it: the steps before it, and those that other alerts of the group have reached. */
+  readonly due: readonly Step[]
+}
+
 /** What a forecast needs of a step. */
 interface ForecastStep {
   readonly snapshot: Notification
@@ -187,26 +195,20 @@ export class EscalatingGroup {
   }
 
   /**
-   * Returns the step that a person can ask for: the first that an alert has not reached. Undefined if the alert is suppressed.
+   * Returns what a person can ask for. Undefined if the alert is suppressed, or has reached all steps.
    * @param tried receivers that the alert has reached on another route. They are passed over if a later step is left.
    */
-  stepOnRequest(alert: Alert, tried: readonly string[]): Step | undefined {
+  offerFor(alert: Alert, tried: readonly string[]): StepOffer | undefined {
     const { clock, current } = this.#sources
     const { route, key, labels } = this.group
     const now = clock.now()
     const snapshot = snapshotOf({ route, key, labels, alerts: [alert] }, now)
     if (isResolvedAt(alert, now) || current().pipeline.unsuppressed(snapshot).length === 0) return undefined
     const awaited = this.stateOf(alert)?.awaited ?? this.steps
-    return awaited.find(({ receiver }) => !tried.includes(receiver)) ?? awaited[0]
-  }
-
-  /** Returns `stepOnRequest` and the steps that become due with it: those before it, and those that other alerts of the group have reached. */
-  stepsOnRequest(alert: Alert, tried: readonly string[]): readonly Step[] {
-    const step = this.stepOnRequest(alert, tried)
-    if (step === undefined) return []
-    const now = this.#sources.clock.now()
+    const step = awaited.find(({ receiver }) => !tried.includes(receiver)) ?? awaited[0]
+    if (step === undefined) return undefined
     const waited = Math.max(step.after, now - (runningSince(this.waits.wait) ?? now))
-    return (this.stateOf(alert)?.awaited ?? this.steps).filter(({ after }) => after <= waited)
+    return { step, due: awaited.filter(({ after }) => after <= waited) }
   }
 
   /** Pages a step at once, after the route's receiver. */

@@ -10,14 +10,13 @@ import type { RecordStore } from '../../platform/records/record-store.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
 import type { Group } from '../dispatch/group.ts'
 import { type Route, walkRoutes } from '../routing/route.ts'
-import { type EscalatingAlert, EscalatingGroup, type GroupSources } from './escalating-group.ts'
+import { type EscalatingAlert, EscalatingGroup, type GroupSources, type StepOffer } from './escalating-group.ts'
 import { EscalationRecords, recordId } from './escalation-records.ts'
 import type { EscalationSources } from './escalation-sources.ts'
 import { isDueAt } from './progress.ts'
 import { ReviewQueue } from './review-queue.ts'
-import type { Step } from './steps.ts'
+import { type Step, unionOfSteps } from './steps.ts'
 import { SuppressionWatch, type WatchSources } from './suppression-watch.ts'
-import { runningSince } from './wait.ts'
 
 export interface EscalatorOptions extends WatchSources, EscalationSources {
   readonly alerts: Pick<AlertStore, 'subscribe' | 'find'>
@@ -27,12 +26,9 @@ export interface EscalatorOptions extends WatchSources, EscalationSources {
   readonly isAlone: () => boolean
 }
 
-/** A step that a person has asked for, and the alerts for which they have. */
-interface RequestedStep {
-  readonly step: Step
+/** What a person has asked for in one group, and for which alerts. */
+interface RequestedStep extends StepOffer {
   readonly fingerprints: Fingerprint[]
-  /** The steps that one of these alerts had not reached before, by their ids. In the result, only those that are due now. */
-  readonly added: Map<string, Step>
 }
 
 export class Escalator {
@@ -115,7 +111,7 @@ export class Escalator {
   /** Returns the steps that `escalateNow` would page for an alert. */
   stepsOnRequest(alert: Alert): readonly Step[] {
     const tried = this.#triedReceivers(alert)
-    return this.#groupsWith(alert.labels).flatMap((group) => this.viewOf(group)?.stepsOnRequest(alert, tried) ?? [])
+    return this.#groupsWith(alert.labels).flatMap((group) => this.viewOf(group)?.offerFor(alert, tried)?.due ?? [])
   }
 
   /**
@@ -124,20 +120,20 @@ export class Escalator {
    * @param author the user who asks for it
    */
   async escalateNow(alerts: readonly Alert[], author: string): Promise<readonly RequestedStep[]> {
-    const { present, acknowledgements, scheduler, clock } = this.#options
+    const { present, acknowledgements, scheduler } = this.#options
     await present.prepare(alerts)
     const budget = scheduler.startJob()
     const requests = new Map<EscalatingGroup, RequestedStep>()
     const ends: Promise<unknown>[] = []
     for (const alert of alerts) {
       for (const escalating of this.#groupsWith(alert.labels).flatMap((group) => this.#adopt(group) ?? [])) {
-        const step = escalating.stepOnRequest(alert, this.#triedReceivers(alert))
-        if (step === undefined) continue
-        const known: RequestedStep = requests.get(escalating) ?? { step, fingerprints: [], added: new Map() }
-        for (const each of escalating.stateOf(alert)?.awaited ?? escalating.steps) known.added.set(each.id, each)
+        const offer = escalating.offerFor(alert, this.#triedReceivers(alert))
+        if (offer === undefined) continue
+        const known: RequestedStep = requests.get(escalating) ?? { ...offer, fingerprints: [] }
         known.fingerprints.push(alert.labels.fingerprint)
         // Of the steps of one group, the latest counts. The earlier ones become due with it.
-        requests.set(escalating, step.after > known.step.after ? { ...known, step } : known)
+        const { step } = offer.step.after > known.step.after ? offer : known
+        requests.set(escalating, { ...known, step, due: unionOfSteps(known.due, offer.due) })
       }
       if (budget.isExhausted) await budget.yield()
     }
@@ -149,10 +145,6 @@ export class Escalator {
       ...ends,
       ...Array.from(requests, ([escalating, { step }]) => escalating.escalateNow(step, author)),
     ])
-    for (const [{ waits }, { added }] of requests) {
-      const waited = clock.now() - (runningSince(waits.wait) ?? clock.now())
-      for (const { id, after } of added.values()) if (after > waited) added.delete(id)
-    }
     return [...requests.values()]
   }
 

@@ -5,7 +5,6 @@ import type { Renotification } from '../../model/notification.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
 import { pause, withTimeout } from '../../platform/event-loop/clock.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
-import { holdIn } from '../pipeline/delivery/entry-data.ts'
 import type { Recipient } from '../pipeline/delivery/fallbacks.ts'
 import { awaitsFirstAttempt, isOpen } from '../pipeline/delivery/receipts.ts'
 import type { EscalationSources } from './escalation-sources.ts'
@@ -71,15 +70,14 @@ export class FirstLine {
     return this.#held(alerts).some(({ at }) => clock.now() <= Math.max(at, startAt()) + firstAfter / 2)
   }
 
-  /** Whether it has not got one of the alerts, and is not being sent it. A digest may have dropped an alert while that was suppressed. */
+  /** Whether it has not got one of the alerts since its wait began, and is not being sent it. A digest may have dropped an alert while that was suppressed. */
   lacks(alerts: readonly Alert[]): boolean {
     const targets = alerts.length === 0 ? [] : this.#targets()
     return alerts.some((alert) => {
       const since = this.#waits.progressOf(alert)?.renotify?.at ?? 0
-      return targets.every(({ activity, receiptOf, last }) => {
+      return targets.every(({ activity, receiptOf }) => {
         const receipt = receiptOf(alert.labels)
-        // The dropped message may have been the page for a wait that has begun again.
-        const isStale = receipt.state === 'named' && holdIn(last?.data)?.isDropped && (receipt.at ?? since) < since
+        const isStale = receipt.state === 'named' && (receipt.at ?? since) < since
         return !activity?.latest && (!isOpen(receipt) || isStale)
       })
     })

@@ -89,7 +89,7 @@ async function escalate(
     const [from, receiver]: [string, string] = JSON.parse(key)
     const fingerprints = [...new Set(ofGroups.flatMap((each) => each.fingerprints))]
     bus.emit({ type: 'escalation requested', from, receiver, author, fingerprints })
-    const alsoDue = new Set(ofGroups.flatMap(({ added }) => Array.from(added.values(), (step) => step.receiver)))
+    const alsoDue = new Set(ofGroups.flatMap(({ due }) => due.map((step) => step.receiver)))
     alsoDue.delete(receiver)
     return { from, receiver, ...(alsoDue.size > 0 && { alsoDue: [...alsoDue] }) }
   })

@@ -15,8 +15,12 @@ export const escalatedAfterAnnotation = 'tocsin_escalated_after'
 /** The annotation with the person who has asked for the step before its time. */
 export const escalatedByAnnotation = 'tocsin_escalated_by'
 
+/** The annotation with the receiver of the route, if it had accepted none of the unanswered alerts when the step was notified. */
+export const notReachedAnnotation = 'tocsin_not_reached'
+
 export const escalationAnnotations: readonly string[] = [
   escalatedFromAnnotation,
   escalatedAfterAnnotation,
   escalatedByAnnotation,
+  notReachedAnnotation,
 ]

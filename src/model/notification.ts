@@ -131,6 +131,8 @@ export interface Delivery {
   readonly acknowledgedBy?: string | undefined
   /** The notes of these acknowledgements, in one line. */
   readonly acknowledgedNote?: string | undefined
+  /** When the first of these acknowledgements runs out. Absent if all last until their alerts resolve. */
+  readonly acknowledgedUntil?: Instant | undefined
   /** When the integration was last notified of the group. Undefined if the notification log has no entry. */
   readonly lastNotified?: Instant
   /**

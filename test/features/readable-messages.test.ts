@@ -68,6 +68,7 @@ test('a new shift learns that it takes over, from whom, and what they have noted
   const steps = { '0s': posted(disk('db-1', 0)), '5m': acknowledge('db-1', { comment: '@all do not\nrestart' }) }
   const [request] = await timelineOf(yaml, steps).until('40m').play()
   expect(request?.payload).toMatchObject({
+    title: expect.stringContaining('HANDOVER'),
     text: expect.stringMatching(/day-shift is already.*note: "＠all do not restart".*Your shift has begun/s),
   })
 })
@@ -97,6 +98,23 @@ test('an escalation', async () => {
     Escalated from a: no one has answered for 15 min.
     NEW critical db-1: The disk is 91 % full (since 21:00) [Silence] [Runbook] [Source]"
   `)
+})
+
+test.each<[string, Steps, string]>([
+  ['is down', {}, 'a could not be reached'],
+  ['has recovered', { '5m': receiver('/a', { answers: 200 }) }, 'no one has answered'],
+])('an escalation from a receiver that %s', async (_, more, cause) => {
+  const route = { escalate: [{ after: '14m', receiver: 'b' }] }
+  const steps = { '0s': [receiver('/a', { answers: 403 }), posted(disk('db-1', 0))], ...more }
+  expect(await lastMessage(steps, '15m', { route })).toContain(`Escalated from a: ${cause} for 14 min.`)
+})
+
+test('the first end of several acknowledgements, in the zone of the receiver', async () => {
+  const steps = {
+    '0s': posted(disk('db-1', 0), disk('db-2', 0), disk('db-3', 0)),
+    '5s': [acknowledge('db-1', { endsAt: at(240) }), acknowledge('db-2', { endsAt: at(82) }), acknowledge('db-3')],
+  }
+  expect(await lastMessage(steps, '1m')).toContain('The acknowledgement runs out at 22:22.')
 })
 
 test('a fallback', async () => {

@@ -7,6 +7,7 @@ import { type Alert, isResolvedAt, withAnnotations } from '../../model/alert.ts'
 import { alertNameLabel } from '../../model/labels/label-set.ts'
 import { digestName, isNoticeAlert } from '../../model/notice.ts'
 import type { Delivery } from '../../model/notification.ts'
+import type { Instant } from '../../model/time/instant.ts'
 import { type Chunked, runChunked } from '../../platform/event-loop/chunked.ts'
 import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import { acknowledgePath } from '../escalation/acknowledge-link.ts'
@@ -60,6 +61,7 @@ function* withAuthors(delivery: Delivery, acknowledgements: Sources['acknowledge
   const authors: string[] = []
   const notes = new Set<string>()
   let firing = 0
+  let acknowledgedUntil: Instant | undefined
   for (const [index, alert] of alerts.entries()) {
     if (!canBeAcknowledged(alert, delivery)) continue
     firing++
@@ -67,6 +69,8 @@ function* withAuthors(delivery: Delivery, acknowledgements: Sources['acknowledge
     if (acknowledgement === undefined) continue
     const author = withoutMarkup(acknowledgement.createdBy)
     authors.push(author)
+    const { endsAt } = acknowledgement
+    if (endsAt !== undefined) acknowledgedUntil = Math.min(endsAt, acknowledgedUntil ?? endsAt)
     if (acknowledgement.comment !== '' && notes.size < maxNames) notes.add(acknowledgement.comment)
     alerts[index] = withAnnotations(alert, [[acknowledgedByAnnotation, author]])
     yield 'short'
@@ -76,5 +80,11 @@ function* withAuthors(delivery: Delivery, acknowledgements: Sources['acknowledge
   const listed = names.slice(0, maxNames).join(', ') + (names.length > maxNames ? ', …' : '')
   const share = authors.length < firing ? ` (${authors.length} of ${firing} alerts)` : ''
   const note = truncateRunes([...notes].join('; ').replace(/\s+/g, ' ').trim(), maxNoteLength)
-  return { ...delivery, alerts, acknowledgedBy: listed + share, acknowledgedNote: withoutMarkup(note) }
+  return {
+    ...delivery,
+    alerts,
+    acknowledgedBy: listed + share,
+    acknowledgedNote: withoutMarkup(note),
+    acknowledgedUntil,
+  }
 }

@@ -54,11 +54,20 @@ test.each([
   ['jira', '{api_url: "http://h/rest/api/2", project: P, issue_type: Bug}'],
 ])('no limit of %s %s cuts off the link, or who has acknowledged', async (vendor, entry) => {
   const long = 'x'.repeat(50_000)
+  const acknowledgedUntil = Date.UTC(2030, 2, 1, 4, 22)
   const oversized = deliveryOf([deliveredAlert({ alertname: 'Disk', long }, { annotations: { long } })])
   const service = createFakeVendor({ vendor, entry }, [{ body: '{"access_token": "t", "issues": []}' }])
-  await service.send({ ...oversized, acknowledgeURL, acknowledgedBy: 'day-shift', acknowledgedNote: 'do not restart' })
+  await service.send({
+    ...oversized,
+    acknowledgeURL,
+    acknowledgedBy: 'day-shift',
+    acknowledgedNote: 'do not restart',
+    acknowledgedUntil,
+  })
   const { url = '', body = '' } = service.requests.at(-1) ?? {}
   const sent = String(body).startsWith('{') ? String(body) : [...new URLSearchParams(`${url}&${body}`).values()].join()
   expect(sent).toContain(acknowledgeURL)
-  expect(sent).toContain(`Acknowledged by day-shift${vendor === 'pagerduty' ? ']' : ': do not restart'}`)
+  expect(sent).toContain(
+    `Acknowledged by day-shift${vendor === 'pagerduty' ? ']' : ' until 1 Mar 2030 04:22 UTC: do not restart'}`,
+  )
 })

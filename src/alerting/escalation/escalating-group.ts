@@ -398,7 +398,9 @@ export class EscalatingGroup {
 
   #deliveryOf(step: Step): StepDelivery {
     const key = stepKey('', step)
-    const delivery = this.#deliveries.get(key) ?? new StepDelivery(this, step, this.#sources)
+    const delivery =
+      this.#deliveries.get(key) ??
+      new StepDelivery({ group: this.group, waits: this.waits, firstLine: this.#firstLine }, step, this.#sources)
     this.#deliveries.set(key, delivery)
     return delivery
   }

@@ -6,7 +6,7 @@ import { type Duration, type Instant, second } from '../../model/time/instant.ts
 import { pause, withTimeout } from '../../platform/event-loop/clock.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
 import type { Recipient } from '../pipeline/delivery/fallbacks.ts'
-import { awaitsFirstAttempt, isOpen } from '../pipeline/delivery/receipts.ts'
+import { awaitsFirstAttempt, firingMessage, isOpen } from '../pipeline/delivery/receipts.ts'
 import type { EscalationSources } from './escalation-sources.ts'
 import type { GroupWaits } from './group-waits.ts'
 
@@ -81,6 +81,13 @@ export class FirstLine {
         return !activity?.latest && (!isOpen(receipt) || isStale)
       })
     })
+  }
+
+  /** Whether it has accepted none of the alerts. False while another member may be sending them. */
+  hasMissed(alerts: readonly Alert[]): boolean {
+    const hasNone = ({ activity, receiptOf }: Recipient): boolean =>
+      !activity?.awaitsFirstTurn && !alerts.some(({ labels }) => firingMessage(receiptOf(labels)))
+    return alerts.length > 0 && this.#targets().every(hasNone)
   }
 
   #waitFor(message: Promise<unknown>): void {

@@ -3,7 +3,12 @@
 
 import { withoutMarkup } from '../../model/acknowledgement.ts'
 import { type Alert, isResolvedAt, withAnnotations } from '../../model/alert.ts'
-import { escalatedAfterAnnotation, escalatedByAnnotation, escalatedFromAnnotation } from '../../model/escalation.ts'
+import {
+  escalatedAfterAnnotation,
+  escalatedByAnnotation,
+  escalatedFromAnnotation,
+  notReachedAnnotation,
+} from '../../model/escalation.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { Notification } from '../../model/notification.ts'
 import { stepKey } from '../../model/origin.ts'
@@ -13,6 +18,7 @@ import type { Recipient } from '../pipeline/delivery/fallbacks.ts'
 import { owedEnds } from '../pipeline/delivery/notification-update.ts'
 import { firingMessage, isOpen } from '../pipeline/delivery/receipts.ts'
 import type { EscalationSources } from './escalation-sources.ts'
+import type { FirstLine } from './first-line.ts'
 import type { GroupWaits } from './group-waits.ts'
 import type { Step } from './steps.ts'
 
@@ -23,6 +29,7 @@ export class StepDelivery {
   readonly #groupKey: string
   readonly #group: Group
   readonly #waits: GroupWaits
+  readonly #firstLine: FirstLine
   readonly #sources: EscalationSources
   #flushes = 0
   #due: DueAlerts = new Set()
@@ -30,13 +37,14 @@ export class StepDelivery {
   #undelivered: ReadonlySet<Fingerprint> = new Set()
 
   constructor(
-    { group, waits }: { readonly group: Group; readonly waits: GroupWaits },
+    { group, waits, firstLine }: { readonly group: Group; readonly waits: GroupWaits; readonly firstLine: FirstLine },
     step: Step,
     sources: EscalationSources,
   ) {
     this.#groupKey = stepKey(group.key, step)
     this.#group = group
     this.#waits = waits
+    this.#firstLine = firstLine
     this.#sources = sources
   }
 
@@ -103,10 +111,12 @@ export class StepDelivery {
       return open.length > 0 ? isOwed : this.#undelivered.has(alert.labels.fingerprint)
     })
     const request = this.#waits.wait.requests?.find((each) => each.step === step.id)
+    const isMissed = this.#firstLine.hasMissed(alerts.filter(({ labels }) => due.has(labels.fingerprint)))
     const annotations = [
       [escalatedFromAnnotation, step.from],
       [escalatedAfterAnnotation, formatDuration(step.after)],
       ...(request ? [[escalatedByAnnotation, withoutMarkup(request.author)] as const] : []),
+      ...(isMissed ? [[notReachedAnnotation, step.from] as const] : []),
     ] as const
     return this.#addressedTo(
       step,

@@ -8,6 +8,7 @@ import { commonTo, type LabelSet } from '../../model/labels/label-set.ts'
 import { markups } from '../../model/message/markup.ts'
 import { type MessageAlert, type Outline, outlineOf } from '../../model/message/outline.ts'
 import { titleOf, writeText } from '../../model/message/outline-text.ts'
+import { spokenTimes } from '../../model/message/spoken-time.ts'
 import type { Delivery, NotificationReason } from '../../model/notification.ts'
 import { type DataExtensions, isDoubtful } from '../../platform/template/data-extensions.ts'
 
@@ -54,6 +55,10 @@ export function payloadOf(
     return { status: 'firing', alert, isNew: added?.has(alert.labels.fingerprint) ?? reason === 'first notification' }
   })
   const alerts = maxAlerts > 0 ? all.slice(0, maxAlerts) : all
+  const acknowledgedUntil =
+    delivery.acknowledgedUntil === undefined
+      ? undefined
+      : spokenTimes(notification.now, style?.zone)(delivery.acknowledgedUntil)
   let outline: Outline | undefined
   return {
     receiver: quoteMeta(notification.receiver),
@@ -69,6 +74,7 @@ export function payloadOf(
     acknowledgeURL,
     acknowledgedBy: delivery.acknowledgedBy,
     acknowledgedNote,
+    acknowledgedUntil,
     groupKey: notification.groupKey,
     truncatedAlerts: all.length - alerts.length,
     isReadable: style?.isReadable,
@@ -83,6 +89,7 @@ export function payloadOf(
         externalURL,
         acknowledgeURL,
         acknowledgedNote,
+        acknowledgedUntil,
         zone: style?.zone,
       })
       return outline

@@ -3,7 +3,12 @@
 import { acknowledgedByAnnotation } from '../acknowledgement.ts'
 import type { Alert } from '../alert.ts'
 import { fallbackAnnotation } from '../delivery-policy.ts'
-import { escalatedAfterAnnotation, escalatedByAnnotation, escalatedFromAnnotation } from '../escalation.ts'
+import {
+  escalatedAfterAnnotation,
+  escalatedByAnnotation,
+  escalatedFromAnnotation,
+  notReachedAnnotation,
+} from '../escalation.ts'
 import type { NotificationReason, Renotification } from '../notification.ts'
 import type { Origin } from '../origin.ts'
 
@@ -19,6 +24,7 @@ export interface Circumstances {
   readonly reason: string
   readonly renotify?: Renotification | undefined
   readonly acknowledgedNote?: string | undefined
+  readonly acknowledgedUntil?: string | undefined
   /** The most important alert. Steps and fallbacks have marked it. */
   readonly first: Alert | undefined
   readonly firing: readonly Alert[]
@@ -35,32 +41,37 @@ const renotifications: Readonly<Record<string, string>> = {
 
 /** Returns nothing for an ordinary notification of a change. */
 export function occasionsOf(circumstances: Circumstances): readonly Occasion[] {
-  const { origin, reason, renotify, acknowledgedNote, first, firing, hasExpired } = circumstances
-  const [failed, from, after, by] = [
+  const { origin, reason, renotify, acknowledgedNote, acknowledgedUntil, first, firing, hasExpired } = circumstances
+  const [failed, from, after, by, unreached] = [
     fallbackAnnotation,
     escalatedFromAnnotation,
     escalatedAfterAnnotation,
     escalatedByAnnotation,
+    notReachedAnnotation,
   ].map((name) => first?.annotations.get(name))
   const wait = after?.replace(/[a-z]+/g, (unit) => ` ${unit === 'm' ? 'min' : unit} `).trim()
-  const cause = by ? `${by} asks for your help` : `no one has answered for ${wait}`
+  const unanswered = unreached ? `${unreached} could not be reached for ${wait}` : `no one has answered for ${wait}`
+  const escalation = by ? `${by} asks for your help` : unanswered
   const isHandover =
     reason === 'first notification' &&
     renotify?.reason === 'shift began' &&
     firing.some(({ startsAt }) => startsAt.at < renotify.at)
-  const again = renotifications[isHandover ? 'shift began' : reason]
+  const cause = isHandover ? 'shift began' : reason
+  const again = renotifications[cause]
   const authors = new Set(firing.map(({ annotations }) => annotations.get(acknowledgedByAnnotation)))
   const who = authors.size === 1 ? `${[...authors][0]} is` : `${authors.size} people are`
   const occasions: Occasion[] = []
   if (authors.size > 0 && !authors.has(''))
     occasions.push({ tag: 'ACKNOWLEDGED', sentence: `${who} already working on this.` })
   if (acknowledgedNote) occasions.push({ sentence: `Acknowledged with the note: "${acknowledgedNote}"` })
+  if (acknowledgedUntil) occasions.push({ sentence: `The acknowledgement runs out at ${acknowledgedUntil}.` })
   if (failed) occasions.push({ tag: 'FALLBACK', sentence: `You get this because ${failed} could not be reached.` })
-  if (from && firing.length > 0) occasions.push({ tag: 'ESCALATED', sentence: `Escalated from ${from}: ${cause}.` })
+  if (from && firing.length > 0)
+    occasions.push({ tag: 'ESCALATED', sentence: `Escalated from ${from}: ${escalation}.` })
   if (origin === 'digest')
     occasions.push({ tag: 'DIGEST', sentence: 'A rate limit has held these alerts back, so they come together.' })
   if (origin === 'digest end') occasions.push({ tag: 'DIGEST', sentence: 'This is about an earlier digest.' })
-  if (again !== undefined) occasions.push({ sentence: again })
+  if (again !== undefined) occasions.push({ ...(cause === 'shift began' && { tag: 'HANDOVER' }), sentence: again })
   if (hasExpired) occasions.push({ sentence: 'What is no longer reported may still be broken: check its source.' })
   return occasions
 }

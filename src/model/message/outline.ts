@@ -23,7 +23,7 @@ export interface MessageAlert {
 }
 
 /** The notification that an outline is made of. */
-export interface OutlineSource extends Pick<Circumstances, 'renotify' | 'acknowledgedNote'> {
+export interface OutlineSource extends Pick<Circumstances, 'renotify' | 'acknowledgedNote' | 'acknowledgedUntil'> {
   readonly alerts: readonly MessageAlert[]
   readonly origin: Origin['kind']
   readonly reason: string

@@ -19,6 +19,8 @@ export interface DataExtensions {
   readonly acknowledgeURL?: string | undefined
   readonly acknowledgedBy?: string | undefined
   readonly acknowledgedNote?: string | undefined
+  /** As a person reads it, such as `04:22`. */
+  readonly acknowledgedUntil?: string | undefined
   readonly externalURL: string
   readonly alerts: readonly MessageAlert[]
   /** See `MessageStyle`. */
@@ -58,6 +60,7 @@ export const dataMethods = methodsOf<DataExtensions>({
   AcknowledgeURL: ({ acknowledgeURL = '' }) => acknowledgeURL,
   AcknowledgedBy: ({ acknowledgedBy = '' }) => acknowledgedBy,
   AcknowledgedNote: ({ acknowledgedNote = '' }) => acknowledgedNote,
+  AcknowledgedUntil: ({ acknowledgedUntil = '' }) => acknowledgedUntil,
   SilenceURL: ({ externalURL, alerts }) =>
     silenceURL(
       externalURL,

@@ -37,6 +37,9 @@ export const dataMeanings: readonly { title: string; type: GoType; meanings: Rea
       AcknowledgedNote: own(
         'The notes of those who have acknowledged the alerts, in one line of at most 200 characters.',
       ),
+      AcknowledgedUntil: own(
+        'When the first of their acknowledgements runs out, such as `04:22 UTC`. Empty if none does.',
+      ),
       AcknowledgedBy: own('Who has acknowledged the alerts, such as `day-shift (2 of 3 alerts)`. Empty if no one has.'),
       SilenceURL: own('The link to a form that silences the alerts.'),
       IsReadable: own('Whether `message_style` is `readable`.'),

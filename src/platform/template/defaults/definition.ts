@@ -1,7 +1,12 @@
 // Building blocks of the default templates. All functions return the text of a template.
 
 import { acknowledgedByAnnotation } from '../../../model/acknowledgement.ts'
-import { escalatedAfterAnnotation, escalatedByAnnotation, escalatedFromAnnotation } from '../../../model/escalation.ts'
+import {
+  escalatedAfterAnnotation,
+  escalatedByAnnotation,
+  escalatedFromAnnotation,
+  notReachedAnnotation,
+} from '../../../model/escalation.ts'
 
 /** Defines a template: `{{ define … }}`. */
 export function define(name: string, body: string): string {
@@ -24,7 +29,7 @@ export function call(name: string, data = '.'): string {
 }
 
 /** The values of the common annotations in one line. A bare name would say nothing there. */
-export const commonAnnotations = `{{ (.CommonAnnotations.Remove (stringSlice "${acknowledgedByAnnotation}")).Values | join " " }}\n`
+export const commonAnnotations = `{{ (.CommonAnnotations.Remove (stringSlice "${acknowledgedByAnnotation}" "${notReachedAnnotation}")).Values | join " " }}\n`
 
 /** Prints `from on-call after 15m` or `from on-call by day-shift` between two texts if the notification is an escalation, and otherwise nothing. */
 export function escalated(before: string, after: string): string {
@@ -38,10 +43,12 @@ export function withAcknowledgeLink(text: string): string {
   return `{{ with .AcknowledgeURL }}${text}{{ end }}`
 }
 
-/** Prints `Acknowledged by day-shift: the note` between two texts if any of the alerts is acknowledged, and otherwise nothing. */
-export function acknowledgedBy(before: string, after: string, { hasNote = true } = {}): string {
-  const note = hasNote ? '{{ with .AcknowledgedNote }}: {{ . }}{{ end }}' : ''
-  return `{{ if .AcknowledgedBy }}${before}Acknowledged by {{ .AcknowledgedBy }}${note}${after}{{ end }}`
+/** Prints `Acknowledged by day-shift until 04:22: the note` between two texts if any of the alerts is acknowledged, and otherwise nothing. */
+export function acknowledgedBy(before: string, after: string, { isBrief = false } = {}): string {
+  const details = isBrief
+    ? ''
+    : '{{ with .AcknowledgedUntil }} until {{ . }}{{ end }}{{ with .AcknowledgedNote }}: {{ . }}{{ end }}'
+  return `{{ if .AcknowledgedBy }}${before}Acknowledged by {{ .AcknowledgedBy }}${details}${after}{{ end }}`
 }
 
 /** The link as plain text, which phones make clickable, and who has acknowledged. */

@@ -2,7 +2,7 @@
 // phones and dark mode. The HTML renderer escapes all values. Most constants in this file are parts of the templates.
 
 import { acknowledgedByAnnotation } from '../../../model/acknowledgement.ts'
-import { escalationAnnotations } from '../../../model/escalation.ts'
+import { escalationAnnotations, notReachedAnnotation } from '../../../model/escalation.ts'
 import { acknowledgedBy, alias, call, define, defineText, escalated, withAcknowledgeLink } from './definition.ts'
 import { darkPills, hiddenPreview, severityColors, styleSheet, styles } from './mail-style.ts'
 
@@ -161,7 +161,8 @@ const card = `<table role="presentation" class="card" width="600" cellpadding="0
 {{- end }}
 ${call('__mail_summary', '.CommonAnnotations')}
 ${call('__mail_annotations', '.CommonAnnotations')}
-${acknowledgedBy(`<p class="ink" style="${styles.summary}">&#10003; `, '</p>\n')}${withAcknowledgeLink(`<a class="button" href="{{ . }}" style="${styles.button}">Acknowledge</a>\n`)}<a class="button" href="${call('__alertmanagerURL')}" style="${styles.button}">Open in ${call('__alertmanager')}</a>
+{{ with .CommonAnnotations.${notReachedAnnotation} }}<p class="ink" style="${styles.summary}">{{ . }} could not be reached.</p>
+{{ end }}${acknowledgedBy(`<p class="ink" style="${styles.summary}">&#10003; `, '</p>\n')}${withAcknowledgeLink(`<a class="button" href="{{ . }}" style="${styles.button}">Acknowledge</a>\n`)}<a class="button" href="${call('__alertmanagerURL')}" style="${styles.button}">Open in ${call('__alertmanager')}</a>
 ${silenceGroup}
 </td></tr>
 ${alertSection({ list: '.Alerts.Firing', heading: 'Firing', alerts: bySeverity })}

@@ -34,7 +34,7 @@ function jiraPriority(): string {
 }
 
 const pagerduty = [
-  define('pagerduty.default.description', acknowledgedBy('[', '] ', { hasNote: false }) + call('__subject')),
+  define('pagerduty.default.description', acknowledgedBy('[', '] ', { isBrief: true }) + call('__subject')),
   alias('pagerduty.default.client', '__alertmanager'),
   alias('pagerduty.default.clientURL', '__alertmanagerURL'),
   alias('pagerduty.default.instances', '__text_alert_list'),

@@ -99,13 +99,14 @@ export class NotificationLog implements AsyncDisposable {
     await withTimeout(maxWriteTime, this.#flush(), this.#clock)
   }
 
-  /** Keeps an entry from expiring although its notification is not repeated. Without it, the group would seem new. */
-  retain(key: string): void {
+  /** Keeps an entry from expiring although its notification is not repeated. Without it, the group would seem new. Returns true if it was renewed. */
+  retain(key: string): boolean {
     const entry = this.#entries.get(key)
     const now = this.#clock.now()
-    if (entry === undefined || entry.expiresAt > now + this.#retention / 2) return
+    if (entry === undefined || entry.expiresAt > now + this.#retention / 2) return false
     this.#entries.set({ ...entry, expiresAt: now + this.#retention })
     this.#listener(key)
+    return true
   }
 
   /** Has `gc` retain the entries for which `isNeeded` returns true. It is asked only about those that expire soon. */

@@ -85,18 +85,13 @@ export class OpenDigests {
       unclosed: fallbackFor === undefined ? [] : firing,
       firing: firing.map(({ labels }) => labels.fingerprint),
     }
-    this.#retain(key, digest, now)
+    void this.#open.set(key, digest, { expiresAt: now + this.#options.retention })
   }
 
-  /** Keeps a digest and its entry in the notification log for `--data.retention` from now. */
+  /** Call this while alerts of a digest fire. They may do so for longer than `--data.retention`. */
   #retain(key: string, digest: OpenDigest, now: Instant): void {
     const { retention, notificationLog } = this.#options
-    void this.#open.set(
-      key,
-      { ...digest, envelope: { ...digest.envelope, dueAt: now } },
-      { expiresAt: now + retention },
-    )
-    notificationLog.retain(key)
+    if (notificationLog.retain(key)) void this.#open.set(key, digest, { expiresAt: now + retention })
   }
 
   #wake(): void {
@@ -104,7 +99,7 @@ export class OpenDigests {
   }
 
   #check(): void {
-    const { clock, alerts, turns, startAt, retention } = this.#options
+    const { clock, alerts, turns, startAt } = this.#options
     const now = clock.now()
     if (turns.settling?.() !== undefined || now < startAt()) return
     const hasEnded = (alert: Alert | undefined): boolean => alert === undefined || isResolvedAt(alert, now)
@@ -113,8 +108,7 @@ export class OpenDigests {
       const ended = digest.firing.filter((fingerprint) => hasEnded(alerts.get(fingerprint))).length
       if (ended === digest.firing.length || (ended > 0 && digest.unclosed.length > 0))
         due.set(key, ended === digest.firing.length)
-      // The alerts may fire for longer than the digest is retained.
-      if (ended < digest.firing.length && digest.envelope.dueAt < now - retention / 2) this.#retain(key, digest, now)
+      if (ended < digest.firing.length) this.#retain(key, digest, now)
     }
     for (const key of this.#closing.keys()) if (!due.has(key)) this.#release(key)
     for (const [key, isClosed] of due) void this.#sendEnds(key, isClosed)
@@ -126,14 +120,14 @@ export class OpenDigests {
   /** @param isClosed whether all alerts of the digest have ended */
   async #sendEnds(key: string, isClosed: boolean): Promise<void> {
     const { clock, loops, present } = this.#options
-    await present.prepare(this.#open.get(key)?.unclosed ?? [])
+    await present.prepare(this.#owedAlerts(key))
     const now = clock.now()
-    const { envelope, alert, unclosed = [] } = this.#open.get(key) ?? {}
+    const { envelope, alert } = this.#open.get(key) ?? {}
     const handle = this.#closing.get(key) ?? { retryAt: now }
     const of = envelope?.digestOf
     if (!alert || !of || !this.#isRunning || handle.retryAt > now || !loops.sendsResolved(of)) return
     // An alert that is no longer due at its step stays in the message, or its end would be no news later.
-    const passing = reviewHeld(unclosed, of.receiver, present).flatMap(({ alert, verdict }) =>
+    const passing = reviewHeld(this.#owedAlerts(key), of.receiver, present).flatMap(({ alert, verdict }) =>
       verdict === 'passes' || (verdict === 'rerouted' && alert.annotations.has(escalatedFromAnnotation)) ? alert : [],
     )
     const { ends = [], firing = [] } = Object.groupBy(passing, (each) => (isResolvedAt(each, now) ? 'ends' : 'firing'))
@@ -154,6 +148,16 @@ export class OpenDigests {
     if (!(await loops.notify(notification, handle)) || !this.#isRunning) return
     if (isClosed) await this.#open.delete(key)
     else handle.retryAt = now
+  }
+
+  /** Returns the alerts whose ends no group would send. Beyond a partition, another member may have sent an end before the digest called it firing. */
+  #owedAlerts(key: string): readonly Alert[] {
+    const digest = this.#open.get(key)
+    if (digest === undefined || digest.unclosed.length > 0) return digest?.unclosed ?? []
+    const sentAt = digest.envelope.dueAt
+    return digest.firing
+      .flatMap((fingerprint) => this.#options.alerts.find(fingerprint) ?? [])
+      .filter((alert) => isResolvedAt(alert, alert.updatedAt.at) && alert.updatedAt.at < sentAt)
   }
 
   #release(key: string): void {

@@ -148,10 +148,13 @@ test('a page from before a handover is escalated after it, and then acknowledged
   const acknowledge = page.getByRole('button', { name: 'Acknowledge 1 alert' })
   await page.getByText(/^night at/).waitFor()
   await page.getByText('restoring').waitFor()
-  const { y = 0, height = 0 } = (await acknowledge.boundingBox()) ?? {}
-  expect(y + height).toBeLessThan(phone.viewport.height)
+  const escalate = page.getByRole('button', { name: 'Escalate now' })
+  for (const button of [acknowledge, escalate]) {
+    const { y = 0, height = 0 } = (await button.boundingBox()) ?? {}
+    expect(y + height).toBeLessThan(phone.viewport.height)
+  }
   expect(await accessibilityFaults(page)).toEqual([])
-  await page.getByRole('button', { name: 'Escalate now' }).tap()
+  await escalate.tap()
   await page.getByText('Pages second at once.').waitFor()
   await using late = await openPage(browser, `${router.url}/${link}`, phone)
   await late.page.getByRole('button', { name: 'Escalate now' }).tap()
@@ -172,6 +175,7 @@ test('a page from before a handover is escalated after it, and then acknowledged
   await acknowledge.tap()
   await late.page.getByText('do not restart').waitFor()
   await page.getByText('acknowledged by day until').waitFor()
+  await expect.poll(() => page.locator('dl').innerText()).toMatch(/Up next\s+night at/)
   const { createdAt, endsAt } = JSON.parse(await run('ack query -o json')).find(
     ({ createdBy }: { createdBy: string }) => createdBy === 'day',
   )

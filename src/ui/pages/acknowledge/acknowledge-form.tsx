@@ -3,7 +3,7 @@
 import { plural, t } from '@lingui/core/macro'
 import { useMutation } from '@tanstack/react-query'
 import { useParams, useSearch } from '@tanstack/react-router'
-import { useState } from 'react'
+import { useId, useState } from 'react'
 import type { WireLinkedGroup } from '../../../features/escalation/schema.ts'
 import { failureText } from '../../api/failure-text.ts'
 import { Button } from '../../components/button/button.tsx'
@@ -21,6 +21,7 @@ export function AcknowledgeForm({ unacknowledged: fingerprints, onRequest }: Wir
   const { settings, clock } = useServices()
   const { receiver: [receiver = ''] = [] } = useSearch({ strict: false })
   const { group: link = '' } = useParams({ strict: false })
+  const formId = useId()
   const identityName = useIdentity()?.name
   const [name, setName] = useState(settings.creator.value || receiver)
   const [comment, setComment] = useState('')
@@ -28,37 +29,41 @@ export function AcknowledgeForm({ unacknowledged: fingerprints, onRequest }: Wir
   const { mutate, error, isPending } = useMutation({ mutationFn: useAcknowledgementChanges().save })
   if (!useMaySilence()) return <p>{t`Viewers cannot acknowledge alerts. Ask an admin for the role silencer.`}</p>
   const createdBy = identityName ?? name.trim()
+  const escalate = <EscalateButton alerts={{ link }} onRequest={onRequest} suggestedName={createdBy} />
+  if (fingerprints.length === 0) return <div className={classes.buttons}>{escalate}</div>
   return (
-    <div className={classes.form}>
-      {fingerprints.length > 0 && (
-        <form
-          onSubmit={(event) => {
-            event.preventDefault()
-            // The field may be out of sight, so a disabled button would not explain itself.
-            if (createdBy === '') return event.currentTarget.querySelector('input')?.focus()
-            if (createdBy !== receiver) settings.creator.set(createdBy)
-            const endsAt = endAfter(duration, clock.now())
-            mutate({ fingerprints, createdBy, comment: comment.trim(), ...(endsAt && { endsAt }) })
-          }}
-        >
-          {identityName === undefined && <TextField label={t`Your name`} value={name} onChange={setName} />}
-          <TextField label={t`Note`} value={comment} onChange={setComment} />
-          <div className={classes.submit} data-submit-bar>
-            <ChoiceGroup
-              label={t`Duration`}
-              isLabelHidden
-              value={duration}
-              onChange={setDuration}
-              choices={durationChoices([1, 4])}
-            />
-            <Button type="submit" variant="primary" disabled={isPending}>
-              {plural(fingerprints.length, { one: 'Acknowledge # alert', other: 'Acknowledge # alerts' })}
-            </Button>
-            <FieldError text={error === null ? undefined : failureText(error)} />
-          </div>
-        </form>
-      )}
-      <EscalateButton alerts={{ link }} onRequest={onRequest} suggestedName={createdBy} />
-    </div>
+    <>
+      <form
+        id={formId}
+        className={classes.form}
+        onSubmit={(event) => {
+          event.preventDefault()
+          // The field may be out of sight, so a disabled button would not explain itself.
+          if (createdBy === '') return event.currentTarget.querySelector('input')?.focus()
+          if (createdBy !== receiver) settings.creator.set(createdBy)
+          const endsAt = endAfter(duration, clock.now())
+          mutate({ fingerprints, createdBy, comment: comment.trim(), ...(endsAt && { endsAt }) })
+        }}
+      >
+        {identityName === undefined && <TextField label={t`Your name`} value={name} onChange={setName} />}
+        <TextField label={t`Note`} value={comment} onChange={setComment} />
+      </form>
+      <div className={classes.submit} data-submit-bar="two rows">
+        <ChoiceGroup
+          label={t`Duration`}
+          isLabelHidden
+          value={duration}
+          onChange={setDuration}
+          choices={durationChoices([1, 4])}
+        />
+        <div className={classes.buttons}>
+          <Button type="submit" form={formId} variant="primary" disabled={isPending}>
+            {plural(fingerprints.length, { one: 'Acknowledge # alert', other: 'Acknowledge # alerts' })}
+          </Button>
+          {escalate}
+        </div>
+        <FieldError text={error === null ? undefined : failureText(error)} />
+      </div>
+    </>
   )
 }

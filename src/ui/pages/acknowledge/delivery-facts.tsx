@@ -17,7 +17,9 @@ interface TimedReceiver {
 export function DeliveryFacts({ alerts, notified, notifiedEarlier, next, offDutyAt }: WireLinkedGroup) {
   const { data, isPending } = useExplanation(alerts[0]?.fingerprint ?? '')
   const { outcomes = [] } = data ?? {}
-  const coming = next?.at === undefined ? nextFirstNotification(outcomes) : undefined
+  // When an acknowledgement runs out, those who have been notified are paged again.
+  const awaited = alerts[0]?.acknowledgedUntil === undefined ? outcomes.filter(isNotNotifying) : outcomes
+  const coming = next?.at === undefined ? earliestNotification(awaited) : undefined
   return (
     <dl className={classes.facts}>
       <dt>{t`Notified`}</dt>
@@ -80,10 +82,13 @@ function ReceiverAt({ receiver, at }: TimedReceiver) {
   )
 }
 
-/** Returns the earliest notification to a route that is not notifying yet, such as the next shift. */
-function nextFirstNotification(outcomes: readonly WireOutcome[]): TimedReceiver | undefined {
+/** Whether a route has yet to notify, as that of the next shift has. */
+function isNotNotifying({ state }: WireOutcome): boolean {
+  return state === 'suppressed' || state === 'waiting' || state === 'held'
+}
+
+function earliestNotification(outcomes: readonly WireOutcome[]): TimedReceiver | undefined {
   return outcomes
-    .filter(({ state }) => state === 'suppressed' || state === 'waiting' || state === 'held')
     .flatMap(({ receiver, next }) => (next?.at === undefined ? [] : { receiver, at: next.at }))
     .sort((one, other) => Date.parse(one.at) - Date.parse(other.at))[0]
 }

@@ -53,7 +53,9 @@ export function FiringAlerts({ alerts }: Pick<WireLinkedGroup, 'alerts'>) {
         }
         return (
           <article key={alert.fingerprint} className={classes.alert} data-severity={severityOf(alert.labels)}>
-            <Age at={alert.startsAt} />
+            <span className={classes.age}>
+              {labelOf(alert.labels, 'severity')} <Age at={alert.startsAt} />
+            </span>
             <strong>{comparison.nameOf(alert)}</strong> <LineLabels labels={comparison.labelsOf(alert)} />
             {[...texts].map((text) => (
               <p key={text}>

@@ -219,18 +219,39 @@ describe('with a second line and a lead', () => {
   const inhibit_rules = [{ source_matchers: ['alertname=S'], target_matchers: ['alertname=A'] }]
   const second = '15m30s /b first notification: A'
 
-  test.each<[string, YamlObject, Steps]>([
-    ['a maintenance window', { mute_time_intervals: ['m'] }, {}],
-    ['an inhibition', { matchers: ['alertname=S'], receiver: 'none' }, { '20m': fire('S'), '42m': end('S') }],
-  ])('no one is skipped after %s', async (_, route, actions) => {
-    const yaml = team(
-      { escalate: steps, routes: [route] },
+  const source = { matchers: ['alertname=S'], receiver: 'none' }
+  const inhibition = { '20m': fire('S'), '42m': end('S') }
+  const withRoute = (route: YamlObject, root: YamlObject = {}) =>
+    team(
+      { escalate: steps, routes: [route], ...root },
       { time_intervals, inhibit_rules, receivers: [{ name: 'none' }] },
     )
-    expect(await night(yaml, actions, '2h')).toEqual([
+
+  test('no one is woken for a symptom that ends shortly after its cause', async () => {
+    expect(await night(withRoute(source), { ...inhibition, '44m': end('A') })).toEqual([
       first,
       second,
-      '42m /a suppression ended: A',
+      '45m30s /a all alerts resolved: -A',
+      '45m30s /b all alerts resolved: -A',
+    ])
+  })
+
+  test('after an inhibition, the first line has half of its time although flushes are rare', async () => {
+    const yaml = withRoute(source, { group_interval: '20m' })
+    expect((await night(yaml, inhibition)).slice(2)).toEqual([
+      '49m30s /a suppression ended: A',
+      '57m /b suppression ended: A',
+    ])
+  })
+
+  test.each<[string, YamlObject, Steps, string]>([
+    ['a maintenance window', { mute_time_intervals: ['m'] }, {}, '42m'],
+    ['an inhibition', source, inhibition, '45m30s'],
+  ])('no one is skipped after %s', async (_, route, actions, pagedAt) => {
+    expect(await night(withRoute(route), actions, '2h')).toEqual([
+      first,
+      second,
+      `${pagedAt} /a suppression ended: A`,
       '57m /b suppression ended: A',
       '1h12m /c first notification: A',
     ])

@@ -65,6 +65,8 @@ export class EscalatingGroup {
   readonly #deliveries = new Map<string, StepDelivery>()
   #timer: Timer | undefined
   #reviewAt: Instant = Number.POSITIVE_INFINITY
+  /** When the group is flushed at the latest, because an inhibition has ended. The first line keeps half of its time to answer. */
+  #flushBy: Instant = Number.POSITIVE_INFINITY
   #isStopped = false
   /** Until when the route is on duty. Cached until the next review, because `stateOf` needs it for each alert. */
   #activity: Activity | undefined
@@ -99,6 +101,7 @@ export class EscalatingGroup {
    * @param delivered settles when the route's receiver has accepted or refused the notification
    */
   flushed(notification: Notification, delivered: Promise<unknown>): Promise<boolean> {
+    this.#flushBy = Number.POSITIVE_INFINITY
     this.#firstLine.flushed(delivered)
     return this.#review(notification)
   }
@@ -141,10 +144,10 @@ export class EscalatingGroup {
     return since && this.steps.map(({ after }) => since + after).find((at) => at > this.#sources.clock.now())
   }
 
-  /** When the next step has the group flushed, so that the first line comes first. Undefined if that has all alerts. */
-  get flushBeforeStep(): Instant | undefined {
+  /** When the group is flushed out of turn, so that the first line comes before the next step. Infinite if that is not needed. */
+  get flushBeforeStep(): Instant {
     const { nextStepAt } = this
-    return nextStepAt !== undefined && this.#firstLineLacksAlerts ? nextStepAt : undefined
+    return nextStepAt !== undefined && this.#firstLineLacksAlerts ? Math.min(nextStepAt, this.#flushBy) : this.#flushBy
   }
 
   get #firstLineLacksAlerts(): boolean {
@@ -269,7 +272,7 @@ export class EscalatingGroup {
     this.#activity = undefined
     const { group, waits, steps } = this
     const now = this.#sources.clock.now()
-    const { hasNewWait, changesAt } = yield* waits.observe(now, flushed)
+    const { hasNewWait, hasEndedInhibition, changesAt } = yield* waits.observe(now, flushed)
     const since = runningSince(waits.wait) ?? Number.POSITIVE_INFINITY
     const { due = [], awaited = [] } = Object.groupBy(steps, ({ after }) => (since + after <= now ? 'due' : 'awaited'))
     const reaching: (readonly Alert[])[] = []
@@ -279,8 +282,13 @@ export class EscalatingGroup {
     const added = reaching.flat()
     const isBehind =
       this.#firstLine.overtakeDigest(added, now) || (!flushed && added.length > 0 && this.#firstLineLacksAlerts)
-    if (isBehind || (hasNewWait && steps.length > 0)) group.flushNow()
-    const times = [changesAt, ...awaited.map(({ after }) => since + after)]
+    if (hasEndedInhibition && steps[0])
+      this.#flushBy = Math.min(this.#flushBy, due.length > 0 ? now : now + Math.floor(steps[0].after / 2))
+    if (isBehind || (hasNewWait && steps.length > 0) || this.#flushBy <= now) {
+      this.#flushBy = Number.POSITIVE_INFINITY
+      group.flushNow()
+    }
+    const times = [changesAt, this.#flushBy, ...awaited.map(({ after }) => since + after)]
     // Time intervals begin and end at whole minutes.
     if (group.route.muteTimeIntervals.length + group.route.activeTimeIntervals.length > 0)
       times.push(now - (now % minute) + minute)

@@ -33,6 +33,8 @@ export interface WaitSources extends Pick<EscalationSources, 'current' | 'acknow
 interface Findings {
   /** Whether the wait of an alert has begun again, which the route's receiver has to learn at once. */
   readonly hasNewWait: boolean
+  /** Like `hasNewWait`, for an alert that was inhibited until now. Such an alert often resolves shortly after its cause. */
+  readonly hasEndedInhibition: boolean
   /** When an alert expires or an acknowledgement runs out next. No event reports that. */
   readonly changesAt: Instant
 }
@@ -45,6 +47,7 @@ export class GroupWaits {
   readonly #progress = new Map<Fingerprint, Progress>()
   #wait: GroupWait | undefined
   #unanswered: ReadonlyMap<Fingerprint, Alert> = new Map()
+  #inhibited: ReadonlySet<Fingerprint> = new Set()
 
   constructor(group: Group, sources: WaitSources) {
     this.id = recordId(group)
@@ -100,7 +103,8 @@ export class GroupWaits {
     const { groupInterval: maxGap } = this.#group.route
     const { hasTwin } = this
     const unanswered = new Map<Fingerprint, Alert>()
-    let [hasNewAnswer, hasNewWait, gapFrom] = [false, false, 0]
+    const inhibited = new Set<Fingerprint>()
+    let [hasNewAnswer, hasNewWait, hasEndedInhibition, gapFrom] = [false, false, false, 0]
     let [longest, changesAt] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]
     this.#wait = this.#wait === undefined ? this.#takeOverWait() : this.wait
     for (const slice of this.#slices(now)) {
@@ -125,20 +129,24 @@ export class GroupWaits {
           alert.endsAt.at,
           this.#sources.acknowledgements.endOf(fingerprint, now) ?? changesAt,
         )
+        if (progress && isSuppressed && answer === undefined && isInhibited()) inhibited.add(fingerprint)
         if (isSuppressed || answer !== undefined) continue
         unanswered.set(fingerprint, alert)
-        hasNewWait ||= before?.answer !== undefined || hasBegunAgain(before, progress)
+        const isNewWait = before?.answer !== undefined || hasBegunAgain(before, progress)
+        if (this.#inhibited.has(fingerprint)) hasEndedInhibition ||= isNewWait
+        else hasNewWait ||= isNewWait
         longest = Math.min(longest, progress?.since ?? longest)
       }
       yield
     }
     this.#unanswered = unanswered
+    this.#inhibited = inhibited
     // A reload may have taken alerts away.
     for (const fingerprint of this.#progress.keys())
       if (!this.#group.has(fingerprint)) this.#progress.delete(fingerprint)
     const gap = unanswered.size > 0 ? undefined : gapFrom || now
     this.#setWait(advanceGroup(this.wait, { now, maxGap, hasNewAnswer, longest, gapFrom: gap }))
-    return { hasNewWait, changesAt }
+    return { hasNewWait, hasEndedInhibition, changesAt }
   }
 
   /** Carries a wait that runs over a short gap which no review has seen. @param ended the version of the alert before it fired again */

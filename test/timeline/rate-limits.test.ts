@@ -2,8 +2,11 @@
 
 import { expect, test } from 'vitest'
 import { type Timeline, timeline } from '../support/timeline/timeline.ts'
+import { playTimeline } from '../support/timeline/timeline-player.ts'
+import { openVirtualTestbed } from '../support/timeline/timeline-virtual.ts'
 import {
   alert,
+  at,
   config,
   crash,
   expire,
@@ -243,4 +246,24 @@ test('notices with the same labels are all in the digest', async () => {
     .play()
   const notices = requests[1]?.payload.alerts.slice(1)
   expect(notices?.map(({ annotations }) => annotations.matchers).sort()).toEqual(['{team=~"db.+"}', '{team=~"web.+"}'])
+})
+
+test('the retry of a digest leaves out an alert although its silence takes several steps to match', async () => {
+  const others = Array.from({ length: 70 }, (_, index) => `host!="db-${index}"`)
+  const retried = holding()
+    .at('2m', post(lasting('C')), receiver('/a', { answers: 503 }))
+    .at('11m', silence('s', `alertname="B", ${others.join(', ')}`), receiver('/a', { answers: 200 }))
+  const [, last] = await retried.accepted()
+  expect(last).toMatch(/TocsinDigest C$/)
+})
+
+test('a receiver shows when its digest is sent after a reload has shortened the window', async () => {
+  const limited = (per: string) => configOf({ rate_limit: { notifications: 1, per } })
+  await using testbed = await openVirtualTestbed({ config: limited('1h') })
+  await playTimeline(
+    { steps: [at(0, post(lasting('A'), lasting('B'))), at(60, reload(limited('5m')))], until: 120 },
+    testbed,
+  )
+  const { body } = await testbed.call({ method: 'GET', path: '/api/tocsin/v1/receivers' })
+  expect(body).toContain('"digest":{"alerts":1,"dueAt":"2026-01-05T12:05:00.000Z"}')
 })

@@ -4,6 +4,7 @@
 import type { Integration } from '../../integrations/integration.ts'
 import type { DeliveryPolicy, DeliveryState } from '../../model/delivery-policy.ts'
 import type { Notice } from '../../model/notice.ts'
+import type { Instant } from '../../model/time/instant.ts'
 import type { DeliveryLoopOptions } from '../pipeline/delivery/delivery-loop.ts'
 import { DeliveryLoops, type Redelivery } from '../pipeline/delivery/delivery-loops.ts'
 import { isNeedlessDigest } from '../pipeline/delivery/fallback-digest.ts'
@@ -14,10 +15,11 @@ import { Receipts } from '../pipeline/delivery/receipts.ts'
 import type { DeliverySources } from '../pipeline/delivery-sources.ts'
 import { OpenDigests } from '../pipeline/outbox/open-digests.ts'
 import { Outbox } from '../pipeline/outbox/outbox.ts'
-import { QueuedNotices } from '../pipeline/outbox/queued-notices.ts'
+import { type QueuedNotice, QueuedNotices } from '../pipeline/outbox/queued-notices.ts'
 import type { PresentState } from '../pipeline/present-state.ts'
 
-export type DeliveryChainOptions = DeliverySources & Omit<DeliveryLoopOptions, 'hold' | 'refresh' | 'receiptsOf'>
+export type DeliveryChainOptions = DeliverySources &
+  Omit<DeliveryLoopOptions, 'hold' | 'prepare' | 'refresh' | 'receiptsOf'>
 
 export class DeliveryChain {
   /** Where the pipeline hands its notifications over. */
@@ -37,23 +39,24 @@ export class DeliveryChain {
       ...options,
       hold: (...update) => this.rateLimits.hold(...update),
       receiptsOf: (...target) => this.receipts.of(...target),
+      prepare: (waiting) => prepareWithGroup(waiting, present),
       refresh: (waiting) => {
-        if (present.prepare(waiting.alerts)) return waiting
         const notification = presentNotification(this.#queue.stillQueued(waiting), present, clock.now())
         return isNeedlessDigest(notification, parts) ? { ...notification, alerts: [] } : notification
       },
     })
     this.#queue = new QueuedNotices({ ...options, onChange: (notice) => this.#outbox.changed(notice) })
+    const dueAtOf = (digest: QueuedNotice): Instant => this.#outbox.dueAtOf(digest)
     this.receipts = new Receipts({
       ...options,
       queue: this.#queue,
       sendsResolved: (integration) => this.loops.sendsResolved(integration),
-      dueAtOf: (digest) => this.#outbox.dueAtOf(digest),
+      dueAtOf,
     })
     const parts = { ...options, queue: this.#queue, loops: this.loops, receipts: this.receipts }
     this.fallbacks = new Fallbacks(parts)
     this.#openDigests = new OpenDigests(parts)
-    this.rateLimits = new RateLimits(parts)
+    this.rateLimits = new RateLimits({ ...parts, dueAtOf })
     this.#outbox = new Outbox({
       ...parts,
       fallbacks: this.fallbacks,

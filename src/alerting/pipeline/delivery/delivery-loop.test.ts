@@ -16,7 +16,7 @@ import { RecordStore } from '../../../platform/records/record-store.ts'
 import { entryKey, type LogEntry } from '../../notification-log/log-entry.ts'
 import { NotificationLog } from '../../notification-log/notification-log.ts'
 import { importedIdentity } from '../../notification-log/notification-log-snapshot.ts'
-import { QueuedNotices } from '../outbox/queued-notices.ts'
+import { type QueuedNotice, QueuedNotices } from '../outbox/queued-notices.ts'
 import { DeliveryLoops } from './delivery-loops.ts'
 import { RateLimits } from './rate-limits.ts'
 import { Receipts } from './receipts.ts'
@@ -479,11 +479,8 @@ test('a group does not count as notified until its digest is on disk', async () 
     hold: (...held) => limits.hold(...held),
   })
   const queue = new QueuedNotices({ ...shared, retention: day, onChange: () => {} })
-  const limits = new RateLimits({
-    ...shared,
-    queue,
-    receipts: new Receipts({ ...shared, queue, sendsResolved: () => true, dueAtOf: ({ envelope }) => envelope.dueAt }),
-  })
+  const parts = { ...shared, queue, dueAtOf: ({ envelope }: QueuedNotice) => envelope.dueAt }
+  const limits = new RateLimits({ ...parts, receipts: new Receipts({ ...parts, sendsResolved: () => true }) })
   limits.configure([{ name: 'team', rateLimit: { notifications: 0, per: hour } }])
   deliveries.replaceIntegrations(new Map([['team', [integration]]]))
   const flush = async () => [await deliveries.notify(notification(['1'], clock.now()), group), notificationLog.size]

@@ -11,7 +11,7 @@
 //   the same if a rate limit has put the alerts into a digest.
 // - awaiting its turn: in a cluster, other instances may notify before this one. When they have had their time,
 //   the loop compares again. By then, the notification log says whether one of them has notified.
-// - waiting: the loop waits for a permit of the integration, or for an attempt of another loop with the same alerts. Then it compares again.
+// - waiting: the loop waits for a permit of the integration, for an attempt of another loop with the same alerts, or for the present state. Then it compares again.
 // - sending: one attempt is under way. After a success, the loop goes to recording. After a failure that may be
 //   temporary, it goes to backing off. After any other failure, it gives up the notification and goes back to
 //   comparing. The next flush of the group tries again.
@@ -95,6 +95,8 @@ export interface DeliveryLoopOptions extends Pick<DeliverySources, 'clock' | 'bu
   readonly receiptsOf: (groupKey: string, integration: IntegrationRef) => ReceiptOf
   /** Brings a notice, a digest or a resend up to date before each attempt. No flush of a group does that for it. */
   readonly refresh: (waiting: Notification) => Notification
+  /** Returns a promise if `refresh` would be slow or incomplete now. See `PresentState.prepare`. */
+  readonly prepare: (waiting: Notification) => Promise<unknown> | undefined
 }
 
 /** What ties one loop to its integration, and to the other loops. */
@@ -277,6 +279,12 @@ export class DeliveryLoop {
   async #run(key: string): Promise<void> {
     try {
       while (this.#latest !== undefined) {
+        const preparing = this.#prepare(this.#latest)
+        if (preparing !== undefined) {
+          this.#enter({ name: 'waiting' })
+          await preparing
+          if (this.#latest === undefined) break
+        }
         const rival = this.#rivalOf(this.#latest)
         if (rival !== undefined) {
           this.#enter({ name: 'waiting' })
@@ -323,8 +331,7 @@ export class DeliveryLoop {
     this.#enter({ name: 'comparing' })
     const { bus, notificationLog: log, refresh } = this.#options
     const { integration, findSender } = this.#ties
-    if (pending.resend || pending.isOvertaken || isFromOutbox(pending.notification.origin))
-      pending.notification = refresh(pending.notification)
+    if (isRefreshed(pending)) pending.notification = refresh(pending.notification)
     const { notification } = pending
     const sender = findSender()
     if (sender === undefined || sender.isClosing || notification.alerts.length === 0)
@@ -372,14 +379,23 @@ export class DeliveryLoop {
     this.#state = next
   }
 
+  #prepare(pending: PendingNotification): Promise<unknown> | undefined {
+    return isRefreshed(pending) || this.#isEscalatingRetry(pending)
+      ? this.#options.prepare(pending.notification)
+      : undefined
+  }
+
+  #isEscalatingRetry(pending: PendingNotification): boolean {
+    const { nextStep, origin } = pending.notification
+    if (nextStep === undefined || origin.kind !== 'group') return false
+    return this.#lastError !== undefined || this.#options.turns.failures(this.#keyOf(pending)) > 0
+  }
+
   /** On a route that escalates, a retry wakes no one for alerts that have resolved. The next flush sends whatever is owed then. */
   #isInVain(pending: PendingNotification): boolean {
-    const { notification } = pending
-    const { turns, refresh } = this.#options
-    if (notification.nextStep === undefined || notification.origin.kind !== 'group') return false
-    const isRetry = this.#lastError !== undefined || turns.failures(this.#keyOf(pending)) > 0
-    const firing = firingIn(notification)
-    return isRetry && firing.size > 0 && firing.isDisjointFrom(firingIn(refresh(notification)))
+    if (!this.#isEscalatingRetry(pending)) return false
+    const firing = firingIn(pending.notification)
+    return firing.size > 0 && firing.isDisjointFrom(firingIn(this.#options.refresh(pending.notification)))
   }
 
   /** The entry of a step lists an alert that only waits for a digest. If that alert is answered, it would be news in a message about another one. */
@@ -610,4 +626,9 @@ export class DeliveryLoop {
       ...(payload && { payload }),
     })
   }
+}
+
+/** Whether each attempt has the present state of the alerts. The retry of a group has that of its last flush, as in Alertmanager. */
+function isRefreshed({ resend, isOvertaken, notification }: PendingNotification): boolean {
+  return resend !== undefined || isOvertaken || isFromOutbox(notification.origin)
 }

@@ -103,8 +103,8 @@ export class DeliveryLoops {
   }
 
   /** Whether an integration has `send_resolved`. Undefined if the configuration does not use it. */
-  sendsResolved(integration: IntegrationRef | undefined): boolean | undefined {
-    return integration && this.#findSender(integration)?.sendResolved
+  sendsResolved(integration: IntegrationRef): boolean | undefined {
+    return this.#findSender(integration)?.sendResolved
   }
 
   /** Returns the integrations to which a notification goes. @param group undefined if the group does not exist */

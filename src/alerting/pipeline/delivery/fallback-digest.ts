@@ -9,9 +9,9 @@ import type { Instant } from '../../../model/time/instant.ts'
 import { withListedAlerts } from '../outbox/digest-summary.ts'
 import { digestEnvelope } from '../outbox/outbox-entry.ts'
 import type { QueuedNotice, QueuedNotices } from '../outbox/queued-notices.ts'
-import type { DeliveryLoops, Target } from './delivery-loops.ts'
+import type { DeliveryLoops } from './delivery-loops.ts'
 import { redirect } from './fallback-notification.ts'
-import { isOpen, type Receipt, type ReceiptOf, type Receipts } from './receipts.ts'
+import { isOpen, type Receipt, type Receipts, type Recipient } from './receipts.ts'
 
 interface Sources {
   readonly queue: Pick<QueuedNotices, 'get' | 'digestsOf'>
@@ -96,7 +96,7 @@ function readFallback(
   { loops, receipts }: Pick<Sources, 'loops' | 'receipts'>,
 ): FallbackState {
   const { failed } = originOfKey(redirected.groupKey)
-  const known = new Map<string, readonly (Target & { readonly receiptOf: ReceiptOf })[]>()
+  const known = new Map<string, readonly Recipient[]>()
   const targetsOf = (key: string) => {
     const groupKey = failed.reduce((before, receiver) => fallbackKey({ groupKey: before, receiver }), key)
     const targets = loops

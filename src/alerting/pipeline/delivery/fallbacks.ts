@@ -11,7 +11,7 @@ import type { Timer } from '../../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
 import type { QueuedNotices } from '../outbox/queued-notices.ts'
-import type { DeliveryLoops, GroupHandle, Target } from './delivery-loops.ts'
+import type { DeliveryLoops, GroupHandle } from './delivery-loops.ts'
 import { holdIn } from './entry-data.ts'
 import { FallbackChains, type FallbackPair } from './fallback-chains.ts'
 import { isNeedlessDigest, withoutKnownAlerts } from './fallback-digest.ts'
@@ -19,7 +19,7 @@ import { annotate, redirect } from './fallback-notification.ts'
 import { episodeStarts, episodeStartsAfterFallback, withNewEpisodes } from './new-episodes.ts'
 import { owedEnds } from './notification-update.ts'
 import { prepareWithGroup, presentNotification } from './present-notification.ts'
-import { isOpen, type ReceiptOf, type Receipts } from './receipts.ts'
+import { isOpen, type Receipts, type Recipient } from './receipts.ts'
 
 /** How long a receiver has for each notification, even if its fallback already stands in. It may have recovered. */
 const gracePeriod: Duration = 10 * second
@@ -40,9 +40,6 @@ export interface Address {
   readonly dueAt: Instant | undefined
   readonly targets: readonly Recipient[]
 }
-
-/** An integration, with what it has of each alert. */
-export type Recipient = Target & { readonly receiptOf: ReceiptOf }
 
 /** The latest notification of a group, while it is not delivered. */
 interface Undelivered {
@@ -322,7 +319,7 @@ export class Fallbacks {
   #updateFailingSince(notification: Notification, { since, wasFiring }: Undelivered): void {
     const { receiver } = notification
     const known = this.#failingSince.get(receiver)
-    const hasEnded = wasFiring && !isFiring(notification)
+    const hasEnded = wasFiring && firingIn(notification).size === 0
     if (known === undefined && !hasEnded) return
     const first = known ?? since
     const hasAccepted = this.#options.loops
@@ -354,7 +351,9 @@ export class Fallbacks {
       const redirected = this.#handleFor(next, group)
       const targets = loops.targetsOf(next, redirected)
       // An attempt under way may still open an incident, so the group keeps the ends until its next flush.
-      const isSending = targets.some(({ activity }) => activity?.attempt && isFiring(activity.attempt.notification))
+      const isSending = targets.some(
+        ({ activity }) => activity?.attempt && firingIn(activity.attempt.notification).size > 0,
+      )
       const sent = targets.map(({ integration, last }) => {
         const alerts = openAt({ last, receiptOf: receipts.of(next.groupKey, integration) }, next)
         const hasEnds = alerts.some((alert) => isResolvedAt(alert, now))
@@ -401,8 +400,4 @@ function openAt(
 ): readonly Alert[] {
   const isOwedEnd = owedEnds(last, now)
   return alerts.filter((alert) => isOpen(receiptOf(alert.labels)) || isOwedEnd(alert))
-}
-
-function isFiring({ alerts, now }: Notification): boolean {
-  return alerts.some((alert) => !isResolvedAt(alert, now))
 }

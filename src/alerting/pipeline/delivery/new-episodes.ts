@@ -4,9 +4,8 @@
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import { type Notification, withRenotification } from '../../../model/notification.ts'
 import type { Instant } from '../../../model/time/instant.ts'
-import type { Target } from './delivery-loops.ts'
 import { type LoggedNotification, loggedStates } from './notification-update.ts'
-import type { ReceiptOf } from './receipts.ts'
+import type { Recipient } from './receipts.ts'
 
 /**
  * Returns a function that says from when on a message to a fallback is about the present episode of an alert. An earlier one is not, because the
@@ -19,10 +18,7 @@ export function episodeStarts(last: LoggedNotification | undefined): (alert: Ale
 }
 
 /** Like `episodeStarts`, for a message to the receiver. Takes an integration of a fallback. */
-export function episodeStartsAfterFallback({
-  receiptOf,
-  last,
-}: Target & { readonly receiptOf: ReceiptOf }): (alert: Alert) => Instant {
+export function episodeStartsAfterFallback({ receiptOf, last }: Recipient): (alert: Alert) => Instant {
   return ({ labels, startsAt }) => {
     const receipt = receiptOf(labels)
     // An end in a digest does not close the incident of the group.

@@ -17,9 +17,11 @@ import { digestEnvelope, type Envelope } from '../outbox/outbox-entry.ts'
 import type { QueuedEntry, QueuedNotices } from '../outbox/queued-notices.ts'
 import { withHold } from './entry-data.ts'
 import { type NotificationUpdate, overlookedEnds } from './notification-update.ts'
-import { awaitsFirstAttempt, firingMessage, type Receipt, type Receipts } from './receipts.ts'
+import { awaitsFirstAttempt, firingMessage, type Receipt, type Receipts, type ReceiptsOptions } from './receipts.ts'
 
-export interface RateLimitsOptions extends Pick<DeliverySources, 'clock' | 'bus' | 'records' | 'notificationLog'> {
+export interface RateLimitsOptions
+  extends Pick<DeliverySources, 'clock' | 'bus' | 'records' | 'notificationLog'>,
+    Pick<ReceiptsOptions, 'dueAtOf'> {
   readonly receipts: Receipts
   readonly queue: QueuedNotices
 }
@@ -103,7 +105,7 @@ export class RateLimits {
     if (digests.length === 0) return undefined
     const byIntegration = Map.groupBy(digests, ({ envelope: { digestOf } }) => `${digestOf?.name}[${digestOf?.index}]`)
     const counts = Array.from(byIntegration.values(), (own) => own.reduce((sum, { entries }) => sum + entries.size, 0))
-    return { alerts: Math.max(...counts), dueAt: Math.min(...digests.map(({ envelope }) => envelope.dueAt)) }
+    return { alerts: Math.max(...counts), dueAt: Math.min(...digests.map(this.#options.dueAtOf)) }
   }
 
   /** Returns the window in which an update still has to find a place. `key` is the same for all attempts in that window, whichever member makes them. */

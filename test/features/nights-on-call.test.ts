@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import {
+  alert,
   type ConfigParts,
   config,
   crash,
@@ -266,15 +267,54 @@ describe('with a second line and a lead', () => {
     ])
   })
 
+  const routes = [
+    { mute_time_intervals: ['m'], continue: true },
+    { receiver: 'd', active_time_intervals: ['m'] },
+  ]
+  const inShifts = (ladder: readonly YamlObject[]) =>
+    team({ escalate: ladder, routes }, { time_intervals, receivers: [webhook('d')] })
+
   test('a second line can call the lead after a handover', async () => {
-    const routes = [
-      { mute_time_intervals: ['m'], continue: true },
-      { receiver: 'd', active_time_intervals: ['m'] },
-    ]
-    const yaml = team({ escalate: steps, routes }, { time_intervals, receivers: [webhook('d')] })
-    expect(await night(yaml, { '17m': ack('A'), '25m': escalateNow('A') }, '26m')).toContain(
+    expect(await night(inShifts(steps), { '17m': ack('A'), '25m': escalateNow('A') }, '26m')).toContain(
       '25m /c first notification: A',
     )
+  })
+
+  test('a step that is due with the requested one is paged although an acknowledgement has run out before', async () => {
+    const ladder = [
+      { after: '5m', receiver: 'b' },
+      { after: '1h', receiver: 'c' },
+    ]
+    const actions = { '27m': ack('A', { endsAt: '2026-01-05T12:30:00Z' }), '32m': escalateNow('A') }
+    expect((await night(inShifts(ladder), actions, '40m')).filter((line) => line.startsWith('32m'))).toEqual([
+      '32m /b acknowledgement ended: A',
+      '32m /c first notification: A',
+    ])
+  })
+
+  test('a second step with the same receiver is not passed over', async () => {
+    const yaml = inShifts([{ after: '5m', receiver: 'b' }, ...steps])
+    const lines = await night(yaml, { '7m': ack('A'), '8m': escalateNow('A') }, '10m')
+    expect(lines.filter((line) => line.startsWith('8m'))).toEqual([
+      '8m /a acknowledgement ended: A',
+      '8m /b first notification: A',
+    ])
+  })
+
+  test('an answer to another alert does not undo a request', async () => {
+    const actions = { '1s': fire('B'), '2m': escalateNow('A'), '5m': ack('B') }
+    expect(await night(team({ escalate: steps }), actions)).toContain('17m /c first notification: A')
+  })
+
+  test('an alert without a start is news after it has resolved under a silence', async () => {
+    const begin = post(alert('B', { endsAt: '+1d' }))
+    const actions = { '1s': [end('A'), begin], '20m': silence('s', 'alertname="B"'), '25m': end('B'), '2h': begin }
+    const lines = await night(team({ escalate: steps }), actions, '3h')
+    expect(lines.slice(2).map((line) => line.split(' ', 2).join(' '))).toEqual([
+      '2h30s /a',
+      '2h15m30s /b',
+      '2h30m30s /c',
+    ])
   })
 })
 

@@ -109,6 +109,15 @@ test.each<[string, Steps, string]>([
   expect(await lastMessage(steps, '15m', { route })).toContain(`Escalated from a: ${cause} for 14 min.`)
 })
 
+test('an escalation from a receiver that has gone down after its first page', async () => {
+  const route = { escalate: [{ after: '15m', receiver: 'b' }] }
+  const steps = {
+    '0s': posted(disk('db-1', 0)),
+    '2m': [acknowledge('db-1', { endsAt: at(60) }), receiver('/a', { answers: 403 })],
+  }
+  expect(await lastMessage(steps, '1h15m10s', { route })).toContain('a could not be reached for 15 min.')
+})
+
 test('the first end of several acknowledgements, in the zone of the receiver', async () => {
   const steps = {
     '0s': posted(disk('db-1', 0), disk('db-2', 0), disk('db-3', 0)),

@@ -17,7 +17,7 @@ import { GroupWaits, type WaitSources } from './group-waits.ts'
 import { isDueAt } from './progress.ts'
 import type { ReviewQueue } from './review-queue.ts'
 import { StepDelivery } from './step-delivery.ts'
-import { isSameStep, type Step, stepsOf, unionOfSteps } from './steps.ts'
+import { isSameStep, type Step, type StepRequest, stepsOf, unionOfSteps } from './steps.ts'
 import { resumedSince, runningSince } from './wait.ts'
 
 /** A review reads all alerts of its group, so a storm of changes in a large group is looked at less often. */
@@ -39,14 +39,6 @@ export interface EscalatingAlert {
   readonly reached: readonly Step[]
   /** When time intervals begin to mute the route, if a step would be due only after that. */
   readonly offDutyAt: Instant | undefined
-}
-
-/** What "Escalate now" pages. */
-export interface StepOffer {
-  /** The first step that the alert has not reached. */
-  readonly step: Step
-  /** That step and those that become due with it: the steps before it, and those that other alerts of the group have reached. */
-  readonly due: readonly Step[]
 }
 
 /** What a forecast needs of a step. */
@@ -199,26 +191,26 @@ export class EscalatingGroup {
 
   /**
    * Returns what a person can ask for. Undefined if the alert is suppressed, or has reached all steps.
-   * @param tried receivers that the alert has reached on another route. They are passed over if a later step is left.
+   * @param tried the ids of the steps that the alert has reached on another route. They are passed over if a later step is left.
    */
-  offerFor(alert: Alert, tried: readonly string[]): StepOffer | undefined {
+  offerFor(alert: Alert, tried: readonly string[]): StepRequest | undefined {
     const { clock, current } = this.#sources
     const { route, key, labels } = this.group
     const now = clock.now()
     const snapshot = snapshotOf({ route, key, labels, alerts: [alert] }, now)
     if (isResolvedAt(alert, now) || current().pipeline.unsuppressed(snapshot).length === 0) return undefined
     const awaited = this.stateOf(alert)?.awaited ?? this.steps
-    const step = awaited.find(({ receiver }) => !tried.includes(receiver)) ?? awaited[0]
+    const step = awaited.find(({ id }) => !tried.includes(id)) ?? awaited[0]
     if (step === undefined) return undefined
     const waited = Math.max(step.after, now - (runningSince(this.waits.wait) ?? now))
-    return { step, due: awaited.filter(({ after }) => after <= waited) }
+    return { step, due: awaited.filter(({ after }) => after <= waited), fingerprints: [alert.labels.fingerprint] }
   }
 
   /** Pages a step at once, after the route's receiver. */
-  async escalateNow(step: Step, author: string): Promise<void> {
+  async escalateNow(request: StepRequest, author: string): Promise<void> {
     // An answer that no review has seen yet would begin the wait again.
     await this.#advanced()
-    this.waits.skipTo(step, author, this.#sources.clock.now())
+    this.waits.skipTo(request, author, this.#sources.clock.now())
     this.group.flushNow()
     await this.#advanced()
   }
@@ -357,10 +349,11 @@ export class EscalatingGroup {
     const own = steps.find((step) => notification.groupKey.startsWith(stepKey(group.key, step)))
     if (own === undefined) return notification
     const { requests = [], requestedAt } = waits.wait
-    const requested = steps.findLast(({ id }) => requests.some(({ step }) => step === id))?.after ?? 0
+    const isRequested = ({ id }: Step): boolean => requests.some(({ step }) => step === id)
+    const requested = steps.findLast(isRequested)?.after ?? 0
     // Whoever gives up an acknowledgement to call a later step is not paged for that.
     const isGivenUp = (each: Renotification | undefined): boolean =>
-      requested > own.after && each?.reason === 'acknowledgement ended' && each.at <= requestedAt
+      requested > own.after && !isRequested(own) && each?.reason === 'acknowledgement ended' && each.at <= requestedAt
     const amended = withRenotification(
       notification,
       reasons.filter((each) => !isGivenUp(each)),

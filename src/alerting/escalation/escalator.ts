@@ -10,12 +10,12 @@ import type { RecordStore } from '../../platform/records/record-store.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
 import type { Group } from '../dispatch/group.ts'
 import { type Route, walkRoutes } from '../routing/route.ts'
-import { type EscalatingAlert, EscalatingGroup, type GroupSources, type StepOffer } from './escalating-group.ts'
+import { type EscalatingAlert, EscalatingGroup, type GroupSources } from './escalating-group.ts'
 import { EscalationRecords, recordId } from './escalation-records.ts'
 import type { EscalationSources } from './escalation-sources.ts'
 import { isDueAt } from './progress.ts'
 import { ReviewQueue } from './review-queue.ts'
-import { type Step, unionOfSteps } from './steps.ts'
+import { type Step, type StepRequest, unionOfSteps } from './steps.ts'
 import { SuppressionWatch, type WatchSources } from './suppression-watch.ts'
 
 export interface EscalatorOptions extends WatchSources, EscalationSources {
@@ -24,11 +24,6 @@ export interface EscalatorOptions extends WatchSources, EscalationSources {
   readonly records: RecordStore
   /** Whether there are no other members. Only then does a step of the wall clock move the waits, because they are shared. */
   readonly isAlone: () => boolean
-}
-
-/** What a person has asked for in one group, and for which alerts. */
-interface RequestedStep extends StepOffer {
-  readonly fingerprints: Fingerprint[]
 }
 
 export class Escalator {
@@ -110,7 +105,7 @@ export class Escalator {
 
   /** Returns the steps that `escalateNow` would page for an alert. */
   stepsOnRequest(alert: Alert): readonly Step[] {
-    const tried = this.#triedReceivers(alert)
+    const tried = this.#triedSteps(alert)
     return this.#groupsWith(alert.labels).flatMap((group) => this.viewOf(group)?.offerFor(alert, tried)?.due ?? [])
   }
 
@@ -119,18 +114,18 @@ export class Escalator {
    * for help no longer answers for them. Returns one entry for each group that has had a step left.
    * @param author the user who asks for it
    */
-  async escalateNow(alerts: readonly Alert[], author: string): Promise<readonly RequestedStep[]> {
+  async escalateNow(alerts: readonly Alert[], author: string): Promise<readonly StepRequest[]> {
     const { present, acknowledgements, scheduler } = this.#options
     await present.prepare(alerts)
     const budget = scheduler.startJob()
-    const requests = new Map<EscalatingGroup, RequestedStep>()
+    const requests = new Map<EscalatingGroup, StepRequest>()
     const ends: Promise<unknown>[] = []
     for (const alert of alerts) {
       for (const escalating of this.#groupsWith(alert.labels).flatMap((group) => this.#adopt(group) ?? [])) {
-        const offer = escalating.offerFor(alert, this.#triedReceivers(alert))
+        const offer = escalating.offerFor(alert, this.#triedSteps(alert))
         if (offer === undefined) continue
-        const known: RequestedStep = requests.get(escalating) ?? { ...offer, fingerprints: [] }
-        known.fingerprints.push(alert.labels.fingerprint)
+        const known: StepRequest = requests.get(escalating) ?? { ...offer, fingerprints: [] }
+        known.fingerprints.push(...offer.fingerprints)
         // Of the steps of one group, the latest counts. The earlier ones become due with it.
         const { step } = offer.step.after > known.step.after ? offer : known
         requests.set(escalating, { ...known, step, due: unionOfSteps(known.due, offer.due) })
@@ -143,7 +138,7 @@ export class Escalator {
     }
     await Promise.all([
       ...ends,
-      ...Array.from(requests, ([escalating, { step }]) => escalating.escalateNow(step, author)),
+      ...Array.from(requests, ([escalating, request]) => escalating.escalateNow(request, author)),
     ])
     return [...requests.values()]
   }
@@ -217,12 +212,12 @@ export class Escalator {
     )
   }
 
-  /** Returns the receivers of the steps that an alert had reached where its escalation has stopped, as in the shift before. */
-  #triedReceivers(alert: Alert): readonly string[] {
+  /** Returns the ids of the steps that an alert had reached where its escalation has stopped, as in the shift before. */
+  #triedSteps(alert: Alert): readonly string[] {
     const states = this.groupsOf(alert.labels).map((each) => each.stateOf(alert))
     return states.length < 2
       ? []
-      : states.flatMap((state) => (state?.isStopped ? state.reached.map(({ receiver }) => receiver) : []))
+      : states.flatMap((state) => (state?.isStopped ? state.reached.map(({ id }) => id) : []))
   }
 
   #groupsWith(labels: LabelSet): readonly Group[] {

@@ -6,7 +6,7 @@ import { type Duration, type Instant, second } from '../../model/time/instant.ts
 import { pause, withTimeout } from '../../platform/event-loop/clock.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
 import type { Recipient } from '../pipeline/delivery/receipts.ts'
-import { awaitsFirstAttempt, firingMessage, isOpen } from '../pipeline/delivery/receipts.ts'
+import { type Accepted, awaitsFirstAttempt, firingMessage, isOpen } from '../pipeline/delivery/receipts.ts'
 import type { EscalationSources } from './escalation-sources.ts'
 import type { GroupWaits } from './group-waits.ts'
 
@@ -73,21 +73,27 @@ export class FirstLine {
   /** Whether it has not got one of the alerts since its wait began, and is not being sent it. A digest may have dropped an alert while that was suppressed. */
   lacks(alerts: readonly Alert[]): boolean {
     const targets = alerts.length === 0 ? [] : this.#targets()
-    return alerts.some((alert) => {
-      const since = this.#waits.progressOf(alert)?.renotify?.at ?? 0
-      return targets.every(({ activity, receiptOf }) => {
+    return alerts.some((alert) =>
+      targets.every(({ activity, receiptOf }) => {
         const receipt = receiptOf(alert.labels)
-        const isStale = receipt.state === 'named' && (receipt.at ?? since) < since
-        return !activity?.latest && (!isOpen(receipt) || isStale)
-      })
-    })
+        return !activity?.latest && (!isOpen(receipt) || (receipt.state === 'named' && this.#isStale(receipt, alert)))
+      }),
+    )
   }
 
-  /** Whether it has accepted none of the alerts. False while another member may be sending them. */
+  /** Whether it has accepted none of the alerts since their waits began. False while a first attempt is under way or awaited. */
   hasMissed(alerts: readonly Alert[]): boolean {
     const hasNone = ({ activity, receiptOf }: Recipient): boolean =>
-      !activity?.awaitsFirstTurn && !alerts.some(({ labels }) => firingMessage(receiptOf(labels)))
+      activity?.isFailing !== false &&
+      alerts.every((alert) => {
+        const message = firingMessage(receiptOf(alert.labels))
+        return message === undefined || this.#isStale(message, alert)
+      })
     return alerts.length > 0 && this.#targets().every(hasNone)
+  }
+
+  #isStale({ at }: Accepted, alert: Alert): boolean {
+    return at !== undefined && at < (this.#waits.progressOf(alert)?.renotify?.at ?? 0)
   }
 
   #waitFor(message: Promise<unknown>): void {

@@ -19,7 +19,7 @@ import {
   type Progress,
   renotifyOfNew,
 } from './progress.ts'
-import type { Step } from './steps.ts'
+import type { Step, StepRequest } from './steps.ts'
 import { advanceGroup, type GroupWait, noWait, paused, runningSince, type Wait } from './wait.ts'
 
 /** How many alerts are observed without a look at the time budget. */
@@ -165,12 +165,18 @@ export class GroupWaits {
     this.#setProgress(alert.labels.fingerprint, { ...known, reached }, known)
   }
 
-  /** Makes a step due now, as if the group had waited for it. */
-  skipTo({ id, after }: Step, author: string, now: Instant): void {
+  /** Makes steps due now, as if the group had waited for them. So have the alerts of the request, whose waits outlast an answer to others. */
+  skipTo({ step, due, fingerprints }: StepRequest, author: string, now: Instant): void {
     const { wait } = this
-    const since = Math.min(now - after, runningSince(wait) ?? now)
-    const requests = [...(wait.requests ?? []).filter(({ step }) => step !== id), { step: id, author }]
+    const since = Math.min(now - step.after, runningSince(wait) ?? now)
+    const earlier = (wait.requests ?? []).filter((request) => !due.some(({ id }) => id === request.step))
+    const requests = [...earlier, ...due.map(({ id }) => ({ step: id, author }))]
     this.#setWait({ since, changedAt: now, requestedAt: Math.max(now, wait.requestedAt + 1), requests })
+    for (const fingerprint of fingerprints) {
+      const known = this.#progress.get(fingerprint)
+      if (known && (runningSince(known) ?? 0) > now - step.after)
+        this.#setProgress(fingerprint, { ...known, since: now - step.after }, known)
+    }
   }
 
   /** Call this when the group stops. If it has kept its key through an edit of its route, the next group looks for the wait under the new key. */

@@ -76,9 +76,9 @@ export function hasBegunAgain(before: Progress | undefined, after: Progress | un
 }
 
 /** Returns the `renotify` of an alert that is new. The notification log may still have its last episode, if that has ended while it was suppressed. */
-export function renotifyOfNew({ startsAt }: Alert, now: Instant): Renotification | undefined {
+export function renotifyOfNew({ startsAt, updatedAt }: Alert, now: Instant): Renotification {
   // If a client sends an end but no start, the start equals the end.
-  return startsAt.at <= now ? { at: startsAt.at, reason: 'new alerts added' } : undefined
+  return { at: startsAt.at <= now ? startsAt.at : Math.min(updatedAt.at, now), reason: 'new alerts added' }
 }
 
 /** Whether the receiver of a step is to be notified of the alert. */

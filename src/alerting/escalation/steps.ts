@@ -1,6 +1,7 @@
 // The steps of a route, with names that stay the same when a reload adds, removes or delays other steps.
 
 import type { EscalationStep } from '../../model/escalation.ts'
+import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { Route } from '../routing/route.ts'
 import type { InForce } from './escalation-sources.ts'
 
@@ -10,6 +11,15 @@ export interface Step extends EscalationStep {
   readonly id: string
   /** The receiver of the route. */
   readonly from: string
+}
+
+/** What "Escalate now" pages for some alerts of a group. */
+export interface StepRequest {
+  /** The first step that they have not reached. */
+  readonly step: Step
+  /** That step and those that become due with it: the steps before it, and those that other alerts of the group have reached. */
+  readonly due: readonly Step[]
+  readonly fingerprints: Fingerprint[]
 }
 
 /** Returns no steps if the route's own receiver has no integrations. Such a route discards alerts, whatever it inherits. */

@@ -96,8 +96,10 @@ export function longestWait(evidence: Evidence, { alert, from, earliest, at }: Q
     for (const [, wait] of answered) wait.waited = 0
     if (from && answered.some(([each]) => wasWaiting(each)))
       group.waited = Math.min(group.waited, Math.max(...own.values().map(({ waited }) => waited)))
-    if (trace.events.some((event) => event.type === 'escalated' && event.at === start && isGrouped(event.alert)))
-      group.waited = Number.POSITIVE_INFINITY
+    for (const event of trace.events) {
+      const wait = event.type === 'escalated' && event.at === start && own.get(event.alert)
+      if (wait) wait.waited = group.waited = Number.POSITIVE_INFINITY
+    }
     for (const [each, wait] of own) pass(wait, mayWait(each))
     pass(group, own.keys().some(mayWait))
     if (mayWait(alert)) longest = Math.max(longest, group.waited)

@@ -167,6 +167,8 @@ export interface LoopActivity {
   readonly nextAttempt: Instant | undefined
   /** Whether it waits for another member of the cluster, and knows of no failed attempt. */
   readonly awaitsFirstTurn: boolean
+  /** Whether the last attempt has failed, here or at another member. */
+  readonly isFailing: boolean
 }
 
 export class DeliveryLoop {
@@ -241,6 +243,7 @@ export class DeliveryLoop {
       attempt: state.name === 'sending' ? { notification: state.current.notification, since: state.since } : undefined,
       nextAttempt: state.name === 'backing off' ? state.until : undefined,
       awaitsFirstTurn: state.name === 'awaiting its turn' && state.isFirst,
+      isFailing: this.#isFailing,
     }
   }
 
@@ -274,6 +277,12 @@ export class DeliveryLoop {
   /** The notification whose attempt is under way. */
   get #current(): PendingNotification | undefined {
     return 'current' in this.#state ? this.#state.current : undefined
+  }
+
+  get #isFailing(): boolean {
+    return (
+      this.#lastError !== undefined || (!!this.#latest && this.#options.turns.failures(this.#keyOf(this.#latest)) > 0)
+    )
   }
 
   async #run(key: string): Promise<void> {
@@ -385,10 +394,8 @@ export class DeliveryLoop {
       : undefined
   }
 
-  #isEscalatingRetry(pending: PendingNotification): boolean {
-    const { nextStep, origin } = pending.notification
-    if (nextStep === undefined || origin.kind !== 'group') return false
-    return this.#lastError !== undefined || this.#options.turns.failures(this.#keyOf(pending)) > 0
+  #isEscalatingRetry({ notification: { nextStep, origin } }: PendingNotification): boolean {
+    return nextStep !== undefined && origin.kind === 'group' && this.#isFailing
   }
 
   /** On a route that escalates, a retry wakes no one for alerts that have resolved. The next flush sends whatever is owed then. */

@@ -18,7 +18,8 @@ export function isStillNeeded(entry: LogEntry, { current, acknowledgements }: So
   const { kind, groupKey, failed } = originOfKey(entry.groupKey)
   const hasLinks = current.receivers.get(entry.receiver)?.some((integration) => integration.hasLinks)
   return current.dispatcher.groupsWithKey(groupKey).some(({ route, alerts }) => {
-    const firing = Iterator.from(alerts).filter((alert) => !isResolvedAt(alert, now))
+    // The next flush reports an end. Older ends are left over from a downtime, in which other members may have reported them.
+    const firing = Iterator.from(alerts).filter((alert) => !isResolvedAt(alert, now - route.groupInterval))
     const isForAll = kind === 'step' || failed.length > 0 || hasLinks || route.notifyResolvedWhenMuted
     return firing.some(({ labels }) => isForAll || acknowledgements.find(labels.fingerprint))
   })

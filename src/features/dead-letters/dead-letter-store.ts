@@ -115,7 +115,7 @@ export class DeadLetterStore implements Disposable {
   }
 
   #keep(latest: DeadLetter): void {
-    const { bus, retention } = this.#options
+    const { bus } = this.#options
     const known = this.#records.get(latest.id)
     if (known === undefined && this.#records.size >= maxDeadLetters) {
       bus.emit({ type: 'dead letter dropped' })
@@ -123,7 +123,7 @@ export class DeadLetterStore implements Disposable {
     }
     const letter = withOwedOf(known, latest)
     if (known !== undefined && isSameRefusal(known, letter)) return
-    void this.#records.set(letter.id, letter, { expiresAt: letter.refusedAt + retention })
+    this.#write(letter)
     const { integration, notification, error } = letter
     if (known === undefined) bus.emit({ type: 'dead letter kept', integration, groupKey: notification.groupKey, error })
   }
@@ -131,8 +131,13 @@ export class DeadLetterStore implements Disposable {
   /** The integration has accepted a later notification of the group. Only the alerts that it has still not heard of remain. */
   #learnt(letter: DeadLetter, rest: DeadLetter | undefined): void {
     if (rest === undefined || isFromOutbox(letter.notification.origin)) void this.#records.delete(letter.id)
-    else if (rest !== letter)
-      void this.#records.set(letter.id, rest, { expiresAt: letter.refusedAt + this.#options.retention })
+    else if (rest !== letter) this.#write(rest)
+  }
+
+  /** The retention counts from now, because the first failure may be days ago. */
+  #write(letter: DeadLetter): void {
+    const { clock, retention } = this.#options
+    void this.#records.set(letter.id, letter, { expiresAt: clock.now() + retention })
   }
 
   #wake(): void {

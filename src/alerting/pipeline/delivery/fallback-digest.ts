@@ -36,12 +36,11 @@ export function withoutKnownAlerts(digest: Notification, fallback: string, sourc
   )
   const coming = digest.fallbackFor === undefined ? unsent.filter(isUndelivered) : []
   // Those of the same window may have been delivered since the fallback got them.
+  const part = groupKey.slice(digestEnvelope(origin.of, dueAt).groupKey.length)
   const ofWindow = loops
     .targetsOf({ ...digest, receiver, origin: { kind: 'notice' } }, undefined)
-    .map(({ integration }) => digestEnvelope(integration, dueAt))
-  const digestKeys = [own.envelope, ...ofWindow, ...siblings.map(({ envelope }) => envelope)].map(
-    (each) => each.groupKey,
-  )
+    .map(({ integration }) => digestEnvelope(integration, dueAt).groupKey + part)
+  const digestKeys = [groupKey, ...ofWindow, ...siblings.map(({ envelope }) => envelope.groupKey)]
   const isKnown = (alert: Alert): boolean =>
     // If the fallback of a step has the alert at all, it gets the end in the way in which it got the alert.
     (isResolvedAt(alert, now) && alert.annotations.has(escalatedFromAnnotation)) ||

@@ -252,6 +252,8 @@ export class Fallbacks {
     if (!this.#isNeeded(notification)) {
       this.#updateFailingSince(notification, undelivered)
       this.#standDown(group)
+      // The receiver's loop may sleep for an hour, if `Retry-After` has asked for that.
+      void this.#sendResolved(notification, group, [fallback.receiver])
       return
     }
     const now = clock.now()

@@ -85,13 +85,12 @@ export class OpenDigests {
       unclosed: fallbackFor === undefined ? [] : firing,
       firing: firing.map(({ labels }) => labels.fingerprint),
     }
-    void this.#open.set(key, digest, { expiresAt: now + this.#options.retention })
+    this.#write(key, digest, now)
   }
 
-  /** Call this while alerts of a digest fire. They may do so for longer than `--data.retention`. */
-  #retain(key: string, digest: OpenDigest, now: Instant): void {
-    const { retention, notificationLog } = this.#options
-    if (notificationLog.retain(key)) void this.#open.set(key, digest, { expiresAt: now + retention })
+  /** The record is renewed along with the entry in the notification log, so its end can always be tried for `--data.retention`. */
+  #write(key: string, digest: OpenDigest, now: Instant): void {
+    void this.#open.set(key, digest, { expiresAt: now + 2 * this.#options.retention })
   }
 
   #wake(): void {
@@ -99,7 +98,7 @@ export class OpenDigests {
   }
 
   #check(): void {
-    const { clock, alerts, turns, startAt } = this.#options
+    const { clock, alerts, turns, startAt, notificationLog } = this.#options
     const now = clock.now()
     if (turns.settling?.() !== undefined || now < startAt()) return
     const hasEnded = (alert: Alert | undefined): boolean => alert === undefined || isResolvedAt(alert, now)
@@ -108,7 +107,7 @@ export class OpenDigests {
       const ended = digest.firing.filter((fingerprint) => hasEnded(alerts.get(fingerprint))).length
       if (ended === digest.firing.length || (ended > 0 && digest.unclosed.length > 0))
         due.set(key, ended === digest.firing.length)
-      if (ended < digest.firing.length) this.#retain(key, digest, now)
+      if (ended < digest.firing.length && notificationLog.retain(key)) this.#write(key, digest, now)
     }
     for (const key of this.#closing.keys()) if (!due.has(key)) this.#release(key)
     for (const [key, isClosed] of due) void this.#sendEnds(key, isClosed)

@@ -539,7 +539,7 @@ test.each<Case>([
       '3m25s chat/slack: DiskFull',
       '3m35s sms/webhook fallback: DiskFull',
       '4m25s chat/slack: DiskFull resolved',
-      '4m41s sms/webhook fallback: DiskFull resolved',
+      '4m35s sms/webhook fallback: DiskFull resolved',
     ],
     deadLetters: ['chat/webhook: DatabaseDown'],
   },

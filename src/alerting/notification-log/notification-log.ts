@@ -146,6 +146,12 @@ export class NotificationLog implements AsyncDisposable {
    */
   merge(received: readonly LogEntry[]): readonly LogEntry[] {
     const now = this.#clock.now()
+    for (const entry of received) {
+      const known = this.#entries.get(entry.key)
+      // The sender has retained its copy, so whatever replaces this one must last as long.
+      if (known && entryVersion(known) === entryVersion(entry) && known.expiresAt < entry.expiresAt)
+        this.#entries.set({ ...known, expiresAt: entry.expiresAt })
+    }
     const newer = received.filter((entry) => {
       const known = this.#entries.get(entry.key)
       return entry.expiresAt > now && (known === undefined || entryVersion(known) < entryVersion(entry))

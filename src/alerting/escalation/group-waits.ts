@@ -33,7 +33,7 @@ export interface WaitSources extends Pick<EscalationSources, 'current' | 'acknow
 interface Findings {
   /** Whether the wait of an alert has begun again, which the route's receiver has to learn at once. */
   readonly hasNewWait: boolean
-  /** Like `hasNewWait`, for an alert that was inhibited until now. Such an alert often resolves shortly after its cause. */
+  /** Like `hasNewWait`, for an unanswered alert that was inhibited until now. Such an alert often resolves shortly after its cause. */
   readonly hasEndedInhibition: boolean
   /** When an alert expires or an acknowledgement runs out next. No event reports that. */
   readonly changesAt: Instant
@@ -129,7 +129,7 @@ export class GroupWaits {
           alert.endsAt.at,
           this.#sources.acknowledgements.endOf(fingerprint, now) ?? changesAt,
         )
-        if (progress && isSuppressed && answer === undefined && isInhibited()) inhibited.add(fingerprint)
+        if (progress && progress.answer === undefined && isSuppressed && isInhibited()) inhibited.add(fingerprint)
         if (isSuppressed || answer !== undefined) continue
         unanswered.set(fingerprint, alert)
         const isNewWait = before?.answer !== undefined || hasBegunAgain(before, progress)

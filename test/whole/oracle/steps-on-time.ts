@@ -111,7 +111,9 @@ function* findLate(evidence: Evidence, wait: Wait): Generator<string> {
   for (const { stretch, at: start } of own) {
     // An end that no flush has seen is none for the receivers.
     const gaps = stretches(views, (view) => !view.mayFire.has(alert) && view.to <= stretch.from)
-    const lastEnd = gaps.findLast(({ from, to, setup }) => to - from > evidence.flushTime(setup))?.to ?? 0
+    const lastEnd =
+      gaps.findLast((gap) => gap.to - gap.from > evidence.flushTime(gap.setup) && !isRevoked(evidence, wait, gap))
+        ?.to ?? 0
     const lastGap = lastLongGap(evidence, { alert, from, at: stretch.from })
     // Whoever has called a later step is not paged again.
     const episode = evidence.hasEvent(['escalated'], lastGap, stretch.to) ? lastEnd : Math.max(lastEnd, lastGap)
@@ -156,6 +158,20 @@ function* findLate(evidence: Evidence, wait: Wait): Generator<string> {
       }
     }
   }
+}
+
+/** Whether an alert has only timed out while no flush was made, and its client has then said that it fired until just before the end of the gap. */
+function isRevoked(evidence: Evidence, { member, alert }: Wait, { from, to, setup }: Stretch): boolean {
+  return evidence.trace.events.some(
+    (event) =>
+      event.type === 'accepted' &&
+      event.kind === 'alert' &&
+      event.alert === alert &&
+      from < event.at &&
+      event.at < to &&
+      to - (event.until ?? 0) < setup.groupInterval * 1000 &&
+      !evidence.viewsDuring(member, from, event.at).some(({ isActive }) => isActive),
+  )
 }
 
 function headStart(evidence: Evidence, from: string, dueAt: number): number {

@@ -115,7 +115,8 @@ export class EscalatingGroup {
     const since = resumedSince(this.waits.wait, now, this.group.route.groupInterval) ?? now
     if (origin.kind === 'step') return this.#amendStep(notification, since, reasons)
     const nextStep = { at: since + first.after, after: first.after }
-    return withRenotification({ ...notification, nextStep }, [...reasons, this.#firstLine.overtaking])
+    const overtaking = notification.fallbackFor === undefined ? this.#firstLine.overtaking : undefined
+    return withRenotification({ ...notification, nextStep }, [...reasons, overtaking])
   }
 
   stop(): void {

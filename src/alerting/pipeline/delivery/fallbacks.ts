@@ -303,7 +303,9 @@ export class Fallbacks {
     outage.groups.add(group)
     const sources = { ...this.#options, isUndelivered: (digest: GroupHandle) => this.#undelivered.has(digest) }
     const next = redirect(withoutKnownAlerts(notification, fallback.receiver, sources), fallback.receiver)
-    if (next.alerts.length > 0) void this.notify(this.amend(annotate(next)), this.#handleFor(next, group))
+    // What is news again to the receiver need not be to its fallback.
+    const amended = present.amend(annotate({ ...next, renotify: undefined }))
+    if (next.alerts.length > 0) void this.notify(amended, this.#handleFor(next, group))
   }
 
   /** Resolves with true if the fallbacks need no further notification either. */

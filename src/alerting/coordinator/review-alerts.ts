@@ -31,17 +31,20 @@ export function reviewAlerts(
   sources: ReviewSources,
 ): readonly ReviewedAlert[] {
   const { root, pipeline, escalator, now } = sources
-  const reviews = copies.map((copy): { alert: Alert; way: Way; verdict: ReviewedAlert['verdict'] } => ({
-    alert: presentVersion(copy, sources),
-    way: wayOf(copy),
-    verdict: 'rerouted',
-  }))
+  const reviews = copies.map(
+    (copy): { alert: Alert; way: Way; verdict: ReviewedAlert['verdict']; lacksRoute?: boolean } => ({
+      alert: presentVersion(copy, sources),
+      way: wayOf(copy),
+      verdict: 'rerouted',
+    }),
+  )
   // An end is still owed after its route is gone.
   const formerRoute: Route = { ...root, muteTimeIntervals: [], activeTimeIntervals: [] }
   const routed = reviews.flatMap((review) => {
     const own = routesOf(review.alert, review.way, sources)
     const routes = own.length === 0 && isResolvedAt(review.alert, now) ? [formerRoute] : own
     if (routes.length > 0) review.verdict = 'suppressed'
+    else review.lacksRoute = true
     return routes.map((route) => ({ route, review }))
   })
   for (const [route, own] of Map.groupBy(routed, ({ route }) => route)) {

@@ -9,6 +9,8 @@ export interface ReviewedAlert {
   readonly alert: Alert
   /** `rerouted`: it fires, but no route leads to the receiver any more, or the alert is not due at the step. */
   readonly verdict: 'passes' | 'suppressed' | 'rerouted'
+  /** True if it is `rerouted` because this configuration has no such route. */
+  readonly lacksRoute?: boolean
 }
 
 /** How an alert has come to a receiver, or to a fallback of that. */

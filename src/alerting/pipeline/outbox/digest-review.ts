@@ -9,6 +9,7 @@ import { reviewHeld } from '../delivery/present-notification.ts'
 import { isOpen, type Receipt, type Receipts } from '../delivery/receipts.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
 import { type Correction, correctLog, unsent } from './correct-log.ts'
+import { retryInterval } from './outbox-entry.ts'
 import type { QueuedEntry } from './queued-notices.ts'
 
 export interface DigestContext extends DeliverySources {
@@ -34,7 +35,7 @@ export interface DigestReview {
   readonly corrected?: Promise<unknown>
 }
 
-/** Sorts the entries, and corrects the notification log for those that are finished. Every member of a cluster does this, with the same result. */
+/** Sorts the entries, and corrects the notification log for those that are finished. Every member of a cluster does this. */
 export function reviewDigest(entries: readonly QueuedEntry[], context: DigestContext): DigestReview {
   const { groupKey, integration, sendResolved, notificationLog, receipts, present, now } = context
   const isSent = notificationLog.get(entryKey(groupKey, integration)) !== undefined
@@ -49,7 +50,7 @@ export function reviewDigest(entries: readonly QueuedEntry[], context: DigestCon
     integration.receiver,
     present,
   )
-  for (const [index, { alert, verdict }] of reviewed.entries()) {
+  for (const [index, { alert, verdict, lacksRoute }] of reviewed.entries()) {
     const entry = entries[index] as QueuedEntry
     const { fingerprint } = alert.labels
     const receipt = receiptOf(alert.labels)
@@ -58,6 +59,7 @@ export function reviewDigest(entries: readonly QueuedEntry[], context: DigestCon
       finished.push(entry)
       continue
     }
+    if (lacksRoute && receipt.state === 'none' && isLeftToHolder(entry, context)) continue
     // No step is woken for an alert that has ended before the step has got it.
     const isUnsentStep = entry.source?.isNew === true && alert.annotations.has(escalatedFromAnnotation)
     // A firing alert of an integration that is gone reaches the new integrations through its group.
@@ -96,6 +98,15 @@ export function reviewDigest(entries: readonly QueuedEntry[], context: DigestCon
     lost: [...lost.values()],
     corrected: correctLog(corrections, context),
   }
+}
+
+/** During a rolling reload, the member that has held an alert may have a route that this one lacks. It gets the time until the next flush. */
+function isLeftToHolder(
+  { source, envelope }: QueuedEntry,
+  { notificationLog, integration, now }: DigestContext,
+): boolean {
+  const last = source && notificationLog.get(entryKey(source.groupKey, integration))
+  return last?.receivedAt !== undefined && now < envelope.dueAt + retryInterval
 }
 
 /** Whether a message of the group itself has had the firing alert of an entry. */

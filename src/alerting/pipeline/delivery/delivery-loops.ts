@@ -9,6 +9,7 @@ import { withTimeout } from '../../../platform/event-loop/clock.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
 import { DeliveryLoop, type DeliveryLoopOptions, type LoopActivity, type Resend } from './delivery-loop.ts'
 import { findUpdate, type LoggedNotification, type NotificationUpdate } from './notification-update.ts'
+import type { ReceiptOf } from './receipts.ts'
 import { Sender } from './sender.ts'
 
 /** How long a person waits while other members of the cluster have the turn. */
@@ -23,6 +24,9 @@ export interface Target {
   /** Undefined if nothing is being delivered. */
   readonly activity: LoopActivity | undefined
 }
+
+/** An integration, with what it has of each alert. */
+export type Recipient = Target & { readonly receiptOf: ReceiptOf }
 
 /** An earlier notification, and where to send it. */
 export interface Redelivery extends Pick<Resend, 'owed' | 'onAttempt'> {

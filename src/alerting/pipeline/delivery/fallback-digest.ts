@@ -9,9 +9,9 @@ import type { Instant } from '../../../model/time/instant.ts'
 import { withListedAlerts } from '../outbox/digest-summary.ts'
 import { digestEnvelope } from '../outbox/outbox-entry.ts'
 import type { QueuedNotice, QueuedNotices } from '../outbox/queued-notices.ts'
-import type { DeliveryLoops } from './delivery-loops.ts'
+import type { DeliveryLoops, Recipient } from './delivery-loops.ts'
 import { redirect } from './fallback-notification.ts'
-import { isOpen, type Receipt, type Receipts, type Recipient } from './receipts.ts'
+import { isOpen, type Receipt, type Receipts } from './receipts.ts'
 
 interface Sources {
   readonly queue: Pick<QueuedNotices, 'get' | 'digestsOf'>

@@ -11,7 +11,7 @@ import type { Timer } from '../../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
 import type { QueuedNotices } from '../outbox/queued-notices.ts'
-import type { DeliveryLoops, GroupHandle } from './delivery-loops.ts'
+import type { DeliveryLoops, GroupHandle, Recipient } from './delivery-loops.ts'
 import { holdIn } from './entry-data.ts'
 import { FallbackChains, type FallbackPair } from './fallback-chains.ts'
 import { isNeedlessDigest, withoutKnownAlerts } from './fallback-digest.ts'
@@ -19,7 +19,7 @@ import { annotate, redirect } from './fallback-notification.ts'
 import { episodeStarts, episodeStartsAfterFallback, withNewEpisodes } from './new-episodes.ts'
 import { owedEnds } from './notification-update.ts'
 import { prepareWithGroup, presentNotification } from './present-notification.ts'
-import { isOpen, type Receipts, type Recipient } from './receipts.ts'
+import { isOpen, type Receipts } from './receipts.ts'
 
 /** How long a receiver has for each notification, even if its fallback already stands in. It may have recovered. */
 const gracePeriod: Duration = 10 * second

@@ -10,7 +10,6 @@ import { entryKey, type LogEntry } from '../../notification-log/log-entry.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
 import { digestEnvelope, partKey } from '../outbox/outbox-entry.ts'
 import type { QueuedNotice, QueuedNotices } from '../outbox/queued-notices.ts'
-import type { Target } from './delivery-loops.ts'
 import { fingerprintsIn, holdIn } from './entry-data.ts'
 import { loggedStates } from './notification-update.ts'
 
@@ -44,9 +43,6 @@ export interface Accepted {
 }
 
 export type ReceiptOf = (labels: LabelSet) => Receipt
-
-/** An integration, with what it has of each alert. */
-export type Recipient = Target & { readonly receiptOf: ReceiptOf }
 
 const none: Receipt = { state: 'none' }
 

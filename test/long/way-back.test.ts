@@ -35,13 +35,11 @@ test.for(recordedReleases())(
       await server.stop()
       return { alerts: state.alerts, silences: state.silences }
     }
-    {
-      await using server = await install(release, scratch.path)
-      await use(server, scratch.path)
-      await server.process.stop()
-    }
+    await using server = await install(release, scratch.path)
+    await use(server, scratch.path)
+    await server.process.stop()
     const state = await stateOf(release.program)
-    expect(state).toMatchObject({ alerts: { length: 9 }, silences: expect.any(Array) })
+    expect(state).toMatchObject({ alerts: { length: server.hasRota ? 10 : 9 }, silences: expect.any(Array) })
     expect(await stateOf(today.program)).toMatchObject(state)
     const back = await stateOf(release.program)
     if ('code' in back)

@@ -15,6 +15,8 @@ export interface Installation extends AsyncDisposable {
   readonly process: ChildProcess
   /** False for the first release, which had only what Alertmanager has. */
   readonly hasAdditions: boolean
+  /** Whether time intervals can recur, which a rota needs. */
+  readonly hasRota: boolean
   /** The requests that the receivers got. */
   readonly received: readonly { readonly path: string; readonly headers: object; readonly body: unknown }[]
   /** Sends a request such as `GET /metrics`, and parses the response if it is JSON. A text is sent as YAML, and any other body as JSON. */
@@ -40,8 +42,9 @@ export async function install(
   await new Promise<void>((resolve) => opened.use(receivers).listen(0, '127.0.0.1', resolve))
   const schema = readFileSync(join(checkout.directory, 'config/alertmanager.schema.json'), 'utf8')
   const hasAdditions = schema.includes('"fallback_after"')
+  const hasRota = schema.includes('"recurrence"')
   const origin = `http://127.0.0.1:${(receivers.address() as AddressInfo).port}`
-  writeConfiguration(folder, { origin, hasAdditions, escalates: schema.includes('"escalate"') })
+  writeConfiguration(folder, { origin, hasAdditions, hasRota, escalates: schema.includes('"escalate"') })
 
   const address = `127.0.0.1:${await freePort()}`
   const process = opened.use(
@@ -73,12 +76,17 @@ export async function install(
     return (await send('GET /-/healthy').catch(() => undefined)) !== undefined
   })
   const resources = opened.move()
-  return { url, process, hasAdditions, received, send, [Symbol.asyncDispose]: () => resources.disposeAsync() }
+  return { url, process, hasAdditions, hasRota, received, send, [Symbol.asyncDispose]: () => resources.disposeAsync() }
 }
 
 function writeConfiguration(
   folder: string,
-  { origin, hasAdditions, escalates }: { origin: string; hasAdditions: boolean; escalates: boolean },
+  {
+    origin,
+    hasAdditions,
+    hasRota,
+    escalates,
+  }: { origin: string } & Record<'hasAdditions' | 'hasRota' | 'escalates', boolean>,
 ): void {
   const receiver = (name: string, options = {}) => ({
     name,
@@ -86,6 +94,12 @@ function writeConfiguration(
     ...(hasAdditions && options),
   })
   const route = (team: string, options = {}) => ({ receiver: team, matchers: [`team="${team}"`], ...options })
+  // The shifts change in two hours.
+  const shifts = hasRota ? ['on-call-a', 'on-call-b'] : []
+  const shift = (name: string, index: number) => {
+    const start = new Date(Date.now() + (2 + (index - 1) * 7 * 24) * 3_600_000).toISOString().slice(0, 16)
+    return { name, time_intervals: [{ recurrence: { rrule: 'FREQ=DAILY;INTERVAL=14', start, duration: '7d' } }] }
+  }
   const config = {
     route: {
       ...{ receiver: 'chat', group_by: ['alertname'], group_wait: '0s', group_interval: '1h', repeat_interval: '100h' },
@@ -94,12 +108,13 @@ function writeConfiguration(
         ...['refusing', 'down', 'limited', 'discard'].map((team) => route(team)),
         route('patient', { group_wait: '20m' }),
         route('muted', { receiver: 'chat', mute_time_intervals: ['always'] }),
+        ...shifts.map((name) => route('rota', { receiver: name, active_time_intervals: [name], continue: true })),
       ],
     },
     inhibit_rules: [{ source_matchers: ['alertname="Notified"'], target_matchers: ['alertname="Inhibited"'] }],
-    time_intervals: [{ name: 'always', time_intervals: [{ weekdays: ['sunday:saturday'] }] }],
+    time_intervals: [{ name: 'always', time_intervals: [{ weekdays: ['sunday:saturday'] }] }, ...shifts.map(shift)],
     receivers: [
-      ...['chat', 'refusing', 'patient', 'fallback'].map((name) => receiver(name)),
+      ...['chat', 'refusing', 'patient', 'fallback', ...shifts].map((name) => receiver(name)),
       receiver('down', { fallback: 'fallback', fallback_after: '1s' }),
       receiver('limited', { rate_limit: { notifications: 1, per: '24h' } }),
       { name: 'discard' },
@@ -117,10 +132,10 @@ function writeConfiguration(
 
 /**
  * Uses a server. Afterwards, these notifications are still due: that `Recovered` has resolved, `Waiting` after its group_wait, `Refused` and
- * `Undelivered`, which were not accepted, and with a rate limit, a digest with `Held`.
+ * `Undelivered`, which were not accepted, with a rate limit, a digest with `Held`, and with a rota, `OnCall` for the next shift.
  */
 export async function use(installation: Installation, folder: string): Promise<void> {
-  const { received, hasAdditions } = installation
+  const { received, hasAdditions, hasRota } = installation
   const send = async (line: string, body?: unknown) => {
     const response = await installation.send(line, body)
     if (response.status !== 200) throw new Error(`${line}: ${response.status} ${JSON.stringify(response.body)}`)
@@ -166,6 +181,7 @@ export async function use(installation: Installation, folder: string): Promise<v
   await post('chat', ['Recovered'], new Date().toISOString())
   if (!hasAdditions) return arrived('/limited', 2)
 
+  if (hasRota) await post('rota', ['OnCall']).then(() => arrived('/on-call-a'))
   await arrived('/fallback')
   await until('there is a dead letter', async () => ((await send('GET /api/tocsin/v1/dead-letters')) as []).length > 0)
   const [{ fingerprint }] = (await send('GET /api/v2/alerts?filter=alertname=Notified')) as [{ fingerprint: string }]

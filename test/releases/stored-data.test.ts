@@ -38,6 +38,8 @@ async function start(folder: string, clock: ManualClock) {
   return { app, get, log, sent, [Symbol.asyncDispose]: () => app.close() }
 }
 
+const fingerprintOf = ({ fingerprint }: { fingerprint?: string }) => fingerprint
+
 describe.each(recordedReleases())('the data directory of %s', (release) => {
   describe.each(signals)('after %s', (signal) => {
     const recording: StateRecording = JSON.parse(readFileSync(join(recordings, release, `${signal}.json`), 'utf8'))
@@ -53,9 +55,11 @@ describe.each(recordedReleases())('the data directory of %s', (release) => {
       await using folder = await unpack()
       for (const _ of ['migrating', 'migrated']) {
         await using server = await start(folder.path, folder.clock)
-        const state = await readStoredState((path) =>
-          server.get(path === '/api/v2/alerts' ? `${path}?filter=alertname!=Burst` : path),
-        )
+        const burst = new Set((await server.get('/api/v2/alerts?filter=alertname=Burst')).map(fingerprintOf))
+        const state = await readStoredState(async (path) => {
+          const body = await server.get(path)
+          return Array.isArray(body) ? body.filter((item) => !burst.has(fingerprintOf(item))) : body
+        })
         // After a start, group_wait counts from the arrival of the alert, which may be a millisecond before its group was opened.
         const timers = Object.entries(recording.state.timers).map(([group, at]) => [group, expect.closeTo(at, -1)])
         expect(state).toMatchObject({ ...recording.state, timers: Object.fromEntries(timers) })
@@ -63,7 +67,7 @@ describe.each(recordedReleases())('the data directory of %s', (release) => {
         expect(
           server.log.filter((line) => !/level=INFO|no route uses|escalates the heartbeat|conf\.d\/db\.yml/.test(line)),
         ).toEqual([])
-        expect(await server.get('/api/v2/alerts?filter=alertname=Burst')).toHaveLength(hasAdditions ? burstSize : 0)
+        expect(burst.size).toBe(hasAdditions ? burstSize : 0)
         if (!hasAdditions) continue
         const history = async (query: string) =>
           (await server.get(`/api/tocsin/v1/history?limit=1000&${query}`)).entries
@@ -93,6 +97,7 @@ describe.each(recordedReleases())('the data directory of %s', (release) => {
           ...(hasAdditions
             ? ['/limited TocsinDigest firing', '/limited Held firing', '/db New firing']
             : ['/chat New firing']),
+          ...(JSON.stringify(recording.state.alerts).includes('"OnCall"') ? ['/on-call-b OnCall firing'] : []),
         ].sort(),
       )
     })

@@ -58,12 +58,18 @@ export const leave = `return redis.call('HDEL', KEYS[1], ARGV[1])`
 /**
  * Writes rows whose version differs from the stored one, and adds their keys and versions to the log. Returns the number of written rows.
  *
+ * An entry of the notification log never replaces a later one, because a claim is answered with the stored entry. Its versions are numbers.
+ * Only the members can order the versions of the other tables, and they write the later one again.
+ *
  * Keys: the versions, the rows, the log. Values: the kind of the rows, then the key, the version and the bytes of each row.
  */
 export const writeRows = `
+local function versionIn(text) return tonumber(string.match(text or '', ' (.*)') or '') or 0 end
 local written = 0
 for i = 2, #ARGV, 3 do
-  if redis.call('HGET', KEYS[1], ARGV[i]) ~= ARGV[i + 1] then
+  local stored = redis.call('HGET', KEYS[1], ARGV[i])
+  local isOlder = ARGV[1] == 'notification log' and versionIn(ARGV[i + 1]) < versionIn(stored)
+  if stored ~= ARGV[i + 1] and not isOlder then
     redis.call('HSET', KEYS[2], ARGV[i], ARGV[i + 2])
     redis.call('XADD', KEYS[3], 'MAXLEN', '~', 100000, '*', 'kind', ARGV[1], 'key', ARGV[i], 'version', ARGV[i + 1])
     -- The version comes last, because an error does not undo the earlier commands, and a row that has its version is not written again.

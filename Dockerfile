@@ -15,6 +15,12 @@ COPY src src
 RUN npm run build
 # Not needed at run time: source maps, and SQLite for other systems.
 RUN find dist \( -name '*.map' -o -name '*.node' ! -name "linux-$(node -p process.arch).node" \) -delete
+COPY bin /app/bin
+COPY LICENSE package.json /app/
+COPY config/alertmanager.schema.json config/alertmanager.yml /app/config/
+COPY docs/reference/openapi.gen.json /app/docs/reference/
+# Files keep the permissions that they have in the clone, which depend on its owner's umask.
+RUN mv dist /app/dist && chmod +x /app/bin/tocsin && chmod -R u=rwX,go=rX /app
 
 FROM ${NODE_IMAGE}
 LABEL org.opencontainers.image.title="Tocsin" \
@@ -29,12 +35,8 @@ RUN apt-get update -qq \
 RUN install --directory --owner=1000 --group=1000 /etc/alertmanager /app/.cache \
  && install --directory --owner=1000 --group=1000 --mode=775 /alertmanager \
  && for link in /usr/local/bin/tocsin /bin/alertmanager /bin/amtool; do ln -s /app/bin/tocsin "$link"; done
-COPY bin /app/bin
-COPY LICENSE package.json /app/
-COPY config/alertmanager.schema.json /app/config/
-COPY docs/reference/openapi.gen.json /app/docs/reference/
-COPY --from=build /build/dist /app/dist
-COPY --chown=1000:1000 config/alertmanager.yml /etc/alertmanager/alertmanager.yml
+COPY --from=build /app /app
+COPY --from=build --chown=1000:1000 /app/config/alertmanager.yml /etc/alertmanager/alertmanager.yml
 # A number, which Kubernetes needs to verify that it is not root.
 USER 1000:1000
 # Fills the compile cache, which speeds up every start: the server loads all of its code before it misses its configuration. The cache is

@@ -16,6 +16,7 @@ x-restricted: &restricted
   cap_drop: [ALL]
   security_opt: ['no-new-privileges:true']
   restart: unless-stopped
+  depends_on: { permissions: { condition: service_completed_successfully } }
 
 x-tocsin: &tocsin
   <<: *restricted
@@ -37,6 +38,16 @@ x-tocsin: &tocsin
   mem_limit: 512m
 
 services:
+  # The containers run as other users than the owner of the clone, whose umask may hide config/demo from them. `z` does the same for SELinux.
+  permissions:
+    image: node:26-bookworm-slim
+    command: [find, /demo, '!', -perm, -o=r, -exec, chmod, a+rX, '{}', +]
+    volumes: ['./config/demo:/demo:z']
+    cap_drop: [ALL]
+    cap_add: [DAC_OVERRIDE, FOWNER]
+    network_mode: none
+    read_only: true
+
   tocsin:
     <<: *tocsin
     # Only here, because builds of one tag at the same time fail. The other two use this image.
@@ -80,6 +91,8 @@ services:
     image: prom/prometheus:v3.5.0
     command:
       - --config.file=/etc/prometheus/prometheus.yml
+      # For the link Source of each alert.
+      - --web.external-url=http://localhost:${PROMETHEUS_PORT:-9090}
       # Prometheus sends its first alerts before it has discovered Tocsin. By default, it would resend them only after a minute.
       - --rules.alert.resend-delay=10s
     ports: ['127.0.0.1:${PROMETHEUS_PORT:-9090}:9090']

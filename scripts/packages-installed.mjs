@@ -6,7 +6,9 @@ const locked = packagesOf('package-lock.json')
 const installed = packagesOf('node_modules/.package-lock.json')
 
 const missing = Object.entries(locked).filter(([path, entry]) => {
-  if (path === '' || (entry.optional && installed[path] === undefined && !isForThisMachine(entry))) return false
+  // The system's Node.js can stand in for the packaged one.
+  const mayBeAbsent = entry.optional && (!isForThisMachine(entry) || entry.bin?.node !== undefined)
+  if (path === '' || (mayBeAbsent && installed[path] === undefined)) return false
   return installed[path]?.integrity !== entry.integrity
 })
 process.exitCode = missing.length === 0 ? 0 : 1

@@ -136,7 +136,7 @@ describe('configurations that come with the project', () => {
     const [first, ...others] = Object.values<{ image: string }>(services).filter(
       ({ image }) => image === 'tocsin:local',
     )
-    expect(first).toHaveProperty('build')
+    expect(first).toMatchObject({ build: {}, depends_on: { permissions: {} } })
     expect(others).toHaveLength(2)
     for (const other of others) {
       expect(other).not.toHaveProperty('build')

@@ -23,8 +23,10 @@ try {
   const components = sbom()
   assembleInstallation(installation, components)
   make(`${name}.sbom.json`, (path) => writeFileSync(path, components))
+  // macOS has the tar of BSD.
+  const ownedByRoot = process.platform === 'darwin' ? ['--uid=0', '--gid=0'] : ['--owner=0', '--group=0']
   make(`${name}.tar.gz`, (path) =>
-    execFileSync('tar', ['--owner=0', '--group=0', '--numeric-owner', '-czf', path, '-C', work, name]),
+    execFileSync('tar', [...ownedByRoot, '--numeric-owner', '-czf', path, '-C', work, name]),
   )
   if (canBuildDebianPackage())
     make(`tocsin_${version}_${architecture}.deb`, (path) => buildDebianPackage(path, installation, join(work, 'deb')))

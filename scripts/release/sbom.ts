@@ -2,9 +2,9 @@
 // writes the licence of each package that it has taken code from.
 
 import { execFileSync } from 'node:child_process'
-import { globSync, readFileSync, realpathSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { project } from './installation.ts'
+import { nodePackage, project } from './installation.ts'
 
 interface Bom {
   readonly metadata: { readonly component: { readonly 'bom-ref': string } }
@@ -35,8 +35,7 @@ function shippedPackages(): ReadonlySet<string> {
   const bundled = globSync(['dist/licenses/*.md', 'dist/ui/THIRD-PARTY-LICENSES.md'], { cwd: project }).flatMap(
     (path) => Array.from(read(path).matchAll(/^## (\S+) - (\d\S*)/gm), ([, name, version]) => `${name}@${version}`),
   )
-  const node = join(realpathSync(join(project, 'node_modules/.bin/node')), '../..')
-  const copied = [join(project, 'dist/node_modules/better-sqlite3'), node].map((folder) => {
+  const copied = [join(project, 'dist/node_modules/better-sqlite3'), nodePackage()].map((folder) => {
     const { name, version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
     return `${name}@${version}`
   })

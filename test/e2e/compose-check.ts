@@ -18,6 +18,7 @@ const webhook = `http://127.0.0.1:${port('WEBHOOK_PORT', 5001)}`
 
 interface ShownAlert {
   readonly labels: Readonly<Record<string, string>>
+  readonly generatorURL?: string
   readonly status: { readonly inhibitedBy: readonly string[]; readonly silencedBy: readonly string[] }
 }
 interface NotifiedAlert {
@@ -71,6 +72,12 @@ await step('alerts of Prometheus are shown', 60_000, async () => {
   const names = (await alerts()).map(({ labels }) => labels.alertname)
   const missing = ['NodeDown', 'NetworkSlow', 'DiskFillingUp', 'BackupFinished'].filter((name) => !names.includes(name))
   return missing.length === 0 ? undefined : `to see ${missing}, there are: ${names}`
+})
+
+await step('the link Source of an alert opens', 1000, async () => {
+  const source = (await alerts()).find(({ labels }) => labels.alertname === 'NodeDown')?.generatorURL ?? ''
+  // Debian's build of Prometheus has no web page, but it answers.
+  return (await fetch(new URL('/-/ready', source))).ok ? undefined : `Prometheus at ${source}`
 })
 
 await step('the webhook is notified of NodeDown', 60_000, async () =>

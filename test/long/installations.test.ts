@@ -1,11 +1,12 @@
 // Every form in which Tocsin is shipped, installed outside the clone as the guide says. test/e2e/compose-check.ts tests the image.
 
-import { copyFileSync, existsSync, globSync, mkdirSync, readFileSync, statSync, symlinkSync } from 'node:fs'
-import { join } from 'node:path'
+import { chmodSync, copyFileSync, existsSync, globSync, mkdirSync, readFileSync, statSync, symlinkSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { hasNamespaces } from '../support/cluster/namespaces.ts'
 import { nodeExecutable } from '../support/processes/alert-router.ts'
 import { run } from '../support/processes/child-process.ts'
+import { unprivileged } from '../support/processes/ordinary-user.ts'
 import { takesAnAlert } from '../support/processes/takes-an-alert.ts'
 import { type ScratchDirectory, scratchDirectory } from '../support/scratch-directory.ts'
 
@@ -26,13 +27,33 @@ const ofUser = [
 let scratch: ScratchDirectory
 /** Has a PATH with the tools of a shell script, but no Node.js. */
 let withoutNode: readonly string[]
+/** Has a PATH with the oldest Node.js that the README names, and the npm that it comes with. */
+let withOldNode: readonly string[]
 
 beforeAll(async () => {
   scratch = await scratchDirectory()
+  chmodSync(scratch.path, 0o755)
   for (const tool of ['readlink', 'uname']) {
     symlinkSync((await succeed(['sh', '-c', `command -v ${tool}`])).trim(), join(folder('tools'), tool))
   }
   withoutNode = ['env', `PATH=${folder('tools')}`]
+
+  const old = [`node-linux-${process.arch}@20.20.2`, 'npm@10.8.2']
+  await succeed(['npm', 'install', '--prefix', folder('old-node'), '--no-save', '--prefer-offline', ...old])
+  withOldNode = ['env', '-u', 'npm_node_execpath', `PATH=${folder('old-node')}/node_modules/.bin:/usr/bin:/bin`]
+
+  // The working tree, whether it has been committed or not.
+  const git = [
+    'git',
+    `--git-dir=${folder('repository')}/.git`,
+    '-c',
+    'user.name=test',
+    '-c',
+    'user.email=test@example.org',
+  ]
+  await succeed(['git', 'init', folder('repository')])
+  await succeed([...git, '--work-tree=.', 'add', '--all'])
+  await succeed([...git, '--work-tree=.', 'commit', '--quiet', '--message=all'])
 })
 afterAll(() => scratch?.[Symbol.asyncDispose]())
 
@@ -52,7 +73,9 @@ async function succeed(command: readonly string[], cwd = project): Promise<strin
 async function install(name: string, source: string): Promise<string> {
   const cwd = folder(name)
   await scratch.write(`${name}/package.json`, '{"private":true}')
-  expect(await succeed(['npm', 'install', '--prefer-offline', '--no-audit', source], cwd)).not.toContain('EBADENGINE')
+  expect(
+    await succeed([...withOldNode, 'npm', 'install', '--prefer-offline', '--no-audit', source], cwd),
+  ).not.toContain('EBADENGINE')
   return cwd
 }
 
@@ -91,19 +114,48 @@ describe('the tarball of npm', () => {
       expect(await succeed([...command, '--version'], cwd)).toContain('tocsin, version')
   })
 
+  test("without the packaged Node.js, it runs on the system's", async () => {
+    const cwd = await install('omitted', tarball())
+    await succeed(['sh', '-c', 'rm -r node_modules/node-*'], cwd)
+    await takesAnAlert([
+      'env',
+      `PATH=${folder('tools')}:${dirname(nodeExecutable)}`,
+      join(cwd, 'node_modules/.bin/tocsin'),
+    ])
+  })
+
   test('with --global', async () => {
-    await succeed(['npm', 'install', '--global', '--prefer-offline', '--prefix', folder('global'), tarball()])
+    await succeed([
+      ...withOldNode,
+      'npm',
+      'install',
+      '--global',
+      '--prefer-offline',
+      '--prefix',
+      folder('global'),
+      tarball(),
+    ])
     await takesAnAlert([...withoutNode, join(folder('global'), 'bin/tocsin')])
   })
 })
 
+test("the README's first alert arrives in a fresh clone, for an ordinary user with Node.js 20 and npm 10", async () => {
+  const [clone, home] = [join(folder('stranger'), 'my projects/töcsin'), folder('read-only')]
+  await succeed(['git', 'clone', '--quiet', '--config=core.autocrlf=true', folder('repository'), clone])
+  await succeed(['chown', '-R', `${unprivileged}:${unprivileged}`, folder('stranger')])
+  const asStranger = ['setpriv', `--reuid=${unprivileged}`, `--regid=${unprivileged}`, '--clear-groups']
+  const registry = (await succeed(['npm', 'config', 'get', 'registry', '--loglevel=error'])).trim()
+  const environment = [
+    `HOME=${home}`,
+    `npm_config_cache=${home}/.npm`,
+    `npm_config_registry=${registry}`,
+    'NODE_ENV=production',
+  ]
+  const command = [...withOldNode, ...environment, 'node', 'test/e2e/first-alert-check.mjs']
+  expect(await succeed([...asStranger, ...command], clone)).toContain('the first alert has arrived')
+})
+
 test('a git URL', async () => {
-  const repository = join(folder('repository'), '.git')
-  // The working tree, whether it has been committed or not.
-  const git = ['git', `--git-dir=${repository}`, '-c', 'user.name=test', '-c', 'user.email=test@example.org']
-  await succeed(['git', 'init', folder('repository')])
-  await succeed([...git, '--work-tree=.', 'add', '--all'])
-  await succeed([...git, '--work-tree=.', 'commit', '--quiet', '--message=all'])
   const global = await run([
     ...ofUser,
     'npm',

@@ -4,7 +4,7 @@ import { chownSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 
 /** The id of a user and of a group without any rights, on most systems. */
-const unprivileged = 65_534
+export const unprivileged = 65_534
 
 /**
  * If this process runs as root, makes it run as an ordinary user until the returned object is disposed of.

@@ -1,0 +1,58 @@
+name: CI
+
+on:
+  push: { branches: [main] }
+  pull_request:
+
+permissions: { contents: read }
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  readme:
+    name: The README's commands (${{ matrix.os }}, Node.js ${{ matrix.node }})
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest]
+        node: [20, 22, 26]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: { node-version: '${{ matrix.node }}' }
+      - run: node test/e2e/first-alert-check.mjs
+      - run: npm test
+
+  all:
+    name: All tests
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    # The tests install Debian's packages, mount disks, and create network namespaces.
+    container:
+      image: node:26-bookworm
+      options: --privileged --init
+    steps:
+      - uses: actions/checkout@v5
+        # Some tests build the earlier releases.
+        with: { fetch-depth: 0 }
+      - run: git config --system --add safe.directory '*'
+      - uses: mamba-org/setup-micromamba@v2
+        with: { init-shell: none }
+      - run: .ci/run
+
+  demo:
+    name: The demo in Docker Compose
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: { node-version: 26 }
+      - run: docker compose up --detach --build
+      - run: node test/e2e/compose-check.ts
+      - if: failure()
+        run: docker compose logs

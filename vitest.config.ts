@@ -1,10 +1,16 @@
 // Unit tests and tests of the whole app in virtual time run together, then those with real processes, those of the web page in a browser, and
-// those that take long in real time. `npm test` leaves out the last two, except for the pages of alerts and silences; `npm run test:all` has them all.
+// those that take long in real time. `npm test` leaves out the last two, except for the pages of alerts and silences, and whatever is tagged
+// as bulk. `npm run test:all` has them all.
 
 import { defineConfig } from 'vitest/config'
 import { translationPlugins } from './scripts/translation-plugins.ts'
+import { ProgressReporter } from './test/support/progress-reporter.ts'
+import { requirements } from './test/support/requirements.ts'
 
-const realTime = { testTimeout: 120_000, hookTimeout: 120_000, expect: { poll: { timeout: 20_000 } } }
+/** These tests wait for nothing, so they take as long as the machine needs. The limit only ends one that hangs. */
+const virtualTime = { testTimeout: 900_000, hookTimeout: 900_000, sequence: { groupOrder: 0 } }
+
+const realTime = { testTimeout: 180_000, hookTimeout: 180_000, expect: { poll: { timeout: 30_000 } } }
 
 /** More workers than cores, because these tests mostly wait for browsers, servers and timers. */
 const mostlyWaiting = { ...realTime, maxWorkers: 4, sequence: { groupOrder: 1 } }
@@ -19,6 +25,15 @@ const inNamespaces = 'test/long/{cluster-in-kubernetes,systemd}.test.ts'
 
 const mainPages = 'test/browser/{alerts,silences}.test.ts'
 
+// Vitest would keep another value, with which React and the assertions of the sources behave differently.
+process.env.NODE_ENV = 'test'
+
+/** `npm test` sets the variable. */
+const skipsUnmet = process.env.SKIP_UNMET_REQUIREMENTS === '1'
+
+/** The file for a report in JSON, which .ci/run counts. */
+const report = process.env.TEST_REPORT
+
 export default defineConfig({
   plugins: [translationPlugins()],
   test: {
@@ -26,26 +41,27 @@ export default defineConfig({
     maxWorkers: 2,
     // Importing the sources again for each file would take most of the time. No source keeps state at module level.
     isolate: false,
+    reporters: ['minimal', new ProgressReporter(), ...(report === undefined ? [] : ['json'])],
+    ...(report !== undefined && { outputFile: { json: report } }),
+    tags: [
+      { name: 'bulk', description: 'more of what other tests have a sample of, and what waits long in real time' },
+      { name: 'fuzz', description: 'runs for FUZZ_SECONDS' },
+      ...requirements.map(({ tag, description, isMet }) => ({
+        name: tag,
+        description,
+        ...(skipsUnmet && !isMet() && { skip: true }),
+      })),
+    ],
+    coverage: { include: ['src/**/*.{ts,tsx}'], reporter: ['text-summary', 'html', 'lcovonly'] },
     projects: [
-      {
-        extends: true,
-        test: {
-          name: 'unit',
-          include: ['src/**/*.test.ts', 'test/*.test.ts'],
-          // Generous, because a busy machine is no reason to fail.
-          testTimeout: 60_000,
-          sequence: { groupOrder: 0 },
-        },
-      },
+      { extends: true, test: { name: 'unit', include: ['src/**/*.test.ts', 'test/*.test.ts'], ...virtualTime } },
       {
         extends: true,
         test: {
           name: 'app',
           include: ['test/**/*.test.ts'],
           exclude: ['test/*.test.ts', 'test/{e2e,releases,browser,long}/**'],
-          testTimeout: 60_000,
-          hookTimeout: 60_000,
-          sequence: { groupOrder: 0 },
+          ...virtualTime,
         },
       },
       { extends: true, test: { name: 'e2e', include: ['test/{e2e,releases}/**/*.test.ts'], ...mostlyWaiting } },

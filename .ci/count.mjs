@@ -1,6 +1,6 @@
-// Prints `N passed, N failed` from the report that vitest's JSON reporter wrote; exits 1 when anything failed or nothing ran.
+// Prints `N passed, N failed` from reports of Vitest's JSON reporter; exits 1 when anything failed or nothing ran.
 // A file that failed without a failing test (it did not load, a hook threw) counts as one failure; so does a missing report, and so does each
-// skipped test that is not in the list below.
+// test that all reports have skipped and that is not in the list below.
 
 import { readFileSync } from 'node:fs'
 
@@ -12,27 +12,38 @@ const allowedSkips = [
   },
 ]
 
-const { passed, failed, skipped } = count(process.argv[2])
-console.log(`${skipped} skipped`)
-console.log(`${passed} passed, ${failed} failed`)
-process.exitCode = failed === 0 && passed > 0 ? 0 : 1
+const counts = { passed: 0, failed: 0, skipped: 0 }
+/** What has become of each test, in each report that has it. */
+const tests = new Map()
 
-function count(file) {
-  let report
-  try {
-    report = JSON.parse(readFileSync(file, 'utf8'))
-  } catch {
-    return { passed: 0, failed: 1, skipped: 0 }
-  }
-  const counts = { passed: report.numPassedTests, failed: report.numFailedTests, skipped: 0 }
-  for (const { name, status, assertionResults: tests } of report.testResults) {
-    if (status === 'failed' && !tests.some((test) => test.status === 'failed')) counts.failed++
-    const allowed = allowedSkips.find((skip) => name.endsWith(`/${skip.file}`))
-    for (const { fullName } of tests.filter((test) => test.status !== 'passed' && test.status !== 'failed')) {
-      console.log(`skipped: ${name}: ${fullName}: ${allowed?.reason ?? 'this counts as a failure'}`)
-      counts.skipped++
-      if (allowed === undefined) counts.failed++
+for (const report of process.argv.slice(2).map(read)) {
+  if (report === undefined) counts.failed++
+  for (const { name: file, status, assertionResults } of report?.testResults ?? []) {
+    if (status === 'failed' && !assertionResults.some((test) => test.status === 'failed')) counts.failed++
+    for (const [index, { fullName, status }] of assertionResults.entries()) {
+      const key = `${file} ${index}`
+      tests.set(key, { file, fullName, statuses: [...(tests.get(key)?.statuses ?? []), status] })
     }
   }
-  return counts
+}
+for (const { file, fullName, statuses } of tests.values()) {
+  if (statuses.includes('failed')) counts.failed++
+  else if (statuses.includes('passed')) counts.passed++
+  else {
+    const allowed = allowedSkips.find((skip) => file.endsWith(`/${skip.file}`))
+    console.log(`skipped: ${file}: ${fullName}: ${allowed?.reason ?? 'this counts as a failure'}`)
+    counts.skipped++
+    if (allowed === undefined) counts.failed++
+  }
+}
+console.log(`${counts.skipped} skipped`)
+console.log(`${counts.passed} passed, ${counts.failed} failed`)
+process.exitCode = counts.failed === 0 && counts.passed > 0 ? 0 : 1
+
+function read(file) {
+  try {
+    return JSON.parse(readFileSync(file, 'utf8'))
+  } catch {
+    return undefined
+  }
 }

@@ -1,7 +1,6 @@
 // The words that docs/GLOSSARY.md retires appear nowhere else.
 
-import { execFileSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 
@@ -15,7 +14,7 @@ const retired = readFileSync(join(project, glossary), 'utf8')
   .flatMap((line) => line.split('|')[1]!.split(','))
   .map((word) => word.trim())
 
-/** Lines of the tracked text files that contain a word, whatever its case. */
+/** Lines of text files that contain a word, whatever its case. */
 function linesWith(words: readonly string[], files: readonly string[]): readonly string[] {
   const pattern = new RegExp(`\\b(?:${words.join('|')})\\b`, 'i')
   return files.flatMap((file) =>
@@ -25,11 +24,7 @@ function linesWith(words: readonly string[], files: readonly string[]): readonly
   )
 }
 
-const texts = execFileSync('git', ['ls-files', 'src', 'test', 'docs', 'config', 'scripts', '*.md'], {
-  cwd: project,
-  encoding: 'utf8',
-})
-  .split('\n')
+const texts = globSync(['{src,test,docs,config,scripts}/**', '*.md'], { cwd: project })
   .filter((file) => /\.(?:ts|tsx|mjs|sh|css|html|md|ya?ml|json|service)$/.test(file) && file !== glossary)
   // What a release has written stays as it is.
   .filter((file) => !file.startsWith('test/releases/recorded/'))

@@ -10,7 +10,7 @@ metadata:
   name: main
   namespace: monitoring
 spec:
-  image: registry.example.org/tocsin:0.3.0
+  image: registry.example.org/tocsin:0.4.0
   # The compatible version of Alertmanager, by which the Operator chooses flags and validates configurations.
   version: v0.35.1
   # The limits of kube-prometheus are made for Alertmanager, which needs less.

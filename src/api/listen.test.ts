@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { ManualClock } from '../../test/support/manual-clock.ts'
 import { listeningServer, tcp } from '../../test/support/servers/listening-server.ts'
 
-test('several addresses, including IPv6', async () => {
+test('several addresses, including IPv6', { tags: ['ipv6'] }, async () => {
   await using server = await listeningServer({ targets: [tcp('127.0.0.1'), tcp('::1'), tcp('localhost')] })
   const { addresses } = server.listeners
   expect(addresses.map(({ text }) => text.replace(/\d+$/, ''))).toEqual(['127.0.0.1:', '[::1]:', '127.0.0.1:'])

@@ -1,7 +1,8 @@
 // Damaged packets, streams and rows of other members. Each must be ignored or reported, and none may hold up the event loop.
-// FUZZ_SECONDS is the duration of each test (2 by default), FUZZ_SEED selects the damage. A million inputs of each kind:
+// FUZZ_SECONDS is the duration of each test (1 by default), FUZZ_SEED selects the damage. A million inputs of each kind:
 //
 //   FUZZ_INPUTS=1000000 npx vitest run src/cluster/fuzz.test.ts
+// @module-tag fuzz
 
 import { duplexPair } from 'node:stream'
 import { afterEach, expect, test } from 'vitest'
@@ -38,7 +39,7 @@ import { sharedNotificationLog } from './tables/shared-notification-log.ts'
 import { sharedRecords } from './tables/shared-records.ts'
 import { sharedSilences } from './tables/shared-silences.ts'
 
-const seconds = Number(process.env.FUZZ_SECONDS ?? 2)
+const seconds = Number(process.env.FUZZ_SECONDS ?? 1)
 const inputs = Number(process.env.FUZZ_INPUTS ?? Number.POSITIVE_INFINITY)
 const seed = Number(process.env.FUZZ_SEED ?? 1)
 

@@ -1,8 +1,10 @@
 /// <reference lib="dom" />
 // The Alerts page in Chromium, against the built server. Each test is one thing that a person does.
+// @module-tag browser
 
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { bulk } from '../support/bulk.ts'
 import { openPage, type PageFixture, pageFixture, seriousFaults } from '../support/page-fixture.ts'
 import { startRouterProcess } from '../support/processes/alert-router.ts'
 import { freePort } from '../support/processes/free-port.ts'
@@ -120,7 +122,7 @@ describe('the list', () => {
     expect(opened.complaints).toEqual([])
   })
 
-  test('shows the details of an alert in place, with labels that filter', async () => {
+  test('shows the details of an alert in place, with labels that filter', bulk, async () => {
     await using opened = await fixture.open('/alerts')
     const { page } = opened
     await linesOf(page).first().click()
@@ -192,7 +194,7 @@ describe('the filter bar', () => {
     await expect.poll(() => hash(page)).toBe('#/silences/new?filter={team="db",instance!~".*7"}&listed=all')
   })
 
-  test('marks a syntax error, and applies the other matchers', async () => {
+  test('marks a syntax error, and applies the other matchers', bulk, async () => {
     await using opened = await fixture.open('/alerts?filter={severity="critical"}')
     const { page } = opened
     await filterOf(page).fill('instance=~"("')
@@ -204,7 +206,7 @@ describe('the filter bar', () => {
     await expect.poll(() => linesOf(page).count()).toBe(3)
   })
 
-  test('offers to remove matchers when nothing matches', async () => {
+  test('offers to remove matchers when nothing matches', bulk, async () => {
     await using opened = await fixture.open('/alerts?filter={severity="critical",cluster="mars"}')
     const { page } = opened
     await page.getByText('3 alerts').waitFor()
@@ -233,7 +235,7 @@ test.each([
   await expect.poll(titles).toEqual(expected)
 })
 
-test('receiver, grouping and order are stored in the URL', async () => {
+test('receiver, grouping and order are stored in the URL', bulk, async () => {
   await using opened = await fixture.open('/alerts')
   const { page } = opened
   await page.getByLabel('Receiver', { exact: true }).selectOption('db')
@@ -245,7 +247,7 @@ test('receiver, grouping and order are stored in the URL', async () => {
   await expect.poll(() => titlesOf(page)).toHaveLength(2)
 })
 
-test('keyboard shortcuts, help and command palette', async () => {
+test('keyboard shortcuts, help and command palette', bulk, async () => {
   await using opened = await fixture.open('/alerts')
   const { page } = opened
   await linesOf(page).first().waitFor()
@@ -281,7 +283,7 @@ test('keyboard shortcuts, help and command palette', async () => {
   await page.waitForURL(/#\/routes$/)
 })
 
-test('time zone and theme are persisted', async () => {
+test('time zone and theme are persisted', bulk, async () => {
   await using opened = await fixture.open('/alerts', { timezoneId: 'Asia/Tokyo' })
   const { page } = opened
   await linesOf(page).first().click()
@@ -297,7 +299,7 @@ test.each([
   ['light', { colorScheme: 'light' }],
   ['dark', { colorScheme: 'dark' }],
   ['phone', { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true }],
-] as const)('axe reports nothing serious: %s', async (_, options) => {
+] as const)('axe reports nothing serious: %s', bulk, async (_, options) => {
   await using opened = await fixture.open(
     '/alerts?silenced=true&inhibited=true&muted=true&filter={cluster=~".+"}',
     options,
@@ -353,7 +355,7 @@ test('hostile labels stay text: no script runs, and only harmless URLs become li
   expect(opened.complaints).toEqual([])
 })
 
-test('without alerts: how to send one, and later when the last one resolved', async () => {
+test('without alerts: how to send one, and later when the last one resolved', bulk, async () => {
   await using quiet = await pageFixture({ configuration })
   await using opened = await quiet.open('/alerts')
   const { page } = opened
@@ -365,7 +367,7 @@ test('without alerts: how to send one, and later when the last one resolved', as
   await page.getByText(/The last one resolved .* ago/).waitFor()
 })
 
-test('while the server is down the page keeps its data, and afterwards it marks restored alerts', async () => {
+test('while the server is down the page keeps its data, and afterwards it marks restored alerts', bulk, async () => {
   await using scratch = await scratchDirectory()
   const configFile = await scratch.write('alertmanager.yml', configuration)
   const port = await freePort()
@@ -401,7 +403,7 @@ test('while the server is down the page keeps its data, and afterwards it marks 
   expect(await linesOf(page).count()).toBe(1)
 })
 
-test('below a prefix', async () => {
+test('below a prefix', bulk, async () => {
   await using prefixed = await pageFixture({ configuration, prefix: '/am/x' })
   await using opened = await openPage(prefixed.browser, `${prefixed.router.url}/am/x/#/alerts`)
   await opened.page.getByRole('heading', { name: 'All quiet' }).waitFor()

@@ -1,8 +1,10 @@
 /// <reference lib="dom" />
 // The Silences page in Chromium, against the built server. Each test is one thing that a person does.
+// @module-tag browser
 
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { bulk } from '../support/bulk.ts'
 import { type PageFixture, pageFixture, seriousFaults } from '../support/page-fixture.ts'
 
 const configuration = `
@@ -96,7 +98,7 @@ describe('the list', () => {
     expect(opened.complaints).toEqual([])
   })
 
-  test('search, creator and order are stored in the URL', async () => {
+  test('search, creator and order are stored in the URL', bulk, async () => {
     await using opened = await fixture.open('/silences')
     const { page } = opened
     await lines(page).first().waitFor()
@@ -139,7 +141,7 @@ describe('the list', () => {
     expect(opened.complaints).toEqual([])
   })
 
-  test('silences of others appear, and disappear when they expire', async () => {
+  test('silences of others appear, and disappear when they expire', bulk, async () => {
     await using opened = await fixture.open('/silences')
     const { page } = opened
     await lines(page).first().waitFor()
@@ -149,7 +151,7 @@ describe('the list', () => {
     await lineOf(page, 'Elsewhere').waitFor({ state: 'detached' })
   })
 
-  test('a silence leaves the active ones when it ends', async () => {
+  test('a silence leaves the active ones when it ends', bulk, async () => {
     await using opened = await fixture.open('/silences')
     await silence({ matchers: { alertname: 'Short' }, hours: 4 / 3600 })
     await lineOf(opened.page, 'Short').waitFor()
@@ -175,7 +177,7 @@ describe('the actions', () => {
     await expire(id)
   })
 
-  test('extend until 9:00, but never shorten', async () => {
+  test('extend until 9:00, but never shorten', bulk, async () => {
     const id = await silence({ matchers: { alertname: 'Night' }, hours: 0.1 })
     // A zone in which it is 3 a.m.
     const threeOClock = Math.floor(Date.now() / hour) * hour
@@ -208,7 +210,7 @@ describe('the actions', () => {
     await expire(again)
   })
 
-  test('Undo stays while it has the pointer or the focus', async () => {
+  test('Undo stays while it has the pointer or the focus', bulk, async () => {
     const id = await silence({ matchers: { alertname: 'Slow' } })
     await using opened = await fixture.open('/silences?search=Slow')
     const { page } = opened
@@ -230,7 +232,7 @@ describe('the actions', () => {
     expect((await read(id)).status.state).toBe('expired')
   })
 
-  test('several silences at once', async () => {
+  test('several silences at once', bulk, async () => {
     const ids = await Promise.all([1, 2, 3].map((index) => silence({ matchers: { alertname: `Bulk${index}` } })))
     await using opened = await fixture.open('/silences?search=Bulk')
     const { page } = opened
@@ -250,7 +252,7 @@ describe('the actions', () => {
     for (const line of await lines(page).all()) await expire((await line.getAttribute('data-silence')) ?? '')
   })
 
-  test('keyboard shortcuts', async () => {
+  test('keyboard shortcuts', bulk, async () => {
     const ids = await Promise.all(
       ['KeyA', 'KeyB'].map((alertname, index) => silence({ matchers: { alertname }, hours: index + 1 })),
     )
@@ -274,7 +276,7 @@ describe('the actions', () => {
     for (const id of ids) await expire(id)
   })
 
-  test('never revives a silence that someone else has expired', async () => {
+  test('never revives a silence that someone else has expired', bulk, async () => {
     const id = await silence({ matchers: { alertname: 'Race' } })
     await using opened = await fixture.open('/silences?search=Race')
     const { page } = opened
@@ -288,7 +290,7 @@ describe('the actions', () => {
     expect((await read(id)).status.state).toBe('expired')
   })
 
-  test('explains a failure while the server is unreachable', async () => {
+  test('explains a failure while the server is unreachable', bulk, async () => {
     const id = await silence({ matchers: { alertname: 'Away' } })
     await using opened = await fixture.open('/silences?search=Away')
     const { page } = opened
@@ -309,7 +311,7 @@ describe('the actions', () => {
   })
 })
 
-describe('accessibility', () => {
+describe('accessibility', bulk, () => {
   test.each([
     ['light', { width: 1280, height: 800 }],
     ['dark', { width: 1280, height: 800 }],
@@ -340,7 +342,7 @@ describe('accessibility', () => {
   })
 })
 
-test('hostile text stays text in every field', async () => {
+test('hostile text stays text in every field', bulk, async () => {
   const hostile = [
     '<img src=x onerror=alert(1)>',
     '"><script>alert(2)</script>',

@@ -1,8 +1,10 @@
 // Starts Tocsin on the data directory of a real Alertmanager. Its silences are there, no notification is repeated, and
 // alerts that it has notified of are resolved.
+// @module-tag alertmanager
 
 import { cp } from 'node:fs/promises'
 import { expect, test } from 'vitest'
+import { bulk } from '../support/bulk.ts'
 import { dataDirectory, startRouter } from '../support/processes/alert-router.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 import { openWebhookSink } from '../support/servers/webhook-sink.ts'
@@ -96,7 +98,7 @@ const incidents: readonly {
   },
 ]
 
-test('incidents that Alertmanager opened are closed under their own keys, and not opened again', async () => {
+test('incidents that Alertmanager opened are closed under their own keys, and not opened again', bulk, async () => {
   await using scratch = await scratchDirectory()
   await using sink = await openWebhookSink()
   const configFile = await scratch.write(

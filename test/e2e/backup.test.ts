@@ -6,6 +6,7 @@ import { expect, test } from 'vitest'
 import { type Installation, install, use } from '../releases/installation.ts'
 import { mustRun, today } from '../releases/release.ts'
 import { readStoredState } from '../releases/stored-state.ts'
+import { bulk } from '../support/bulk.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 
 const guide = readFileSync(join(today.directory, 'docs/guides/operating.md'), 'utf8')
@@ -20,7 +21,7 @@ async function stateOf(server: Installation) {
   return { alerts, silences, schedules, acknowledgements, escalations, deadLetters: ids, history: entries }
 }
 
-test('a restored server has the state of the backup, and nothing of the time after it', async () => {
+test('a restored server has the state of the backup, and nothing of the time after it', bulk, async () => {
   await using folder = await scratchDirectory()
   await using original = await install(today, folder.path)
   await use(original, folder.path)

@@ -1,4 +1,5 @@
 // Three Tocsins that reach each other only through a real Redis server.
+// @module-tag redis
 
 import { expect, test } from 'vitest'
 import { startRedisServer } from '../support/processes/redis-server.ts'

@@ -1,4 +1,5 @@
 // Receivers by name, with a DNS server that never answers for some of them. The server gets a resolv.conf of its own through a mount namespace.
+// @module-tag root
 
 import { expect, test } from 'vitest'
 import { serverCommand, startRouter } from '../support/processes/alert-router.ts'
@@ -7,7 +8,7 @@ import { startDnsServer } from '../support/servers/dns-server.ts'
 import { openWebhookSink } from '../support/servers/webhook-sink.ts'
 
 /** Only root may listen on port 53 and mount. resolv.conf has no place for another port. */
-test.runIf(process.getuid?.() === 0)('names that no DNS server answers for delay no other receiver', async () => {
+test('names that no DNS server answers for delay no other receiver', async () => {
   const host = '127.0.0.77'
   await using _dns = await startDnsServer((query) => (query === 'A alive.tocsin.test' ? ['127.0.0.1'] : 'silent'), {
     host,

@@ -104,24 +104,27 @@ const faults: readonly Fault[] = [
   },
 ]
 
-const cases = faults.flatMap((fault) => engines.map((engine) => ({ ...fault, engine })))
+for (const engine of engines)
+  test.concurrent.each(faults)(
+    `${engine}: $name`,
+    { tags: [engine] },
+    async ({ flags, commands = [], url, prepare, problem }) => {
+      await using scratch = await scratchDirectory()
+      await using server = await startRedisServer(scratch, { engine, flags: flags ?? [] })
+      for (const command of commands) await server.command(...command)
+      prepare?.(server)
+      await using member = openEngineMember('a', url?.(server.port) ?? `redis://127.0.0.1:${server.port}`)
+      const { cluster, connected } = member
+      const found = await connected
+      expect(found?.slice(0, problem?.length)).toBe(problem)
+      expect(`${found}`).not.toContain('secret')
+      expect(cluster.problem === undefined).toBe(problem === undefined)
+      // Ends when the member may notify.
+      while (!((await cluster.turns.take('key')) ?? true)) expect(cluster.state).toBe('ready')
+    },
+  )
 
-test.concurrent.each(cases)('$engine: $name', async ({ engine, flags, commands = [], url, prepare, problem }) => {
-  await using scratch = await scratchDirectory()
-  await using server = await startRedisServer(scratch, { engine, flags: flags ?? [] })
-  for (const command of commands) await server.command(...command)
-  prepare?.(server)
-  await using member = openEngineMember('a', url?.(server.port) ?? `redis://127.0.0.1:${server.port}`)
-  const { cluster, connected } = member
-  const found = await connected
-  expect(found?.slice(0, problem?.length)).toBe(problem)
-  expect(`${found}`).not.toContain('secret')
-  expect(cluster.problem === undefined).toBe(problem === undefined)
-  // Ends when the member may notify.
-  while (!((await cluster.turns.take('key')) ?? true)) expect(cluster.state).toBe('ready')
-})
-
-test('a row that could not be written is a problem until it was written', async () => {
+test('a row that could not be written is a problem until it was written', { tags: ['redis'] }, async () => {
   await using scratch = await scratchDirectory()
   await using server = await startRedisServer(scratch)
   const rows = '{tocsin}:rows:notification log'
@@ -134,7 +137,7 @@ test('a row that could not be written is a problem until it was written', async 
   await expect.poll(() => member.problems).toEqual([expect.stringContaining('data of another program'), undefined])
 })
 
-test('a row that the server has evicted is written again', async () => {
+test('a row that the server has evicted is written again', { tags: ['redis'] }, async () => {
   await using scratch = await scratchDirectory()
   await using server = await startRedisServer(scratch)
   const [url, rows] = [`redis://127.0.0.1:${server.port}`, '{tocsin}:rows:notification log']
@@ -147,6 +150,20 @@ test('a row that the server has evicted is written again', async () => {
   // After an interruption, the members compare all rows at once instead of within a minute.
   await server.command('CLIENT', 'KILL', 'TYPE', 'normal')
   await expect.poll(() => b.log.texts).toEqual(['key: text'])
+})
+
+test('a member that lags behind does not replace a later entry of the log', { tags: ['redis'] }, async () => {
+  await using scratch = await scratchDirectory()
+  await using server = await startRedisServer(scratch)
+  await using member = openEngineMember('a', `redis://127.0.0.1:${server.port}`)
+  await member.connected
+  const versionOf = (key: string) => server.command('HGET', '{tocsin}:versions:notification log', key)
+  // Another member's entry, of which the stream has not brought word yet.
+  await server.command('HSET', '{tocsin}:versions:notification log', 'key', 'Infinity 2')
+  member.log.set('key', 'earlier')
+  member.log.set('written after it', 'text')
+  await expect.poll(() => versionOf('written after it')).toBe('Infinity 1')
+  expect(await versionOf('key')).toBe('Infinity 2')
 })
 
 test.each([
@@ -166,7 +183,7 @@ test.each([
   expect(socket.servername).toBe(expected)
 })
 
-test('with TLS, a member trusts the authorities in SSL_CERT_FILE', async () => {
+test('with TLS, a member trusts the authorities in SSL_CERT_FILE', { tags: ['redis'] }, async () => {
   await using scratch = await scratchDirectory()
   const { cert, key } = createCertificate({ name: 'cache', for: ['127.0.0.1'] })
   await using server = createServer({ cert, key }).listen(0, '127.0.0.1')
@@ -184,7 +201,7 @@ test('with TLS, a member trusts the authorities in SSL_CERT_FILE', async () => {
   expect(router.process.output()).not.toMatch(/certificate/)
 })
 
-test('a member that was busy for three seconds goes on with the engine', async () => {
+test('a member that was busy for three seconds goes on with the engine', { tags: ['redis'] }, async () => {
   await using scratch = await scratchDirectory()
   await using server = await startRedisServer(scratch)
   await using member = openEngineMember('a', `redis://127.0.0.1:${server.port}`)

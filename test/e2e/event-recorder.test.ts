@@ -1,4 +1,5 @@
 // The event recorder writes the same events as that of the real Alertmanager, which runs beside it with the same configuration.
+// @module-tag alertmanager
 
 import { expect, test } from 'vitest'
 import { record } from '../support/recorded-events.ts'

@@ -3,6 +3,7 @@
 import { hashSync } from 'bcryptjs'
 import { expect, test } from 'vitest'
 import { tocsinRoot } from '../../src/api/api-route.ts'
+import { bulkIf } from '../support/bulk.ts'
 import { basic, bearer, mutualTls, securedServer, tokenEntries, tokenOf } from '../support/identity/secured-server.ts'
 import { signingKey, tokenIssuer } from '../support/identity/token-issuer.ts'
 import type { KeyAndCertificate } from '../support/servers/certificates.ts'
@@ -68,9 +69,14 @@ interface Client {
   readonly certificate?: KeyAndCertificate
 }
 
-test.for(Object.entries(protocols))(
-  'every route, method, identity and role over %s',
-  async ([, { isTls, open }], { annotate }) => {
+const runs = [
+  { over: 'HTTP/1.1', identities: 'tokens', isBulk: false },
+  ...Object.keys(protocols).map((over) => ({ over, identities: 'all identities', isBulk: true })),
+]
+
+for (const { over, identities, isBulk } of runs)
+  test(`every route, method and role with ${identities} over ${over}`, bulkIf(isBulk), async () => {
+    const { isTls, open } = protocols[over as keyof typeof protocols]
     await using issuer = await tokenIssuer()
     const config = (bound: readonly string[], tls: boolean) => {
       const sources = [
@@ -120,7 +126,9 @@ test.for(Object.entries(protocols))(
       .flatMap((route) => methods.map((method) => ({ route, method, line: `${method} ${route.path}` })))
       .sort((a, b) => Number(a.line === 'POST /-/logout') - Number(b.line === 'POST /-/logout'))
     const wrong: string[] = []
-    for (const { kind, user, headers = {}, certificate } of clients) {
+    for (const { kind, user, headers = {}, certificate } of clients.filter(
+      ({ kind }) => isBulk || kind.endsWith('token'),
+    )) {
       using send = open(server.port, certificate)
       for (const { route, method, line } of requests) {
         const status = await send({ method, headers, path: route.path.replace(/:\w+/, '0'.repeat(32)) })
@@ -134,6 +142,4 @@ test.for(Object.entries(protocols))(
       }
     }
     expect(wrong).toEqual([])
-    await annotate(`${clients.length} clients × ${routes.length} paths × ${methods.length} methods`)
-  },
-)
+  })

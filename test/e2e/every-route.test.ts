@@ -2,6 +2,7 @@
 
 import { hashSync } from 'bcryptjs'
 import { expect, test } from 'vitest'
+import { bulkIf } from '../support/bulk.ts'
 import { securedServer } from '../support/identity/secured-server.ts'
 import { methods, protocols } from '../support/servers/status-clients.ts'
 
@@ -76,19 +77,20 @@ const credentials = {
   right: `Basic ${btoa('alice:secret')}`,
 }
 
-test.each(Object.entries(protocols))('every route over %s', async (_, { isTls, open }) => {
-  await using server = await securedServer(
-    (isTls ? 'tls_server_config: {cert_file: server.crt, key_file: server.key}\n' : '') + users,
-  )
-  using send = open(server.port)
-  for (const [route, expected] of Object.entries(statuses)) {
-    const path = route.replace(/:\w+/, '00000000-0000-4000-8000-000000000000')
-    for (const [kind, authorization] of Object.entries(credentials)) {
-      const found: number[] = []
-      for (const method of methods)
-        found.push(await send({ method, path, headers: authorization === undefined ? {} : { authorization } }))
-      const isAllowed = kind === 'right' || path === '/-/healthy'
-      expect([route, kind, ...found]).toEqual([route, kind, ...(isAllowed ? expected : expected.map(() => 401))])
+for (const [name, { isTls, open }] of Object.entries(protocols))
+  test(`every route over ${name}`, bulkIf(isTls), async () => {
+    await using server = await securedServer(
+      (isTls ? 'tls_server_config: {cert_file: server.crt, key_file: server.key}\n' : '') + users,
+    )
+    using send = open(server.port)
+    for (const [route, expected] of Object.entries(statuses)) {
+      const path = route.replace(/:\w+/, '00000000-0000-4000-8000-000000000000')
+      for (const [kind, authorization] of Object.entries(credentials)) {
+        const found: number[] = []
+        for (const method of methods)
+          found.push(await send({ method, path, headers: authorization === undefined ? {} : { authorization } }))
+        const isAllowed = kind === 'right' || path === '/-/healthy'
+        expect([route, kind, ...found]).toEqual([route, kind, ...(isAllowed ? expected : expected.map(() => 401))])
+      }
     }
-  }
-})
+  })

@@ -1,4 +1,5 @@
 // Fallbacks, digests and heartbeats with real processes: after kill -9, and in clusters.
+// @module-tag bulk
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { test } from 'vitest'

@@ -1,4 +1,5 @@
 // A real Prometheus whose rule fires and resolves, with the built server as its alerting target.
+// @module-tag prometheus
 
 import { expect, test } from 'vitest'
 import { routerUnderTest, startRouter } from '../support/processes/alert-router.ts'

@@ -2,13 +2,14 @@
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'
+import { bulk } from '../support/bulk.ts'
 import { serverCommand, startRouterProcess } from '../support/processes/alert-router.ts'
 import { run } from '../support/processes/child-process.ts'
 import { freePort } from '../support/processes/free-port.ts'
 import { startRun } from '../support/processes/start-run.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 
-test('ready within five seconds with 10,000 alerts in as many groups, and 10,000 silences', async () => {
+test('ready within five seconds with 10,000 alerts in as many groups, and 10,000 silences', bulk, async () => {
   const { cpu } = await startRun({ alerts: 10_000, groups: 10_000, silences: 10_000 })
   // CPU time, since the elapsed time depends on the load of the machine.
   expect(cpu).toBeGreaterThan(0)
@@ -30,7 +31,7 @@ test.each([0, 50, 100, 150, 200, 300, 500])('SIGTERM after %i ms ends it at any 
   ]).toContainEqual(await child.exited)
 })
 
-test('a storage directory that cannot be created ends the start with one error', async () => {
+test('a storage directory that cannot be created ends the start with one error', { tags: ['linux'] }, async () => {
   await using scratch = await scratchDirectory()
   const configFile = await scratch.write('a.yml', 'route: { receiver: a }\nreceivers: [{ name: a }]\n')
   await using child = startRouterProcess('tocsin', { configFile, directory: '/proc/1', port: await freePort() })

@@ -57,14 +57,15 @@ function ancestors(span: CollectedSpan, spans: readonly CollectedSpan[]): readon
 const authority = createCertificate({ name: 'authority' })
 const certificate = createCertificate({ name: 'collector', for: ['collector.example'], issuer: authority })
 
-test.each([
+for (const { kind, protocol, tracing, ...more } of [
   { kind: 'alertmanager', protocol: 'grpc', tracing: 'insecure: true' },
   { kind: 'tocsin', protocol: 'grpc', tracing: 'insecure: true' },
   { kind: 'tocsin', protocol: 'grpc', tracing: 'compression: gzip', tls: true },
   { kind: 'tocsin', protocol: 'http', tracing: 'insecure: true, client_type: http, compression: gzip' },
-] as const)(
-  '$kind sends the trace of an alert over $protocol, $tracing',
-  async ({ kind, protocol, tracing, ...more }) => {
+] as const)
+  test(`${kind} sends the trace of an alert over ${protocol}, ${tracing}`, {
+    tags: kind === 'alertmanager' ? [kind] : [],
+  }, async () => {
     const tls = 'tls' in more ? certificate : undefined
     await using collector = await openTraceCollector({ protocol, ...(tls && { tls }) })
     await using scratch = await scratchDirectory()
@@ -121,8 +122,7 @@ test.each([
       expect(JSON.stringify(spans, (_, value) => (typeof value === 'bigint' ? `${value}` : value))).not.toContain(
         's3cret',
       )
-  },
-)
+  })
 
 test.each(['dns:///', 'passthrough:///'])('the endpoint is a target of gRPC: %sHOST:PORT', async (scheme) => {
   await using collector = await openTraceCollector({ protocol: 'grpc' })
@@ -130,7 +130,7 @@ test.each(['dns:///', 'passthrough:///'])('the endpoint is a target of gRPC: %sH
   expect(collector.spans).not.toEqual([])
 })
 
-test.runIf(process.getuid?.() === 0)('the endpoint of gRPC keeps port 80', async () => {
+test('the endpoint of gRPC keeps port 80', { tags: ['root'] }, async () => {
   await using collector = await openTraceCollector({ protocol: 'grpc', address: '127.0.0.79:80' })
   await traceOneAlert('tocsin', collector, 'insecure: true')
   expect(collector.spans).not.toEqual([])

@@ -1,6 +1,7 @@
 // Nights of an on-call team, with everything that each person gets. `a` is the first line, and `b` the second, after 15 minutes.
 
 import { describe, expect, test } from 'vitest'
+import { bulk } from '../support/bulk.ts'
 import {
   alert,
   type ConfigParts,
@@ -175,7 +176,7 @@ describe('a problem that outlasts --data.retention', () => {
       .map((line) => line.split(' ')[1])
       .toSorted()
 
-  test('is closed at the shift before, and at its step', async () => {
+  test('is closed at the shift before, and at its step', bulk, async () => {
     expect(await endsOf(team({ ...slow, routes }, { time_intervals }), {})).toEqual(['/a', '/b', '/c'])
   })
 

@@ -92,13 +92,10 @@ receivers: [{ name: a, webhook_configs: [{ url: '${receiver.url}' }] }]`,
   },
 )
 
-test('on a volume as small as its limit, the history leaves room for silences, and gives way to others', async ({
-  skip,
-}) => {
+test('on a volume as small as its limit, the history leaves room for silences, and gives way to others', async () => {
   await using scratch = await scratchDirectory()
   const data = dataDirectory('tocsin', scratch.path)
   await using disk = await mountSmallDisk(data, { size: '24m' })
-  if (disk === undefined) return skip('a disk cannot be mounted here: that needs root on Linux')
   const receiver = await recordingServer()
   const configFile = await scratch.write(
     'a.yml',

@@ -8,6 +8,7 @@ import { createApp } from '../../src/app/create-app.ts'
 import { parseOptions } from '../../src/app/options.ts'
 import { systemPorts } from '../../src/app/ports.ts'
 import { hour, minute } from '../../src/model/time/instant.ts'
+import { bulkIf } from '../support/bulk.ts'
 import { ManualClock } from '../support/manual-clock.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 import { mustRun, recordedReleases, recordings } from './release.ts'
@@ -40,66 +41,69 @@ async function start(folder: string, clock: ManualClock) {
 
 const fingerprintOf = ({ fingerprint }: { fingerprint?: string }) => fingerprint
 
-describe.each(recordedReleases())('the data directory of %s', (release) => {
-  describe.each(signals)('after %s', (signal) => {
-    const recording: StateRecording = JSON.parse(readFileSync(join(recordings, release, `${signal}.json`), 'utf8'))
-    const hasAdditions = recording.history !== undefined
+for (const release of recordedReleases())
+  describe(`the data directory of ${release}`, bulkIf(release !== recordedReleases().at(-1)), () => {
+    describe.each(signals)('after %s', (signal) => {
+      const recording: StateRecording = JSON.parse(readFileSync(join(recordings, release, `${signal}.json`), 'utf8'))
+      const hasAdditions = recording.history !== undefined
 
-    async function unpack() {
-      const scratch = await scratchDirectory()
-      await mustRun(['tar', '-xzf', join(recordings, release, `${signal}.tar.gz`), '--no-same-owner'], scratch.path)
-      return Object.assign(scratch, { clock: new ManualClock(Date.parse(recording.at)) })
-    }
-
-    test('opens whole and without a complaint, and again after that', async () => {
-      await using folder = await unpack()
-      for (const _ of ['migrating', 'migrated']) {
-        await using server = await start(folder.path, folder.clock)
-        const burst = new Set((await server.get('/api/v2/alerts?filter=alertname=Burst')).map(fingerprintOf))
-        const state = await readStoredState(async (path) => {
-          const body = await server.get(path)
-          return Array.isArray(body) ? body.filter((item) => !burst.has(fingerprintOf(item))) : body
-        })
-        // After a start, group_wait counts from the arrival of the alert, which may be a millisecond before its group was opened.
-        const timers = Object.entries(recording.state.timers).map(([group, at]) => [group, expect.closeTo(at, -1)])
-        expect(state).toMatchObject({ ...recording.state, timers: Object.fromEntries(timers) })
-        // The recorded configurations have an unused receiver, a heartbeat on a route with steps, or a part with a mistake.
-        expect(
-          server.log.filter((line) => !/level=INFO|no route uses|escalates the heartbeat|conf\.d\/db\.yml/.test(line)),
-        ).toEqual([])
-        expect(burst.size).toBe(hasAdditions ? burstSize : 0)
-        if (!hasAdditions) continue
-        const history = async (query: string) =>
-          (await server.get(`/api/tocsin/v1/history?limit=1000&${query}`)).entries
-        // An entry may have been extended after it was recorded, and its text is not stored.
-        const entries = recording.history?.map(({ text: _, times: __, until: ___, ...stored }) => stored) ?? []
-        expect((await history('')).slice(-entries.length)).toMatchObject(entries)
-        expect(await history('filter=alertname=Burst&kind=alert firing')).toHaveLength(burstSize)
+      async function unpack() {
+        const scratch = await scratchDirectory()
+        await mustRun(['tar', '-xzf', join(recordings, release, `${signal}.tar.gz`), '--no-same-owner'], scratch.path)
+        return Object.assign(scratch, { clock: new ManualClock(Date.parse(recording.at)) })
       }
-    })
 
-    test('sends what was due once, and nothing that was sent before', async () => {
-      await using folder = await unpack()
-      await using server = await start(folder.path, folder.clock)
-      await folder.clock.advance(19 * minute)
-      expect(server.sent).not.toContain('/patient Waiting firing')
-      const payload = [{ labels: { alertname: 'New', team: 'db' }, endsAt: '2999-01-01T00:00:00Z' }]
-      await server.app.server.inject({ method: 'POST', url: '/api/v2/alerts', payload })
-      await folder.clock.advance(25 * hour)
-      expect(server.sent.toSorted()).toEqual(
-        [
-          ...[
-            '/chat Recovered resolved',
-            '/patient Waiting firing',
-            '/refusing Refused firing',
-            '/down Undelivered firing',
-          ],
-          ...(hasAdditions
-            ? ['/limited TocsinDigest firing', '/limited Held firing', '/db New firing']
-            : ['/chat New firing']),
-          ...(JSON.stringify(recording.state.alerts).includes('"OnCall"') ? ['/on-call-b OnCall firing'] : []),
-        ].sort(),
-      )
+      test('opens whole and without a complaint, and again after that', async () => {
+        await using folder = await unpack()
+        for (const _ of ['migrating', 'migrated']) {
+          await using server = await start(folder.path, folder.clock)
+          const burst = new Set((await server.get('/api/v2/alerts?filter=alertname=Burst')).map(fingerprintOf))
+          const state = await readStoredState(async (path) => {
+            const body = await server.get(path)
+            return Array.isArray(body) ? body.filter((item) => !burst.has(fingerprintOf(item))) : body
+          })
+          // After a start, group_wait counts from the arrival of the alert, which may be a millisecond before its group was opened.
+          const timers = Object.entries(recording.state.timers).map(([group, at]) => [group, expect.closeTo(at, -1)])
+          expect(state).toMatchObject({ ...recording.state, timers: Object.fromEntries(timers) })
+          // The recorded configurations have an unused receiver, a heartbeat on a route with steps, or a part with a mistake.
+          expect(
+            server.log.filter(
+              (line) => !/level=INFO|no route uses|escalates the heartbeat|conf\.d\/db\.yml/.test(line),
+            ),
+          ).toEqual([])
+          expect(burst.size).toBe(hasAdditions ? burstSize : 0)
+          if (!hasAdditions) continue
+          const history = async (query: string) =>
+            (await server.get(`/api/tocsin/v1/history?limit=1000&${query}`)).entries
+          // An entry may have been extended after it was recorded, and its text is not stored.
+          const entries = recording.history?.map(({ text: _, times: __, until: ___, ...stored }) => stored) ?? []
+          expect((await history('')).slice(-entries.length)).toMatchObject(entries)
+          expect(await history('filter=alertname=Burst&kind=alert firing')).toHaveLength(burstSize)
+        }
+      })
+
+      test('sends what was due once, and nothing that was sent before', bulkIf(signal === 'SIGTERM'), async () => {
+        await using folder = await unpack()
+        await using server = await start(folder.path, folder.clock)
+        await folder.clock.advance(19 * minute)
+        expect(server.sent).not.toContain('/patient Waiting firing')
+        const payload = [{ labels: { alertname: 'New', team: 'db' }, endsAt: '2999-01-01T00:00:00Z' }]
+        await server.app.server.inject({ method: 'POST', url: '/api/v2/alerts', payload })
+        await folder.clock.advance(25 * hour)
+        expect(server.sent.toSorted()).toEqual(
+          [
+            ...[
+              '/chat Recovered resolved',
+              '/patient Waiting firing',
+              '/refusing Refused firing',
+              '/down Undelivered firing',
+            ],
+            ...(hasAdditions
+              ? ['/limited TocsinDigest firing', '/limited Held firing', '/db New firing']
+              : ['/chat New firing']),
+            ...(JSON.stringify(recording.state.alerts).includes('"OnCall"') ? ['/on-call-b OnCall firing'] : []),
+          ].sort(),
+        )
+      })
     })
   })
-})

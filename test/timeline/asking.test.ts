@@ -1,6 +1,7 @@
 // Reading changes nothing: with or without explanations, about any time, the same notifications follow.
 
 import { expect, test } from 'vitest'
+import { bulkIf } from '../support/bulk.ts'
 import { randomNumbers } from '../support/random.ts'
 import { scenarioConfig, scenarioEnd, scenarioSteps } from '../support/timeline/random-scenario.ts'
 import { timeline } from '../support/timeline/timeline.ts'
@@ -44,24 +45,25 @@ test('a question about a time after the start of a silence does not start it', a
     .sends('30s /a first notification: A')
 })
 
-test.each([1, 2, 3])('random questions change no notification of scenario %i', async (seed) => {
-  const random = randomNumbers(seed)
-  const questions = Array.from({ length: 1000 }, () => {
-    const second = random(scenarioEnd)
-    const ahead = random([60, 600, 90 * 86_400][random(3)] as number)
-    const labels = `alertname="${'ABCDE'[random(5)]}",team="${'abcd'[random(4)]}",instance="1"`
-    return at(second, explain(labels, second + ahead))
+for (const seed of [1, 2, 3])
+  test(`random questions change no notification of scenario ${seed}`, bulkIf(seed > 1), async () => {
+    const random = randomNumbers(seed)
+    const questions = Array.from({ length: 1000 }, () => {
+      const second = random(scenarioEnd)
+      const ahead = random([60, 600, 90 * 86_400][random(3)] as number)
+      const labels = `alertname="${'ABCDE'[random(5)]}",team="${'abcd'[random(4)]}",instance="1"`
+      return at(second, explain(labels, second + ahead))
+    })
+    const scenario = {
+      name: '',
+      shows: '',
+      config: `${scenarioConfig()}silence_defaults: { renotify: true }\n`,
+      until: scenarioEnd,
+    }
+    const steps = scenarioSteps(seed)
+    const undisturbed = await playVirtual({ ...scenario, steps })
+    expect(undisturbed.length).toBeGreaterThan(50)
+    expect(await playVirtual({ ...scenario, steps: [...steps, ...questions].sort((a, b) => a.at - b.at) })).toEqual(
+      undisturbed,
+    )
   })
-  const scenario = {
-    name: '',
-    shows: '',
-    config: `${scenarioConfig()}silence_defaults: { renotify: true }\n`,
-    until: scenarioEnd,
-  }
-  const steps = scenarioSteps(seed)
-  const undisturbed = await playVirtual({ ...scenario, steps })
-  expect(undisturbed.length).toBeGreaterThan(50)
-  expect(await playVirtual({ ...scenario, steps: [...steps, ...questions].sort((a, b) => a.at - b.at) })).toEqual(
-    undisturbed,
-  )
-})

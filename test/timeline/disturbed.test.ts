@@ -1,16 +1,20 @@
 // Random timelines, played with and without crashes, restarts and reloads at random times: the receivers are sent the same.
 
 import { describe, expect, test } from 'vitest'
+import { bulkIf } from '../support/bulk.ts'
 import { type Random, randomNumbers } from '../support/random.ts'
-import { scenarioConfig, scenarioEnd, scenarioRoutes, scenarioSteps } from '../support/timeline/random-scenario.ts'
+import {
+  scenarioConfig,
+  scenarioEnd,
+  scenarioRoutes,
+  scenarioSeeds,
+  scenarioSteps,
+} from '../support/timeline/random-scenario.ts'
 import type { Action, Second, Step } from '../support/timeline/timeline-case.ts'
 import { compareRecordings } from '../support/timeline/timeline-comparison.ts'
 import type { RecordedRequest } from '../support/timeline/timeline-recording.ts'
 import { playVirtual } from '../support/timeline/timeline-virtual.ts'
 import { at, crash, reload, restart, type YamlObject } from '../support/timeline/timeline-words.ts'
-
-/** `npm run test:all` runs more: SCENARIOS says how many. */
-const seeds = Array.from({ length: Number(process.env.SCENARIOS ?? 1) }, (_, seed) => seed)
 
 /** The differences that these additional steps make. */
 async function disturbedBy(
@@ -52,37 +56,38 @@ function anyTimes(random: Random, count: number, action: (i: number) => Action):
 /** The timer of a group is saved within a tenth of a second. A crash in that time may move it by as much. */
 const timerLag: Second = 0.1
 
-describe.each(seeds)('scenario %i sends the same when', (seed) => {
-  test.each([1, 3, 20])('killed %i times', async (count) => {
-    const steps = anyTimes(randomNumbers(1000 * seed + count), count, crash)
-    expect(await disturbedBy(seed, { steps, tolerance: count * timerLag })).toEqual([])
-  })
+for (const seed of scenarioSeeds)
+  describe(`scenario ${seed} sends the same when`, bulkIf(seed > 0), () => {
+    test.each([1, 3, 20])('killed %i times', async (count) => {
+      const steps = anyTimes(randomNumbers(1000 * seed + count), count, crash)
+      expect(await disturbedBy(seed, { steps, tolerance: count * timerLag })).toEqual([])
+    })
 
-  test('restarted five times', async () => {
-    const steps = anyTimes(randomNumbers(1000 * seed), 5, () => restart())
-    expect(await disturbedBy(seed, { steps, tolerance: 0 })).toEqual([])
-  })
+    test('restarted five times', async () => {
+      const steps = anyTimes(randomNumbers(1000 * seed), 5, () => restart())
+      expect(await disturbedBy(seed, { steps, tolerance: 0 })).toEqual([])
+    })
 
-  test('reloaded a hundred times', async () => {
-    const steps = anyTimes(randomNumbers(1000 * seed), 100, () => reload(scenarioConfig()))
-    expect(await disturbedBy(seed, { steps, tolerance: 0 })).toEqual([])
-  })
+    test('reloaded a hundred times', async () => {
+      const steps = anyTimes(randomNumbers(1000 * seed), 100, () => reload(scenarioConfig()))
+      expect(await disturbedBy(seed, { steps, tolerance: 0 })).toEqual([])
+    })
 
-  test('reloaded a hundred times, with a route that is added and removed', async () => {
-    const other = { receiver: 'd', matchers: ['team="none"'], group_interval: '7m' }
-    const files = [scenarioConfig([other, ...scenarioRoutes]), scenarioConfig()]
-    const steps = anyTimes(randomNumbers(1000 * seed), 100, (i) => reload(files[i % 2] as string))
-    expect(await disturbedBy(seed, { steps, tolerance: 0 })).toEqual([])
-  })
+    test('reloaded a hundred times, with a route that is added and removed', async () => {
+      const other = { receiver: 'd', matchers: ['team="none"'], group_interval: '7m' }
+      const files = [scenarioConfig([other, ...scenarioRoutes]), scenarioConfig()]
+      const steps = anyTimes(randomNumbers(1000 * seed), 100, (i) => reload(files[i % 2] as string))
+      expect(await disturbedBy(seed, { steps, tolerance: 0 })).toEqual([])
+    })
 
-  test('reloaded a hundred times, with changing matchers', async () => {
-    const [first, second] = scenarioRoutes
-    const files = ['team=~"c|none"', 'team="c"'].map((matcher) =>
-      scenarioConfig([first as YamlObject, { ...second, matchers: [matcher] }], { inhibits: false }),
-    )
-    const steps = anyTimes(randomNumbers(1000 * seed), 100, (i) => reload(files[i % 2] as string))
-    const config = files[1] as string
-    // Without silences: a silenced resolve leaves the group's entry in the notification log, which a later group with another key does not have.
-    expect(await disturbedBy(seed, { steps, tolerance: 0, config, silences: false })).toEqual([])
+    test('reloaded a hundred times, with changing matchers', async () => {
+      const [first, second] = scenarioRoutes
+      const files = ['team=~"c|none"', 'team="c"'].map((matcher) =>
+        scenarioConfig([first as YamlObject, { ...second, matchers: [matcher] }], { inhibits: false }),
+      )
+      const steps = anyTimes(randomNumbers(1000 * seed), 100, (i) => reload(files[i % 2] as string))
+      const config = files[1] as string
+      // Without silences: a silenced resolve leaves the group's entry in the notification log, which a later group with another key does not have.
+      expect(await disturbedBy(seed, { steps, tolerance: 0, config, silences: false })).toEqual([])
+    })
   })
-})

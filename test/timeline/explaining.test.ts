@@ -3,8 +3,9 @@
 import { describe, expect, test } from 'vitest'
 import type { WireGroup, WireGroups } from '../../src/api/tocsin/schema.ts'
 import type { WireExplainedGroup, WireExplanation } from '../../src/features/explain/schema.ts'
+import { bulk } from '../support/bulk.ts'
 import { discardedHistory } from '../support/storage/history.ts'
-import { scenarioConfig, scenarioEnd, scenarioSteps } from '../support/timeline/random-scenario.ts'
+import { scenarioConfig, scenarioEnd, scenarioSeeds, scenarioSteps } from '../support/timeline/random-scenario.ts'
 import { timeline } from '../support/timeline/timeline.ts'
 import { TimelinePlayer } from '../support/timeline/timeline-player.ts'
 import { recordingOf } from '../support/timeline/timeline-recording.ts'
@@ -93,61 +94,61 @@ describe('the explanation says', () => {
   })
 })
 
-/** `npm run test:all` runs more: SCENARIOS says how many. */
-const seeds = Array.from({ length: Number(process.env.SCENARIOS ?? 1) }, (_, seed) => seed)
+for (const seed of scenarioSeeds)
+  test(`explanations agree with what happens, before and after each flush: scenario ${seed}`, bulk, async () => {
+    await using testbed = await openVirtualTestbed({ config: scenarioConfig(), hasHistory: true })
+    const get = async <T>(path: string): Promise<T> =>
+      JSON.parse((await testbed.call({ method: 'GET', path: `/api/tocsin/v1/${path}` })).body) as T
+    const predicted: { readonly alert: string; readonly flush: string; readonly group: WireExplainedGroup }[] = []
 
-test.each(seeds)('explanations agree with what happens, before and after each flush: scenario %i', async (seed) => {
-  await using testbed = await openVirtualTestbed({ config: scenarioConfig(), hasHistory: true })
-  const get = async <T>(path: string): Promise<T> =>
-    JSON.parse((await testbed.call({ method: 'GET', path: `/api/tocsin/v1/${path}` })).body) as T
-  const predicted: { readonly alert: string; readonly flush: string; readonly group: WireExplainedGroup }[] = []
-
-  /** Explains all flushes before a second of the timeline, and compares each with what the receiver gets. */
-  async function predictUntil(end: number): Promise<void> {
-    const { groups } = await get<WireGroups>('groups')
-    for (const { groupKey, receiver, nextFlush, alerts } of groups.toSorted(byNextFlush)) {
-      const second = (Date.parse(nextFlush) - testbed.start) / 1000
-      if (second >= end) return
-      const explained = await get<WireExplanation>(`explain?fingerprint=${alerts[0]}&at=${nextFlush}`)
-      const group = explained.groups.find((each) => each.groupKey === groupKey && each.receiver === receiver)
-      const { alerts: all } = await get<WireGroups>('groups')
-      const before = testbed.received().length
-      await testbed.until(second)
-      // The explanation assumes that all alerts keep firing.
-      if (all.some(({ endsAt }) => Date.parse(endsAt) <= Date.parse(nextFlush))) continue
-      const reasons = recordingOf(testbed.received().slice(before), testbed.start)
-        .filter(({ payload }) => payload.groupKey === groupKey && payload.receiver === receiver)
-        .map(({ payload }) => payload.notification_reason)
-      expect(reasons, `${groupKey} at ${nextFlush}`).toEqual(group?.integrations.flatMap(({ reason }) => reason ?? []))
-      if (group !== undefined) predicted.push({ alert: alerts[0] ?? '', flush: nextFlush, group })
+    /** Explains all flushes before a second of the timeline, and compares each with what the receiver gets. */
+    async function predictUntil(end: number): Promise<void> {
+      const { groups } = await get<WireGroups>('groups')
+      for (const { groupKey, receiver, nextFlush, alerts } of groups.toSorted(byNextFlush)) {
+        const second = (Date.parse(nextFlush) - testbed.start) / 1000
+        if (second >= end) return
+        const explained = await get<WireExplanation>(`explain?fingerprint=${alerts[0]}&at=${nextFlush}`)
+        const group = explained.groups.find((each) => each.groupKey === groupKey && each.receiver === receiver)
+        const { alerts: all } = await get<WireGroups>('groups')
+        const before = testbed.received().length
+        await testbed.until(second)
+        // The explanation assumes that all alerts keep firing.
+        if (all.some(({ endsAt }) => Date.parse(endsAt) <= Date.parse(nextFlush))) continue
+        const reasons = recordingOf(testbed.received().slice(before), testbed.start)
+          .filter(({ payload }) => payload.groupKey === groupKey && payload.receiver === receiver)
+          .map(({ payload }) => payload.notification_reason)
+        expect(reasons, `${groupKey} at ${nextFlush}`).toEqual(
+          group?.integrations.flatMap(({ reason }) => reason ?? []),
+        )
+        if (group !== undefined) predicted.push({ alert: alerts[0] ?? '', flush: nextFlush, group })
+      }
     }
-  }
 
-  /** Explains a flush that has happened. The answer comes from the history. */
-  async function expectSameInPast({ alert, flush, group }: (typeof predicted)[number]): Promise<void> {
-    const after = new Date(Date.parse(flush) + 1).toISOString()
-    const { summary, state, outcomes } = await get<WireExplanation>(`explain?fingerprint=${alert}&at=${after}`)
-    if (state === 'ended') return
-    const rows = outcomes.filter(({ routeId }) => routeId === group.routeId)
-    const found = rows.map(({ suppression, notifiedAt }) => suppression?.reason ?? notifiedAt === flush)
-    const expected = group.integrations.map(({ reason }) => group.suppressions[0]?.reason ?? reason !== undefined)
-    expect(new Set(found), `${alert} at ${flush}: ${summary}`).toEqual(new Set(expected))
-  }
+    /** Explains a flush that has happened. The answer comes from the history. */
+    async function expectSameInPast({ alert, flush, group }: (typeof predicted)[number]): Promise<void> {
+      const after = new Date(Date.parse(flush) + 1).toISOString()
+      const { summary, state, outcomes } = await get<WireExplanation>(`explain?fingerprint=${alert}&at=${after}`)
+      if (state === 'ended') return
+      const rows = outcomes.filter(({ routeId }) => routeId === group.routeId)
+      const found = rows.map(({ suppression, notifiedAt }) => suppression?.reason ?? notifiedAt === flush)
+      const expected = group.integrations.map(({ reason }) => group.suppressions[0]?.reason ?? reason !== undefined)
+      expect(new Set(found), `${alert} at ${flush}: ${summary}`).toEqual(new Set(expected))
+    }
 
-  const steps = scenarioSteps(seed).map(({ at, actions }, i, all) => ({
-    at,
-    actions,
-    next: all[i + 1]?.at ?? scenarioEnd,
-  }))
-  const player = new TimelinePlayer(testbed)
-  for (const { next, ...step } of steps) {
-    await player.play(step)
-    await predictUntil(next)
-  }
-  expect(predicted.length).toBeGreaterThan(100)
-  await testbed.until(scenarioEnd)
-  for (const [index, prediction] of predicted.entries()) if (index % 4 === 0) await expectSameInPast(prediction)
-})
+    const steps = scenarioSteps(seed).map(({ at, actions }, i, all) => ({
+      at,
+      actions,
+      next: all[i + 1]?.at ?? scenarioEnd,
+    }))
+    const player = new TimelinePlayer(testbed)
+    for (const { next, ...step } of steps) {
+      await player.play(step)
+      await predictUntil(next)
+    }
+    expect(predicted.length).toBeGreaterThan(100)
+    await testbed.until(scenarioEnd)
+    for (const [index, prediction] of predicted.entries()) if (index % 4 === 0) await expectSameInPast(prediction)
+  })
 
 function byNextFlush(one: WireGroup, other: WireGroup): number {
   return Date.parse(one.nextFlush) - Date.parse(other.nextFlush)

@@ -2,7 +2,8 @@
 
 import { describe, expect, test } from 'vitest'
 import type { WireHistory, WireHistoryEntry } from '../../src/features/history/schema.ts'
-import { scenarioConfig, scenarioEnd, scenarioSteps } from '../support/timeline/random-scenario.ts'
+import { bulkIf } from '../support/bulk.ts'
+import { scenarioConfig, scenarioEnd, scenarioSeeds, scenarioSteps } from '../support/timeline/random-scenario.ts'
 import { timeline } from '../support/timeline/timeline.ts'
 import { playTimeline } from '../support/timeline/timeline-player.ts'
 import { openVirtualTestbed } from '../support/timeline/timeline-virtual.ts'
@@ -204,30 +205,32 @@ test.each([
   expect(sent).toContain('kangaroo')
 })
 
-/** `npm run test:all` runs more: SCENARIOS says how many. */
-const seeds = Array.from({ length: Number(process.env.SCENARIOS ?? 1) }, (_, seed) => seed)
-
-test.each(seeds)('the notifications in the history are those that the receivers got: scenario %i', async (seed) => {
-  await using testbed = await openVirtualTestbed({ config: scenarioConfig(), hasHistory: true })
-  const requests = await playTimeline({ steps: scenarioSteps(seed), until: scenarioEnd }, testbed)
-  const { body } = await testbed.call({
-    method: 'GET',
-    path: '/api/tocsin/v1/history?format=jsonl&kind=notification+sent',
-  })
-  const entries = body
-    .split('\n')
-    .slice(0, -1)
-    .map((line) => JSON.parse(line) as WireHistoryEntry)
-  const recorded = entries.map(({ groupKey, receiver, alerts }) => [
-    groupKey,
-    receiver,
-    ...alerts.map(({ fingerprint }) => fingerprint).toSorted(),
-  ])
-  const received = requests.map(({ payload }) => [
-    payload.groupKey,
-    payload.receiver,
-    ...payload.alerts.map(({ fingerprint }) => fingerprint).toSorted(),
-  ])
-  expect(recorded.length).toBeGreaterThan(50)
-  expect(recorded.map(String).toSorted()).toEqual(received.map(String).toSorted())
-})
+for (const seed of scenarioSeeds)
+  test(
+    `the notifications in the history are those that the receivers got: scenario ${seed}`,
+    bulkIf(seed > 0),
+    async () => {
+      await using testbed = await openVirtualTestbed({ config: scenarioConfig(), hasHistory: true })
+      const requests = await playTimeline({ steps: scenarioSteps(seed), until: scenarioEnd }, testbed)
+      const { body } = await testbed.call({
+        method: 'GET',
+        path: '/api/tocsin/v1/history?format=jsonl&kind=notification+sent',
+      })
+      const entries = body
+        .split('\n')
+        .slice(0, -1)
+        .map((line) => JSON.parse(line) as WireHistoryEntry)
+      const recorded = entries.map(({ groupKey, receiver, alerts }) => [
+        groupKey,
+        receiver,
+        ...alerts.map(({ fingerprint }) => fingerprint).toSorted(),
+      ])
+      const received = requests.map(({ payload }) => [
+        payload.groupKey,
+        payload.receiver,
+        ...payload.alerts.map(({ fingerprint }) => fingerprint).toSorted(),
+      ])
+      expect(recorded.length).toBeGreaterThan(50)
+      expect(recorded.map(String).toSorted()).toEqual(received.map(String).toSorted())
+    },
+  )

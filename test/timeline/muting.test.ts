@@ -1,6 +1,7 @@
 // Timelines of mute and active time intervals: nights, weekends, holidays, and changes to and from summer time.
 
 import { describe, test } from 'vitest'
+import { bulk } from '../support/bulk.ts'
 import { timeline } from '../support/timeline/timeline.ts'
 import {
   alert,
@@ -188,7 +189,7 @@ describe('days, months and years', () => {
       .sends('7d16h30s /b first notification: A')
   })
 
-  test('days of a month that it does not have do not match', async () => {
+  test('days of a month that it does not have do not match', bulk, async () => {
     // April has no 31st: the first one is that of May.
     await timeline(during(activeThen, { days_of_month: ['31'] }), { start: '2026-04-29T00:00:00Z' })
       .at('0s', post(alert('A', { startsAt: 'now', endsAt: '+60d' })))

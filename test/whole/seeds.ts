@@ -1,6 +1,7 @@
-// The fixed seeds of `npm test`. Two files share them, so that they run on two cores.
+// The fixed seeds, of which `npm test` runs the first ten of each file. Two files share them, so that they run on two cores.
 
 import { expect, test } from 'vitest'
+import { bulkIf } from '../support/bulk.ts'
 import { check, report, shrink } from './check.ts'
 import { generateScenario, withQuestions } from './generate.ts'
 
@@ -8,12 +9,13 @@ const perTest = 10
 
 export function testSeeds(first: number, last: number): void {
   const starts = Array.from({ length: (last - first + 1) / perTest }, (_, index) => first + index * perTest)
-  test.each(starts)(`${perTest} seeds from %i keep the invariants`, async (from) => {
-    for (let seed = from; seed < from + perTest; seed++) {
-      const scenario = generateScenario(seed)
-      const verdict = await check(seed % 6 === 0 ? withQuestions(scenario, seed, 40) : scenario)
-      const [violation] = verdict.violations
-      expect(violation && `Seed ${seed}: ${report(await shrink(verdict, violation.invariant))}`).toBeUndefined()
-    }
-  })
+  for (const from of starts)
+    test(`${perTest} seeds from ${from} keep the invariants`, bulkIf(from > first), async () => {
+      for (let seed = from; seed < from + perTest; seed++) {
+        const scenario = generateScenario(seed)
+        const verdict = await check(seed % 6 === 0 ? withQuestions(scenario, seed, 40) : scenario)
+        const [violation] = verdict.violations
+        expect(violation && `Seed ${seed}: ${report(await shrink(verdict, violation.invariant))}`).toBeUndefined()
+      }
+    })
 }

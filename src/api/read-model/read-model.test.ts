@@ -2,6 +2,7 @@
 
 import { expect, test, vi } from 'vitest'
 import { type ApiFixture, apiFixture } from '../../../test/support/api-fixture.ts'
+import { bulkIf } from '../../../test/support/bulk.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { randomNumbers } from '../../../test/support/random.ts'
 import { hour, minute } from '../../model/time/instant.ts'
@@ -20,58 +21,59 @@ async function expectSameResponses({ server, newServer }: ApiFixture, cause: str
   }
 }
 
-test('cached responses are the same as new ones after any change', async () => {
-  const clock = new ManualClock()
-  const fixture = apiFixture({ clock })
-  const random = randomNumbers(5)
-  const post = async (path: string, body: unknown) => {
-    const { statusCode } = await fixture.server.inject({
-      method: 'POST',
-      url: `/api/v2/${path}`,
-      payload: body as object,
+for (const rounds of [1, 8])
+  test(`cached responses are the same as new ones after ${rounds} rounds of changes`, bulkIf(rounds > 1), async () => {
+    const clock = new ManualClock()
+    const fixture = apiFixture({ clock })
+    const random = randomNumbers(5)
+    const post = async (path: string, body: unknown) => {
+      const { statusCode } = await fixture.server.inject({
+        method: 'POST',
+        url: `/api/v2/${path}`,
+        payload: body as object,
+      })
+      expect(statusCode).toBe(200)
+    }
+    const alert = (index: number, summary: string) => ({
+      labels: {
+        alertname: `Alert${index % 9}`,
+        instance: `host-${index}`,
+        team: ['db', 'ops', 'web'][index % 3],
+        cluster: `集群${index % 40}`,
+        severity: index % 5 === 0 ? 'critical' : 'warning',
+      },
+      annotations: { summary, description: '警报🔥\ud800' },
+      endsAt: new Date(clock.now() + (1 + random(20)) * minute).toISOString(),
+      ...(random(2) === 0 ? { generatorURL: 'http://prometheus.example/graph' } : {}),
     })
-    expect(statusCode).toBe(200)
-  }
-  const alert = (index: number, summary: string) => ({
-    labels: {
-      alertname: `Alert${index % 9}`,
-      instance: `host-${index}`,
-      team: ['db', 'ops', 'web'][index % 3],
-      cluster: `集群${index % 40}`,
-      severity: index % 5 === 0 ? 'critical' : 'warning',
-    },
-    annotations: { summary, description: '警报🔥\ud800' },
-    endsAt: new Date(clock.now() + (1 + random(20)) * minute).toISOString(),
-    ...(random(2) === 0 ? { generatorURL: 'http://prometheus.example/graph' } : {}),
-  })
 
-  await post(
-    'alerts',
-    Array.from({ length: 700 }, (_, index) => alert(index, 'first')),
-  )
-  await expectSameResponses(fixture, 'new alerts')
-  for (let round = 0; round < 8; round++) {
     await post(
       'alerts',
-      Array.from({ length: 20 }, () => alert(random(800), `round ${random(3)}`)),
+      Array.from({ length: 700 }, (_, index) => alert(index, 'first')),
     )
-    await expectSameResponses(fixture, 'changed alerts')
-    clock.step(clock.now() + minute)
-    await expectSameResponses(fixture, 'a minute')
-    await post('silences', {
-      matchers: [{ name: 'instance', value: `host-${random(700)}`, isRegex: false, isEqual: true }],
-      startsAt: new Date(clock.now() + random(2) * minute).toISOString(),
-      endsAt: new Date(clock.now() + 5 * minute).toISOString(),
-      createdBy: 'me',
-      comment: 'maintenance',
-    })
-    await expectSameResponses(fixture, 'a new silence')
-    if (round % 4 === 3) fixture.alerts.collectGarbage()
-    await expectSameResponses(fixture, 'a garbage collection')
-    if (round % 3 === 2) await clock.advance(6 * minute)
-    await expectSameResponses(fixture, 'an eviction')
-  }
-})
+    await expectSameResponses(fixture, 'new alerts')
+    for (let round = 0; round < rounds; round++) {
+      await post(
+        'alerts',
+        Array.from({ length: 20 }, () => alert(random(800), `round ${random(3)}`)),
+      )
+      await expectSameResponses(fixture, 'changed alerts')
+      clock.step(clock.now() + minute)
+      await expectSameResponses(fixture, 'a minute')
+      await post('silences', {
+        matchers: [{ name: 'instance', value: `host-${random(700)}`, isRegex: false, isEqual: true }],
+        startsAt: new Date(clock.now() + random(2) * minute).toISOString(),
+        endsAt: new Date(clock.now() + 5 * minute).toISOString(),
+        createdBy: 'me',
+        comment: 'maintenance',
+      })
+      await expectSameResponses(fixture, 'a new silence')
+      if (round % 4 === 3) fixture.alerts.collectGarbage()
+      await expectSameResponses(fixture, 'a garbage collection')
+      if (round % 3 === 2) await clock.advance(6 * minute)
+      await expectSameResponses(fixture, 'an eviction')
+    }
+  })
 
 test('the caches are dropped when the alerts have become too many for the memory', async () => {
   const { server, deps } = apiFixture({ deps: { memoryLimit: 20_000 } })

@@ -1,5 +1,6 @@
 import { compare, hashSync } from 'bcryptjs'
 import { expect, test } from 'vitest'
+import { bulk } from '../../../test/support/bulk.ts'
 import { BasicAuth } from './basic-auth.ts'
 
 const hashes = new Map([['alice', hashSync('secret:with:colons', 4)]])
@@ -48,7 +49,7 @@ test('a cached result is not used after the password has changed', async () => {
   expect(await verify(given, new Map([['bob', hashSync('other', 4)]]))).toBe(false)
 })
 
-test('failures do not evict successes from the cache', async () => {
+test('failures do not evict successes from the cache', bulk, async () => {
   const { verify, compared } = setUp()
   await verify(basic('alice:secret:with:colons'))
   for (let guess = 0; guess < 1100; guess++) await verify(basic(`alice:${guess}`))

@@ -1,3 +1,5 @@
+// @module-tag redis
+
 import { expect, test } from 'vitest'
 import { TextTable } from '../../../test/support/cluster/text-table.ts'
 import { VirtualEngine } from '../../../test/support/cluster/virtual-engine.ts'

@@ -6,6 +6,7 @@ import { Worker } from 'node:worker_threads'
 import { brotliCompressSync } from 'node:zlib'
 import Database from 'better-sqlite3'
 import { expect, test } from 'vitest'
+import { bulk } from '../../../test/support/bulk.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { scratchDirectory } from '../../../test/support/scratch-directory.ts'
 import { encodeBatch } from '../../../test/support/storage/history.ts'
@@ -87,7 +88,7 @@ test('payloads pass through the log, each to its entry', async () => {
   expect([await history.payloadOf(198), await history.payloadOf(199)]).toEqual(['é198', undefined])
 })
 
-test('all files together stay within the limit, although the server is busy', async () => {
+test('all files together stay within the limit, although the server is busy', bulk, async () => {
   await using scratch = await scratchDirectory()
   const maxSize = 1024 * 1024
   await using history = open(`${scratch.path}/history.db`, { maxSize })

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
+import { bulk } from '../../../test/support/bulk.ts'
 import { deliveredAlert, deliveryOf } from '../../../test/support/delivery.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { parseConfig } from '../../alerting/config/config.ts'
@@ -122,7 +123,7 @@ describe('a message is composed', () => {
     expect(jobs).toHaveLength(1)
   })
 
-  test('however long its regular expressions take', async () => {
+  test('however long its regular expressions take', bulk, async () => {
     const text = '$.CommonAnnotations.summary'
     const { compose } = composing(webhook(`{{ range 10 }}{{ match "(a?){1000}a{1000}" ${text} }} {{ end }}`))
     const composed = await compose(deliveryTo(1, 'a'.repeat(5000)))

@@ -95,7 +95,7 @@ describe('files', () => {
   test.each([
     ['{bot_token_file: /nowhere/token, chat_id: 1}', 'read bot_token_file'],
     ['{bot_token: t, chat_id_file: /nowhere/chat}', 'read chat_id_file'],
-    ['{bot_token: t, chat_id_file: /proc/version}', 'chat_id_file /proc/version does not contain a number'],
+    ['{bot_token: t, chat_id_file: /etc/hosts}', 'chat_id_file /etc/hosts does not contain a number'],
   ])('%s: retried', async (entry, error) => {
     const telegram = createFakeVendor({ vendor, entry })
     expect(await telegram.send()).toMatchObject({ sent: false, retry: true, error: expect.stringContaining(error) })

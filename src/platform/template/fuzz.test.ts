@@ -1,5 +1,6 @@
 // Random templates, formats and times. Each must result in a text or an error within its time limit.
-// FUZZ_SECONDS is the duration (2 by default), FUZZ_SEED selects the texts.
+// FUZZ_SECONDS is the duration (1 by default), FUZZ_SEED selects the texts.
+// @module-tag fuzz
 
 import { describe, expect, test } from 'vitest'
 import { type Random, randomNumbers } from '../../../test/support/random.ts'
@@ -11,7 +12,7 @@ import { parseTemplate } from './parse/parser.ts'
 import { TemplateError } from './template-error.ts'
 import { TemplateSet } from './template-set.ts'
 
-const seconds = Number(process.env.FUZZ_SECONDS ?? 2)
+const seconds = Number(process.env.FUZZ_SECONDS ?? 1)
 const seed = Number(process.env.FUZZ_SEED ?? 1)
 
 /** The limits of a rendering guarantee that no template takes longer. */

@@ -216,7 +216,7 @@ describe('an endless template', () => {
     ],
     ['{{ $x := list }}{{ range 1000000 }}{{ $x = append $x 1 }}{{ end }}', 'exceeded maximum number of steps'],
     ['{{ $x := list }}{{ range 200000 }}{{ $x = list $x }}{{ end }}{{ $x }}', 'exceeded maximum depth or size'],
-  ])('%.80s', { timeout: 30_000 }, (text, message) => {
+  ])('%.80s', (text, message) => {
     expect(failure(() => rendered(text)).message).toContain(message)
   })
 })

@@ -32,34 +32,37 @@ beforeAll(async () => {
 afterAll(() => files[Symbol.asyncDispose]())
 
 describe(`as ${recording.server} says it`, () => {
-  test.each(emailCases.map((one) => [one.name, one] as const))('%s', async (name, one) => {
-    // The file is written by record-email.ts in this form.
-    const recorded = (recording.cases as unknown as Readonly<Record<string, EmailRecording>>)[name]
-    if (recorded === undefined) throw new Error('not recorded')
-    const { result, session } = await send(one)
-    if (one.isSentInPart) {
-      expect(recorded.mail).toBeUndefined()
-      expect(result).toMatchObject({ sent: true, problems: [{ reason: 'clientError' }, { reason: 'clientError' }] })
-      expect(session?.lines).toEqual(one.ours?.lines)
-      return
-    }
-    const succeeded = recorded.mail !== undefined && !recorded.retried
-    const retry = recorded.retried && one.isRefusal !== true
-    expect(result).toEqual(expect.objectContaining(succeeded ? { sent: true } : { sent: false, retry }))
-    if (!succeeded && !recorded.retried) {
-      // Tocsin finds errors in the email itself before it connects.
-      expect(session).toBeUndefined()
-      return
-    }
-    const ours = session === undefined ? undefined : emailRecording(session, recorded.retried)
-    const mail = recorded.mail && {
-      ...recorded.mail,
-      headers: recorded.mail.headers.map((line) => (one.ourTo && line.startsWith('To: ') ? `To: ${one.ourTo}` : line)),
-    }
-    expect(ours && meaningOf(ours)).toEqual(
-      meaningOf({ ...recorded, ...(mail && { mail }), lines: one.ours?.lines ?? recorded.lines }),
-    )
-  })
+  for (const one of emailCases)
+    test(one.name, { tags: one.host === '127.0.0.2' ? ['linux'] : [] }, async () => {
+      // The file is written by record-email.ts in this form.
+      const recorded = (recording.cases as unknown as Readonly<Record<string, EmailRecording>>)[one.name]
+      if (recorded === undefined) throw new Error('not recorded')
+      const { result, session } = await send(one)
+      if (one.isSentInPart) {
+        expect(recorded.mail).toBeUndefined()
+        expect(result).toMatchObject({ sent: true, problems: [{ reason: 'clientError' }, { reason: 'clientError' }] })
+        expect(session?.lines).toEqual(one.ours?.lines)
+        return
+      }
+      const succeeded = recorded.mail !== undefined && !recorded.retried
+      const retry = recorded.retried && one.isRefusal !== true
+      expect(result).toEqual(expect.objectContaining(succeeded ? { sent: true } : { sent: false, retry }))
+      if (!succeeded && !recorded.retried) {
+        // Tocsin finds errors in the email itself before it connects.
+        expect(session).toBeUndefined()
+        return
+      }
+      const ours = session === undefined ? undefined : emailRecording(session, recorded.retried)
+      const mail = recorded.mail && {
+        ...recorded.mail,
+        headers: recorded.mail.headers.map((line) =>
+          one.ourTo && line.startsWith('To: ') ? `To: ${one.ourTo}` : line,
+        ),
+      }
+      expect(ours && meaningOf(ours)).toEqual(
+        meaningOf({ ...recorded, ...(mail && { mail }), lines: one.ours?.lines ?? recorded.lines }),
+      )
+    })
 })
 
 /** Undoes what depends on where a line of quoted-printable text is wrapped: soft line breaks, and the dots that SMTP doubles after them. */

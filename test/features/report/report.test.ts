@@ -8,6 +8,7 @@ import type { WireReport } from '../../../src/features/report/schema.ts'
 import { ManualClock } from '../../../src/features/simulation/manual-clock.ts'
 import { day, hour, minute } from '../../../src/model/time/instant.ts'
 import { nextTurn } from '../../../src/platform/event-loop/next-turn.ts'
+import { bulk } from '../../support/bulk.ts'
 import { calmWeek, type Incident, noisyWeek, playWeek, teamConfiguration } from '../../support/noisy-week.ts'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
 import { memoryHistory } from '../../support/storage/history.ts'
@@ -121,7 +122,7 @@ test('the terminal shows the lines to paste with their indentation', () => {
   )
 })
 
-test('a configuration with environment variables is replayed with their values', async () => {
+test('a configuration with environment variables is replayed with their values', bulk, async () => {
   vi.stubEnv('REPEAT', '1h')
   onTestFinished(() => void vi.unstubAllEnvs())
   const { report } = await played(

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import type { WireOccurrences, WireRecurrence } from '../../../src/features/schedules/schema.ts'
+import { bulk } from '../../support/bulk.ts'
 import { spanOf } from '../../support/timeline/timeline-case.ts'
 import type { Testbed } from '../../support/timeline/timeline-player.ts'
 import {
@@ -168,12 +169,16 @@ test('a silence that a user has expired does not return after its retention', as
   expect((await scheduleIn(testbed))?.next.slice(0, 2).map(({ state }) => state)).toEqual(['skipped', 'pending'])
 })
 
-test('thousands of occurrences have three pending silences, also beyond those that were computed first', async () => {
-  await using testbed = await play({ '0s': [schedule({ cron: '*/15 * * * *', duration: '5m' })], '6d1m': [] }, usual)
-  const states = (await silencesIn(testbed)).map(({ status }) => status.state)
-  expect(states.filter((state) => state !== 'expired')).toEqual(['active', 'pending', 'pending', 'pending'])
-  expect((await get<WireOccurrences>(testbed, `${schedulesPath}/occurrences`)).isComplete).toBe(false)
-})
+test(
+  'thousands of occurrences have three pending silences, also beyond those that were computed first',
+  bulk,
+  async () => {
+    await using testbed = await play({ '0s': [schedule({ cron: '*/15 * * * *', duration: '5m' })], '6d1m': [] }, usual)
+    const states = (await silencesIn(testbed)).map(({ status }) => status.state)
+    expect(states.filter((state) => state !== 'expired')).toEqual(['active', 'pending', 'pending', 'pending'])
+    expect((await get<WireOccurrences>(testbed, `${schedulesPath}/occurrences`)).isComplete).toBe(false)
+  },
+)
 
 test('--silences.max-silences applies, and is reported once', async () => {
   const flags = ['--silences.max-silences=2']

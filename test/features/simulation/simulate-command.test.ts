@@ -5,9 +5,10 @@ import { join } from 'node:path'
 import { beforeAll, describe, expect, test, vi } from 'vitest'
 import type { SharedTable } from '../../../src/cluster/cluster.ts'
 import type { WireSimulation } from '../../../src/features/simulation/schema.ts'
+import { bulk, bulkIf } from '../../support/bulk.ts'
 import { openClusterOfOne } from '../../support/cluster/cluster-of-one.ts'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
-import { scenarioConfig, scenarioEnd, scenarioSteps } from '../../support/timeline/random-scenario.ts'
+import { scenarioConfig, scenarioEnd, scenarioSeeds, scenarioSteps } from '../../support/timeline/random-scenario.ts'
 import type { TimelineCase } from '../../support/timeline/timeline-case.ts'
 import { playTimeline } from '../../support/timeline/timeline-player.ts'
 import { openVirtualTestbed } from '../../support/timeline/timeline-virtual.ts'
@@ -62,9 +63,8 @@ const same = (count: number) => ({
 const lasting = (name: string) => alert(name, { startsAt: 'now', endsAt: '+60d' })
 
 describe('under its own configuration, nothing differs from the history', () => {
-  test.each(Array.from({ length: Number(process.env.SCENARIOS ?? 1) }, (_, seed) => seed))(
-    'of scenario %i',
-    async (seed) => {
+  for (const seed of scenarioSeeds)
+    test(`of scenario ${seed}`, bulkIf(seed > 0), async () => {
       const { history, received } = await record({
         config: scenarioConfig(),
         steps: scenarioSteps(seed),
@@ -75,8 +75,7 @@ describe('under its own configuration, nothing differs from the history', () => 
       const lastHour = await resultOf(history, scenarioConfig(), '--last=1h')
       expect(lastHour).toMatchObject(same(lastHour.total.sent))
       expect(lastHour.total.sent).toBeLessThan(received)
-    },
-  )
+    })
 
   test('of a label with a line separator', async () => {
     const own = config({ route: { routes: [{ matchers: ['alertname=~"ü.*"'], receiver: 'b' }] } })
@@ -196,7 +195,7 @@ describe('under another configuration', async () => {
     )
   })
 
-  test('a flood ends with what it has sent', async () => {
+  test('a flood ends with what it has sent', bulk, async () => {
     const result = await resultOf(
       history,
       dropping('BackupLate', { route: { group_interval: '2ms', repeat_interval: '1ms' } }),

@@ -1,17 +1,25 @@
-// The real Prometheus, Alertmanager and amtool. peers.sh installs them, and tests that need them fail without them.
+// The real Prometheus, Alertmanager and amtool: those that peers.sh has unpacked, or else those on the PATH.
 
 import { existsSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
+import { findProgram } from './find-program.ts'
+
+type PeerName = 'prometheus' | 'prometheus-alertmanager' | 'amtool'
 
 const binaries = join(import.meta.dirname, '../../../.peers/root/usr/bin')
 
-/** The command that starts a program. Throws if the program is missing. */
-export function peer(name: 'prometheus' | 'prometheus-alertmanager' | 'amtool'): readonly string[] {
+/** The command that starts a program, or undefined if it is missing or too old to compare with. */
+export function findPeer(name: PeerName): readonly string[] | undefined {
   const binary = join(binaries, name)
-  if (!existsSync(binary)) {
-    throw new Error(`missing: ${name}. Run test/support/processes/peers.sh, which says why it cannot be had here.`)
-  }
-  return name === 'prometheus-alertmanager' ? alertmanagerCommand(binary) : [binary]
+  if (name !== 'prometheus-alertmanager') return findProgram([[binary], [name]], '0.33')
+  return findProgram([alertmanagerCommand(binary), ['alertmanager'], [name]], '0.33')
+}
+
+/** The command that starts a program. Throws if the program is missing. */
+export function peer(name: PeerName): readonly string[] {
+  const command = findPeer(name)
+  if (command !== undefined) return command
+  throw new Error(`missing: ${name}. Run test/support/processes/peers.sh, which says why it cannot be had here.`)
 }
 
 /**

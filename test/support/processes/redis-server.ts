@@ -1,16 +1,16 @@
 // Starts real servers that can be the engine of a cluster: Redis and Valkey.
 
-import { existsSync } from 'node:fs'
+import assert from 'node:assert/strict'
 import { join } from 'node:path'
-import { expect } from 'vitest'
 import type { ScratchDirectory } from '../scratch-directory.ts'
 import { type ChildProcess, run, startProcess } from './child-process.ts'
+import { findProgram } from './find-program.ts'
 import { freePort } from './free-port.ts'
 
 export interface RedisServer extends AsyncDisposable {
   readonly port: number
   readonly process: ChildProcess
-  /** Runs a command with redis-cli, and returns its output. */
+  /** Runs a command with the server's own client, and returns its output. */
   command(...parameters: readonly string[]): Promise<string>
 }
 
@@ -34,8 +34,9 @@ export async function startRedisServer(
   { engine = 'redis', port: wanted, flags = [] }: RedisServerOptions = {},
 ): Promise<RedisServer> {
   const port = wanted ?? (await freePort())
+  const program = engineProgram(engine)
   const process = startProcess([
-    engineProgram(engine),
+    program,
     ...['--port', `${port}`, '--bind', '127.0.0.1', '--dir', scratch.path, '--save', '', '--appendonly', 'no'],
     ...flags,
   ])
@@ -44,18 +45,25 @@ export async function startRedisServer(
     port,
     process,
     async command(...parameters) {
-      const { code, stdout, stderr } = await run(['redis-cli', '-p', `${port}`, ...parameters])
-      expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
+      const { code, stdout, stderr } = await run([program.replace(/server$/, 'cli'), '-p', `${port}`, ...parameters])
+      assert.deepEqual({ code, stderr }, { code: 0, stderr: '' })
       return stdout.trim()
     },
     [Symbol.asyncDispose]: () => process[Symbol.asyncDispose](),
   }
 }
 
-/** Returns the command of a server. Throws if Valkey is missing. */
+/** Returns the program of a server: the one that redis.sh has unpacked, or else the one on the PATH. Undefined if there is none. */
+export function findEngine(engine: Engine): string | undefined {
+  const unpacked = join(import.meta.dirname, `../../../.peers/${engine}/usr/bin/${engine}-server`)
+  return findProgram([[unpacked], [`${engine}-server`]], '7.0')?.[0]
+}
+
+/** Returns the program of a server. Throws if it is missing. */
 export function engineProgram(engine: Engine): string {
-  if (engine === 'redis') return 'redis-server'
-  const program = join(import.meta.dirname, '../../../.peers/valkey/usr/bin/valkey-server')
-  if (existsSync(program)) return program
-  throw new Error('missing: valkey-server. Run test/support/processes/redis.sh, which says why it cannot be had here.')
+  const program = findEngine(engine)
+  if (program !== undefined) return program
+  throw new Error(
+    `missing: ${engine}-server. Run test/support/processes/redis.sh, which says why it cannot be had here.`,
+  )
 }

@@ -18,18 +18,14 @@ export interface SmallDisk extends AsyncDisposable {
 }
 
 /**
- * Creates a folder and mounts a disk there. Undefined when that is not permitted.
+ * Creates a folder and mounts a disk there. Rejects when that is not permitted.
  * @param files how many files and folders the disk has room for
  */
-export async function mountSmallDisk(
-  folder: string,
-  { files = 100, size = '4m' } = {},
-): Promise<SmallDisk | undefined> {
+export async function mountSmallDisk(folder: string, { files = 100, size = '4m' } = {}): Promise<SmallDisk> {
   mkdirSync(folder, { recursive: true })
   // The disk itself takes one inode.
   const options = `size=${size},nr_inodes=${files + 1}`
-  const mounted = await run('mount', ['-t', 'tmpfs', '-o', options, 'tmpfs', folder]).catch(() => undefined)
-  if (mounted === undefined) return undefined
+  await run('mount', ['-t', 'tmpfs', '-o', options, 'tmpfs', folder])
   const ballast = join(folder, 'ballast')
   return {
     fill: () => fillFile(ballast),

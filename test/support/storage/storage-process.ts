@@ -2,9 +2,10 @@
 
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 
-const mainFile = new URL('storage-process-main.ts', import.meta.url).pathname
+const mainFile = join(import.meta.dirname, 'storage-process-main.ts')
 
 export interface StorageProcess {
   readonly pid: number

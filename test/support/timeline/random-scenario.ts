@@ -67,3 +67,6 @@ export function scenarioSteps(
   }
   return steps.filter(({ at: second }) => second < scenarioEnd).toSorted((a, b) => a.at - b.at)
 }
+
+/** The seeds that tests play. SCENARIOS says how many there are. */
+export const scenarioSeeds = Array.from({ length: Number(process.env.SCENARIOS ?? 5) }, (_, seed) => seed)

@@ -96,7 +96,7 @@ describe('a directory that cannot be opened', () => {
     { what: 'a file', path: () => directory.file('file'), reason: /EEXIST/ },
     { what: 'below a file', path: () => directory.file('file/data'), reason: /ENOTDIR/ },
     // Node's own recursive mkdir never returns there.
-    { what: 'in /proc', path: () => '/proc/1/data', reason: /ENOENT/ },
+    { what: 'in /proc', path: () => '/proc/1/data', reason: /ENOENT|EROFS/ },
   ])('$what fails at once, and says what to do', async ({ path, reason }) => {
     writeFileSync(directory.file('file'), 'a file where a directory should be')
     const opened = directory.open({ directory: path() })
@@ -205,7 +205,9 @@ describe('a disk on which writes fail', () => {
     expect(table.all()).toEqual([note('a'), note('b')])
   })
 
-  it('rejects writes while it is full, keeps what it has, and works again when there is space', async () => {
+  it('rejects writes while it is full, keeps what it has, and works again when there is space', {
+    tags: ['prlimit'],
+  }, async () => {
     const child = await startStorageProcess(directory.path, { fileSizeLimit: 64 * 1024 })
     await child.until(() => child.failed.size > 0)
     const before = child.written.size

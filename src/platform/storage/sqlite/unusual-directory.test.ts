@@ -162,10 +162,11 @@ test('a file that grows while it is read, because another program appends to it'
   expect(directory.events).toEqual([])
 })
 
-test('a disk without free inodes: writes fail with advice, and succeed once there are some', async ({ skip }) => {
+test('a disk without free inodes: writes fail with advice, and succeed once there are some', {
+  tags: ['root'],
+}, async () => {
   const path = directory.file('disk')
-  await using disk = await mountSmallDisk(path, { files: 3 })
-  if (disk === undefined) return skip('mounting is not permitted')
+  await using _ = await mountSmallDisk(path, { files: 3 })
   const others = ['one', 'two', 'three'].map((name) => `${path}/${name}`)
   for (const other of others) writeFileSync(other, '')
   await using storage = await directory.open({ directory: path })

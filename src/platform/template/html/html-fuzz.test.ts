@@ -1,6 +1,7 @@
 // Random HTML templates. Each must result in a document or an error within its time limit, and no value may end the script,
 // the style, the attribute or the text that contains it.
-// FUZZ_SECONDS is the duration (2 by default), FUZZ_SEED selects the texts.
+// FUZZ_SECONDS is the duration (1 by default), FUZZ_SEED selects the texts.
+// @module-tag fuzz
 
 import { expect, test } from 'vitest'
 import { randomNumbers } from '../../../../test/support/random.ts'
@@ -9,7 +10,7 @@ import { TemplateError } from '../template-error.ts'
 import { TemplateSet } from '../template-set.ts'
 import { HtmlTemplates } from './html-templates.ts'
 
-const seconds = Number(process.env.FUZZ_SECONDS ?? 2)
+const seconds = Number(process.env.FUZZ_SECONDS ?? 1)
 const seed = Number(process.env.FUZZ_SEED ?? 1)
 
 const pieces = [

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { bulkIf } from '../../../../../test/support/bulk.ts'
 import { clusterAlerts } from '../../../../../test/support/kubernetes/cluster-alerts.ts'
 import { type Random, randomNumbers } from '../../../../../test/support/random.ts'
 import { Matcher } from '../../../../model/matchers/matcher.ts'
@@ -40,19 +41,24 @@ function fewest(
   return Math.min(...divisions.map((each) => fewest(rest, others, each)))
 }
 
-test('for any selection from any alerts, the silences are valid, match exactly the selection, and are as few as possible', () => {
-  for (let seed = 1; seed <= 600; seed++) {
-    const random = randomNumbers(seed)
-    const alerts = seed % 30 === 0 ? clusterAlerts.map(({ labels }) => labels) : randomAlerts(random)
-    const { chosen = [], others = [] } = Object.groupBy(alerts, () => (random(2) === 0 ? 'chosen' : 'others'))
-    const silences = exactMatchers(chosen, others)
-    expect(covered(silences, alerts), `seed ${seed}`).toEqual(chosen)
-    expect(covered(silences, [{}]), `seed ${seed}`).toEqual([])
-    if (chosen.length <= 7) expect(silences.length, `seed ${seed}`).toBe(fewest(chosen, others))
-    const one = withExceptions([new Matcher('!=', 'other', 'x')], chosen, others)
-    if (one !== undefined) expect(covered([one], alerts), `seed ${seed}`).toEqual(chosen)
-  }
-})
+for (const seeds of [60, 600])
+  test(
+    `for ${seeds} selections from any alerts, the silences are valid, match exactly the selection, and are as few as possible`,
+    bulkIf(seeds > 60),
+    () => {
+      for (let seed = 1; seed <= seeds; seed++) {
+        const random = randomNumbers(seed)
+        const alerts = seed % 30 === 0 ? clusterAlerts.map(({ labels }) => labels) : randomAlerts(random)
+        const { chosen = [], others = [] } = Object.groupBy(alerts, () => (random(2) === 0 ? 'chosen' : 'others'))
+        const silences = exactMatchers(chosen, others)
+        expect(covered(silences, alerts), `seed ${seed}`).toEqual(chosen)
+        expect(covered(silences, [{}]), `seed ${seed}`).toEqual([])
+        if (chosen.length <= 7) expect(silences.length, `seed ${seed}`).toBe(fewest(chosen, others))
+        const one = withExceptions([new Matcher('!=', 'other', 'x')], chosen, others)
+        if (one !== undefined) expect(covered([one], alerts), `seed ${seed}`).toEqual(chosen)
+      }
+    },
+  )
 
 test.each<[string, Labels[], Labels[], string[]]>([
   ['one alert has all its labels', [{ a: '1', b: '2' }], [{ c: '3' }], ['a="1",b="2"']],

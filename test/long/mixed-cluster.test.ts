@@ -17,14 +17,14 @@ interface ClusterStatus {
 const statusOf = async (router: AlertRouter): Promise<ClusterStatus> =>
   ((await router.get('/api/v2/status')) as { readonly cluster: ClusterStatus }).cluster
 
-/** Their log entries fit into one packet. Of several packets, an Alertmanager may gossip each copy of one to the same member. */
-const groups = Array.from({ length: 5 }, (_, index) => `Group${index}`)
-
 test.each<[name: string, kinds: readonly RouterKind[], link?: 'TLS' | 'engine']>([
   ['one Tocsin with two Alertmanagers', ['alertmanager', 'tocsin', 'alertmanager']],
   ['two Tocsins with one Alertmanager, with TLS', ['tocsin', 'alertmanager', 'tocsin'], 'TLS'],
   ['two Tocsins that also use an engine, with one Alertmanager', ['tocsin', 'alertmanager', 'tocsin'], 'engine'],
 ])('%s', async (_, kinds, link) => {
+  // Log entries that need several packets may not get from one Alertmanager to another: see docs/architecture/cluster.md.
+  const length = kinds.filter((kind) => kind === 'alertmanager').length > 1 ? 5 : 20
+  const groups = Array.from({ length }, (_, index) => `Group${index}`)
   await using scratch = await scratchDirectory()
   await using sink = await openWebhookSink()
   await using stack = new AsyncDisposableStack()

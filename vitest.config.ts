@@ -23,10 +23,15 @@ const long = { ...realTime, testTimeout: 420_000, hookTimeout: 420_000 }
 /** Their network namespaces have fixed names and addresses, so they take turns. */
 const inNamespaces = 'test/long/{cluster-in-kubernetes,systemd}.test.ts'
 
+/** Vite compiles the page's JSX and translations, and replaces modules. */
+const needVite = ['src/ui/**/*.test.ts', 'test/contracts/planted-integration.test.ts']
+
 const mainPages = 'test/browser/{alerts,silences}.test.ts'
 
 // Vitest would keep another value, with which React and the assertions of the sources behave differently.
 process.env.NODE_ENV = 'test'
+// Tests of local times set a zone of their own.
+process.env.TZ = 'UTC'
 
 /** `npm test` sets the variable. */
 const skipsUnmet = process.env.SKIP_UNMET_REQUIREMENTS === '1'
@@ -54,16 +59,18 @@ export default defineConfig({
     ],
     coverage: { include: ['src/**/*.{ts,tsx}'], reporter: ['text-summary', 'html', 'lcovonly'] },
     projects: [
-      { extends: true, test: { name: 'unit', include: ['src/**/*.test.ts', 'test/*.test.ts'], ...virtualTime } },
       {
         extends: true,
         test: {
-          name: 'app',
-          include: ['test/**/*.test.ts'],
-          exclude: ['test/*.test.ts', 'test/{e2e,releases,browser,long}/**'],
+          name: 'server',
+          include: ['{src,test}/**/*.test.ts'],
+          exclude: [...needVite, 'test/{e2e,releases,browser,long}/**'],
+          // Node.js runs the sources as they are, which is faster.
+          experimental: { viteModuleRunner: false },
           ...virtualTime,
         },
       },
+      { extends: true, test: { name: 'transformed', include: needVite, ...virtualTime } },
       { extends: true, test: { name: 'e2e', include: ['test/{e2e,releases}/**/*.test.ts'], ...mostlyWaiting } },
       { extends: true, test: { name: 'main-pages', include: [mainPages], ...mostlyWaiting, ...inBrowser } },
       {

@@ -96,7 +96,7 @@ describe('the list', () => {
     expect(opened.complaints).toEqual([])
   })
 
-  test('filters by state, and links to what suppresses an alert', async () => {
+  test('filters by state, and links to what suppresses an alert', bulk, async () => {
     await using opened = await fixture.open('/alerts')
     const { page } = opened
     for (const [state, count] of [

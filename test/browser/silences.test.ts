@@ -122,7 +122,7 @@ describe('the list', () => {
     expect(hash(page)).toBe('#/silences?order=newest')
   })
 
-  test('a line shows its details in place, and each silence has its own URL', async () => {
+  test('a line shows its details in place, and each silence has its own URL', bulk, async () => {
     await using opened = await fixture.open('/silences')
     const { page } = opened
     await lines(page).first().click()

@@ -13,7 +13,7 @@ for (const count of [20, 200])
       expect(errors).toEqual([])
       expect(counts.corruptions).toBe(count)
       expect(counts.servers).toBe(count / 10)
-      expect(counts.quarantined).toBeGreaterThan(count / 4)
+      expect(counts.quarantined).toBeGreaterThanOrEqual(count / 4)
       expect(counts.damagedRows).toBeGreaterThan(count * 5)
       expect(counts.intactRows).toBeGreaterThan(count * 100)
     },

@@ -9,6 +9,7 @@ import { integrations } from '../../src/integrations/registry.ts'
 import { SystemClock } from '../../src/platform/event-loop/clock.ts'
 import { HttpNetwork } from '../../src/platform/network/http-client/http-network.ts'
 import type { HttpRequest, HttpResponse, Network } from '../../src/platform/network/network.ts'
+import { bulkIf } from '../support/bulk.ts'
 import { deliveredAlert, deliveryOf } from '../support/delivery.ts'
 import { defaultRenderers } from '../support/integrations/default-renderers.ts'
 import {
@@ -159,109 +160,113 @@ describe.each(named(all))('the schema of %s', (name, definition) => {
   })
 })
 
-describe.each(named(overHttp))('%s', (name, definition) => {
-  test.each([500, 502, 503, 504, 599])('retries after %d', async (status) => {
-    const result = await send(definition, { network: respondingWith({ status, body: 'no' }) })
-    expect(result).toMatchObject({ sent: false, retry: !withTokens.has(name) })
-  })
+for (const [name, definition] of named(overHttp))
+  describe(name, bulkIf(!['webhook', 'pagerduty'].includes(name)), () => {
+    test.each([500, 502, 503, 504, 599])('retries after %d', async (status) => {
+      const result = await send(definition, { network: respondingWith({ status, body: 'no' }) })
+      expect(result).toMatchObject({ sent: false, retry: !withTokens.has(name) })
+    })
 
-  test.each([300, 304, 400, 401, 403, 404, 408, 413, 422, 429, 999])('has a reason for %d', async (status) => {
-    const result = await send(definition, { network: respondingWith({ status, body: 'no' }) })
-    expect(result).toMatchObject({ sent: false, retry: expect.any(Boolean), error: expect.stringMatching(/\S/) })
-    expect(reasons).toContain(result.sent ? undefined : result.reason)
-  })
+    test.each([300, 304, 400, 401, 403, 404, 408, 413, 422, 429, 999])('has a reason for %d', async (status) => {
+      const result = await send(definition, { network: respondingWith({ status, body: 'no' }) })
+      expect(result).toMatchObject({ sent: false, retry: expect.any(Boolean), error: expect.stringMatching(/\S/) })
+      expect(reasons).toContain(result.sent ? undefined : result.reason)
+    })
 
-  test.each([
-    'the cause',
-    '{"message":"the cause"}',
-    '{"message":"invalid","errors":[{"detail":"the cause"}]}',
-    '{"ok":false,"success":false,"why":"the cause"}',
-  ])('its error has the reason in %s', async (body) => {
-    for (const status of [200, 400, 403, 429, 502]) {
-      const result = await send(definition, { network: respondingWith({ status, body }) })
-      if (status !== 200 || !result.sent) expect(result).toMatchObject({ error: expect.stringContaining('the cause') })
-    }
-  })
+    test.each([
+      'the cause',
+      '{"message":"the cause"}',
+      '{"message":"invalid","errors":[{"detail":"the cause"}]}',
+      '{"ok":false,"success":false,"why":"the cause"}',
+    ])('its error has the reason in %s', async (body) => {
+      for (const status of [200, 400, 403, 429, 502]) {
+        const result = await send(definition, { network: respondingWith({ status, body }) })
+        if (status !== 200 || !result.sent)
+          expect(result).toMatchObject({ error: expect.stringContaining('the cause') })
+      }
+    })
 
-  test('a byte order mark changes no outcome', async () => {
-    const body = '{"ok":true,"success":true,"errcode":0,"access_token":"t","issues":[]}'
-    expect(await send(definition, { network: respondingWith({ status: 200, body: `\ufeff${body}` }) })).toMatchObject({
-      sent: true,
+    test('a byte order mark changes no outcome', async () => {
+      const body = '{"ok":true,"success":true,"errcode":0,"access_token":"t","issues":[]}'
+      expect(await send(definition, { network: respondingWith({ status: 200, body: `\ufeff${body}` }) })).toMatchObject(
+        {
+          sent: true,
+        },
+      )
+    })
+
+    test.each([
+      '',
+      'no',
+      'null',
+      '[]',
+      '{}',
+      '5',
+      '"ok"',
+      '{"ok"',
+      '{"ok":null,"issues":{},"errcode":"0","access_token":5}',
+      '{"ok":true,"issues":[null],"access_token":{}}',
+      '{"issues":[{"key":5,"fields":{"status":[]}}]}',
+      '<a>',
+      '\u0000',
+      '['.repeat(60_000),
+    ])('throws no exception for the response %.50s', async (body) => {
+      for (const status of [200, 400, 500])
+        expect(await send(definition, { network: respondingWith({ status, body }) })).toHaveProperty('sent')
+    })
+
+    test.each([
+      ['TimeoutError', 'contextDeadlineExceeded'],
+      ['AbortError', 'contextCanceled'],
+    ])('fails when the signal aborts: %s', async (kind, reason) => {
+      const abort = new AbortController()
+      const sent = send(definition, { network: hanging, signal: abort.signal })
+      setImmediate(() => abort.abort(new DOMException('over', kind)))
+      expect(await sent).toMatchObject({ sent: false, reason })
+    })
+
+    test('its errors contain no secret, even when the server repeats the request', async () => {
+      await using peer = await vendor((request, response) => {
+        response.writeHead(400, { 'Content-Type': 'application/json' })
+        const echo = `${request.url} ${JSON.stringify(request.headers)} ${request.body}`
+        response.end(JSON.stringify({ message: echo, error: echo, errors: [echo], description: echo, errmsg: echo }))
+      })
+      const result = await send(definition, { network: peer.network, more: peer.through(definition) })
+      expect(peer.requests.length).toBeGreaterThan(0)
+      expect(result).toMatchObject({ sent: false })
+      expect(JSON.stringify(result)).not.toContain(canary)
+    })
+
+    test('the error of a failed connection contains no secret', async () => {
+      await using peer = await vendor((_, response) => response.destroy())
+      const result = await send(definition, { network: peer.network, more: peer.through(definition) })
+      expect(result).toMatchObject({ sent: false, reason: networkReasons(name).failed })
+      expect(JSON.stringify(result)).not.toContain(canary)
+    })
+
+    test('follows redirects, unless http_config forbids it', async () => {
+      await using peer = await vendor((request, response) => {
+        if (request.url === '/elsewhere') response.writeHead(500).end()
+        else response.writeHead(307, { Location: '/elsewhere' }).end()
+      })
+      const { network } = peer
+      await send(definition, { network, more: peer.through(definition) })
+      expect(peer.requests.map(({ url }) => url)).toEqual([expect.anything(), '/elsewhere'])
+      const result = await send(definition, { network, more: peer.through(definition, { follow_redirects: false }) })
+      expect(peer.requests).toHaveLength(3)
+      expect(result).toMatchObject({ sent: false })
+    })
+
+    test('rejects a certificate that http_config does not trust', async () => {
+      await using peer = await vendor((_, response) => response.end())
+      const more = peer.through(definition, { tls_config: {} })
+      expect(await send(definition, { network: peer.network, more })).toMatchObject({
+        sent: false,
+        reason: networkReasons(name).failed,
+      })
+      expect(peer.requests).toEqual([])
     })
   })
-
-  test.each([
-    '',
-    'no',
-    'null',
-    '[]',
-    '{}',
-    '5',
-    '"ok"',
-    '{"ok"',
-    '{"ok":null,"issues":{},"errcode":"0","access_token":5}',
-    '{"ok":true,"issues":[null],"access_token":{}}',
-    '{"issues":[{"key":5,"fields":{"status":[]}}]}',
-    '<a>',
-    '\u0000',
-    '['.repeat(60_000),
-  ])('throws no exception for the response %.50s', async (body) => {
-    for (const status of [200, 400, 500])
-      expect(await send(definition, { network: respondingWith({ status, body }) })).toHaveProperty('sent')
-  })
-
-  test.each([
-    ['TimeoutError', 'contextDeadlineExceeded'],
-    ['AbortError', 'contextCanceled'],
-  ])('fails when the signal aborts: %s', async (kind, reason) => {
-    const abort = new AbortController()
-    const sent = send(definition, { network: hanging, signal: abort.signal })
-    setImmediate(() => abort.abort(new DOMException('over', kind)))
-    expect(await sent).toMatchObject({ sent: false, reason })
-  })
-
-  test('its errors contain no secret, even when the server repeats the request', async () => {
-    await using peer = await vendor((request, response) => {
-      response.writeHead(400, { 'Content-Type': 'application/json' })
-      const echo = `${request.url} ${JSON.stringify(request.headers)} ${request.body}`
-      response.end(JSON.stringify({ message: echo, error: echo, errors: [echo], description: echo, errmsg: echo }))
-    })
-    const result = await send(definition, { network: peer.network, more: peer.through(definition) })
-    expect(peer.requests.length).toBeGreaterThan(0)
-    expect(result).toMatchObject({ sent: false })
-    expect(JSON.stringify(result)).not.toContain(canary)
-  })
-
-  test('the error of a failed connection contains no secret', async () => {
-    await using peer = await vendor((_, response) => response.destroy())
-    const result = await send(definition, { network: peer.network, more: peer.through(definition) })
-    expect(result).toMatchObject({ sent: false, reason: networkReasons(name).failed })
-    expect(JSON.stringify(result)).not.toContain(canary)
-  })
-
-  test('follows redirects, unless http_config forbids it', async () => {
-    await using peer = await vendor((request, response) => {
-      if (request.url === '/elsewhere') response.writeHead(500).end()
-      else response.writeHead(307, { Location: '/elsewhere' }).end()
-    })
-    const { network } = peer
-    await send(definition, { network, more: peer.through(definition) })
-    expect(peer.requests.map(({ url }) => url)).toEqual([expect.anything(), '/elsewhere'])
-    const result = await send(definition, { network, more: peer.through(definition, { follow_redirects: false }) })
-    expect(peer.requests).toHaveLength(3)
-    expect(result).toMatchObject({ sent: false })
-  })
-
-  test('rejects a certificate that http_config does not trust', async () => {
-    await using peer = await vendor((_, response) => response.end())
-    const more = peer.through(definition, { tls_config: {} })
-    expect(await send(definition, { network: peer.network, more })).toMatchObject({
-      sent: false,
-      reason: networkReasons(name).failed,
-    })
-    expect(peer.requests).toEqual([])
-  })
-})
 
 describe.each(named(overHttp.filter(({ config }) => membersOf(config).timeout !== undefined)))(
   '%s with a timeout',

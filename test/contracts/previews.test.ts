@@ -6,6 +6,7 @@ import type { WirePreview } from '../../src/features/simulation/preview/schema.t
 import type { SimulatedAttempt } from '../../src/features/simulation/simulated-integration.ts'
 import { messageFields } from '../../src/features/simulation/testing/message-fields.ts'
 import { integrations } from '../../src/integrations/registry.ts'
+import { bulkIf } from '../support/bulk.ts'
 import { exampleText } from '../support/integrations/integration-example.ts'
 import { serviceMocks } from '../support/integrations/service-mocks.ts'
 import { ManualClock } from '../support/manual-clock.ts'
@@ -65,24 +66,25 @@ beforeAll(async () => {
 })
 afterAll(() => resources.disposeAsync())
 
-test.each(names)('%s', async (name) => {
-  bodies.length = 0
-  const payload = Array.from({ length: 20 }, (_, n) => ({
-    labels: { alertname: 'DiskFull', team: name, instance: `db-${n}`, severity: 'critical' },
-    annotations: { summary: `磁盘 <${n}> & "${'x '.repeat(100)}"` },
-    generatorURL: 'https://prometheus.example/graph',
-    startsAt: new Date(clock.now()).toISOString(),
-    endsAt: '2100-01-01T00:00:00Z',
-  }))
-  await app.server.inject({ method: 'POST', url: '/api/v2/alerts', payload })
-  await clock.advance(30_000)
-  const { body } = await app.server.inject(`/api/tocsin/v1/receivers/preview?receiver=${name}`)
-  expect(body).toContain('db-0')
-  expect(body).not.toContain('canary')
-  const { fields = [] } = (JSON.parse(body) as WirePreview).cases[0]?.messages[0] ?? {}
-  const received = await messageFields({ integration: { name }, bodies } as unknown as SimulatedAttempt)
-  const expected = [...received]
-    .filter(([path]) => !/^(?:message-id|date|content-type|mime-version)$/.test(path))
-    .map(([path, value]) => [path, path === 'sign' ? '<redacted>' : value.replace('canary', '<redacted>')])
-  expect(fields.map(({ path, value }) => [path, value])).toEqual(expected)
-})
+for (const name of names)
+  test(name, bulkIf(name !== 'email'), async () => {
+    bodies.length = 0
+    const payload = Array.from({ length: 20 }, (_, n) => ({
+      labels: { alertname: 'DiskFull', team: name, instance: `db-${n}`, severity: 'critical' },
+      annotations: { summary: `磁盘 <${n}> & "${'x '.repeat(100)}"` },
+      generatorURL: 'https://prometheus.example/graph',
+      startsAt: new Date(clock.now()).toISOString(),
+      endsAt: '2100-01-01T00:00:00Z',
+    }))
+    await app.server.inject({ method: 'POST', url: '/api/v2/alerts', payload })
+    await clock.advance(30_000)
+    const { body } = await app.server.inject(`/api/tocsin/v1/receivers/preview?receiver=${name}`)
+    expect(body).toContain('db-0')
+    expect(body).not.toContain('canary')
+    const { fields = [] } = (JSON.parse(body) as WirePreview).cases[0]?.messages[0] ?? {}
+    const received = await messageFields({ integration: { name }, bodies } as unknown as SimulatedAttempt)
+    const expected = [...received]
+      .filter(([path]) => !/^(?:message-id|date|content-type|mime-version)$/.test(path))
+      .map(([path, value]) => [path, path === 'sign' ? '<redacted>' : value.replace('canary', '<redacted>')])
+    expect(fields.map(({ path, value }) => [path, value])).toEqual(expected)
+  })

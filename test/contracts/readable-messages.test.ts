@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { integrations } from '../../src/integrations/registry.ts'
+import { bulkIf } from '../support/bulk.ts'
 import { deliveredAlert, deliveryOf, resolvedAt } from '../support/delivery.ts'
 import { sendWithExample } from '../support/integrations/vendor-limits.ts'
 
@@ -80,23 +81,24 @@ test('every integration is among them', () => {
   expect(new Set(media.map(([name]) => name))).toEqual(new Set(integrations.map(({ name }) => name)))
 })
 
-describe.each([1, 3, 500])('of %i alerts', (count) => {
-  test.each(media)('%s %j', async (name, options, textOf, markups) => {
-    const sent = await sendWithExample(name, delivery(count), options)
-    expect([sent.result.sent, sent.exceeded]).toEqual([true, []])
-    const text = textOf(sent)
-    for (const part of ['新主机', '磁盘已满', acknowledgeURL]) expect(text).toContain(part)
-    for (const markup of markups) expect(text).not.toMatch(markup)
-    const counted = Number(/(\d+) more/.exec(text)?.[1] ?? 0)
-    expect(text.split('旧主机').length + counted).toBe(count)
-  })
+for (const count of [1, 3, 500])
+  describe(`of ${count} alerts`, bulkIf(count > 3), () => {
+    test.each(media)('%s %j', async (name, options, textOf, markups) => {
+      const sent = await sendWithExample(name, delivery(count), options)
+      expect([sent.result.sent, sent.exceeded]).toEqual([true, []])
+      const text = textOf(sent)
+      for (const part of ['新主机', '磁盘已满', acknowledgeURL]) expect(text).toContain(part)
+      for (const markup of markups) expect(text).not.toMatch(markup)
+      const counted = Number(/(\d+) more/.exec(text)?.[1] ?? 0)
+      expect(text.split('旧主机').length + counted).toBe(count)
+    })
 
-  test('MarkdownV2, which Telegram refuses for one sign without a backslash', async () => {
-    const { json, exceeded } = await sendWithExample('telegram', delivery(count), { parse_mode: 'MarkdownV2' })
-    const text = json.text.replace(/\\.|\[[\w ]+\]\([^)\\]+\)/g, '').replace(/^\*([^*\n]*)\*/gm, '$1')
-    expect([json.parse_mode, exceeded, text.match(/[_*[\]()~`>#+=|{}.!-]/g)]).toEqual(['MarkdownV2', [], null])
+    test('MarkdownV2, which Telegram refuses for one sign without a backslash', async () => {
+      const { json, exceeded } = await sendWithExample('telegram', delivery(count), { parse_mode: 'MarkdownV2' })
+      const text = json.text.replace(/\\.|\[[\w ]+\]\([^)\\]+\)/g, '').replace(/^\*([^*\n]*)\*/gm, '$1')
+      expect([json.parse_mode, exceeded, text.match(/[_*[\]()~`>#+=|{}.!-]/g)]).toEqual(['MarkdownV2', [], null])
+    })
   })
-})
 
 test('the alerts that a message only counts are reported as left out', async () => {
   const { result, form } = await sendWithExample('pushover', delivery(500))

@@ -1,4 +1,5 @@
 // A cluster whose members receive different alerts, for example because a load balancer distributes the requests.
+// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { startTocsinCluster } from '../support/processes/tocsin-cluster.ts'

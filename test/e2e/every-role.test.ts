@@ -126,9 +126,7 @@ for (const { over, identities, isBulk } of runs)
       .flatMap((route) => methods.map((method) => ({ route, method, line: `${method} ${route.path}` })))
       .sort((a, b) => Number(a.line === 'POST /-/logout') - Number(b.line === 'POST /-/logout'))
     const wrong: string[] = []
-    for (const { kind, user, headers = {}, certificate } of clients.filter(
-      ({ kind }) => isBulk || kind.endsWith('token'),
-    )) {
+    for (const { kind, user, headers = {}, certificate } of clients.filter(({ kind }) => isBulk || kind === 'token')) {
       using send = open(server.port, certificate)
       for (const { route, method, line } of requests) {
         const status = await send({ method, headers, path: route.path.replace(/:\w+/, '0'.repeat(32)) })

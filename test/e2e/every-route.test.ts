@@ -1,4 +1,5 @@
 // Requests every route with every method, over each protocol, with each kind of credentials.
+// @module-tag bulk
 
 import { hashSync } from 'bcryptjs'
 import { expect, test } from 'vitest'

@@ -1,4 +1,5 @@
 // The history of a process that is killed while it writes.
+// @module-tag bulk
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'

@@ -140,10 +140,10 @@ describe('the tarball of npm', () => {
 })
 
 test("the README's first alert arrives in a fresh clone, for an ordinary user with Node.js 20 and npm 10", async () => {
-  const [clone, home] = [join(folder('stranger'), 'my projects/töcsin'), folder('read-only')]
+  const [clone, home] = [join(folder('user'), 'my projects/töcsin'), folder('read-only')]
   await succeed(['git', 'clone', '--quiet', '--config=core.autocrlf=true', folder('repository'), clone])
-  await succeed(['chown', '-R', `${unprivileged}:${unprivileged}`, folder('stranger')])
-  const asStranger = ['setpriv', `--reuid=${unprivileged}`, `--regid=${unprivileged}`, '--clear-groups']
+  await succeed(['chown', '-R', `${unprivileged}:${unprivileged}`, folder('user')])
+  const asUser = ['setpriv', `--reuid=${unprivileged}`, `--regid=${unprivileged}`, '--clear-groups']
   const registry = (await succeed(['npm', 'config', 'get', 'registry', '--loglevel=error'])).trim()
   const environment = [
     `HOME=${home}`,
@@ -152,7 +152,7 @@ test("the README's first alert arrives in a fresh clone, for an ordinary user wi
     'NODE_ENV=production',
   ]
   const command = [...withOldNode, ...environment, 'node', 'test/e2e/first-alert-check.mjs']
-  expect(await succeed([...asStranger, ...command], clone)).toContain('the first alert has arrived')
+  expect(await succeed([...asUser, ...command], clone)).toContain('the first alert has arrived')
 })
 
 test('a git URL', async () => {

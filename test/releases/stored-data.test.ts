@@ -8,7 +8,7 @@ import { createApp } from '../../src/app/create-app.ts'
 import { parseOptions } from '../../src/app/options.ts'
 import { systemPorts } from '../../src/app/ports.ts'
 import { hour, minute } from '../../src/model/time/instant.ts'
-import { bulkIf } from '../support/bulk.ts'
+import { bulk, bulkIf } from '../support/bulk.ts'
 import { ManualClock } from '../support/manual-clock.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 import { mustRun, recordedReleases, recordings } from './release.ts'
@@ -82,7 +82,7 @@ for (const release of recordedReleases())
         }
       })
 
-      test('sends what was due once, and nothing that was sent before', bulkIf(signal === 'SIGTERM'), async () => {
+      test('sends what was due once, and nothing that was sent before', bulk, async () => {
         await using folder = await unpack()
         await using server = await start(folder.path, folder.clock)
         await folder.clock.advance(19 * minute)

@@ -1,7 +1,7 @@
 // Reading changes nothing: with or without explanations, about any time, the same notifications follow.
 
 import { expect, test } from 'vitest'
-import { bulkIf } from '../support/bulk.ts'
+import { bulk } from '../support/bulk.ts'
 import { randomNumbers } from '../support/random.ts'
 import { scenarioConfig, scenarioEnd, scenarioSteps } from '../support/timeline/random-scenario.ts'
 import { timeline } from '../support/timeline/timeline.ts'
@@ -46,7 +46,7 @@ test('a question about a time after the start of a silence does not start it', a
 })
 
 for (const seed of [1, 2, 3])
-  test(`random questions change no notification of scenario ${seed}`, bulkIf(seed > 1), async () => {
+  test(`random questions change no notification of scenario ${seed}`, bulk, async () => {
     const random = randomNumbers(seed)
     const questions = Array.from({ length: 1000 }, () => {
       const second = random(scenarioEnd)

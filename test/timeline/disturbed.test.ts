@@ -1,7 +1,7 @@
 // Random timelines, played with and without crashes, restarts and reloads at random times: the receivers are sent the same.
 
 import { describe, expect, test } from 'vitest'
-import { bulkIf } from '../support/bulk.ts'
+import { bulk, bulkIf } from '../support/bulk.ts'
 import { type Random, randomNumbers } from '../support/random.ts'
 import {
   scenarioConfig,
@@ -58,7 +58,7 @@ const timerLag: Second = 0.1
 
 for (const seed of scenarioSeeds)
   describe(`scenario ${seed} sends the same when`, bulkIf(seed > 0), () => {
-    test.each([1, 3, 20])('killed %i times', async (count) => {
+    test.each([1, 3, 20])('killed %i times', bulk, async (count) => {
       const steps = anyTimes(randomNumbers(1000 * seed + count), count, crash)
       expect(await disturbedBy(seed, { steps, tolerance: count * timerLag })).toEqual([])
     })
@@ -68,19 +68,19 @@ for (const seed of scenarioSeeds)
       expect(await disturbedBy(seed, { steps, tolerance: 0 })).toEqual([])
     })
 
-    test('reloaded a hundred times', async () => {
+    test('reloaded a hundred times', bulk, async () => {
       const steps = anyTimes(randomNumbers(1000 * seed), 100, () => reload(scenarioConfig()))
       expect(await disturbedBy(seed, { steps, tolerance: 0 })).toEqual([])
     })
 
-    test('reloaded a hundred times, with a route that is added and removed', async () => {
+    test('reloaded a hundred times, with a route that is added and removed', bulk, async () => {
       const other = { receiver: 'd', matchers: ['team="none"'], group_interval: '7m' }
       const files = [scenarioConfig([other, ...scenarioRoutes]), scenarioConfig()]
       const steps = anyTimes(randomNumbers(1000 * seed), 100, (i) => reload(files[i % 2] as string))
       expect(await disturbedBy(seed, { steps, tolerance: 0 })).toEqual([])
     })
 
-    test('reloaded a hundred times, with changing matchers', async () => {
+    test('reloaded a hundred times, with changing matchers', bulk, async () => {
       const [first, second] = scenarioRoutes
       const files = ['team=~"c|none"', 'team="c"'].map((matcher) =>
         scenarioConfig([first as YamlObject, { ...second, matchers: [matcher] }], { inhibits: false }),

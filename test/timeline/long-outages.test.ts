@@ -1,4 +1,5 @@
 // Outages and storms that are longer or larger than those of the simulation of the whole.
+// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { timeline } from '../support/timeline/timeline.ts'

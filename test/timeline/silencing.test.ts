@@ -1,6 +1,7 @@
 // Timelines of silences, from a minute to a month long.
 
 import { describe, test } from 'vitest'
+import { bulk } from '../support/bulk.ts'
 import { timeline } from '../support/timeline/timeline.ts'
 import {
   alert,
@@ -17,14 +18,14 @@ const usual = config({ route: defaultTimings })
 const lasting = { startsAt: 'now', endsAt: '+60d' }
 
 describe('a silence', () => {
-  test('of 30 days holds for 30 days', async () => {
+  test('of 30 days holds for 30 days', bulk, async () => {
     await timeline(usual)
       .at('0s', silence('s', 'alertname="A"', { until: '+30d' }), post(alert('A', lasting)))
       .until('30d10m')
       .sends('30d30s /a first notification: A')
   })
 
-  test('of 30 days holds across restarts', async () => {
+  test('of 30 days holds across restarts', bulk, async () => {
     await timeline(usual)
       .at('0s', silence('s', 'alertname="A"', { until: '+30d' }), post(alert('A', lasting)))
       .at('10d', restart())

@@ -1,4 +1,5 @@
 // Outages in which a page was once lost, late or doubled, in a way that the oracle cannot see.
+// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { play } from './play.ts'

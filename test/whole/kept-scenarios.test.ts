@@ -7,7 +7,7 @@ import scenarios from './kept-scenarios.json' with { type: 'json' }
 import type { Scenario } from './scenario.ts'
 
 for (const [index, [name, scenario]] of Object.entries(scenarios).entries())
-  test(name, bulkIf(index % 10 > 0), async () => {
+  test(name, bulkIf(index % 20 > 0), async () => {
     const verdict = await check(scenario as Scenario)
     expect(verdict.violations.length > 0 ? report(verdict) : '').toBe('')
   })

@@ -1,4 +1,5 @@
 // Scenarios that have once failed, with what the receivers must accept. The oracle judges each of them as well.
+// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { check } from './check.ts'

@@ -1,6 +1,7 @@
 import { copyFileSync, existsSync, statSync } from 'node:fs'
 import Database from 'better-sqlite3'
 import { expect, test } from 'vitest'
+import { bulk } from '../../../test/support/bulk.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { scratchDirectory } from '../../../test/support/scratch-directory.ts'
 import { HistoryDatabase, type HistoryDatabaseOptions } from './history-database.ts'
@@ -209,7 +210,7 @@ test('a configuration is kept as long as it was in force within the retention', 
   expect([1, 25, 31, 99].map((time) => database.configAt(at(time))?.text)).toEqual([undefined, 'two', 'one', 'three'])
 })
 
-test('the oldest entries are deleted when the data exceed the maximum size', () => {
+test('the oldest entries are deleted when the data exceed the maximum size', bulk, () => {
   using database = open({ maxSize: mebibyte })
   let id = 0
   const write = () => {

@@ -9,6 +9,7 @@ import { buildIntegration, type IntegrationConfig } from '../../../src/integrati
 import type { DeliveryData } from '../../../src/model/notification.ts'
 import { SystemClock } from '../../../src/platform/event-loop/clock.ts'
 import { HttpNetwork } from '../../../src/platform/network/http-client/http-network.ts'
+import { bulkIf } from '../../support/bulk.ts'
 import { defaultRenderers } from '../../support/integrations/default-renderers.ts'
 import { vendorServer } from '../../support/integrations/vendor-server.ts'
 import { postedDeliveries } from '../../support/posted-alerts.ts'
@@ -36,13 +37,14 @@ describe.each(vendorCases.map((vendor) => [vendor.vendor, vendor] as const))('%s
     expect(Object.keys(recording.cases)).toEqual(vendor.cases.map((one) => one.name))
   })
 
-  test.each(vendor.cases.map((one) => [one.name, one] as const))('%s', async (caseName, one) => {
-    const recorded = recording.cases[caseName] ?? []
-    await using server = await vendorServer(vendor, one)
-    await sendAll(vendor, one, server.addresses)
-    const expected = one.ours?.requests(recorded) ?? recorded
-    expect(server.requests()).toEqual(vendor.ours?.requests(expected, one) ?? expected)
-  })
+  for (const [index, one] of vendor.cases.entries())
+    test(one.name, bulkIf(index % 8 > 0), async () => {
+      const recorded = recording.cases[one.name] ?? []
+      await using server = await vendorServer(vendor, one)
+      await sendAll(vendor, one, server.addresses)
+      const expected = one.ours?.requests(recorded) ?? recorded
+      expect(server.requests()).toEqual(vendor.ours?.requests(expected, one) ?? expected)
+    })
 })
 
 /** Sends every step until it is taken or given up, handing on what the integration remembers. */

@@ -85,13 +85,13 @@ test('advice states its price, and marks what was acknowledged', () => {
   expect(formatReport(report, String)).toContain('114 fewer; 3 up to 5m later (3 acknowledged!); 57 never')
 })
 
-test.each(['TargetDown', 'CertExpiry'])('the lines for the route of %s save what was announced', async (name) => {
+test.each(['TargetDown', 'CertExpiry'])('the lines for the route of %s save what was announced', bulk, async (name) => {
   const [finding] = alertOf(name)?.findings ?? []
   const { sent } = await played(noisyWeek(), editRoutes(configuration, finding?.routes ?? []))
   expect(noisy.sent.length - sent.length).toBe(finding?.saved)
 })
 
-test('a rule that is always silenced stays if it inhibits another', async () => {
+test('a rule that is always silenced stays if it inhibits another', bulk, async () => {
   const { report } = await played(
     [
       { labels: { alertname: 'Source' }, at: 0, lasts: 8 * day, isSilence: true },

@@ -1,4 +1,5 @@
 // A schedule allows nothing that bounds or the silence policy refuse.
+// @module-tag bulk
 
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { day, minute } from '../../../src/model/time/instant.ts'

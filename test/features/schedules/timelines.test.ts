@@ -1,4 +1,5 @@
 // Timelines of schedules. Unless they say otherwise, they begin on Monday, 2026-01-05, at noon in UTC.
+// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import type { WireOccurrences, WireRecurrence } from '../../../src/features/schedules/schema.ts'

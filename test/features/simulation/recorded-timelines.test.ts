@@ -1,4 +1,5 @@
 // `tocsin test` agrees with what a real Alertmanager was recorded to do.
+// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { scratchDirectory } from '../../support/scratch-directory.ts'

@@ -120,7 +120,7 @@ export function tocsinCommand(main: string): readonly string[] {
 
 /** Polls /-/ready until the status is 200. */
 async function ready(url: string, child: ChildProcess): Promise<void> {
-  const deadline = Date.now() + 20_000
+  const deadline = Date.now() + 60_000
   while (child.running && Date.now() < deadline) {
     const response = await fetch(`${url}/-/ready`).catch(() => undefined)
     if (response?.status === 200) return

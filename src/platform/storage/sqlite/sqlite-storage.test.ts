@@ -4,6 +4,7 @@ import { basename } from 'node:path'
 import { promisify } from 'node:util'
 import Database from 'better-sqlite3'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { bulk } from '../../../../test/support/bulk.ts'
 import { becomeOrdinaryUser } from '../../../../test/support/processes/ordinary-user.ts'
 import { type Note, NoteDirectory, note, noteOptions } from '../../../../test/support/storage/note-directory.ts'
 import { startStorageProcess } from '../../../../test/support/storage/storage-process.ts'
@@ -83,7 +84,7 @@ describe('a directory that is in use', () => {
     })
   })
 
-  it('is refused while another process has it, and free as soon as that one is killed', async () => {
+  it('is refused while another process has it, and free as soon as that one is killed', bulk, async () => {
     const child = await startStorageProcess(directory.path)
     await expect(directory.open()).rejects.toMatchObject({ code: 'in use' })
     await child.kill()

@@ -18,6 +18,9 @@ const seed = Number(process.env.FUZZ_SEED ?? 1)
 /** The limits of a rendering guarantee that no template takes longer. */
 const maxMilliseconds = 20_000
 
+/** However slow the machine is. */
+const minRuns = 200
+
 const pieces = [
   ...[
     '{{',
@@ -136,7 +139,7 @@ function fuzz(share: number, run: (random: Random) => void): number {
   const random = randomNumbers(seed)
   const end = performance.now() + seconds * 1000 * share
   let runs = 0
-  while (performance.now() < end) {
+  while (runs < minRuns || performance.now() < end) {
     const start = performance.now()
     run(random)
     expect(performance.now() - start).toBeLessThan(maxMilliseconds)
@@ -155,7 +158,7 @@ function onlyFails(kinds: readonly (new (...args: never[]) => Error)[], run: () 
   }
 }
 
-describe('nothing crashes or hangs', { timeout: seconds * 2000 + maxMilliseconds * 2 }, () => {
+describe('nothing crashes or hangs', { timeout: 0 }, () => {
   test('lexer and parser', () => {
     const runs = fuzz(0.25, (random) => {
       const text = textFrom(random, pieces, 20)

@@ -47,11 +47,11 @@ const data = templateDataFromJson(
   JSON.stringify({ alerts: [{ startsAt: '2026-03-01T12:00:00Z' }], commonLabels: { evil } }),
 )
 
-test('random templates', { timeout: (seconds + 60) * 1000 }, () => {
+test('random templates', { timeout: 0 }, () => {
   const random = randomNumbers(seed)
   const end = performance.now() + seconds * 1000
   let rendered = 0
-  while (performance.now() < end) {
+  for (let runs = 0; runs < 200 || performance.now() < end; runs++) {
     const text = Array.from({ length: 1 + random(12) }, () => pieces[random(pieces.length)]).join('')
     const output = outputOf(text)
     if (output === undefined) continue

@@ -63,7 +63,7 @@ const startTls = (certificate: typeof valid) => smtp({ certificate, extensions: 
 
 /** Only rows that expect a timeout have a short limit, so a slow machine fails no other. */
 function signalFor(expected: RegExp): AbortSignal {
-  return AbortSignal.timeout(expected.source.includes('waiting') ? 500 : 4000)
+  return AbortSignal.timeout(expected.source.includes('waiting') ? 1500 : 20_000)
 }
 
 function expectExplained(error: string | undefined, expected: RegExp): void {

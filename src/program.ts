@@ -25,5 +25,7 @@ async function serveOnDemand(options: Options): Promise<number> {
   // Its thread starts on another core meanwhile.
   const disk = new (await import('./platform/storage/sqlite/disk-thread.ts')).DiskThread()
   const { serve } = await import('./app/serve.ts')
-  return serve(options, disk)
+  const code = await serve(options, disk)
+  // After a shutdown, everything is written and closed. A timer that was left behind must not keep the process alive.
+  return code === 0 ? process.exit(code) : code
 }

@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { bulk } from '../support/bulk.ts'
-import { serverCommand, startRouterProcess } from '../support/processes/alert-router.ts'
+import { serverCommand, startRouter, startRouterProcess } from '../support/processes/alert-router.ts'
 import { run } from '../support/processes/child-process.ts'
 import { freePort } from '../support/processes/free-port.ts'
 import { startRun } from '../support/processes/start-run.ts'
@@ -29,6 +29,21 @@ test.each([0, 50, 100, 150, 200, 300, 500])('SIGTERM after %i ms ends it at any 
     { code: 143, signal: null },
     { code: 0, signal: null },
   ]).toContainEqual(await child.exited)
+})
+
+test('SIGTERM ends it during the start delay, although stored groups wait for their flush', async () => {
+  await using scratch = await scratchDirectory()
+  const configFile = await scratch.write(
+    'a.yml',
+    'route: { receiver: a, group_wait: 0s, group_interval: 100ms }\nreceivers: [{ name: a }]\n',
+  )
+  const options = { configFile, directory: scratch.path }
+  await using first = await startRouter('tocsin', options)
+  await first.post('/api/v2/alerts', [{ labels: { alertname: 'Stored' } }])
+  await first.process.stop()
+  await using second = await startRouter('tocsin', { ...options, flags: ['--dispatch.start-delay=1h'] })
+  await sleep(200)
+  expect(await second.process.stop()).toEqual({ code: 0, signal: null })
 })
 
 test('a storage directory that cannot be created ends the start with one error', { tags: ['linux'] }, async () => {

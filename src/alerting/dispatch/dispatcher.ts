@@ -224,7 +224,14 @@ export class Dispatcher {
     })
     this.#groups.add(group)
     timers.save(group.name, group.timer)
-    bus.emit({ type: 'group opened', groupKey: group.key, receiver: route.receiver, groups: this.groupCount })
+    const isContinued = timer !== undefined
+    bus.emit({
+      type: 'group opened',
+      groupKey: group.key,
+      receiver: route.receiver,
+      groups: this.groupCount,
+      isContinued,
+    })
     return group
   }
 

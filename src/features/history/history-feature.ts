@@ -1,7 +1,11 @@
 // The history: what has happened is recorded in a database of its own, and can be searched. It only listens, to events and to the notification log.
 
+import { hash } from 'node:crypto'
+import { hostname } from 'node:os'
+import { resolve } from 'node:path'
 import { writeSnapshot } from '../../alerting/config/parts/part-snapshots.ts'
 import { expectsOtherMembers, type MemberSources } from '../../cluster/membership.ts'
+import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { second } from '../../model/time/instant.ts'
 import { utilizationMeter } from '../../platform/event-loop/clock.ts'
 import { WorkerPool } from '../../platform/event-loop/workers/worker-pool.ts'
@@ -9,12 +13,13 @@ import { workerFile } from '../../platform/package-files.ts'
 import { gauge, readCounter } from '../../platform/telemetry/instruments.ts'
 import { Throttle } from '../../platform/telemetry/throttle.ts'
 import type { Contribution, Services } from '../feature.ts'
+import { idBaseFor } from './entry-ids.ts'
 import type { HistoryFile, HistoryStore } from './history-entry.ts'
 import { HistoryRecorder } from './history-recorder.ts'
 import { historyRoutes } from './history-routes.ts'
 import { HistoryThread } from './history-thread.ts'
 import { recordReceivedNotifications } from './received-notifications.ts'
-import type { HistoryReader } from './searchable-history.ts'
+import type { HistoryInstance, HistoryReader } from './searchable-history.ts'
 import { searchableHistory } from './searchable-history.ts'
 
 export interface HistoryPorts {
@@ -57,10 +62,11 @@ export function historyFeature(needs: Needs): Contribution & { readonly reader: 
   const configText = (): string => writeSnapshot(coordinator.config)
   const isClustered = expectsOtherMembers(needs.options)
   const { hasPayloads } = file
-  const { queue } = opened.use(new HistoryRecorder({ clock, bus, store, configText, hasPayloads }))
+  const recorder = opened.use(new HistoryRecorder({ clock, bus, store, configText, hasPayloads }))
+  const { queue } = recorder
   queue.add(clock.now(), 'server started', isClustered ? { details: { isClustered } } : {})
   opened.defer(() => void queue.add(clock.now(), 'server stopped', {}))
-  const reader = searchableHistory(store, queue)
+  const reader = searchableHistory(store, queue, instanceOf(needs.options, file))
   const drops = needs.logger.throttled()
   return {
     reader,
@@ -82,7 +88,25 @@ export function historyFeature(needs: Needs): Contribution & { readonly reader: 
       'history entry dropped': () =>
         drops.warn('History entry dropped, because entries arrive faster than they can be written'),
     },
-    start: () => recordReceivedNotifications(queue, needs),
+    start: () => {
+      recorder.skipEnds(endedBeforeStart(needs))
+      recordReceivedNotifications(queue, needs)
+    },
     dispose: () => opened.disposeAsync(),
   }
+}
+
+/** The name of a member is random by default, so the machine and the file identify the history. */
+function instanceOf({ cluster, engine }: MemberSources, { path }: HistoryFile): HistoryInstance | undefined {
+  if (cluster === undefined && engine === undefined) return undefined
+  const name = hostname()
+  return { name, idBase: idBaseFor(hash('sha256', `${name}\n${resolve(path)}`, 'buffer').readUInt32BE()) }
+}
+
+/** Returns the restored alerts that have ended, and whose end no group has to report any more. */
+function endedBeforeStart({ alerts, coordinator, clock }: Needs): readonly Alert[] {
+  const now = clock.now()
+  const isInGroup = ({ labels }: Alert): boolean =>
+    coordinator.current.dispatcher.groupsOf(labels).some((group) => group.has(labels.fingerprint))
+  return [...alerts.all()].filter((alert) => isResolvedAt(alert, now) && !isInGroup(alert))
 }

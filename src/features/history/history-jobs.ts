@@ -6,11 +6,11 @@ import { quarantineFile } from '../../platform/storage/recovery/quarantine-file.
 import type { HistoryDatabase } from './history-database.ts'
 import type { HistoryFile, HistoryStatus } from './history-entry.ts'
 import { indexLog } from './log/index-log.ts'
-import type { HistoryReader } from './searchable-history.ts'
+import type { ReadingMethod } from './searchable-history.ts'
 
 interface HistoryRead {
   readonly file: HistoryFile
-  readonly method: keyof HistoryReader
+  readonly method: ReadingMethod
   readonly query: unknown
 }
 

@@ -89,7 +89,9 @@ export class HistoryRecorder implements AsyncDisposable {
         for (const alert of alerts) this.#recordExpiry(alert)
       },
       ...recordInterventions((kind, fields) => this.#record(kind, fields)),
-      'group opened': ({ groupKey, receiver }) => this.#record('group opened', { groupKey, receiver }),
+      'group opened': ({ groupKey, receiver, isContinued }) => {
+        if (!isContinued) this.#record('group opened', { groupKey, receiver })
+      },
       'group closed': ({ groupKey }) => {
         this.#lastOfGroups.delete(groupKey)
         this.#record('group closed', { groupKey })
@@ -126,6 +128,11 @@ export class HistoryRecorder implements AsyncDisposable {
       'config refused': ({ file, error }) =>
         this.#record('config refused', { details: { file, error: error.slice(0, maxConfigError) } }),
     })
+  }
+
+  /** Takes note of restored alerts that have ended and left their groups. An earlier process has recorded that. */
+  skipEnds(alerts: Iterable<Alert>): void {
+    for (const alert of alerts) this.#expired.add(alert)
   }
 
   /** Stops listening, and writes the remaining entries. */
@@ -202,9 +209,11 @@ export class HistoryRecorder implements AsyncDisposable {
   }
 
   /** Records an alert that has started firing, has resolved, or has other annotations. Alerts that are only resent are not recorded. */
-  #alertChanged({ alert, previous, now }: EventOf<'alert changed'>): void {
+  #alertChanged(event: EventOf<'alert changed'>): void {
+    const { alert, previous, now } = event
     const isResolved = isResolvedAt(alert, now)
-    if (previous !== undefined && isResolvedAt(previous, now)) this.#recordExpiry(previous)
+    const wasResolved = previous !== undefined && isResolvedAt(previous, now) && !this.#hasOutlastedDowntime(event)
+    if (wasResolved) this.#recordExpiry(previous)
     if (isResolved && (previous === undefined || previous.endsAt.at < Math.min(now, alert.startsAt.at))) {
       const details = { startsAt: alert.startsAt.text, endsAt: alert.endsAt.text, hasArrivedEnded: true }
       this.queue.add(now, 'alert resolved', {
@@ -212,12 +221,22 @@ export class HistoryRecorder implements AsyncDisposable {
         annotations: textPairsOf(alert.annotations),
         details,
       })
-    } else if (previous === undefined || isResolvedAt(previous, now) !== isResolved) {
+    } else if (previous === undefined || wasResolved !== isResolved) {
       if (previous !== undefined) this.#lastChanges.delete(alert.labels.fingerprint)
       this.queue.addAlert(now, isResolved ? 'alert resolved' : 'alert firing', alert)
     } else if (!isResolved && !previous.annotations.equals(alert.annotations)) {
       this.#annotationsChanged(alert, now)
     }
+  }
+
+  /** Whether an alert had expired only because the server was down: its client still has the same episode, and no one was notified of an end. */
+  #hasOutlastedDowntime({ alert, previous, isConfirmedAfterRestart }: EventOf<'alert changed'>): boolean {
+    return (
+      isConfirmedAfterRestart === true &&
+      previous?.startsAt.at === alert.startsAt.at &&
+      !isResolvedAt(previous, previous.updatedAt.at) &&
+      !this.#expired.has(previous)
+    )
   }
 
   #annotationsChanged(alert: Alert, now: Instant): void {

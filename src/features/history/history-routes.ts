@@ -4,7 +4,7 @@ import { Readable } from 'node:stream'
 import * as v from 'valibot'
 import type { ApiDeps } from '../../api/api-deps.ts'
 import { invalidRequest, refusal } from '../../api/api-route.ts'
-import { errorResponse } from '../../api/response/api-response.ts'
+import { type ApiResponse, errorResponse } from '../../api/response/api-response.ts'
 import { SharedResponses } from '../../api/response/shared-responses.ts'
 import { maxComplete } from '../../api/tocsin/groups.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
@@ -15,6 +15,7 @@ import * as w from '../../api/wire.ts'
 import { originOfKey } from '../../model/origin.ts'
 import type { Duration } from '../../model/time/instant.ts'
 import { day, minute, second } from '../../model/time/instant.ts'
+import { idBaseOf } from './entry-ids.ts'
 import type { HistoryPage, HistoryPosition, HistoryQuery, StoredEntry } from './history-entry.ts'
 import { historyText } from './history-text.ts'
 import { nameCauses } from './name-causes.ts'
@@ -44,6 +45,15 @@ const cursor = w.parsed((text): HistoryPosition | undefined => {
   return Number.isFinite(at) && Number.isSafeInteger(id) ? { at, id } : undefined
 }, 'must be the value of `next` in an earlier response')
 
+const entryId = w.parsed(
+  (text) => (/^\d+$/.test(text) && Number.isSafeInteger(Number(text)) ? Number(text) : undefined),
+  'must be the id of an entry',
+)
+
+const misdirected = refusal(
+  'An id or a cursor is from another instance of the cluster. Another attempt may reach that one',
+)
+
 const searchParameters = {
   filter: w.repeated(w.text, 'A matcher such as `team=~"web|shop"`. One alert of the entry must match all of them.'),
   fingerprint: w.optional(w.text, 'The fingerprint of an alert.'),
@@ -54,10 +64,8 @@ const searchParameters = {
   integration: w.optional(w.text, 'An integration of the receiver, such as `webhook[0]`.'),
   from: timeParameter('The start of a time range, such as `2026-01-31T12:00:00Z`.'),
   to: timeParameter('The end of the time range.'),
-  after_id: w.optional(
-    w.parsed((text) => (/^\d{1,15}$/.test(text) ? Number(text) : undefined), 'must be the id of an entry'),
-    'Selects the entries that were written after the one with this id.',
-  ),
+  after_id: w.optional(entryId, 'Selects the entries that were written after the one with this id.'),
+  instance_of: w.optional(entryId, 'The id of an entry. Only the instance that has it answers with entries.'),
   cursor: w.optional(cursor, 'The value of `next` in the response with the previous page.'),
   limit: w.optional(limit, 'The maximum number of entries, up to 1000. 100 by default.'),
   format: w.optional(w.text, '`jsonl` for all entries with all their alerts, one JSON object in each line.'),
@@ -88,6 +96,7 @@ export function historyRoutes(history: HistoryReader | undefined, api: ApiDeps):
         200: { description: 'The entries, newest first', schema: WireHistory },
         400: invalidRequest,
         404: withoutHistory,
+        421: misdirected,
       },
       handle: (request) => (history ? search(history, request, api) : historyIsOff),
     }),
@@ -116,10 +125,12 @@ export function historyRoutes(history: HistoryReader | undefined, api: ApiDeps):
       responses: {
         200: { description: 'The payload', schema: WirePayload },
         404: refusal('There is no such payload, or the history is off'),
+        421: misdirected,
       },
       async handle({ query }) {
         if (history === undefined) return historyIsOff
         const id = Number(query.id)
+        if (id > 0 && isForeign(id, history)) return misdirectedAt(history)
         const payload = Number.isSafeInteger(id) ? await history.payloadOf(id) : undefined
         return payload === undefined
           ? errorResponse(404, 'there is no entry with this id and a payload')
@@ -136,7 +147,20 @@ async function search(
 ): Promise<TocsinResponse<WireHistory>> {
   const matchers = await parseFilter(rawQuery, api)
   if (!matchers.ok) return matchers.response
-  const { filter: _, kind, group_key, after_id, cursor, limit = 100, format, alerts, ...conditions } = parameters
+  const {
+    filter: _,
+    kind,
+    group_key,
+    after_id,
+    instance_of,
+    cursor,
+    limit = 100,
+    format,
+    alerts,
+    ...conditions
+  } = parameters
+  if ([after_id, instance_of, cursor?.id].some((id) => id !== undefined && isForeign(id, history)))
+    return misdirectedAt(history)
   const query: HistoryQuery = {
     ...conditions,
     matchers: matchers.value.map(({ type, name, value }) => ({ type, name, value })),
@@ -153,8 +177,23 @@ async function search(
   if (refused !== undefined) return errorResponse(400, refused)
   const names = await nameCauses(entries, history, api)
   return {
-    json: { entries: entries.map((entry) => namedEntry(entry, names)), ...(next && { next: `${next.at}-${next.id}` }) },
+    json: {
+      entries: entries.map((entry) => namedEntry(entry, names)),
+      ...(next && { next: `${next.at}-${next.id}` }),
+      ...(history.instance && { instance: history.instance.name }),
+    },
   }
+}
+
+/** An id that names no instance is from a time when this one could not be in a cluster, or from an earlier version. */
+function isForeign(id: number, { instance }: HistoryReader): boolean {
+  return idBaseOf(id) !== 0 && idBaseOf(id) !== instance?.idBase
+}
+
+/** A load balancer may keep each connection at one instance, so the next attempt needs a new connection. */
+function misdirectedAt({ instance }: HistoryReader): ApiResponse {
+  const message = `this entry is in the history of another instance than ${instance?.name ?? 'this one'}: try again, or ask that instance`
+  return { ...errorResponse(421, message), headers: { connection: 'close' } }
 }
 
 /** Yields all entries that match, one JSON object in each line. Reads one page at a time, so a long history does not fill the memory. */

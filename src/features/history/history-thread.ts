@@ -10,7 +10,7 @@ import type { EncodedBatch, HistoryFile, HistoryStatus, HistoryStore } from './h
 import type { HistoryJobs } from './history-jobs.ts'
 import { findRoom, shares } from './history-room.ts'
 import { LogWriter } from './log/log-writer.ts'
-import type { HistoryReader } from './searchable-history.ts'
+import type { HistoryReader, ReadingMethod } from './searchable-history.ts'
 
 /** A log with this many entries is indexed as soon as the server is not busy. A reader, or a shutdown, waits half a second for fewer. */
 const largeLog = { entries: 10_000, files: 20 }
@@ -172,7 +172,7 @@ export class HistoryThread implements HistoryStore {
   }
 
   /** Returns a function that calls this method of the database in the thread. */
-  #reader<Method extends keyof HistoryReader>(method: Method): HistoryReader[Method] {
+  #reader<Method extends ReadingMethod>(method: Method): HistoryReader[Method] {
     return (async (query: unknown) => {
       // The id of a payload comes from a search, so its entry is indexed already.
       const file = method === 'payloadOf' ? this.#file : await this.#fileForReader()

@@ -96,7 +96,7 @@ const details = w.object({
 export type WireHistoryDetails = w.Json<typeof details>
 
 export const WireHistoryEntry = w.component('HistoryEntry', 'Something that has happened. Which fields are present depends on the kind.', {
-  id: w.number,
+  id: w.about(w.number, 'Grows with each entry. Unless clustering is off, its leading digits say which instance has the entry.'),
   at: w.time,
   until: w.optional(w.time, 'When the event last happened. An entry also stands for its repetitions. Absent if the event happened once.'),
   times: w.optional(w.number, 'How often the event happened. Absent if it happened once.'),
@@ -123,6 +123,7 @@ export const WireHistory = w.component('History', 'The response of GET /api/tocs
     w.text,
     'The value of the parameter `cursor` for the next page. Absent when there are no older entries that match. A page may have fewer entries than `limit` although older ones follow, because a search stops after a time limit.',
   ),
+  instance: w.optional(w.text, 'The host name of the instance whose history this is. Absent if clustering is off.'),
 })
 export type WireHistory = w.Json<typeof WireHistory>
 

@@ -2,11 +2,26 @@
 
 import { PublicError } from '../../api/response/api-response.ts'
 import type { Instant } from '../../model/time/instant.ts'
-import type { HistoryStore, HistorySummary } from './history-entry.ts'
+import { numberOf } from './entry-ids.ts'
+import type { HistoryPosition, HistoryStore, HistorySummary } from './history-entry.ts'
 import type { HistoryQueue } from './queue/history-queue.ts'
 
+/** The methods of a store that only read. */
+export type ReadingMethod = 'search' | 'scan' | 'lookUp' | 'summarize' | 'configAt' | 'payloadOf'
+
 /** What readers can ask of the history. */
-export type HistoryReader = Pick<HistoryStore, 'search' | 'scan' | 'lookUp' | 'summarize' | 'configAt' | 'payloadOf'>
+export interface HistoryReader extends Pick<HistoryStore, ReadingMethod> {
+  /** Undefined if this instance cannot be in a cluster. */
+  readonly instance?: HistoryInstance | undefined
+}
+
+/** What distinguishes a history from those of other instances. */
+export interface HistoryInstance {
+  /** The name of the machine. */
+  readonly name: string
+  /** What `search` adds to the number of each entry: see entry-ids.ts. */
+  readonly idBase: number
+}
 
 /** The cause is logged when the next write fails, and may contain paths, so the message leaves it out. */
 function unreadable(cause: unknown): never {
@@ -14,11 +29,13 @@ function unreadable(cause: unknown): never {
 }
 
 /** Returns a history whose results include everything that has happened before the search. It rejects with a PublicError. */
-export function searchableHistory(store: HistoryStore, queue: HistoryQueue): HistoryReader {
+export function searchableHistory(store: HistoryStore, queue: HistoryQueue, instance?: HistoryInstance): HistoryReader {
+  const withId = <T extends HistoryPosition>(each: T): T => ({ ...each, id: (instance?.idBase ?? 0) + each.id })
   /** The summaries that end at `to`, by their queries. Every open web page requests one each minute, and most of them request the same. */
   let summaries: { readonly to: Instant; readonly byQuery: Map<string, Promise<HistorySummary>> } | undefined
   return {
-    payloadOf: (id) => store.payloadOf(id).catch(unreadable),
+    instance,
+    payloadOf: (id) => store.payloadOf(numberOf(id)).catch(unreadable),
     summarize: (query) => {
       if (summaries?.to !== query.to) summaries = { to: query.to, byQuery: new Map() }
       const { byQuery } = summaries
@@ -37,9 +54,16 @@ export function searchableHistory(store: HistoryStore, queue: HistoryQueue): His
       await queue.flush()
       return store.scan(query).catch(unreadable)
     },
-    search: async (query) => {
+    search: async ({ before, afterId, ...query }) => {
       await queue.flush()
-      return store.search(query).catch(unreadable)
+      const page = await store
+        .search({
+          ...query,
+          ...(before && { before: { ...before, id: numberOf(before.id) } }),
+          ...(afterId !== undefined && { afterId: numberOf(afterId) }),
+        })
+        .catch(unreadable)
+      return { ...page, entries: page.entries.map(withId), ...(page.next && { next: withId(page.next) }) }
     },
   }
 }

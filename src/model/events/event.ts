@@ -69,7 +69,14 @@ export type TocsinEvent =
    */
   | { readonly type: 'alert received ended'; readonly behind: Duration; readonly isExtended: boolean }
   | { readonly type: 'alert removed'; readonly alert: Alert }
-  | { readonly type: 'group opened'; readonly groupKey: string; readonly receiver: string; readonly groups: number }
+  | {
+      readonly type: 'group opened'
+      readonly groupKey: string
+      readonly receiver: string
+      readonly groups: number
+      /** True if an earlier process had opened the group. */
+      readonly isContinued?: boolean
+    }
   | { readonly type: 'group closed'; readonly groupKey: string; readonly groups: number }
   /** Emitted for each received alert and each of its groups, but only if this type has listeners. */
   | { readonly type: 'alert grouped'; readonly alert: Alert; readonly group: GroupRef }
@@ -223,6 +230,8 @@ export type TocsinEvent =
   | {
       /** Emitted after the first attempt to read resources, and whenever the problem changes. */
       readonly type: 'kubernetes state changed'
+      /** True until the resources have been read, unless an earlier process has stored them. */
+      readonly areResourcesMissing: boolean
       /** Undefined if all requests succeed. */
       readonly problem: string | undefined
     }

@@ -1,6 +1,7 @@
 // The HTTP client for the server's API. Its URLs are relative to the URL of the page, so it works with any route prefix or proxy.
 
 import { t } from '@lingui/core/macro'
+import { maxMisdirectedAttempts, misdirectedStatus } from '../../model/misdirected-requests.ts'
 
 /**
  * - `unreachable`: the server did not respond, or a gateway responded in its place with an error.
@@ -20,6 +21,11 @@ export class ApiError extends Error {
     this.kind = kind
     this.status = status
   }
+}
+
+/** Whether a request has failed because it did not reach the instance whose history it is about. */
+export function isMisdirected(error: unknown): boolean {
+  return error instanceof ApiError && error.status === misdirectedStatus
 }
 
 export interface RequestOptions {
@@ -102,9 +108,12 @@ export class ApiClient {
     return JSON.parse(text) as T // the page and the server have the same version, so their types agree
   }
 
-  async #fetch(path: string, init: RequestInit): Promise<Response> {
+  async #fetch(path: string, init: RequestInit, attempt = 1): Promise<Response> {
     try {
-      return await fetch(this.urlOf(path), init)
+      const response = await fetch(this.urlOf(path), init)
+      if (response.status !== misdirectedStatus || attempt === maxMisdirectedAttempts) return response
+      await response.body?.cancel()
+      return this.#fetch(path, init, attempt + 1)
     } catch (error) {
       throw toApiError(error, init.signal)
     }

@@ -2,6 +2,7 @@
 
 import { unescape as decodeLeniently } from 'node:querystring'
 import { isJsonObject } from '../../../formats/go/json-object.ts'
+import { maxMisdirectedAttempts, misdirectedStatus } from '../../../model/misdirected-requests.ts'
 import type { Duration, Instant } from '../../../model/time/instant.ts'
 import { CommandLineError } from '../../../platform/command-line/command-line.ts'
 import { type Clock, SystemClock } from '../../../platform/event-loop/clock.ts'
@@ -107,12 +108,13 @@ export class ApiClient implements AsyncDisposable {
     return value
   }
 
-  async #send(request: ApiRequest): Promise<string> {
+  async #send(request: ApiRequest, attempt = 1): Promise<string> {
     const abort = new AbortController()
     const timer = this.#clock.at(this.#deadline, () => abort.abort())
     try {
       const { status, body } = await this.#transport.send(request, abort.signal)
       if (status >= 200 && status < 300) return body
+      if (status === misdirectedStatus && attempt < maxMisdirectedAttempts) return this.#send(request, attempt + 1)
       const hint = status === 401 ? ' (put valid credentials into the file of --http.config.file)' : ''
       const message = `${this.#base}: ${status} ${errorText(body)}`.replace(/\s*\n\s*/g, ' ').trimEnd()
       throw new ApiError(status, message + hint)

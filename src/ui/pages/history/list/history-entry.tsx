@@ -23,6 +23,8 @@ const maxLabels = 8
 
 interface HistoryEntryProps {
   readonly entry: WireHistoryEntry
+  /** See `History.instance`. */
+  readonly instance: string | undefined
   /** The earlier failures of the same notification, newest first. */
   readonly earlier: readonly WireHistoryEntry[] | undefined
   readonly zone: TimeZone
@@ -49,7 +51,7 @@ export const HistoryEntry = memo(function HistoryEntry(props: HistoryEntryProps)
       <div className={classes.subject}>
         <Subject {...props} />
       </div>
-      {isOpen && entry.hasPayload && <SentPayload id={entry.id} />}
+      {isOpen && entry.hasPayload && <SentPayload id={entry.id} instance={props.instance} />}
     </div>
   )
 })

@@ -104,6 +104,7 @@ export function HistoryList({ history, open, onToggle, onPickLabel }: HistoryLis
               ) : (
                 <HistoryEntry
                   entry={row.entry}
+                  instance={history.instance}
                   earlier={row.earlier}
                   zone={zone}
                   isOpen={open.has(row.entry.id)}

@@ -4,12 +4,14 @@ import { t } from '@lingui/core/macro'
 import { useQuery } from '@tanstack/react-query'
 import type { Email } from 'postal-mime'
 import type { WirePayload } from '../../../../features/history/schema.ts'
+import { isMisdirected } from '../../../api/client.ts'
 import { CopyButton } from '../../../components/button/copy-button.tsx'
 import { MailView } from '../../../components/mail-view/mail-view.tsx'
 import { useServices } from '../../../services.tsx'
 import classes from './sent-payload.module.css'
 
-export function SentPayload({ id }: { readonly id: number }) {
+/** @param instance the host name of the instance that has the entry, if there may be others */
+export function SentPayload({ id, instance }: { readonly id: number; readonly instance: string | undefined }) {
   const { client } = useServices()
   const { data, error } = useQuery({
     queryKey: ['payload', id],
@@ -20,6 +22,8 @@ export function SentPayload({ id }: { readonly id: number }) {
     // A payload never changes.
     staleTime: Number.POSITIVE_INFINITY,
   })
+  if (isMisdirected(error) && instance !== undefined)
+    return <p role="alert">{t`Only the instance ${instance} has what was sent, and the request has not reached it.`}</p>
   if (error !== null) return <p role="alert">{t`What was sent could not be loaded: ${error.message}`}</p>
   if (data === undefined) return null
   const text = indented(data.payload)

@@ -4,6 +4,7 @@ import { useInfiniteQuery, useQueries, useQuery, useQueryClient } from '@tanstac
 import { useMemo } from 'react'
 import type { WireHistory, WireHistoryEntry } from '../../../../features/history/schema.ts'
 import { type Duration, minute } from '../../../../model/time/instant.ts'
+import { isMisdirected } from '../../../api/client.ts'
 import type { QueryName } from '../../../api/query-names.ts'
 import { type Services, useServices } from '../../../services.tsx'
 import { type HistoryPages, withLatest } from './history-pages.ts'
@@ -15,6 +16,8 @@ const cacheTime: Duration = 5 * minute
 export interface History {
   /** Newest first. Undefined until the first page has arrived. */
   readonly entries: readonly WireHistoryEntry[] | undefined
+  /** The host name of the instance that has the entries, if there may be others. */
+  readonly instance: string | undefined
   /** Whether `entries` belong to the previous view, because those of the new view have not arrived. */
   readonly isPrevious: boolean
   /** Why the last request failed. */
@@ -46,7 +49,11 @@ export function useHistory(view: HistoryView, isFollowing: boolean): History {
   const latest = useQuery({
     queryKey: ['latest-history' satisfies QueryName, key],
     queryFn: async ({ signal }) => {
-      const page = await requestPage(services, view, { signal })
+      // The list stays with one instance for as long as that can be reached.
+      const instanceOf = queries.getQueryData<HistoryPages>(['history', key])?.pages[0]?.entries[0]?.id
+      const page = await requestPage(services, view, { instanceOf, signal }).catch((error) =>
+        isMisdirected(error) ? requestPage(services, view, { signal }) : Promise.reject(error),
+      )
       queries.setQueryData<HistoryPages>(['history', key], (known) => withLatest(known, page))
       return null // the result is in the other query
     },
@@ -57,6 +64,7 @@ export function useHistory(view: HistoryView, isFollowing: boolean): History {
   const entries = useMemo(() => data?.pages.flatMap(({ entries }) => entries), [data])
   return {
     entries,
+    instance: data?.pages[0]?.instance,
     isPrevious: isPlaceholderData,
     error,
     hasOlder: hasNextPage,
@@ -87,6 +95,8 @@ function keyOf(view: HistoryView): string {
 
 interface PageOptions {
   readonly cursor?: string | undefined
+  /** The id of an entry, whose instance has to answer. */
+  readonly instanceOf?: number | undefined
   readonly limit?: number
   readonly signal: AbortSignal
 }
@@ -94,10 +104,11 @@ interface PageOptions {
 function requestPage(
   { client, clock }: Pick<Services, 'client' | 'clock'>,
   view: HistoryView,
-  { cursor, limit, signal }: PageOptions,
+  { cursor, instanceOf, limit, signal }: PageOptions,
 ): Promise<WireHistory> {
   const parameters = historyParameters(view, clock.now())
   if (cursor !== undefined) parameters.set('cursor', cursor)
+  if (instanceOf !== undefined) parameters.set('instance_of', String(instanceOf))
   if (limit !== undefined) parameters.set('limit', String(limit))
   return client.request<WireHistory>(`api/tocsin/v1/history?${parameters}`, { signal })
 }

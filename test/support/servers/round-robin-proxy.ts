@@ -1,0 +1,33 @@
+// A load balancer without affinity: each request goes to the next server.
+
+import { once } from 'node:events'
+import { createServer, request } from 'node:http'
+import type { AddressInfo } from 'node:net'
+
+export interface RoundRobinProxy extends Disposable {
+  readonly url: string
+  /** The URLs of the servers that get requests. Tests may change it. */
+  targets: readonly string[]
+}
+
+/** Listens on a free port of loopback. */
+export async function roundRobinProxy(targets: readonly string[]): Promise<RoundRobinProxy> {
+  let count = 0
+  const server = createServer((incoming, outgoing) => {
+    const { method, headers, url = '/' } = incoming
+    const target = proxy.targets[count++ % proxy.targets.length]
+    const forwarded = request(target + url, { method, headers, agent: false }, (response) => {
+      outgoing.writeHead(response.statusCode ?? 502, response.headers)
+      response.on('error', () => outgoing.destroy()).pipe(outgoing)
+    })
+    outgoing.on('close', () => forwarded.destroy())
+    incoming.pipe(forwarded.on('error', () => outgoing.destroy()))
+  }).listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  const proxy: RoundRobinProxy = {
+    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    targets,
+    [Symbol.dispose]: () => server.close().closeAllConnections(),
+  }
+  return proxy
+}

@@ -5,7 +5,7 @@ import { hostname } from 'node:os'
 import { join } from 'node:path'
 import { configLoader } from '../alerting/config/load-config.ts'
 import { Coordinator } from '../alerting/coordinator/coordinator.ts'
-import { downtimeUntil } from '../alerting/coordinator/resend-wait.ts'
+import { DowntimeRecord } from '../alerting/coordinator/downtime-record.ts'
 import { coreMetrics } from '../alerting/telemetry/core-metrics.ts'
 import { logEvents } from '../alerting/telemetry/log-events.ts'
 import { metricSources } from '../alerting/telemetry/metric-sources.ts'
@@ -45,7 +45,7 @@ import { Readiness } from './readiness.ts'
 import { openTransports, prepareToSend } from './transports.ts'
 import { openWebAccess } from './web-access.ts'
 
-/** How long a shutdown waits for notifications that are being sent. Alertmanager does not wait. */
+/** How long a shutdown waits for requests and for notifications that are being sent, in all. Alertmanager does not wait. */
 const maxDrainTime: Duration = 5 * second
 
 /** A running Tocsin server. */
@@ -64,7 +64,7 @@ export interface App {
    * previous configuration stays in force.
    */
   reload(): Promise<void>
-  /** Finishes current requests, waits up to 5 s for notifications that are being sent, and closes everything. */
+  /** Waits up to 5 s for current requests and for notifications that are being sent, and closes everything. */
   close(): Promise<void>
 }
 
@@ -104,6 +104,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   const membership = opened.use(new Membership())
   const installed = opened.use(new InstalledFeatures(bus))
   const readiness = new Readiness([membership.turns.settling, installed.hooks.catchingUp])
+  const downtimeRecord = opened.use(new DowntimeRecord({ clock, storage, stored: alerts.includingPendingResolves() }))
   const coordinator = new Coordinator({
     ...basics,
     ...stores,
@@ -116,8 +117,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     retention: options.retention,
     peerTimeout: (options.cluster ?? options.engine)?.peerTimeout,
     startAt: startedAt + options.dispatch.startDelay,
-    downtime:
-      options.dispatch.startDelay > 0 ? undefined : downtimeUntil(clock.now(), alerts.includingPendingResolves()),
+    downtimeRecord: options.dispatch.startDelay > 0 ? undefined : downtimeRecord,
     configFile: options.configFile,
     loadConfig: configLoader(options.configFile, {
       clock,
@@ -222,11 +222,12 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     },
     reload: () => coordinator.load(),
     close: async () => {
+      const deadline = clock.now() + maxDrainTime
       live.close()
       await listening.disposeAsync()
       await installed.stop()
       coordinator.stop()
-      await withTimeout(maxDrainTime, coordinator.deliveries.loops.drained(), clock)
+      await withTimeout(deadline - clock.now(), coordinator.deliveries.loops.drained(), clock)
       await resources.disposeAsync()
     },
   }

@@ -57,6 +57,7 @@ export class AlertStore implements AsyncDisposable {
   /** The alerts that were loaded from disk at the start, and that no client has resent since. */
   readonly #restored = new Set<Fingerprint>()
   #referenceSource: ReferenceSource = () => new Set()
+  #isAwaitingResends: () => boolean = () => false
   #endRetention: Duration = 0
   #version = 0
   #listeners: readonly AlertsListener[] = []
@@ -176,6 +177,11 @@ export class AlertStore implements AsyncDisposable {
     this.#referenceSource = source
   }
 
+  /** While `isAwaiting` returns true, no restored alert is removed: it may have expired only because no one accepted its resends. */
+  awaitResendsWhile(isAwaiting: () => boolean): void {
+    this.#isAwaitingResends = isAwaiting
+  }
+
   /** From now on, `find` returns a removed alert for at least this long after its end. */
   retainEnds(retention: Duration): void {
     this.#endRetention = retention
@@ -192,7 +198,10 @@ export class AlertStore implements AsyncDisposable {
   /** Removes resolved alerts. They stay on disk until their groups have notified of their end. */
   collectGarbage(): void {
     const now = this.#clock.now()
-    const resolved = [...this.all()].filter((alert) => isResolvedAt(alert, now))
+    const awaited = this.#restored.size > 0 && this.#isAwaitingResends() ? this.#restored : undefined
+    const resolved = [...this.all()].filter(
+      (alert) => isResolvedAt(alert, now) && !awaited?.has(alert.labels.fingerprint),
+    )
     if (resolved.length > 0) this.#version++
     for (const alert of resolved) {
       const { fingerprint } = alert.labels

@@ -21,10 +21,11 @@ import type { Recipient } from '../pipeline/delivery/delivery-loops.ts'
 import { EndedSilences } from '../silences/ended-silences.ts'
 import type { DeliveryChainOptions } from './delivery-chain.ts'
 import { DeliveryChain } from './delivery-chain.ts'
+import type { DowntimeRecord } from './downtime-record.ts'
 import type { GenerationOptions } from './generation.ts'
 import { Generation } from './generation.ts'
 import { isStillNeeded } from './needed-entries.ts'
-import { type Downtime, resendWait } from './resend-wait.ts'
+import { resendWait } from './resend-wait.ts'
 import { alertsInGroupOf } from './review-alerts.ts'
 
 /** Interval between removals of resolved alerts from the inhibitor. */
@@ -40,8 +41,8 @@ export interface CoordinatorOptions
   readonly traceDispatch?: (alerts: number) => { end(): void } | undefined
   /** No group is flushed before this time. */
   readonly startAt: Instant
-  /** If given, `startAt` is postponed when alerts have expired during this downtime, or are about to. */
-  readonly downtime?: Downtime | undefined
+  /** If given, `startAt` is postponed when alerts have expired during its downtime, or are about to. */
+  readonly downtimeRecord?: DowntimeRecord | undefined
   /** The path of the configuration file, for messages. */
   readonly configFile: string
   /** Loads the configuration file. Throws an Error with all problems of the file. */
@@ -96,6 +97,7 @@ export class Coordinator {
     })
     options.notificationLog.retainWhile((entry) => !!this.#current && isStillNeeded(entry, this, options.clock.now()))
     options.alerts.setReferenceSource(() => this.#alertsInGroups())
+    options.alerts.awaitResendsWhile(() => options.clock.now() < this.#startAt || !!options.turns.settling?.())
     this.#gcTimer = every(options.clock, inhibitorGcInterval, () =>
       this.#current?.inhibitor.dropResolved(options.clock.now()),
     )
@@ -277,13 +279,14 @@ export class Coordinator {
 
   /** Postpones the first flushes: see resend-wait.ts. Other members may have accepted the resends, so this waits for their state. */
   #awaitResends(): void {
-    const { downtime, turns, bus, clock } = this.#options
-    if (downtime === undefined) return
+    const { downtimeRecord, turns, bus, clock } = this.#options
+    if (downtimeRecord === undefined) return
     const settling = turns.settling?.()
     if (settling !== undefined) return void settling.then(() => this.#awaitResends())
+    const { downtime } = downtimeRecord
     const wait = resendWait(this.current.dispatcher.groups(), downtime)
     // The wall clock may have been set back since the start.
-    const until = Math.min(downtime.to, clock.now()) + wait
+    const until = downtimeRecord.waitUntil(Math.min(downtime.to, clock.now()) + wait)
     if (until <= clock.now()) return
     this.#startAt = until
     bus.emit({ type: 'start delayed', until })

@@ -7,17 +7,12 @@ import { type Duration, type Instant, minute } from '../../model/time/instant.ts
 import type { Group } from '../dispatch/group.ts'
 
 /** Prometheus' default --rules.alert.resend-delay plus its default evaluation interval. */
-const maxWait: Duration = 2 * minute
+export const maxResendWait: Duration = 2 * minute
 
-/** The time in which this instance has received no alert. */
+/** The time in which this instance may have missed resends. */
 export interface Downtime {
   readonly from: Instant
   readonly to: Instant
-}
-
-/** Returns the downtime that ends now. @param stored the alerts on this instance's own disk */
-export function downtimeUntil(now: Instant, stored: Iterable<Alert>): Downtime {
-  return { from: Iterator.from(stored).reduce((latest, { updatedAt }) => Math.max(latest, updatedAt.at), 0), to: now }
 }
 
 /**
@@ -43,7 +38,7 @@ export function resendWait(groups: Iterable<Pick<Group, 'alerts' | 'nextFlush'>>
  */
 function waitFor({ updatedAt, endsAt }: Alert, { from, to }: Downtime): Duration {
   const longestPause = Math.floor((endsAt.at - updatedAt.at) / 2)
-  const wait = Math.min(longestPause, maxWait)
+  const wait = Math.min(longestPause, maxResendWait)
   const wasBeingResent = longestPause > 0 && from <= updatedAt.at + longestPause
   return wasBeingResent && endsAt.at < to + wait / 2 ? wait : 0
 }

@@ -103,6 +103,13 @@ describe('configurations that come with the project', () => {
     expect(parseConfig(text, { file: 'alertmanager.yml', mode: 'fallback' }).receivers).toHaveLength(1)
   })
 
+  test('the network policy leaves a way to an API server at a private address, but to no other private port', () => {
+    const [policy] = parseAllDocuments(read('config/kubernetes/network-policy.yaml'))
+    const rules: { to: { ipBlock?: { cidr: string } }[]; ports: object[] }[] = policy?.toJS().spec.egress
+    const toPrivate = rules.filter(({ to }) => to.some(({ ipBlock }) => ipBlock?.cidr === '10.0.0.0/8'))
+    expect(toPrivate.flatMap(({ ports }) => ports)).toEqual([{ protocol: 'TCP', port: 6443 }])
+  })
+
   test.each(globSync('config/monitoring/*', { cwd: project }).sort())('%s asks for metrics that there are', (path) => {
     const recorded = JSON.parse(read('test/compatibility/metrics/metrics.json')) as {
       readonly plain: readonly { name: string }[]

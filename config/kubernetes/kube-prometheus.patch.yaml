@@ -13,6 +13,8 @@ spec:
   image: registry.example.org/tocsin:0.4.0
   # The compatible version of Alertmanager, by which the Operator chooses flags and validates configurations.
   version: v0.35.1
+  # A namespace with the Pod Security level `restricted` refuses a pod without it.
+  securityContext: { seccompProfile: { type: RuntimeDefault } }
   # The limits of kube-prometheus are made for Alertmanager, which needs less.
   resources:
     requests: { cpu: 10m, memory: 200Mi }

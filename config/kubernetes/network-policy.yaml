@@ -44,6 +44,15 @@ spec:
       ports:
         - { protocol: UDP, port: 53 }
         - { protocol: TCP, port: 53 }
+    # The API server of Kubernetes, for AlertmanagerConfig resources and for logins with service accounts. A policy sees the address behind the
+    # Service, so put in what `kubectl get endpointslice kubernetes -n default` prints. Managed clusters mostly have the port 443, which should be
+    # open for those addresses only. An engine, a mail relay or an identity provider at a private address needs such a rule too.
+    - to:
+        - ipBlock: { cidr: 10.0.0.0/8 }
+        - ipBlock: { cidr: 172.16.0.0/12 }
+        - ipBlock: { cidr: 192.168.0.0/16 }
+      ports:
+        - { protocol: TCP, port: 6443 }
     # Receivers on the internet: chat services and mail servers. Private addresses are left out, so neither a receiver's URL nor a redirect
     # can lead to other services of the cluster, or to the metadata service of a cloud (169.254.169.254).
     - to:

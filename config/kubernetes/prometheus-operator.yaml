@@ -19,6 +19,8 @@ spec:
     runAsUser: 1000
     runAsGroup: 1000
     fsGroup: 1000
+    # A namespace with the Pod Security level `restricted` refuses a pod without it.
+    seccompProfile: { type: RuntimeDefault }
   resources:
     requests: { memory: 200Mi }
     limits: { memory: 256Mi }

@@ -4,6 +4,7 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { parseAllDocuments } from 'yaml'
 import type { WireOperation } from '../../src/api/tocsin/operation-schema.ts'
 import { apiVersion, resourcesPath } from '../../src/features/kubernetes/kubernetes-api.ts'
 import { openKubernetesClient } from '../../src/features/kubernetes/kubernetes-client.ts'
@@ -16,7 +17,8 @@ import {
   startApiServer,
 } from '../support/kubernetes/api-server.ts'
 import { ManualClock } from '../support/manual-clock.ts'
-import { type AlertRouter, startRouter } from '../support/processes/alert-router.ts'
+import { type AlertRouter, startRouter, startRouterProcess } from '../support/processes/alert-router.ts'
+import { freePort } from '../support/processes/free-port.ts'
 import { type ScratchDirectory, scratchDirectory } from '../support/scratch-directory.ts'
 import { openWebhookSink, type WebhookSink } from '../support/servers/webhook-sink.ts'
 
@@ -170,6 +172,71 @@ receivers: [{ name: main, webhook_configs: [{ url: '${sink.url}main' }] }]`
       })
       await expect.poll(() => router.metric('tocsin_kubernetes_up'), { timeout: 90_000 }).toBe(1)
       expect((await state()).parts).toMatchObject([{ inForce: 'last good' }, { inForce: 'current' }])
+    })
+
+    test('without last good versions, a notification waits until the API server is back', async () => {
+      const options = {
+        configFile: `${scratch.path}/main.yml`,
+        directory: join(scratch.path, 'empty'),
+        port: await freePort(),
+      }
+      const post = () =>
+        fetch(`http://127.0.0.1:${options.port}/api/v2/alerts`, {
+          method: 'POST',
+          headers: { 'content-type': 'application/json' },
+          body: JSON.stringify([{ labels: { alertname: 'Early', namespace: 'early' } }]),
+        })
+      await setNamespace('early')
+      await setSecret('early', 'hook', 'early')
+      await cluster.apply(resource('early'))
+      const flags = [
+        '--kubernetes.alertmanager-configs',
+        `--kubernetes.kubeconfig=${scratch.path}/kubeconfig`,
+        '--kubernetes.name=empty',
+        '--kubernetes.namespace=early',
+      ]
+      await using started = new AsyncDisposableStack()
+      await cluster.interrupt(async () => {
+        await started.use(startRouterProcess('tocsin', { ...options, flags })).printed(/Listening on/)
+        await post()
+        expect((await fetch(`http://127.0.0.1:${options.port}/-/ready`)).status).toBe(503)
+      })
+      const { path } = await sink.waitFor(({ payload }) => payload.groupLabels.alertname === 'Early')
+      expect(path).toMatch(/^\/early/)
+      await cluster.call('DELETE', pathOf(resource('early')))
+      await expect.poll(() => router.metric('tocsin_kubernetes_up'), { timeout: 90_000 }).toBe(1)
+    })
+
+    test('a restricted namespace admits the pods of the examples', async () => {
+      await cluster.apply({
+        apiVersion: 'v1',
+        kind: 'Namespace',
+        metadata: { name: 'restricted', labels: { 'pod-security.kubernetes.io/enforce': 'restricted' } },
+      })
+      await cluster.apply({
+        apiVersion: 'v1',
+        kind: 'ServiceAccount',
+        metadata: { namespace: 'restricted', name: 'default' },
+      })
+      const read = async (name: string) =>
+        parseAllDocuments(await readFile(join(import.meta.dirname, '../../config/kubernetes', name), 'utf8'))
+          .at(-1)
+          ?.toJS().spec
+      const own = (await read('tocsin.yaml')).template.spec
+      // The Operator gives its containers the same restrictions.
+      const containers = [{ name: 'tocsin', image: 'tocsin', securityContext: own.containers[0].securityContext }]
+      for (const [name, { securityContext }] of Object.entries({
+        own,
+        operated: await read('prometheus-operator.yaml'),
+      })) {
+        const pod = {
+          apiVersion: 'v1',
+          kind: 'Pod',
+          metadata: { namespace: 'restricted', name },
+          spec: { securityContext, containers },
+        }
+        expect(await cluster.apply(pod)).toContain('"kind":"Pod"')
+      }
     })
 
     test('mend', async () => {

@@ -37,6 +37,7 @@ export interface OperationalStatus {
   readonly parts?: readonly PartStatus[]
   /** Why requests to Kubernetes fail. */
   readonly kubernetesProblem?: string | undefined
+  readonly areResourcesMissing?: boolean
   readonly quarantined: readonly QuarantinedData[]
   /**
    * The last sign that the clocks of this server and of a client differ: a firing alert that had already ended when it arrived. The clocks
@@ -55,8 +56,8 @@ export class OperationalState implements Disposable {
         const refused = isPartial ? this.#state.refused : undefined
         this.#state = { ...this.#state, loaded: { at, file, warnings }, parts, refused }
       }),
-      bus.on('kubernetes state changed', ({ problem }) => {
-        this.#state = { ...this.#state, kubernetesProblem: problem }
+      bus.on('kubernetes state changed', ({ problem, areResourcesMissing }) => {
+        this.#state = { ...this.#state, kubernetesProblem: problem, areResourcesMissing }
       }),
       bus.on('config refused', ({ at, file, error }) => {
         this.#state = { ...this.#state, refused: { at, file, error } }

@@ -51,6 +51,7 @@ export const WireOperation = w.component('Operation', 'The response of GET /api/
       'The included files and the AlertmanagerConfig resources. Absent if there are none.',
     ),
     kubernetesProblem: w.optional(w.text, 'Why requests to Kubernetes fail. The resources that were read before stay in force.'),
+    areResourcesMissing: w.optional(w.boolean, 'Present while the AlertmanagerConfig resources have never been read, so that their routes are missing.'),
   }),
   cluster: w.optional(
     w.object({

@@ -15,7 +15,7 @@ export interface OperationSection {
 
 export function operationOf(deps: Pick<ApiDeps, 'clock' | 'cluster' | 'operation' | 'startedAt'>): WireOperation {
   const { directory, problem, loaded, refused, quarantined, quarantinedFiles, clockDifference } = deps.operation()
-  const { parts = [], kubernetesProblem, defaultExternalURL } = deps.operation()
+  const { parts = [], kubernetesProblem, areResourcesMissing, defaultExternalURL } = deps.operation()
   const now = deps.clock.now()
   const cluster = deps.cluster()
   const hasWrongClock = clockDifference !== undefined && clockDifference.at > now - 10 * minute
@@ -29,6 +29,7 @@ export function operationOf(deps: Pick<ApiDeps, 'clock' | 'cluster' | 'operation
       ...(refused === undefined ? {} : { refused: { ...refused, at: isoTime(refused.at) } }),
       ...(parts.length > 0 && { parts }),
       ...(kubernetesProblem !== undefined && { kubernetesProblem }),
+      ...(areResourcesMissing && { areResourcesMissing }),
     },
     ...(cluster && { cluster: wireCluster(cluster) }),
     storage: withDeprecatedFields('StorageState', {

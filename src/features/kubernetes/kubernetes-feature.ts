@@ -28,13 +28,18 @@ export async function kubernetesFeature({ clock, bus, logger, coordinator, optio
       },
     },
     logLines: {
-      'kubernetes state changed': ({ problem }) => {
+      'kubernetes state changed': ({ problem, areResourcesMissing }) => {
         if (problem === undefined) logger.info('Watching AlertmanagerConfig resources')
+        else if (areResourcesMissing)
+          logger.error("Teams' routes are missing, because the AlertmanagerConfig resources cannot be read", {
+            err: problem,
+          })
         else logger.error('Requests to Kubernetes fail, keeping the known resources', { err: problem })
       },
     },
     configResources: controller.list,
     start: () => controller.attach(coordinator),
+    catchingUp: () => controller.catchingUp(),
     // A load after the groups have stopped would start them again.
     stop: dispose,
     dispose,

@@ -15,6 +15,9 @@ import {
 
 const maxBackoff: Duration = 30 * second
 
+/** Notifications may be waiting for the first list. */
+const maxFirstBackoff: Duration = 4 * second
+
 /** A page is parsed in one event loop turn. */
 const pageSize = 50
 
@@ -54,9 +57,10 @@ export class Reflector implements Disposable {
     return this.#objects
   }
 
-  /** Why the objects may be outdated. */
+  /** Why the objects may be outdated or missing. */
   get problem(): string | undefined {
-    return this.#problem
+    if (this.#problem !== undefined || this.#objects !== undefined) return this.#problem
+    return `cannot watch ${this.#options.path}: the API server has not answered yet`
   }
 
   [Symbol.dispose](): void {
@@ -116,7 +120,8 @@ export class Reflector implements Disposable {
 
   /** Lists again after any failure, because the server may have been restored from a backup. */
   #failed(error: unknown): void {
-    this.#after(Math.min(2 ** this.#failures++ * second, maxBackoff), () => this.#listAndWatch())
+    const longest = this.#objects === undefined ? maxFirstBackoff : maxBackoff
+    this.#after(Math.min(2 ** this.#failures++ * second, longest), () => this.#listAndWatch())
     // 410 Gone is routine: the server no longer has the changes since that version.
     if (hasStatus(error, 410)) return
     const hint = hasStatus(error, 404) ? '. Install the CustomResourceDefinition of the Prometheus Operator.' : ''

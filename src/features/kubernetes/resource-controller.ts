@@ -1,9 +1,11 @@
 // Keeps the configuration in line with the AlertmanagerConfig resources, and their status in line with the configuration. A server without
 // --kubernetes.alertmanager-configs never loads this folder.
 
+import { isDeepStrictEqual } from 'node:util'
 import type { Config } from '../../alerting/config/config.ts'
 import { statusOf } from '../../alerting/config/parts/part-snapshots.ts'
 import type { ListResources } from '../../alerting/config/parts/parts-loader.ts'
+import type { EventOf } from '../../model/events/event.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import { type Duration, second } from '../../model/time/instant.ts'
 import { type Clock, every, type Timer, withTimeout } from '../../platform/event-loop/clock.ts'
@@ -22,6 +24,9 @@ const retryDelay: Duration = 10 * second
 
 /** The start waits this long for the resources. Then it goes on with their last good versions. */
 const maxStartDelay: Duration = 10 * second
+
+/** Without last good versions, notifications wait this much longer, because they would go to the wrong receivers. */
+const maxCatchUpTime: Duration = 30 * second
 
 /** The values of the flags. */
 export interface KubernetesOptions extends Selection {
@@ -43,6 +48,8 @@ interface Target {
   load(scope: 'resources'): Promise<void>
 }
 
+type State = Omit<EventOf<'kubernetes state changed'>, 'type'>
+
 export class ResourceController implements AsyncDisposable {
   readonly #dependencies: Dependencies
   readonly #opened = new DisposableStack()
@@ -56,7 +63,11 @@ export class ResourceController implements AsyncDisposable {
   #batch: Timer | undefined
   #retry: Timer | undefined
   #isResyncDue = false
-  #reported: { readonly problem: string | undefined } | undefined
+  #reported: State | undefined
+  /** Whether all resources have been read at some time, by this process or by one that has stored them. */
+  #areKnown = false
+  readonly #known = Promise.withResolvers<void>()
+  #catchingUp: Promise<void> | undefined
 
   /** Starts to watch, and resolves when the resources have been read, or cannot be. Throws an Error if there are no usable credentials. */
   static async start(
@@ -66,6 +77,9 @@ export class ResourceController implements AsyncDisposable {
     const api = await openKubernetesClient(options.kubeconfig, clock)
     const controller = new ResourceController(options, { api, clock, bus })
     await withTimeout(maxStartDelay, controller.#selected.started().then(controller.#reconcileNext), clock)
+    controller.#catchingUp = withTimeout(maxCatchUpTime, controller.#known.promise, clock).then(() => {
+      controller.#catchingUp = undefined
+    })
     return controller
   }
 
@@ -93,12 +107,19 @@ export class ResourceController implements AsyncDisposable {
   /** From now on, changes are loaded into `target`, which must have a configuration. */
   attach(target: Target): void {
     this.#target = target
-    this.#schedule()
+    if (target.config.parts.some(({ source }) => source.file === undefined)) this.#setKnown()
+    void this.#reconcileNext()
+  }
+
+  /** Returns a promise while the routes of the resources are missing, and the start still waits for them. */
+  catchingUp(): Promise<void> | undefined {
+    return this.#catchingUp
   }
 
   /** Resolves when no load is under way any more. */
   async [Symbol.asyncDispose](): Promise<void> {
     this.#opened.dispose()
+    this.#known.resolve()
     await this.#reconcileNext()
     this.#batch?.cancel()
     this.#retry?.cancel()
@@ -119,15 +140,22 @@ export class ResourceController implements AsyncDisposable {
     const isResync = this.#isResyncDue
     this.#isResyncDue = false
     this.#retry?.cancel()
+    const { isListed } = this.#selected
     const readProblem = await this.#parts.update(this.#selected.snapshot(), isResync)
     const target = this.#target
     if (target === undefined) return
     const isLoaded = await this.#load(target)
+    if (isListed && isLoaded && readProblem === undefined) this.#setKnown()
     const writeProblem = await this.#writeStatus(target.config)
     const problem = readProblem ?? writeProblem
     if (isResync && readProblem !== undefined) this.#isResyncDue = true
     if (!isLoaded || problem !== undefined) this.#retry = clock.at(clock.now() + retryDelay, () => this.#schedule())
-    this.#report(this.#selected.problem ?? problem)
+    this.#report({ problem: this.#selected.problem ?? problem, areResourcesMissing: !this.#areKnown })
+  }
+
+  #setKnown(): void {
+    this.#areKnown = true
+    this.#known.resolve()
   }
 
   /** Loads the parts unless they are in force. Resolves with false if that fails; the target reports why. */
@@ -163,9 +191,9 @@ export class ResourceController implements AsyncDisposable {
     return requestEach(writes, 'write the status', (write) => write())
   }
 
-  #report(problem: string | undefined): void {
-    if (this.#opened.disposed || (this.#reported !== undefined && this.#reported.problem === problem)) return
-    this.#reported = { problem }
-    this.#dependencies.bus.emit({ type: 'kubernetes state changed', problem })
+  #report(state: State): void {
+    if (this.#opened.disposed || isDeepStrictEqual(this.#reported, state)) return
+    this.#reported = state
+    this.#dependencies.bus.emit({ type: 'kubernetes state changed', ...state })
   }
 }

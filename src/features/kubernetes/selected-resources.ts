@@ -43,6 +43,11 @@ export class SelectedResources implements Disposable {
     }
   }
 
+  /** Whether each first list has succeeded. */
+  get isListed(): boolean {
+    return this.#reflectors.every(({ objects }) => objects !== undefined)
+  }
+
   /** Why the resources may be outdated. */
   get problem(): string | undefined {
     return this.#reflectors.find(({ problem }) => problem !== undefined)?.problem

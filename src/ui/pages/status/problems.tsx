@@ -105,13 +105,19 @@ export function Problems() {
   )
 }
 
-function PartProblems({ config: { parts = [], kubernetesProblem } }: Pick<WireOperation, 'config'>) {
+function PartProblems({
+  config: { parts = [], kubernetesProblem, areResourcesMissing },
+}: Pick<WireOperation, 'config'>) {
   const rejected = parts.filter(({ error }) => error !== undefined)
   return (
     <>
       {kubernetesProblem !== undefined && (
-        <Problem severity="warning" title={t`Requests to Kubernetes fail`}>
-          <p>{t`The resources that were read before are still in effect.`}</p>
+        <Problem severity={areResourcesMissing ? 'critical' : 'warning'} title={t`Requests to Kubernetes fail`}>
+          <p>
+            {areResourcesMissing
+              ? t`The routes of the teams are missing, because their resources have never been read. Their alerts go to other receivers.`
+              : t`The resources that were read before are still in effect.`}
+          </p>
           <Report text={kubernetesProblem} />
         </Problem>
       )}

@@ -6,6 +6,8 @@ import type { TlsConfig } from '../platform/schema/http-client/tls.ts'
 
 /** One mail with its envelope. */
 export interface OutgoingMail {
+  /** The same for all mails of one group and integration. Each recipient gets them in their order. */
+  readonly conversation: string
   /** The sender in the envelope, without a display name. */
   readonly from: string
   /** The recipients in the envelope, without display names. */

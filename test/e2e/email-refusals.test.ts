@@ -58,9 +58,13 @@ function connect(options: object) {
     { name: 'email', index: 0, sendResolved: false, config: decodeEmail(JSON.stringify({ ...entry, ...options })) },
     { externalURL: '', clock, network: { ...noNetwork, accessToken }, mail },
   )
-  const send = async () => {
+  const send = async (logKey = 'group') => {
     await integration.permits?.acquire()
-    const result = await attempt(integration, emailDelivery({ alertname: 'A' }), AbortSignal.timeout(10_000))
+    const result = await attempt(
+      integration,
+      { ...emailDelivery({ alertname: 'A' }), logKey },
+      AbortSignal.timeout(10_000),
+    )
     integration.permits?.release()
     return result
   }
@@ -109,6 +113,36 @@ describe('refused recipients', () => {
       await expect.poll(() => mails).toEqual(['a@x,c@x', 'b@x'])
     },
   )
+
+  test('one that is greylisted gets a later mail only after the earlier one', async () => {
+    const { smarthost, mails } = await serve(refusing({ 'b@x': ['450 greylisted'] }))
+    const { clock, send } = connect({ smarthost })
+    await send()
+    expect(await send()).toMatchObject({
+      sent: true,
+      problems: [{ error: expect.stringContaining('an earlier mail to b@x') }],
+    })
+    expect(mails).toEqual(['a@x,c@x', 'a@x,c@x'])
+    await clock.advance(1000)
+    await expect.poll(() => mails).toEqual(['a@x,c@x', 'a@x,c@x', 'b@x', 'b@x'])
+  })
+
+  test('retries keep the limit of five mails at once', async () => {
+    let [open, most, isGreylisting] = [0, 0, true]
+    const { smarthost, mails } = await serve({
+      onRcptTo({ address }, _, done) {
+        if (isGreylisting) return done(address === 'b@x' ? refusal('450 greylisted') : null)
+        most = Math.max(most, ++open)
+        setTimeout(() => done(void open--), 300)
+      },
+    })
+    const { clock, send } = connect({ smarthost })
+    await Promise.all(Array.from({ length: 12 }, (_, group) => send(`group ${group}`)))
+    isGreylisting = false
+    await clock.advance(1000)
+    await expect.poll(() => mails.length).toBe(24)
+    expect(most).toBeLessThanOrEqual(5)
+  })
 
   test.each([
     ['all, one of them for now', { 'a@x': ['550 no'], 'b@x': ['450 later'], 'c@x': ['550 no'] }],

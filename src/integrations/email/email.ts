@@ -69,7 +69,8 @@ export function buildMail(input: RequestInput<EmailConfig>, metadata: MailMetada
   if (sender === undefined || from.length > 1)
     throw new IntegrationError(`from must contain exactly one address, and contains ${from.length}`)
   const to = parseAddresses('to', render('to', config.to))
-  const headers = new Map<string, string>()
+  // RFC 3834: an out-of-office reply does not answer it.
+  const headers = new Map(payload.isReadable ? [['Auto-Submitted', 'auto-generated']] : [])
   for (const [name, value] of mailHeaders(config)) headers.set(name, render(`the header ${name}`, value))
   const data = composeMail(
     {
@@ -80,7 +81,7 @@ export function buildMail(input: RequestInput<EmailConfig>, metadata: MailMetada
     },
     metadata,
   )
-  return { from: sender, to, data }
+  return { conversation: delivery.logKey, from: sender, to, data }
 }
 
 /**

@@ -4,7 +4,7 @@ import { hour, minute } from '../../model/time/instant.ts'
 import type { DeferredOutcome, MailResult } from '../mail.ts'
 import { DeferredMails, maxDeferredMails } from './deferred-mails.ts'
 
-const mail = { from: 'from@x', to: ['a@x', 'b@x'], data: [] }
+const mail = { conversation: 'group', from: 'from@x', to: ['a@x', 'b@x'], data: [] }
 const later: MailResult = { sent: false, retry: true, error: '450' }
 
 /** Defers a mail whose retries have these results. The last one is repeated. */
@@ -67,4 +67,25 @@ test('the number and the size of the mails are limited', () => {
   const add = (bytes: number) => mails.add({ ...mail, data: [new Uint8Array(bytes)] }, async () => later)
   expect([add(9 << 20), add(9 << 20)]).toEqual([true, false])
   expect(Array.from({ length: maxDeferredMails }, () => add(1)).filter((isAdded) => !isAdded)).toHaveLength(2)
+})
+
+test('a recipient gets the mails of a conversation in their order, and another conversation does not wait', async () => {
+  const clock = new ManualClock()
+  const mails = new DeferredMails(clock, () => undefined)
+  const arrived: string[] = []
+  const start = clock.now()
+  const add = (name: string, conversation: string, refusedFor: number) =>
+    mails.add({ ...mail, conversation }, async ({ to }) => {
+      const isRefused = to.includes('b@x') && clock.now() < start + refusedFor
+      arrived.push(...to.filter((each) => !isRefused || each !== 'b@x').map((each) => `${name} ${each}`))
+      return isRefused ? refusing(false) : { sent: true }
+    })
+  add('firing', 'group', 5 * minute)
+  await clock.advance(minute)
+  expect(mails.waitingAmong(mail)).toEqual(['b@x'])
+  add('resolved', 'group', 0)
+  add('other', 'other group', 0)
+  await clock.advance(hour)
+  expect(arrived).toEqual(['firing a@x', 'resolved a@x', 'other a@x', 'other b@x', 'firing b@x', 'resolved b@x'])
+  expect(mails.waitingAmong(mail)).toEqual([])
 })

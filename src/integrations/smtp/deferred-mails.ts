@@ -1,37 +1,43 @@
 // Retries a mail for the recipients that the server has refused for now, while it has accepted others: because of greylisting, a full
 // mailbox or too many recipients. Like the queue of a mail server, but in memory.
+// A recipient gets the mails of one conversation in their order, so "firing" never follows "resolved". Other conversations do not wait.
 //
 // The pipeline cannot retry such a mail. While it does, the notification counts as not delivered. So the other recipients would get it
 // again from the next member of a cluster, and would never hear that the alerts have resolved.
 
 import { type Duration, hour, type Instant, minute, second } from '../../model/time/instant.ts'
-import { type Clock, type Timer, withDeadline } from '../../platform/event-loop/clock.ts'
+import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
 import type { DeferredOutcome, MailResult, OutgoingMail } from '../mail.ts'
 
 const firstPause: Duration = second
 const maxPause: Duration = 2 * minute
 /** Greylisting usually ends within a quarter of an hour. */
 const maxDeferral: Duration = hour
-const timeLimit: Duration = minute
 
 export const maxDeferredMails = 500
 const maxBytes = 16 * 1024 * 1024
 
 /** Makes one attempt. Never rejects. */
-type Submit = (mail: OutgoingMail, signal: AbortSignal) => Promise<MailResult>
+type Submit = (mail: OutgoingMail) => Promise<MailResult>
 
 interface DeferredMail {
   /** Its `to` has only the recipients that are left. */
   mail: OutgoingMail
   readonly submit: Submit
   readonly until: Instant
-  timer?: Timer
+}
+
+/** The waiting mails of one conversation, oldest first. */
+interface Queue {
+  mails: DeferredMail[]
+  /** Undefined while the mails are being retried. */
+  timer: Timer | undefined
 }
 
 export class DeferredMails {
   readonly #clock: Clock
   readonly #report: (outcome: DeferredOutcome) => void
-  readonly #mails = new Set<DeferredMail>()
+  readonly #queues = new Map<string, Queue>()
 
   /** @param report receives what has become of each recipient */
   constructor(clock: Clock, report: (outcome: DeferredOutcome) => void) {
@@ -39,47 +45,69 @@ export class DeferredMails {
     this.#report = report
   }
 
-  /** Begins to retry a mail for all of `mail.to`. Returns false if there is no room for it. */
+  /** Returns the recipients of a mail for whom an earlier mail of its conversation waits. They must not get this one first. */
+  waitingAmong({ conversation, to }: OutgoingMail): readonly string[] {
+    const earlier = this.#queues.get(conversation)?.mails ?? []
+    return to.filter((recipient) => earlier.some(({ mail }) => mail.to.includes(recipient)))
+  }
+
+  /** Begins to retry a mail for all of `mail.to`, after the earlier ones of its conversation. Returns false if there is no room for it. */
   add(mail: OutgoingMail, submit: Submit): boolean {
-    let bytes = sizeOf(mail)
-    for (const other of this.#mails) bytes += sizeOf(other.mail)
-    if (this.#mails.size >= maxDeferredMails || bytes > maxBytes) return false
+    const all = [mail, ...this.#waiting()]
+    if (all.length > maxDeferredMails || all.reduce((bytes, each) => bytes + sizeOf(each), 0) > maxBytes) return false
     const deferred: DeferredMail = { mail, submit, until: this.#clock.now() + maxDeferral }
-    this.#mails.add(deferred)
-    this.#schedule(deferred, firstPause)
+    const queue = this.#queues.get(mail.conversation)
+    if (queue === undefined) this.#schedule(mail.conversation, { mails: [deferred], timer: undefined }, firstPause)
+    else {
+      queue.mails.push(deferred)
+      // The news should not wait for the end of a long pause.
+      if (queue.timer !== undefined) this.#schedule(mail.conversation, queue, firstPause)
+    }
     return true
   }
 
   /** Gives up all mails. */
   clear(): void {
-    for (const { timer, mail } of this.#mails) {
-      timer?.cancel()
-      this.#report({ recipients: mail.to, error: 'Tocsin is shutting down' })
-    }
-    this.#mails.clear()
+    for (const { to } of this.#waiting()) this.#report({ recipients: to, error: 'Tocsin is shutting down' })
+    for (const { timer } of this.#queues.values()) timer?.cancel()
+    this.#queues.clear()
   }
 
-  #schedule(deferred: DeferredMail, pause: Duration): void {
-    deferred.timer = this.#clock.at(this.#clock.now() + pause, () => void this.#retry(deferred, pause))
+  #waiting(): readonly OutgoingMail[] {
+    const all = [...this.#queues.values()].flatMap(({ mails }) => mails.map(({ mail }) => mail))
+    return all.filter(({ to }) => to.length > 0)
   }
 
-  async #retry(deferred: DeferredMail, pause: Duration): Promise<void> {
-    const { mail, submit, until } = deferred
-    const result = await withDeadline(this.#clock, timeLimit, 'timed out', (signal) => submit(mail, signal))
-    if (!this.#mails.has(deferred)) return
-    const refusals = result.sent
-      ? (result.refusals ?? [])
-      : mail.to.map((recipient) => ({ recipient, isPermanent: !result.retry, error: result.error }))
-    const accepted = mail.to.filter((address) => !refusals.some(({ recipient }) => recipient === address))
-    if (accepted.length > 0) this.#report({ recipients: accepted, error: undefined })
-    const to: string[] = []
-    for (const { recipient, isPermanent, error } of refusals) {
-      if (isPermanent || this.#clock.now() >= until) this.#report({ recipients: [recipient], error })
-      else to.push(recipient)
+  #schedule(conversation: string, queue: Queue, pause: Duration): void {
+    this.#queues.set(conversation, queue)
+    queue.timer?.cancel()
+    queue.timer = this.#clock.at(this.#clock.now() + pause, () => void this.#retry(conversation, queue, pause))
+  }
+
+  /** Tries the mails in their order. A recipient that is refused again gets none of the later ones. */
+  async #retry(conversation: string, queue: Queue, pause: Duration): Promise<void> {
+    queue.timer = undefined
+    const refusedAgain = new Set<string>()
+    for (const deferred of queue.mails) {
+      const { mail, submit, until } = deferred
+      const to = mail.to.filter((recipient) => !refusedAgain.has(recipient))
+      if (to.length === 0) continue
+      const result = await submit({ ...mail, to })
+      if (this.#queues.get(conversation) !== queue) return
+      const refusals = result.sent
+        ? (result.refusals ?? [])
+        : to.map((recipient) => ({ recipient, isPermanent: !result.retry, error: result.error }))
+      const accepted = to.filter((address) => !refusals.some(({ recipient }) => recipient === address))
+      if (accepted.length > 0) this.#report({ recipients: accepted, error: undefined })
+      for (const { recipient, isPermanent, error } of refusals) {
+        if (isPermanent || this.#clock.now() >= until) this.#report({ recipients: [recipient], error })
+        else refusedAgain.add(recipient)
+      }
+      deferred.mail = { ...mail, to: mail.to.filter((recipient) => refusedAgain.has(recipient)) }
     }
-    deferred.mail = { ...mail, to }
-    if (to.length === 0) this.#mails.delete(deferred)
-    else this.#schedule(deferred, Math.min(2 * pause, maxPause))
+    queue.mails = queue.mails.filter(({ mail }) => mail.to.length > 0)
+    if (queue.mails.length === 0) this.#queues.delete(conversation)
+    else this.#schedule(conversation, queue, Math.min(2 * pause, maxPause))
   }
 }
 

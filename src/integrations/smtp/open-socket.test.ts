@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { portNumber, tlsOptionsFor } from './open-socket.ts'
+import { tlsOptionsFor } from './open-socket.ts'
+import { portNumber } from './port-number.ts'
 
 test.each([
   ['25', 25],

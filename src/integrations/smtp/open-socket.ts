@@ -6,21 +6,7 @@ import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { ConnectionSettings } from '../../platform/network/connection-failure.ts'
 import { abortError, timeoutError, watchSteps } from '../../platform/network/connection-step.ts'
 import { addressTimeout, connectTimeout } from '../../platform/network/network.ts'
-
-/** The mail ports that have names. Go looks up such names in /etc/services. */
-const namedPorts: ReadonlyMap<string, number> = new Map([
-  ['smtp', 25],
-  ['smtps', 465],
-  ['submissions', 465],
-  ['submission', 587],
-])
-
-/** Converts a port number or a name such as `smtp` to a number. Throws an Error if `port` is neither. */
-export function portNumber(port: string): number {
-  const number = namedPorts.get(port) ?? (/^\d{1,5}$/.test(port) ? Number(port) : 0)
-  if (number > 0 && number < 65_536) return number
-  throw new Error(`invalid port ${JSON.stringify(port)}; end smarthost with a number such as 587`)
-}
+import { portNumber } from './port-number.ts'
 
 /**
  * Adds the name that the server's certificate must contain. This is the `servername` in `options` if there is one,

@@ -8,6 +8,7 @@ import { SmtpSession } from './smtp-session.ts'
 
 const { signal } = new AbortController()
 const mail = {
+  conversation: '',
   from: 'a@example.org',
   to: ['b@example.org', 'c@example.org'],
   data: [Buffer.from('Subject: x\r\n'), Buffer.from('\r\n..\r\n')],

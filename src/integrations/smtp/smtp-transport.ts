@@ -4,7 +4,8 @@ import type { LookupFunction } from 'node:net'
 import type { ConnectionOptions } from 'node:tls'
 import { joinHostPort } from '../../formats/go/host-port.ts'
 import { errorMessage } from '../../model/error-message.ts'
-import type { Clock } from '../../platform/event-loop/clock.ts'
+import { type Duration, minute } from '../../model/time/instant.ts'
+import { type Clock, withDeadline } from '../../platform/event-loop/clock.ts'
 import { Semaphore } from '../../platform/event-loop/semaphore.ts'
 import { explainConnectionFailure } from '../../platform/network/connection-failure.ts'
 import { SystemAuthorities, usesSystemAuthorities } from '../../platform/network/http-client/system-authorities.ts'
@@ -23,6 +24,9 @@ import { SubmissionLimit } from './submission-limit.ts'
  * connections from one client. SubmissionLimit adapts to those that allow fewer.
  */
 const maxPermits = 5
+
+/** How long the retry of a deferred mail may take. */
+const deferredTimeLimit: Duration = minute
 
 interface Submission {
   readonly mail: OutgoingMail
@@ -78,15 +82,25 @@ export class SmtpTransport implements MailTransport {
   }
 
   async send(mail: OutgoingMail, server: MailServer, signal: AbortSignal): Promise<MailResult> {
-    const result = await this.#submit(mail, server, signal)
-    if (!result.sent || result.refusals === undefined) return result
-    const to = result.refusals.filter(({ isPermanent }) => !isPermanent).map(({ recipient }) => recipient)
+    const waiting = this.#deferred?.waitingAmong(mail) ?? []
+    const others = mail.to.filter((recipient) => !waiting.includes(recipient))
+    const errorFor = (recipient: string): string =>
+      `${joinHostPort(server)}: an earlier mail to ${recipient} is still being retried`
+    if (others.length === 0 && waiting.length > 0)
+      return { sent: false, retry: true, error: errorFor(waiting.join(', ')) }
+    const result = await this.#submit({ ...mail, to: others }, server, signal)
+    if (!result.sent) return result
+    const refused = [
+      ...(result.refusals ?? []),
+      ...waiting.map((recipient) => ({ recipient, isPermanent: false, error: errorFor(recipient) })),
+    ]
+    const to = refused.filter(({ isPermanent }) => !isPermanent).map(({ recipient }) => recipient)
     if (to.length === 0 || this.#deferred === undefined) return result
-    const isQueued = this.#deferred.add({ ...mail, to }, (rest, limit) => this.#submit(rest, server, limit))
+    const isQueued = this.#deferred.add({ ...mail, to }, (rest) => this.#submitDeferred(rest, server))
     const sequel = isQueued
       ? 'this recipient is retried for up to an hour'
       : 'too many mails wait to retry this recipient'
-    const refusals = result.refusals.map((refusal) =>
+    const refusals = refused.map((refusal) =>
       refusal.isPermanent ? refusal : { ...refusal, error: `${refusal.error}; ${sequel}` },
     )
     return { sent: true, refusals }
@@ -105,6 +119,19 @@ export class SmtpTransport implements MailTransport {
     this.#deferred?.clear()
     await Promise.all([...this.#pools.values()].map((pool) => pool.close()))
     this.#pools.clear()
+  }
+
+  /** Takes its turn with the other mails to the server, whose callers hold the permits. */
+  async #submitDeferred(mail: OutgoingMail, server: MailServer): Promise<MailResult> {
+    const permits = this.permits(joinHostPort(server))
+    await permits.acquire()
+    try {
+      return await withDeadline(this.#clock, deferredTimeLimit, 'timed out', (signal) =>
+        this.#submit(mail, server, signal),
+      )
+    } finally {
+      permits.release()
+    }
   }
 
   /** Makes one attempt. A server may refuse an access token before its end, so the mail gets a second try with a new one. */

@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # Installs what some of the long tests need, unless it is there already: strace, which records file operations; libfaketime, which changes
-# the clock of a single process; kcat, which has a Kafka client and a mock of the brokers; iproute2 for network namespaces; lintian; and systemd's
+# the clock of a single process; kcat, which has a Kafka client and a mock of the brokers; iproute2 for network namespaces; lintian; SpamAssassin; and systemd's
 # lists of system calls with libseccomp, which make the filter of the systemd unit.
 set -euo pipefail
 missing=()
 command -v strace >/dev/null || missing+=(strace)
 command -v kcat >/dev/null || missing+=(kcat)
 command -v ip >/dev/null || missing+=(iproute2)
+command -v spamassassin >/dev/null || missing+=(spamassassin)
 command -v lintian >/dev/null || missing+=(lintian)
 command -v systemd-analyze >/dev/null || missing+=(systemd)
 /usr/bin/python3 -c 'import seccomp' 2>/dev/null || missing+=(python3-seccomp)

@@ -53,7 +53,7 @@ test('email trusts them too', async () => {
   const results = []
   for (const server of [one, other]) {
     await using peer = await smtpPeer({ certificate: server.pair, implicit: true })
-    const mail = { from: 'a@x', to: ['b@x'], data: [Buffer.from('Subject: x\r\n\r\nx\r\n')] }
+    const mail = { conversation: '', from: 'a@x', to: ['b@x'], data: [Buffer.from('Subject: x\r\n\r\nx\r\n')] }
     const address = { host: '127.0.0.1', port: String(peer.port), hello: 'x', encryption: 'implicit' } as const
     results.push(
       await transport.send(mail, { ...address, tls: undefined, credentials: undefined }, AbortSignal.timeout(9000)),

@@ -17,8 +17,8 @@ const font = "font-family:'Segoe UI',Roboto,Helvetica,Arial,sans-serif"
 /** The inline styles. Their colours are for light mode, and the classes of the style sheet replace them in dark mode. */
 export const styles = {
   page: `margin:0;padding:0;background-color:#f3f4f6;${font};-webkit-text-size-adjust:100%`,
-  preheader:
-    'display:none;max-height:0;max-width:0;overflow:hidden;opacity:0;font-size:1px;line-height:1px;color:#f3f4f6;mso-hide:all',
+  // Spam filters object to a tiny font, and to text in the colour of its background.
+  preheader: 'display:none;max-height:0;overflow:hidden;mso-hide:all',
   outer: 'padding:24px 12px',
   card: 'width:100%;max-width:600px;background-color:#ffffff;border-radius:8px',
   pad: `padding:16px 24px;${font};color:#1f2328`,

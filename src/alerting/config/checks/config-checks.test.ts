@@ -118,6 +118,39 @@ receivers:
     expect.stringContaining('the header Cc has an address that is not in to'),
     expect.stringContaining('the header Bcc has an address that is not in to'),
   ],
+  ...['a@x; b@x', 'a@x b@x', 'a@x;b@x;'].map(
+    (to): Row => [
+      `the recipients ${to}`,
+      inEmail(`to: '${to}'`),
+      '2:74: every mail fails, because this is not a list of addresses. Separate the addresses with commas: a@x, b@x',
+    ],
+  ),
+  ['a recipient that is only a name', inEmail('to: ops'), expect.stringContaining('Write it like a@example.org')],
+  ['recipients with names, and a group', inEmail(`to: '"A; B" <a@x>, ops: b@x, c@x;'`)],
+  [
+    'a global sender that is only a name, and a port that is none',
+    `global: {smtp_from: 'Alerts - Staging', smtp_smarthost: 'x:5877777'}\nroute: {receiver: a}\nreceivers: [{name: a, email_configs: [{to: a@x}, {to: b@x}]}]`,
+    `1:21: every mail fails, because the sender is not an address. Write one address, such as '"Alerts - Staging" <alerts@example.org>'.`,
+    expect.stringMatching(/^1:57: every mail fails, because this address does not end with a port/),
+  ],
+  ['a global sender that no mail has', `global: {smtp_from: Alerts}\n${inEmail('to: a@x')}`],
+  ['two senders', inEmail('to: a@x').replace('f@x', `'f@x, g@x'`), expect.stringContaining('more than one address')],
+  [
+    "a severity that PagerDuty's newer API does not have",
+    'route: {receiver: a}\nreceivers: [{name: a, pagerduty_configs: [{routing_key: k, severity: high}, {service_key: k, severity: high}]}]',
+    '2:70: PagerDuty refuses every event with this severity. Write critical, error, warning or info.',
+  ],
+  [
+    'line breaks in headers',
+    inSlack(
+      'a',
+      'http_config: {authorization: {credentials: "hush\\n"}, http_headers: {X-Key: {secrets: ["hush\\n"]}}}',
+    ),
+    expect.stringMatching(
+      /^6:19: every request fails, because the value of the header Authorization has a line break.*\|-/,
+    ),
+    expect.stringContaining('the header X-Key has a line break'),
+  ],
   ['a copy for a recipient', inEmail(`to: 'a@x, b@x', headers: {Cc: 'B <B@x>'}`)],
   ['a copy that may be for a recipient', inEmail(`to: '{{ .CommonLabels.to }}', headers: {Cc: b@x}`)],
   [

@@ -16,6 +16,7 @@ import { checkRetiredServices } from './retired-services.ts'
 import { checkRotaGaps } from './rota-gaps.ts'
 import { checkRoutes } from './routes.ts'
 import { checkTemplates } from './templates.ts'
+import { checkUnusableHeaders, checkUnusableValues } from './unusable-values.ts'
 import { checkChannels, checkPlaceholders } from './values.ts'
 
 /** The checks that do not look at the file system. */
@@ -33,6 +34,8 @@ export const checksOfText: readonly ConfigCheck[] = [
   checkInhibitRules,
   checkTimeIntervals,
   checkJsonBodies,
+  checkUnusableValues,
+  checkUnusableHeaders,
   checkCopies,
   checkHeaderTemplates,
   checkRetiredServices,

@@ -23,7 +23,7 @@ import { CorrectedClock } from '../cluster/corrected-clock.ts'
 import { Membership } from '../cluster/membership.ts'
 import { features } from '../features/feature-list.ts'
 import { InstalledFeatures } from '../features/installed-features.ts'
-import { logDeferredMails } from '../integrations/log-deferred-mails.ts'
+import { keepDeferredMails } from '../integrations/keep-deferred-mails.ts'
 import { EventBus } from '../model/events/event-bus.ts'
 import { type Duration, type Instant, second } from '../model/time/instant.ts'
 import { runWithinBudget } from '../platform/event-loop/chunked.ts'
@@ -85,7 +85,6 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     logger.error('An event listener failed', { event: event.type, err: error }),
   )
   opened.defer(logEvents({ bus, logger, silences: options.silences.log }))
-  opened.defer(logDeferredMails(mail, logger))
   logger.info('Starting Tocsin', { version: build.version, compatibleWith: build.compatibleWith, node: build.runtime })
   for (const warning of options.warnings) logger.warn(warning)
   let { externalURL } = options.web
@@ -98,6 +97,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   const live = opened.use(new LiveFeed(basics))
   const { requestMatching, ...stores } = await openStores(options, ports, basics, opened)
   const { storage, records, alerts, silences, notificationLog } = stores
+  opened.defer(keepDeferredMails(mail, storage, logger))
   const web = await openWebAccess(options, { ...basics, records }, opened)
 
   const transports = openTransports(ports, basics, opened)

@@ -37,11 +37,8 @@ interface IntegrationTraits<C, G> {
    * defaults apply only in this case, as in Alertmanager.
    */
   inherit?(config: C, globals: G, report: ReportIssue, inUse: boolean): C
-  /**
-   * Returns the address of the mail server to which an entry submits its mails. All entries with the same server share
-   * the permits of that server.
-   */
-  mailServer?(config: C): string
+  /** Returns the server to which an entry submits its mails. All entries with its address share its permits. */
+  mailServer?(input: MailServerInput<C>): MailServer | undefined
   /** Returns the HTTP client options of an entry, if they are not just its `http_config`. */
   httpConfigOf?(config: C): HttpClientConfig | undefined
   /**
@@ -130,6 +127,9 @@ export interface Attempt<C> extends RequestInput<C> {
   accessToken(grant: OAuth2Grant, refused?: string): Promise<string>
   submitMail(mail: OutgoingMail, server: MailServer): Promise<MailResult>
 }
+
+/** What a mail server's credentials are read with. */
+export type MailServerInput<C> = Pick<Attempt<C>, 'config' | 'readFile' | 'accessToken'>
 
 /**
  * The outcome of one attempt. If the service refuses the notification or cannot be reached, that is a result and not an

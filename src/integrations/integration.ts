@@ -1,15 +1,19 @@
 // Builds the integrations through which the pipeline sends notifications. Each one combines a vendor's definition and a
 // configured entry with the network, the clock and the template renderers.
 
+import { joinHostPort } from '../formats/go/host-port.ts'
 import type { Alert } from '../model/alert.ts'
 import { errorMessage } from '../model/error-message.ts'
 import type { MessageStyle } from '../model/message/message-style.ts'
 import type { Delivery } from '../model/notification.ts'
 import type { Duration } from '../model/time/instant.ts'
+import { minute } from '../model/time/instant.ts'
 import type { Clock } from '../platform/event-loop/clock.ts'
+import { withDeadline } from '../platform/event-loop/clock.ts'
 import type { Semaphore } from '../platform/event-loop/semaphore.ts'
 import { abortReason } from '../platform/network/abort-reason.ts'
 import type { HttpRequest, Network } from '../platform/network/network.ts'
+import type { OAuth2Grant } from '../platform/schema/http-client/oauth2.ts'
 import type { Secret } from '../platform/schema/secret.ts'
 import { Budget } from '../platform/template/budget.ts'
 import {
@@ -146,9 +150,22 @@ export function bindIntegration<C extends EntryConfig, G, M>(
   const { config } = entry
   const { timeout } = config
   const http = definition.httpConfigOf?.(config) ?? config.httpConfig
-  const permits = definition.mailServer && transport?.permits?.(definition.mailServer(config))
   if (entry.isChecked !== true) network.check?.(http)
   const owner = {}
+  const accessToken = async (grant: OAuth2Grant, refused: string | undefined, signal: AbortSignal): Promise<string> => {
+    if (network.accessToken === undefined) throw new IntegrationError('no source of tokens is available')
+    return network.accessToken(grant, { owner, signal, refused }).catch((error) => {
+      throw new IntegrationError(errorMessage(error), { retry: true, reason: abortReason(signal) })
+    })
+  }
+  const mailServer = definition.mailServer?.({
+    config,
+    readFile,
+    accessToken: (grant, refused) =>
+      withDeadline(clock, minute, 'timed out', (signal) => accessToken(grant, refused, signal)),
+  })
+  if (mailServer !== undefined) transport?.addServer?.(mailServer)
+  const permits = mailServer && transport?.permits?.(joinHostPort(mailServer))
   const secretSources = [config, context.secrets]
   const payloads = new PayloadRedactor(secretSources)
   const send = definition.createSend()
@@ -188,13 +205,7 @@ export function bindIntegration<C extends EntryConfig, G, M>(
               trace === undefined ? request : { ...request, headers: { ...request.headers, ...trace.headers } }
             return network.request(traced, { owner, http, signal: requestSignal })
           },
-          async accessToken(grant, refused) {
-            if (network.accessToken === undefined) throw new IntegrationError('no source of tokens is available')
-            const token = await network.accessToken(grant, { owner, signal, refused }).catch((error) => {
-              throw new IntegrationError(errorMessage(error), { retry: true, reason: abortReason(signal) })
-            })
-            return secrets.add(token)
-          },
+          accessToken: async (grant, refused) => secrets.add(await accessToken(grant, refused, signal)),
           async submitMail(mail, server) {
             if (transport === undefined) throw new IntegrationError('no mail transport is available')
             // The history keeps only the beginning, which is in the first part.

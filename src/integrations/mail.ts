@@ -3,6 +3,7 @@
 
 import type { Semaphore } from '../platform/event-loop/semaphore.ts'
 import type { TlsConfig } from '../platform/schema/http-client/tls.ts'
+import type { Storage } from '../platform/storage/storage.ts'
 
 /** One mail with its envelope. */
 export interface OutgoingMail {
@@ -98,8 +99,13 @@ export interface MailTransport {
    * recipients that were refused for now.
    */
   send(mail: OutgoingMail, server: MailServer, signal: AbortSignal): Promise<MailResult>
-  /** Passes the outcomes of those retries to `listener`. The returned function gives up the retries, and the listener hears of that too. */
-  watchDeferred?(listener: (outcome: DeferredOutcome) => void): () => void
+  /** Makes a server of the configuration known. A stored mail only names its server, because that has secrets. */
+  addServer?(server: MailServer): void
+  /**
+   * Keeps the mails of those retries in the storage, goes on with those that it has, and passes their outcomes to `listener`. The returned
+   * function ends the retries.
+   */
+  keepDeferred?(storage: Storage, listener: (outcome: DeferredOutcome) => void): () => void
   /** Loads the code that the first mail needs. See Network.prepare. */
   prepare?(): Promise<void>
   /** Waits for the submissions under way, then ends all sessions. */

@@ -102,6 +102,32 @@ describe('refused recipients', () => {
     expect(await get('/metrics')).toMatch(/integration="email",reason="clientError"} 1\n/)
   })
 
+  test.each(['SIGTERM', 'SIGKILL'] as const)(
+    'one that is greylisted gets the mail after %s and a start',
+    async (signal) => {
+      const replies = { 'b@x': Array.from({ length: 100 }, () => '450 greylisted') }
+      const { smarthost, mails } = await serve(refusing(replies))
+      await using scratch = await scratchDirectory()
+      const config = {
+        route: { receiver: 'r', group_wait: '0s' },
+        receivers: [{ name: 'r', email_configs: [{ ...entry, smarthost }] }],
+      }
+      const options = {
+        configFile: await scratch.write('alertmanager.yml', JSON.stringify(config, undefined, 1)),
+        directory: scratch.path,
+      }
+      await using first = await startRouter('tocsin', options)
+      await first.post('/api/v2/alerts', [{ labels: { a: 'b' } }])
+      await expect.poll(() => replies['b@x'].length).toBeLessThan(99)
+      first.process.signal(signal)
+      await first.process.exited
+      replies['b@x'].length = 0
+      await using second = await startRouter('tocsin', options)
+      await expect.poll(() => second.process.output()).toMatch(/A deferred mail was delivered.*b@x/)
+      expect(mails).toEqual(['a@x,c@x', 'b@x'])
+    },
+  )
+
   test.each(['450 greylisted', '452 4.5.3 too many recipients', '552 5.5.3 too many recipients'])(
     'one with %s gets the mail later, alone',
     async (reply) => {

@@ -3,11 +3,17 @@
 
 import { randomBytes } from 'node:crypto'
 import { hostname } from 'node:os'
-import { joinHostPort } from '../../formats/go/host-port.ts'
 import { markups } from '../../model/message/markup.ts'
 import { abortReason } from '../../platform/network/abort-reason.ts'
 import type { WriteText } from '../../platform/template/execute.ts'
-import { type Attempt, defineIntegration, IntegrationError, type RequestInput, type SendResult } from '../contract.ts'
+import {
+  type Attempt,
+  defineIntegration,
+  IntegrationError,
+  type MailServerInput,
+  type RequestInput,
+  type SendResult,
+} from '../contract.ts'
 import type { MailCredentials, MailServer, OutgoingMail } from '../mail.ts'
 import { reportLeftOut } from '../rendering/fit-outline.ts'
 import { namingOption, optionRenderer } from '../rendering/option-renderer.ts'
@@ -28,16 +34,14 @@ export const email = defineIntegration({
     // contains these headers only for receivers in use.
     return inUse ? { ...inherited, headers: mailHeaders(inherited) } : inherited
   },
-  mailServer: ({ smarthost }) => (smarthost === undefined ? '' : joinHostPort(smarthost)),
+  mailServer: (input) => input.config.smarthost && serverWithTokens(input),
   compose: (input) => buildMail(input, createMetadata(input.now)),
   send,
 })
 
 /** Submits a mail. Each recipient that the server refuses while it accepts others is a problem of a sent notification. */
 async function send(attempt: Attempt<EmailConfig>, mail: OutgoingMail): Promise<SendResult> {
-  const grant = attempt.config.authXoauth2
-  const token = grant && ((refused?: string) => attempt.accessToken(grant, refused))
-  const result = await attempt.submitMail(mail, mailServerOf(attempt, token))
+  const result = await attempt.submitMail(mail, serverWithTokens(attempt))
   if (result.sent) {
     const problems = result.refusals?.map(({ isPermanent, error }) => ({
       reason: isPermanent ? ('clientError' as const) : ('other' as const),
@@ -47,6 +51,11 @@ async function send(attempt: Attempt<EmailConfig>, mail: OutgoingMail): Promise<
   }
   const { retry, error, refused } = result
   return { sent: false, retry, error, reason: refused === 'mail' ? 'clientError' : abortReason(attempt.signal) }
+}
+
+function serverWithTokens(input: MailServerInput<EmailConfig>): MailServer {
+  const grant = input.config.authXoauth2
+  return mailServerOf(input, grant && ((refused) => input.accessToken(grant, refused)))
 }
 
 /** The text part of a readable mail. Beside the user's own HTML, it would say something else. */

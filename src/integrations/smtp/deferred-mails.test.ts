@@ -54,11 +54,11 @@ test('a mail is given up after an hour', async () => {
   expect(attempts.length).toBeLessThan(40)
 })
 
-test('a mail that waits at shutdown is reported, and not retried', async () => {
+test('a mail that waits at shutdown is no longer retried', async () => {
   const { clock, mails, outcomes, attempts } = deferred(later)
-  mails.clear()
+  mails.stop()
   await clock.advance(hour)
-  expect(outcomes).toEqual([{ recipients: mail.to, error: 'Tocsin is shutting down' }])
+  expect(outcomes).toEqual([])
   expect(attempts).toEqual([])
 })
 

@@ -1,12 +1,14 @@
 // Retries a mail for the recipients that the server has refused for now, while it has accepted others: because of greylisting, a full
-// mailbox or too many recipients. Like the queue of a mail server, but in memory.
+// mailbox or too many recipients. Like the queue of a mail server, it outlasts a restart.
 // A recipient gets the mails of one conversation in their order, so "firing" never follows "resolved". Other conversations do not wait.
 //
 // The pipeline cannot retry such a mail. While it does, the notification counts as not delivered. So the other recipients would get it
 // again from the next member of a cluster, and would never hear that the alerts have resolved.
 
+import { randomUUID } from 'node:crypto'
 import { type Duration, hour, type Instant, minute, second } from '../../model/time/instant.ts'
 import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
+import type { Row, Storage, Table } from '../../platform/storage/storage.ts'
 import type { DeferredOutcome, MailResult, OutgoingMail } from '../mail.ts'
 
 const firstPause: Duration = second
@@ -21,10 +23,19 @@ const maxBytes = 16 * 1024 * 1024
 type Submit = (mail: OutgoingMail) => Promise<MailResult>
 
 interface DeferredMail {
+  readonly key: string
   /** Its `to` has only the recipients that are left. */
   mail: OutgoingMail
   readonly submit: Submit
+  /** Names the mail server, without its secrets. */
+  readonly server: string
   readonly until: Instant
+}
+
+/** `data` is in Base64. */
+interface StoredMail extends Row, Omit<OutgoingMail, 'data'> {
+  readonly data: string
+  readonly server: string
 }
 
 /** The waiting mails of one conversation, oldest first. */
@@ -38,11 +49,23 @@ export class DeferredMails {
   readonly #clock: Clock
   readonly #report: (outcome: DeferredOutcome) => void
   readonly #queues = new Map<string, Queue>()
+  #table: Table<StoredMail> | undefined
 
   /** @param report receives what has become of each recipient */
   constructor(clock: Clock, report: (outcome: DeferredOutcome) => void) {
     this.#clock = clock
     this.#report = report
+  }
+
+  /** Goes on with the mails of an earlier process, and stores all further ones. */
+  keepIn(storage: Storage, submitTo: (server: string) => Submit): void {
+    this.#table = storage.table('deferred_mails', { survives: 'process crash', decode: (row) => row as StoredMail })
+    for (const { key, conversation, from, to, data, server, expiresAt } of this.#table.all()) {
+      const mail = { conversation, from, to, data: [Buffer.from(data, 'base64')] }
+      // The time may have run out while no process was trying.
+      const until = Math.max(expiresAt, this.#clock.now() + maxPause)
+      this.#enqueue({ key, mail, submit: submitTo(server), server, until })
+    }
   }
 
   /** Returns the recipients of a mail for whom an earlier mail of its conversation waits. They must not get this one first. */
@@ -52,10 +75,33 @@ export class DeferredMails {
   }
 
   /** Begins to retry a mail for all of `mail.to`, after the earlier ones of its conversation. Returns false if there is no room for it. */
-  add(mail: OutgoingMail, submit: Submit): boolean {
+  add(mail: OutgoingMail, submit: Submit, server = ''): boolean {
     const all = [mail, ...this.#waiting()]
     if (all.length > maxDeferredMails || all.reduce((bytes, each) => bytes + sizeOf(each), 0) > maxBytes) return false
-    const deferred: DeferredMail = { mail, submit, until: this.#clock.now() + maxDeferral }
+    const deferred = { key: randomUUID(), mail, submit, server, until: this.#clock.now() + maxDeferral }
+    this.#store(deferred)
+    this.#enqueue(deferred)
+    return true
+  }
+
+  /** Ends all retries. The stored mails wait for the next start. */
+  stop(): void {
+    for (const { timer } of this.#queues.values()) timer?.cancel()
+    this.#queues.clear()
+  }
+
+  /** The storage reports a failure itself, and the mail is then still retried from memory. */
+  #store({ key, mail, server, until }: DeferredMail): void {
+    const row = { ...mail, key, server, updatedAt: this.#clock.now(), expiresAt: until }
+    const written =
+      mail.to.length === 0
+        ? this.#table?.remove([key])
+        : this.#table?.put([{ ...row, data: Buffer.concat(mail.data).toString('base64') }])
+    written?.catch(() => undefined)
+  }
+
+  #enqueue(deferred: DeferredMail): void {
+    const { mail } = deferred
     const queue = this.#queues.get(mail.conversation)
     if (queue === undefined) this.#schedule(mail.conversation, { mails: [deferred], timer: undefined }, firstPause)
     else {
@@ -63,14 +109,6 @@ export class DeferredMails {
       // The news should not wait for the end of a long pause.
       if (queue.timer !== undefined) this.#schedule(mail.conversation, queue, firstPause)
     }
-    return true
-  }
-
-  /** Gives up all mails. */
-  clear(): void {
-    for (const { to } of this.#waiting()) this.#report({ recipients: to, error: 'Tocsin is shutting down' })
-    for (const { timer } of this.#queues.values()) timer?.cancel()
-    this.#queues.clear()
   }
 
   #waiting(): readonly OutgoingMail[] {
@@ -104,6 +142,7 @@ export class DeferredMails {
         else refusedAgain.add(recipient)
       }
       deferred.mail = { ...mail, to: mail.to.filter((recipient) => refusedAgain.has(recipient)) }
+      if (deferred.mail.to.length < mail.to.length) this.#store(deferred)
     }
     queue.mails = queue.mails.filter(({ mail }) => mail.to.length > 0)
     if (queue.mails.length === 0) this.#queues.delete(conversation)

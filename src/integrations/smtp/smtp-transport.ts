@@ -10,6 +10,7 @@ import { Semaphore } from '../../platform/event-loop/semaphore.ts'
 import { explainConnectionFailure } from '../../platform/network/connection-failure.ts'
 import { SystemAuthorities, usesSystemAuthorities } from '../../platform/network/http-client/system-authorities.ts'
 import { readTlsMaterial, tlsConnectOptions } from '../../platform/network/http-client/tls.ts'
+import type { Storage } from '../../platform/storage/storage.ts'
 import type { DeferredOutcome, MailCredentials, MailResult, MailServer, MailTransport, OutgoingMail } from '../mail.ts'
 import type { Credential, Credentials } from './authenticate.ts'
 import { DeferredMails } from './deferred-mails.ts'
@@ -50,6 +51,8 @@ export class SmtpTransport implements MailTransport {
   readonly #permits = new Map<string, Semaphore>()
   /** The limit that each mail server has shown. Like the permits, they are never removed. */
   readonly #limits = new Map<string, SubmissionLimit>()
+  /** The servers of the configuration, by the names that stored mails have for them. */
+  readonly #servers = new Map<string, MailServer>()
   readonly #deferred: DeferredMails | undefined
   #onDeferredOutcome: ((outcome: DeferredOutcome) => void) | undefined
   /** The session pools. Their keys contain everything that distinguishes sessions, including secrets and certificates. */
@@ -96,7 +99,7 @@ export class SmtpTransport implements MailTransport {
     ]
     const to = refused.filter(({ isPermanent }) => !isPermanent).map(({ recipient }) => recipient)
     if (to.length === 0 || this.#deferred === undefined) return result
-    const isQueued = this.#deferred.add({ ...mail, to }, (rest) => this.#submitDeferred(rest, server))
+    const isQueued = this.#deferred.add({ ...mail, to }, (rest) => this.#submitDeferred(rest, server), nameOf(server))
     const sequel = isQueued
       ? 'this recipient is retried for up to an hour'
       : 'too many mails wait to retry this recipient'
@@ -106,9 +109,18 @@ export class SmtpTransport implements MailTransport {
     return { sent: true, refusals }
   }
 
-  watchDeferred(listener: (outcome: DeferredOutcome) => void): () => void {
+  addServer(server: MailServer): void {
+    this.#servers.set(nameOf(server), server)
+  }
+
+  keepDeferred(storage: Storage, listener: (outcome: DeferredOutcome) => void): () => void {
     this.#onDeferredOutcome = listener
-    return () => this.#deferred?.clear()
+    this.#deferred?.keepIn(storage, (name) => async (mail) => {
+      const server = this.#servers.get(name)
+      if (server !== undefined) return this.#submitDeferred(mail, server)
+      return { sent: false, retry: true, error: `the configuration no longer has the mail server ${name}` }
+    })
+    return () => this.#deferred?.stop()
   }
 
   async prepare(): Promise<void> {
@@ -116,7 +128,7 @@ export class SmtpTransport implements MailTransport {
   }
 
   async close(): Promise<void> {
-    this.#deferred?.clear()
+    this.#deferred?.stop()
     await Promise.all([...this.#pools.values()].map((pool) => pool.close()))
     this.#pools.clear()
   }
@@ -244,4 +256,8 @@ async function credentialOf(read: () => Promise<string>): Promise<Credential> {
   } catch (error) {
     return { error: errorMessage(error) }
   }
+}
+
+function nameOf(server: MailServer): string {
+  return `${joinHostPort(server)}${server.credentials ? ` for ${server.credentials.username}` : ''}`
 }

@@ -57,7 +57,8 @@ export default defineConfig({
         ...(skipsUnmet && !isMet() && { skip: true }),
       })),
     ],
-    coverage: { include: ['src/**/*.{ts,tsx}'], reporter: ['text-summary', 'html', 'lcovonly'] },
+    // Components run only in the browser's tests.
+    coverage: { include: ['src/**/*.ts'], reporter: ['text-summary', 'html', 'lcovonly'] },
     projects: [
       {
         extends: true,

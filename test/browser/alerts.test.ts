@@ -111,7 +111,7 @@ describe('the list', () => {
     await page.getByRole('checkbox', { name: 'silenced' }).check()
     expect(hash(page)).toBe('#/alerts?active=false&silenced=true')
     await linesOf(page).first().click()
-    await page.getByRole('link', { name: 'known' }).click()
+    await page.getByRole('link', { name: 'Its silence' }).click()
     await page.waitForURL(/#\/silences\/[0-9a-f-]{36}$/)
     await page.goBack()
     await page.getByRole('checkbox', { name: 'silenced' }).uncheck()
@@ -268,7 +268,7 @@ test('keyboard shortcuts, help and command palette', bulk, async () => {
   await page.keyboard.press('s')
   await expect
     .poll(() => page.locator('form [data-invalid=false] > :first-child').allTextContents())
-    .toEqual(['alertname="DiskFull"', 'instance=~"db-7|db-9"', 'cluster="eu"', 'team="db"', 'severity="critical"'])
+    .toEqual(['alertname="DiskFull"', 'instance="db-7" or "db-9"', 'cluster="eu"', 'team="db"', 'severity="critical"'])
   await page.goBack()
   await linesOf(page).first().waitFor()
   await page.keyboard.press('?')

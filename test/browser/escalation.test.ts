@@ -84,8 +84,8 @@ test('the steps go on after a member is killed, until the link of a mail is used
   expect(await other?.metric('tocsin_alerts_acknowledged')).toBe(0)
 
   await button.tap()
-  await page.getByText('acknowledged by third').waitFor()
-  await list.page.getByText('acknowledged by third').first().waitFor()
+  await page.getByText('acknowledged by someone at third').waitFor()
+  await list.page.getByText('acknowledged by someone at third').first().waitFor()
   expect(await accessibilityFaults(page)).toEqual([])
   await sleep(lastStepAt + 6000 - Date.now())
   expect(recipients()).toEqual(['on-call', 'second', 'third'])
@@ -174,7 +174,7 @@ test('a page from before a handover is escalated after it, and then acknowledged
   await page.getByLabel('Note').fill('do not restart')
   await acknowledge.tap()
   await late.page.getByText('do not restart').waitFor()
-  await page.getByText('acknowledged by day until').waitFor()
+  await page.getByText('acknowledged by someone at day until').waitFor()
   await expect.poll(() => page.locator('dl').innerText()).toMatch(/Up next\s+night at/)
   const { createdAt, endsAt } = JSON.parse(await run('ack query -o json')).find(
     ({ createdBy }: { createdBy: string }) => createdBy === 'day',

@@ -254,7 +254,7 @@ test('the failures of a notification are one line of the history, which opens', 
 test('among 40 silences, the calendar shows the next occurrence, whose silence names its schedule', async () => {
   await visit('/silences/calendar')
   await page.locator('section[aria-current]').getByRole('link', { name: 'Nightly reindexing' }).click()
-  await page.getByRole('definition').getByText('0 23 * * *').waitFor()
+  await page.getByRole('definition').getByText('every day at 23:00').waitFor()
 })
 
 test('the page of a link has all alerts above its button, and later says when they resolved', async () => {

@@ -103,7 +103,7 @@ describe('a new silence', () => {
   test.each([
     ['{alertname=~".+"}', /Silences all 18 firing alerts/, /every alert/],
     ['{alertname="Lag"}', /Silences 12 of 18 firing alerts/, /67 % of all firing alerts/],
-    ['{alertname="Dsik"}', /Matches none of the 18 firing alerts/, /No firing alert matches alertname="Dsik"/],
+    ['{alertname="Dsik"}', /Nothing that it matches fires now/, /Check the spelling of alertname="Dsik"/],
   ])('warns about %s', async (filter, sentence, warning) => {
     await using opened = await fixture.open(`/silences/new?filter=${filter}`)
     await preview(opened.page).getByText(sentence).waitFor()

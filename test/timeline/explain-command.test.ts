@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import { readLocalTime } from '../../src/app/cli/read-arguments.ts'
+import { readPastTime } from '../../src/app/cli/read-arguments.ts'
 import { runCli } from '../../src/app/cli/run-cli.ts'
 import { playTimeline, type Testbed } from '../support/timeline/timeline-player.ts'
 import { openVirtualTestbed } from '../support/timeline/timeline-virtual.ts'
@@ -122,7 +122,7 @@ test.each([
   ['23:50', '2026-01-04T22:50:00.000Z'],
   ['2026-07-01 11:42', '2026-07-01T09:42:00.000Z'],
 ])('at 13:00, %s is %s', (text, time) => {
-  expect(readLocalTime('at', text, Date.parse('2026-01-05T12:00:00Z'))).toBe(time)
+  expect(readPastTime('at', text, Date.parse('2026-01-05T12:00:00Z'))).toBe(time)
 })
 
 test.each<[readonly string[], string | RegExp]>([

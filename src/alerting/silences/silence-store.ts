@@ -338,7 +338,7 @@ export class SilenceStore {
     )
     if (refusal !== undefined) return refusal
     if (expired !== undefined) bus.emit({ type: 'silence expired', silence: expired, ...by })
-    bus.emit({ type: 'silence set', silence, previous: undefined, ...by })
+    bus.emit({ type: 'silence set', silence, previous: undefined, ...(expired && replaced && { replaced }), ...by })
     return { ok: true, id: silence.id }
   }
 

@@ -10,6 +10,8 @@ export interface ApiRequest {
   readonly body: Buffer | undefined
   /** Undefined if the web configuration has no section `tocsin`. */
   readonly caller: Caller | undefined
+  /** The name that the client has given for its user. */
+  readonly claimedAuthor?: string | undefined
   /** True once the client has disconnected or its request has timed out. */
   readonly isAborted: () => boolean
 }

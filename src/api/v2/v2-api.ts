@@ -1,6 +1,7 @@
 // Serves the routes of Alertmanager's API v2, with the checks that run before every handler. The checks have the same order as in Alertmanager.
 
 import type { FastifyPluginCallback, RouteHandlerMethod } from 'fastify'
+import { authorHeader, readAuthorHeader } from '../../model/author-header.ts'
 import { RequestAborted } from '../../platform/event-loop/time-budget.ts'
 import type { ApiDeps } from '../api-deps.ts'
 import { v2Root } from '../api-route.ts'
@@ -42,6 +43,7 @@ function toFastifyHandler(handle: V2Route['handle'], bodies: BodyReader): RouteH
         silenceID,
         body,
         caller: request.caller,
+        claimedAuthor: readAuthorHeader(request.headers[authorHeader]),
         isAborted: () => isAborted(reply),
       })
     try {

@@ -4,11 +4,13 @@ import { userInfo } from 'node:os'
 import type { WireMatcher } from '../../api/v2/schema.ts'
 import { goQuote } from '../../formats/go/text/quote.ts'
 import { formatTime } from '../../formats/go/time/format-time.ts'
+import { Location } from '../../formats/go/time/location.ts'
 import { parseTime } from '../../formats/go/time/parse-time.ts'
 import { errorMessage } from '../../model/error-message.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
 import { type MatcherMode, parseMatcher } from '../../model/matchers/matcher-parser.ts'
 import { hour } from '../../model/time/instant.ts'
+import { AmbiguousTimeError, readTypedTime, type TimeSetting } from '../../model/time/typed-time.ts'
 import { CommandLineError } from '../../platform/command-line/command-line.ts'
 import { readDuration } from '../../platform/command-line/flag-kinds.ts'
 import { SystemClock } from '../../platform/event-loop/clock.ts'
@@ -61,53 +63,46 @@ export function readPairs(
 }
 
 /**
- * Parses the time of a flag, such as `2026-01-31T03:00:00Z`, `2026-01-31 03:00:00 UTC`, or `-2h` for two hours ago.
+ * Parses the time of a flag, such as `2026-01-31 03:00` or `22:00` in the local zone, `2026-01-31T03:00:00Z`, or `-2h` for two hours ago.
  * @param flag the name of the flag, for the error message
+ * @param day to which day a time of day belongs. By default, it is the next such time
  * @returns the time in RFC 3339 format with milliseconds, or undefined if the text is empty
  */
-export function readTime(flag: string, text: string): string | undefined {
+export function readTime(
+  flag: string,
+  text: string,
+  day: Omit<TimeSetting, 'zone'> = { after: new SystemClock().now() },
+): string | undefined {
   if (text === '') return undefined
   try {
     if (/^[+-]/.test(text)) return wireTime(new SystemClock().now() + readDuration(text))
+    // A time in amtool's format keeps its offset.
+    const typed = /T.*:.*:.*[Z:]/.test(text)
+      ? undefined
+      : readTypedTime(text, { zone: Location.parse('Local'), ...day })
+    if (typed !== undefined) return wireTime(typed)
     return formatTime(parseTime('2006-01-02T15:04:05Z07:00', fromPrinted(text)), '2006-01-02T15:04:05.000Z07:00')
-  } catch {
-    throw new CommandLineError(`--${flag}: "${text}" is not a time such as 2026-01-31T03:00:00Z, +2h or -30m`)
+  } catch (error) {
+    if (error instanceof AmbiguousTimeError) throw new CommandLineError(`--${flag}: ${error.message}`)
+    throw new CommandLineError(
+      `--${flag}: "${text}" is not a time such as 11:42, '2026-01-31 11:42', 2026-01-31T03:00:00Z, +2h or -30m`,
+    )
   }
 }
 
-/** Converts a time as commands print it, in UTC or in the local zone, to RFC 3339 format. Other texts stay as they are. */
+/** Converts a time as commands print it, with the abbreviation of the local zone, to RFC 3339 format. Other texts stay as they are. */
 function fromPrinted(text: string): string {
   const [, date, clock, zone] = /^(\S+) (\S+) (\S+)$/.exec(text) ?? []
   if (zone === undefined) return text
-  if (zone === 'UTC') return `${date}T${clock}Z`
   const local = Date.parse(`${date}T${clock}`)
   const print = localTimes({ output: 'simple', 'date.format': '2006-01-02 15:04:05 MST' })
   // When summer time ends, the clock shows one hour twice.
   return [local, local + hour].map(wireTime).find((time) => print(time) === text) ?? text
 }
 
-/**
- * Like `readTime`, for commands that print local times. Also parses `11:42`, which is the last time that the local clock showed this, and
- * `2026-01-31 11:42`. Both may have seconds.
- */
-export function readLocalTime(flag: string, text: string, now = new SystemClock().now()): string | undefined {
-  const [, date, hours, minutes, seconds = 0] =
-    /^(?:(\d{4}-\d\d-\d\d)[ T])?([01]?\d|2[0-3]):([0-5]\d)(?::([0-5]\d))?$/.exec(text) ?? []
-  const invalid = new CommandLineError(
-    `--${flag}: "${text}" is not a time such as 11:42, '2026-01-31 11:42', 2026-01-31T03:00:00Z, +2h or -30m`,
-  )
-  if (hours === undefined) {
-    try {
-      return readTime(flag, text)
-    } catch {
-      throw invalid
-    }
-  }
-  const time = new Date(date === undefined ? now : `${date}T12:00`)
-  if (date !== undefined && time.getDate() !== Number(date.slice(-2))) throw invalid
-  const setClock = (): number => time.setHours(Number(hours), Number(minutes), Number(seconds), 0)
-  if (setClock() > now && date === undefined) time.setDate(time.getDate() - 1)
-  return wireTime(setClock())
+/** Like `readTime`, for a flag that looks back: `11:42` is the last time that the local clock showed this. */
+export function readPastTime(flag: string, text: string, now = new SystemClock().now()): string | undefined {
+  return readTime(flag, text, { before: now })
 }
 
 /** Formats a time in milliseconds since the epoch for the API. */

@@ -1,7 +1,8 @@
 // Computes the end of a silence from the flags of `silence add` and `silence update`.
 
-import { parseDuration } from '../../model/time/duration.ts'
+import { readTypedDuration } from '../../model/time/typed-duration.ts'
 import { CommandLineError } from '../../platform/command-line/command-line.ts'
+import { SystemClock } from '../../platform/event-loop/clock.ts'
 import { readTime, wireTime } from './read-arguments.ts'
 
 /**
@@ -15,18 +16,15 @@ export function endOfSilence(period: {
   readonly end: string
   readonly duration: string
 }): string {
-  const endsAt = readTime('end', period.end) ?? afterStart(period)
+  const after = Math.max(Date.parse(period.startsAt), new SystemClock().now())
+  const endsAt = readTime('end', period.end, { after }) ?? afterStart(period)
   checkPeriod(period.startsAt, endsAt)
   return endsAt
 }
 
 function afterStart({ startsAt, duration }: { readonly startsAt: string; readonly duration: string }): string {
-  try {
-    const length = parseDuration(duration)
-    if (length > 0) return wireTime(Date.parse(startsAt) + length)
-  } catch {
-    // The message below covers this case, too.
-  }
+  const length = readTypedDuration(duration) ?? 0
+  if (length > 0) return wireTime(Date.parse(startsAt) + length)
   throw new CommandLineError(`--duration: "${duration}" is not a duration above zero, such as 30m, 1h30m or 2d`)
 }
 

@@ -6,6 +6,7 @@ import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import Database from 'better-sqlite3'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
+import { indexText } from './full-text.ts'
 import { emptyBacklog } from './history-backlog.ts'
 import type {
   HistoryAlert,
@@ -25,9 +26,10 @@ import type {
   TextPairs,
 } from './history-entry.ts'
 import { migrations } from './migrations.ts'
+import { countPastLabels, findPastAlerts } from './past-alerts.ts'
 import { lookUpScanned, scanHistory } from './scan-history.ts'
-import type { WireHistoryDetails } from './schema.ts'
-import { indexText, searchHistory } from './search-history.ts'
+import type { WireHistoryDetails, WirePastAlerts, WirePastLabels } from './schema.ts'
+import { searchHistory } from './search-history.ts'
 import { summarizeHistory } from './summarize-history.ts'
 
 export interface HistoryDatabaseOptions extends HistoryFile {
@@ -143,6 +145,16 @@ export class HistoryDatabase implements Disposable {
   summarize(query: HistorySummaryQuery): HistorySummary {
     this.#indexForReader()
     return summarizeHistory(this.#database, query, this.#clock)
+  }
+
+  pastAlerts(matchers: NonNullable<HistoryQuery['matchers']>): WirePastAlerts {
+    this.#indexForReader()
+    return findPastAlerts(this.#database, matchers, this.#clock)
+  }
+
+  pastLabels(near: readonly string[]): WirePastLabels {
+    this.#indexForReader()
+    return countPastLabels(this.#database, near)
   }
 
   configAt(time: Instant): StoredConfig | undefined {
@@ -374,7 +386,7 @@ function wordsOf({ names, values }: TextPairs): string {
 function searchableText(receiver: string | undefined, details: WireHistoryDetails = {}): string {
   const { annotations = {}, error, comment, createdBy, author, matchers = [], silence, schedule, by = [] } = details
   const texts = [receiver, ...Object.values(annotations), error, comment, createdBy, ...matchers, silence, ...by]
-  return [...texts, author, schedule].filter((text) => text !== undefined && text !== '').join('\n')
+  return [...texts, author, schedule, details.replaces].filter((text) => text !== undefined && text !== '').join('\n')
 }
 
 function prepareStatements(database: Database.Database) {

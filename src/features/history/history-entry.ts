@@ -3,7 +3,13 @@
 import type { MatcherInput } from '../../alerting/silences/silence-rules.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import { type Duration, day, type Instant } from '../../model/time/instant.ts'
-import type { WireHistoryDetails, WireHistoryEntry, WireHistorySummary } from './schema.ts'
+import type {
+  WireHistoryDetails,
+  WireHistoryEntry,
+  WireHistorySummary,
+  WirePastAlerts,
+  WirePastLabels,
+} from './schema.ts'
 
 /** The reason of a `notification unnecessary` if another member of the cluster has sent the notification. */
 export const sentByOther = 'sent by another member'
@@ -239,6 +245,10 @@ export interface HistoryStore extends AsyncDisposable {
   /** Returns the labels of scanned alerts as JSON, or the keys of scanned groups, in the same order. An alert that was never seen to arrive has ''. */
   lookUp(query: ScannedIds): Promise<readonly string[]>
   summarize(query: HistorySummaryQuery): Promise<HistorySummary>
+  /** Finds the alerts that matchers would have matched. */
+  pastAlerts(matchers: NonNullable<HistoryQuery['matchers']>): Promise<WirePastAlerts>
+  /** Counts the labels of the newest alerts, and of older ones with words that start like one of the texts. */
+  pastLabels(near: readonly string[]): Promise<WirePastLabels>
   /** Returns the configuration that was in force at a time. Undefined if the history does not go back so far. */
   configAt(time: Instant): Promise<StoredConfig | undefined>
   /** Returns what was sent to an integration. Undefined if the entry does not exist, or has no payload. */

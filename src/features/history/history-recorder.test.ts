@@ -31,6 +31,8 @@ function setUp({ lastId = 0 } = {}) {
     scan: async () => Promise.reject(new Error('not used')),
     lookUp: async () => [],
     summarize: async () => Promise.reject(new Error('not used')),
+    pastAlerts: async () => Promise.reject(new Error('not used')),
+    pastLabels: async () => ({ labels: {} }),
     configAt: async () => undefined,
     payloadOf: async () => undefined,
     [Symbol.asyncDispose]: async () => {},

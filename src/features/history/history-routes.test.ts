@@ -58,3 +58,34 @@ test('without a history, the response says how to get one', async () => {
   const response = await serverWith(undefined).inject('/api/tocsin/v1/history')
   expect([response.statusCode, response.json()]).toEqual([404, expect.stringContaining('--history.retention')])
 })
+
+test('past alerts are counted once, with their receivers, and old labels are found by their beginning', async () => {
+  await using history = memoryHistory(new ManualClock(0))
+  const alertOn = (instance: string, alertname = 'Down') => ({
+    fingerprint: alertname + instance,
+    labels: { names: ['alertname', 'instance'], values: [alertname, instance] },
+  })
+  const old = [alertOn('db-1:9100'), alertOn('db-1:9100', 'Slow'), alertOn('db-2:9100')]
+  const entries = [
+    { id: 1, at: 1000, kind: 'alert firing' as const, alerts: old },
+    { id: 2, at: 2000, kind: 'notification sent' as const, receiver: 'team-db', alerts: old.slice(0, 1) },
+    {
+      id: 3,
+      at: 3000,
+      kind: 'notification sent' as const,
+      receiver: 'web',
+      alerts: Array.from({ length: 3000 }, (_, i) => alertOn(`web-${i}`)),
+    },
+  ]
+  await history.write(encodeBatch({ entries, repetitions: [] }))
+  const server = serverWith(history)
+  const get = async (path: string) => (await server.inject(`/api/tocsin/v1/history/${path}`)).json()
+  for (const filter of ['instance=~"db-1:9100|db-2:9100"', 'instance=~"db-.*"']) {
+    const found = await get(`alerts?${new URLSearchParams({ filter })}`)
+    expect(found).toMatchObject({ count: 3, rules: 2, receivers: ['team-db'], isPartial: false })
+    expect(found.alerts[0]).toMatchObject({ fingerprint: 'Downdb-1:9100', lastAt: '1970-01-01T00:00:02.000Z' })
+  }
+  expect(await get('alerts?filter=instance=db-1')).toMatchObject({ count: 0 })
+  expect((await get('labels')).labels.instance['db-1:9100']).toBeUndefined()
+  expect((await get('labels?near=db-1')).labels.instance['db-1:9100']).toBe(2)
+})

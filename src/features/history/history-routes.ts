@@ -18,11 +18,22 @@ import { day, minute, second } from '../../model/time/instant.ts'
 import { idBaseOf } from './entry-ids.ts'
 import type { HistoryPage, HistoryPosition, HistoryQuery, StoredEntry } from './history-entry.ts'
 import { historyText } from './history-text.ts'
-import { nameCauses } from './name-causes.ts'
-import { historyKinds, WireHistory, type WireHistoryEntry, WireHistorySummary, WirePayload } from './schema.ts'
+import { type CauseNames, nameCauses } from './name-causes.ts'
+import {
+  historyKinds,
+  WireHistory,
+  type WireHistoryEntry,
+  WireHistorySummary,
+  WirePastAlerts,
+  WirePastLabels,
+  WirePayload,
+} from './schema.ts'
 import type { HistoryReader } from './searchable-history.ts'
 
 const maxLimit = 1000
+
+/** Each takes a search of the full-text index. */
+const maxNear = 10
 
 /** The longest time range of a summary. */
 const maxSummary: Duration = 7 * day
@@ -115,6 +126,40 @@ export function historyRoutes(history: HistoryReader | undefined, api: ApiDeps):
         history
           ? summaries.get(request.url, () => summarize(history, request, api), request.releaseSlot)
           : historyIsOff,
+    }),
+    defineRoute({
+      method: 'GET',
+      path: '/history/alerts',
+      permission: 'read',
+      summary: 'Count and list the alerts of the history that a silence with these matchers would have covered',
+      query: { filter: alertParameters.filter },
+      responses: {
+        200: { description: 'The alerts', schema: WirePastAlerts },
+        400: invalidRequest,
+        404: withoutHistory,
+      },
+      async handle({ rawQuery }) {
+        if (history === undefined) return historyIsOff
+        const matchers = await parseFilter(rawQuery, api)
+        if (!matchers.ok) return matchers.response
+        return {
+          json: await history.pastAlerts(matchers.value.map(({ type, name, value }) => ({ type, name, value }))),
+        }
+      },
+    }),
+    defineRoute({
+      method: 'GET',
+      path: '/history/labels',
+      permission: 'read',
+      summary: 'Count the label values of past alerts, for suggestions',
+      query: { near: w.repeated(w.text, `The beginning of a value, such as \`db-1\`. The first ${maxNear} are used.`) },
+      responses: {
+        200: { description: 'The labels', schema: WirePastLabels },
+        400: invalidRequest,
+        404: withoutHistory,
+      },
+      handle: async ({ query }) =>
+        history ? { json: await history.pastLabels(query.near.slice(0, maxNear)) } : historyIsOff,
     }),
     defineRoute({
       method: 'GET',
@@ -250,9 +295,9 @@ export function wireEntry(entry: StoredEntry): WireHistoryEntry {
 }
 
 /** Like `wireEntry`, for a person to read. @param names a result of `nameCauses` */
-export function namedEntry(entry: StoredEntry, names: ReadonlyMap<string, string> = new Map()): WireHistoryEntry {
+export function namedEntry(entry: StoredEntry, names: CauseNames = new Map()): WireHistoryEntry {
   const { by = [] } = entry.details ?? {}
-  if (!by.some((id) => names.has(id))) return wireEntry(entry)
-  const byNames = by.map((id) => names.get(id) ?? id)
+  const byNames = names.get(entry.id)
+  if (byNames === undefined) return wireEntry(entry)
   return { ...wireEntry({ ...entry, details: { ...entry.details, by: byNames } }), by, byNames }
 }

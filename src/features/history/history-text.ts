@@ -83,7 +83,7 @@ export function historyText({ kind, receiver = '', integration, times, groupKey,
     case 'schedule created':
       return `${createdBy} created a schedule: ${comment}`
     case 'schedule changed':
-      return `${createdBy} changed a schedule: ${comment}`
+      return `${actor} changed a schedule of ${createdBy}: ${comment}`
     case 'schedule deleted':
       return `${actor} deleted a schedule: ${comment}`
     case 'schedule skipped':
@@ -94,9 +94,13 @@ export function historyText({ kind, receiver = '', integration, times, groupKey,
       return `A schedule of ${createdBy} could not create its silences${why}`
     case 'silence created':
       if (schedule !== undefined) return `A schedule of ${createdBy} created a silence${override}: ${comment}`
+      if (details.replaces !== undefined)
+        return `${actor} replaced a silence of ${changeText(details)}${override}: ${comment}`
+      if (author !== undefined && author !== createdBy)
+        return `${author} created a silence for ${createdBy}${override}: ${comment}`
       return `${createdBy} created a silence${override}: ${comment}`
     case 'silence changed':
-      return `${createdBy} changed a silence${override}: ${comment}`
+      return `${actor} changed a silence of ${changeText(details)}${override}: ${comment}`
     case 'silence expired':
       if (idleFor !== undefined)
         return `A silence of ${createdBy} expired, because no alert had matched it for ${idleFor}: ${comment}`
@@ -125,6 +129,17 @@ export function acknowledgedText({ createdBy, comment, endsAt }: WireHistoryDeta
 /** @param name undefined if it is not known */
 export function otherMember(name: string | undefined): string {
   return name === undefined ? 'another member of the cluster' : `the member ${name} of the cluster`
+}
+
+/** Says whose silence it was, and what has changed. */
+function changeText({ previous = {}, createdBy, startsAt, endsAt }: WireHistoryDetails): string {
+  const changes = [
+    previous.matchers !== undefined && `matchers were ${previous.matchers.join(', ')}`,
+    previous.startsAt !== undefined && `start from ${previous.startsAt} to ${startsAt}`,
+    previous.endsAt !== undefined && `end from ${previous.endsAt} to ${endsAt}`,
+    previous.comment !== undefined && `comment was “${previous.comment}”`,
+  ].filter((text) => text !== false)
+  return `${previous.createdBy ?? createdBy}${changes.length === 0 ? '' : ` (${changes.join('; ')})`}`
 }
 
 /** Says what suppresses an alert. @param by the silences, alerts or time intervals */

@@ -92,6 +92,8 @@ export class HistoryThread implements HistoryStore {
   readonly scan = this.#reader('scan')
   readonly lookUp = this.#reader('lookUp')
   readonly summarize = this.#reader('summarize')
+  readonly pastAlerts = this.#reader('pastAlerts')
+  readonly pastLabels = this.#reader('pastLabels')
   readonly configAt = this.#reader('configAt')
   readonly payloadOf = this.#reader('payloadOf')
 

@@ -16,27 +16,49 @@ interface SilenceVersion {
   readonly schedule?: string
 }
 
-/** Returns, by id, the labels of the inhibiting alerts and the authors and comments of the silences, as far as they are found. */
+/** By the id of an entry: a name for each of its causes. */
+export type CauseNames = ReadonlyMap<number, readonly string[]>
+
+/** Finds the labels of the inhibiting alerts, and the creators and comments that the silences had at the time of each entry. */
 export async function nameCauses(
   entries: readonly StoredEntry[],
   history: HistoryReader,
   { alerts, silences }: Pick<ApiDeps, 'alerts' | 'silences'>,
-): Promise<ReadonlyMap<string, string>> {
-  const causes = new Map(
-    entries.flatMap(({ at, details: { reason, by = [] } = {} }) => by.map((id) => [id, { reason, at }] as const)),
-  )
-  const names = new Map<string, string>()
+): Promise<CauseNames> {
   let searches = 0
-  for (const [id, { reason, at }] of causes) {
-    if (reason === 'inhibited') {
-      const labels = alerts.get(id)?.labels ?? (searches++ < maxSearches && (await findLabels(history, id, at)))
-      if (labels) names.set(id, String(labels))
-    } else if (reason === 'silenced') {
-      const silence = silences.get(id) ?? (searches++ < maxSearches && (await findSilences(history, [id], at))[0])
-      if (silence) names.set(id, `${silence.createdBy} (${silence.comment})`)
+  /** What the history has said about each cause, and since when that holds. */
+  const found = new Map<string, { readonly since: Instant; readonly name: string | undefined }>()
+  const search = async (id: string, { at, details }: StoredEntry): Promise<void> => {
+    if (details?.reason === 'inhibited') {
+      found.set(id, { since: 0, name: (await findLabels(history, id, at))?.toString() })
+    } else {
+      const version = await findVersion(history, id, at)
+      found.set(id, { since: version?.at ?? 0, name: version?.details && silenceName(version.details) })
     }
   }
+  const nameOf = async (id: string, entry: StoredEntry): Promise<string | undefined> => {
+    const silence = silences.get(id)
+    if (silence !== undefined && silence.updatedAt.at <= entry.at) return silenceName(silence)
+    const labels = alerts.get(id)?.labels
+    if (labels !== undefined) return String(labels)
+    const isKnown = (): boolean => (found.get(id)?.since ?? Number.POSITIVE_INFINITY) <= entry.at
+    if (!isKnown() && searches++ < maxSearches) await search(id, entry)
+    return (isKnown() ? found.get(id)?.name : undefined) ?? silence?.createdBy
+  }
+  const names = new Map<number, readonly string[]>()
+  // The entries come newest first, so a version of a silence is searched once.
+  for (const entry of entries) {
+    const { reason, by = [] } = entry.details ?? {}
+    if (reason !== 'inhibited' && reason !== 'silenced') continue
+    const own: string[] = []
+    for (const id of by) own.push((await nameOf(id, entry)) ?? id)
+    if (own.some((name, index) => name !== by[index])) names.set(entry.id, own)
+  }
   return names
+}
+
+function silenceName({ createdBy, comment }: Partial<Pick<SilenceVersion, 'createdBy' | 'comment'>>): string {
+  return `${createdBy} (${comment})`
 }
 
 const silenceKinds: readonly HistoryKind[] = ['silence created', 'silence changed', 'silence expired']
@@ -47,19 +69,19 @@ export async function findSilences(
   ids: readonly string[],
   at: Instant,
 ): Promise<readonly SilenceVersion[]> {
-  const versions = await Promise.all(
-    ids.map(async (id) => {
-      // The comment of another silence may have the id, too.
-      const { entries } = await history.search({ text: id, kinds: silenceKinds, to: at, limit: 10 })
-      return entries.find(({ details }) => details?.silence === id)?.details ?? []
-    }),
-  )
+  const versions = await Promise.all(ids.map(async (id) => (await findVersion(history, id, at))?.details ?? []))
   return versions.flat().map(({ createdBy = '', comment = '', endsAt = '', schedule }) => ({
     createdBy,
     comment,
     endsAt,
     ...(schedule !== undefined && { schedule }),
   }))
+}
+
+async function findVersion(history: HistoryReader, id: string, at: Instant): Promise<StoredEntry | undefined> {
+  // The comment of another silence may have the id, too.
+  const { entries } = await history.search({ text: id, kinds: silenceKinds, to: at, limit: 10 })
+  return entries.find(({ details }) => details?.silence === id)
 }
 
 /** Returns the labels that an alert had according to the history. */

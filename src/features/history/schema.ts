@@ -86,9 +86,17 @@ const details = w.object({
   matchers: w.optional(w.list(w.text)),
   createdBy: w.optional(w.text),
   comment: w.optional(w.text),
+  previous: w.optional(
+    w.object({ matchers: w.optional(w.list(w.text)), startsAt: w.optional(w.time), endsAt: w.optional(w.time), createdBy: w.optional(w.text), comment: w.optional(w.text) }),
+    'Of a silence that was changed or replaced: the earlier values of the fields that differ.',
+  ),
+  replaces: w.optional(w.text, 'The id of the silence that this one has replaced.'),
   schedule: w.optional(w.text, 'The id of the schedule that the entry is about, or that has created the silence.'),
   idleFor: w.optional(w.text, 'For how long no alert had matched a silence that expired for this reason, as in `30m`.'),
-  author: w.optional(w.text, 'The authenticated user who has created, changed or expired the silence, or who has asked for an escalation.'),
+  author: w.optional(
+    w.text,
+    'The user who has created, changed or expired the silence, or who has asked for an escalation. Unless the server identifies its clients, it is the name that the client has given.',
+  ),
   overrideReason: w.optional(w.text, 'Why an admin has overridden the silence policy.'),
   file: w.optional(w.text, 'The path of the configuration file.'),
   hash: w.optional(w.number, 'The value that the metric alertmanager_config_hash had with this configuration.'),
@@ -158,6 +166,21 @@ export const WireHistorySummary = w.component(
   },
 )
 export type WireHistorySummary = w.Json<typeof WireHistorySummary>
+
+export const WirePastAlerts = w.component('PastAlerts', 'The response of GET /api/tocsin/v1/history/alerts: the alerts of the history that match, each counted once.', {
+  from: w.optional(w.time, 'The time of the oldest entry of the history. Absent if it is empty.'),
+  count: w.number,
+  rules: w.about(w.number, 'The number of their different values of `alertname`.'),
+  isPartial: w.about(w.boolean, 'True if the search has reached its time limit. The numbers then leave out the oldest alerts.'),
+  receivers: w.about(w.list(w.text), 'The receivers of the latest notifications about the listed alerts.'),
+  alerts: w.about(w.list(w.object({ fingerprint: w.text, labels: w.map(w.text), lastAt: w.about(w.time, 'The time of its latest entry.') })), 'The 100 newest.'),
+})
+export type WirePastAlerts = w.Json<typeof WirePastAlerts>
+
+export const WirePastLabels = w.component('PastLabels', 'The response of GET /api/tocsin/v1/history/labels.', {
+  labels: w.about(w.map(w.map(w.number)), 'For each label, the number of alerts with each value. It covers the 3,000 newest alerts of the history, and those that `near` finds.'),
+})
+export type WirePastLabels = w.Json<typeof WirePastLabels>
 
 export const WirePayload = w.component('Payload', 'The response of GET /api/tocsin/v1/history/payload.', {
   payload: w.about(w.text, 'The body of the request, or the mail, without secrets. A text that is longer than 16,384 characters is cut, and ends with `…`.'),

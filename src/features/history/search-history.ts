@@ -6,6 +6,7 @@ import { LabelSet } from '../../model/labels/label-set.ts'
 import { Matcher, matchAll } from '../../model/matchers/matcher.ts'
 import type { Duration } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
+import { labelQuery, wordQuery } from './full-text.ts'
 import {
   coverageKinds,
   type HistoryKind,
@@ -206,8 +207,8 @@ function sourceOf(
     return { ...allEntries, positions: { sql, values: [groupKey] } }
   }
   if (kinds?.every((kind) => coverageKinds.includes(kind))) return coverageEntries
-  const phrases = matchers.flatMap((matcher) => phraseOf(matcher) ?? [])
-  if (phrases.length > 0) return sourceWithLabels(database, phrases.join(' AND ')) ?? allEntries
+  const phrases = labelQuery(matchers)
+  if (phrases !== undefined) return sourceWithLabels(database, phrases) ?? allEntries
   const words = matchers.length === 0 ? wordQuery(text) : undefined
   return words === undefined ? allEntries : sourceWithWords(database, words)
 }
@@ -288,37 +289,6 @@ function rowsWith(index: 'alert_text' | 'entry_text', text: string): Condition {
 /** @param alerts selects the ids of alerts */
 function entriesOf(alerts: Condition): Condition {
   return { sql: `SELECT entry FROM entry_alerts WHERE alert IN (${alerts.sql})`, values: alerts.values }
-}
-
-/**
- * Returns a full-text query that finds all alerts that the matcher accepts, and perhaps others. Returns undefined if there is no such query.
- * The index contains the name of each label directly before its value, so the query searches for both as one phrase.
- */
-function phraseOf({ type, name, value }: Matcher): string | undefined {
-  return type === '=' && hasWords(name) && hasWords(value) ? quoted(`${name} ${value}`) : undefined
-}
-
-/** Returns a full-text query that requires all words of a text. Returns undefined if the text has no words. */
-function wordQuery(text = ''): string | undefined {
-  const words = text.split(/\s+/).filter(hasWords)
-  return words.length === 0 ? undefined : words.map((word) => `${quoted(word)} *`).join(' AND ')
-}
-
-/** Whether SQLite's tokenizer finds a word in a text. Only letters and digits are parts of words. */
-function hasWords(text: string): boolean {
-  return /[\p{L}\p{N}]/u.test(text)
-}
-
-/**
- * Returns a text in which SQLite finds the words. Chinese and Japanese have no spaces, so a whole sentence would be one word; each of their
- * characters becomes a word instead. NUL would end the text. Both what is indexed and what is searched for need this.
- */
-export function indexText(text: string): string {
-  return text.replaceAll('\0', ' ').replace(/[\u3040-\u30ff\u3400-\u9fff]/g, ' $& ')
-}
-
-function quoted(text: string): string {
-  return `"${indexText(text).replaceAll('"', '""')}"`
 }
 
 /** Reads the entries step by step until the page is full or the time limit is reached. */

@@ -7,7 +7,15 @@ import type { HistoryPosition, HistoryStore, HistorySummary } from './history-en
 import type { HistoryQueue } from './queue/history-queue.ts'
 
 /** The methods of a store that only read. */
-export type ReadingMethod = 'search' | 'scan' | 'lookUp' | 'summarize' | 'configAt' | 'payloadOf'
+export type ReadingMethod =
+  | 'search'
+  | 'scan'
+  | 'lookUp'
+  | 'summarize'
+  | 'pastAlerts'
+  | 'pastLabels'
+  | 'configAt'
+  | 'payloadOf'
 
 /** What readers can ask of the history. */
 export interface HistoryReader extends Pick<HistoryStore, ReadingMethod> {
@@ -49,6 +57,8 @@ export function searchableHistory(store: HistoryStore, queue: HistoryQueue, inst
       await queue.flush()
       return store.configAt(time).catch(unreadable)
     },
+    pastAlerts: (matchers) => queue.flush().then(() => store.pastAlerts(matchers).catch(unreadable)),
+    pastLabels: (near) => queue.flush().then(() => store.pastLabels(near).catch(unreadable)),
     lookUp: (query) => store.lookUp(query).catch(unreadable),
     scan: async (query) => {
       await queue.flush()

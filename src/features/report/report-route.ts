@@ -7,9 +7,9 @@ import { problemResponse } from '../../api/response/api-response.ts'
 import { defineRoute, type TocsinRoute } from '../../api/tocsin/tocsin-route.ts'
 import { alertParameters, parseFilter } from '../../api/v2/matcher-parameters.ts'
 import * as w from '../../api/wire.ts'
-import { Location } from '../../formats/go/time/location.ts'
 import { parseDuration } from '../../model/time/duration.ts'
 import { type Duration, day } from '../../model/time/instant.ts'
+import { findZone } from '../../model/time/typed-time.ts'
 import { WorkerBusyError, WorkerEndedError } from '../../platform/event-loop/workers/worker-pool.ts'
 import { historyIsOff, withoutHistory } from '../history/history-routes.ts'
 import { progressResponse } from '../simulation/api/simulation-routes.ts'
@@ -85,12 +85,7 @@ function readLength(text: string): Duration | undefined {
 }
 
 function readZone(name: string): string | undefined {
-  try {
-    Location.parse(name)
-    return name
-  } catch {
-    return undefined
-  }
+  return findZone(name)?.name
 }
 
 function describe(error: Error): string {

@@ -154,6 +154,8 @@ export type TocsinEvent =
       readonly type: 'silence set'
       readonly silence: Silence
       readonly previous: Silence | undefined
+      /** The silence that was expired in favour of this one, because the change could not be made in place. */
+      readonly replaced?: Silence
       /** True if another member of the cluster has made the change. */
       readonly isReplicated?: boolean
     })

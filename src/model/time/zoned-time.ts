@@ -1,4 +1,4 @@
-// Reads the dates and times of a recurrence, which are in its time zone unless they have an offset.
+// Reads dates and times that are in a time zone, unless they have an offset.
 
 import { Location } from '../../formats/go/time/location.ts'
 import { day, type Instant, minute, second } from './instant.ts'
@@ -11,8 +11,18 @@ export interface TimeSpan {
   readonly last: Instant
 }
 
-/** Parses `2026-01-31`, `2026-01-31T22:00` or `2026-01-31T22:00:00+01:00`. Returns undefined for anything else. */
-export function parseZonedTime(text: string, zone: Location): TimeSpan | undefined {
+/** Rewrites a time as people type it, such as `2026-01-31 9:00 UTC`, to `2026-01-31T09:00Z`. Other texts stay as they are. */
+export function inIsoForm(text: string): string {
+  return text
+    .trim()
+    .replace(/^(\d{4}-\d\d-\d\d)(?:T|,? +)(\d\d?):/i, (_, date, hours) => `${date}T${hours.padStart(2, '0')}:`)
+    .replace(/(?<=T.*\d) ?(?:UTC|Z)$/i, 'Z')
+    .replace(/(?<=T.*\d) ?([+-]\d\d):?(\d\d)$/, '$1:$2')
+}
+
+/** Parses `2026-01-31`, `2026-01-31 22:00` or `2026-01-31T22:00:00+01:00`. Returns undefined for anything else. */
+export function parseZonedTime(typed: string, zone: Location): TimeSpan | undefined {
+  const text = inIsoForm(typed)
   const [, date = '', time, offset] = pattern.exec(text) ?? []
   const local = Date.parse(`${date}T${time ?? '00:00'}Z`)
   // Date.parse accepts the 30th of February.
@@ -25,7 +35,7 @@ export function parseZonedTime(text: string, zone: Location): TimeSpan | undefin
 /** Like `parseZonedTime`, but returns local times. A time without an offset stays as it is written, even if the clocks skip it. */
 export function parseLocalTime(text: string, zone: Location): TimeSpan | undefined {
   const span = parseZonedTime(text, Location.utc)
-  if (span === undefined || pattern.exec(text)?.[3] === undefined) return span
+  if (span === undefined || pattern.exec(inIsoForm(text))?.[3] === undefined) return span
   return { first: localTimeOf(span.first, zone), last: localTimeOf(span.last, zone) }
 }
 

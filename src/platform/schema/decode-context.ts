@@ -1,6 +1,7 @@
 // The state that fields share while they decode one file: its diagnostics, its aliases, and the positions of the decoded objects.
 
 import { dirname, join } from 'node:path'
+import type { Matcher } from '../../model/matchers/matcher.ts'
 import type { MatcherMode } from '../../model/matchers/matcher-parser.ts'
 import { nearestName } from '../../model/nearest-name.ts'
 import { AliasGuard } from './alias-guard.ts'
@@ -51,6 +52,8 @@ export class DecodeContext {
   readonly diagnostics: Diagnostics
   /** The texts that contain templates. A later check renders them with sample data. */
   readonly templates: ScalarNode[] = []
+  /** The texts of matchers, with what they were read as. A later check looks for slips in them. */
+  readonly matchers: { readonly range: Range; readonly parsed: readonly Matcher[] }[] = []
   /** The files that will be read later, such as those that contain passwords. */
   readonly files: FileReference[] = []
   readonly mode: MatcherMode

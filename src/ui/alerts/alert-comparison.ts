@@ -6,8 +6,11 @@ import { shortenValues } from '../../model/labels/shorten-values.ts'
 import { cached } from '../cached.ts'
 import { compareLabelSets, type Label, type Labels, labelOf, sharedLabels, summaryOf } from '../filter/labels.ts'
 
-/** A longer value loses what its neighbours have too. This much fits into a line on a phone. */
-const maxValueLength = 30
+/** A value that takes more than this share of its line loses what its neighbours have too. */
+const maxValueShare = 3 / 4
+
+/** In a text that is too long for its line, a longer value is shortened, because the line has it anyway. */
+const maxValueInText = 30
 
 interface ComparedAlert {
   readonly labels: Labels
@@ -19,6 +22,8 @@ export interface LineLabel {
   readonly value: string
   /** The value without what the other lines have too. */
   readonly short: string
+  /** The length of the longest text that this label has in the lines of alerts with this name. */
+  readonly width: number
   /** Whether users understand the value without the name of the label. */
   readonly isNameOptional: boolean
 }
@@ -45,13 +50,14 @@ export interface AlertComparison {
   nameOf(alert: ComparedAlert): string
   /** Returns the labels of a line. Together with the name, they differ from those of all other lines. */
   labelsOf(alert: ComparedAlert): readonly LineLabel[]
-  /** Returns the first text of an alert that not all have, without the long values that its line shows anyway. */
+  /** Returns the first text of an alert that not all have, shortened as far as its line requires. */
   textOf(alert: ComparedAlert): string
 }
 
 /** Compares the alerts of one list. The result is only valid for these alerts. */
 export function compareAlerts(alerts: readonly ComparedAlert[], options: ComparisonOptions = {}): AlertComparison {
   const { title = {}, hidden = [], columns = [], isPartial = false, lineLength = 40 } = options
+  const maxValueLength = lineLength * maxValueShare
   const omitted = [...Object.keys(title), ...hidden]
   const shared = alerts.length > 1 ? sharedLabels(alerts) : []
   const hasHeader = alerts.length > 1 && !isPartial
@@ -72,11 +78,34 @@ export function compareAlerts(alerts: readonly ComparedAlert[], options: Compari
     ),
   )
 
+  const inTextOf = cached((name: string) =>
+    shortenValues(
+      alerts.map(({ labels }) => labelOf(labels, name)),
+      maxValueInText,
+    ),
+  )
+  const shortOf = (name: string, value: string): string =>
+    value.length > maxValueLength ? shortenerOf(name)(value) : value
+  const widthsOf = cached((kind: string) =>
+    cached((name: string) => ({
+      width: (byName.get(kind) ?? []).reduce(
+        (most, { labels }) => Math.max(most, shortOf(name, labelOf(labels, name)).length),
+        0,
+      ),
+    })),
+  )
+
   const labelsOf = ({ labels }: ComparedAlert): readonly LineLabel[] => {
     const toLabel = (name: string): LineLabel => {
       const value = labelOf(labels, name)
-      const short = value.length > maxValueLength ? shortenerOf(name)(value) : value
-      return { name, value, short, isNameOptional: columns.length > 0 || isIdentifying(name) }
+      const { width } = widthsOf(labelOf(labels, 'alertname'))(name)
+      return {
+        name,
+        value,
+        short: shortOf(name, value),
+        width,
+        isNameOptional: columns.length > 0 || isIdentifying(name),
+      }
     }
     // An absent label leaves its column empty.
     if (columns.length > 0) return columns.filter((name) => name !== 'alertname').map(toLabel)
@@ -91,7 +120,11 @@ export function compareAlerts(alerts: readonly ComparedAlert[], options: Compari
       const { labels, annotations = {} } = alert
       const own = kindOf(labelOf(labels, 'alertname')).differingTexts.map((name) => labelOf(annotations, name))
       let text = [...own, summaryOf(annotations)].find((each) => each !== '' && each !== sharedText) ?? ''
-      for (const { value } of labelsOf(alert)) if (value.length > maxValueLength) text = text.replaceAll(value, '…')
+      if (text.length <= lineLength) return text
+      for (const { name, value, short } of labelsOf(alert)) {
+        if (value.length > maxValueInText)
+          text = text.replaceAll(value, short === value ? () => inTextOf(name)(value) : () => '…')
+      }
       return text
     },
   }
@@ -113,8 +146,9 @@ function compareKind(
   }
 }
 
-function lineLabelText({ name, short, isNameOptional }: LineLabel): string {
-  return isNameOptional ? short : `${name} ${short}`
+/** Returns the number of characters that a label takes in each line, with its name if that is shown. */
+export function columnWidth({ name, width, isNameOptional }: LineLabel): number {
+  return isNameOptional ? width : name.length + 1 + width
 }
 
 function chooseLabels(
@@ -128,7 +162,7 @@ function chooseLabels(
   for (const name of byImportance([...redundant, ...shared]).filter((each) => !isMinor(each))) {
     const label = toLabel(name)
     if (label.value === '') continue
-    if (chosen.length > 0 && [...chosen, label].map(lineLabelText).join(' ').length > room) break
+    if (chosen.length > 0 && [...chosen, label].reduce((sum, each) => sum + columnWidth(each) + 1, -1) > room) break
     chosen.push(label)
   }
   return hasGap ? chosen.map((label) => ({ ...label, isNameOptional: false })) : chosen

@@ -99,7 +99,7 @@ export function entryText(entry: Omit<WireHistoryEntry, 'id' | 'at' | 'alerts' |
     case 'schedule created':
       return t`${createdBy} created a schedule: ${comment}`
     case 'schedule changed':
-      return t`${createdBy} changed a schedule: ${comment}`
+      return t`${actor} changed a schedule of ${createdBy}: ${comment}`
     case 'schedule deleted':
       return t`${actor} deleted a schedule: ${comment}`
     case 'schedule skipped':
@@ -110,9 +110,13 @@ export function entryText(entry: Omit<WireHistoryEntry, 'id' | 'at' | 'alerts' |
       return t`A schedule of ${createdBy} could not create its silences${error}`
     case 'silence created':
       if (schedule !== undefined) return t`A schedule of ${createdBy} created a silence${override}: ${comment}`
+      if (entry.replaces !== undefined)
+        return t`${actor} replaced a silence of ${changeText(entry)}${override}: ${comment}`
+      if (author !== undefined && author !== createdBy)
+        return t`${author} created a silence for ${createdBy}${override}: ${comment}`
       return t`${createdBy} created a silence${override}: ${comment}`
     case 'silence changed':
-      return t`${createdBy} changed a silence${override}: ${comment}`
+      return t`${actor} changed a silence of ${changeText(entry)}${override}: ${comment}`
     case 'silence expired':
       if (idleFor !== undefined)
         return t`A silence of ${createdBy} expired, because no alert had matched it for ${idleFor}: ${comment}`
@@ -132,6 +136,17 @@ export function entryText(entry: Omit<WireHistoryEntry, 'id' | 'at' | 'alerts' |
     default:
       return entry.text
   }
+}
+
+/** Says whose silence it was, and what has changed. */
+function changeText({ previous = {}, createdBy, startsAt = '', endsAt = '' }: Partial<WireHistoryEntry>): string {
+  const changes = [
+    previous.matchers !== undefined && t`matchers were ${previous.matchers.join(', ')}`,
+    previous.startsAt !== undefined && t`start from ${previous.startsAt} to ${startsAt}`,
+    previous.endsAt !== undefined && t`end from ${previous.endsAt} to ${endsAt}`,
+    previous.comment !== undefined && t`comment was “${previous.comment}”`,
+  ].filter((text) => text !== false)
+  return `${previous.createdBy ?? createdBy}${changes.length === 0 ? '' : ` (${changes.join('; ')})`}`
 }
 
 function acknowledgedText({ createdBy = '', comment, endsAt }: Partial<WireHistoryEntry>): string {

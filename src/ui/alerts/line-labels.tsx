@@ -1,8 +1,12 @@
 // The labels that distinguish an alert from its neighbours. They take a further line rather than being cut off.
 
-import type { LineLabel } from './alert-comparison.ts'
+import type { CSSProperties } from 'react'
+import { columnWidth, type LineLabel } from './alert-comparison.ts'
 import { type LabelStyles, labelColor } from './label-styles.ts'
 import classes from './line-labels.module.css'
+
+/** One long value must not push the texts of all other lines aside. */
+const maxColumn = 40
 
 interface LineLabelsProps {
   readonly labels: readonly LineLabel[]
@@ -16,12 +20,20 @@ export function LineLabels({ labels, styles = {}, hasColumns = false }: LineLabe
   if (labels.length === 0) return null
   return (
     <span className={classes.labels} data-columns={hasColumns}>
-      {labels.map(({ name, value, short, isNameOptional }) => (
-        <span key={name} title={`${name}="${value}"`} data-color={labelColor(styles, name, value)}>
-          {!isNameOptional && <span className="quiet">{name} </span>}
-          {short}
-        </span>
-      ))}
+      {labels.map((label) => {
+        const { name, value, short, isNameOptional } = label
+        return (
+          <span
+            key={name}
+            title={`${name}="${value}"`}
+            data-color={labelColor(styles, name, value)}
+            style={{ '--characters': Math.min(columnWidth(label), maxColumn) } as CSSProperties}
+          >
+            {!isNameOptional && <span className="quiet">{name} </span>}
+            {short}
+          </span>
+        )
+      })}
     </span>
   )
 }

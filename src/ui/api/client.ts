@@ -1,6 +1,7 @@
 // The HTTP client for the server's API. Its URLs are relative to the URL of the page, so it works with any route prefix or proxy.
 
 import { t } from '@lingui/core/macro'
+import { authorHeader } from '../../model/author-header.ts'
 import { maxMisdirectedAttempts, misdirectedStatus } from '../../model/misdirected-requests.ts'
 
 /**
@@ -34,6 +35,8 @@ export interface RequestOptions {
   readonly body?: unknown
   /** A text that the client sends instead of `body`. */
   readonly yaml?: string
+  /** The name that the user has entered in this browser, for the history. */
+  readonly author?: string
   /** For a response with lines of JSON: called with each line when it arrives. The last one is the result of the request. */
   readonly onLine?: (line: string) => void
   readonly signal?: AbortSignal
@@ -78,7 +81,7 @@ export class ApiClient {
     }
   }
 
-  async #request<T>(path: string, { method = 'GET', body, yaml, onLine, signal }: RequestOptions): Promise<T> {
+  async #request<T>(path: string, { method = 'GET', body, yaml, author, onLine, signal }: RequestOptions): Promise<T> {
     const content = body === undefined ? yaml : JSON.stringify(body)
     const type = body === undefined ? 'application/yaml' : 'application/json'
     const csrfToken = method === 'GET' ? undefined : await this.#csrfToken()
@@ -88,6 +91,7 @@ export class ApiClient {
       headers: {
         accept: 'application/json',
         ...(csrfToken === undefined ? {} : { 'x-csrf-token': csrfToken }),
+        ...(author ? { [authorHeader]: encodeURIComponent(author.toWellFormed()) } : {}),
         ...(content === undefined ? {} : { 'content-type': type }),
       },
       ...(content === undefined ? {} : { body: content }),

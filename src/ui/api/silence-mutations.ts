@@ -4,7 +4,6 @@ import { useMutation, useQueryClient } from '@tanstack/react-query'
 import type { WirePostableSilence, WireSilence } from '../../api/v2/schema.ts'
 import { type Services, useServices } from '../services.tsx'
 import { hasSameMatchers, toPostableSilence } from '../silences/wire-silence.ts'
-import type { ApiClient } from './client.ts'
 import { silencePath } from './queries.ts'
 import type { QueryName } from './query-names.ts'
 
@@ -16,10 +15,10 @@ const maxConcurrentRequests = 6
  * order of its argument. When some requests fail, it rejects with the first ApiError after all requests have ended.
  */
 export function useSetSilences() {
-  const { client } = useServices()
+  const services = useServices()
   return useMutation({
     mutationFn: (silences: readonly WirePostableSilence[]) =>
-      settleAll(silences, (silence) => postSilence(client, silence)),
+      settleAll(silences, (silence) => postSilence(services, silence)),
     onSettled: useRefetch(),
   })
 }
@@ -40,7 +39,8 @@ export function useSubmitSilences() {
   return useMutation({ mutationFn: (submission: Submission) => submit(services, submission), onSettled: useRefetch() })
 }
 
-async function submit({ client, clock }: Services, { silences, unconfirmed }: Submission): Promise<readonly string[]> {
+async function submit(services: Services, { silences, unconfirmed }: Submission): Promise<readonly string[]> {
+  const { client, clock } = services
   const stored =
     unconfirmed.length === 0 ? [] : await client.request<readonly WireSilence[]>('api/v2/silences?expired=false')
   const leftovers = stored.filter((each) =>
@@ -52,7 +52,7 @@ async function submit({ client, clock }: Services, { silences, unconfirmed }: Su
         hasSameMatchers(sent, each),
     ),
   )
-  const expire = (id: string) => client.request(silencePath(id), { method: 'DELETE' })
+  const expire = (id: string) => expireSilence(services, id)
   const saved: string[] = []
   try {
     await settleAll(silences, async (silence) => {
@@ -60,7 +60,7 @@ async function submit({ client, clock }: Services, { silences, unconfirmed }: Su
       // With another start, the server would replace an active silence.
       const hasBegun = twin?.status.state === 'active' && Date.parse(silence.startsAt) <= clock.now()
       saved.push(
-        await postSilence(client, {
+        await postSilence(services, {
           ...(twin && { id: twin.id }),
           ...silence,
           ...(hasBegun && { startsAt: twin.startsAt }),
@@ -102,30 +102,33 @@ interface ChangeRequest {
  * version, passes this version to `decide`, and makes the change that `decide` returns. It never rejects.
  */
 export function useChangeSilences() {
-  const { client } = useServices()
+  const services = useServices()
   return useMutation({
     mutationFn: ({ ids, decide }: ChangeRequest) =>
       settleAll(ids, (id) =>
-        changeSilence(client, id, decide).catch((error): ChangeResult => ({ kind: 'failed', error })),
+        changeSilence(services, id, decide).catch((error): ChangeResult => ({ kind: 'failed', error })),
       ),
     onSettled: useRefetch(),
   })
 }
 
 async function changeSilence(
-  client: ApiClient,
+  services: Services,
   id: string,
   decide: (latest: WireSilence) => SilenceChange,
 ): Promise<ChangeResult> {
-  const latest = await client.request<WireSilence>(silencePath(id))
+  const latest = await services.client.request<WireSilence>(silencePath(id))
   const change = decide(latest)
   switch (change.kind) {
     case 'skip':
       return { kind: 'skipped', reason: change.reason }
     case 'update':
-      return { kind: 'changed', undo: { ...toPostableSilence(latest), id: await postSilence(client, change.silence) } }
+      return {
+        kind: 'changed',
+        undo: { ...toPostableSilence(latest), id: await postSilence(services, change.silence) },
+      }
     case 'expire': {
-      await client.request(silencePath(id), { method: 'DELETE' })
+      await expireSilence(services, id)
       // The server cannot reactivate an expired silence. Without an id, the request body creates a new silence in its place.
       const { id: _, ...withoutId } = toPostableSilence(latest)
       return { kind: 'changed', undo: withoutId }
@@ -135,10 +138,18 @@ async function changeSilence(
   }
 }
 
-async function postSilence(client: ApiClient, body: WirePostableSilence): Promise<string> {
+async function postSilence({ client, settings }: Services, body: WirePostableSilence): Promise<string> {
   const path = 'api/v2/silences'
-  const { silenceID } = await client.request<{ readonly silenceID: string }>(path, { method: 'POST', body })
+  const { silenceID } = await client.request<{ readonly silenceID: string }>(path, {
+    method: 'POST',
+    body,
+    author: settings.creator.value,
+  })
   return silenceID
+}
+
+function expireSilence({ client, settings }: Services, id: string): Promise<void> {
+  return client.request(silencePath(id), { method: 'DELETE', author: settings.creator.value })
 }
 
 /** Runs the task for all items, a few at a time. When some tasks fail, rejects with the first error after all tasks have ended. */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { addChip, formatFilters, matchersOf, parseChips, parseFilters } from './chip.ts'
+import { addChip, addValue, formatFilters, matchersOf, parseChips, parseFilters, parseTyped } from './chip.ts'
+import { LabelVocabulary } from './vocabulary.ts'
 
 test.each([
   ['', []],
@@ -36,4 +37,17 @@ test('a matcher is there once', () => {
   const chips = parseChips('a=b')
   expect(addChip(chips, parseChips('a="b"')[0]!)).toBe(chips)
   expect(addChip(chips, parseChips('a!=b')[0]!)).toHaveLength(2)
+})
+
+test.each([
+  ['DiskFull', ['alertname="DiskFull"']],
+  ['db-1', ['instance="db-1"']],
+  ['instance', ['instance']],
+  ['instance=a instance=b.c', ['instance=~"a|b\\\\.c"']],
+  ['instance=~a|b instance=c', ['instance=~"a|b|c"']],
+  ['instance=~a|b instance=a', ['instance=~"a|b"', 'instance="a"']],
+  ['instance=~a.* instance=b', ['instance=~"a.*"', 'instance="b"']],
+])('typing %s', (text, expected) => {
+  const typed = parseTyped(text, new LabelVocabulary(() => [{ instance: 'db-1' }]))
+  expect(typed.reduce(addValue, []).map((chip) => chip.text)).toEqual(expected)
 })

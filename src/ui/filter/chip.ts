@@ -1,8 +1,12 @@
 // The filter as a list of chips. A chip is either one matcher, or a text with a syntax error and the error's message.
 
+import { t } from '@lingui/core/macro'
 import { errorMessage } from '../../model/error-message.ts'
-import { formatMatchers, type Matcher } from '../../model/matchers/matcher.ts'
+import { formatMatchers, Matcher } from '../../model/matchers/matcher.ts'
 import { MatcherSyntaxError, parseMatcher, parseMatchers } from '../../model/matchers/matcher-parser.ts'
+import { matcherForValues } from '../../model/matchers/matcher-sets.ts'
+import { readTypedMatchers } from '../../model/matchers/typed-matchers.ts'
+import type { LabelVocabulary } from './vocabulary.ts'
 
 export type Chip =
   | { readonly text: string; readonly matcher: Matcher }
@@ -18,7 +22,7 @@ export function chipOf(matcher: Matcher): Chip {
   return { text: matcher.toString(), matcher }
 }
 
-/** Parses typed or pasted text: one matcher or several, with or without braces. Text with an error becomes a single chip. */
+/** Parses one matcher or several, with or without braces, as Alertmanager does. Text with an error becomes a single chip. */
 export function parseChips(text: string): readonly Chip[] {
   const trimmed = text.trim()
   if (trimmed === '') return []
@@ -28,6 +32,19 @@ export function parseChips(text: string): readonly Chip[] {
   const several = tryParse(() => parseMatchers(trimmed, 'fallback'))
   if (several.ok) return several.chips
   return [{ text: trimmed, error: several.error, position: several.position }]
+}
+
+/**
+ * Parses what was typed or pasted into a field. Text with an error becomes a single chip.
+ * @param vocabulary says what a word alone is: the value of a known label, or else the name of an alert
+ */
+export function parseTyped(typed: string, vocabulary: LabelVocabulary): readonly Chip[] {
+  const text = typed.trim()
+  const names = /[=~{]/.test(text) ? [] : vocabulary.names().map((name) => name.text)
+  if (names.includes(text)) return [{ text, error: t`Add a value, as in ${text}=…`, position: undefined }]
+  const name = ['alertname', ...names].find((each) => vocabulary.counts(each).has(text))
+  const read = tryParse(() => (name === undefined ? readTypedMatchers(text) : [new Matcher('=', name, text)]))
+  return read.ok ? read.chips : [{ text, error: read.error, position: read.position }]
 }
 
 /** Parses the `filter` parameters of a URL. Alertmanager writes all matchers into one parameter, in braces. */
@@ -50,6 +67,17 @@ export function matchersOf(chips: readonly Chip[]): readonly Matcher[] {
 /** Appends a chip, unless the list already contains a chip with the same text. */
 export function addChip(chips: readonly Chip[], added: Chip): readonly Chip[] {
   return chips.some(({ text }) => text === added.text) ? chips : [...chips, added]
+}
+
+/** Like `addChip`. No alert has two values of one label, so a further value joins the chip that has the others. */
+export function addValue(chips: readonly Chip[], added: Chip): readonly Chip[] {
+  const { name = '', onlyValues: values = [] } = added.matcher ?? {}
+  const sibling = chips.find(
+    ({ matcher }) => matcher?.name === name && matcher.onlyValues?.every((value) => !values.includes(value)),
+  )
+  if (values.length === 0 || sibling === undefined) return addChip(chips, added)
+  const joined = chipOf(matcherForValues('=', name, new Set([...(sibling.matcher?.onlyValues ?? []), ...values])))
+  return chips.map((chip) => (chip === sibling ? joined : chip))
 }
 
 type ParseResult =

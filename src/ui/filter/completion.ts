@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import { Matcher, type MatchType } from '../../model/matchers/matcher.ts'
-import { quoteRegexp } from './matchers-for-labels.ts'
+import { quoteRegexp, tryMatcher } from '../../model/matchers/matcher-sets.ts'
 import type { LabelCount, LabelVocabulary } from './vocabulary.ts'
 
 export interface Suggestion {
@@ -118,15 +118,6 @@ function rankByMatch(words: readonly LabelCount[], typed: string): readonly Labe
     else if (position > 0) containing.push(word)
   }
   return [...starting, ...containing]
-}
-
-/** Returns undefined when the value is not a valid regular expression, for example because the user is still typing it. */
-export function tryMatcher(operator: MatchType, name: string, value: string): Matcher | undefined {
-  try {
-    return new Matcher(operator, name, value)
-  } catch {
-    return undefined
-  }
 }
 
 /** Returns the label name, in quotes if the syntax of matchers requires them. */

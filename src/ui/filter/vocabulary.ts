@@ -1,6 +1,7 @@
 // Counts how often each label name and each label value occurs in a set of alerts. The filter bar suggests these names and values.
 
 import type { WireLabelCounts } from '../../api/tocsin/window/window-schema.ts'
+import type { WirePastLabels } from '../../features/history/schema.ts'
 import type { Labels } from './labels.ts'
 
 /** A label name or value, and how many label sets have it. */
@@ -32,6 +33,20 @@ export class LabelVocabulary {
       vocabulary.#distinct.set(name, distinct)
     }
     return vocabulary
+  }
+
+  /** Returns a vocabulary that also has the labels of past alerts. They include those that fire, so the larger count holds. */
+  withPast(past: WirePastLabels['labels']): LabelVocabulary {
+    const names = new Set([...this.names().map(({ text }) => text), ...Object.keys(past)])
+    return LabelVocabulary.fromCounts(
+      [...names].map((name) => {
+        const counts = new Map(this.counts(name))
+        for (const [value, count] of Object.entries((Object.hasOwn(past, name) && past[name]) || {}))
+          counts.set(value, Math.max(count, counts.get(value) ?? 0))
+        const count = [...counts.values()].reduce((sum, each) => sum + each, 0)
+        return { name, count, distinct: counts.size, values: Object.fromEntries(counts) }
+      }),
+    )
   }
 
   /** Returns how many different values a label has. */

@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import type { WireSchedule } from '../../features/schedules/schema.ts'
 import { useSchedules } from '../api/schedule-queries.ts'
+import { choiceOf, weekdayName, weekdays } from './rule-choice.ts'
 
 /** A link with the comment of the schedule, followed by its rule. */
 export function ScheduleLink({ id }: { readonly id: string }) {
@@ -21,10 +22,14 @@ export function ScheduleLink({ id }: { readonly id: string }) {
 }
 
 /** When a schedule silences, and for how long. */
-export function ScheduleRule({ schedule: { cron, rrule, duration, timeZone } }: { readonly schedule: WireSchedule }) {
+export function ScheduleRule({ schedule }: { readonly schedule: WireSchedule }) {
+  const { cron, rrule, duration, timeZone } = schedule
+  const { kind, days, time } = choiceOf(schedule)
+  const names = days.length === weekdays.length ? t`every day` : days.map(weekdayName).join(', ')
   return (
     <>
-      <span className="mono">{cron ?? rrule}</span> <span className="quiet">{`· ${duration} · ${timeZone}`}</span>
+      {kind === 'weekly' ? t`${names} at ${time}` : <span className="mono">{cron ?? rrule}</span>}{' '}
+      <span className="quiet">{`· ${duration} · ${timeZone}`}</span>
     </>
   )
 }

@@ -48,6 +48,30 @@ const pictures: readonly Picture[] = [
     prepare: (page) => page.getByRole('search').waitFor(),
   },
   {
+    name: 'silence-form',
+    url: '/silences/new?comment=New%20disks',
+    variants: { light: readme },
+    prepare: async (page) => {
+      for (const host of ['db-1', 'db-2']) {
+        await page.getByRole('combobox', { name: 'Matchers' }).fill(`instance=${host}`)
+        await page.getByRole('option').first().click()
+      }
+      await page.getByText('later', { exact: true }).click()
+      await page.getByText('4 h', { exact: true }).click()
+      await page.getByRole('region', { name: 'Past alerts that it matches' }).waitFor()
+    },
+  },
+  {
+    name: 'silences',
+    url: '/silences',
+    variants: { light: readme },
+    prepare: (page) =>
+      page
+        .getByRole('button', { name: /^Extend/ })
+        .first()
+        .click(),
+  },
+  {
     name: 'wall',
     url: '/wall',
     variants: { dark: { viewport: { width: 1920, height: 1080 }, colorScheme: 'dark' } },

@@ -430,3 +430,18 @@ time_intervals: [{name: day, time_intervals: [{times: [{start_time: '08:00', end
     expect(await check(`${base}include: part.yml`)).toBe(expected)
   })
 })
+
+test.each([
+  ['team=db severity=critical', 'warning', 'write team="db", severity="critical"'],
+  ['team=“db”', 'hint', 'Write team="db", with straight quotes.'],
+  ['team="db*"', 'hint', 'write team=~"db.*"'],
+])('the matcher %s gets a %s', async (matcher, severity, hint) => {
+  const file = await scratch.write('am.yml', `${base}  routes: [{matchers: ['${matcher}']}]\n`)
+  const { warnings } = await loadConfig(file, {
+    mode: 'fallback',
+    clock: new ManualClock(),
+    purpose: 'check',
+    hasHints: true,
+  })
+  expect(warnings).toMatchObject([{ severity, hint: expect.stringContaining(hint) }])
+})

@@ -11,6 +11,7 @@ import { checkCopies, checkHeaderTemplates } from './headers.ts'
 import { checkInhibitRules } from './inhibit-rules.ts'
 import { checkRepeatIntervals, checkTimeIntervals } from './intervals.ts'
 import { checkJsonBodies } from './json-bodies.ts'
+import { checkMatcherSlips } from './matcher-slips.ts'
 import { checkReceiversInUse } from './receivers-in-use.ts'
 import { checkRetiredServices } from './retired-services.ts'
 import { checkRotaGaps } from './rota-gaps.ts'
@@ -43,6 +44,9 @@ export const checksOfText: readonly ConfigCheck[] = [
 
 const allChecks: readonly ConfigCheck[] = [...checksOfText, checkFiles, checkTemplatePatterns]
 
+/** The findings of these are guesses, and fail no `--strict`. */
+const hintChecks: readonly ConfigCheck[] = [checkCommonValues, checkMatcherSlips]
+
 /** The time of these grows much faster than the number of matchers. For bounded parts, only check-config runs them. */
 const slowChecks: readonly ConfigCheck[] = [checkRoutes, checkEscalations, checkEscalatedHeartbeats, checkInhibitRules]
 
@@ -61,14 +65,14 @@ export async function findWarnings(checked: CheckedConfig, checks = allChecks): 
   const warnings: Problem[] = []
   // A value is decoded several times if aliases refer to it, or if it is in the overlay.
   const seen = new Set<string>()
-  for (const check of checked.hasHints ? [...checks, checkCommonValues] : checks) {
+  for (const check of checked.hasHints ? [...checks, ...hintChecks] : checks) {
     if (checked.isBounded && checked.isForStart && slowChecks.includes(check)) continue
     const isKept = slowChecks.includes(check) && checked.maxWarnings === undefined
     for await (const finding of isKept ? await findOnce(check, checked) : check(checked)) {
       const key = `${finding.range.start} ${finding.message}`
       if (seen.has(key)) continue
       seen.add(key)
-      warnings.push(checked.context.diagnostics.locate(check === checkCommonValues ? 'hint' : 'warning', finding))
+      warnings.push(checked.context.diagnostics.locate(hintChecks.includes(check) ? 'hint' : 'warning', finding))
       if (warnings.length === checked.maxWarnings) return warnings
     }
   }

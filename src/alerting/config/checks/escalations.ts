@@ -1,11 +1,11 @@
 // Finds escalations that page someone needlessly.
 
 import { formatMatchers, Matcher, matchAll } from '../../../model/matchers/matcher.ts'
+import { contradictoryLabel, exampleOf, onlyValuesOf } from '../../../model/matchers/matcher-sets.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
 import { timingOf } from '../../routing/rotas.ts'
 import { matchRoutes, type Route } from '../../routing/route.ts'
 import type { CheckedConfig } from './config-check.ts'
-import { contradictoryLabel, exampleOf, onlyValuesOf } from './matcher-sets.ts'
 import { RouteCalendar } from './route-calendar.ts'
 import { writtenRoutes } from './written-routes.ts'
 

@@ -1,9 +1,9 @@
 // Finds inhibition rules that cannot inhibit any alert.
 
+import { contradictoryLabel, imply, onlyValuesOf } from '../../../model/matchers/matcher-sets.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
 import type { InhibitRuleConfig } from '../../inhibition/rule-schema.ts'
 import type { CheckedConfig } from './config-check.ts'
-import { contradictoryLabel, imply, onlyValuesOf } from './matcher-sets.ts'
 
 export function* checkInhibitRules({ decoded, context }: CheckedConfig): Generator<Finding> {
   for (const rule of decoded.inhibitRules) {

@@ -1,12 +1,12 @@
 // Finds routes that no alert can reach.
 
 import { formatMatchers, type Matcher } from '../../../model/matchers/matcher.ts'
+import { contradictoryLabel, exampleOf, imply } from '../../../model/matchers/matcher-sets.ts'
 import type { DecodeContext } from '../../../platform/schema/decode-context.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
 import type { Route } from '../../routing/route.ts'
 import type { RouteConfig } from '../../routing/route-schema.ts'
 import type { CheckedConfig } from './config-check.ts'
-import { contradictoryLabel, exampleOf, imply } from './matcher-sets.ts'
 
 export function* checkRoutes({ config, decoded, context }: CheckedConfig): Generator<Finding> {
   if (decoded.route !== undefined) yield* checkChildren(config.route, decoded.route, config.route.matchers, context)

@@ -1,12 +1,12 @@
 // Loads one version of one part. Whatever goes wrong is a problem of this part only.
 
+import { imply } from '../../../model/matchers/matcher-sets.ts'
 import { runChunked } from '../../../platform/event-loop/chunked.ts'
 import { ConfigError, type Problem } from '../../../platform/schema/config-error.ts'
 import { checkSingleDocument } from '../../../platform/schema/decode-text.ts'
 import { buildRoute } from '../../routing/route.ts'
 import { timeIntervalsOf } from '../alert-rules.ts'
 import type { CheckedConfig } from '../checks/config-check.ts'
-import { imply } from '../checks/matcher-sets.ts'
 import type { DecodedConfig } from '../config.ts'
 import { receiversInUse } from '../receiver-references.ts'
 import { configFile } from '../schema/config-schema.ts'

@@ -1,6 +1,6 @@
 // The handlers of /api/v2/silences and /api/v2/silence/{silenceID}.
 
-import type { SilenceRefusal } from '../../../alerting/silences/silence-change.ts'
+import type { Admission, SilenceRefusal } from '../../../alerting/silences/silence-change.ts'
 import { goQuote } from '../../../formats/go/text/quote.ts'
 import type { Matcher } from '../../../model/matchers/matcher.ts'
 import { type Silence, type SilenceState, silenceState } from '../../../model/silence.ts'
@@ -50,9 +50,10 @@ export function getSilence(deps: ApiDeps, { silenceID }: ApiRequest): ApiRespons
 }
 
 /** DELETE /silence/{silenceID}: expires the silence. Also succeeds when the silence has already expired. */
-export async function deleteSilence(deps: ApiDeps, { silenceID, caller, isAborted }: ApiRequest): Promise<ApiResponse> {
+export async function deleteSilence(deps: ApiDeps, request: ApiRequest): Promise<ApiResponse> {
+  const { silenceID } = request
   if (!isUuid(silenceID)) return notUuid(silenceID)
-  const result = await deps.silences.expire(silenceID, caller && admissionFor(caller, deps, isAborted))
+  const result = await deps.silences.expire(silenceID, admissionOf(request, deps))
   await deps.silenceChangeWritten?.()
   if (result === 'ok') return emptyResponse
   return result.code === 'not found' ? { status: 404 } : refusalResponse(result)
@@ -67,12 +68,18 @@ export async function postSilence(deps: ApiDeps, runner: StepRunner, request: Ap
   if (!body.ok) return body.response
   const silence = parsePostedSilence(body.value)
   if (!silence.ok) return silence.response
-  const { caller, isAborted } = request
+  const { caller } = request
   const input = caller === undefined ? silence.value : attributeTo(caller, silence.value)
-  const result = await deps.silences.set(input, caller && admissionFor(caller, deps, isAborted))
+  const result = await deps.silences.set(input, admissionOf(request, deps))
   await deps.silenceChangeWritten?.()
   if (result.ok) return jsonResponse({ silenceID: result.id })
   return refusalResponse(result)
+}
+
+/** A server that identifies its clients ignores the name that a client claims. */
+function admissionOf({ caller, claimedAuthor: author, isAborted }: ApiRequest, deps: ApiDeps): Admission | undefined {
+  if (caller !== undefined) return admissionFor(caller, deps, isAborted)
+  return author === undefined ? undefined : async () => ({ author })
 }
 
 /** The response to a change that was refused. */

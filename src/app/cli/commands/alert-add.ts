@@ -5,7 +5,7 @@ import { text, texts } from '../../../platform/command-line/flag-kinds.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { jsonLine } from '../output/output-format.ts'
-import { matcherMode, readPairs, readTime, withAlertName } from '../read-arguments.ts'
+import { matcherMode, readPairs, readPastTime, readTime, withAlertName } from '../read-arguments.ts'
 
 export const alertAdd = defineCommand({
   name: 'add',
@@ -27,7 +27,7 @@ export const alertAdd = defineCommand({
   },
   run: async ({ flags, operands, io, asksForJson }) => {
     const mode = matcherMode(flags)
-    const [startsAt, endsAt] = [readTime('start', flags.start), readTime('end', flags.end)]
+    const [startsAt, endsAt] = [readPastTime('start', flags.start), readTime('end', flags.end)]
     const alert: WirePostableAlert = {
       labels: readPairs(withAlertName(operands, mode), { what: 'labels', mode }),
       annotations: readPairs(flags.annotation, { what: 'annotations', mode }),

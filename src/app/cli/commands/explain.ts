@@ -6,7 +6,7 @@ import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { explanationReport } from '../explanation-report.ts'
 import { localTimes } from '../output/output-format.ts'
-import { matcherMode, readLocalTime } from '../read-arguments.ts'
+import { matcherMode, readPastTime } from '../read-arguments.ts'
 import { requestExplanations } from '../request-explanations.ts'
 
 export const explain = defineCommand({
@@ -27,7 +27,7 @@ and says what would happen to an alert with these labels.`,
   },
   run: async ({ flags, operands, io }) => {
     const alerts = readAlertSelection(operands, { mode: matcherMode(flags), command: 'explain' })
-    const at = readLocalTime('at', flags.at)
+    const at = readPastTime('at', flags.at)
     await using api = await connect({ flags, io })
     const suggest = (text: string): void => (flags.output === 'json' ? undefined : io.stderr(text))
     const explanations = await requestExplanations({ api, alerts, at, suggest })

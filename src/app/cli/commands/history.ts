@@ -11,7 +11,7 @@ import { defineCommand, type Invocation } from '../command.ts'
 import { entryAlerts, entryLine } from '../output/format-history.ts'
 import { jsonLine, localTimes } from '../output/output-format.ts'
 import { printNote } from '../output/terminal.ts'
-import { matcherMode, readLocalTime, wireTime } from '../read-arguments.ts'
+import { matcherMode, readPastTime, wireTime } from '../read-arguments.ts'
 import { filterOf } from '../request-explanations.ts'
 import { singleLine } from './single-line.ts'
 
@@ -58,7 +58,7 @@ With --output=json, each line is one entry.`,
     if (flags.follow && flags.to !== '') throw new CommandLineError('--follow has no end: remove --to')
     const printer = new HistoryPrinter(invocation, await conditionsOf(invocation))
     const range = (['from', 'to'] as const).flatMap((name): Parameters => {
-      const time = readLocalTime(name, flags[name])
+      const time = readPastTime(name, flags[name])
       return time === undefined ? [] : [[name, time]]
     })
     // One entry more than the limit shows whether the list is cut.

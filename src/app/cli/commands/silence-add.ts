@@ -1,13 +1,11 @@
 // `silence add`: creates a silence.
 
-import type { WireAlert, WirePostableSilence } from '../../../api/v2/schema.ts'
-import type { Matcher } from '../../../model/matchers/matcher.ts'
+import type { WirePostableSilence } from '../../../api/v2/schema.ts'
 import { CommandLineError } from '../../../platform/command-line/command-line.ts'
 import { text, texts, toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { SystemClock } from '../../../platform/event-loop/clock.ts'
-import { type ApiClient, connect } from '../client/api-client.ts'
+import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
-import { nearestAlerts } from '../nearest-alerts.ts'
 import { jsonLine } from '../output/output-format.ts'
 import { isTerminal, printNote } from '../output/terminal.ts'
 import {
@@ -20,7 +18,7 @@ import {
   wireTime,
   withAlertName,
 } from '../read-arguments.ts'
-import { filterOf } from '../request-explanations.ts'
+import { describeEffect } from '../silence-effect.ts'
 import { endOfSilence } from '../silence-period.ts'
 
 export const silenceAdd = defineCommand({
@@ -33,7 +31,7 @@ export const silenceAdd = defineCommand({
     author: text({ short: 'a', placeholder: 'AUTHOR', help: 'Author of the silence. Your user name by default.' }),
     'require-comment': toggle({ default: 'true', hidden: true, help: 'Whether --comment is required.' }),
     duration: text({ short: 'd', default: '1h', help: 'Duration of the silence, such as 30m, 4h or 1d12h.' }),
-    start: text({ placeholder: 'TIME', help: 'Start, such as `2026-01-31T03:00:00Z` or `+2h`. Now by default.' }),
+    start: text({ placeholder: 'TIME', help: 'Start, such as `22:00`, `2026-01-31 22:00` or `+2h`. Now by default.' }),
     end: text({ placeholder: 'TIME', help: 'End. Overrides --duration.' }),
     comment: text({ short: 'c', placeholder: 'COMMENT', help: 'Comment, such as the reason for the silence.' }),
     annotation: texts({ placeholder: 'NAME=VALUE', help: 'Annotation. Repeatable.' }),
@@ -68,10 +66,3 @@ export const silenceAdd = defineCommand({
     return 0
   },
 })
-
-/** A misspelled matcher is valid, and silences nothing. */
-async function describeEffect(api: ApiClient, matchers: readonly Matcher[]): Promise<string> {
-  const { length } = await api.get<readonly WireAlert[]>('api/v2/alerts', 'list', filterOf(matchers))
-  if (length > 0) return `The silence matches ${length} of the alerts that fire now.`
-  return `The silence matches no alert that fires now.${nearestAlerts(await api.get<readonly WireAlert[]>('api/v2/alerts', 'list'), matchers)}`
-}

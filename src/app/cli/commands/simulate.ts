@@ -6,7 +6,7 @@ import { serverFlags } from '../../options/flag-table.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { localTimes } from '../output/output-format.ts'
-import { matcherMode, readLocalTime } from '../read-arguments.ts'
+import { matcherMode, readPastTime } from '../read-arguments.ts'
 
 export const simulate = defineCommand({
   name: 'simulate',
@@ -38,7 +38,7 @@ The simulation runs in this process. The server only supplies its history.`,
   run: async ({ flags, io }) => {
     if (!flags['config.file'])
       throw new CommandLineError('expected a configuration, such as: tocsin simulate --config.file=new.yml')
-    const to = readLocalTime('to', flags.to)
+    const to = readPastTime('to', flags.to)
     const { runSimulation } = await import('../simulation/run-simulation.ts')
     const options = {
       configFile: flags['config.file'],

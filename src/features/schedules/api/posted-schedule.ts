@@ -4,10 +4,11 @@ import type { MatcherInput } from '../../../alerting/silences/silence-rules.ts'
 import { invalid, type Parsed } from '../../../api/response/api-response.ts'
 import { jsonBody } from '../../../api/tocsin/read-request.ts'
 import type { BodyFormat } from '../../../api/tocsin/tocsin-route.ts'
-import { Location } from '../../../formats/go/time/location.ts'
-import { parseDuration } from '../../../model/time/duration.ts'
+import type { Location } from '../../../formats/go/time/location.ts'
 import { type Duration, day, type Instant, minute } from '../../../model/time/instant.ts'
-import { formatZonedTime } from '../../../model/time/zoned-time.ts'
+import { readTypedDuration } from '../../../model/time/typed-duration.ts'
+import { findZone } from '../../../model/time/typed-time.ts'
+import { formatZonedTime, inIsoForm } from '../../../model/time/zoned-time.ts'
 import type { Recurrence } from '../recurrence/recurrence.ts'
 import type { ScheduleDraft } from '../schedule.ts'
 import type { WirePostableSchedule, WireRecurrence } from '../schema.ts'
@@ -40,39 +41,33 @@ export function parseRecurrence(
   now: Instant,
 ): Parsed<Recurrence> {
   const optional = (name: keyof typeof texts): string => texts[name]?.trim() ?? ''
-  const [cron, rrule, until] = [optional('cron'), optional('rrule'), optional('until')]
+  const [cron, rrule, until] = [optional('cron'), optional('rrule'), inIsoForm(optional('until'))]
   if ((cron === '') === (rrule === '')) return invalid('a schedule needs either cron or rrule')
   const zone = readZone(optional('timeZone'))
   if (!zone.ok) return zone
   const duration = readDuration(optional('duration'))
   if (!duration.ok) return duration
-  const start = optional('start') || (rrule && formatZonedTime(now, zone.value).slice(0, 10))
+  const start = inIsoForm(optional('start')) || (rrule && formatZonedTime(now, zone.value).slice(0, 10))
   const value = {
     ...(cron === '' ? { rrule } : { cron }),
     timeZone: zone.value.name,
     duration: duration.value,
     ...(start !== '' && { start }),
     ...(until !== '' && { until }),
-    exceptions,
+    exceptions: exceptions.map(inIsoForm),
   }
   return { ok: true, value }
 }
 
 function readZone(name: string): Parsed<Location> {
-  if (name === 'Local') return invalid('timeZone cannot be Local, which may differ between instances')
-  try {
-    return { ok: true, value: Location.parse(name) }
-  } catch {
-    return invalid(`timeZone ${JSON.stringify(name)} is unknown: use a name such as Europe/Berlin`)
-  }
+  const zone = findZone(name)
+  if (zone?.name === 'Local') return invalid('timeZone cannot be Local, which may differ between instances')
+  if (zone !== undefined) return { ok: true, value: zone }
+  return invalid(`timeZone ${JSON.stringify(name)} is unknown: use a name such as Europe/Berlin`)
 }
 
 function readDuration(written: string): Parsed<Duration> {
-  try {
-    const duration = parseDuration(written)
-    if (duration >= minute && duration <= 365 * day) return { ok: true, value: duration }
-  } catch {
-    // The message below covers this case, too.
-  }
+  const duration = readTypedDuration(written) ?? 0
+  if (duration >= minute && duration <= 365 * day) return { ok: true, value: duration }
   return invalid('duration must be from 1m to 1y, and written like 2h30m')
 }

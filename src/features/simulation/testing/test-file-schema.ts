@@ -1,11 +1,13 @@
 // The schema of the files of `tocsin test`. Their format resembles that of Prometheus' `promtool test rules`.
 
 import { validateMatchers } from '../../../alerting/silences/silence-rules.ts'
+import { Location } from '../../../formats/go/time/location.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
 import { matchAll } from '../../../model/matchers/matcher.ts'
 import { formatDuration } from '../../../model/time/duration.ts'
 import { type Duration, hour, type Instant } from '../../../model/time/instant.ts'
 import { parseTimestamp, timestampOf } from '../../../model/time/timestamp.ts'
+import { readTypedTime } from '../../../model/time/typed-time.ts'
 import { type Field, type Infer, member, optional } from '../../../platform/schema/field.ts'
 import { listOrEmpty, mapOf } from '../../../platform/schema/fields/collection-fields.ts'
 import { matchers } from '../../../platform/schema/fields/label-fields.ts'
@@ -25,13 +27,14 @@ const timestamp: Field<Instant> = parsedText({
   parse: parseTime,
   print: (value) => timestampOf(value).text,
   isZero: (value) => value === defaultStart,
-  hint: 'Use a time such as 2026-03-02T08:00:00+01:00.',
+  hint: 'Use a time such as 2026-03-02 08:00 Europe/Berlin. Without a zone, it is in UTC.',
 })
 
 function parseTime(source: string): Instant {
-  const parsed = parseTimestamp(source)
-  if (parsed === undefined) throw new Error(`${JSON.stringify(source)} is not a time`)
-  return parsed.at
+  // A test must not depend on the zone of the machine.
+  const at = parseTimestamp(source)?.at ?? readTypedTime(source, { zone: Location.utc })
+  if (at === undefined) throw new Error(`${JSON.stringify(source)} is not a time`)
+  return at
 }
 
 const span = nonEmpty(duration, 'Use a time above zero, or remove `for` for the rest of the test.')

@@ -3,6 +3,7 @@
 import { compareMatchers, formatMatchers, Matcher } from '../../../model/matchers/matcher.ts'
 import { isValidLabelName, type MatcherWarning, parseMatchers } from '../../../model/matchers/matcher-parser.ts'
 import type { Regexp } from '../../../model/matchers/regexp.ts'
+import { readTypedMatchers } from '../../../model/matchers/typed-matchers.ts'
 import type { DecodeContext } from '../decode-context.ts'
 import type { Field } from '../field.ts'
 import type { ContentNode, MappingNode } from '../yaml/yaml-node.ts'
@@ -97,10 +98,28 @@ function matcherOfMapping({ entries: [first] }: MappingNode): string {
     : 'severity="critical"'
 }
 
-function describeWarning(source: string, { kind, suggestion }: MatcherWarning): { message: string; hint: string } {
+function describeWarning(
+  source: string,
+  { kind, suggestion }: MatcherWarning,
+  parsed: readonly Matcher[],
+): { message: string; hint: string } {
   const future =
     kind === 'incompatible' ? 'will be rejected by a later version' : 'will have another meaning in a later version'
-  return { message: `the matcher ${source} ${future}`, hint: `Write ${suggestion}.` }
+  const meant = separated(source)
+  const hint =
+    meant.length > parsed.length
+      ? `A comma separates matchers: write ${meant.join(', ')}. Without it, this means ${suggestion}.`
+      : `Write ${suggestion}.`
+  return { message: `the matcher ${source} ${future}`, hint }
+}
+
+/** Returns the matchers that a person would see in a text. */
+function separated(source: string): readonly Matcher[] {
+  try {
+    return readTypedMatchers(source)
+  } catch {
+    return []
+  }
 }
 
 const matcherList: Field<readonly Matcher[]> = {
@@ -118,7 +137,8 @@ const matcherList: Field<readonly Matcher[]> = {
       const parsed = parseMatchers(source, context.mode, (found) => {
         warning = found
       })
-      const finding = findSingleQuotes(source, parsed) ?? (warning && describeWarning(source, warning))
+      context.matchers.push({ range: node.range, parsed })
+      const finding = findSingleQuotes(source, parsed) ?? (warning && describeWarning(source, warning, parsed))
       if (finding !== undefined) context.diagnostics.warn(node, finding.message, finding.hint)
       return parsed
     } catch (error) {

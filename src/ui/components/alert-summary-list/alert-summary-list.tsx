@@ -16,14 +16,18 @@ import classes from './alert-summary-list.module.css'
 /** The maximum number of alerts in the list. The Alerts page shows all alerts. */
 const maxAlerts = 100
 
-interface AlertSummaryListProps {
-  readonly alerts: readonly WireAlert[]
+type ListedAlert = Pick<WireAlert, 'fingerprint' | 'labels' | 'startsAt'>
+
+export interface AlertSummaryListProps {
+  readonly alerts: readonly ListedAlert[]
+  /** Whether the alerts have ended. They then link to their history. */
+  readonly isPast?: boolean
   /** The alerts that are marked, because the user has not chosen them. */
-  readonly extra?: ReadonlySet<WireAlert>
+  readonly extra?: ReadonlySet<ListedAlert>
 }
 
 /** Lists the first alerts in the given order, and counts the rest. */
-export function AlertSummaryList({ alerts, extra }: AlertSummaryListProps) {
+export function AlertSummaryList({ alerts, extra, isPast = false }: AlertSummaryListProps) {
   const hidden = alerts.length - maxAlerts
   const comparison = useMemo(() => compareAlerts(alerts.slice(0, maxAlerts), { lineLength: 120 }), [alerts])
   return (
@@ -32,7 +36,11 @@ export function AlertSummaryList({ alerts, extra }: AlertSummaryListProps) {
         <li key={alert.fingerprint} className={classes.alert} data-severity={severityOf(alert.labels)}>
           <span className={classes.labels}>
             {extra?.has(alert) && <strong className={classes.extra}>{t`not chosen`}</strong>}
-            <Link className={classes.name} to="/alerts" search={alertSearch(alert)}>
+            <Link
+              className={classes.name}
+              to={isPast ? '/history' : '/alerts'}
+              search={isPast ? { fingerprint: [alert.fingerprint] } : alertSearch(alert)}
+            >
               {labelOf(alert.labels, 'alertname') || t`Unnamed alert`}
             </Link>
             <LineLabels labels={comparison.labelsOf(alert)} />

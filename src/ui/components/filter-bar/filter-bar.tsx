@@ -4,7 +4,7 @@
 import { t } from '@lingui/core/macro'
 import { type ReactNode, type Ref, useImperativeHandle, useRef, useState } from 'react'
 import type { Matcher } from '../../../model/matchers/matcher.ts'
-import { addChip, type Chip, matchersOf } from '../../filter/chip.ts'
+import { addChip, addValue, type Chip, matchersOf } from '../../filter/chip.ts'
 import { sortedMatchers } from '../../filter/matchers-for-labels.ts'
 import type { LabelVocabulary } from '../../filter/vocabulary.ts'
 import { moreText } from '../../i18n/terms.ts'
@@ -26,6 +26,10 @@ interface FilterBarProps {
   readonly placeholder?: string
   /** Whether typed text becomes a chip when the input loses the focus. Otherwise only the Enter key adds it. */
   readonly addsOnBlur?: boolean
+  /** Whether the chips are the labels of one alert. Otherwise a second value of a label joins the first. */
+  readonly isOneAlert?: boolean
+  /** Called with the text of the input while the user types. */
+  readonly onType?: (text: string) => void
   /** How many alerts each matcher matches. Its chip shows the number. */
   readonly counts?: ReadonlyMap<Matcher, number>
   /** Less important chips are folded away until the user asks for them or changes one. Those that match nothing always show. */
@@ -64,6 +68,7 @@ export function FilterBar(props: FilterBarProps) {
             <FilterChip
               key={chip.text}
               chip={chip}
+              vocabulary={vocabulary}
               count={chip.matcher && counts?.get(chip.matcher)}
               onReplace={(replacement) => {
                 onChange([...chips.slice(0, index), ...replacement, ...chips.slice(index + 1)])
@@ -83,7 +88,8 @@ export function FilterBar(props: FilterBarProps) {
         label={label}
         placeholder={placeholder}
         addsOnBlur={addsOnBlur}
-        onAdd={(added) => onChange(added.reduce(addChip, chips))}
+        onAdd={(added) => onChange(added.reduce(props.isOneAlert ? addChip : addValue, chips))}
+        onType={props.onType}
         onTakeBackLast={() => {
           onChange(chips.slice(0, -1))
           return chips.at(-1)?.text

@@ -2,7 +2,9 @@
 
 import { t } from '@lingui/core/macro'
 import { type KeyboardEvent, useState } from 'react'
-import { type Chip, parseChips } from '../../filter/chip.ts'
+import { matcherText } from '../../../model/matchers/typed-matchers.ts'
+import { type Chip, parseTyped } from '../../filter/chip.ts'
+import type { LabelVocabulary } from '../../filter/vocabulary.ts'
 import { formatNumber } from '../../i18n/formats.ts'
 import { alertCountText } from '../../i18n/terms.ts'
 import { whenCompilable } from '../../regexps/re2js-on-demand.ts'
@@ -12,11 +14,12 @@ interface FilterChipProps {
   readonly chip: Chip
   /** How many alerts it matches. Undefined shows no number. */
   readonly count: number | undefined
+  readonly vocabulary: LabelVocabulary
   /** Called with the chips that replace this chip. An empty list removes it. */
   readonly onReplace: (replacement: readonly Chip[]) => void
 }
 
-export function FilterChip({ chip, count, onReplace }: FilterChipProps) {
+export function FilterChip({ chip, count, vocabulary, onReplace }: FilterChipProps) {
   const [isEditing, setEditing] = useState(false)
   if (isEditing) {
     return (
@@ -24,7 +27,7 @@ export function FilterChip({ chip, count, onReplace }: FilterChipProps) {
         text={chip.text}
         onDone={(text) => {
           setEditing(false)
-          if (text !== chip.text) whenCompilable(text, (compilable) => onReplace(parseChips(compilable)))
+          if (text !== chip.text) whenCompilable(text, (compilable) => onReplace(parseTyped(compilable, vocabulary)))
         }}
       />
     )
@@ -32,7 +35,7 @@ export function FilterChip({ chip, count, onReplace }: FilterChipProps) {
   return (
     <span className={classes.chip} data-invalid={chip.matcher === undefined}>
       <button type="button" className={classes.text} onClick={() => setEditing(true)}>
-        <span>{chip.matcher === undefined ? <MarkedError chip={chip} /> : chip.text}</span>
+        <span>{chip.matcher === undefined ? <MarkedError chip={chip} /> : matcherText(chip.matcher)}</span>
       </button>
       {count !== undefined && (
         <span className={classes.count} data-none={count === 0} title={alertCountText(count)}>

@@ -2,7 +2,7 @@
 
 import { type ClipboardEvent, type KeyboardEvent, type Ref, useContext, useMemo, useState } from 'react'
 import { ComboBox, ComboBoxStateContext, Input, ListBox, ListBoxItem } from 'react-aria-components'
-import { type Chip, parseChips } from '../../filter/chip.ts'
+import { type Chip, parseTyped } from '../../filter/chip.ts'
 import { type Suggestion, suggest } from '../../filter/completion.ts'
 import type { LabelVocabulary } from '../../filter/vocabulary.ts'
 import { formatNumber } from '../../i18n/formats.ts'
@@ -16,6 +16,7 @@ interface MatcherInputProps {
   readonly placeholder: string
   readonly addsOnBlur: boolean
   readonly inputRef: Ref<HTMLInputElement>
+  readonly onType: ((text: string) => void) | undefined
   readonly onAdd: (chips: readonly Chip[]) => void
   /** Removes the last chip and returns its text, so the user can edit it. Returns undefined when there is no chip. */
   readonly onTakeBackLast: () => string | undefined
@@ -33,6 +34,7 @@ export function MatcherInput(props: MatcherInputProps) {
   )
   const edit = (next: string): void => {
     setText(next)
+    props.onType?.(next)
     setHasSuggestions(true)
   }
   const add = (chips: readonly Chip[]): void => {
@@ -40,7 +42,8 @@ export function MatcherInput(props: MatcherInputProps) {
     setText('')
     setHasSuggestions(false)
   }
-  const addText = (written: string): void => whenCompilable(written, (compilable) => add(parseChips(compilable)))
+  const addText = (written: string): void =>
+    whenCompilable(written, (compilable) => add(parseTyped(compilable, vocabulary)))
   const accept = (suggestion: Suggestion | undefined): void => {
     if (suggestion === undefined) return
     if (suggestion.isComplete) addText(suggestion.text)
@@ -52,8 +55,9 @@ export function MatcherInput(props: MatcherInputProps) {
     if (text !== '' || pasted === '') return
     event.preventDefault()
     whenCompilable(pasted, (compilable) => {
-      const chips = parseChips(compilable)
-      if (chips.some(({ matcher }) => matcher === undefined)) edit(compilable)
+      const chips = parseTyped(compilable, vocabulary)
+      // A word alone may be a part of a value, which the suggestions complete.
+      if (!/[=~]|: |":|^map\[/.test(compilable) || chips.some(({ matcher }) => matcher === undefined)) edit(compilable)
       else add(chips)
     })
   }

@@ -12,10 +12,10 @@ import {
 } from './format-time.ts'
 
 test.each([
-  [-5 * second, '0 s', '0 s', '0:00'],
-  [0, '0 s', '0 s', '0:00'],
-  [47 * second, '47 s', '47 s', '0:47'],
-  [130 * second, '2 m', '2 m 10 s', '2:10'],
+  [-5 * second, '0 s', '0 s', '0 s'],
+  [0, '0 s', '0 s', '0 s'],
+  [47 * second, '47 s', '47 s', '47 s'],
+  [130 * second, '2 m', '2 m 10 s', '2 m 10 s'],
   [hour, '1 h', '1 h', '1 h'],
   [90 * minute + 5 * second, '1 h', '1 h 30 m', '1 h 30 m'],
   [27 * hour, '1 d', '1 d 3 h', '1 d 3 h'],

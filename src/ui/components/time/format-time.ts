@@ -46,10 +46,9 @@ export function formatDuration(duration: Duration): string {
   return next === undefined || rest < next.length ? formatAge(duration) : `${formatAge(duration)} ${formatAge(rest)}`
 }
 
-/** Formats a duration as `2:10`, or as `3 h 55 m` if it is at least an hour. Negative durations become `0:00`. */
+/** Like `formatDuration`, rounded up to seconds. Negative durations become `0 s`. */
 export function formatCountdown(duration: Duration): string {
-  const seconds = Math.max(0, Math.ceil(duration / second))
-  return seconds >= 3600 ? formatDuration(seconds * second) : `${Math.floor(seconds / 60)}:${twoDigits(seconds % 60)}`
+  return formatDuration(Math.max(0, Math.ceil(duration / second)) * second)
 }
 
 /** Formats a time as `2026-11-21 14:03:21`. Appends `UTC` when `zone` is UTC. */

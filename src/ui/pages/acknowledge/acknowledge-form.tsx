@@ -1,4 +1,5 @@
-// The buttons of the page. Without a login, the name is the last one used in this browser, or else the receiver that got the link.
+// The buttons of the page. Without a login, the name is the last one typed in this browser. Without one, the
+// acknowledgement says only which receiver has got the link, so that one tap is enough.
 
 import { plural, t } from '@lingui/core/macro'
 import { useMutation } from '@tanstack/react-query'
@@ -23,14 +24,23 @@ export function AcknowledgeForm({ unacknowledged: fingerprints, onRequest }: Wir
   const { group: link = '' } = useParams({ strict: false })
   const formId = useId()
   const identityName = useIdentity()?.name
-  const [name, setName] = useState(settings.creator.value || receiver)
+  const [name, setName] = useState(settings.creator.value)
   const [comment, setComment] = useState('')
   const [duration, setDuration] = useState('resolved')
   const { mutate, error, isPending } = useMutation({ mutationFn: useAcknowledgementChanges().save })
   if (!useMaySilence()) return <p>{t`Viewers cannot acknowledge alerts. Ask an admin for the role silencer.`}</p>
-  const createdBy = identityName ?? name.trim()
-  const escalate = <EscalateButton alerts={{ link }} onRequest={onRequest} suggestedName={createdBy} />
-  if (fingerprints.length === 0) return <div className={classes.buttons}>{escalate}</div>
+  const unnamed = receiver && t`someone at ${receiver}`
+  const createdBy = identityName ?? (name.trim() || unnamed)
+  const escalate = (
+    <EscalateButton
+      alerts={{ link }}
+      onRequest={onRequest}
+      suggestedName={name.trim()}
+      unnamed={unnamed}
+      variant={fingerprints.length === 0 ? 'text' : 'secondary'}
+    />
+  )
+  if (fingerprints.length === 0) return <p>{escalate}</p>
   return (
     <>
       <form
@@ -40,7 +50,7 @@ export function AcknowledgeForm({ unacknowledged: fingerprints, onRequest }: Wir
           event.preventDefault()
           // The field may be out of sight, so a disabled button would not explain itself.
           if (createdBy === '') return event.currentTarget.querySelector('input')?.focus()
-          if (createdBy !== receiver) settings.creator.set(createdBy)
+          if (identityName === undefined) settings.creator.set(name.trim())
           const endsAt = endAfter(duration, clock.now())
           mutate({ fingerprints, createdBy, comment: comment.trim(), ...(endsAt && { endsAt }) })
         }}

@@ -14,7 +14,7 @@ interface TimedReceiver {
 }
 
 /** Failures and the next shift come from the explanation of the first alert, which is an unanswered one if there is any. */
-export function DeliveryFacts({ alerts, notified, notifiedEarlier, next, offDutyAt }: WireLinkedGroup) {
+export function DeliveryFacts({ alerts, notified, notifiedEarlier, next, offDutyAt, unacknowledged }: WireLinkedGroup) {
   const { data, isPending } = useExplanation(alerts[0]?.fingerprint ?? '')
   const { outcomes = [] } = data ?? {}
   // When an acknowledgement runs out, those who have been notified are paged again.
@@ -35,7 +35,11 @@ export function DeliveryFacts({ alerts, notified, notifiedEarlier, next, offDuty
       <Failures outcomes={outcomes} />
       <dt>{coming ? t`Up next` : t`Next step`}</dt>
       <dd>
-        {coming ? <ReceiverAt {...coming} /> : <NextStep next={next} offDutyAt={offDutyAt} isPending={isPending} />}
+        {coming ? (
+          <ReceiverAt {...coming} />
+        ) : (
+          <NextStep next={next} offDutyAt={offDutyAt} isPending={isPending} isAnswered={unacknowledged.length === 0} />
+        )}
       </dd>
     </dl>
   )
@@ -61,11 +65,13 @@ interface NextStepProps {
   readonly offDutyAt: string | undefined
   /** Whether it is not known yet if another shift follows. */
   readonly isPending: boolean
+  readonly isAnswered: boolean
 }
 
-function NextStep({ next, offDutyAt, isPending }: NextStepProps) {
+function NextStep({ next, offDutyAt, isPending, isAnswered }: NextStepProps) {
   if (next?.at !== undefined) return <ReceiverAt receiver={next.receiver} at={next.at} />
   if (isPending) return '…'
+  if (isAnswered) return t`none, because the alerts are acknowledged`
   if (offDutyAt === undefined) return t`none`
   return (
     <Trans>

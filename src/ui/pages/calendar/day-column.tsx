@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
+import { matcherText } from '../../../model/matchers/typed-matchers.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import { Button } from '../../components/button/button.tsx'
 import { formatDay, formatTimeOfDay } from '../../components/time/format-time.ts'
@@ -50,7 +51,7 @@ function Entry({ entry, day, now, zone }: DayProps & { readonly entry: CalendarE
   const share = (duration: number): string => `${(100 * duration) / (day.end - day.start)}%`
   const isOff = occurrence !== undefined && isCancelled(occurrence)
   const isActive = !isOff && silenceId !== undefined && start <= now && now < end
-  const matchers = sortedMatchers(subject.matchers.map(fromWireMatcher)).join(', ')
+  const matchers = sortedMatchers(subject.matchers.map(fromWireMatcher)).map(matcherText).join(', ')
   const title = subject.comment || matchers
   return (
     <li className={classes.entry} data-state={isOff ? 'cancelled' : isActive ? 'active' : undefined}>

@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
 import type { WireSchedule } from '../../../features/schedules/schema.ts'
+import { matcherText } from '../../../model/matchers/typed-matchers.ts'
 import { failureText } from '../../api/failure-text.ts'
 import { useScheduleChanges, useSchedules } from '../../api/schedule-queries.ts'
 import { Button, buttonClass } from '../../components/button/button.tsx'
@@ -40,7 +41,7 @@ function ScheduleLine({ schedule }: { readonly schedule: WireSchedule }) {
     <article className={classes.schedule}>
       <div>
         <strong>{comment}</strong> <span className="quiet">{createdBy}</span>
-        <div className="mono">{matchers.map(fromWireMatcher).join(', ')}</div>
+        <div className="mono">{matchers.map(fromWireMatcher).map(matcherText).join(', ')}</div>
         <FieldError text={problem && t`Cannot create silences: ${problem}`} />
       </div>
       <div>

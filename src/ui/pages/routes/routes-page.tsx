@@ -68,6 +68,7 @@ export function RoutesPage() {
             onChange={(chips) => change({ chips: withoutDuplicates(chips.map(toLabelChip)) })}
             vocabulary={vocabulary}
             label={t`Labels`}
+            isOneAlert
             placeholder={hasLabels ? t`Add a label…` : t`Enter labels to test the routes…`}
           />
         </div>

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro'
 import type { WireRecurrence } from '../../../features/schedules/schema.ts'
 import { TextField } from '../../components/field/text-field.tsx'
-import { choiceOf, type RuleChoice, ruleOf } from './rule-choice.ts'
+import { choiceOf, type RuleChoice, ruleOf } from '../../silences/rule-choice.ts'
 import { RuleField } from './rule-field.tsx'
 import classes from './schedule-form.module.css'
 
@@ -21,7 +21,13 @@ export function recurrenceDraftOf(recurrence: WireRecurrence): RecurrenceDraft {
 /** Returns undefined while the rule is incomplete. The server checks the rest. */
 export function recurrenceOf({ rule: choice, exceptions, ...texts }: RecurrenceDraft): WireRecurrence | undefined {
   const rule = ruleOf(choice)
-  return rule && { ...rule, ...texts, exceptions: exceptions.split(/[\s,，]+/).filter((text) => text !== '') }
+  return (
+    rule && {
+      ...rule,
+      ...texts,
+      exceptions: exceptions.split(/\s*[,，]\s*|\s+(?=\d{4}-|$)/).filter((text) => text !== ''),
+    }
+  )
 }
 
 interface RecurrenceFieldsProps {

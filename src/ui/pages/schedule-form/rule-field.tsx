@@ -4,8 +4,7 @@ import { t } from '@lingui/core/macro'
 import { ChoiceGroup } from '../../components/field/choice-group.tsx'
 import { FieldGroup } from '../../components/field/field-group.tsx'
 import { TextField } from '../../components/field/text-field.tsx'
-import { language } from '../../i18n/language.ts'
-import { type RuleChoice, weekdays } from './rule-choice.ts'
+import { type RuleChoice, weekdayName, weekdays } from '../../silences/rule-choice.ts'
 import classes from './schedule-form.module.css'
 
 interface RuleFieldProps {
@@ -44,10 +43,10 @@ export function RuleField({ choice, onChange }: RuleFieldProps) {
         <>
           <FieldGroup label={t`Days`}>
             <div className={classes.days}>
-              {weekdays.map((day, index) => (
+              {weekdays.map((day) => (
                 <label key={day}>
                   <input type="checkbox" checked={days.includes(day)} onChange={() => toggle(day)} />
-                  {weekdayName(index)}
+                  {weekdayName(day)}
                 </label>
               ))}
             </div>
@@ -57,9 +56,4 @@ export function RuleField({ choice, onChange }: RuleFieldProps) {
       )}
     </>
   )
-}
-
-function weekdayName(index: number): string {
-  // 2024 began on a Monday.
-  return new Date(2024, 0, 1 + index).toLocaleDateString(language, { weekday: 'short' })
 }

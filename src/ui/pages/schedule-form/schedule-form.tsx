@@ -12,7 +12,6 @@ import { useServices } from '../../services.tsx'
 import { hasSameMatchers } from '../../silences/wire-silence.ts'
 import { postableFromDraft, type SilenceDraft } from '../silence-form/draft.ts'
 import { DraftForm } from '../silence-form/draft-form.tsx'
-import { previewWarning } from '../silence-form/preview.ts'
 import { useDraft } from '../silence-form/use-draft.ts'
 import { useStoredEdits } from '../silence-form/use-stored-edits.ts'
 import { OccurrencePreview } from './occurrence-preview.tsx'
@@ -26,14 +25,14 @@ interface ScheduleFormProps {
 }
 
 export function ScheduleForm({ id, initialSilence, initialRecurrence }: ScheduleFormProps) {
-  const { toasts, settings } = useServices()
+  const { toasts } = useServices()
   const navigate = useNavigate()
   const { save } = useScheduleChanges()
   const { refetch } = useSchedules()
   const [initial] = useState(initialSilence)
   const name = `schedule ${id || formatFilters(initial.chips)}`
   const draftState = useDraft(initial, [name])
-  const { validated, preview, change } = draftState
+  const { validated, change } = draftState
   const storedTimes = useStoredEdits<RecurrenceDraft>([`times of ${name}`])
   const times = { ...recurrenceDraftOf(initialRecurrence), ...storedTimes.edits }
   const recurrence = recurrenceOf(times)
@@ -58,7 +57,6 @@ export function ScheduleForm({ id, initialSilence, initialRecurrence }: Schedule
     const { matchers, createdBy, comment, annotations = {} } = silence
     change({ unconfirmed: [...draft.unconfirmed, silence] })
     await save({ id: id || (await findCreated(draft)), matchers, createdBy, comment, annotations, ...recurrence })
-    if (id === '') settings.creator.set(createdBy)
     toasts.done(t`Schedule saved`)
     leave()
     return undefined
@@ -67,8 +65,6 @@ export function ScheduleForm({ id, initialSilence, initialRecurrence }: Schedule
     <DraftForm
       draftState={draftState}
       buttonText={t`Save schedule`}
-      // That no alert matches at the moment is normal for a schedule.
-      warning={preview.matching.length > 0 ? previewWarning(preview) : undefined}
       onSave={onSave}
       onCancel={leave}
       renderTimes={() => <RecurrenceFields draft={times} onChange={storedTimes.change} />}

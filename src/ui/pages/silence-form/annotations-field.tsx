@@ -18,6 +18,13 @@ export function AnnotationsField({ annotations, onChange, error }: AnnotationsFi
   const update = (row: number, change: Partial<Annotation>): void =>
     onChange(annotations.map((annotation) => (annotation.row === row ? { ...annotation, ...change } : annotation)))
   const nextRow = Math.max(-1, ...annotations.map(({ row }) => row)) + 1
+  const add = (
+    <Button
+      variant="text"
+      onClick={() => onChange([...annotations, { row: nextRow, name: '', text: '' }])}
+    >{t`Add annotation`}</Button>
+  )
+  if (annotations.length === 0) return <div className={classes.add}>{add}</div>
   return (
     <FieldGroup label={t`Annotations`}>
       {annotations.map(({ row, name, text }, index) => (
@@ -45,9 +52,7 @@ export function AnnotationsField({ annotations, onChange, error }: AnnotationsFi
           </Button>
         </div>
       ))}
-      <Button
-        onClick={() => onChange([...annotations, { row: nextRow, name: '', text: '' }])}
-      >{t`Add annotation`}</Button>
+      {add}
       <FieldError text={error} />
     </FieldGroup>
   )

@@ -14,19 +14,19 @@ import type { FilterBarHandle } from '../../components/filter-bar/filter-bar.tsx
 import { addChip } from '../../filter/chip.ts'
 import { RoleNotice } from '../../identity/role-notice.tsx'
 import { useIdentity, useMaySilence } from '../../identity/use-identity.ts'
+import { useServices } from '../../services.tsx'
 import { useMediaQuery } from '../../use-media-query.ts'
 import { chipSetsOf, type DraftErrors, type SilenceDraft } from './draft.ts'
 import classes from './draft-form.module.css'
 import { DescriptionFields } from './fields/description-fields.tsx'
 import { MatchersField } from './matchers-field.tsx'
-import { needsConfirmation, previewText } from './preview.ts'
+import { needsConfirmation, previewText, previewWarning } from './preview.ts'
 import { PreviewPanel } from './preview-panel.tsx'
 import type { DraftState } from './use-draft.ts'
 
 interface DraftFormProps {
   readonly draftState: DraftState
   readonly buttonText: string
-  readonly warning: string | undefined
   /** Saves a valid draft. Resolves with a text if the user has to submit again, and rejects with an ApiError. */
   readonly onSave: (draft: SilenceDraft) => Promise<string | undefined>
   readonly onCancel: () => void
@@ -35,16 +35,10 @@ interface DraftFormProps {
 }
 
 /** The focus begins in the comment, or in the matchers if there are none. Ctrl+Enter submits from any field. */
-export function DraftForm({
-  draftState,
-  buttonText,
-  warning,
-  onSave,
-  onCancel,
-  renderTimes,
-  abovePreview,
-}: DraftFormProps) {
-  const { draft, validated, preview, change } = draftState
+export function DraftForm({ draftState, buttonText, onSave, onCancel, renderTimes, abovePreview }: DraftFormProps) {
+  const { draft, validated, preview, known, change } = draftState
+  const warning = previewWarning(preview, [...known.corrections.keys()])
+  const { settings } = useServices()
   const identity = useIdentity()
   const maySilence = useMaySilence()
   // Without the alerts, the form cannot know whether to ask for a confirmation.
@@ -57,7 +51,7 @@ export function DraftForm({
   const [failure, setFailure] = useState<string>()
   // Undefined until the policy has refused the draft of an admin.
   const [overrideReason, setOverrideReason] = useState<string>()
-  const errors = phase === 'untried' ? {} : validated.errors
+  const errors = phase === 'untried' ? validated.conflicts : validated.errors
   const [beganEmpty] = useState(preview.sets.length === 0)
   useEffect(() => {
     if (beganEmpty) matchersField.current?.focus()
@@ -65,6 +59,7 @@ export function DraftForm({
 
   const save = async (): Promise<void> => {
     setPhase('saving')
+    if (draftState.isCreatorTyped) settings.creator.set(draft.creator.trim())
     try {
       const override = overrideReason ? [{ row: -1, name: overrideAnnotation, text: overrideReason }] : []
       const stop = await onSave({ ...draft, annotations: [...draft.annotations, ...override] })
@@ -123,7 +118,7 @@ export function DraftForm({
           </div>
           <div className={classes.preview}>
             {abovePreview}
-            <PreviewPanel warning={isNarrow ? undefined : warning} preview={preview} />
+            <PreviewPanel warning={isNarrow ? undefined : warning} preview={preview} past={draftState.past} />
           </div>
         </div>
         <div className={classes.footer} data-submit-bar>

@@ -3,6 +3,8 @@
 
 import { t } from '@lingui/core/macro'
 import type { WirePostableSilence, WireSilence } from '../../../api/v2/schema.ts'
+import type { Matcher } from '../../../model/matchers/matcher.ts'
+import { contradictoryLabel } from '../../../model/matchers/matcher-sets.ts'
 import { type Duration, hour, type Instant, minute } from '../../../model/time/instant.ts'
 import { formatLocalDateTime, parseLocalDateTime } from '../../components/time/local-date-time.ts'
 import { type Chip, chipOf, matchersOf, parseFilters } from '../../filter/chip.ts'
@@ -116,6 +118,8 @@ export interface ValidatedDraft {
   readonly end: Instant | undefined
   /** The error messages by field. There are none when the user can submit the draft. */
   readonly errors: DraftErrors
+  /** The errors that more typing does not mend, so the form shows them at once. */
+  readonly conflicts: DraftErrors
 }
 
 export function validateDraft(draft: SilenceDraft, { now, zone }: TimeContext): ValidatedDraft {
@@ -134,7 +138,19 @@ export function validateDraft(draft: SilenceDraft, { now, zone }: TimeContext): 
         : endError(end, { start, now }),
     annotations: annotationsError(draft.annotations),
   }
-  return { start, end, errors: withoutUndefined(errors) }
+  const conflicts = {
+    chips: chipSetsOf(draft).map(matchersOf).map(contradictionError).find(Boolean),
+    duration: end === undefined || draft.duration.kind !== 'until' ? undefined : errors.duration,
+  }
+  return { start, end, errors: withoutUndefined(errors), conflicts: withoutUndefined(conflicts) }
+}
+
+function contradictionError(matchers: readonly Matcher[]): string | undefined {
+  const isOpposite = (one: Matcher, other: Matcher): boolean =>
+    one.type === '=~' && other.type === '!~' && one.name === other.name && one.value === other.value
+  const name =
+    contradictoryLabel(matchers) ?? matchers.find((one) => matchers.some((other) => isOpposite(one, other)))?.name
+  return name && t`No alert can match all matchers of ${name}. Remove one of them.`
 }
 
 function endError(end: Instant | undefined, { start, now }: { readonly start: Instant; readonly now: Instant }) {
@@ -149,7 +165,7 @@ function matchersError(chips: readonly Chip[]): string | undefined {
   if (matchers.length === 0) return t`Enter at least one matcher.`
   return matchers.every(matchesAbsent)
     ? t`Each matcher also matches alerts without its label. Add one with a value.`
-    : undefined
+    : contradictionError(matchers)
 }
 
 function annotationsError(annotations: readonly Annotation[]): string | undefined {

@@ -1,8 +1,9 @@
 // The choices for the end of a silence: after a duration, at 9:00, or at an exact time. All functions are pure.
 
 import { t } from '@lingui/core/macro'
-import { formatDuration as durationSyntax, parseDuration, parseGoDuration } from '../../../model/time/duration.ts'
+import { formatDuration as durationSyntax } from '../../../model/time/duration.ts'
 import { type Duration, hour, type Instant, minute } from '../../../model/time/instant.ts'
+import { readTypedDuration } from '../../../model/time/typed-duration.ts'
 import { formatDuration, formatShortTime } from '../../components/time/format-time.ts'
 import { nextMondayAt9, nextMorningAt9, parseLocalDateTime } from '../../components/time/local-date-time.ts'
 import type { TimeZone } from '../../settings/settings.ts'
@@ -65,13 +66,8 @@ export function endTimeOf(
 }
 
 function endAfter(text: string, start: Instant): Instant | undefined {
-  // The page itself writes `1 h 30 m`. Only Go's syntax has fractions, and only Prometheus' has days.
-  const compact = text.replace(/\s/g, '').toLowerCase()
-  try {
-    return start + (compact.includes('.') ? parseGoDuration(compact) : parseDuration(compact))
-  } catch {
-    return undefined
-  }
+  const length = readTypedDuration(text)
+  return length === undefined ? undefined : start + length
 }
 
 /** Returns the preset for a duration, or else its text. It is rounded to minutes, because the server moves the start of a silence a little. */

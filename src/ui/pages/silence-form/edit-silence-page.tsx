@@ -55,7 +55,11 @@ function EditSilence({
     draftFromSilence(silence, { now: clock.now(), zone: settings.timeZone.value }, plannedLength)
   /** The last version of the silence that the user has seen. */
   const [known, setKnown] = useState(initial)
-  const [initialDraft] = useState(() => toDraft(initial))
+  // Whoever recreates a silence is its creator.
+  const [initialDraft] = useState(() => ({
+    ...toDraft(initial),
+    ...(initial.status.state === 'expired' && { creator: settings.creator.value }),
+  }))
   const draftState = useDraft(initialDraft, [`silence ${initial.id} ${initial.updatedAt}`], known.id)
   const { data: latest = known, error, refetch } = useLatestSilence(known.id)
   const isRecreated = known.status.state === 'expired'

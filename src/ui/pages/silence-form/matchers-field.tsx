@@ -1,16 +1,14 @@
 // Edits the matchers of a silence, and shows how many alerts each matcher matches by itself.
 
 import { t } from '@lingui/core/macro'
-import { type Ref, useMemo } from 'react'
+import type { Ref } from 'react'
 import type { Matcher } from '../../../model/matchers/matcher.ts'
-import { useAllGroups } from '../../api/queries.ts'
+import { matcherText } from '../../../model/matchers/typed-matchers.ts'
 import { Button } from '../../components/button/button.tsx'
 import { FieldError } from '../../components/field/field-error.tsx'
 import { FieldGroup } from '../../components/field/field-group.tsx'
 import { FilterBar, type FilterBarHandle } from '../../components/filter-bar/filter-bar.tsx'
 import { type Chip, chipOf } from '../../filter/chip.ts'
-import { correctMatcher } from '../../filter/correct-matcher.ts'
-import { LabelVocabulary } from '../../filter/vocabulary.ts'
 import { useMediaQuery } from '../../use-media-query.ts'
 import classes from './matchers-field.module.css'
 import type { DraftState } from './use-draft.ts'
@@ -22,25 +20,19 @@ interface MatchersFieldProps {
 }
 
 /** One bar for the matchers of all silences of the draft, and one for each variant. */
-export function MatchersField({ draftState: { draft, preview, change }, error, ref }: MatchersFieldProps) {
+export function MatchersField({ draftState: { draft, preview, known, change }, error, ref }: MatchersFieldProps) {
   const { chips, variants } = draft
-  const counts = preview.countByMatcher
-  const { data } = useAllGroups()
-  const vocabulary = useMemo(() => new LabelVocabulary(() => (data?.alerts ?? []).map(({ labels }) => labels)), [data])
-  const corrections = useMemo(
-    () =>
-      [...counts].flatMap(([wrong, count]) => {
-        const right = count === 0 ? correctMatcher(wrong, vocabulary) : undefined
-        return right === undefined ? [] : [{ wrong, right }]
-      }),
-    [counts, vocabulary],
+  const { vocabulary, corrections, onType } = known
+  // That nothing fires now says nothing against a matcher for planned work.
+  const counts = new Map(
+    [...preview.countByMatcher].filter(([matcher, count]) => count > 0 || corrections.has(matcher)),
   )
   const correct = (wrong: Matcher, right: Matcher): void => {
     const replace = (some: readonly Chip[]) => some.map((chip) => (chip.matcher === wrong ? chipOf(right) : chip))
     change({ chips: replace(chips), variants: variants.map(replace) })
   }
   const maxChips = useMediaQuery('(max-width: 900px)') ? 2 : 7
-  const ofEachBar = { vocabulary, counts, maxChips: variants.length > 0 ? 1 : maxChips, addsOnBlur: true }
+  const ofEachBar = { vocabulary, onType, counts, maxChips: variants.length > 0 ? 1 : maxChips, addsOnBlur: true }
   return (
     <FieldGroup label={t`Matchers`}>
       <FilterBar
@@ -68,9 +60,9 @@ export function MatchersField({ draftState: { draft, preview, change }, error, r
           />
         ))}
       </div>
-      {corrections.map(({ wrong, right }) => (
+      {[...corrections].map(([wrong, right]) => (
         <p key={String(wrong)} className={classes.note}>
-          <Button onClick={() => correct(wrong, right)}>{t`Did you mean ${String(right)}?`}</Button>
+          <Button onClick={() => correct(wrong, right)}>{t`Did you mean ${matcherText(right)}?`}</Button>
         </p>
       ))}
       <FieldError text={error} />

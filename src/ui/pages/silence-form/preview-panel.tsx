@@ -1,29 +1,44 @@
-// Shows which alerts the silence would suppress now, and a warning when the user probably does not intend this.
+// Shows which alerts the silence would suppress now, which it would have covered in the past, and a warning when the user probably does not intend this.
 
 import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import { useQueryClient } from '@tanstack/react-query'
+import { useMemo } from 'react'
+import type { WirePastAlerts } from '../../../features/history/schema.ts'
 import { useAllGroups } from '../../api/queries.ts'
-import { AlertSummaryList } from '../../components/alert-summary-list/alert-summary-list.tsx'
+import {
+  AlertSummaryList,
+  type AlertSummaryListProps,
+} from '../../components/alert-summary-list/alert-summary-list.tsx'
 import { Button } from '../../components/button/button.tsx'
 import { ShortTime } from '../../components/time/times.tsx'
-import { type Preview, previewText } from './preview.ts'
+import { useServices } from '../../services.tsx'
+import { type Preview, pastText, previewText } from './preview.ts'
 import classes from './preview-panel.module.css'
 
 interface PreviewPanelProps {
   readonly warning: string | undefined
   readonly preview: Preview
+  readonly past: WirePastAlerts | undefined
 }
 
-export function PreviewPanel({ warning, preview }: PreviewPanelProps) {
+export function PreviewPanel({ warning, preview, past }: PreviewPanelProps) {
+  const { clock } = useServices()
   const queries = useQueryClient()
   const { data, isFetching } = useAllGroups()
+  const ended = useMemo(() => {
+    const firing = new Set(preview.matching.map(({ fingerprint }) => fingerprint))
+    return (past?.alerts ?? []).flatMap((alert) =>
+      firing.has(alert.fingerprint) ? [] : { ...alert, startsAt: alert.lastAt },
+    )
+  }, [past, preview])
   return (
     <section className={classes.panel} aria-label={t`Preview`}>
       <div role="status">
         <p className={classes.text}>
           {preview.sets.length > 0 ? previewText(preview) : t`Enter a matcher to see which alerts it silences.`}
         </p>
+        {past !== undefined && <p className={classes.past}>{pastText(past, clock.now())}</p>}
         {warning !== undefined && <p className={classes.warning}>{warning}</p>}
       </div>
       {data !== undefined && (
@@ -38,16 +53,26 @@ export function PreviewPanel({ warning, preview }: PreviewPanelProps) {
           >{t`Refresh`}</Button>
         </p>
       )}
-      {preview.matching.length > 0 && (
-        <section
-          className={classes.alerts}
-          aria-label={t`Alerts that it silences`}
-          // A list that scrolls must be reachable with the keyboard.
-          tabIndex={preview.matching.length > 6 ? 0 : undefined}
-        >
-          <AlertSummaryList alerts={preview.matching} extra={preview.extra} />
-        </section>
-      )}
+      <Alerts heading={t`Alerts that lose their silence`} alerts={preview.released} />
+      <Alerts heading={t`Alerts that it silences`} alerts={preview.matching} extra={preview.extra} />
+      <Alerts heading={t`Past alerts that it matches`} alerts={ended} isPast />
     </section>
+  )
+}
+
+function Alerts({ heading, ...list }: AlertSummaryListProps & { readonly heading: string }) {
+  if (list.alerts.length === 0) return null
+  return (
+    <>
+      <h2 className={classes.heading}>{heading}</h2>
+      <section
+        className={classes.alerts}
+        aria-label={heading}
+        // A list that scrolls must be reachable with the keyboard.
+        tabIndex={list.alerts.length > 3 ? 0 : undefined}
+      >
+        <AlertSummaryList {...list} />
+      </section>
+    </>
   )
 }

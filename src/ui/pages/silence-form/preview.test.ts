@@ -43,8 +43,8 @@ test.each<[string, string, RegExp | undefined]>([
     'Silences all 10 firing alerts, 2 of them critical. Already silenced: 1.',
     /all firing/,
   ],
-  ['alertname="Dsik"', 'Matches none of the 10 firing alerts.', /No firing alert matches alertname="Dsik"/],
-  ['{alertname="Odd",severity="critical"}', 'Matches none of the 10 firing alerts.', /no alert matches all of them/],
+  ['alertname="Dsik"', 'Nothing that it matches fires now.', undefined],
+  ['{alertname="Odd",severity="critical"}', 'Nothing that it matches fires now.', undefined],
   ['constructor=~".*c.*"', 'Silences 1 of 10 firing alerts.', undefined],
 ])('%s', (matchers, text, warning) => {
   const preview = previewFor(matchers)
@@ -55,7 +55,7 @@ test.each<[string, string, RegExp | undefined]>([
 
 test('without firing alerts', () => {
   expect(previewFor('a="b"', [])).toMatchObject({
-    text: 'No alerts are firing. The silence will apply to future alerts.',
+    text: 'Nothing that it matches fires now.',
     warning: undefined,
   })
 })

@@ -3,7 +3,10 @@
 
 import { plural, t } from '@lingui/core/macro'
 import type { WireAlert } from '../../../api/v2/schema.ts'
+import type { WirePastAlerts } from '../../../features/history/schema.ts'
 import type { Matcher } from '../../../model/matchers/matcher.ts'
+import { matcherText } from '../../../model/matchers/typed-matchers.ts'
+import { day, type Instant } from '../../../model/time/instant.ts'
 import { severityOf, severityRank } from '../../alerts/severity.ts'
 import { matchesAll } from '../../filter/labels.ts'
 import { formatList } from '../../i18n/formats.ts'
@@ -16,6 +19,8 @@ export interface Preview {
   readonly matching: readonly WireAlert[]
   /** Those of them that the user has not chosen. */
   readonly extra: ReadonlySet<WireAlert>
+  /** The alerts that only the edited silence suppresses, and that it would no longer match. */
+  readonly released: readonly WireAlert[]
   /** Number of all firing alerts. */
   readonly total: number
   readonly critical: number
@@ -48,6 +53,12 @@ export function createPreview(
     sets,
     matching: [...new Set([...extra, ...matching])],
     extra,
+    released: alerts.filter(
+      ({ labels, status: { silencedBy } }) =>
+        silencedBy.join() === editedId &&
+        silencedBy.length > 0 &&
+        !sets.some((matchers) => matchesAll(matchers, labels)),
+    ),
     total: alerts.length,
     critical: matching.filter(({ labels }) => severityOf(labels) === 'critical').length,
     alreadySilenced: matching.filter(({ status }) => status.silencedBy.some((id) => id !== editedId)).length,
@@ -57,13 +68,24 @@ export function createPreview(
 
 /** Describes the effect of the silence, as in `Silences 12 of 42 firing alerts, 3 of them critical.` */
 export function previewText({ matching, total, critical, alreadySilenced }: Preview): string {
-  if (total === 0) return t`No alerts are firing. The silence will apply to future alerts.`
   const count = matching.length
   const firing = plural(total, { one: '# firing alert', other: '# firing alerts' })
-  if (count === 0) return t`Matches none of the ${firing}.`
+  if (count === 0) return t`Nothing that it matches fires now.`
   const scope = count === total ? t`all ${firing}` : t`${count} of ${firing}`
   const effect = critical === 0 ? t`Silences ${scope}.` : t`Silences ${scope}, ${criticalText(critical, count)}.`
   return alreadySilenced === 0 ? effect : t`${effect} Already silenced: ${alreadySilenced}.`
+}
+
+/** Describes what the silence would have covered, as in `In the last 30 days: 14 alerts of 3 rules, sent to team-db.` */
+export function pastText({ from, count, rules, isPartial, receivers }: WirePastAlerts, now: Instant): string {
+  const days = Math.max(1, Math.round((now - (from === undefined ? now : Date.parse(from))) / day))
+  const period = plural(days, { one: 'In the last day', other: 'In the last # days' })
+  if (count === 0) return isPartial ? '' : t`${period}: no such alert.`
+  const alerts = isPartial ? t`at least ${alertCountText(count)}` : alertCountText(count)
+  const kinds = plural(rules, { one: '# rule', other: '# rules' })
+  return receivers.length === 0
+    ? t`${period}: ${alerts} of ${kinds}.`
+    : t`${period}: ${alerts} of ${kinds}, sent to ${formatList(receivers, 'conjunction')}.`
 }
 
 /** The page warns about a silence that matches at least `minBroadCount` alerts and more than `minBroadShare` of all firing alerts. */
@@ -71,16 +93,13 @@ const minBroadCount = 5
 const minBroadShare = 1 / 3
 
 /** Returns a warning when the silence probably suppresses more or fewer alerts than the user intends. */
-export function previewWarning(preview: Preview): string | undefined {
-  const { sets, matching, total, countByMatcher } = preview
+export function previewWarning(preview: Preview, misspelled: readonly Matcher[] = []): string | undefined {
+  const { sets, matching, total, released } = preview
   if (sets.length === 0) return undefined
   if (matchesEverything(preview)) return t`Matches every alert, including future ones. No notifications would be sent.`
-  if (total === 0) return undefined
-  if (matching.length === 0) {
-    const unmatched = [...countByMatcher].flatMap(([matcher, count]) => (count === 0 ? [matcher] : []))
-    if (unmatched.length === 0) return t`Each matcher matches some alerts, but no alert matches all of them.`
-    return t`No firing alert matches ${formatList(unmatched.map(String), 'disjunction')}. Check the spelling.`
-  }
+  if (misspelled.length > 0) return t`Check the spelling of ${formatList(misspelled.map(matcherText), 'conjunction')}.`
+  if (released.length > 0)
+    return plural(released.length, { one: '# alert loses its silence.', other: '# alerts lose their silence.' })
   if (total > 1 && matching.length === total) return t`These are all firing alerts. Add a matcher to silence fewer.`
   if (matching.length >= minBroadCount && matching.length > total * minBroadShare)
     return t`These are ${Math.round((matching.length / total) * 100)} % of all firing alerts. Add a matcher to silence fewer.`

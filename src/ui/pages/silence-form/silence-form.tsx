@@ -11,7 +11,7 @@ import { chipSetsOf, postableFromDraft, type SilenceDraft, validateDraft } from 
 import { DraftForm } from './draft-form.tsx'
 import { durationText } from './duration-choice.ts'
 import { TimeFields } from './fields/time-fields.tsx'
-import { previewWarning, submitText } from './preview.ts'
+import { submitText } from './preview.ts'
 import type { DraftState } from './use-draft.ts'
 import { useRecount } from './use-recount.ts'
 import { useSaveSilence } from './use-save-silence.ts'
@@ -63,11 +63,15 @@ export function SilenceForm({ draftState, replaced, beforeSave, children }: Sile
       <DraftForm
         draftState={draftState}
         buttonText={submitText(preview, { isUpdate: replaced !== undefined, when }).button}
-        warning={previewWarning(preview)}
         onSave={onSave}
         onCancel={onCancel}
         renderTimes={(errors) => (
-          <TimeFields draftState={draftState} errors={errors} hasStart={replaced?.status.state !== 'active'} />
+          <TimeFields
+            draftState={draftState}
+            errors={errors}
+            hasStart={replaced?.status.state !== 'active'}
+            isNew={replaced === undefined}
+          />
         )}
       />
     </>

@@ -1,6 +1,8 @@
 // The state of the silence form: the draft, its validation, and its preview.
 
 import { useMemo } from 'react'
+import type { WirePastAlerts } from '../../../features/history/schema.ts'
+import { usePastAlerts } from '../../api/past-queries.ts'
 import { useAllGroups } from '../../api/queries.ts'
 import { useNow } from '../../components/time/times.tsx'
 import { type Chip, matchersOf, parseFilters } from '../../filter/chip.ts'
@@ -9,12 +11,18 @@ import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import { chipSetsOf, type SilenceDraft, type ValidatedDraft, validateDraft } from './draft.ts'
 import { createPreview, type Preview } from './preview.ts'
+import { type KnownLabels, useKnownLabels } from './use-known-labels.ts'
 import { useStoredEdits } from './use-stored-edits.ts'
 
 export interface DraftState {
   readonly draft: SilenceDraft
   readonly validated: ValidatedDraft
   readonly preview: Preview
+  readonly known: KnownLabels
+  /** The alerts of the history that the silence would have covered. Undefined without a history, and for several silences. */
+  readonly past: WirePastAlerts | undefined
+  /** Whether the user has typed the name of the creator. Only then is it the user's own. */
+  readonly isCreatorTyped: boolean
   readonly change: (change: Partial<SilenceDraft>) => void
   /** Forgets the stored draft. */
   readonly discard: () => void
@@ -38,7 +46,12 @@ export function useDraft(initial: SilenceDraft, names: readonly string[], edited
     () => createPreview(chipSetsOf({ chips, variants }).map(matchersOf), data?.alerts ?? [], { editedId, chosen }),
     [chips, variants, chosen, data, editedId],
   )
+  const known = useKnownLabels(preview.sets)
+  const past = usePastAlerts((preview.sets.length === 1 && preview.sets[0]) || []).data
   return {
+    known,
+    past,
+    isCreatorTyped: edited.creator !== initial.creator,
     draft,
     validated: validateDraft(draft, { now, zone }),
     preview,

@@ -17,7 +17,7 @@ interface SaveOptions extends Submission {
 
 /** Returns a function that saves a silence. It rejects with an ApiError when the server has not saved the silence. */
 export function useSaveSilence(): (options: SaveOptions) => Promise<void> {
-  const { toasts, settings } = useServices()
+  const { toasts } = useServices()
   const { mutateAsync: setSilences } = useSetSilences()
   const { mutateAsync: changeSilences } = useChangeSilences()
   const { mutateAsync: submit } = useSubmitSilences()
@@ -25,7 +25,6 @@ export function useSaveSilence(): (options: SaveOptions) => Promise<void> {
   return async ({ replaced, doneText, ...submission }) => {
     const ids = await submit(submission)
     const [id = ''] = ids
-    settings.creator.set(submission.silences[0]?.createdBy ?? '')
     const undo = async (): Promise<void> => {
       try {
         // Restores the previous version. The request needs the new id, because the silence gets another id when its matchers change.

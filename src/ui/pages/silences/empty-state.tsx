@@ -6,14 +6,16 @@ import { Link } from '@tanstack/react-router'
 import { Button } from '../../components/button/button.tsx'
 import { silenceStateNames } from '../../i18n/terms.ts'
 import classes from './empty-state.module.css'
-import type { SilencesView } from './model/silences-view.ts'
+import { type SilenceState, type SilencesView, silenceStates } from './model/silences-view.ts'
 
 interface EmptyStateProps {
   readonly view: SilencesView
+  /** How many silences of each state the search finds. */
+  readonly counts: Readonly<Record<SilenceState, number>>
   readonly onChange: (change: Partial<SilencesView>) => void
 }
 
-export function EmptyState({ view, onChange }: EmptyStateProps) {
+export function EmptyState({ view, counts, onChange }: EmptyStateProps) {
   const { search, creator } = view
   const state = silenceStateNames[view.state]
   if (search !== '' || creator !== '') {
@@ -24,6 +26,17 @@ export function EmptyState({ view, onChange }: EmptyStateProps) {
           {search === '' && t`No ${state} silence was created by ${creator}.`}
           {search !== '' && creator !== '' && t`No ${state} silence matches “${search}” and was created by ${creator}.`}
         </p>
+        {silenceStates.map(
+          (other) =>
+            counts[other] > 0 && (
+              <p key={other}>
+                <Button
+                  variant="primary"
+                  onClick={() => onChange({ state: other })}
+                >{t`Show ${counts[other]} ${silenceStateNames[other]}`}</Button>
+              </p>
+            ),
+        )}
         <Button onClick={() => onChange({ search: '', creator: '' })}>{t`Clear the search`}</Button>
       </div>
     )

@@ -7,6 +7,7 @@ import { useAllGroups } from '../../api/queries.ts'
 import { AlertSummaryList } from '../../components/alert-summary-list/alert-summary-list.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import { SilenceNotFound } from '../../silences/silence-not-found.tsx'
+import { SuccessorLink } from '../../silences/successor-link.tsx'
 import { SilenceDetails } from './list/silence-details.tsx'
 import { TimeLeft } from './list/time-left.tsx'
 import { type SilenceItem, stateAt } from './model/silence-item.ts'
@@ -20,7 +21,13 @@ export function SilencePage() {
   const items = useSilenceItems()
   const item = items?.find(({ silence }) => silence.id === silenceId)
   if (items === undefined) return <PageTitle>{t`Silence`}</PageTitle>
-  if (item === undefined) return <SilenceNotFound />
+  if (item === undefined)
+    return (
+      <>
+        <SilenceNotFound />
+        <SuccessorLink id={silenceId} />
+      </>
+    )
   return <SilenceView item={item} />
 }
 
@@ -34,6 +41,7 @@ function SilenceView({ item }: { readonly item: SilenceItem }) {
   return (
     <>
       <PageTitle>{titles[state]}</PageTitle>
+      {state === 'expired' && <SuccessorLink id={id} />}
       <div className={classes.summary}>
         <TimeLeft item={item} />
         <Link to="/silences" search={state === 'active' ? {} : { state: [state] }}>{t`All silences`}</Link>

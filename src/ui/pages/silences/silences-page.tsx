@@ -3,15 +3,15 @@
 import { t } from '@lingui/core/macro'
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useDeferredValue, useMemo, useRef, useState } from 'react'
-import { useSilences } from '../../api/queries.ts'
+import { useAllGroups, useSilences } from '../../api/queries.ts'
 import { Button } from '../../components/button/button.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import { SelectionBar } from '../../components/selection-bar/selection-bar.tsx'
 import { useShortcuts } from '../../components/shortcuts/use-shortcuts.ts'
 import type { SearchParams } from '../../url-search.ts'
 import { EmptyState } from './empty-state.tsx'
+import { ExtendMenu } from './list/extend-menu.tsx'
 import { SilenceList } from './list/silence-list.tsx'
-import { extensions, extensionText } from './model/extension.ts'
 import { countByCreator, findSilences } from './model/silence-item.ts'
 import { readSilencesView, type SilencesView, writeSilencesView } from './model/silences-view.ts'
 import { useSilenceActions } from './model/use-silence-actions.ts'
@@ -26,11 +26,12 @@ export function SilencesPage() {
   const items = useSilenceItems()
   const now = useStateTime(items)
   const alertCounts = useAlertCounts()
+  const alerts = useAllGroups().data?.alerts
   const search = useDeferredValue(view.search)
   const { state, creator, order } = view
   const found = useMemo(
-    () => findSilences(items ?? [], { state, creator, order, search, now, alertCounts }),
-    [items, state, creator, order, search, now, alertCounts],
+    () => findSilences(items ?? [], { state, creator, order, search, now, alertCounts, alerts }),
+    [items, state, creator, order, search, now, alertCounts, alerts],
   )
   const creators = useMemo(() => countByCreator(items ?? []), [items])
   const [selectedIds, setSelectedIds] = useState<ReadonlySet<string>>(new Set())
@@ -67,7 +68,9 @@ export function SilencesPage() {
       {items === undefined && (
         <p className="quiet">{error === null ? t`Loading silences…` : t`The silences could not be loaded yet.`}</p>
       )}
-      {items !== undefined && found.items.length === 0 && <EmptyState view={view} onChange={change} />}
+      {items !== undefined && found.items.length === 0 && (
+        <EmptyState view={view} counts={found.counts} onChange={change} />
+      )}
       <SilenceList
         items={found.items}
         state={state}
@@ -85,12 +88,12 @@ export function SilencesPage() {
       >
         {state !== 'expired' && (
           <>
-            {extensions.map((extension) => (
-              <Button
-                key={extension}
-                onClick={() => void actions.extend(selected, extension).then(clearSelection)}
-              >{t`Extend ${extensionText[extension]}`}</Button>
-            ))}
+            <ExtendMenu
+              items={selected}
+              label={t`Extend`}
+              variant="secondary"
+              onExtend={(extension) => void actions.extend(selected, extension).then(clearSelection)}
+            />
             <Button
               onClick={() => void actions.expire(selected).then(clearSelection)}
             >{t`Expire ${selected.length}`}</Button>

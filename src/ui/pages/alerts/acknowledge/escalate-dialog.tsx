@@ -20,6 +20,8 @@ export interface EscalationOffer {
   readonly onRequest: readonly string[]
   /** Without a login. By default, the last name used in this browser. */
   readonly suggestedName?: string
+  /** What stands for an empty name. Without it, a name is required. */
+  readonly unnamed?: string
 }
 
 const listed = (names: readonly string[]): string => [...new Set(names)].join(', ')
@@ -28,6 +30,7 @@ export function EscalateDialog({
   alerts,
   onRequest: offered,
   suggestedName,
+  unnamed = '',
   onClose,
 }: EscalationOffer & { readonly onClose: () => void }) {
   const { client, queries, settings, toasts } = useServices()
@@ -35,7 +38,7 @@ export function EscalateDialog({
   const [name, setName] = useState(suggestedName ?? settings.creator.value)
   // A live update must not change whom the button pages after the person has read it.
   const [onRequest] = useState(offered)
-  const createdBy = identityName ?? name.trim()
+  const createdBy = identityName ?? (name.trim() || unnamed)
   const { mutate, error, isPending } = useMutation({
     mutationFn: () =>
       client.request<readonly WireRequestedStep[]>('api/tocsin/v1/escalations', {
@@ -45,7 +48,7 @@ export function EscalateDialog({
     onSuccess(steps) {
       const receivers = listed(steps.flatMap(({ receiver, alsoDue = [] }) => [receiver, ...alsoDue]))
       toasts.done(t`Escalated to ${receivers}.`)
-      if (createdBy !== suggestedName) settings.creator.set(createdBy)
+      if (identityName === undefined) settings.creator.set(name.trim())
       onClose()
     },
     onSettled() {
@@ -73,7 +76,7 @@ export function EscalateDialog({
       onClose={onClose}
     >
       {identityName === undefined && (
-        <TextField label={t`Your name`} value={name} onChange={setName} autoFocus={name === ''} />
+        <TextField label={t`Your name`} value={name} onChange={setName} autoFocus={createdBy === ''} />
       )}
       <FieldError text={failure ?? undefined} />
     </DialogForm>

@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import { type ReactNode, Suspense, useState } from 'react'
-import { Button } from '../../../components/button/button.tsx'
+import { Button, type ButtonVariant } from '../../../components/button/button.tsx'
 import { lazyPart } from '../../../loading/lazy-part.ts'
 import type { EscalationOffer } from './escalate-dialog.tsx'
 
@@ -27,11 +27,14 @@ export function useEscalate(offer: EscalationOffer): {
 }
 
 /** Must not stand in a form, which the dialog's own form would submit too. */
-export function EscalateButton(offer: EscalationOffer) {
+export function EscalateButton({
+  variant = 'secondary',
+  ...offer
+}: EscalationOffer & { readonly variant?: ButtonVariant }) {
   const { escalate, dialog } = useEscalate(offer)
   return (
     <>
-      {escalate && <Button onClick={escalate}>{t`Escalate now`}</Button>}
+      {escalate && <Button variant={variant} onClick={escalate}>{t`Escalate now`}</Button>}
       {dialog}
     </>
   )

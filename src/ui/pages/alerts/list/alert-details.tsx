@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
 import type { WireAlert } from '../../../../api/v2/schema.ts'
+import { matcherText } from '../../../../model/matchers/typed-matchers.ts'
 import { externalLinks } from '../../../alerts/external-links.ts'
 import { LabelButtons } from '../../../alerts/label-buttons.tsx'
 import { type LabelStyles, labelHref } from '../../../alerts/label-styles.ts'
@@ -17,6 +18,7 @@ import { SafeLink } from '../../../components/text/safe-link.tsx'
 import { Age, ExactTime } from '../../../components/time/times.tsx'
 import { alertSearch, silenceSearch } from '../../../filter/alert-links.ts'
 import { labelOf } from '../../../filter/labels.ts'
+import { fromWireMatcher } from '../../../silences/wire-silence.ts'
 import { formatUrlSearch } from '../../../url-search.ts'
 import { AcknowledgementButtons, AcknowledgementNote } from '../acknowledge/acknowledgement.tsx'
 import { StateBadge } from '../state-badge.tsx'
@@ -118,6 +120,7 @@ function Suppression({ alert, mutedBy }: Pick<AlertDetailsProps, 'alert' | 'mute
   )
 }
 
+/** The explanation below has the creator, the comment and the end. */
 function SilencedBy({ id }: { readonly id: string }) {
   const { data } = useSilences()
   const silence = data?.find((silence) => silence.id === id)
@@ -126,17 +129,9 @@ function SilencedBy({ id }: { readonly id: string }) {
       <Trans>
         <StateBadge state="silenced" /> by{' '}
         <Link to="/silences/$silenceId" params={{ silenceId: id }}>
-          {silence?.comment || id}
+          {silence?.matchers.map(fromWireMatcher).map(matcherText).join(', ') ?? id}
         </Link>
       </Trans>
-      {silence !== undefined && (
-        <>
-          {' '}
-          <Trans>
-            ({silence.createdBy}), until <ExactTime at={silence.endsAt} />
-          </Trans>
-        </>
-      )}
     </li>
   )
 }

@@ -1,6 +1,7 @@
 // One line in the list of alerts. A click on the line shows the details of the alert below it.
 
 import { t } from '@lingui/core/macro'
+import { Trans } from '@lingui/react/macro'
 import { memo, type ReactNode, Suspense, useEffect, useRef } from 'react'
 import type { WireAcknowledgement } from '../../../../features/acknowledgements/schema.ts'
 import type { WireEscalation } from '../../../../features/escalation/schema.ts'
@@ -8,10 +9,11 @@ import type { Instant } from '../../../../model/time/instant.ts'
 import { runbookHref } from '../../../alerts/external-links.ts'
 import { LineLabels } from '../../../alerts/line-labels.tsx'
 import { severityText } from '../../../alerts/severity.ts'
+import { useSilences } from '../../../api/queries.ts'
 import type { PickLabel } from '../../../components/labels/label-button.tsx'
 import { safeHref } from '../../../components/text/safe-href.ts'
 import { SafeLink } from '../../../components/text/safe-link.tsx'
-import { Age, useNow } from '../../../components/time/times.tsx'
+import { Age, ShortTime, useNow } from '../../../components/time/times.tsx'
 import { silenceSearch } from '../../../filter/alert-links.ts'
 import { labelOf } from '../../../filter/labels.ts'
 import { lazyPart } from '../../../loading/lazy-part.ts'
@@ -74,7 +76,13 @@ export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
   const name = labelOf(labels, 'alertname')
   const { comparison } = props.facts
   const shown = comparison.labelsOf(alert)
-  const silence = <NewSilenceLink search={silenceSearch([alert])}>{t`Silence`}</NewSilenceLink>
+  const [silencedBy] = alert.status.silencedBy
+  const silence =
+    silencedBy === undefined ? (
+      <NewSilenceLink search={silenceSearch([alert])}>{t`Silence`}</NewSilenceLink>
+    ) : (
+      <a href={`#/silences/${silencedBy}`}>{t`Its silence`}</a>
+    )
   const isAcknowledgeable = props.mayAcknowledge && acknowledgement === undefined && !line.isRemoved
   const onRequest = (props.mayAcknowledge && props.escalation?.onRequest) || []
   const { escalate, dialog } = useEscalate({ alerts: { fingerprints: [fingerprint] }, onRequest })
@@ -88,6 +96,7 @@ export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
       className={classes.alert}
       data-severity={group.worst}
       data-removed={line.isRemoved}
+      data-suppressed={!line.entry.states.includes('active')}
       data-selected={isSelected}
       data-compact={layout.isCompact}
     >
@@ -123,9 +132,13 @@ export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
         />
         <span className={classes.age}>
           <Age at={alert.startsAt} />
-          {isNarrow && runbook}
-          {isNarrow && silence}
         </span>
+        {isNarrow && (
+          <span className={classes.touch}>
+            {runbook}
+            {silence}
+          </span>
+        )}
         {isNarrow ? (
           <Suspense fallback={<span />}>
             <LinkMenu {...links} onEscalate={escalate} />
@@ -184,8 +197,29 @@ function Badges({ line: { entry, isRemoved }, hasSeverity, addedAt, acknowledgem
         </span>
       )}
       {suppressed.map((state) => (
-        <StateBadge key={state} state={state} />
+        <span key={state}>
+          <StateBadge state={state} />
+          {state === 'silenced' && <SilencedUntil ids={entry.alert.status.silencedBy} />}
+        </span>
       ))}
+    </span>
+  )
+}
+
+/** Names the creator and the end of the silence that lasts longest. */
+function SilencedUntil({ ids }: { readonly ids: readonly string[] }) {
+  const { data = [] } = useSilences()
+  const [silence] = data
+    .filter(({ id }) => ids.includes(id))
+    .sort((a, b) => Date.parse(b.endsAt) - Date.parse(a.endsAt))
+  if (silence === undefined) return null
+  const { createdBy, comment, endsAt } = silence
+  return (
+    <span className="quiet" title={comment}>
+      {createdBy !== '' && ` ${t`by ${createdBy}`}`}{' '}
+      <Trans>
+        until <ShortTime at={endsAt} />
+      </Trans>
     </span>
   )
 }
@@ -203,8 +237,8 @@ function Links({
 }: LinksProps & Readonly<Record<'runbook' | 'silence', ReactNode>>) {
   return (
     <span className={classes.links}>
-      {runbook}
       {onAcknowledge !== undefined && <button type="button" onClick={onAcknowledge}>{t`Acknowledge`}</button>}
+      {runbook}
       {source !== undefined && <a href={source} target="_blank" rel="noopener noreferrer">{t`Source`}</a>}
       {silence}
     </span>

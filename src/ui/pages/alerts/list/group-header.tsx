@@ -58,7 +58,7 @@ export const GroupHeader = memo(function GroupHeader({
   const acknowledge = (): void =>
     onlyShown ? actions.acknowledge(onlyShown.map(({ fingerprint }) => fingerprint)) : actions.acknowledgeGroup(group)
   return (
-    <div className={classes.header} data-severity={worst}>
+    <div className={classes.header} data-severity={worst} data-lone={group.entries.length + group.more === 1}>
       <h2 className={classes.title}>
         {labels.length === 0 && <strong>{t`All alerts`}</strong>}
         <LabelButtons labels={labels} styles={styles} onPick={actions.pickLabel} variant="title" />
@@ -94,7 +94,7 @@ export const GroupHeader = memo(function GroupHeader({
       <div className={classes.deliveries}>
         {routed.length === 0 && <Receivers names={receivers} />}
         {routed.map((each) => (
-          <Delivery key={each.id} group={each} isOnly={routed.length === 1} />
+          <Delivery key={each.id} group={each} isOnly={routed.length === 1} facts={facts} />
         ))}
         {facts.escalation && <NextStepBadge {...facts.escalation} />}
       </div>
@@ -103,11 +103,19 @@ export const GroupHeader = memo(function GroupHeader({
 })
 
 /** The receiver of one group of the server, with the results of its notifications. */
-function Delivery({ group, isOnly }: { readonly group: WireGroup; readonly isOnly: boolean }) {
+function Delivery({
+  group,
+  isOnly,
+  facts,
+}: {
+  readonly group: WireGroup
+  readonly isOnly: boolean
+  readonly facts: GroupFacts
+}) {
   return (
     <div className={classes.delivery}>
       <Receivers names={[group.receiver]}>
-        <span className="quiet">
+        <span className={`quiet ${classes.detail}`}>
           {` (${integrationsText(group.integrations)}) · `}
           {/* A plain link renders faster than the router's, which matters while the list scrolls. */}
           <a
@@ -122,6 +130,7 @@ function Delivery({ group, isOnly }: { readonly group: WireGroup; readonly isOnl
         <Failure
           key={integrationLabel(integration)}
           integration={integration}
+          isFirst={facts.firstFailures.has(integration)}
           receiver={isOnly ? undefined : group.receiver}
         />
       ))}
@@ -180,7 +189,7 @@ function NotificationStatus({ group }: { readonly group: WireGroup }) {
         >{t`${awaited} notifies first`}</span>
       )}
       {nextNotification !== undefined && (
-        <span className="quiet" title={t`The next notification, if no alert of this group changes`}>
+        <span className={`quiet ${classes.detail}`} title={t`The next notification, if no alert of this group changes`}>
           <Trans>
             next in <Countdown at={nextNotification} />
           </Trans>
@@ -197,16 +206,19 @@ function senderText(name: string | undefined): string {
 
 interface FailureProps {
   readonly integration: WireIntegrationResult
+  /** Whether to spell out the error. Otherwise a group above has it. */
+  readonly isFirst: boolean
   /** Undefined if the header has only one. */
   readonly receiver: string | undefined
 }
 
 /** The error of an integration whose last notification was not delivered. */
-function Failure({ integration, receiver }: FailureProps) {
+function Failure({ integration, isFirst, receiver }: FailureProps) {
   const { last } = integration
   if (last === undefined || last.result === 'sent') return null
   const name = integrationLabel(integration)
   const { at, error } = last
+  if (!isFirst) return <span className={classes.failed} title={error}>{t`${name} is failing`}</span>
   return (
     <span className={classes.failure}>
       {receiver !== undefined && `${receiver}: `}

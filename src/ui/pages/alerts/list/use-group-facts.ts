@@ -1,10 +1,13 @@
 // What the header of a group says on behalf of its lines.
 
 import { useMemo } from 'react'
+import type { WireIntegrationResult } from '../../../../api/tocsin/schema.ts'
 import type { WireAlert } from '../../../../api/v2/schema.ts'
 import type { WireEscalation } from '../../../../features/escalation/schema.ts'
+import { integrationLabel } from '../../../../model/integration-name.ts'
 import { type AlertComparison, compareAlerts } from '../../../alerts/alert-comparison.ts'
 import { cached } from '../../../cached.ts'
+import { useMediaQuery } from '../../../use-media-query.ts'
 import { sharedEscalation, useEscalations } from '../acknowledge/next-step.tsx'
 import { useAcknowledgements } from '../acknowledge/use-acknowledgements.ts'
 import type { Row } from '../view-model/rows.ts'
@@ -19,6 +22,8 @@ export interface GroupFacts {
   readonly isUnacknowledged: boolean
   /** The escalation of all those alerts. Undefined if they have none, or different ones. */
   readonly escalation: WireEscalation | undefined
+  /** The integrations whose failure this group spells out, because it is their first group. */
+  readonly firstFailures: ReadonlySet<WireIntegrationResult>
 }
 
 /** Returns a function that finds the facts of a group when it is first drawn. They are kept until `rows` changes. */
@@ -29,6 +34,8 @@ export function useGroupFacts(
 ): (group: StableGroup) => GroupFacts {
   const acknowledgements = useAcknowledgements()
   const escalations = useEscalations()
+  const isWide = useMediaQuery('(min-width: 1400px)')
+  const firstFailures = useMemo(() => findFirstFailures(rows), [rows])
   // biome-ignore lint/correctness/useExhaustiveDependencies: the cache must not keep the groups of earlier rows
   return useMemo(
     () =>
@@ -39,12 +46,28 @@ export function useGroupFacts(
           onlyShown: more === 0 && shown.length < firing.length ? shown : undefined,
           comparison: compareAlerts(
             entries.map(({ entry }) => entry.alert),
-            { title, columns, hidden, isPartial: more > 0, ...(!isNarrow && { lineLength: 64 }) },
+            { title, columns, hidden, isPartial: more > 0, ...(!isNarrow && { lineLength: isWide ? 76 : 64 }) },
           ),
+          firstFailures,
           isUnacknowledged: open.length + more > 0,
           escalation: sharedEscalation(open.map((each) => escalations?.get(each))),
         }
       }),
-    [rows, isNarrow, columns, hidden, acknowledgements, escalations],
+    [rows, isNarrow, isWide, columns, hidden, acknowledgements, escalations],
   )
+}
+
+function findFirstFailures(rows: readonly Row[]): ReadonlySet<WireIntegrationResult> {
+  const byTarget = new Map<string, WireIntegrationResult>()
+  for (const { receiver, integrations } of rows.flatMap((row) =>
+    row.kind === 'group' ? row.group.group.routed : [],
+  )) {
+    for (const integration of integrations) {
+      const { last } = integration
+      if (last === undefined || last.result === 'sent') continue
+      const key = `${receiver} ${integrationLabel(integration)}`
+      if (!byTarget.has(key)) byTarget.set(key, integration)
+    }
+  }
+  return new Set(byTarget.values())
 }

@@ -101,7 +101,7 @@ test.each<[AlertSortOrder, string[]]>([
   ['severity', ['B', 'young critical', 'A', 'old critical', 'young warning', 'C', 'old other']],
   ['newest', ['B', 'young critical', 'A', 'young warning', 'old critical', 'C', 'old other']],
   ['oldest', ['C', 'old other', 'A', 'old critical', 'young warning', 'B', 'young critical']],
-  ['name', ['A', 'young warning', 'old critical', 'B', 'young critical', 'C', 'old other']],
+  ['name', ['A', 'old critical', 'young warning', 'B', 'young critical', 'C', 'old other']],
 ])('sorts by %s', (order, expected) => {
   const shown = groupAndSort(entriesOf(alerts, mixed), { groupBy: undefined, order })
   expect(shown.flatMap(({ id, entries }) => [id, ...entries.map(({ alert }) => alert.fingerprint)])).toEqual(expected)

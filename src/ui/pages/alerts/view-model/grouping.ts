@@ -2,7 +2,7 @@
 
 import type { WireGroup } from '../../../../api/tocsin/schema.ts'
 import type { WireAlertWindow, WireGroupWindow } from '../../../../api/tocsin/window/window-schema.ts'
-import type { Instant } from '../../../../model/time/instant.ts'
+import { type Instant, second } from '../../../../model/time/instant.ts'
 import { type Severity, severities, severityRank } from '../../../alerts/severity.ts'
 import { type Labels, labelOf } from '../../../filter/labels.ts'
 import type { AlertSortOrder } from '../alerts-view.ts'
@@ -124,26 +124,45 @@ function entryComparator(order: AlertSortOrder): (a: AlertEntry, b: AlertEntry) 
     case 'newest':
       return newestFirst
     case 'oldest':
-      return (a, b) => a.startsAt - b.startsAt || byFingerprint(a, b)
+      return (a, b) => secondOf(a) - secondOf(b) || byLabels(a, b)
     case 'name':
-      // Keeps the server's order: by job, instance, and the other labels.
-      return () => 0
+      return byLabels
     default:
       return order satisfies never
   }
 }
 
 function newestFirst(a: AlertEntry, b: AlertEntry): number {
-  return b.startsAt - a.startsAt || byFingerprint(a, b)
+  return secondOf(b) - secondOf(a) || byLabels(a, b)
 }
 
-/** Sorts otherwise equal entries by fingerprint, so their order is the same in each response. */
-function byFingerprint(a: AlertEntry, b: AlertEntry): number {
-  return a.alert.fingerprint < b.alert.fingerprint ? -1 : 1
+/** Alerts that have started in the same second look equally old. */
+function secondOf({ startsAt }: AlertEntry): number {
+  return Math.floor(startsAt / second)
+}
+
+function byLabels({ alert: a }: AlertEntry, { alert: b }: AlertEntry): number {
+  return compareText(keyOf(a.labels), keyOf(b.labels)) || compareText(a.fingerprint, b.fingerprint)
+}
+
+const keys = new WeakMap<Labels, string>()
+
+function keyOf(labels: Labels): string {
+  const known = keys.get(labels)
+  if (known !== undefined) return known
+  const first = ['alertname', 'job', 'instance'].map((name) => labelOf(labels, name))
+  const key = naturalKey([...first, ...Object.values(labels)].join('\0'))
+  keys.set(labels, key)
+  return key
+}
+
+/** Returns a text by which `db-2` comes before `db-10`. Intl.Collator would take too long for thousands of alerts. */
+function naturalKey(text: string): string {
+  return text.replace(/\d+/g, (digits) => digits.padStart(12, '0'))
 }
 
 function sortGroups(groups: readonly DisplayGroup[], order: AlertSortOrder): readonly DisplayGroup[] {
-  const keyed = groups.map((group) => ({ group, name: titleText(group.title), ...startRange(group) }))
+  const keyed = groups.map((group) => ({ group, name: naturalKey(titleText(group.title)), ...startRange(group) }))
   keyed.sort((a, b) => {
     const byName = compareText(a.name, b.name) || compareText(a.group.id, b.group.id)
     switch (order) {

@@ -6,11 +6,13 @@ import { Link } from '@tanstack/react-router'
 import { memo, useState } from 'react'
 import type { WireHistoryEntry } from '../../../../features/history/schema.ts'
 import { isMinor } from '../../../../model/labels/distinguishing-labels.ts'
+import { originOfKey } from '../../../../model/origin.ts'
 import { entryText } from '../../../alerts/entry-text.ts'
 import { severityOf } from '../../../alerts/severity.ts'
-import { useGroups, useSilences } from '../../../api/queries.ts'
+import { useGroups } from '../../../api/queries.ts'
 import { LabelButton, type PickLabel } from '../../../components/labels/label-button.tsx'
 import { formatExactTime, formatTimeOfDay } from '../../../components/time/format-time.ts'
+import { TextWithTimes } from '../../../components/time/text-with-times.tsx'
 import { ShortTime } from '../../../components/time/times.tsx'
 import { labelOf, sharedLabels, sortedLabels } from '../../../filter/labels.ts'
 import { alertCountText, moreText } from '../../../i18n/terms.ts'
@@ -90,7 +92,8 @@ function Sentence({ entry }: { readonly entry: WireHistoryEntry }) {
   const text = entryText(entry)
   const list = byNames.join(', ')
   const start = text.lastIndexOf(list)
-  if ((reason !== 'silenced' && reason !== 'inhibited') || list === '' || start < 0) return text
+  if ((reason !== 'silenced' && reason !== 'inhibited') || list === '' || start < 0)
+    return <TextWithTimes text={text} />
   return (
     <>
       {text.slice(0, start)}
@@ -110,11 +113,9 @@ function Sentence({ entry }: { readonly entry: WireHistoryEntry }) {
 }
 
 function SilenceLink({ id, name = id }: { readonly id: string; readonly name?: string }) {
-  const { data } = useSilences()
-  const comment = data?.find((silence) => silence.id === id)?.comment
   return (
     <Link to="/silences/$silenceId" params={{ silenceId: id }}>
-      {comment || name}
+      {name}
     </Link>
   )
 }
@@ -168,7 +169,7 @@ function Subject({ entry, isOpen, onToggle, onPickLabel }: HistoryEntryProps) {
   if (alerts.length === 0) {
     return groupKey === undefined ? null : (
       <Link className={classes.link} to="/history" search={{ group_key: [groupKey] }}>
-        {groupKey}
+        {groupText(groupKey)}
       </Link>
     )
   }
@@ -198,6 +199,12 @@ function Subject({ entry, isOpen, onToggle, onPickLabel }: HistoryEntryProps) {
       )}
     </>
   )
+}
+
+/** Returns the labels of a group, which its key has after the path of its route. */
+function groupText(groupKey: string): string {
+  const [, labels = ''] = /^.*\}:\{(.*)\}$/s.exec(originOfKey(groupKey).groupKey) ?? []
+  return labels || t`All alerts`
 }
 
 interface LabelsProps {

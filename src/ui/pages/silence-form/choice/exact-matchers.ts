@@ -2,8 +2,8 @@
 
 import { byImportance } from '../../../../model/labels/distinguishing-labels.ts'
 import type { Matcher } from '../../../../model/matchers/matcher.ts'
+import { matcherForValues } from '../../../../model/matchers/matcher-sets.ts'
 import { type Labels, labelOf, matchesAll } from '../../../filter/labels.ts'
-import { matcherForValues } from '../../../filter/matchers-for-labels.ts'
 import { matchesAbsent } from '../../../silences/wire-silence.ts'
 import { divideAlerts, isListed, type ValueLists } from './divide-alerts.ts'
 

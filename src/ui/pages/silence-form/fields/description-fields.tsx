@@ -42,12 +42,12 @@ export function DescriptionFields({ draft, errors, onChange, autoFocus, children
         />
       </div>
       {children}
+      <OptionsField options={options} onChange={(changed) => onChange({ annotations: [...others, ...changed] })} />
       <AnnotationsField
         annotations={others}
         onChange={(changed) => onChange({ annotations: [...changed, ...options] })}
         error={errors.annotations}
       />
-      <OptionsField options={options} onChange={(changed) => onChange({ annotations: [...others, ...changed] })} />
     </>
   )
 }

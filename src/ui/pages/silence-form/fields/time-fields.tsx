@@ -1,14 +1,17 @@
-// The fields for the end and the start of a silence. They use the browser's own date picker, which works well on a phone.
+// The fields for the start and the end of a silence. They use the browser's own date picker, which works well on a phone.
 
 import { t } from '@lingui/core/macro'
-import { useState } from 'react'
-import { hour } from '../../../../model/time/instant.ts'
+import { Link } from '@tanstack/react-router'
+import { useEffect, useRef, useState } from 'react'
+import { day, hour } from '../../../../model/time/instant.ts'
+import { Button, buttonClass } from '../../../components/button/button.tsx'
 import { ChoiceGroup } from '../../../components/field/choice-group.tsx'
 import { SelectField } from '../../../components/field/select-field.tsx'
 import { TextField } from '../../../components/field/text-field.tsx'
 import { formatDuration, formatShortTime } from '../../../components/time/format-time.ts'
-import { formatLocalDateTime } from '../../../components/time/local-date-time.ts'
+import { formatLocalDateTime, parseLocalDateTime } from '../../../components/time/local-date-time.ts'
 import { useNow } from '../../../components/time/times.tsx'
+import { formatFilters } from '../../../filter/chip.ts'
 import { useObservable } from '../../../observable.ts'
 import { useServices } from '../../../services.tsx'
 import type { DraftErrors } from '../draft.ts'
@@ -21,14 +24,20 @@ interface TimeFieldsProps {
   readonly errors: DraftErrors
   /** False for a silence that has begun. */
   readonly hasStart: boolean
+  /** Only a new silence can become a schedule. */
+  readonly isNew: boolean
 }
 
 /** The zone can be chosen as soon as there is a date to enter. */
-export function TimeFields({ draftState: { draft, validated, change }, errors, hasStart }: TimeFieldsProps) {
+export function TimeFields({ draftState: { draft, validated, change }, errors, hasStart, isNew }: TimeFieldsProps) {
   const zone = useObservable(useServices().settings.timeZone)
   const now = useNow()
   const { start, duration, inputZone } = draft
   const { end } = validated
+  const lastStart = useRef<number>(undefined)
+  useEffect(() => {
+    if (validated.errors.start === undefined) lastStart.current = validated.start
+  }, [validated])
   const choose = (id: string): void => {
     const preset = presets.find(({ choice }) => choiceId(choice) === id)
     change({
@@ -38,8 +47,65 @@ export function TimeFields({ draftState: { draft, validated, change }, errors, h
       },
     })
   }
+  const moveStart = (moved: string): void => {
+    // While a date is being typed, the start is incomplete. The length then counts from the last complete one.
+    const at = parseLocalDateTime(moved, inputZone)
+    if (
+      at !== undefined &&
+      lastStart.current !== undefined &&
+      duration.kind === 'until' &&
+      end !== undefined &&
+      end > lastStart.current
+    )
+      change({
+        start: moved,
+        duration: { kind: 'until', text: formatLocalDateTime(end + at - lastStart.current, inputZone) },
+      })
+    else change({ start: moved })
+  }
+  const nextDay = duration.kind === 'until' ? dayAfter(duration.text) : undefined
+  const isNextDayMeant =
+    errors.duration !== undefined &&
+    (parseLocalDateTime(nextDay ?? '', inputZone) ?? 0) > Math.max(validated.start, now)
+  const zoneField = <ZoneField value={inputZone} onChange={(inputZone) => change({ inputZone })} />
   return (
     <div className={classes.times}>
+      {hasStart && (
+        <div className={classes.start}>
+          <ChoiceGroup
+            label={t`Start`}
+            value={start === undefined ? 'now' : 'later'}
+            onChange={(when) =>
+              change({
+                start: when === 'now' ? undefined : formatLocalDateTime(Math.ceil(now / hour) * hour, inputZone),
+              })
+            }
+            choices={[
+              { value: 'now', text: t`now` },
+              { value: 'later', text: t`later` },
+            ]}
+          />
+          {isNew && draft.variants.length === 0 && (
+            <Link
+              className={buttonClass('text')}
+              to="/silences/schedules/new"
+              search={{ filter: formatFilters(draft.chips), comment: [draft.comment] }}
+            >{t`Repeat…`}</Link>
+          )}
+        </div>
+      )}
+      {start !== undefined && (
+        <div className={classes.dates}>
+          <TextField
+            label={t`Start time`}
+            type="datetime-local"
+            value={start}
+            onChange={moveStart}
+            error={errors.start}
+          />
+          {zoneField}
+        </div>
+      )}
       <ChoiceGroup
         label={t`Duration`}
         value={duration.kind === 'typed' ? null : choiceId(duration)}
@@ -58,55 +124,65 @@ export function TimeFields({ draftState: { draft, validated, change }, errors, h
           onChange={(text) => change({ duration: { kind: 'typed', text } })}
           error={duration.kind === 'until' ? undefined : errors.duration}
         />
-        {end !== undefined && end > now && (
-          <span className="quiet">{t`Ends ${formatShortTime(end, now, zone)}, in ${formatDuration(end - now)}`}</span>
+        {end !== undefined && end > Math.max(now, validated.start) && (
+          <span className="quiet">
+            {start === undefined
+              ? t`Ends ${formatShortTime(end, now, zone)}, in ${formatDuration(end - now)}`
+              : t`Ends ${formatShortTime(end, now, zone)}, after ${formatDuration(end - validated.start)}`}
+          </span>
         )}
       </div>
-      {hasStart && (
-        <div className={classes.start}>
-          <ChoiceGroup
-            label={t`Start`}
-            value={start === undefined ? 'now' : 'later'}
-            onChange={(when) =>
-              change({ start: when === 'now' ? undefined : formatLocalDateTime(now + hour, inputZone) })
-            }
-            choices={[
-              { value: 'now', text: t`now` },
-              { value: 'later', text: t`later` },
-            ]}
-          />
-        </div>
-      )}
-      {(start !== undefined || duration.kind === 'until') && (
+      {duration.kind === 'until' && (
         <div className={classes.dates}>
-          {start !== undefined && (
-            <TextField
-              label={t`Start time`}
-              type="datetime-local"
-              value={start}
-              onChange={(start) => change({ start })}
-              error={errors.start}
-            />
+          <TextField
+            label={t`End`}
+            type="datetime-local"
+            value={duration.text}
+            onChange={(text) => change({ duration: { kind: 'until', text } })}
+            error={errors.duration}
+          />
+          {start === undefined && zoneField}
+          {isNextDayMeant && nextDay !== undefined && (
+            <Button
+              onClick={() => change({ duration: { kind: 'until', text: nextDay } })}
+            >{t`End the next day`}</Button>
           )}
-          {duration.kind === 'until' && (
-            <TextField
-              label={t`End`}
-              type="datetime-local"
-              value={duration.text}
-              onChange={(text) => change({ duration: { kind: 'until', text } })}
-              error={errors.duration}
-            />
-          )}
-          <ZoneField value={inputZone} onChange={(inputZone) => change({ inputZone })} />
         </div>
       )}
     </div>
   )
 }
 
+/** Returns the same time of day on the next date. Both are values of `datetime-local` inputs. */
+function dayAfter(text: string): string | undefined {
+  const at = parseLocalDateTime(text, 'UTC')
+  return at === undefined ? undefined : formatLocalDateTime(at + day, 'UTC')
+}
+
+/** Chrome and Safari list zones by names that their cities no longer have. */
+const renamedZones: Readonly<Record<string, string>> = {
+  'Africa/Asmera': 'Africa/Asmara',
+  'America/Buenos_Aires': 'America/Argentina/Buenos_Aires',
+  'America/Godthab': 'America/Nuuk',
+  'Asia/Calcutta': 'Asia/Kolkata',
+  'Asia/Katmandu': 'Asia/Kathmandu',
+  'Asia/Rangoon': 'Asia/Yangon',
+  'Asia/Saigon': 'Asia/Ho_Chi_Minh',
+  'Atlantic/Faeroe': 'Atlantic/Faroe',
+  'Europe/Kiev': 'Europe/Kyiv',
+}
+
 function ZoneField(props: { readonly value: string; readonly onChange: (zone: string) => void }) {
   const [options] = useState(() =>
-    [...new Set(['local', 'UTC', ...Intl.supportedValuesOf('timeZone')])].map((value) => ({
+    [
+      ...new Set([
+        'local',
+        'UTC',
+        ...Intl.supportedValuesOf('timeZone')
+          .map((name) => renamedZones[name] ?? name)
+          .sort(),
+      ]),
+    ].map((value) => ({
       value,
       text: value === 'local' ? t`local time` : value,
     })),

@@ -5,10 +5,10 @@ import { Link } from '@tanstack/react-router'
 import { Button, buttonClass } from '../../../components/button/button.tsx'
 import { MenuButton, MenuItem } from '../../../components/menu/menu.tsx'
 import { useMaySilence } from '../../../identity/use-identity.ts'
-import { extensions, extensionText } from '../model/extension.ts'
 import type { SilenceItem } from '../model/silence-item.ts'
 import type { SilenceState } from '../model/silences-view.ts'
 import type { SilenceActions } from '../model/use-silence-actions.ts'
+import { ExtendItems, ExtendMenu } from './extend-menu.tsx'
 import classes from './line-actions.module.css'
 
 interface LineActionsProps {
@@ -24,20 +24,11 @@ export function LineActions({ item, state, actions }: LineActionsProps) {
   return (
     <span className={classes.actions}>
       {state !== 'expired' && (
-        <MenuButton
+        <ExtendMenu
+          items={[item]}
           label={t`Extend ${name}`}
-          button={
-            <>
-              {t`Extend`} {arrow}
-            </>
-          }
-        >
-          {extensions.map((extension) => (
-            <MenuItem key={extension} onAction={() => void actions.extend([item], extension)}>
-              {extensionText[extension]}
-            </MenuItem>
-          ))}
-        </MenuButton>
+          onExtend={(extension) => void actions.extend([item], extension)}
+        />
       )}
       <Link
         className={buttonClass('text')}
@@ -58,19 +49,14 @@ export function LineActions({ item, state, actions }: LineActionsProps) {
   )
 }
 
-const arrow = <span aria-hidden="true">▾</span>
-
 export function LineActionsMenu({ item, state, actions }: LineActionsProps) {
   if (!useMaySilence()) return <span className={classes.menu} />
   return (
     <span className={classes.menu}>
       <MenuButton label={t`Actions for ${item.matchers.join(', ')}`} button="⋯" variant="icon">
-        {state !== 'expired' &&
-          extensions.map((extension) => (
-            <MenuItem key={extension} onAction={() => void actions.extend([item], extension)}>
-              {t`Extend ${extensionText[extension]}`}
-            </MenuItem>
-          ))}
+        {state !== 'expired' && (
+          <ExtendItems items={[item]} onExtend={(extension) => void actions.extend([item], extension)} />
+        )}
         <MenuItem href={`#/silences/${item.silence.id}/edit`}>{state === 'expired' ? t`Recreate` : t`Edit`}</MenuItem>
         {state !== 'expired' && <MenuItem onAction={() => void actions.expire([item])}>{t`Expire`}</MenuItem>}
       </MenuButton>

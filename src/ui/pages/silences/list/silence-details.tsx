@@ -15,11 +15,11 @@ import { useMaySilence } from '../../../identity/use-identity.ts'
 import { ScheduleLink } from '../../../silences/schedule-link.tsx'
 import { SilenceComment } from '../../../silences/silence-comment.tsx'
 import { ownAnnotations } from '../../../silences/wire-silence.ts'
-import { extensions, extensionText } from '../model/extension.ts'
 import type { SilenceItem } from '../model/silence-item.ts'
 import type { SilenceState } from '../model/silences-view.ts'
 import type { SilenceActions } from '../model/use-silence-actions.ts'
 import { AlertCount } from './alert-count.tsx'
+import { ExtendMenu } from './extend-menu.tsx'
 import classes from './silence-details.module.css'
 
 interface SilenceDetailsProps {
@@ -84,23 +84,26 @@ export function SilenceDetails({ item, state, count, actions }: SilenceDetailsPr
       </FactList>
       <div className={classes.actions}>
         {maySilence && state !== 'expired' && (
-          <>
-            {extensions.map((extension) => (
-              <Button
-                key={extension}
-                onClick={() => void actions.extend([item], extension)}
-              >{t`Extend ${extensionText[extension]}`}</Button>
-            ))}
-            <Button onClick={() => void actions.expire([item])}>{t`Expire now`}</Button>
-          </>
+          <ExtendMenu
+            items={[item]}
+            label={t`Extend`}
+            variant="primary"
+            onExtend={(extension) => void actions.extend([item], extension)}
+          />
         )}
         {maySilence && (
           <Link className={buttonClass()} to="/silences/$silenceId/edit" params={{ silenceId: silence.id }}>
             {state === 'expired' ? t`Recreate` : t`Edit`}
           </Link>
         )}
-        <Link className={buttonClass()} to="/history" search={{ search: [silence.id] }}>{t`History`}</Link>
-        <CopyButton text={() => new URL(`#/silences/${silence.id}`, location.href).href}>{t`Copy link`}</CopyButton>
+        {maySilence && state !== 'expired' && (
+          <Button onClick={() => void actions.expire([item])}>{t`Expire now`}</Button>
+        )}
+        <Link className={buttonClass('text')} to="/history" search={{ search: [silence.id] }}>{t`History`}</Link>
+        <CopyButton
+          variant="text"
+          text={() => new URL(`#/silences/${silence.id}`, location.href).href}
+        >{t`Copy link`}</CopyButton>
       </div>
     </div>
   )

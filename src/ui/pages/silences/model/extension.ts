@@ -1,17 +1,20 @@
 // The durations by which the user can extend a silence with one click. The functions are pure.
 
 import { t } from '@lingui/core/macro'
-import { hour, type Instant } from '../../../../model/time/instant.ts'
+import { parseDuration } from '../../../../model/time/duration.ts'
+import type { Instant } from '../../../../model/time/instant.ts'
 import { nextMorningAt9 } from '../../../components/time/local-date-time.ts'
 import type { TimeZone } from '../../../settings/settings.ts'
 
-export const extensions = ['1h', '4h', 'morning'] as const
+export const extensions = ['1h', '4h', '1d', '1w', 'morning'] as const
 export type Extension = (typeof extensions)[number]
 
 /** The text of each extension. It must make sense after the word 'Extend'. */
 export const extensionText: Readonly<Record<Extension, string>> = {
   '1h': t`by 1 h`,
   '4h': t`by 4 h`,
+  '1d': t`by 1 day`,
+  '1w': t`by 1 week`,
   morning: t`until 9:00`,
 }
 
@@ -20,8 +23,7 @@ export function extendedEnd(
   extension: Extension,
   { endsAt, now, zone }: { readonly endsAt: Instant; readonly now: Instant; readonly zone: TimeZone },
 ): Instant | undefined {
-  if (extension === '1h') return endsAt + hour
-  if (extension === '4h') return endsAt + 4 * hour
+  if (extension !== 'morning') return endsAt + parseDuration(extension)
   const morning = nextMorningAt9(now, zone)
   return morning > endsAt ? morning : undefined
 }

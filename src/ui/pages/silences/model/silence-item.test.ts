@@ -65,7 +65,7 @@ describe('findSilences', () => {
 })
 
 test('search terms', () => {
-  expect(searchTerms(' a="b c"  Disk ')).toEqual(['a="b c"', 'disk'])
+  expect(searchTerms(' a="b c"  Disk ')).toEqual(['a="b c"', 'Disk'])
 })
 
 test('creators, by number of silences', () => {
@@ -79,4 +79,20 @@ test('the next change of state', () => {
   expect(nextStateChange(all, now)).toBe(Date.parse('2026-11-21T12:10:00Z'))
   expect(nextStateChange(all, Date.parse('2026-11-22T00:00:00Z'))).toBeUndefined()
   expect(stateAt({ startsAt: 1, endsAt: 2 }, 0)).toBe('pending')
+})
+
+test.each([
+  ['db-1.example.org', ['list', 'pattern']],
+  ['instance=db-1.example.org', ['list', 'pattern']],
+  ['{instance="db-2.example.org"}', ['list', 'pattern']],
+  ['db-9', ['pattern']],
+  ['job=db-9', []],
+])('the search for %s finds the silences that cover it', (search, ids) => {
+  const patterns = { list: 'db-1\\.example\\.org|db-2\\.example\\.org', pattern: 'db-.*', any: '.+' }
+  const items = Object.entries(patterns).map(([id, value]) =>
+    toSilenceItem(
+      silence(id, { matchers: [{ name: id === 'any' ? 'team' : 'instance', value, isRegex: true, isEqual: true }] }),
+    ),
+  )
+  expect(findSilences(items, { ...query, search }).items.map((item) => item.silence.id)).toEqual(ids)
 })

@@ -1,6 +1,6 @@
 // Converts silences to the items that the Silences page lists, and searches and sorts these items. All functions are pure.
 
-import type { WireSilence } from '../../../../api/v2/schema.ts'
+import type { WireAlert, WireSilence } from '../../../../api/v2/schema.ts'
 import type { Matcher } from '../../../../model/matchers/matcher.ts'
 import type { Instant } from '../../../../model/time/instant.ts'
 import { fromWireMatcher } from '../../../silences/wire-silence.ts'
@@ -31,8 +31,15 @@ export function toSilenceItem(silence: WireSilence): SilenceItem {
     receivers,
     startsAt: Date.parse(silence.startsAt),
     endsAt: Date.parse(silence.endsAt),
-    searchText: [...all, silence.createdBy, silence.comment, ...annotations, silence.id].join('\n').toLowerCase(),
+    searchText: [...all, ...all.flatMap(spelledOut), silence.createdBy, silence.comment, ...annotations, silence.id]
+      .join('\n')
+      .toLowerCase(),
   }
+}
+
+/** Returns a matcher for each value of a list, without the escapes of a regular expression. */
+function spelledOut({ name, onlyValues = [] }: Matcher): readonly string[] {
+  return onlyValues.flatMap((value) => [`${name}=${value}`, `${name}="${value}"`])
 }
 
 /** Returns the state of a silence. The page computes the state itself, because it can change between two responses of the server. */
@@ -60,6 +67,8 @@ export interface SilenceQuery {
   readonly now: Instant
   /** Number of alerts that each silence suppresses now, by the id of the silence. */
   readonly alertCounts: ReadonlyMap<string, number>
+  /** A search also finds a silence by the labels of the alerts that it suppresses. */
+  readonly alerts?: readonly WireAlert[] | undefined
 }
 
 export interface FoundSilences {
@@ -70,12 +79,12 @@ export interface FoundSilences {
 }
 
 export function findSilences(all: readonly SilenceItem[], query: SilenceQuery): FoundSilences {
-  const terms = searchTerms(query.search)
+  const tests = searchTerms(query.search).map((term) => testFor(term, query.alerts ?? []))
   const counts = { active: 0, pending: 0, expired: 0 }
   const items: SilenceItem[] = []
   for (const item of all) {
     if (query.creator !== '' && item.silence.createdBy !== query.creator) continue
-    if (!terms.every((term) => item.searchText.includes(term))) continue
+    if (!tests.every((test) => test(item))) continue
     const state = stateAt(item, query.now)
     counts[state]++
     if (state === query.state) items.push(item)
@@ -83,9 +92,29 @@ export function findSilences(all: readonly SilenceItem[], query: SilenceQuery): 
   return { items: items.sort(comparatorFor(query)), counts }
 }
 
-/** Splits a search into terms at spaces, except at spaces within quotes. For example, `a="b c"` is one term. */
+/** A term is a part of a text that the silence shows, or a value or a label that it covers. */
+function testFor(term: string, alerts: readonly WireAlert[]): (item: SilenceItem) => boolean {
+  const lower = term.toLowerCase()
+  const [, name, value = term] = /^([^=!~"]+)="?([^~].*?)"?$/.exec(term) ?? []
+  const hasTerm = ({ labels }: WireAlert): boolean =>
+    name === undefined
+      ? Object.values(labels).some((each) => each.toLowerCase().includes(lower))
+      : labels[name] === value
+  const ids = new Set(
+    alerts.flatMap((alert) => (alert.status.silencedBy.length > 0 && hasTerm(alert) ? alert.status.silencedBy : [])),
+  )
+  // A pattern that matches any value would be found by every search.
+  const covers = (matcher: Matcher): boolean =>
+    matcher.type === '=~' &&
+    matcher.matches(value) &&
+    (name === undefined ? !matcher.matches('\u{1f6a8}') : matcher.name === name)
+  return ({ silence, searchText, matchers, alternatives }) =>
+    searchText.includes(lower) || ids.has(silence.id) || [matchers, ...alternatives].some((set) => set.some(covers))
+}
+
+/** Splits a search into terms at spaces and commas, except within quotes. For example, `a="b c"` is one term. Braces around it are left out. */
 export function searchTerms(search: string): readonly string[] {
-  return search.toLowerCase().match(/(?:"(?:[^"\\]|\\.)*"|\S)+/g) ?? []
+  return search.replace(/^\s*\{(.*)\}\s*$/, '$1').match(/(?:"(?:[^"\\]|\\.)*"|[^\s,])+/g) ?? []
 }
 
 function comparatorFor({ order, state, alertCounts }: SilenceQuery): (a: SilenceItem, b: SilenceItem) => number {

@@ -1,6 +1,7 @@
 // Converts between the rule of a schedule and its fields in the form. A weekly rule is a cron expression that the user does not have to write.
 
-import type { WireRecurrence } from '../../../features/schedules/schema.ts'
+import type { WireRecurrence } from '../../features/schedules/schema.ts'
+import { language } from '../i18n/language.ts'
 
 /** The names that cron has for them. */
 export const weekdays = ['MON', 'TUE', 'WED', 'THU', 'FRI', 'SAT', 'SUN']
@@ -36,4 +37,10 @@ export function ruleOf({ kind, days, time, cron, rrule }: RuleChoice): Rule | un
   const [hour, minute] = time.split(':').map(Number)
   const chosen = weekdays.filter((day) => days.includes(day))
   return { cron: `${minute} ${hour} * * ${chosen.length === weekdays.length ? '*' : chosen.join()}` }
+}
+
+/** Returns the name of one of the `weekdays` in the user's language. */
+export function weekdayName(day: string): string {
+  // 2024 began on a Monday.
+  return new Date(2024, 0, 1 + weekdays.indexOf(day)).toLocaleDateString(language, { weekday: 'short' })
 }

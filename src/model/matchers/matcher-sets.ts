@@ -1,8 +1,8 @@
-// Determines which label values a list of matchers accepts, and whether one list accepts only what another list accepts. If this cannot be
+// Converts between matchers and sets of values. Determines which label values a list of matchers accepts, and whether one list accepts only what another list accepts. If this cannot be
 // determined, as for most regular expressions, the functions return false or undefined.
 
-import { LabelSet } from '../../../model/labels/label-set.ts'
-import type { Matcher } from '../../../model/matchers/matcher.ts'
+import { LabelSet } from '../labels/label-set.ts'
+import { Matcher, type MatchType } from './matcher.ts'
 
 /**
  * Returns all values that a label can have if all matchers accept it. Returns undefined if the values cannot be listed. The list is empty
@@ -36,4 +36,25 @@ export function exampleOf(matchers: readonly Matcher[]): LabelSet {
     if (value !== undefined) labels.set(name, value)
   }
   return LabelSet.fromEntries(labels)
+}
+
+/** Returns a matcher for exactly these values, or with `!=` for all others. */
+export function matcherForValues(type: '=' | '!=', name: string, values: ReadonlySet<string>): Matcher {
+  const sorted = [...values].sort()
+  if (sorted.length === 1) return new Matcher(type, name, sorted.join())
+  return new Matcher(type === '=' ? '=~' : '!~', name, sorted.map(quoteRegexp).join('|'))
+}
+
+/** Returns a regular expression that matches only this text, like Go's regexp.QuoteMeta. */
+export function quoteRegexp(text: string): string {
+  return text.replace(/[\\.+*?()|[\]{}^$]/g, '\\$&')
+}
+
+/** Returns undefined when the value is not a valid regular expression, for example because the user is still typing it. */
+export function tryMatcher(operator: MatchType, name: string, value: string): Matcher | undefined {
+  try {
+    return new Matcher(operator, name, value)
+  } catch {
+    return undefined
+  }
 }

@@ -1,0 +1,36 @@
+// Finds matchers that are valid, but hardly what their author means.
+
+import type { Matcher } from '../../../model/matchers/matcher.ts'
+import { quoteRegexp, tryMatcher } from '../../../model/matchers/matcher-sets.ts'
+import type { Finding } from '../../../platform/schema/diagnostics.ts'
+import type { CheckedConfig } from './config-check.ts'
+
+/** Its findings are hints, because a label can have such a value. */
+export function* checkMatcherSlips({ context }: CheckedConfig): Generator<Finding> {
+  for (const { range, parsed } of context.matchers) {
+    for (const matcher of parsed) {
+      const slip = findSlip(matcher)
+      if (slip !== undefined) yield { range, ...slip }
+    }
+  }
+}
+
+function findSlip(matcher: Matcher): Omit<Finding, 'range'> | undefined {
+  const { type, name, value } = matcher
+  if (/^[“„‘].*[”“’]$/.test(value)) {
+    return {
+      message: `in the matcher ${matcher}, the curly quotes are a part of the value`,
+      hint: `Write ${name}${type}${JSON.stringify(value.slice(1, -1))}, with straight quotes.`,
+    }
+  }
+  if (type.endsWith('~') || !/[*|]/.test(value)) return undefined
+  // In a shell, `*` alone stands for any text.
+  const pattern = value.includes('.*') ? value : quoteRegexp(value).replaceAll('\\*', '.*').replaceAll('\\|', '|')
+  const meant = tryMatcher(type === '=' ? '=~' : '!~', name, pattern)
+  return (
+    meant && {
+      message: `the matcher ${matcher} compares with exactly this text`,
+      hint: `For a pattern, write ${meant}.`,
+    }
+  )
+}

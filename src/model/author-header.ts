@@ -1,0 +1,15 @@
+// How the web page says who changes a silence, if the server does not identify its clients. Alertmanager's API knows only the creator.
+
+/** Its value is a name in percent-encoding. Like `createdBy`, it is only what the client claims. */
+export const authorHeader = 'x-tocsin-author'
+
+const maxLength = 200
+
+/** Returns undefined if the header is absent or malformed. */
+export function readAuthorHeader(value: unknown): string | undefined {
+  try {
+    return (typeof value === 'string' && decodeURIComponent(value).trim().slice(0, maxLength)) || undefined
+  } catch {
+    return undefined
+  }
+}

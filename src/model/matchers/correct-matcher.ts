@@ -1,0 +1,72 @@
+// Guesses what was meant by a matcher that matches no known alert. The functions are pure.
+
+import { nearestName } from '../nearest-name.ts'
+import { Matcher } from './matcher.ts'
+import { matcherForValues, tryMatcher } from './matcher-sets.ts'
+
+/** The values of each label that alerts have or had. */
+export type KnownLabels = ReadonlyMap<string, readonly string[]>
+
+/** Only this many words are compared letter by letter, because the user is waiting. */
+const maxCandidates = 1000
+
+/** If more values go on after the typed one, a pattern is easier to read than their list. */
+const maxListedValues = 3
+
+/**
+ * Returns a similar matcher: with the nearest name or value, or with `=~` for a pattern. Each value of a list is corrected by itself.
+ * Returns undefined if the matcher matches what is known, or if nothing near is known, as for a host that has never had an alert.
+ */
+export function correctMatcher(matcher: Matcher, known: KnownLabels): Matcher | undefined {
+  const { name, onlyValues = [] } = matcher
+  if (onlyValues.length < 2) return correctWhole(matcher, known)
+  const meant = onlyValues.flatMap((value) => {
+    const corrected = correctWhole(new Matcher('=', name, value), known)
+    return (corrected?.name === name && corrected.onlyValues) || [value]
+  })
+  const isSame = meant.join() === onlyValues.join()
+  return isSame ? correctWhole(matcher, known) : matcherForValues('=', name, new Set(meant))
+}
+
+function correctWhole(matcher: Matcher, known: KnownLabels): Matcher | undefined {
+  const { type, name: typed, value } = matcher
+  if (matcher.matches('') || known.get(typed)?.some((each) => matcher.matches(each))) return undefined
+  const name = known.has(typed) ? typed : (nearest(typed, [...known.keys()]) ?? typed)
+  const values = known.get(name) ?? []
+  const matching = (guess: Matcher | undefined) => (values.some((each) => guess?.matches(each)) ? guess : undefined)
+  const renamed = matching(tryMatcher(type, name, value))
+  if (renamed !== undefined || type.startsWith('!')) return renamed
+  const pattern = (source: string) => matching(tryMatcher('=~', name, source))
+  const near = nearValues(value, values)
+  const [otherName] = [...known].find(([, others]) => others.includes(value)) ?? []
+  return (
+    pattern(value) ??
+    // In a shell, `*` alone stands for any text.
+    pattern(value.replace(/(?<!\.)\*/g, '.*')) ??
+    (type === '=' && near.length > 0 && near.length <= maxListedValues
+      ? matcherForValues('=', name, new Set(near))
+      : undefined) ??
+    (otherName === undefined ? undefined : new Matcher('=', otherName, value)) ??
+    (type === '=' && /\d$/.test(value) && near.length === 0
+      ? undefined
+      : (pattern(`${value}.*`) ?? pattern(`.*${value}.*`)))
+  )
+}
+
+/** Values that differ only in their numbers, such as `db-1` and `db-3`, are siblings, and not misspellings of each other. */
+function nearValues(typed: string, values: readonly string[]): readonly string[] {
+  const goesOn = (long: string, short: string): boolean =>
+    long.startsWith(short) && /[^\p{L}\p{N}]/u.test(long.charAt(short.length))
+  const longer = values.filter((value) => goesOn(value, typed))
+  if (longer.length > 0) return longer
+  const shapeOf = (text: string): string => text.replace(/\d+/g, '0')
+  const shape = shapeOf(typed)
+  if (values.some((value) => shapeOf(value) === shape)) return []
+  const found = nearest(typed, values) ?? values.find((value) => goesOn(typed, value) && typed[value.length] === ':')
+  return found === undefined ? [] : [found]
+}
+
+function nearest(typed: string, words: readonly string[]): string | undefined {
+  const byLowerCase = new Map(words.slice(0, maxCandidates).map((word) => [word.toLowerCase(), word]))
+  return byLowerCase.get(nearestName(typed, [...byLowerCase.keys()]) ?? '')
+}

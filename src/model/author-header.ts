@@ -1,4 +1,4 @@
-// How the web page says who changes a silence, if the server does not identify its clients. Alertmanager's API knows only the creator.
+// How the web page and the commands say who changes a silence, if the server does not identify its clients. Alertmanager's API knows only the creator.
 
 /** Its value is a name in percent-encoding. Like `createdBy`, it is only what the client claims. */
 export const authorHeader = 'x-tocsin-author'

@@ -177,7 +177,7 @@ test('a page from before a handover is escalated after it, and then acknowledged
   await page.getByText('acknowledged by someone at day until').waitFor()
   await expect.poll(() => page.locator('dl').innerText()).toMatch(/Up next\s+night at/)
   const { createdAt, endsAt } = JSON.parse(await run('ack query -o json')).find(
-    ({ createdBy }: { createdBy: string }) => createdBy === 'day',
+    ({ createdBy }: { createdBy: string }) => createdBy === 'someone at day',
   )
   expect((Date.parse(endsAt) - Date.parse(createdAt)) / 3_600_000).toBeCloseTo(1)
 

@@ -18,7 +18,7 @@ const maxListed = 100
 const entriesForReceivers = 50
 
 /** How many alerts `countPastLabels` reads: the newest of all, and the newest for each text. */
-const maxCounted = { newest: 3000, near: 200 }
+const maxCounted = { newest: 2000, near: 200 }
 
 /** No one types a longer value, and the response stays small. */
 const maxValueLength = 200

@@ -178,7 +178,7 @@ export const WirePastAlerts = w.component('PastAlerts', 'The response of GET /ap
 export type WirePastAlerts = w.Json<typeof WirePastAlerts>
 
 export const WirePastLabels = w.component('PastLabels', 'The response of GET /api/tocsin/v1/history/labels.', {
-  labels: w.about(w.map(w.map(w.number)), 'For each label, the number of alerts with each value. It covers the 3,000 newest alerts of the history, and those that `near` finds.'),
+  labels: w.about(w.map(w.map(w.number)), 'For each label, the number of alerts with each value. It covers the 2,000 newest alerts of the history, and those that `near` finds.'),
 })
 export type WirePastLabels = w.Json<typeof WirePastLabels>
 

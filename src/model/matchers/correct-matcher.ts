@@ -2,7 +2,7 @@
 
 import { nearestName } from '../nearest-name.ts'
 import { Matcher } from './matcher.ts'
-import { matcherForValues, tryMatcher } from './matcher-sets.ts'
+import { matcherForValues, quoteRegexp, tryMatcher } from './matcher-sets.ts'
 
 /** The values of each label that alerts have or had. */
 export type KnownLabels = ReadonlyMap<string, readonly string[]>
@@ -38,7 +38,6 @@ function correctWhole(matcher: Matcher, known: KnownLabels): Matcher | undefined
   if (renamed !== undefined || type.startsWith('!')) return renamed
   const pattern = (source: string) => matching(tryMatcher('=~', name, source))
   const near = nearValues(value, values)
-  const [otherName] = [...known].find(([, others]) => others.includes(value)) ?? []
   return (
     pattern(value) ??
     // In a shell, `*` alone stands for any text.
@@ -46,23 +45,43 @@ function correctWhole(matcher: Matcher, known: KnownLabels): Matcher | undefined
     (type === '=' && near.length > 0 && near.length <= maxListedValues
       ? matcherForValues('=', name, new Set(near))
       : undefined) ??
-    (otherName === undefined ? undefined : new Matcher('=', otherName, value)) ??
+    (type === '=' && near.length === 0 ? (inOtherLabel(matcher, known) ?? withPort(matcher, values)) : undefined) ??
     (type === '=' && /\d$/.test(value) && near.length === 0
       ? undefined
       : (pattern(`${value}.*`) ?? pattern(`.*${value}.*`)))
   )
 }
 
+/** Finds a value that was given the wrong name, such as a host that was read as the name of an alert. */
+function inOtherLabel({ name: typed, value }: Matcher, known: KnownLabels): Matcher | undefined {
+  for (const [name, values] of known) {
+    // Words such as `db` begin the values of many labels, so only the name of an alert is looked for in their beginnings.
+    const found = values.filter((each) => each === value || (typed === 'alertname' && goesOn(each, value)))
+    if (found.length > 0 && found.length <= maxListedValues) return matcherForValues('=', name, new Set(found))
+  }
+  return undefined
+}
+
+/** If all known values of a label have a port, that of a new host will have one too. */
+function withPort({ name, value }: Matcher, values: readonly string[]): Matcher | undefined {
+  const hasPort = (text: string): boolean => /:\d+$/.test(text)
+  const isMissing = values.length > 0 && values.every(hasPort) && !hasPort(value)
+  return isMissing ? new Matcher('=~', name, `${quoteRegexp(value)}:.*`) : undefined
+}
+
+function goesOn(long: string, short: string): boolean {
+  return long.startsWith(short) && /[^\p{L}\p{N}]/u.test(long.charAt(short.length))
+}
+
 /** Values that differ only in their numbers, such as `db-1` and `db-3`, are siblings, and not misspellings of each other. */
 function nearValues(typed: string, values: readonly string[]): readonly string[] {
-  const goesOn = (long: string, short: string): boolean =>
-    long.startsWith(short) && /[^\p{L}\p{N}]/u.test(long.charAt(short.length))
   const longer = values.filter((value) => goesOn(value, typed))
   if (longer.length > 0) return longer
   const shapeOf = (text: string): string => text.replace(/\d+/g, '0')
   const shape = shapeOf(typed)
   if (values.some((value) => shapeOf(value) === shape)) return []
-  const found = nearest(typed, values) ?? values.find((value) => goesOn(typed, value) && typed[value.length] === ':')
+  const others = values.filter((value) => !goesOn(shapeOf(value), shape))
+  const found = nearest(typed, others) ?? values.find((value) => goesOn(typed, value) && typed[value.length] === ':')
   return found === undefined ? [] : [found]
 }
 

@@ -2,6 +2,7 @@
 
 import { unescape as decodeLeniently } from 'node:querystring'
 import { isJsonObject } from '../../../formats/go/json-object.ts'
+import { authorHeader } from '../../../model/author-header.ts'
 import { maxMisdirectedAttempts, misdirectedStatus } from '../../../model/misdirected-requests.ts'
 import type { Duration, Instant } from '../../../model/time/instant.ts'
 import { CommandLineError } from '../../../platform/command-line/command-line.ts'
@@ -37,7 +38,7 @@ export class ApiError extends CommandLineError {
 /** Sends requests to one server, until the time limit of the command. Disposing of the client closes its connections. */
 export class ApiClient implements AsyncDisposable {
   readonly #base: URL
-  readonly #headers: Readonly<Record<string, string>>
+  #headers: Readonly<Record<string, string>>
   readonly #transport: Transport
   readonly #clock: Clock
   readonly #deadline: Instant
@@ -82,6 +83,11 @@ export class ApiClient implements AsyncDisposable {
     const url = new URL(path, this.#base)
     const answer = await this.#send({ method: 'POST', url, headers, body: JSON.stringify(body) })
     return shape === undefined && answer === '' ? undefined : this.#parse(answer, shape)
+  }
+
+  /** Names the user in the server's history, for changes whose request has no field for an author. */
+  actAs(author: string): void {
+    this.#headers = { ...this.#headers, [authorHeader]: encodeURIComponent(author) }
   }
 
   async delete(path: string): Promise<void> {

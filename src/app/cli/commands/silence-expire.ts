@@ -5,6 +5,7 @@ import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { jsonLine } from '../output/output-format.ts'
 import { printNote } from '../output/terminal.ts'
+import { userName } from '../read-arguments.ts'
 import { silenceById } from '../silence-by-id.ts'
 
 export const silenceExpire = defineCommand({
@@ -17,6 +18,7 @@ export const silenceExpire = defineCommand({
   run: async ({ flags, operands, io, asksForJson }) => {
     if (operands.length === 0) throw new CommandLineError('no silence IDs specified')
     await using api = await connect({ flags, io })
+    api.actAs(userName())
     for (const id of operands) {
       await silenceById(id, (path) => api.delete(path))
       printNote(io, `${id} has ended.`)

@@ -1,14 +1,14 @@
 // `silence query`: lists silences.
 
-import type { WireSilence } from '../../../api/v2/schema.ts'
+import type { WireAlert, WireSilence } from '../../../api/v2/schema.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import { duration, text, toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { SystemClock } from '../../../platform/event-loop/clock.ts'
-import { connect } from '../client/api-client.ts'
+import { type ApiClient, connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { formatSilences } from '../output/format-silences.ts'
 import { timeFormatter } from '../output/output-format.ts'
-import { printList, printNote } from '../output/terminal.ts'
+import { isTerminal, printList, printNote } from '../output/terminal.ts'
 import { matcherMode, withAlertName } from '../read-arguments.ts'
 
 export const silenceQuery = defineCommand({
@@ -43,8 +43,8 @@ export const silenceQuery = defineCommand({
         (flags.id === '' || silence.id === flags.id),
     )
     printList(formatSilences(selected, flags), { io, flags })
-    if (selected.length === 0 && operands.length > 0)
-      printNote(io, 'No silence has these matchers. `silence query` lists all silences, and `silence add` creates one.')
+    if (selected.length === 0 && operands.length > 0 && isTerminal(io, 'stdout'))
+      printNote(io, await noSilenceText(api, filters))
     // amtool's table has no column for the start.
     const pending =
       flags.output === 'simple' && !flags.quiet ? selected.filter(({ startsAt }) => Date.parse(startsAt) > now) : []
@@ -53,6 +53,15 @@ export const silenceQuery = defineCommand({
     return 0
   },
 })
+
+/** The query compares matchers, as amtool's does. A silence with other matchers may still cover the alerts. */
+async function noSilenceText(api: ApiClient, filters: readonly (readonly [string, string])[]): Promise<string> {
+  const alerts = await api.get<readonly WireAlert[]>('api/v2/alerts', 'list', filters).catch(() => [])
+  const ids = [...new Set(alerts.flatMap(({ status }) => status.silencedBy))]
+  return ids.length === 0
+    ? 'No silence has these matchers. `silence query` lists all silences, and `silence add` creates one.'
+    : `No silence has these matchers, but such alerts are silenced by ${ids.join(', ')}. \`silence query --id=ID\` shows one.`
+}
 
 function endsInRange(
   { endsAt }: WireSilence,

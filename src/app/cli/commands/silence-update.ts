@@ -7,7 +7,7 @@ import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { formatSilences } from '../output/format-silences.ts'
 import { printList } from '../output/terminal.ts'
-import { readTime } from '../read-arguments.ts'
+import { readTime, userName } from '../read-arguments.ts'
 import { silenceById } from '../silence-by-id.ts'
 import { checkPeriod, endOfSilence } from '../silence-period.ts'
 
@@ -27,6 +27,7 @@ export const silenceUpdate = defineCommand({
   run: async ({ flags, operands, io }) => {
     if (operands.length === 0) throw new CommandLineError('no silence IDs specified')
     await using api = await connect({ flags, io })
+    api.actAs(userName())
     const updated: WireSilence[] = []
     for (const operand of operands) {
       const silence = await silenceById(operand, (path) => api.get<WireSilence>(path, { key: 'matchers' }))

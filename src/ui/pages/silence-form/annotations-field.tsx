@@ -24,7 +24,7 @@ export function AnnotationsField({ annotations, onChange, error }: AnnotationsFi
       onClick={() => onChange([...annotations, { row: nextRow, name: '', text: '' }])}
     >{t`Add annotation`}</Button>
   )
-  if (annotations.length === 0) return <div className={classes.add}>{add}</div>
+  if (annotations.length === 0) return add
   return (
     <FieldGroup label={t`Annotations`}>
       {annotations.map(({ row, name, text }, index) => (

@@ -34,7 +34,7 @@ export function useGroupFacts(
 ): (group: StableGroup) => GroupFacts {
   const acknowledgements = useAcknowledgements()
   const escalations = useEscalations()
-  const isWide = useMediaQuery('(min-width: 1400px)')
+  const isWide = useMediaQuery('(min-width: 1200px)')
   const firstFailures = useMemo(() => findFirstFailures(rows), [rows])
   // biome-ignore lint/correctness/useExhaustiveDependencies: the cache must not keep the groups of earlier rows
   return useMemo(
@@ -46,7 +46,7 @@ export function useGroupFacts(
           onlyShown: more === 0 && shown.length < firing.length ? shown : undefined,
           comparison: compareAlerts(
             entries.map(({ entry }) => entry.alert),
-            { title, columns, hidden, isPartial: more > 0, ...(!isNarrow && { lineLength: isWide ? 76 : 64 }) },
+            { title, columns, hidden, isPartial: more > 0, ...(!isNarrow && { lineLength: isWide ? 72 : 64 }) },
           ),
           firstFailures,
           isUnacknowledged: open.length + more > 0,

@@ -42,12 +42,14 @@ export function DescriptionFields({ draft, errors, onChange, autoFocus, children
         />
       </div>
       {children}
-      <OptionsField options={options} onChange={(changed) => onChange({ annotations: [...others, ...changed] })} />
-      <AnnotationsField
-        annotations={others}
-        onChange={(changed) => onChange({ annotations: [...changed, ...options] })}
-        error={errors.annotations}
-      />
+      <div className={classes.extras}>
+        <OptionsField options={options} onChange={(changed) => onChange({ annotations: [...others, ...changed] })} />
+        <AnnotationsField
+          annotations={others}
+          onChange={(changed) => onChange({ annotations: [...changed, ...options] })}
+          error={errors.annotations}
+        />
+      </div>
     </>
   )
 }

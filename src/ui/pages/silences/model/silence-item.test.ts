@@ -86,9 +86,15 @@ test.each([
   ['instance=db-1.example.org', ['list', 'pattern']],
   ['{instance="db-2.example.org"}', ['list', 'pattern']],
   ['db-9', ['pattern']],
+  ['web-4.example.org', ['group']],
   ['job=db-9', []],
 ])('the search for %s finds the silences that cover it', (search, ids) => {
-  const patterns = { list: 'db-1\\.example\\.org|db-2\\.example\\.org', pattern: 'db-.*', any: '.+' }
+  const patterns = {
+    list: 'db-1\\.example\\.org|db-2\\.example\\.org',
+    pattern: 'db-.*',
+    group: 'web-(2|4)\\.example\\.org:.*',
+    any: '.+',
+  }
   const items = Object.entries(patterns).map(([id, value]) =>
     toSilenceItem(
       silence(id, { matchers: [{ name: id === 'any' ? 'team' : 'instance', value, isRegex: true, isEqual: true }] }),

@@ -37,9 +37,18 @@ export function toSilenceItem(silence: WireSilence): SilenceItem {
   }
 }
 
-/** Returns a matcher for each value of a list, without the escapes of a regular expression. */
-function spelledOut({ name, onlyValues = [] }: Matcher): readonly string[] {
-  return onlyValues.flatMap((value) => [`${name}=${value}`, `${name}="${value}"`])
+/** A pattern with more combinations of its alternatives is not spelled out further. */
+const maxSpellings = 100
+
+/** Returns a matcher for each alternative of a pattern such as `db-(2|4)\.example\.org`, without its escapes. */
+function spelledOut({ type, name, value }: Matcher): readonly string[] {
+  const texts = [value]
+  for (const text of type === '=~' ? texts : []) {
+    const [, before = '', list = text, after = ''] = /^([^(]*)\((?:\?:)?([^()]*)\)(.*)$/s.exec(text) ?? []
+    if (texts.length < maxSpellings && text !== list.split('|')[0])
+      texts.push(...list.split('|').map((each) => before + each + after))
+  }
+  return texts.map((text) => text.replaceAll('\\', '')).flatMap((text) => [`${name}=${text}`, `${name}="${text}"`])
 }
 
 /** Returns the state of a silence. The page computes the state itself, because it can change between two responses of the server. */

@@ -8,11 +8,11 @@ import type { WireHistoryDetails } from './schema.ts'
 /** Returns a sentence in the past tense, such as `team (webhook) was notified: first notification.` */
 export function historyText({ kind, receiver = '', integration, times, groupKey, details = {} }: StoredEntry): string {
   const { reason, by = [], error, comment, createdBy, file, attempts, insteadOf, author, overrideReason } = details
-  const { schedule, startsAt = '', idleFor, author: actor = 'Someone' } = details
+  const { schedule, startsAt = '', idleFor } = details
   const override = overrideReason === undefined ? '' : `, overriding the silence policy (${overrideReason})`
   const { fallback = '', fallbackFor } = details
   const name = targetLabel(receiver, integration)
-  const someone = author ?? 'Someone'
+  const someone = author || 'Someone'
   const { from } = originOfKey(groupKey)
   const role = fallbackFor === undefined ? from && `by escalation from ${from}` : `the fallback for ${fallbackFor}`
   const target = role === undefined ? name : `${name}, ${role},`
@@ -83,28 +83,28 @@ export function historyText({ kind, receiver = '', integration, times, groupKey,
     case 'schedule created':
       return `${createdBy} created a schedule: ${comment}`
     case 'schedule changed':
-      return `${actor} changed a schedule of ${createdBy}: ${comment}`
+      return `${someone} changed a schedule of ${createdBy}: ${comment}`
     case 'schedule deleted':
-      return `${actor} deleted a schedule: ${comment}`
+      return `${someone} deleted a schedule: ${comment}`
     case 'schedule skipped':
-      return `${actor} skipped the occurrence at ${startsAt}: ${comment}`
+      return `${someone} skipped the occurrence at ${startsAt}: ${comment}`
     case 'schedule restored':
-      return `${actor} restored the occurrence at ${startsAt}: ${comment}`
+      return `${someone} restored the occurrence at ${startsAt}: ${comment}`
     case 'schedule failed':
       return `A schedule of ${createdBy} could not create its silences${why}`
     case 'silence created':
       if (schedule !== undefined) return `A schedule of ${createdBy} created a silence${override}: ${comment}`
       if (details.replaces !== undefined)
-        return `${actor} replaced a silence of ${changeText(details)}${override}: ${comment}`
+        return `${someone} replaced a silence of ${changeText(details)}${override}: ${comment}`
       if (author !== undefined && author !== createdBy)
-        return `${author} created a silence for ${createdBy}${override}: ${comment}`
+        return `${someone} created a silence for ${createdBy}${override}: ${comment}`
       return `${createdBy} created a silence${override}: ${comment}`
     case 'silence changed':
-      return `${actor} changed a silence of ${changeText(details)}${override}: ${comment}`
+      return `${someone} changed a silence of ${changeText(details)}${override}: ${comment}`
     case 'silence expired':
       if (idleFor !== undefined)
         return `A silence of ${createdBy} expired, because no alert had matched it for ${idleFor}: ${comment}`
-      if (author !== undefined) return `${author} expired a silence of ${createdBy}: ${comment}`
+      if (author !== undefined) return `${someone} expired a silence of ${createdBy}: ${comment}`
       return `A silence of ${createdBy} expired: ${comment}`
     case 'config loaded':
       return `The configuration ${file} was loaded.`

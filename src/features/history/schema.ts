@@ -95,7 +95,7 @@ const details = w.object({
   idleFor: w.optional(w.text, 'For how long no alert had matched a silence that expired for this reason, as in `30m`.'),
   author: w.optional(
     w.text,
-    'The user who has created, changed or expired the silence, or who has asked for an escalation. Unless the server identifies its clients, it is the name that the client has given.',
+    'The user who has created, changed or expired the silence, or who has asked for an escalation. Unless the server identifies its clients, it is the name that the client has given, which may be empty.',
   ),
   overrideReason: w.optional(w.text, 'Why an admin has overridden the silence policy.'),
   file: w.optional(w.text, 'The path of the configuration file.'),

@@ -23,11 +23,11 @@ export function entryText(entry: Omit<WireHistoryEntry, 'id' | 'at' | 'alerts' |
   const { createdBy = '', comment = '', author, overrideReason, file = '' } = entry
   const { fallback = '', fallbackFor, escalatedFrom } = entry
   const name = targetLabel(receiver, integration)
-  const someone = author ?? t`Someone`
+  const someone = author || t`Someone`
   const own = escalatedFrom === undefined ? name : t`${name}, by escalation from ${escalatedFrom},`
   const target = fallbackFor === undefined ? own : t`${name}, the fallback for ${fallbackFor},`
   const error = entry.error === undefined ? '' : `: ${entry.error}`
-  const { schedule, startsAt = '', idleFor, author: actor = t`Someone` } = entry
+  const { schedule, startsAt = '', idleFor } = entry
   const override = overrideReason === undefined ? '' : t`, overriding the silence policy (${overrideReason})`
   switch (entry.kind) {
     case 'alert firing':
@@ -99,30 +99,30 @@ export function entryText(entry: Omit<WireHistoryEntry, 'id' | 'at' | 'alerts' |
     case 'schedule created':
       return t`${createdBy} created a schedule: ${comment}`
     case 'schedule changed':
-      return t`${actor} changed a schedule of ${createdBy}: ${comment}`
+      return t`${someone} changed a schedule of ${createdBy}: ${comment}`
     case 'schedule deleted':
-      return t`${actor} deleted a schedule: ${comment}`
+      return t`${someone} deleted a schedule: ${comment}`
     case 'schedule skipped':
-      return t`${actor} skipped the occurrence at ${startsAt}: ${comment}`
+      return t`${someone} skipped the occurrence at ${startsAt}: ${comment}`
     case 'schedule restored':
-      return t`${actor} restored the occurrence at ${startsAt}: ${comment}`
+      return t`${someone} restored the occurrence at ${startsAt}: ${comment}`
     case 'schedule failed':
       return t`A schedule of ${createdBy} could not create its silences${error}`
     case 'silence created':
       if (schedule !== undefined) return t`A schedule of ${createdBy} created a silence${override}: ${comment}`
       if (entry.replaces !== undefined)
-        return t`${actor} replaced a silence of ${changeText(entry)}${override}: ${comment}`
+        return t`${someone} replaced a silence of ${changeText(entry)}${override}: ${comment}`
       if (author !== undefined && author !== createdBy)
-        return t`${author} created a silence for ${createdBy}${override}: ${comment}`
+        return t`${someone} created a silence for ${createdBy}${override}: ${comment}`
       return t`${createdBy} created a silence${override}: ${comment}`
     case 'silence changed':
-      return t`${actor} changed a silence of ${changeText(entry)}${override}: ${comment}`
+      return t`${someone} changed a silence of ${changeText(entry)}${override}: ${comment}`
     case 'silence expired':
       if (idleFor !== undefined)
         return t`A silence of ${createdBy} expired, because no alert had matched it for ${idleFor}: ${comment}`
       return author === undefined
         ? t`A silence of ${createdBy} expired: ${comment}`
-        : t`${author} expired a silence of ${createdBy}: ${comment}`
+        : t`${someone} expired a silence of ${createdBy}: ${comment}`
     case 'config loaded':
       return t`The configuration ${file} was loaded.`
     case 'config refused':

@@ -91,7 +91,7 @@ export class ApiClient {
       headers: {
         accept: 'application/json',
         ...(csrfToken === undefined ? {} : { 'x-csrf-token': csrfToken }),
-        ...(author ? { [authorHeader]: encodeURIComponent(author.toWellFormed()) } : {}),
+        ...(author === undefined ? {} : { [authorHeader]: encodeURIComponent(author.toWellFormed()) }),
         ...(content === undefined ? {} : { 'content-type': type }),
       },
       ...(content === undefined ? {} : { body: content }),

@@ -43,6 +43,7 @@ test.each([
   ['DiskFull', ['alertname="DiskFull"']],
   ['db-1', ['instance="db-1"']],
   ['instance', ['instance']],
+  ['[FIRING:2] (db-1 unknown)', ['instance="db-1"']],
   ['instance=a instance=b.c', ['instance=~"a|b\\\\.c"']],
   ['instance=~a|b instance=c', ['instance=~"a|b|c"']],
   ['instance=~a|b instance=a', ['instance=~"a|b"', 'instance="a"']],

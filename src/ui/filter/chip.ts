@@ -42,8 +42,13 @@ export function parseTyped(typed: string, vocabulary: LabelVocabulary): readonly
   const text = typed.trim()
   const names = /[=~{]/.test(text) ? [] : vocabulary.names().map((name) => name.text)
   if (names.includes(text)) return [{ text, error: t`Add a value, as in ${text}=…`, position: undefined }]
-  const name = ['alertname', ...names].find((each) => vocabulary.counts(each).has(text))
-  const read = tryParse(() => (name === undefined ? readTypedMatchers(text) : [new Matcher('=', name, text)]))
+  // The title of a notification has only values, as in `[FIRING:3] DiskFull (eu critical)`.
+  const words = /^\[(?:FIRING|RESOLVED)[^\]]*\](.*)$/.exec(text)?.[1]?.split(/[\s()]+/) ?? [text]
+  const known = words.flatMap((word) => {
+    const name = ['alertname', ...names].find((each) => vocabulary.counts(each).has(word))
+    return name === undefined ? [] : new Matcher('=', name, word)
+  })
+  const read = tryParse(() => (known.length > 0 ? known : readTypedMatchers(text)))
   return read.ok ? read.chips : [{ text, error: read.error, position: read.position }]
 }
 

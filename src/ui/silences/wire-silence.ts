@@ -1,12 +1,22 @@
 // Converts silences and their matchers between the API's format and the page's.
 
 import type { WireMatcher, WirePostableSilence, WireSilence } from '../../api/v2/schema.ts'
-import { Matcher } from '../../model/matchers/matcher.ts'
+import { Matcher, type MatchType } from '../../model/matchers/matcher.ts'
+import { matcherText } from '../../model/matchers/typed-matchers.ts'
 import { silenceAnnotations } from '../../model/silence-annotations.ts'
 
 /** Converts a matcher from the server. This never throws, because the server has validated the matcher. */
-export function fromWireMatcher({ name, value, isRegex, isEqual = true }: WireMatcher): Matcher {
-  return new Matcher(isRegex ? (isEqual ? '=~' : '!~') : isEqual ? '=' : '!=', name, value)
+export function fromWireMatcher(matcher: WireMatcher): Matcher {
+  return new Matcher(typeOf(matcher), matcher.name, matcher.value)
+}
+
+/** Formats a matcher without compiling it, so the engine for regular expressions need not be loaded. */
+export function wireMatcherText(matcher: WireMatcher): string {
+  return matcherText(Matcher.lazy(typeOf(matcher), matcher.name, matcher.value))
+}
+
+function typeOf({ isRegex, isEqual = true }: WireMatcher): MatchType {
+  return isRegex ? (isEqual ? '=~' : '!~') : isEqual ? '=' : '!='
 }
 
 export function toWireMatcher({ type, name, value }: Matcher): WireMatcher {

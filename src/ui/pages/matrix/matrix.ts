@@ -4,6 +4,7 @@ import type { WireAlert } from '../../../api/v2/schema.ts'
 import { shortenValues } from '../../../model/labels/shorten-values.ts'
 import { type Severity, severityOf, severityRank } from '../../alerts/severity.ts'
 import { labelOf } from '../../filter/labels.ts'
+import { naturalKey } from '../../natural-key.ts'
 
 export interface MatrixCell {
   readonly count: number
@@ -71,5 +72,10 @@ function sorted(cells: ReadonlyMap<string, MatrixCell>): readonly MatrixLine[] {
   const shorten = shortenValues(cells.keys(), maxHeadingLength)
   return [...cells]
     .map(([value, cell]) => ({ value, short: shorten(value), ...cell }))
-    .sort((a, b) => severityRank(a.worst) - severityRank(b.worst) || b.count - a.count || (a.value < b.value ? -1 : 1))
+    .sort(
+      (a, b) =>
+        severityRank(a.worst) - severityRank(b.worst) ||
+        b.count - a.count ||
+        (naturalKey(a.value) < naturalKey(b.value) ? -1 : 1),
+    )
 }

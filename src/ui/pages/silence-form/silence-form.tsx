@@ -37,7 +37,11 @@ export function SilenceForm({ draftState, replaced, beforeSave, children }: Sile
 
   const now = clock.now()
   const duration = durationText(draft.duration, { start: validated.start, now, zone, inputZone: draft.inputZone })
-  const when = draft.start === undefined ? duration : t`from ${formatShortTime(validated.start, now, zone)} ${duration}`
+  const period =
+    draft.start === undefined ? duration : t`from ${formatShortTime(validated.start, now, zone)} ${duration}`
+  const isOtherZone =
+    zone === 'local' && draft.inputZone !== zone && (draft.start !== undefined || draft.duration.kind === 'until')
+  const when = isOtherZone ? `${period} (${t`local time`})` : period
 
   const onSave = async (draft: SilenceDraft): Promise<string | undefined> => {
     const warning = await recount()

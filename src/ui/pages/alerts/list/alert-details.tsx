@@ -4,7 +4,6 @@ import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
 import type { WireAlert } from '../../../../api/v2/schema.ts'
-import { matcherText } from '../../../../model/matchers/typed-matchers.ts'
 import { externalLinks } from '../../../alerts/external-links.ts'
 import { LabelButtons } from '../../../alerts/label-buttons.tsx'
 import { type LabelStyles, labelHref } from '../../../alerts/label-styles.ts'
@@ -18,7 +17,7 @@ import { SafeLink } from '../../../components/text/safe-link.tsx'
 import { Age, ExactTime } from '../../../components/time/times.tsx'
 import { alertSearch, silenceSearch } from '../../../filter/alert-links.ts'
 import { labelOf } from '../../../filter/labels.ts'
-import { fromWireMatcher } from '../../../silences/wire-silence.ts'
+import { wireMatcherText } from '../../../silences/wire-silence.ts'
 import { formatUrlSearch } from '../../../url-search.ts'
 import { AcknowledgementButtons, AcknowledgementNote } from '../acknowledge/acknowledgement.tsx'
 import { StateBadge } from '../state-badge.tsx'
@@ -129,7 +128,7 @@ function SilencedBy({ id }: { readonly id: string }) {
       <Trans>
         <StateBadge state="silenced" /> by{' '}
         <Link to="/silences/$silenceId" params={{ silenceId: id }}>
-          {silence?.matchers.map(fromWireMatcher).map(matcherText).join(', ') ?? id}
+          {silence?.matchers.map(wireMatcherText).join(', ') ?? id}
         </Link>
       </Trans>
     </li>

@@ -5,6 +5,7 @@ import type { WireAlertWindow, WireGroupWindow } from '../../../../api/tocsin/wi
 import { type Instant, second } from '../../../../model/time/instant.ts'
 import { type Severity, severities, severityRank } from '../../../alerts/severity.ts'
 import { type Labels, labelOf } from '../../../filter/labels.ts'
+import { naturalKey } from '../../../natural-key.ts'
 import type { AlertSortOrder } from '../alerts-view.ts'
 import type { AlertEntry, GroupEntries } from './entries.ts'
 
@@ -154,11 +155,6 @@ function keyOf(labels: Labels): string {
   const key = naturalKey([...first, ...Object.values(labels)].join('\0'))
   keys.set(labels, key)
   return key
-}
-
-/** Returns a text by which `db-2` comes before `db-10`. Intl.Collator would take too long for thousands of alerts. */
-function naturalKey(text: string): string {
-  return text.replace(/\d+/g, (digits) => digits.padStart(12, '0'))
 }
 
 function sortGroups(groups: readonly DisplayGroup[], order: AlertSortOrder): readonly DisplayGroup[] {

@@ -129,6 +129,7 @@ export function TimeFields({ draftState: { draft, validated, change }, errors, h
             {start === undefined
               ? t`Ends ${formatShortTime(end, now, zone)}, in ${formatDuration(end - now)}`
               : t`Ends ${formatShortTime(end, now, zone)}, after ${formatDuration(end - validated.start)}`}
+            {zone === 'local' && inputZone !== zone && ` (${t`local time`})`}
           </span>
         )}
       </div>

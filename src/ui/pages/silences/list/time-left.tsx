@@ -11,7 +11,8 @@ import classes from './time-left.module.css'
 
 export function TimeLeft({ item }: { readonly item: SilenceItem }) {
   const zone = useObservable(useServices().settings.timeZone)
-  const now = useNow()
+  // The page's clock ticks once a second, so a silence that was just saved would seem not to have begun.
+  const now = Math.max(useNow(), Date.parse(item.silence.updatedAt))
   const { startsAt, endsAt } = item
   const state = stateAt(item, now)
   const share = state === 'active' ? (endsAt - now) / Math.max(1, endsAt - startsAt) : state === 'pending' ? 1 : 0

@@ -44,6 +44,8 @@ const statuses: Readonly<Record<string, readonly number[]>> = {
   '/api/tocsin/v1/history': [404, 405, 405, 405, 405, 405, 200],
   '/api/tocsin/v1/history/payload': [404, 405, 405, 405, 405, 405, 200],
   '/api/tocsin/v1/history/summary': [404, 405, 405, 405, 405, 405, 200],
+  '/api/tocsin/v1/history/alerts': [404, 405, 405, 405, 405, 405, 200],
+  '/api/tocsin/v1/history/labels': [404, 405, 405, 405, 405, 405, 200],
   // The status is 400 because the request has neither the parameter `labels` nor `fingerprint`.
   '/api/tocsin/v1/explain': [400, 405, 405, 405, 405, 405, 200],
   '/api/tocsin/v1/schedules': [200, 405, 415, 405, 405, 405, 200],

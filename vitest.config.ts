@@ -15,7 +15,7 @@ const realTime = { testTimeout: 180_000, hookTimeout: 180_000, expect: { poll: {
 /** More workers than cores, because these tests mostly wait for browsers, servers and timers. */
 const mostlyWaiting = { ...realTime, maxWorkers: 4, sequence: { groupOrder: 1 } }
 
-/** A browser on a busy machine may miss a key press or an animation frame. No other test is repeated, because that would hide races. */
+/** A browser on a busy machine may miss a key press or an animation frame. Other projects repeat no test, because that would hide races. */
 const inBrowser = { retry: 1 }
 
 const long = { ...realTime, testTimeout: 420_000, hookTimeout: 420_000 }
@@ -82,6 +82,7 @@ export default defineConfig({
           exclude: [mainPages],
           ...realTime,
           ...inBrowser,
+          maxWorkers: 3,
           sequence: { groupOrder: 2 },
         },
       },

@@ -213,7 +213,7 @@ const commands: readonly string[] = [
   'silence query --expired --within=1h30m',
   '! silence query --within=soon',
   '! silence add a=b --comment=x --duration=0s',
-  '! silence add a=b --comment=x --duration=1.5h',
+  '! silence add a=b --comment=x --duration=90',
   '! silence add a=b --comment=x --start=+20m --end=+10m',
   '! silence import missing.json',
   '! silence import two.json two.json',

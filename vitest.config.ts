@@ -82,7 +82,6 @@ export default defineConfig({
           exclude: [mainPages],
           ...realTime,
           ...inBrowser,
-          maxWorkers: 3,
           sequence: { groupOrder: 2 },
         },
       },

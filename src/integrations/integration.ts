@@ -170,6 +170,63 @@ export function bindIntegration<C extends EntryConfig, G, M>(
   const payloads = new PayloadRedactor(secretSources)
   const send = definition.createSend()
   const { createRenderers = () => withoutTemplates, composer } = context
+  async function sendIn(
+    style: MessageStyle | undefined,
+    delivery: Delivery,
+    signal: AbortSignal,
+  ): Promise<AttemptResult> {
+    const secrets = new AttemptSecrets(secretSources)
+    const trace = context.traceAttempt?.(delivery, entry.name)
+    let sent: Pick<HttpRequest, 'body' | 'secrets'> = {}
+    let fitting: Set<string> | undefined
+    const result = await settled(async () => {
+      const now = clock.now()
+      const createInput = (budget: Budget): RequestInput<C> => ({
+        delivery: style ? { ...delivery, style } : delivery,
+        config,
+        externalURL: context.externalURL,
+        now,
+        reportFitting: (fingerprints) => {
+          fitting = new Set([...(fitting ?? []), ...fingerprints])
+        },
+        ...secrets.guard(createRenderers({ now, budget })),
+        readFile: async (...file) => secrets.add(await readFile(...file)),
+      })
+      const attempt: Attempt<C> = {
+        // A small budget is enough, because `send` renders only short options, such as a key.
+        ...createInput(Budget.forMainThread()),
+        clock,
+        signal,
+        request(request, requestSignal) {
+          if (request.body !== undefined) sent = request
+          const traced =
+            trace === undefined ? request : { ...request, headers: { ...request.headers, ...trace.headers } }
+          return network.request(traced, { owner, http, signal: requestSignal })
+        },
+        accessToken: async (grant, refused) => secrets.add(await accessToken(grant, refused, signal)),
+        async submitMail(mail, server) {
+          if (transport === undefined) throw new IntegrationError('no mail transport is available')
+          // The history keeps only the beginning, which is in the first part.
+          const [beginning = ''] = mail.data
+          sent = { body: beginning }
+          return transport.send(mail, server, signal)
+        },
+      }
+      const message =
+        composer === undefined
+          ? definition.compose(createInput(budgetFor(delivery.alerts)))
+          : composer.compose(definition, entry, createInput, signal)
+      return send(attempt, await message)
+    })
+    const { body, secrets: others = [] } = sent
+    const payload = body && { payload: () => payloads.redact(body, [...secrets.read, ...others]) }
+    const redacted = secrets.redact(result)
+    trace?.end(redacted)
+    const leftOut = fitting
+      ? delivery.alerts.filter(({ labels }) => !fitting?.has(labels.fingerprint))
+      : delivery.alerts.slice(config.maxAlerts || delivery.alerts.length)
+    return { ...redacted, ...payload, ...(leftOut.length > 0 && { leftOut }) }
+  }
   return {
     name: entry.name,
     index: entry.index,
@@ -177,60 +234,27 @@ export function bindIntegration<C extends EntryConfig, G, M>(
     ...(timeout !== undefined && timeout > 0 ? { timeout } : {}),
     ...(permits && { permits }),
     async send(delivery, signal) {
-      const secrets = new AttemptSecrets(secretSources)
-      const trace = context.traceAttempt?.(delivery, entry.name)
-      let sent: Pick<HttpRequest, 'body' | 'secrets'> = {}
-      let fitting: Set<string> | undefined
-      const result = await settled(async () => {
-        const now = clock.now()
-        const createInput = (budget: Budget): RequestInput<C> => ({
-          delivery: entry.style ? { ...delivery, style: entry.style } : delivery,
-          config,
-          externalURL: context.externalURL,
-          now,
-          reportFitting: (fingerprints) => {
-            fitting = new Set([...(fitting ?? []), ...fingerprints])
-          },
-          ...secrets.guard(createRenderers({ now, budget })),
-          readFile: async (...file) => secrets.add(await readFile(...file)),
-        })
-        const attempt: Attempt<C> = {
-          // A small budget is enough, because `send` renders only short options, such as a key.
-          ...createInput(Budget.forMainThread()),
-          clock,
-          signal,
-          request(request, requestSignal) {
-            if (request.body !== undefined) sent = request
-            const traced =
-              trace === undefined ? request : { ...request, headers: { ...request.headers, ...trace.headers } }
-            return network.request(traced, { owner, http, signal: requestSignal })
-          },
-          accessToken: async (grant, refused) => secrets.add(await accessToken(grant, refused, signal)),
-          async submitMail(mail, server) {
-            if (transport === undefined) throw new IntegrationError('no mail transport is available')
-            // The history keeps only the beginning, which is in the first part.
-            const [beginning = ''] = mail.data
-            sent = { body: beginning }
-            return transport.send(mail, server, signal)
-          },
-        }
-        const message =
-          composer === undefined
-            ? definition.compose(createInput(budgetFor(delivery.alerts)))
-            : composer.compose(definition, entry, createInput, signal)
-        return send(attempt, await message)
-      })
-      const { body, secrets: others = [] } = sent
-      const payload = body && { payload: () => payloads.redact(body, [...secrets.read, ...others]) }
-      const redacted = secrets.redact(result)
-      trace?.end(redacted)
-      const leftOut = fitting
-        ? delivery.alerts.filter(({ labels }) => !fitting?.has(labels.fingerprint))
-        : delivery.alerts.slice(config.maxAlerts || delivery.alerts.length)
-      return { ...redacted, ...payload, ...(leftOut.length > 0 && { leftOut }) }
+      const { style = delivery.style } = entry
+      const result = await sendIn(style, delivery, signal)
+      if (result.sent || !style?.isReadable || !mayBeRefusedForItsText(result)) return result
+      const short = await sendIn({ ...style, isShort: true }, delivery, signal)
+      if (!short.sent) return short.retry ? short : result
+      const problem = {
+        reason: result.reason,
+        error: `a short message has replaced one that was refused: ${result.error}`,
+      }
+      return { ...short, problems: [problem, ...(short.problems ?? [])] }
     },
     close: async () => network.release?.(owner),
   }
+}
+
+/** Services have too many words for a size or a markup that they do not take, so this asks whether the error is about the address. */
+function mayBeRefusedForItsText({ reason, error }: Extract<SendResult, { sent: false }>): boolean {
+  return (
+    reason === 'clientError' &&
+    !/status code 4(?:0[245789]|10)|not[ _]found|archived|upgraded|_auth\b/i.test(error.slice(0, 200))
+  )
 }
 
 /** Returns all templates as they are. */

@@ -76,10 +76,7 @@ describe.each(Object.entries(serviceMocks))('%s', (name, mock) => {
     const mentions = alert('db-2', '<users/all> <at user_id="all"></at> <@all> @room')
     const { result, shown, request } = await send(name, [alert('db-1', summary), mentions], mock.answer)
     expect(request).toMatch(mock.request)
-    expect([result.sent, shown]).toEqual([
-      true,
-      expect.stringContaining(`NEW db-1: ${summary.replace('\n', ' ')} (since`),
-    ])
+    expect([result.sent, shown]).toEqual([true, expect.stringContaining(`NEW db-1 (since 12:00 UTC)\n${summary}\n`)])
     if (mock.mention !== undefined) expect(shown).not.toMatch(mock.mention)
   })
 
@@ -92,13 +89,13 @@ describe.each(Object.entries(serviceMocks))('%s', (name, mock) => {
 
   test('an oversized alert is shortened', async () => {
     const { shown } = await send(name, [alert('db-1', '满"'.repeat(30_000))], mock.answer)
-    expect(shown).toMatch(/^NEW db-1: (满")+满?… \(since/m)
+    expect(shown).toMatch(/^NEW db-1: (满")+满?\.\.\. \(since/m)
   })
 
   test('the link to acknowledge is never cut', async () => {
     const link = `http://am/#/acknowledge/${'0'.repeat(32)}?receiver=a`
     const { shown } = await send(name, [alert('db-1', '满'.repeat(30_000))], mock.answer, link)
-    expect(shown).toContain(`满… (since 12:00 UTC)\nAcknowledge: ${link}`)
+    expect(shown).toContain(`Acknowledge: ${link}\nNEW db-1: 满`)
   })
 
   test('throttling is retried, and a wrong token is not', async () => {

@@ -37,10 +37,10 @@ test('what has changed since the last message', async () => {
     '25m': posted(disk('db-7', 25), disk('db-3', 0, 25)),
   }
   expect(await lastMessage(steps, '31m', { a: { acknowledge_links: true } })).toMatchInlineSnapshot(`
-    "DiskFull in eu-1: 1 new, 2 still firing, 1 resolved
+    "DiskFull in eu-1: 1 new (critical), 2 still firing, 1 resolved [Acknowledge]
     NEW critical db-7: The disk is 97 % full (since 21:25)
     Still firing: db-1 (2 h, acknowledged by day-shift), db-2 (44 min)
-    Resolved: db-3, after 25 min [Acknowledge] [Silence] [Runbook] [Source]"
+    Resolved: db-3, after 25 min [Silence] [Runbook] [Source]"
   `)
 })
 
@@ -79,7 +79,8 @@ test('an alert that times out', async () => {
   ).toMatchInlineSnapshot(`
     "DiskFull on db-1 in eu-1: 1 no longer reported
     What is no longer reported may still be broken: check its source.
-    No longer reported: db-1, last seen 12:00 [Source]"
+    No longer reported: db-1, last seen 12:00
+    Labels: severity=critical [Source]"
   `)
 })
 
@@ -146,11 +147,11 @@ test('a digest, in which only some alerts are new', async () => {
   expect(
     await lastMessage(steps, '61m', { a: { rate_limit: { notifications: 1, per: '1h' } } }),
   ).toMatchInlineSnapshot(`
-    "[DIGEST] DiskFull, Lag in eu-1: 2 new, 1 still firing
+    "[DIGEST] DiskFull, Lag in eu-1: 2 new (1 critical), 1 still firing
     A rate limit has held these alerts back, so they come together.
     NEW critical DiskFull db-2: The disk is 92 % full (since 21:01) [Silence] [Runbook] [Source]
     NEW warning Lag queue: 40 s behind (since 21:01) [Silence]
-    Still firing: DiskFull db-1 (1 h) [Silence all]"
+    Still firing: DiskFull db-1 (critical, 1 h) [Silence all]"
   `)
 })
 
@@ -181,9 +182,13 @@ test('alerts of Kubernetes, which share their summary and have the labels of the
   ).toMatchInlineSnapshot(`
     "NodeNotReady in eu-1: 2 new (1 critical)
     A node is not ready.
-    NEW critical n-2: n-2 has been unready for 15 minutes. (since 21:00)
-    NEW warning n-1: n-1 has been unready for 15 minutes. (since 21:00)
-    Labels: team=platform [Silence]"
+    NEW critical n-2 (since 21:00)
+    n-2 has been
+    unready for 15 minutes.
+    NEW warning n-1 (since 21:00)
+    n-1 has been
+    unready for 15 minutes.
+    Common labels: team=platform, pod=kube-state-metrics-5d8f, instance=10.42.0.7:8080, job=kube-state-metrics, endpoint=http [Silence]"
   `)
 })
 

@@ -134,11 +134,15 @@ export class SimulatedServer {
   }
 
   /** Acknowledges an alert until a time, which may be `never`. Does nothing if there is no such alert. */
-  async acknowledge(labels: LabelSet, until: Instant): Promise<void> {
+  async acknowledge(labels: LabelSet, until: Instant, { createdBy = '', comment = '' } = {}): Promise<void> {
     const alert = this.#alerts.get(labels.fingerprint)
     const endsAt = until < never ? until : undefined
     if (alert !== undefined)
-      await this.coordinator.acknowledgements.acknowledge([alert], { createdBy: '', comment: '', endsAt })
+      await this.coordinator.acknowledgements.acknowledge([alert], {
+        createdBy: createdBy || 'someone',
+        comment,
+        endsAt,
+      })
   }
 
   async endAcknowledgement(labels: LabelSet): Promise<void> {

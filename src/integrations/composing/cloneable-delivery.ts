@@ -4,6 +4,7 @@
 import { Location } from '../../formats/go/time/location.ts'
 import type { Alert } from '../../model/alert.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
+import type { MessageStyle } from '../../model/message/message-style.ts'
 import type { Delivery, Notification } from '../../model/notification.ts'
 
 export interface LabelLists {
@@ -18,7 +19,7 @@ export type CloneableAlert = Omit<Alert, 'labels' | 'annotations'> & {
 
 /** A delivery without its alerts, which are converted separately because there may be many. */
 export type CloneableDelivery = Omit<Delivery, 'notification' | 'alerts' | 'style'> & {
-  readonly style: { readonly isReadable: boolean; readonly zone: string | undefined } | undefined
+  readonly style: (Omit<MessageStyle, 'zone'> & { readonly zone: string | undefined }) | undefined
   readonly notification: Omit<Notification, 'alerts' | 'groupLabels' | 'routeLabels'> & {
     readonly groupLabels: LabelLists
     readonly routeLabels: LabelLists

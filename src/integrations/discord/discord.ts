@@ -16,7 +16,7 @@ import { type DiscordConfig, discordConfig } from './schema.ts'
 /** Discord's limits, in characters. */
 const maxLength = { title: 256, message: 4096, content: 2000 } as const
 
-const colors = { firing: 0x99_2d_22, doubtful: 0xe6_7e_22, resolved: 0x2e_cc_71 } as const
+const colors = { firing: 0x99_2d_22, warning: 0xe6_7e_22, info: 0x1a_5f_b4, resolved: 0x2e_cc_71 } as const
 
 export const discord = defineIntegration({
   name: 'discord',

@@ -71,8 +71,9 @@ export function buildMail(input: RequestInput<EmailConfig>, metadata: MailMetada
     markup: markups.html,
     onWritten: ({ leftOut }) => reportLeftOut(payload, leftOut),
   }
-  const text = config.text || (payload.isReadable && ['', defaultHtml].includes(config.html) ? readableText : '')
-  const writeHtml = (write: WriteText): void => namingOption('html', () => input.writeHtml(config.html, inHtml, write))
+  const html = payload.isShort && config.html === defaultHtml ? '' : config.html
+  const text = config.text || (payload.isReadable && ['', defaultHtml].includes(html) ? readableText : '')
+  const writeHtml = (write: WriteText): void => namingOption('html', () => input.writeHtml(html, inHtml, write))
   const from = parseAddresses('from', render('from', config.from))
   const [sender] = from
   if (sender === undefined || from.length > 1)
@@ -80,13 +81,15 @@ export function buildMail(input: RequestInput<EmailConfig>, metadata: MailMetada
   const to = parseAddresses('to', render('to', config.to))
   // RFC 3834: an out-of-office reply does not answer it.
   const headers = new Map(payload.isReadable ? [['Auto-Submitted', 'auto-generated']] : [])
-  for (const [name, value] of mailHeaders(config)) headers.set(name, render(`the header ${name}`, value))
+  const thread = threadId(delivery.notification.groupKey, config.threading, metadata)
+  const renderHeader = optionRenderer(input, { ...payload, isInThread: thread !== undefined })
+  for (const [name, value] of mailHeaders(config)) headers.set(name, renderHeader(`the header ${name}`, value))
   const data = composeMail(
     {
       headers,
-      thread: threadId(delivery.notification.groupKey, config.threading, metadata),
+      thread,
       text: text === '' ? undefined : (write) => write(render('text', text)),
-      html: config.html === '' ? undefined : writeHtml,
+      html: html === '' ? undefined : writeHtml,
     },
     metadata,
   )

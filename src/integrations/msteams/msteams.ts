@@ -20,7 +20,7 @@ import { type MsteamsConfig, msteamsConfig } from './schema.ts'
  */
 const maxMessageBytes = 20_000
 
-const colors = { firing: '8C1A1A', doubtful: 'E67E22', resolved: '2DC72D' } as const
+const colors = { firing: '8C1A1A', warning: 'E67E22', info: '1A5FB4', resolved: '2DC72D' } as const
 
 export const msteams = defineIntegration({
   name: 'msteams',
@@ -31,12 +31,12 @@ export const msteams = defineIntegration({
 
 export async function msteamsRequest(input: RequestInput<MsteamsConfig>): Promise<HttpRequest> {
   const { config } = input
-  const payload = { ...payloadOf(input), markup: markups.teams }
+  const payload = payloadOf(input)
   const render = optionRenderer(input, payload)
   const renderShort = (option: string, template: string): string =>
     truncateToFit(render(option, template), (text) => text, maxMessageBytes / 4)
   const title = renderShort('title', config.title)
-  const text = render('text', config.text, { limit: bytesInJson(maxMessageBytes * 0.75) })
+  const text = render('text', config.text, { limit: bytesInJson(maxMessageBytes * 0.75), markup: markups.teams })
   const summary = renderShort('summary', config.summary)
   const cardWith = (text: string): JsonValue => ({
     '@context': 'http://schema.org/extensions',

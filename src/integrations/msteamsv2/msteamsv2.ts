@@ -10,15 +10,16 @@ import { classifyTeamsResponse } from '../http/classify-teams-response.ts'
 import { overHttp } from '../http/over-http.ts'
 import { postJson } from '../http/post-json.ts'
 import { readWebhookUrl } from '../http/webhook-url.ts'
+import { omitEmpty } from '../rendering/omit-empty.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
 import { moodOf, payloadOf } from '../rendering/payload.ts'
-import { bytesInJson, truncateToFit } from '../rendering/truncate.ts'
+import { bytesInJson, truncateRunes, truncateToFit } from '../rendering/truncate.ts'
 import { type Msteamsv2Config, msteamsv2Config } from './schema.ts'
 
 /** The maximum size of a message, in bytes. Microsoft documents 28 KB. */
 const maxMessageBytes = 28_000
 
-const colors = { firing: 'Attention', doubtful: 'Warning', resolved: 'Good' } as const
+const colors = { firing: 'Attention', warning: 'Warning', info: 'Accent', resolved: 'Good' } as const
 
 export const msteamsv2 = defineIntegration({
   name: 'msteamsv2',
@@ -49,6 +50,8 @@ export async function msteamsv2Request(input: RequestInput<Msteamsv2Config>): Pr
   const title = truncateToFit(render('title', config.title), (text) => text, maxMessageBytes / 4)
   const text = render('text', config.text, { limit: bytesInJson(maxMessageBytes * 0.75) })
   const heading = { weight: 'Bolder', size: 'Medium', wrap: true, style: 'heading', color: colors[moodOf(payload)] }
+  // Without it, a locked phone shows only "Sent a card". Which member Teams takes depends on how the workflow posts the card.
+  const summary = payload.isReadable ? truncateRunes(render('title', config.title, { markup: markups.plain }), 250) : ''
   const messageWith = (text: string): JsonValue => {
     const content = {
       $schema: 'http://adaptivecards.io/schemas/adaptive-card.json',
@@ -59,9 +62,10 @@ export async function msteamsv2Request(input: RequestInput<Msteamsv2Config>): Pr
         { type: 'TextBlock', text, wrap: true },
       ],
       msteams: { width: 'full' },
+      ...omitEmpty({ fallbackText: summary, speak: summary }),
     }
     const attachment = { contentType: 'application/vnd.microsoft.card.adaptive', contentUrl: null, content }
-    return { type: 'message', attachments: [attachment] }
+    return { type: 'message', ...omitEmpty({ summary }), attachments: [attachment] }
   }
   return postJson(await readWebhookUrl(input), messageWith(truncateToFit(text, messageWith, maxMessageBytes)))
 }

@@ -24,7 +24,7 @@ const noteLimit = codeUnits(25_000)
  */
 export async function opsgenieRequests(input: RequestInput<OpsgenieConfig>): Promise<readonly HttpRequest[]> {
   const { config } = input
-  const payload = { ...payloadOf(input), markup: markups.inert }
+  const payload = payloadOf(input)
   const render = optionRenderer(input, payload)
   const key = await renderApiKey(input, render)
   const request = (method: 'POST' | 'PUT', path: string, body: JsonValue): HttpRequest => ({
@@ -38,11 +38,15 @@ export async function opsgenieRequests(input: RequestInput<OpsgenieConfig>): Pro
   const source = render('source', config.source)
   if (payload.status === 'resolved') return [request('POST', `v2/alerts/${alias}/close`, { source })]
   const message = renderRunes(render, ['message', config.message], maxMessageLength)
-  const description = renderWithin(input, payload, {
-    option: 'description',
-    template: config.description,
-    limit: descriptionLimit,
-  })
+  const description = renderWithin(
+    input,
+    { ...payload, markup: markups.opsgenie },
+    {
+      option: 'description',
+      template: config.description,
+      limit: descriptionLimit,
+    },
+  )
   const required = { alias, message, description, source, details: details(config, payload, render) }
   const create = request('POST', 'v2/alerts', createAlertBody(config, render, required))
   if (!config.updateAlerts) return [create]

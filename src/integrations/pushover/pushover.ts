@@ -73,7 +73,7 @@ export async function pushoverMessage(input: RequestInput<PushoverConfig>): Prom
   const payload = payloadOf(input)
   const render = optionRenderer(input, payload)
   const renderMessage = config.html
-    ? optionRenderer({ ...input, render: input.renderHtml }, { ...payload, markup: markups.inlineHtml })
+    ? optionRenderer({ ...input, render: input.renderHtml }, { ...payload, markup: markups.pushoverHtml })
     : render
   const token = render('token', config.token?.reveal() ?? (await input.readFile('token_file', config.tokenFile)))
   const user = render(

@@ -10,7 +10,7 @@ import { codeUnits, type Limit, truncateRunes } from './truncate.ts'
 export interface Medium {
   /** By default, that of the payload. */
   readonly markup?: Markup
-  readonly limit: Limit
+  readonly limit?: Limit
 }
 
 /** Renders the template of an option: `render('title', config.title)`. Throws an IntegrationError that names the option. */
@@ -28,6 +28,7 @@ export function optionRenderer(
     const render = (data: Payload): string => namingOption(option, () => input.render(template, data))
     if (medium === undefined) return render(payload)
     const { limit, ...markup } = medium
+    if (limit === undefined) return render({ ...payload, ...markup })
     return fitOutline(
       { ...payload, ...markup },
       { render, max: limit.max, fits: (text) => limit.sizeOf(text) <= limit.max },

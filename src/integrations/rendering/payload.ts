@@ -7,10 +7,11 @@ import { type AlertStatus, isResolvedAt } from '../../model/alert.ts'
 import { commonTo, type LabelSet } from '../../model/labels/label-set.ts'
 import { markups } from '../../model/message/markup.ts'
 import { type MessageAlert, type Outline, outlineOf } from '../../model/message/outline.ts'
-import { titleOf, writeText } from '../../model/message/outline-text.ts'
+import { writeText } from '../../model/message/outline-text.ts'
 import { spokenTimes } from '../../model/message/spoken-time.ts'
+import { titleOf } from '../../model/message/title.ts'
 import type { Delivery, NotificationReason } from '../../model/notification.ts'
-import { type DataExtensions, isDoubtful } from '../../platform/template/data-extensions.ts'
+import { type DataExtensions, markupOf, readableMood } from '../../platform/template/data-extensions.ts'
 
 export interface Payload extends DataExtensions {
   /** The receiver's name, with the special characters of regular expressions escaped. */
@@ -78,6 +79,7 @@ export function payloadOf(
     groupKey: notification.groupKey,
     truncatedAlerts: all.length - alerts.length,
     isReadable: style?.isReadable,
+    isShort: style?.isShort,
     outline() {
       // The labels of a route are rendered for a notification that has no origin yet.
       const origin = notification.origin?.kind ?? 'group'
@@ -123,9 +125,9 @@ export function payloadJson(
 /** The JSON has all alerts anyway, and chats that take it for a message refuse much longer texts. */
 const roomInJson = 4000
 
-function readableMembers({ isReadable, outline, room = roomInJson }: Payload): string {
+function readableMembers({ isReadable, isShort, outline, room = roomInJson }: Payload): string {
   if (!isReadable) return ''
-  const { text } = writeText(outline(), markups.inert, Math.min(room, roomInJson))
+  const { text } = writeText(outline(), markupOf({ markup: markups.inert, isShort }), Math.min(room, roomInJson))
   return `,"title":${goJsonString(markups.inert.escape(titleOf(outline())))},"text":${goJsonString(text)}`
 }
 
@@ -150,7 +152,7 @@ function labelSerializer(): (labels: LabelSet) => string {
   }
 }
 
-/** Returns what the colour of a message stands for. A readable one must not look like a recovery if alerts have only timed out. */
-export function moodOf(payload: Payload): AlertStatus | 'doubtful' {
-  return isDoubtful(payload) ? 'doubtful' : payload.status
+/** Returns what the colour of a message stands for. */
+export function moodOf(payload: Payload): AlertStatus | 'warning' | 'info' {
+  return readableMood(payload) ?? payload.status
 }

@@ -19,6 +19,9 @@ const maxTitleLength = 1024
 /** The default of Message_MaxAllowedSize, above which chat.postMessage refuses the text of a message or of an attachment. */
 const textLimit = codeUnits(5000)
 
+/** Those that the default template does not know. */
+const colors: Readonly<Record<string, string>> = { warning: 'orange', info: '#1a5fb4' }
+
 /** A request, and the name of its channel. Error messages contain this name. */
 export interface RocketchatMessage {
   readonly request: HttpRequest
@@ -30,12 +33,12 @@ export async function rocketchatMessage(input: RequestInput<RocketchatConfig>): 
   const payload = { ...payloadOf(input), markup: markups.rocketchat }
   const render = optionRenderer(input, payload)
   const attachment = omitEmpty({
-    title: truncateRunes(render('title', config.title), maxTitleLength),
+    title: truncateRunes(render('title', config.title, { markup: markups.plain }), maxTitleLength),
     title_link: render('title_link', config.titleLink),
     text: renderWithin(input, payload, { option: 'text', template: config.text, limit: textLimit }),
     image_url: render('image_url', config.imageUrl),
     thumb_url: render('thumb_url', config.thumbUrl),
-    color: moodOf(payload) === 'doubtful' && config.color === defaultColor ? 'orange' : render('color', config.color),
+    color: (config.color === defaultColor && colors[moodOf(payload)]) || render('color', config.color),
     fields: config.fields.map(({ title, value, short }) => ({
       short: short ?? config.shortFields,
       ...omitEmpty({ title: render('fields.title', title), value: render('fields.value', value) }),

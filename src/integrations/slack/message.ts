@@ -57,12 +57,16 @@ export interface SlackRequest {
 /** Renders the message. An option whose template fails is empty, and the rest is sent. */
 export async function slackMessage(input: RequestInput<SlackConfig>): Promise<SlackMessage> {
   const { config } = input
-  const payload = { ...payloadOf(input), markup: markups.slack }
-  const renderOption = optionRenderer(input, payload)
+  const renderOption = optionRenderer(input, { ...payloadOf(input), markup: markups.slackField })
+  const formatted = ['message_text', ...markupIn(config).filter((name) => name !== 'fallback')]
   const problems: DeliveryProblem[] = []
   const render: RenderOption = (option, template, medium) => {
     try {
-      return truncateRunes(renderOption(option, template, medium), maxTextLength)
+      const isFormatted = formatted.includes(option === 'fields.value' ? 'fields' : option)
+      return truncateRunes(
+        renderOption(option, template, isFormatted ? { ...medium, markup: markups.slack } : medium),
+        maxTextLength,
+      )
     } catch (error) {
       problems.push({ reason: 'templateError', error: errorMessage(error) })
       return ''
@@ -146,7 +150,6 @@ function attachmentOf(config: SlackConfig, render: RenderOption): JsonValue {
     short: field.short ?? config.shortFields,
   }))
   const actions = config.actions.map((action) => actionOf(action, render))
-  const markupIn = config.mrkdwnIn?.length ? config.mrkdwnIn : ['fallback', 'pretext', 'text']
   return {
     ...omitEmpty({
       title,
@@ -157,13 +160,17 @@ function attachmentOf(config: SlackConfig, render: RenderOption): JsonValue {
       color,
       fields,
       actions,
-      mrkdwn_in: markupIn,
+      mrkdwn_in: markupIn(config),
     }),
     text,
     fallback,
     callback_id: callbackId,
     footer,
   }
+}
+
+function markupIn({ mrkdwnIn }: SlackConfig): readonly string[] {
+  return mrkdwnIn?.length ? mrkdwnIn : ['fallback', 'pretext', 'text']
 }
 
 function actionOf(action: SlackConfig['actions'][number], render: RenderOption): JsonValue {

@@ -1,5 +1,6 @@
 // Builds the parameters of SNS's Publish action for one notification. Follows Alertmanager's notify/sns/sns.go.
 
+import { markups } from '../../model/message/markup.ts'
 import type { RequestInput } from '../contract.ts'
 import { groupHash } from '../rendering/group-hash.ts'
 import { idempotencyKey } from '../rendering/idempotency-key.ts'
@@ -45,8 +46,9 @@ export function publishParameters(input: RequestInput<SnsConfig>): ReadonlyMap<s
   const subject = subjectOf(render('subject', config.subject, { limit: subjectLimit }))
   if (subject !== '') parameters.set('Subject', subject)
   const room = (): number => (config.phoneNumber === '' ? maxMessageBytes - bytesOf(attributes) : maxTextMessageBytes)
+  const markup = config.phoneNumber === '' ? markups.plain : markups.sms
   // SNS refuses an empty message.
-  const message = render('message', config.message, { limit: utf8Bytes(room()) }) || subject || '(no details)'
+  const message = render('message', config.message, { limit: utf8Bytes(room()), markup }) || subject || '(no details)'
   if (Buffer.byteLength(message) > room()) attributes.set('truncated', 'true')
   parameters.set('Message', truncateAtCharacter(message, Math.max(room(), 1)))
   for (const [index, [name, value]] of [...attributes].sort(([a], [b]) => (a < b ? -1 : 1)).entries()) {

@@ -26,9 +26,15 @@ export function classifyTelegramResponse(response: HttpResponse): SendResult {
     sent: false,
     retry: true,
     reason: failureReasonOf(code),
-    error: `${explained('telegram', response, description)} (${code})`,
+    error: `${explained('telegram', response, description)} (${code})${migrationIn(body.parameters)}`,
     ...(retryAfterIn(body.parameters) ?? retryAfter(response)),
   }
+}
+
+/** A group gets another id when it becomes a supergroup. */
+function migrationIn(parameters: unknown): string {
+  const { migrate_to_chat_id: id } = (parameters ?? {}) as { readonly migrate_to_chat_id?: unknown }
+  return typeof id === 'number' ? `; the group has a new id: set chat_id to ${id}` : ''
 }
 
 /**

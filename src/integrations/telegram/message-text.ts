@@ -12,8 +12,12 @@ import type { TelegramConfig } from './schema.ts'
 const maxVisibleLength = 4096
 const maxBytes = 32_768
 
+/** Telegram refuses a message whose hidden addresses take about 9,500 bytes, and ignores all formats and links after the hundredth. */
+const maxHiddenBytes = 9000
+const maxEntities = 100
+
 const byParseMode: Readonly<Record<string, Markup>> = {
-  HTML: markups.inlineHtml,
+  HTML: markups.telegramHtml,
   Markdown: markups.telegramMarkdown,
   MarkdownV2: markups.telegramMarkdownV2,
 }
@@ -26,17 +30,20 @@ export function messageText(input: RequestInput<TelegramConfig>): {
   readonly text: string
   readonly parseMode: string
 } {
-  const { message, parseMode } = input.config
+  const payload = payloadOf(input)
+  const { message, parseMode } = payload.isShort ? { message: '{{ .ReadableMessage }}', parseMode: '' } : input.config
   const isHtml = parseMode === 'HTML'
   const source = isHtml ? { ...input, render: input.renderHtml } : input
   const visible = (text: string): string => (isHtml ? visibleText(text) : text)
-  const fits = (text: string): boolean =>
-    Buffer.byteLength(text) <= maxBytes && [...visible(text)].length <= maxVisibleLength
+  const hasRoom = (text: string): boolean =>
+    text.length <= maxVisibleLength ||
+    (Buffer.byteLength(text) <= maxBytes && [...visible(text)].length <= maxVisibleLength)
+  const fits = (text: string): boolean => hasRoom(text) && (!payload.isReadable || hasFewEntities(text))
   const text = fitAlerts(
-    { ...payloadOf(input), markup: byParseMode[parseMode] ?? markups.inert },
+    { ...payload, markup: byParseMode[parseMode] ?? markups.inert },
     {
-      max: 2 * maxVisibleLength,
-      render: (payload) => optionRenderer(source, payload)('message', message) + leftOutNotice(payload, message),
+      max: maxVisibleLength + maxHiddenBytes,
+      render: (part) => optionRenderer(source, part)('message', message) + leftOutNotice(part, message),
       fits,
     },
   )
@@ -44,6 +51,12 @@ export function messageText(input: RequestInput<TelegramConfig>): {
   const notice = leftOutNotice({ truncatedAlerts: input.delivery.alerts.length - 1 })
   const own = visible(text.endsWith(notice) ? text.slice(0, text.length - notice.length) : text)
   return { text: truncateRunes(own, maxVisibleLength - notice.length) + notice, parseMode: '' }
+}
+
+/** Counts links, also bare ones, and the signs around formats. Each takes about 20 bytes besides its address. */
+function hasFewEntities(text: string): boolean {
+  const entities = text.match(/<a href="[^"]*|\]\([^)\s]*|<[bc]|(?<!\\)(?:\*[^*\n]*\*|`[^`]*`)|:\/\//g) ?? []
+  return entities.length <= maxEntities && Buffer.byteLength(entities.join('')) + 20 * entities.length <= maxHiddenBytes
 }
 
 const namedEntities: Readonly<Record<string, string>> = { lt: '<', gt: '>', amp: '&', quot: '"' }

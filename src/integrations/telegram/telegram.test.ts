@@ -112,6 +112,11 @@ describe('a response', () => {
     ],
     ['with a rate limit', { status: 429, body: '{"ok":false,"error_code":429}' }, { reason: 'rateLimited' }],
     [
+      'with the new id of a group',
+      { status: 400, body: '{"ok":false,"error_code":400,"parameters":{"migrate_to_chat_id":-1001234567890}}' },
+      { error: expect.stringContaining('set chat_id to -1001234567890') },
+    ],
+    [
       'with a time to wait',
       { status: 429, body: '{"ok":false,"error_code":429,"parameters":{"retry_after":35}}' },
       { reason: 'rateLimited', after: 35_000 },

@@ -1,7 +1,7 @@
 // The body of a webhook's request: the standard payload, or the configured `payload`, `body` or `form`.
 
 import { goJson } from '../../formats/go/json.ts'
-import { markups } from '../../model/message/markup.ts'
+import { type Markup, markups } from '../../model/message/markup.ts'
 import { IntegrationError, type RequestInput } from '../contract.ts'
 import { encodeQuery } from '../http/request-url.ts'
 import { fitAlertsAndTexts } from '../rendering/fit-alerts.ts'
@@ -14,19 +14,24 @@ import type { WebhookConfig } from './schema.ts'
 
 /** Renders the body within `max_body_size`. Throws an IntegrationError if a template fails. */
 export function requestBody(input: RequestInput<WebhookConfig>, payload: Payload): string {
-  const { maxBodySize, contentType, body, form, payload: tree } = input.config
+  const { maxBodySize, body, form, payload: tree } = input.config
   const isStandard = body == null && tree == null && form.size === 0
   if (isStandard && maxBodySize === 0) return payloadJson(payload)
   const max = maxBodySize || Number.POSITIVE_INFINITY
-  const markup = typeof body === 'string' && isHtmlType(contentType) ? markups.html : markups.inert
   // In the standard payload, most of the room is for the alerts themselves.
-  const data = { ...payload, markup, ...(isStandard && { room: max / 8 }) }
+  const data = { ...payload, markup: markupFor(input.config), ...(isStandard && { room: max / 8 }) }
   const fitting: Fitting = {
     max,
     render: (part) => renderBody(input, part),
     fits: (text) => Buffer.byteLength(text) <= max,
   }
   return maxBodySize === 0 ? fitOutline(data, fitting).message : fitAlertsAndTexts(data, fitting)
+}
+
+function markupFor({ body, contentType, form }: WebhookConfig): Markup {
+  // The fields of Twilio's API, and of those that copy it.
+  if (form.has('To') && form.has('Body')) return markups.sms
+  return typeof body === 'string' && isHtmlType(contentType) ? markups.inertHtml : markups.inert
 }
 
 /** Returns the value of the header Content-Type. */

@@ -39,7 +39,7 @@ export async function tokenRequest(input: RequestInput<WechatConfig>): Promise<H
 export function wechatMessage(input: RequestInput<WechatConfig>): JsonValue {
   const { config } = input
   const isMarkdown = config.messageType === 'markdown'
-  const payload = { ...payloadOf(input), markup: isMarkdown ? markups.looseMarkdown : markups.inert }
+  const payload = { ...payloadOf(input), markup: isMarkdown ? markups.wecom : markups.inert }
   const render = optionRenderer(input, payload)
   const texts = {
     touser: render('to_user', config.toUser),

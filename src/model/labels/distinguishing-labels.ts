@@ -7,13 +7,16 @@ import { alertNameLabel, type LabelSet } from './label-set.ts'
  * `instance`, which in their alerts are those of the exporter.
  */
 const identifyingNames: readonly string[] = [
-  ...[alertNameLabel, 'persistentvolumeclaim', 'deployment', 'statefulset', 'daemonset', 'cronjob', 'job_name'],
+  ...[alertNameLabel, 'rulename', 'persistentvolumeclaim', 'persistentvolume', 'horizontalpodautoscaler'],
+  ...['poddisruptionbudget', 'deployment', 'statefulset', 'daemonset', 'cronjob', 'job_name'],
   ...['heartbeat', 'consumergroup', 'topic', 'queue'],
   ...['host', 'hostname', 'pod', 'node', 'instance', 'container', 'mountpoint', 'device', 'volume'],
   ...['namespace', 'service', 'job', 'cluster'],
 ]
 
-/** Labels that are shown in another way, or that say nothing to people. */
+const identifyingRanks: ReadonlyMap<string, number> = new Map(identifyingNames.map((name, rank) => [name, rank]))
+
+/** Labels that are shown in another way, or that say little to people. So do Grafana's, which begin with `__`. */
 const minorNames: readonly string[] = [
   'severity',
   'endpoint',
@@ -26,18 +29,19 @@ const minorNames: readonly string[] = [
 
 /** Whether people understand the value of a label without its name. */
 export function isIdentifying(name: string): boolean {
-  return identifyingNames.includes(name)
+  return identifyingRanks.has(name)
 }
 
 /** Whether a label is worth showing only if nothing else distinguishes two alerts. */
 export function isMinor(name: string): boolean {
-  return minorNames.includes(name)
+  return minorNames.includes(name) || name.startsWith('__')
 }
 
 /** Sorts the names of labels, so that those which say most about an alert come first. */
 export function byImportance(names: Iterable<string>): readonly string[] {
   const rank = (name: string): number =>
-    isIdentifying(name) ? identifyingNames.indexOf(name) : identifyingNames.length + 1 + minorNames.indexOf(name)
+    identifyingRanks.get(name) ??
+    identifyingNames.length + 1 + (name.startsWith('__') ? minorNames.length : minorNames.indexOf(name))
   return [...names].sort((one, other) => rank(one) - rank(other) || (one < other ? -1 : 1))
 }
 
@@ -54,13 +58,19 @@ export interface LabelComparison {
   readonly redundant: readonly string[]
 }
 
-/** Compares the labels of alerts, in time proportional to the alerts times the names. A missing label equals an empty one. */
-export function compareLabels(sets: readonly Pick<LabelSet, 'names' | 'get'>[]): LabelComparison {
+/**
+ * Compares the labels of alerts, in time proportional to the alerts times the names. A missing label equals an empty one.
+ * @param order sorts the names of labels, the most important first
+ */
+export function compareLabels(
+  sets: readonly Pick<LabelSet, 'names' | 'get'>[],
+  order: (names: ReadonlySet<string>) => readonly string[] = byImportance,
+): LabelComparison {
   const all = new Set<string>()
   for (const labels of sets) for (const name of labels.names) all.add(name)
   const differs = (some: typeof sets, name: string): boolean =>
     some.some((labels) => labels.get(name) !== some[0]?.get(name))
-  const { shared = [], differing = [] } = Object.groupBy(byImportance(all).slice(0, maxNames), (name) =>
+  const { shared = [], differing = [] } = Object.groupBy(order(all).slice(0, maxNames), (name) =>
     differs(sets, name) ? 'differing' : 'shared',
   )
   const needed = new Set(differing.filter((name, index) => index === 0 || name === 'cluster'))
@@ -72,5 +82,9 @@ export function compareLabels(sets: readonly Pick<LabelSet, 'names' | 'get'>[]):
       .flatMap((some) => [...Map.groupBy(some, (labels) => labels.get(name)).values()])
       .filter((some) => some.length > 1)
   }
-  return { shared, distinguishing: byImportance(needed), redundant: differing.filter((name) => !needed.has(name)) }
+  return {
+    shared,
+    distinguishing: differing.filter((name) => needed.has(name)),
+    redundant: differing.filter((name) => !needed.has(name)),
+  }
 }

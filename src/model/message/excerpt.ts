@@ -1,43 +1,51 @@
 // Chooses as much of an outline as a message has room for, the most important first. The functions are pure.
 
 import type { Alert } from '../alert.ts'
+import type { ListedLabel } from './alert-names.ts'
 import type { Link } from './links.ts'
 import { type Change, type Entry, fires, type Outline } from './outline.ts'
 
-/** A piece of a message. An alert is in it with its `details`, only with its `name`, or not at all. */
+/** A piece of a message. An alert is in it with its `details`, only with its `name`, or not at all. A text is cut after `max` characters. */
 export type Part =
-  | { readonly kind: 'text'; readonly text: string }
-  | { readonly kind: 'link'; readonly link: Link; readonly isOfAlert?: boolean }
-  | { readonly kind: 'name' | 'details'; readonly entry: Entry; readonly change: Change }
+  | { readonly kind: 'text'; readonly text: string; readonly max: number }
+  | { readonly kind: 'label'; readonly label: ListedLabel }
+  | { readonly kind: 'link'; readonly link: Link }
+  | { readonly kind: 'name'; readonly entry: Entry; readonly change: Change }
+  | { readonly kind: 'details'; readonly entry: Entry; readonly change: Change; readonly max: number }
 
-/** The chosen parts, each as its medium has written it. A text without room is ''. */
-export interface Excerpt {
+type TextPart = Extract<Part, { max: number }>
+
+/** What is said about all alerts, or about one, each part as its medium has written it. A part without room is ''. */
+export interface Block {
+  readonly texts: string[]
+  readonly labels: string[]
+  readonly links: string[]
+}
+
+export interface Excerpt extends Block {
   readonly occasions: readonly string[]
-  readonly texts: readonly string[]
   readonly sections: readonly {
     readonly change: Change
-    readonly details: readonly {
-      readonly line: string
-      readonly description: string
-      readonly links: readonly string[]
-    }[]
+    /** The first text of each is the line with its details. */
+    readonly details: readonly Block[]
     readonly names: readonly string[]
     /** How many of its alerts are only counted. */
     readonly more: number
   }[]
-  readonly labels: string
-  readonly links: readonly string[]
   readonly leftOut: readonly Alert[]
 }
 
 interface Medium {
   /** In characters. */
   readonly room: number
+  /** May return '' for a label that it does not repeat. */
   readonly write: (part: Part) => string
+  /** Whether the details of an alert already have all its texts, labels and links. */
+  readonly writesInFull?: boolean
 }
 
 /** How many alerts come before the links, and how many have details at most. No one reads more of them. */
-const [fewAlerts, maxDetails] = [3, 20]
+const [few, maxDetails, all] = [3, 20, Number.POSITIVE_INFINITY]
 
 /** The changes that the receiver does not know yet. */
 const news: readonly Change[] = ['new', 'resolved', 'no longer reported']
@@ -54,47 +62,63 @@ export function excerptOf(outline: Outline, medium: Medium): Excerpt {
 }
 
 function choose(outline: Outline, medium: Medium): Excerpt {
-  const { sections } = outline
   const space = new Space(outline, medium)
-  const text = (value: string): string => (value === '' ? '' : space.take({ kind: 'text', text: value }))
-  const links = new Map<Link, string>()
-  const addLinks = (...texts: readonly Link['text'][]): void => {
-    for (const link of outline.links) if (texts.includes(link.text)) links.set(link, space.take({ kind: 'link', link }))
+  const shared = blockFor(outline)
+  const occasions = blockFor({ texts: outline.occasions.map(({ sentence }) => sentence), labels: [], links: [] })
+  const forFirst = (count: number, add: (block: FilledBlock) => void): void => {
+    if (!medium.writesInFull) space.sections[0]?.details.slice(0, count).forEach(add)
   }
   // The order of these statements is that of importance.
-  addLinks('Acknowledge')
+  space.addLinks(shared, 'Acknowledge')
   space.name(1)
-  const occasions = outline.occasions.map(({ sentence }) => text(sentence))
-  const [summary = '', sharedDescription = ''] = outline.texts
-  const texts = [text(summary)]
+  space.addTexts(occasions, all)
   space.describe(1)
-  space.name(fewAlerts, news)
-  addLinks('Runbook', 'All alerts', 'Open')
+  space.addTexts(shared, Math.min(1, outline.sentenceCount))
+  space.name(few, news)
+  space.addLabels(shared, outline.groupRest.length)
+  space.addLinks(shared, 'Runbook', 'All alerts', 'Open')
   space.name(maxDetails / 2, news)
-  space.name(fewAlerts)
-  space.elaborate(1)
-  texts.push(text(sharedDescription))
-  addLinks('Silence', 'Silence all')
-  space.describe(fewAlerts)
-  space.elaborate(fewAlerts)
+  space.name(few)
+  forFirst(1, (block) => space.addTexts(block, 2))
+  space.addTexts(shared, outline.sentenceCount)
+  space.addLinks(shared, 'Silence', 'Silence all')
+  space.describe(few)
+  forFirst(few, (block) => space.addLinks(block, 'Runbook'))
+  forFirst(few, (block) => space.addTexts(block, 2))
   space.name(maxDetails, news)
   space.name(maxDetails / 2)
-  const labels = text(outline.labels.length > 0 ? `Labels: ${outline.labels.join(', ')}` : '')
-  addLinks('Dashboard', 'Source')
-  space.link(fewAlerts)
-  space.name(Number.POSITIVE_INFINITY, ['new'])
+  space.addTexts(shared, all)
+  forFirst(1, (block) => space.addTexts(block, all))
+  space.addLabels(shared, all)
+  space.addLinks(shared, 'Dashboard', 'Source')
+  space.name(all, ['new'])
   space.describe(maxDetails)
-  space.name(Number.POSITIVE_INFINITY)
-  space.elaborate(maxDetails / 2)
-  space.link(maxDetails)
+  forFirst(all, (block) => space.addLinks(block, 'Runbook'))
+  space.name(all)
+  forFirst(all, (block) => space.addTexts(block, 2))
+  space.completeTexts()
+  forFirst(all, (block) => space.addTexts(block, all))
+  space.completeTexts()
+  forFirst(all, (block) => space.addLinks(block, 'Silence', 'Dashboard'))
+  forFirst(all, (block) => space.addLabels(block, all))
+  forFirst(all, (block) => space.addLinks(block, 'Source'))
   return {
-    ...{ occasions, texts, labels },
+    ...shared,
+    occasions: occasions.texts,
     sections: space.sections.map(({ change, alerts, names, details }) => {
       return { change, details, names: names.slice(details.length), more: alerts.length - names.length }
     }),
-    links: outline.links.flatMap((link) => links.get(link) || []),
-    leftOut: sections.flatMap(({ alerts }, index) => alerts.slice(space.sections[index]?.names.length)),
+    leftOut: space.sections.flatMap(({ alerts, names }) => alerts.slice(names.length)),
   }
+}
+
+/** Its lists have the places of those in `source`. */
+interface FilledBlock extends Block {
+  readonly source: Pick<Outline, 'texts' | 'labels' | 'links'>
+}
+
+function blockFor(source: FilledBlock['source']): FilledBlock {
+  return { source, texts: [], labels: [], links: source.links.map(() => '') }
 }
 
 interface FilledSection {
@@ -102,7 +126,7 @@ interface FilledSection {
   readonly alerts: readonly Alert[]
   /** Those of its first alerts. */
   readonly names: string[]
-  readonly details: { readonly line: string; readonly entry: Entry; description: string; links: readonly string[] }[]
+  readonly details: FilledBlock[]
 }
 
 /** The room of a message while it is being filled. */
@@ -110,24 +134,17 @@ class Space {
   readonly sections: readonly FilledSection[]
   readonly #outline: Outline
   readonly #write: Medium['write']
+  /** One long text must not take the room of everything else, so it is cut at first. */
+  readonly #firstMax: number
+  readonly #cut: { readonly texts: string[]; readonly index: number; readonly part: TextPart }[] = []
   #left: number
 
   constructor(outline: Outline, { room, write }: Medium) {
     this.sections = outline.sections.map((section) => ({ ...section, names: [], details: [] }))
     this.#outline = outline
     this.#write = write
+    this.#firstMax = Math.floor(Math.max(room / 4, Math.min(room / 2, 120)))
     this.#left = room - headingLength * outline.sections.length
-  }
-
-  /** Returns a part as it is written, or '' if there is no room. @param replaced the text whose place it takes */
-  take(part: Part, replaced = ''): string {
-    const written = this.#write(part)
-    const cost = written.length + separatorLength - replaced.length
-    const isNeeded =
-      part.kind === 'link' ? part.link.text === 'Acknowledge' : part.kind === 'name' && !this.sections[0]?.names[0]
-    if (cost > this.#left && !isNeeded) return ''
-    this.#left -= cost
-    return written
   }
 
   /** Names up to `count` alerts of each section, or only of those with these changes. */
@@ -135,7 +152,7 @@ class Space {
     for (const { change, alerts, names } of this.sections) {
       if (only && !only.includes(change)) continue
       for (const alert of alerts.slice(names.length, count)) {
-        const name = this.take({ kind: 'name', entry: this.#outline.entryOf(alert, change), change })
+        const name = this.#take({ kind: 'name', entry: this.#outline.entryOf(alert, change), change })
         if (name === '') return
         names.push(name)
       }
@@ -149,23 +166,61 @@ class Space {
     const { change, alerts, names, details } = first
     for (const alert of alerts.slice(details.length, Math.min(count, names.length))) {
       const entry = this.#outline.entryOf(alert, change)
-      const line = this.take({ kind: 'details', entry, change }, names[details.length])
-      if (line === '') return
-      details.push({ line, entry, description: '', links: [] })
+      const block = blockFor(entry.details())
+      const max =
+        details.length > 0 ? this.#firstMax : Math.min(this.#firstMax, Math.max(20, this.#left - 2 * headingLength))
+      this.#addText(block, { kind: 'details', entry, change, max }, names[details.length])
+      if (block.texts[0] === '') return
+      details.push(block)
     }
   }
 
-  /** Adds their descriptions to up to `count` alerts with details. */
-  elaborate(count: number): void {
-    for (const each of this.sections[0]?.details.slice(0, count) ?? [])
-      each.description ||= each.entry.description && this.take({ kind: 'text', text: each.entry.description })
+  /** Adds texts until the block has `count`. */
+  addTexts(block: FilledBlock, count: number): void {
+    for (const text of block.source.texts.slice(block.texts.length, count))
+      this.#addText(block, { kind: 'text', text, max: this.#firstMax })
   }
 
-  /** Adds their own links to up to `count` alerts with details. */
-  link(count: number): void {
-    for (const each of this.sections[0]?.details.slice(0, count) ?? []) {
-      if (each.links.length === 0)
-        each.links = each.entry.links.flatMap((link) => this.take({ kind: 'link', link, isOfAlert: true }) || [])
+  /** Adds labels until the block has `count`. */
+  addLabels({ source, labels }: FilledBlock, count: number): void {
+    for (const label of source.labels.slice(labels.length, count)) labels.push(this.#take({ kind: 'label', label }))
+  }
+
+  addLinks({ source, links }: FilledBlock, ...texts: readonly Link['text'][]): void {
+    source.links.forEach((link, index) => {
+      if (texts.includes(link.text)) links[index] ||= this.#take({ kind: 'link', link })
+    })
+  }
+
+  /** Gives the texts that were cut the room that is left. */
+  completeTexts(): void {
+    for (const { texts, index, part } of this.#cut.splice(0)) {
+      const cut = texts[index] ?? ''
+      // Escapes make a text longer.
+      for (const share of [1, 0.7]) {
+        const whole = this.#take({ ...part, max: Math.floor(part.max + share * this.#left) - separatorLength }, cut)
+        if (whole === '') continue
+        texts[index] = whole
+        break
+      }
     }
+  }
+
+  #addText({ source, texts }: FilledBlock, part: TextPart, replaced = ''): void {
+    const index = texts.length
+    texts.push(this.#take(part, replaced))
+    if (texts[index] !== '' && (source.texts[index]?.length ?? 0) > part.max) this.#cut.push({ texts, index, part })
+  }
+
+  /** Returns a part as it is written, or '' if there is no room. @param replaced the text whose place it takes */
+  #take(part: Part, replaced = ''): string {
+    const isNeeded =
+      part.kind === 'link' ? part.link.text === 'Acknowledge' : part.kind === 'name' && !this.sections[0]?.names[0]
+    if (this.#left <= separatorLength && !isNeeded) return ''
+    const written = this.#write(part)
+    const cost = written === '' ? 0 : written.length + separatorLength - replaced.length
+    if (cost > this.#left && !isNeeded) return ''
+    this.#left -= cost
+    return written
   }
 }

@@ -5,7 +5,7 @@ import type { Alert } from '../alert.ts'
 import { compareLabels } from '../labels/distinguishing-labels.ts'
 import { alertNameLabel, commonTo, type LabelSet } from '../labels/label-set.ts'
 
-/** Its text is Tocsin's own, and its URL has no character that would end a link in any markup. */
+/** Its text is Tocsin's own, and its URL has no blanks, quotes or angle brackets. */
 export interface Link {
   readonly text: 'Acknowledge' | 'Silence' | 'Silence all' | 'Runbook' | 'Dashboard' | 'Source' | 'All alerts' | 'Open'
   readonly url: string
@@ -25,11 +25,8 @@ const maxSilencedValues = 10
 
 /** Returns a link, or none unless the URL is one of the web. */
 export function linkTo(text: Link['text'], url = ''): readonly Link[] {
-  const trimmed = url.trim()
-  if (trimmed.length > maxUrlLength || !/^https?:\/\/[^\s/]+(?:\/.*)?$/i.test(trimmed)) return []
-  // The brackets around an IPv6 address have to stay.
-  const [start = ''] = /^https?:\/\/\[[\da-f:.]+\]/i.exec(trimmed) ?? []
-  return [{ text, url: start + trimmed.slice(start.length).replace(/[^\w#$%&+,./:;=?~-]+/gu, percentEncoded) }]
+  if (!isWebUrl(url)) return []
+  return [{ text, url: url.trim().replace(/[\s"<>`\p{Cc}\p{Cf}]+/gu, percentEncoded) }]
 }
 
 /** Returns the links to an alert's runbook, dashboard and source, as far as it has them. */
@@ -39,14 +36,28 @@ export function linksOf({
   generatorURL,
 }: Pick<Alert, 'annotations' | 'labels' | 'generatorURL'>): readonly Link[] {
   const find = (text: keyof typeof usualNames): readonly Link[] => {
-    for (const set of [annotations, labels]) {
-      // The names are sorted, so `runbook_url` wins over `docs`.
-      const name = set.names.findLast((each) => usualNames[text].test(each) && /^\s*http/i.test(set.get(each)))
-      if (name !== undefined) return linkTo(text, set.get(name))
-    }
-    return []
+    const set = [annotations, labels].find((each) => linkName(text, each) !== undefined)
+    return set ? linkTo(text, set.get(linkName(text, set) ?? '')) : []
   }
   return [...find('Runbook'), ...find('Dashboard'), ...linkTo('Source', generatorURL)]
+}
+
+/** Whether a link of `linksOf` says all that this annotation says. A blank may be part of the URL, or begin a remark. */
+export function isLinkAnnotation(name: string, annotations: LabelSet): boolean {
+  const isLinked = (text: keyof typeof usualNames): boolean =>
+    usualNames[text].test(name) && linkName(text, annotations) === name
+  return (isLinked('Runbook') || isLinked('Dashboard')) && !/\S\s+\S/.test(annotations.get(name))
+}
+
+/** The names are sorted, so `runbook_url` wins over `docs`. */
+function linkName(text: keyof typeof usualNames, set: LabelSet): string | undefined {
+  return set.names.findLast((name) => usualNames[text].test(name) && isWebUrl(set.get(name)))
+}
+
+/** Several URLs are a text. */
+function isWebUrl(text: string): boolean {
+  const url = text.trim()
+  return url.length <= maxUrlLength && /^https?:\/\/[^\s/]+(?:\/|$)/i.test(url) && !/\n|\shttps?:/i.test(url)
 }
 
 /**

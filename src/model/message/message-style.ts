@@ -8,4 +8,6 @@ export interface MessageStyle {
   readonly isReadable: boolean
   /** Undefined if none is configured. Times are then in UTC, and say so. */
   readonly zone: Location | undefined
+  /** Whether the service has just refused the full message, so that this one is short and plain. */
+  readonly isShort?: boolean
 }

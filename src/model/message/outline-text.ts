@@ -1,16 +1,17 @@
-// Words an outline as a title and a text, in a markup and within a length. The functions are pure.
+// Words what follows the title of an outline, in a markup and within a length. The functions are pure.
 //
-//   DiskFull in eu-1: 1 new, 2 still firing, 1 resolved
+//   Acknowledge
 //   NEW critical db-7: The disk is 97 % full (since 03:12)
 //   Still firing: db-1 (2 h, acknowledged by day-shift), db-2 (40 min)
 //   Resolved: db-3, after 25 min
-//   Acknowledge · Silence · Runbook · Source
+//   Common labels: job=node, team=storage
+//   Silence · Runbook · Source
 
 import type { Alert } from '../alert.ts'
-import { type Excerpt, excerptOf, type Part } from './excerpt.ts'
-import type { Link } from './links.ts'
+import { type Block, type Excerpt, excerptOf, type Part } from './excerpt.ts'
 import type { Markup } from './markup.ts'
 import { type Change, type Entry, fires, type Outline, type Section } from './outline.ts'
+import { linesOf, nameWithin, oneLine } from './shorten.ts'
 
 /** A text, and the alerts that it has had no room to name. */
 export interface WrittenText {
@@ -18,63 +19,68 @@ export interface WrittenText {
   readonly leftOut: readonly Alert[]
 }
 
-/** A longer title fills the screen of a phone. */
-const maxTitleLength = 200
-
-/** Returns the first line, as plain text. If it is longer than `room` characters, its subject is shortened, and its counts stay. */
-export function titleOf({ occasions, subject, counts }: Outline, room = maxTitleLength): string {
-  const tags = occasions.map(({ tag }) => (tag ? `[${tag}] ` : '')).join('')
-  const end = counts && `: ${counts}`
-  return tags + oneLine(subject, Math.max(20, Math.min(room, maxTitleLength) - tags.length - end.length)) + end
-}
-
-/** Returns what follows the title, in about `room` characters. It always names the most important alert. */
-export function writeText(outline: Outline, markup: Markup, room: number): WrittenText {
-  const { escape: safe, bold, link, lineBreak } = markup
-  const text = (value: string): string => oneLine(value, Math.min(1000, room / 4))
-  const linkText = (each: Link): string => link?.(each) ?? `${each.text}: ${each.url}`
-  const linkSeparator = link ? ' · ' : lineBreak
+/**
+ * Returns the text in about `limit` characters. It always names the most important alert, and begins with the link to acknowledge, because
+ * services fold a text after a few lines.
+ */
+export function writeText(outline: Outline, markup: Markup, limit: number): WrittenText {
+  const { escape: safe, bold, lineBreak } = markup
+  const room = Math.min(limit, markup.room ?? limit)
   const write = (part: Part): string => {
     switch (part.kind) {
       case 'text':
-        return safe(text(part.text))
+        return linesOf(part.text, part.max).map(safe).join(lineBreak)
+      case 'label':
+        return part.label.isRepeated ? '' : safe(oneLine(part.label.pair, room))
       case 'link':
-        return linkText(part.link)
+        return markup.link(part.link)
       case 'name':
         return safe(briefly(part, outline, room))
       case 'details': {
-        const { entry, change } = part
-        const notes = [...entry.labels.map((label) => nameWithin(label, room)), entry.time, entry.answer].filter(
-          Boolean,
-        )
-        const head = [oneLine(entry.severity, 20), nameWithin(entry.name, room)].filter(Boolean).join(' ')
-        const line = head + (entry.text && `: ${text(entry.text)}`) + inParentheses(notes)
-        return change === 'new' ? `${bold('NEW')} ${safe(line)}` : `${bold('Still firing:')} ${safe(line)}`
+        const heading = bold(part.change === 'new' ? 'NEW' : 'Still firing:')
+        return `${heading} ${detailLines(part, room).map(safe).join(lineBreak)}`
       }
       default:
         return part satisfies never
     }
   }
   const excerpt = excerptOf(outline, { room, write })
+  const closingLines = ({ labels, links }: Pick<Block, 'labels' | 'links'>, heading = 'Labels'): readonly string[] => {
+    const pairs = joined(labels, ', ')
+    return [pairs && `${heading}: ${pairs}`, joined(links, markup.linkSeparator)]
+  }
   const sectionLines = ({ change, details, names, more }: Excerpt['sections'][number]): readonly string[] => {
     const rest = [...names, ...(more === 0 ? [] : [`${names.length > 0 ? 'and ' : ''}${more} more`])]
     return [
-      ...details.map(({ line, description, links }) =>
-        [line + (description && lineBreak + description), ...links].join(linkSeparator),
-      ),
+      ...details.flatMap((block) => [...block.texts, ...closingLines(block)]),
       rest.length === 0
         ? ''
         : `${bold(`${headingOf(change, details.length > 0)}:`)} ${rest.join(fires({ change }) ? ', ' : '; ')}`,
     ]
   }
+  const leading = outline.links[0]?.text === 'Acknowledge' ? 1 : 0
   const lines = [
+    ...excerpt.links.slice(0, leading),
     ...excerpt.occasions,
-    ...excerpt.texts,
+    ...excerpt.texts.slice(0, outline.sentenceCount),
     ...excerpt.sections.flatMap(sectionLines),
-    excerpt.labels,
-    excerpt.links.join(linkSeparator),
+    ...excerpt.texts.slice(outline.sentenceCount),
+    ...closingLines({ labels: excerpt.labels, links: excerpt.links.slice(leading) }, labelsHeading(outline)),
   ]
-  return { text: lines.filter(Boolean).join(lineBreak), leftOut: excerpt.leftOut }
+  return { text: joined(lines, lineBreak), leftOut: excerpt.leftOut }
+}
+
+/** Returns `critical db-7: The disk is full (since 03:12)`. A text of several lines begins on its own, so that each can be copied. */
+function detailLines({ entry, max }: Extract<Part, { kind: 'details' }>, room: number): readonly string[] {
+  const head = joined([oneLine(entry.severity, 20), nameWithin(entry.name, nameLength(room))], ' ')
+  const notes = inParentheses([entry.time, entry.answer])
+  const lines = linesOf(entry.details().texts[0] ?? '', max)
+  return lines.length > 1 ? [head + notes, ...lines] : [joined([head, ...lines], ': ') + notes]
+}
+
+/** Returns the heading of the labels that all alerts share. */
+export function labelsHeading({ sections }: Outline): string {
+  return sections.length > 1 || sections[0]?.alerts[1] ? 'Common labels' : 'Labels'
 }
 
 /** Returns `Still firing`, or after other such alerts `Also still firing`. */
@@ -82,36 +88,29 @@ export function headingOf(change: Change, isContinued = false): string {
   return isContinued ? `Also ${change}` : change.charAt(0).toUpperCase() + change.slice(1)
 }
 
-/** Returns `db-1 (2 h)` or `db-3, after 25 min`. The severity stands there only if it is not that of the message's first alert. */
+/** Returns `db-1 (2 h)` or `db-3, after 25 min`. The severity stands there only if the alerts differ in it. */
 export function briefly(
   { entry, change }: Pick<Section, 'change'> & { readonly entry: Entry },
-  { sections }: Outline,
+  { hasOneSeverity }: Outline,
   room: number,
 ): string {
-  const isUsual = entry.severity === sections[0]?.alerts[0]?.labels.get('severity')
-  const notes = [isUsual ? '' : oneLine(entry.severity, 20), change === 'new' ? '' : entry.time, entry.answer].filter(
-    Boolean,
-  )
-  const name = nameWithin(entry.name, room)
-  return fires({ change }) ? name + inParentheses(notes) : [name, ...notes].join(', ')
+  const notes = [hasOneSeverity ? '' : oneLine(entry.severity, 20), change === 'new' ? '' : entry.time, entry.answer]
+  const name = nameWithin(entry.name, nameLength(room))
+  return fires({ change }) ? name + inParentheses(notes) : joined([name, ...notes], ', ')
 }
 
-/** Returns a text without line breaks, control characters and changes of direction, in at most `max` characters. */
-export function oneLine(text: string, max: number): string {
-  const line = text
-    .slice(0, 4 * max)
-    .replace(/[\s\p{Cc}\u202a-\u202e\u2066-\u2069]{2,}|[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu, ' ')
-    .trim()
-  return line.length <= max ? line : `${line.slice(0, max - 1).replace(/[\ud800-\udbff]$/, '')}…`
-}
-
-/** A long name loses its middle, because similar names differ at their ends. */
-function nameWithin(name: string, room: number): string {
-  const half = Math.floor(Math.min(100, Math.max(20, room / 8)))
-  if (name.length <= 2 * half) return oneLine(name, 2 * half)
-  return oneLine(name, half) + oneLine(name.slice(-half).replace(/^[\udc00-\udfff]/, ''), half)
+function nameLength(room: number): number {
+  return Math.floor(Math.min(500, Math.max(80, room / 4)))
 }
 
 function inParentheses(notes: readonly string[]): string {
-  return notes.length === 0 ? '' : ` (${oneLine(notes.join(', '), 500)})`
+  const text = joined(notes, ', ')
+  return text && ` (${oneLine(text, 500)})`
+}
+
+/** Joins the texts that are not empty. */
+export function joined(texts: readonly string[], separator: string): string {
+  let all = ''
+  for (const text of texts) if (text !== '') all += all === '' ? text : separator + text
+  return all
 }

@@ -1,5 +1,5 @@
 // What a readable message says, whatever its medium: what is broken and where, what has changed for its receiver, and what to click. All texts
-// are plain, and may be of any length. outline-text.ts and the mail word it. The functions are pure.
+// are plain, and may be of any length. title.ts, outline-text.ts and the mail word it. The functions are pure.
 
 import type { Location } from '../../formats/go/time/location.ts'
 import { acknowledgedByAnnotation } from '../acknowledgement.ts'
@@ -7,11 +7,13 @@ import { type Alert, type AlertStatus, hasExpired } from '../alert.ts'
 import { alertNameLabel, commonTo, type LabelSet } from '../labels/label-set.ts'
 import { isNoticeAlert } from '../notice.ts'
 import type { Origin } from '../origin.ts'
-import { severities, severityFrom } from '../severity.ts'
+import { type Severity, severities, severityFrom } from '../severity.ts'
 import { type Instant, minute } from '../time/instant.ts'
-import { nameAlerts } from './alert-names.ts'
+import { type ListedLabel, type Naming, nameAlerts } from './alert-names.ts'
+import { sentencesOf, textsOf } from './annotation-texts.ts'
 import { type Link, linksOf, linkTo, percentEncoded, silenceURL } from './links.ts'
 import { type Circumstances, type Occasion, occasionsOf } from './occasion.ts'
+import { oneLine } from './shorten.ts'
 import { type SpokenTime, spokenDuration, spokenTimes } from './spoken-time.ts'
 
 /** An alert of a message. */
@@ -55,30 +57,33 @@ export interface Entry {
   readonly time: string
   /** `acknowledged by day-shift`, or ''. */
   readonly answer: string
-  /** '' if it has ended, because its values are outdated then, or if the outline has its text. */
-  readonly text: string
-  /** What follows its text if there is room. It often has the figures. */
-  readonly description: string
-  /** Further labels in which it differs from the others. */
-  readonly labels: readonly string[]
-  /** Those of its links that the outline does not have. */
+  /** Returns what the outline does not say about all alerts. An alert that has ended has no texts, because their values are outdated. */
+  details(): Details
+}
+
+export interface Details {
+  /** The main text first. */
+  readonly texts: readonly string[]
+  readonly labels: readonly ListedLabel[]
+  /** The most important first. */
   readonly links: readonly Link[]
 }
 
-export interface Outline {
+/** Its details are what all alerts share; for texts and links, all firing alerts. */
+export interface Outline extends Details, Pick<Naming, 'subject' | 'groupRest'> {
   readonly occasions: readonly Occasion[]
-  /** `DiskFull in eu-1` */
-  readonly subject: string
-  /** `1 new, 2 still firing`. '' for a notice. */
+  readonly groupLabels: LabelSet
+  /** See `Naming`. Undefined for a digest or a notice. */
+  readonly changing: string | undefined
+  /** `1 new (critical), 2 still firing`. '' for a notice. */
   readonly counts: string
-  /** The texts that all firing alerts share. They stand before the alerts. */
-  readonly texts: readonly string[]
+  /** The highest severity of a firing alert. */
+  readonly severity: Severity | undefined
+  readonly hasOneSeverity: boolean
+  /** How many of its texts stand before the alerts. The others are such as `impact: none`. */
+  readonly sentenceCount: number
   /** None of them is empty. */
   readonly sections: readonly Section[]
-  /** The labels that all alerts share, and that the subject lacks. */
-  readonly labels: readonly string[]
-  /** The most important first. */
-  readonly links: readonly Link[]
   /** Leads to the alerts that a message has no room for. */
   readonly overview: readonly Link[]
   /** Entries are made on demand, because a message may have room for ten of thousands. */
@@ -94,59 +99,74 @@ export function fires({ change }: Pick<Section, 'change'>): boolean {
 export function outlineOf(source: OutlineSource): Outline {
   const { origin, externalURL, groupLabels, receiver, now, zone } = source
   const spokenTime = spokenTimes(now, zone)
+  const isOfGroup = origin === 'group' || origin === 'step'
   // The first alert of a digest is its summary.
-  const sections = sectionsOf(origin === 'group' || origin === 'step' ? source.alerts : source.alerts.slice(1))
+  const sections = sectionsOf(isOfGroup ? source.alerts : source.alerts.slice(1))
   const alerts = sections.flatMap((section) => section.alerts)
   const firing = sections.filter(fires).flatMap((section) => section.alerts)
   const [first = source.alerts[0]?.alert] = alerts
   const expired = sections.find(({ change }) => change === 'no longer reported')?.alerts[0]
-  const occasions = occasionsOf({ ...source, first, firing, hasExpired: !!expired })
-  const naming = nameAlerts(
-    alerts.map(({ labels }) => labels),
-    groupLabels,
-  )
-  const texts = sharedTexts(firing)
+  const naming = nameAlerts(alerts, groupLabels)
+  const worst = worstSection(sections)
+  const annotations = commonTo(firing.map((alert) => alert.annotations))
+  const texts = firing.length > 1 ? textsOf(annotations) : []
   const isOneRule = firing.every(({ labels }) => labels.get(alertNameLabel) === first?.labels.get(alertNameLabel))
   const links =
-    firing.length > 0 ? sharedLinks(firing, { ...source, isOneRule }) : linkTo('Source', expired?.generatorURL)
-  const entries = new Map<Alert, Entry>()
-  const describe = (alert: Alert, change: Change): Entry => {
-    const { name, further } = naming.nameOf(alert.labels)
-    const author = alert.annotations.get(acknowledgedByAnnotation)
-    const brief = {
-      name,
-      severity: alert.labels.get('severity'),
-      time: timeOf(alert, change, { now, spokenTime }),
-      answer: author && `acknowledged by ${author}`,
-      text: '',
-      description: '',
-      labels: [],
-      links: [],
-    }
-    if (!fires({ change })) return brief
-    if (isNoticeAlert(alert))
-      return { ...brief, name: withSpokenTimes(alert.annotations.get('summary'), spokenTime), time: '' }
-    const lacks = (text: Link['text']): boolean => !links.some((link) => link.text === text)
+    firing.length > 0
+      ? sharedLinks(firing, { ...source, annotations, isOneRule })
+      : linkTo('Source', expired?.generatorURL)
+  // The title has the severity of a firing alert, and so has its line.
+  const isSaid = (pair: string): boolean => worst !== undefined && pair.startsWith('severity=')
+  const withoutSeverity = (labels: readonly ListedLabel[]): readonly ListedLabel[] =>
+    labels.map((label) => (isSaid(label.pair) ? { ...label, isRepeated: true } : label))
+
+  function detailsOf(alert: Alert): Details {
+    const isShared = (link: Link): boolean => links.some(({ text, url }) => text === link.text && url === link.url)
+    const hasSource = links.some(({ text }) => text === 'Source')
     const silence = isOneRule ? [] : linkTo('Silence', silenceURL(externalURL, [alert.labels]))
     const isTocsins = alert.labels.get(alertNameLabel).startsWith('Tocsin')
-    const [text = '', description = ''] = textsOf(alert)
-      .filter((each) => !texts.includes(each))
-      .map((each) => (isTocsins ? withSpokenTimes(each, spokenTime) : each))
     return {
-      ...brief,
-      text,
-      description,
-      labels: further,
-      links: [...silence, ...linksOf(alert).filter(({ text }) => lacks(text))],
+      texts: textsOf(alert.annotations)
+        .filter((text) => !texts.includes(text))
+        .map((text) => (isTocsins ? withSpokenTimes(text, spokenTime) : text)),
+      labels: withoutSeverity(naming.ownLabels(alert.labels)),
+      links: [
+        ...silence,
+        ...linksOf(hasSource ? { ...alert, generatorURL: '' } : alert).filter((link) => !isShared(link)),
+      ],
     }
   }
+
+  function describe(alert: Alert, change: Change): Entry {
+    const author = alert.annotations.get(acknowledgedByAnnotation)
+    const isNotice = fires({ change }) && isNoticeAlert(alert)
+    let details = isNotice || !fires({ change }) ? noDetails : undefined
+    return {
+      name: isNotice ? withSpokenTimes(alert.annotations.get('summary'), spokenTime) : naming.nameOf(alert.labels),
+      severity: alert.labels.get('severity'),
+      time: isNotice ? '' : timeOf(alert, change, { now, spokenTime }),
+      answer: author && `acknowledged by ${author}`,
+      details() {
+        details ??= detailsOf(alert)
+        return details
+      },
+    }
+  }
+
+  const entries = new Map<Alert, Entry>()
   return {
-    occasions,
+    occasions: occasionsOf({ ...source, first, firing, hasExpired: !!expired }),
+    groupLabels,
     subject: naming.subject,
-    counts: countsOf(sections),
+    changing: isOfGroup ? naming.changing : undefined,
+    groupRest: naming.groupRest.filter((pair) => !isSaid(pair)),
+    counts: sections.map((section) => countOf(section, section === worst)).join(', '),
+    severity: worst && severityOf(worst),
+    hasOneSeverity: alerts.every(({ labels }) => labels.get('severity') === first?.labels.get('severity')),
     texts,
+    sentenceCount: texts.length && sentencesOf(annotations).length,
     sections,
-    labels: naming.shared,
+    labels: withoutSeverity(naming.shared),
     links,
     overview: linkTo('All alerts', `${externalURL}/#/alerts?receiver=${percentEncoded(receiver)}`),
     entryOf(alert, change) {
@@ -157,6 +177,8 @@ export function outlineOf(source: OutlineSource): Outline {
     ...(alerts.length === 0 && first && describeNotice(first, spokenTime)),
   }
 }
+
+const noDetails: Details = { texts: [], labels: [], links: [] }
 
 function sectionsOf(alerts: readonly MessageAlert[]): readonly Section[] {
   const byChange = Object.groupBy(alerts, ({ alert, status, isNew }): Change => {
@@ -170,47 +192,35 @@ function sectionsOf(alerts: readonly MessageAlert[]): readonly Section[] {
   })
 }
 
-/** A title with a single count has room for the highest severity. */
-function countsOf(sections: readonly Section[]): string {
-  const counts = sections.map(({ change, alerts }) => `${alerts.length} ${change}`).join(', ')
-  const [only, other] = sections
-  const all = only && !other && fires(only) ? only.alerts.map(({ labels }) => labels.get('severity')) : []
-  const worst = all.filter((severity) => severity === all[0]).length
-  return /^[\p{L}\d]{1,12}$/u.test(all[0] ?? '')
-    ? `${counts} (${worst < all.length ? `${worst} ` : ''}${all[0]})`
-    : counts
+function severityOf({ alerts: [first] }: Section): Severity {
+  return severityFrom(first?.labels.get('severity') ?? '')
 }
 
-/** Returns the texts that several firing alerts all have. */
-function sharedTexts([first, ...others]: readonly Alert[]): readonly string[] {
-  if (first === undefined || others.length === 0) return []
-  return textsOf(first).filter((text) => others.every((alert) => textsOf(alert).includes(text)))
+/** Returns the section with the most severe firing alert. */
+function worstSection(sections: readonly Section[]): Section | undefined {
+  const rank = (section: Section): number => severities.indexOf(severityOf(section))
+  return sections.filter(fires).sort((one, other) => rank(one) - rank(other))[0]
 }
 
-/** Returns an alert's text, and its description if that is another. Many rules end that with a dump of the labels, which says nothing new. */
-function textsOf({ annotations }: Alert): readonly string[] {
-  const texts = ['summary', 'description', 'message'].map((name) =>
-    annotations
-      .get(name)
-      .replace(/\bLABELS(?: =|:) map\[.*/, '')
-      .trim(),
-  )
-  return [...new Set(texts)].filter(Boolean).slice(0, 2)
+/** Returns `2 new`, or with the highest severity `2 new (critical)` or `2 new (1 critical)`. */
+function countOf({ change, alerts }: Section, hasSeverity: boolean): string {
+  const count = `${alerts.length} ${change}`
+  const severity = hasSeverity ? alerts[0]?.labels.get('severity') : ''
+  if (!severity) return count
+  const { length } = alerts.filter(({ labels }) => labels.get('severity') === severity)
+  return `${count} (${length < alerts.length ? `${length} ` : ''}${oneLine(severity, 20)})`
 }
 
 function sharedLinks(
   firing: readonly Alert[],
-  { externalURL, acknowledgeURL, isOneRule }: OutlineSource & { readonly isOneRule: boolean },
+  source: OutlineSource & { readonly annotations: LabelSet; readonly isOneRule: boolean },
 ): readonly Link[] {
+  const { externalURL, acknowledgeURL, annotations, isOneRule } = source
   const sets = firing.flatMap((alert) => (isNoticeAlert(alert) ? [] : alert.labels))
   return [
     ...linkTo('Acknowledge', acknowledgeURL),
     ...(sets.length > 0 ? linkTo(isOneRule ? 'Silence' : 'Silence all', silenceURL(externalURL, sets)) : []),
-    ...linksOf({
-      labels: commonTo(sets),
-      annotations: commonTo(firing.map(({ annotations }) => annotations)),
-      generatorURL: (isOneRule && firing[0]?.generatorURL) || '',
-    }),
+    ...linksOf({ labels: commonTo(sets), annotations, generatorURL: (isOneRule && firing[0]?.generatorURL) || '' }),
   ]
 }
 
@@ -230,7 +240,8 @@ function timeOf(
 function describeNotice(notice: Alert, spokenTime: SpokenTime): Partial<Outline> {
   return {
     subject: withSpokenTimes(notice.annotations.get('summary'), spokenTime),
-    texts: textsOf(notice).slice(1),
+    texts: sentencesOf(notice.annotations).slice(1),
+    sentenceCount: 1,
     links: linkTo('Open', notice.generatorURL),
   }
 }

@@ -19,15 +19,15 @@ export type SpokenTime = (at: Instant) => string
 /** Returns the function for one message. Without a zone, its times are in UTC, and say so. */
 export function spokenTimes(now: Instant, zone: Location | undefined): SpokenTime {
   return (at) => {
-    const offset = (zone?.offsetAt(Math.floor(at / second)) ?? 0) * second
-    const [, date, month, year, time = ''] = new Date(at + offset).toUTCString().split(' ')
+    const local = new Date(at + (zone?.offsetAt(Math.floor(at / second)) ?? 0) * second)
+    const time = `${twoDigits(local.getUTCHours())}:${twoDigits(local.getUTCMinutes())}${zone ? '' : ' UTC'}`
     const distance = Math.abs(now - at)
-    const parts = [
-      distance >= 12 * hour && `${Number(date)} ${month}`,
-      distance >= 300 * day && year,
-      time.slice(0, 5),
-      !zone && 'UTC',
-    ]
-    return parts.filter(Boolean).join(' ')
+    if (distance < 12 * hour) return time
+    const [, , month, year] = local.toUTCString().split(' ')
+    return `${local.getUTCDate()} ${month} ${distance >= 300 * day ? `${year} ` : ''}${time}`
   }
+}
+
+function twoDigits(number: number): string {
+  return String(number).padStart(2, '0')
 }

@@ -41,5 +41,7 @@ test('data from JSON has the outline, too', () => {
   const now = Date.UTC(2026, 0, 5)
   expect(
     templates.renderText('{{ template "tocsin.message" . }}', templateDataFromJson(sampleData(now), now), now),
-  ).toMatch(/^DiskFull in eu-1: 1 still firing, 1 resolved\n.*\(5 min\)\nResolved: db-2:9100, after 10 min\n/)
+  ).toMatch(
+    /^DiskFull in eu-1: 1 still firing \(critical\), 1 resolved\n.*\(5 min\)\nResolved: db-2:9100, after 10 min\n/,
+  )
 })

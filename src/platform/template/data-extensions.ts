@@ -4,9 +4,10 @@ import { indirect } from '../../formats/go/value/inspect-value.ts'
 import { type GoMethod, type GoType, Scalar, Struct, type Value } from '../../formats/go/value/value.ts'
 import { hasExpired } from '../../model/alert.ts'
 import { silenceURL } from '../../model/message/links.ts'
-import { type Markup, markups } from '../../model/message/markup.ts'
+import { type Markup, markups, shortAndPlain } from '../../model/message/markup.ts'
 import { fires, type MessageAlert, type Outline } from '../../model/message/outline.ts'
-import { titleOf, type WrittenText, writeText } from '../../model/message/outline-text.ts'
+import { type WrittenText, writeText } from '../../model/message/outline-text.ts'
+import { threadTitleOf, titleOf } from '../../model/message/title.ts'
 import { mailCard } from './defaults/readable-mail.ts'
 import { htmlType } from './functions/text-functions.ts'
 
@@ -25,6 +26,9 @@ export interface DataExtensions {
   readonly alerts: readonly MessageAlert[]
   /** See `MessageStyle`. */
   readonly isReadable?: boolean | undefined
+  readonly isShort?: boolean | undefined
+  /** Whether the title is the subject of a mail in a thread. */
+  readonly isInThread?: boolean
   /** Returns the outline of all alerts. It is made at the first call. */
   readonly outline: () => Outline
   /** The markup of the option that is being rendered. Plain text by default. */
@@ -69,10 +73,11 @@ export const dataMethods = methodsOf<DataExtensions>({
   // The templates `tocsin.title`, `tocsin.text`, `tocsin.message` and `tocsin.mail` print these.
   IsReadable: ({ isReadable = false }) => isReadable,
   IsDoubtful: isDoubtful,
+  ReadableMood: (data) => readableMood(data) ?? '',
   ReadableTitle: (data) => inMarkup(title(data), data),
   ReadableText: (data) => inMarkup(text(data), data),
   ReadableMessage(data) {
-    const { bold, lineBreak } = data.markup ?? markups.plain
+    const { bold, lineBreak } = markupOf(data)
     return inMarkup(bold(title(data)) + lineBreak + text(data), data)
   },
   ReadableMail({ outline, onWritten }) {
@@ -93,20 +98,33 @@ export function isNewAlert(alert: Value): boolean {
 }
 
 /** Whether nothing fires in a readable message, but not all is known to have resolved. */
-export function isDoubtful({ isReadable = false, outline }: DataExtensions): boolean {
+function isDoubtful({ isReadable = false, outline }: DataExtensions): boolean {
   const { sections = [] } = isReadable ? outline() : {}
   return !sections.some(fires) && sections.at(-1)?.change === 'no longer reported'
 }
 
-function title({ outline, markup = markups.plain, room, onWritten }: DataExtensions): string {
-  const text = markup.escape(titleOf(outline(), room))
+/** Returns why the colour of a readable message is neither red nor green: its alerts are not critical, or have only timed out. */
+export function readableMood(data: DataExtensions): 'warning' | 'info' | undefined {
+  const severity = data.isReadable ? data.outline().severity : undefined
+  if (severity === 'warning' || isDoubtful(data)) return 'warning'
+  return severity === 'info' ? severity : undefined
+}
+
+/** Returns the markup in which the outline is written. */
+export function markupOf({ markup = markups.plain, isShort }: Pick<DataExtensions, 'markup' | 'isShort'>): Markup {
+  return isShort ? shortAndPlain(markup) : markup
+}
+
+function title(data: DataExtensions): string {
+  const { outline, isInThread, room, onWritten } = data
+  const text = markupOf(data).escape(isInThread ? threadTitleOf(outline()) : titleOf(outline(), room))
   onWritten?.({ text })
   return text
 }
 
-function text({ outline, markup = markups.plain, room = defaultRoom, onWritten }: DataExtensions): string {
-  const written = writeText(outline(), markup, room)
-  onWritten?.(written)
+function text(data: DataExtensions): string {
+  const written = writeText(data.outline(), markupOf(data), data.room ?? defaultRoom)
+  data.onWritten?.(written)
   return written.text
 }
 

@@ -49,6 +49,20 @@ test('a failing template and an unknown receiver are named', async () => {
 })
 
 test.each([
+  [true, 'range .Alerts.Firing', true],
+  [false, 'range .Alerts.Firing', false],
+  [true, 'range .Alerts', false],
+])(
+  'check-config --strict passes send_resolved: %s with {{ %s }}, and hints: %s',
+  async (sendsResolved, range, hints) => {
+    const entry = `{ api_url: 'http://slack.example', send_resolved: ${sendsResolved}, text: '{{ ${range} }}x{{ end }}' }`
+    const text = `route: { receiver: team }\nreceivers: [{ name: team, slack_configs: [${entry}] }]`
+    const { code, stderr } = await runCommand(['check-config', '--strict'], text)
+    expect([code, stderr.includes('hint: this text is empty when all alerts are resolved')]).toEqual([0, hints])
+  },
+)
+
+test.each([
   ['{{ .CommonAnnotations.summary }}', 'alertname', 'is empty'],
   [
     '*{{ .CommonLabels.alertname }}*: {{ index .CommonAnnotations "description" | toUpper }}',

@@ -43,6 +43,9 @@ export const dataMeanings: readonly { title: string; type: GoType; meanings: Rea
       AcknowledgedBy: own('Who has acknowledged the alerts, such as `day-shift (2 of 3 alerts)`. Empty if no one has.'),
       SilenceURL: own('The link to a form that silences the alerts.'),
       IsReadable: own('Whether `message_style` is `readable`.'),
+      ReadableMood: own(
+        'In a readable message: `warning` or `info` if its colour is neither red nor green. Otherwise empty.',
+      ),
       IsDoubtful: own(
         'In a readable message: true if no alert fires, but some have only timed out. Their problem may still exist.',
       ),

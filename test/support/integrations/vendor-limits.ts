@@ -4,7 +4,7 @@ import type { IntegrationDefinition } from '../../../src/integrations/contract.t
 import { bindIntegration } from '../../../src/integrations/integration.ts'
 import { integrations } from '../../../src/integrations/registry.ts'
 import type { Delivery } from '../../../src/model/notification.ts'
-import type { HttpRequest } from '../../../src/platform/network/network.ts'
+import type { HttpRequest, HttpResponse } from '../../../src/platform/network/network.ts'
 import { ManualClock } from '../manual-clock.ts'
 import { defaultRenderers } from './default-renderers.ts'
 import { decodeExample, exampleEntry, exampleText } from './integration-example.ts'
@@ -74,8 +74,16 @@ const sizes: Readonly<Record<string, (sent: { body: string; json: any; form: Rec
     wechat: ({ json }) => [[bytes(json.text.content + json.markdown.content), 2048]],
   }
 
-/** Sends with the example's entry and further options. Returns the last request, and the pairs of a size and a limit that it exceeds. */
-export async function sendWithExample(name: string, delivery: Delivery, options: object = {}) {
+/**
+ * Sends with the example's entry and further options. Returns the last request, and the pairs of a size and a limit that it exceeds.
+ * @param refusals the responses to the first requests
+ */
+export async function sendWithExample(
+  name: string,
+  delivery: Delivery,
+  options: object = {},
+  refusals: readonly HttpResponse[] = [],
+) {
   const definition = integrations.find((each) => each.name === name) as IntegrationDefinition
   const example = exampleEntry(definition, exampleText(name))
   const credentials = name === 'sns' ? { sigv4: { region: 'r', access_key: 'k', secret_key: 's' } } : {}
@@ -86,6 +94,7 @@ export async function sendWithExample(name: string, delivery: Delivery, options:
     ...credentials,
   })
   let last: Pick<HttpRequest, 'url' | 'body'> = { url: '' }
+  let requests = 0
   const acceptance = '{"ok":true,"success":true,"errcode":0,"access_token":"t","issues":[]}'
   const integration = bindIntegration(definition, entry, {
     externalURL: 'http://am.example',
@@ -94,7 +103,9 @@ export async function sendWithExample(name: string, delivery: Delivery, options:
     network: {
       async request(request) {
         last = request
-        return { status: 200, headers: { 'content-type': 'application/json' }, body: acceptance }
+        return (
+          refusals[requests++] ?? { status: 200, headers: { 'content-type': 'application/json' }, body: acceptance }
+        )
       },
     },
     mail: {
@@ -109,5 +120,5 @@ export async function sendWithExample(name: string, delivery: Delivery, options:
   const json = body.startsWith('{') && JSON.parse(body)
   const form = json ? {} : Object.fromEntries(new URLSearchParams(body))
   const exceeded = sizes[name]?.({ body, json, form }).filter(([size = 0, limit = 0]) => size > limit)
-  return { result, body, json, form, exceeded }
+  return { result, body, json, form, exceeded, requests }
 }

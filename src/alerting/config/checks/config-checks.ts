@@ -16,7 +16,7 @@ import { checkReceiversInUse } from './receivers-in-use.ts'
 import { checkRetiredServices } from './retired-services.ts'
 import { checkRotaGaps } from './rota-gaps.ts'
 import { checkRoutes } from './routes.ts'
-import { checkTemplates } from './templates.ts'
+import { checkEmptyResolved, checkTemplates } from './templates.ts'
 import { checkUnusableHeaders, checkUnusableValues } from './unusable-values.ts'
 import { checkChannels, checkPlaceholders } from './values.ts'
 
@@ -45,7 +45,7 @@ export const checksOfText: readonly ConfigCheck[] = [
 const allChecks: readonly ConfigCheck[] = [...checksOfText, checkFiles, checkTemplatePatterns]
 
 /** The findings of these are guesses, and fail no `--strict`. */
-const hintChecks: readonly ConfigCheck[] = [checkCommonValues, checkMatcherSlips]
+const hintChecks: readonly ConfigCheck[] = [checkCommonValues, checkEmptyResolved, checkMatcherSlips]
 
 /** The time of these grows much faster than the number of matchers. For bounded parts, only check-config runs them. */
 const slowChecks: readonly ConfigCheck[] = [checkRoutes, checkEscalations, checkEscalatedHeartbeats, checkInhibitRules]

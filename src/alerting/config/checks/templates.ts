@@ -3,6 +3,7 @@
 
 import type { Struct } from '../../../formats/go/value/value.ts'
 import type { AlertStatus } from '../../../model/alert.ts'
+import type { Instant } from '../../../model/time/instant.ts'
 import { nextTurn } from '../../../platform/event-loop/next-turn.ts'
 import type { DecodeContext } from '../../../platform/schema/decode-context.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
@@ -29,10 +30,7 @@ interface Sample {
 
 export async function* checkTemplates(checked: CheckedConfig): AsyncGenerator<Finding> {
   const { context, decoded, config, now } = checked
-  const samples = (['firing', 'resolved'] as const).map((status) => ({
-    status,
-    data: templateDataFromJson(sampleData(now, status)),
-  }))
+  const samples = samplesAt(now)
   // The templates that were rendered without an error. They are not rendered again when another receiver has the same template.
   const valid = new Set<string>()
   for (const node of context.templates) {
@@ -45,7 +43,7 @@ export async function* checkTemplates(checked: CheckedConfig): AsyncGenerator<Fi
       continue
     }
     const { status, error } = failure
-    if (status === 'resolved' && !isSentWhenResolved(node, decoded, context)) continue
+    if (status === 'resolved' && entryWith(node, decoded, context)?.sendResolved === false) continue
     const reason = withoutPlace(error)
     yield {
       range: rangeIn(node, error.message, context),
@@ -55,10 +53,37 @@ export async function* checkTemplates(checked: CheckedConfig): AsyncGenerator<Fi
   }
 }
 
+/** The options that are the message itself. Others, such as a mention, may well be empty. */
+const messageOptions: readonly string[] = ['text', 'message', 'html', 'body']
+
+/** Finds a message that only lists firing alerts, although resolved ones are sent. Its findings are hints. */
+export function* checkEmptyResolved({ context, decoded, config, now }: CheckedConfig): Generator<Finding> {
+  const samples = samplesAt(now)
+  for (const node of context.templates) {
+    const entry = entryWith(node, decoded, context)
+    if (!entry?.sendResolved || !messageOptions.some((name) => entry[name] === node.text)) continue
+    const texts: string[] = []
+    firstFailure(samples, ({ data }) => void texts.push(config.templateSet.renderText(node.text, data, now).trim()))
+    if (texts[0] === '' || texts[1] !== '') continue
+    yield {
+      range: node.range,
+      message: 'this text is empty when all alerts are resolved',
+      hint: 'Add {{ range .Alerts.Resolved }}…{{ end }}, use {{ template "tocsin.text" . }}, or set send_resolved: false.',
+    }
+  }
+}
+
+function samplesAt(now: Instant): readonly Sample[] {
+  return (['firing', 'resolved'] as const).map((status) => ({
+    status,
+    data: templateDataFromJson(sampleData(now, status)),
+  }))
+}
+
 /** Returns the status of the first sample with which a template fails, and the error. Ignores errors that the sample may have caused. */
 function firstFailure(
   samples: readonly Sample[],
-  render: (sample: Sample) => string,
+  render: (sample: Sample) => unknown,
 ): { readonly status: AlertStatus; readonly error: TemplateError } | undefined {
   for (const sample of samples) {
     try {
@@ -71,14 +96,17 @@ function firstFailure(
   return undefined
 }
 
-/** Returns false for a template of an integration with `send_resolved: false`, which never renders a group without firing alerts. */
-function isSentWhenResolved({ range }: ScalarNode, { receivers }: ConfigFile, context: DecodeContext): boolean {
+/** Returns the options of the integration in which a template stands. */
+function entryWith(
+  { range }: ScalarNode,
+  { receivers }: ConfigFile,
+  context: DecodeContext,
+): Readonly<Record<string, unknown>> | undefined {
   const entries = receivers.flatMap((receiver) => Object.values(receiver).filter(Array.isArray).flat())
-  const entry = entries.find((each) => {
+  return entries.find((each) => {
     const whole = context.rangeOf(each)
     return whole !== undefined && whole.start <= range.start && range.end <= whole.end
   })
-  return entry?.sendResolved !== false
 }
 
 /** Removes the position from Go's message. Keeps it if the error is in a named template that the checked template calls. */

@@ -112,7 +112,7 @@ function eventsOf(test: ConfigTest, server: SimulatedServer, { start, configs }:
     const endsAt = each.for === 0 ? never : start + each.at + each.for
     return acknowledgedBy(each, test).map(({ labels }) => ({
       at: each.at,
-      happen: () => server.acknowledge(labels, endsAt),
+      happen: () => server.acknowledge(labels, endsAt, each),
     }))
   })
   return [...reloads, ...silences, ...alerts, ...acknowledgements].sort((a, b) => a.at - b.at)

@@ -102,6 +102,8 @@ const acknowledgement = object('an acknowledgement', {
   ),
   matchers: member(stated(matchers), 'Matchers for these alerts. By default, all are acknowledged.'),
   for: member(span, 'How long it lasts. By default, until the alerts resolve.'),
+  created_by: member(text, 'Who acknowledges, as notifications say it. By default, `someone`.'),
+  comment: member(text, 'The note of that person.'),
 })
 
 const receiverMembers = {

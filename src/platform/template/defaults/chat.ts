@@ -15,7 +15,9 @@ import {
   withAcknowledgeLink,
 } from './definition.ts'
 
-const color = '{{ if eq .Status "firing" }}danger{{ else if .IsDoubtful }}warning{{ else }}good{{ end }}'
+const color =
+  '{{ if eq .ReadableMood "warning" }}warning{{ else if eq .ReadableMood "info" }}#1a5fb4' +
+  '{{ else if eq .Status "firing" }}danger{{ else }}good{{ end }}'
 
 const markdownHeading = withAcknowledgeLink('[Acknowledge]({{ . }})\n') + acknowledgedBy('\n', '\n')
 

@@ -1,0 +1,104 @@
+import { expect, test } from 'vitest'
+import { deliveredAlert } from '../../../test/support/delivery.ts'
+import { randomNumbers } from '../../../test/support/random.ts'
+import { randomAlerts, randomLabels } from '../../../test/support/random-alerts.ts'
+import type { Alert } from '../alert.ts'
+import { commonTo, LabelSet } from '../labels/label-set.ts'
+import { markups } from './markup.ts'
+import { type MessageAlert, outlineOf } from './outline.ts'
+import { briefly, writeText } from './outline-text.ts'
+import { titleOf } from './title.ts'
+
+function outline(
+  alerts: readonly Alert[],
+  groupLabels = LabelSet.empty,
+  state = (_: number): Partial<MessageAlert> => ({}),
+) {
+  return outlineOf({
+    alerts: alerts.map((alert, index) => ({ alert, status: 'firing', isNew: true, ...state(index) })),
+    ...{ origin: 'group', reason: 'first notification', receiver: 'team', externalURL: 'http://am.example' },
+    ...{ groupLabels, now: alerts[0]?.startsAt.at ?? 0, zone: undefined },
+  })
+}
+
+const objects = { job: 'kube-state-metrics', container: 'kube-rbac-proxy-main', instance: '10.42.1.3:8443' }
+const exporter = (job: string) => ({ job, pod: `${job}-5d8f`, instance: 'db-7', namespace: 'orders' })
+
+test.each<[Record<string, string>, string, string[], string]>([
+  [exporter('postgres-exporter'), '', ['namespace'], 'Bad on db-7 in orders: 1 new'],
+  [exporter('node-exporter'), '', ['namespace'], 'Bad on db-7: 1 new - namespace=orders'],
+  [{ ...objects, persistentvolume: 'pv-1', phase: 'Failed' }, 'pv-1 is Failed', [], 'Bad on pv-1: 1 new'],
+  [{ ...objects, lease: 'lock-1' }, 'lock-1 is stale (10.42.1.3:8443)', [], 'Bad on lease=lock-1: 1 new'],
+  [{ ...objects, namespace: 'orders' }, 'The quota is full', [], 'Bad in orders: 1 new'],
+  [{ pod: 'probe-0', node: 'db-7' }, 'db-7 is hot', [], 'Bad on db-7: 1 new'],
+  [{ instance: 'db-7', job: 'node', state: 'failed' }, 'A node has failed', [], 'Bad on db-7: 1 new'],
+  [{ __alert_rule_uid__: 'be2y8m0', rulename: 'Slow checkout' }, '', [], 'Bad on Slow checkout: 1 new'],
+  [
+    { instance: 'db-7', device: 'md127', state: 'failed' },
+    '',
+    ['device', 'state'],
+    'Bad on db-7: 1 new - device=md127, state=failed',
+  ],
+  [
+    { instance: 'db-7', path: 'x'.repeat(90), device: 'md127' },
+    '',
+    ['device', 'path'],
+    'Bad on db-7: 1 new - device=md127 (group ID)',
+  ],
+])('%j with the text "%s", grouped by %j', (labels, description, groupBy, title) => {
+  const alert = deliveredAlert({ alertname: 'Bad', ...labels }, { annotations: { description } })
+  expect(titleOf(outline([alert], alert.labels.only(groupBy))).replace(/group \w+/, 'group ID')).toBe(title)
+})
+
+test.each([
+  [['warning', 'critical'], '1 new (critical), 1 still firing'],
+  [['critical', 'info'], '1 new, 1 still firing (critical)'],
+])('the title of %j has the highest severity', (severities, counts) => {
+  const alerts = severities.map((severity) => deliveredAlert({ alertname: 'Bad', severity }))
+  expect(outline(alerts, LabelSet.empty, (index) => ({ isNew: index === 1 })).counts).toBe(counts)
+})
+
+test.each([[['alertname']], [['namespace']], [['alertname', 'severity', 'endpoint', 'uid']], [undefined]])(
+  'groups by %j have different titles, also in little room',
+  (groupBy) => {
+    const random = randomNumbers(2)
+    const groups = new Map<string, string>()
+    for (let round = 0; round < 500; round++) {
+      const alert = deliveredAlert(randomLabels(random))
+      const groupLabels = alert.labels.only(groupBy ?? alert.labels.names)
+      for (const room of [60, 200]) {
+        const title = titleOf(outline([alert], groupLabels), room)
+        expect(groups.get(title) ?? String(groupLabels), title).toBe(String(groupLabels))
+        groups.set(title, String(groupLabels))
+      }
+    }
+  },
+)
+
+test('resolved alerts are told apart, with their places, and a short text has the labels of the group', () => {
+  const random = randomNumbers(3)
+  for (let round = 0; round < 1000; round++) {
+    const alerts = randomAlerts(random)
+    const groupLabels = commonTo(alerts.map(({ labels }) => labels))
+    const resolved = outline(alerts, groupLabels, () => ({ status: 'resolved' }))
+    const names = alerts.map((alert) =>
+      briefly({ entry: resolved.entryOf(alert, 'resolved'), change: 'resolved' }, resolved, 1000),
+    )
+    expect(new Set(names).size, names.join('; ')).toBe(alerts.length)
+    const message = titleOf(resolved) + writeText(resolved, markups.plain, 1000).text
+    const places = alerts.flatMap(({ labels }) => [labels.get('namespace'), labels.get('cluster')])
+    expect([...groupLabels.values, ...places].filter((value) => !message.includes(value))).toEqual([])
+  }
+})
+
+test('a long text is whole if there is room, and otherwise leaves room for the rest', () => {
+  const summary = 'word '.repeat(400).trim()
+  const long = outline([deliveredAlert({ alertname: 'Bad' }, { annotations: { summary, impact: 'None' } })])
+  expect(writeText(long, markups.plain, 3000).text).toContain(summary)
+  expect(writeText(long, markups.plain, 1000).text).toMatch(/^NEW Bad: (word ){120,}\.\.\. .*\nimpact: None\nSilence/)
+})
+
+test('a text of several lines begins on its own', () => {
+  const alert = deliveredAlert({ alertname: 'Bad' }, { annotations: { description: 'cd /var/old\r\n  rm -r cache\n' } })
+  expect(writeText(outline([alert]), markups.plain, 1000).text).toContain(')\ncd /var/old\n  rm -r cache\n')
+})

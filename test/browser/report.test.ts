@@ -6,7 +6,7 @@ import { pageFixture, seriousFaults } from '../support/page-fixture.ts'
 import { untilRecorded } from '../support/processes/until-recorded.ts'
 import { openWebhookSink } from '../support/servers/webhook-sink.ts'
 
-test('advice can be tried, and a figure leads to the history', async () => {
+test('one incident gets no advice, and a figure leads to the history', async () => {
   await using sink = await openWebhookSink()
   await using fixture = await pageFixture({
     configuration: `route:
@@ -22,7 +22,7 @@ receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url}' }] }]
   await using opened = await fixture.open('/history')
   const { page } = opened
   await page.getByRole('link', { name: 'Noise report' }).click()
-  await page.getByRole('article', { name: alertname }).getByText('Saves 5 of 6 notifications').waitFor()
+  await page.getByRole('article', { name: alertname }).getByText('No advice: this may have been one incident').waitFor()
   const [days, hours] = await page.getByRole('figure').allInnerTexts()
   expect(days).toMatch(/by day\s+\d\s+0\s.*[A-Z][a-z]{2} \d+/s)
   expect(hours).toMatch(/of the week\s+1/)
@@ -32,15 +32,10 @@ receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url}' }] }]
   await expect
     .poll(() => decodeURIComponent(page.url()))
     .toContain(`/history?filter={alertname="${alertname}"}&show=notifications`)
-  await page.goBack()
-  await page.getByRole('link', { name: 'Try', exact: true }).click()
-  await expect
-    .poll(() => page.getByRole('textbox', { name: 'Configuration' }).innerText())
-    .toContain('group_by: [alertname]')
   expect(opened.complaints).toEqual([])
 })
 
-test('a noisy week from before a restart shows its advice and the downtime, also in Chinese', async () => {
+test('a noisy week from before a restart shows its advice and the downtime, also in Chinese, and the advice can be tried', async () => {
   await using fixture = await pageFixture({
     configuration: teamConfiguration('http://receiver.invalid'),
     writeHistory: writeNoisyHistory,
@@ -50,4 +45,9 @@ test('a noisy week from before a restart shows its advice and the downtime, also
     .poll(() => page.getByRole('article').first().innerText())
     .toMatch(/PodRestart.*可减少 114 条.*3 条曾被认领/s)
   expect(await page.getByRole('main').innerText()).toContain('服务器已停止')
+  await page.getByRole('link', { name: '{alertname="LegacyCronLate"}' }).click()
+  await page.getByRole('main').getByText('Known.').first().waitFor()
+  await page.goBack()
+  await page.getByRole('article', { name: 'TargetDown' }).locator('a[href*="simulation"]').click()
+  await expect.poll(() => page.locator('.cm-content').innerText()).toContain('group_by: [alertname]')
 })

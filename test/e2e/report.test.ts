@@ -19,8 +19,6 @@ async function reportOf({ url }: AlertRouter): Promise<WireReport> {
 const expectedAdvice = {
   Blip: 'for: +5s',
   Link: 'keep_firing_for: 5s',
-  Cert: 'repeat_interval: 24h',
-  Down: 'group_by: [alertname]',
   Swap: 'remove the rule',
 }
 
@@ -32,8 +30,6 @@ function rules(start: number, isAdvised: boolean): string {
   return ` ${JSON.stringify([
     { alert: 'Blip', expr: `${instance(pulses, 1)} or ${instance(during(30), 2)}`, ...(isAdvised && { for: '5s' }) },
     { alert: 'Link', expr: pulses, ...(isAdvised && { keep_firing_for: '5s' }) },
-    { alert: 'Cert', expr: during(26) },
-    { alert: 'Down', expr: [1, 2, 3, 4, 5, 6].map((name) => instance(during(12), name)).join(' or ') },
     ...(isAdvised ? [] : [{ alert: 'Swap', expr: `${pulses} or ${instance(during(1000), 2)}` }]),
   ])}`
 }
@@ -51,9 +47,6 @@ route:
   group_by: [alertname, instance]
   group_wait: 0s
   group_interval: 500ms
-  routes:
-    - { matchers: [alertname=Cert], group_interval: 4s, repeat_interval: ${isAdvised ? '24h' : '1s'} }
-    - { matchers: [alertname=Down], group_wait: 2s, group_interval: 4s, ${isAdvised ? expectedAdvice.Down : ''} }
 receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url}' }] }]
 `,
     )

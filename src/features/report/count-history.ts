@@ -5,6 +5,7 @@ import { findGaps } from '../explain/history-gaps.ts'
 import { type Advice, advise } from './advice/advise.ts'
 import type { Reach } from './counts/reach.ts'
 import { readActivity } from './counts/read-activity.ts'
+import { readFailures } from './counts/read-failures.ts'
 import { Tally } from './counts/tally.ts'
 import type { ReportQuery, ReportSource } from './report-source.ts'
 import type { WireReport } from './schema.ts'
@@ -31,14 +32,23 @@ export async function countHistory(source: ReportSource, query: ReportQuery): Pr
   ]
   const tally = new Tally({ ...query, historyStart, config: source.config })
   await readActivity(source, query, tally)
-  const rows = Array.from(tally.alerts, ([alertname, row]) => ({ alertname, row, ...row.counts.toWire(hasPrevious) }))
-  rows.sort((a, b) => b.notifications - a.notifications || b.firings - a.firings)
+  const rows = Array.from(tally.alerts, ([alertname, row]) => ({
+    alertname,
+    row,
+    caused: row.caused,
+    ...row.counts.toWire(hasPrevious),
+  }))
+  rows.sort((a, b) => b.caused - a.caused || b.notifications - a.notifications || b.firings - a.firings)
   const advice = new Map<string, readonly Advice[]>()
   const alerts = rows.slice(0, maxAlerts).map(({ row, ...alert }, rank) => {
     const { alertname } = alert
     const routes = tally.reach.routesOf(alertname).filter(({ receiver }) => receiver === (query.receiver ?? receiver))
-    const own = row.symptoms.diagnose().flatMap((diagnosis) => advise(diagnosis, { alertname, routes }) ?? [])
-    if (own.length > 0) advice.set(alertname, own)
+    const own = row.symptoms
+      .diagnose()
+      .flatMap((diagnosis) => advise(diagnosis, { alertname, routes, text: source.config.text }) ?? [])
+    // Those with advice come first.
+    own.sort((a, b) => Number(a.change === undefined) - Number(b.change === undefined))
+    if (own[0]?.change) advice.set(alertname, own)
     const hasStrip = rank < alertsWithStrip || own.length > 0
     return {
       ...alert,
@@ -53,6 +63,8 @@ export async function countHistory(source: ReportSource, query: ReportQuery): Pr
     to: isoTime(to),
     timeZone,
     total: tally.total.toWire(hasPrevious),
+    failures: await readFailures(source, query, (receiver, integration) => tally.acceptedBy(receiver, integration)),
+    heartbeats: Array.from(tally.heartbeats, ([alertname, notifications]) => ({ alertname, notifications })),
     alertCount: rows.length,
     alerts,
     receivers: receivers.sort((a, b) => b.notifications - a.notifications),

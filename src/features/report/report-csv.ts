@@ -32,9 +32,10 @@ export function reportCsv({ alerts, receivers }: Pick<WireReport, 'alerts' | 're
       'never',
       'acknowledged_later',
       'acknowledged_never',
+      'caused',
     ],
-    ...alerts.map((alert) => ['alert', alert.alertname, ...cellsOf(alert, alert.findings[0])]),
-    ...receivers.map((counts) => ['receiver', counts.receiver, ...cellsOf(counts)]),
+    ...alerts.map((alert) => ['alert', alert.alertname, ...cellsOf(alert, alert.findings[0]), alert.caused]),
+    ...receivers.map((counts) => ['receiver', counts.receiver, ...cellsOf(counts), '']),
   ]
   return rows.map((cells) => `${cells.map(formatCell).join(',')}\r\n`).join('')
 }

@@ -10,5 +10,5 @@ import { ReportWorkers } from './report-workers.ts'
 export function reportFeature({ clock, api, installed }: Pick<Services, 'clock' | 'api' | 'installed'>): Contribution {
   const history = installed.of(historyFeature).reader
   const workers = history && new ReportWorkers(clock, installed.of(simulationFeature).workers)
-  return { routes: [reportRoute(workers, api)], dispose: () => workers?.[Symbol.asyncDispose]() }
+  return { routes: [reportRoute(workers, history, api)], dispose: () => workers?.[Symbol.asyncDispose]() }
 }

@@ -7,11 +7,13 @@ import { problemResponse } from '../../api/response/api-response.ts'
 import { defineRoute, type TocsinRoute } from '../../api/tocsin/tocsin-route.ts'
 import { alertParameters, parseFilter } from '../../api/v2/matcher-parameters.ts'
 import * as w from '../../api/wire.ts'
+import { nearestName } from '../../model/nearest-name.ts'
 import { parseDuration } from '../../model/time/duration.ts'
 import { type Duration, day } from '../../model/time/instant.ts'
 import { findZone } from '../../model/time/typed-time.ts'
 import { WorkerBusyError, WorkerEndedError } from '../../platform/event-loop/workers/worker-pool.ts'
 import { historyIsOff, withoutHistory } from '../history/history-routes.ts'
+import type { HistoryReader } from '../history/searchable-history.ts'
 import { progressResponse } from '../simulation/api/simulation-routes.ts'
 import { reportCsv } from './report-csv.ts'
 import type { ReportWorkers } from './report-workers.ts'
@@ -38,8 +40,12 @@ const parameters = {
   ),
 }
 
-/** @param workers undefined when the history is off */
-export function reportRoute(workers: ReportWorkers | undefined, api: ApiDeps): TocsinRoute {
+/** `workers` and `history` are undefined when the history is off. */
+export function reportRoute(
+  workers: ReportWorkers | undefined,
+  history: HistoryReader | undefined,
+  api: ApiDeps,
+): TocsinRoute {
   return defineRoute({
     method: 'GET',
     path: '/report',
@@ -54,7 +60,9 @@ export function reportRoute(workers: ReportWorkers | undefined, api: ApiDeps): T
       503: problem('Too many reports are waiting, or this one cannot be made'),
     },
     async handle({ query, rawQuery, untilClosed, releaseSlot }) {
-      if (workers === undefined) return historyIsOff
+      if (workers === undefined || history === undefined) return historyIsOff
+      const unknown = query.receiver && (await unknownReceiver(query.receiver, history, api))
+      if (unknown) return problemResponse(400, unknown)
       const filter = await parseFilter(rawQuery, api)
       if (!filter.ok) return filter.response
       const { last = 7 * day, time_zone: timeZone = 'UTC', replays = 10, format } = query
@@ -73,6 +81,14 @@ export function reportRoute(workers: ReportWorkers | undefined, api: ApiDeps): T
       )
     },
   })
+}
+
+/** Returns an error, unless the configuration has the receiver, or the history. */
+async function unknownReceiver(receiver: string, history: HistoryReader, api: ApiDeps): Promise<string | undefined> {
+  const names = api.config().receivers.map(({ name }) => name)
+  if (names.includes(receiver) || (await history.search({ receiver, limit: 1 })).entries.length > 0) return undefined
+  const nearest = nearestName(receiver, names)
+  return `unknown receiver ${JSON.stringify(receiver)}${nearest === undefined ? '' : `: did you mean ${JSON.stringify(nearest)}?`}`
 }
 
 function readLength(text: string): Duration | undefined {

@@ -31,15 +31,29 @@ export type WireAffectedFirings = w.Json<typeof WireAffectedFirings>
 
 const origin = { line: w.number, part: w.optional(w.text, 'The included file or the resource. Absent for the main file.') }
 
+export const WireLineEdit = w.component('LineEdit', 'Lines to paste into the main file, with their indentation.', {
+  after: w.about(w.number, 'The number of the line that they follow.'),
+  replaces: w.about(w.number, 'How many lines they replace there.'),
+  lines: w.text,
+})
+export type WireLineEdit = w.Json<typeof WireLineEdit>
+
 export const WireRouteEdit = w.component('RouteEdit', 'A change of the route that begins at `line`.', {
   ...origin,
   yaml: w.about(w.text, 'The keys to set. Its `routes` go after those that the route has.'),
+  paste: w.optional(WireLineEdit, 'The same change as lines. Absent for a route outside the main file.'),
 })
 export type WireRouteEdit = w.Json<typeof WireRouteEdit>
 
+const objections = ['one incident', 'some alerts', 'critical', 'would never fire', 'acknowledged', 'intended'] as const
+
+/** Why a careful engineer would not take the usual advice. */
+export type Objection = (typeof objections)[number]
+
 export const WireFinding = w.component('Finding', 'Why an alert is noise, and what to change. The findings of one alert are alternatives.', {
   kind: v.picklist(['flapping', 'short-lived', 'standing', 'scattered', 'silenced']),
-  advice: w.about(w.text, 'Such as `for: +5m`.'),
+  advice: w.about(w.text, 'Such as `for: +5m`. Empty if there is an objection.'),
+  objection: w.optional(v.picklist(objections), 'Why the finding has no advice.'),
   rule: w.optional(w.text, 'The line for the alerting rule. If the rule has that key, add the two durations.'),
   routes: w.list(WireRouteEdit),
   saved: w.optional(w.number, 'How many notifications fewer this report would count. Absent if the advice was not replayed.'),
@@ -51,11 +65,22 @@ export type WireFinding = w.Json<typeof WireFinding>
 export const WireReportedAlert = w.component('ReportedAlert', undefined, {
   alertname: w.text,
   ...WireReportCounts.entries,
+  caused: w.about(w.number, 'The notifications in which it was new or resolved, and the repeats. Others have only listed it.'),
   receivers: w.about(w.list(w.text), 'Those that got its notifications.'),
   findings: w.list(WireFinding),
   strip: w.optional(w.object({ firings: w.list(w.number), notifications: w.list(w.number) }), 'The period in equal slots. Only for the first alerts, and those with findings.'),
 })
 export type WireReportedAlert = w.Json<typeof WireReportedAlert>
+
+export const WireFailures = w.component('ReportedFailures', 'The failed attempts of one integration.', {
+  receiver: w.text,
+  integration: w.text,
+  attempts: w.about(w.number, 'Only the latest 20,000 entries of the history are counted.'),
+  accepted: w.about(w.number, 'The notifications that it has accepted.'),
+  lastAt: w.time,
+  lastError: w.text,
+})
+export type WireFailures = w.Json<typeof WireFailures>
 
 const range = { from: w.time, to: w.time }
 
@@ -63,8 +88,10 @@ export const WireReport = w.component('Report', 'Which alerts are noise, and wha
   ...range,
   timeZone: w.text,
   total: WireReportCounts,
+  failures: w.about(w.list(WireFailures), 'The least reliable integration first.'),
+  heartbeats: w.about(w.list(w.object({ alertname: w.text, notifications: w.number })), 'The alerts that are meant to fire always. No other figure counts them.'),
   alertCount: w.about(w.number, 'The number of alert names.'),
-  alerts: w.about(w.list(WireReportedAlert), 'The thousand with the most notifications, in that order.'),
+  alerts: w.about(w.list(WireReportedAlert), 'The thousand that have caused the most notifications, in that order.'),
   receivers: w.list(w.object({ receiver: w.text, ...WireReportCounts.entries })),
   days: w.list(w.object({ ...range, notifications: w.number, previous: w.about(w.number, 'What the history has of the same time, one period earlier.') })),
   hours: w.about(

@@ -22,7 +22,8 @@ async function played(incidents: readonly Incident[], text = configuration) {
   const configFile = await resources.use(await scratchDirectory()).write('alertmanager.yml', text)
   const clock = new ManualClock(start, nextTurn)
   const sent: number[] = []
-  const request = async () => {
+  const request = async ({ url }: { url: string }) => {
+    if (url.endsWith('/broken')) return { status: 403, headers: {}, body: 'no' }
     sent.push(clock.now())
     return { status: 200, headers: {}, body: '' }
   }
@@ -118,7 +119,7 @@ test.each(['Europe/Berlin', 'Asia/Kathmandu'])('nights, weekends and the period 
 
 test('the terminal shows the lines to paste with their indentation', () => {
   expect(formatReport(report, String)).toContain(
-    '    routes:\n      - matchers: [alertname="TargetDown"]\n        group_by:',
+    'insert this after line 9:\n    - matchers: [alertname="TargetDown"]\n      group_by:',
   )
 })
 
@@ -126,10 +127,94 @@ test('a configuration with environment variables is replayed with their values',
   vi.stubEnv('REPEAT', '1h')
   onTestFinished(() => void vi.unstubAllEnvs())
   const { report } = await played(
-    [{ labels: { alertname: 'Old' }, at: hour, lasts: 10 * hour }],
+    [{ labels: { alertname: 'Old' }, at: hour, lasts: 96 * hour }],
     configuration.replace('  routes:', `  repeat_interval: \${REPEAT}\n  routes:`),
   )
-  expect((await report()).alerts).toMatchObject([{ notifications: 11, findings: [{ kind: 'standing', saved: 9 }] }])
+  expect((await report()).alerts).toMatchObject([{ notifications: 90, findings: [{ kind: 'standing', saved: 85 }] }])
+})
+
+const every = (gap: number, count: number, incident: (index: number) => Omit<Incident, 'at'>) =>
+  Array.from({ length: count }, (_, index) => ({ at: hour + index * gap, ...incident(index) }))
+const alert = (alertname: string, instance = 'a', severity = 'warning') => ({ alertname, instance, severity })
+
+test('a finding has no advice that could do harm', async () => {
+  const long = { at: 6 * day + 12 * hour, lasts: hour }
+  const { report } = await played([
+    ...every(day, 6, (index) => ({ labels: alert('Outage', 'a', 'critical'), lasts: (4 + index) * minute })),
+    { labels: alert('Outage', 'a', 'critical'), ...long },
+    ...every(day, 6, () => ({ labels: alert('Blip'), lasts: 4 * minute })),
+    ...every(day, 6, (index) => ({
+      labels: alert('Seen'),
+      lasts: 4 * minute,
+      ...(index === 0 && { acknowledgedAfter: minute }),
+    })),
+    { labels: alert('Seen'), ...long },
+    ...every(day, 6, () => ({ labels: alert('OneHost'), lasts: 4 * minute })),
+    { labels: alert('OneHost', 'b'), ...long },
+    ...every(20 * minute, 8, () => ({ labels: alert('Storm'), lasts: 12 * minute })),
+    ...every(1000, 6, (index) => ({ labels: alert('Rack', `r${index}`), lasts: hour })),
+    { labels: alert('Weekend'), at: day, lasts: 2 * day },
+    { labels: alert('Repair'), at: hour, lasts: 4 * day },
+    { labels: { alertname: 'Repair', instance: 'a' }, at: 0, lasts: 8 * day, isSilence: true },
+    { labels: alert('Migration'), at: hour, lasts: 4 * day },
+    { labels: { alertname: 'Migration' }, at: 0, lasts: 5 * day, isSilence: true },
+  ])
+  const findings = (await report()).alerts.map(({ alertname, findings }) => [
+    alertname,
+    findings.map(({ kind, advice, objection }) => `${kind}: ${advice}${objection}`).join(),
+  ])
+  expect(Object.fromEntries(findings)).toEqual({
+    Outage: 'short-lived: critical',
+    Blip: 'short-lived: would never fire',
+    Seen: 'short-lived: acknowledged',
+    OneHost: 'short-lived: some alerts',
+    Storm: 'flapping: one incident',
+    Rack: 'scattered: one incident',
+    Weekend: 'standing: one incident',
+    Repair: 'silenced: some alerts',
+    Migration: 'silenced: one incident',
+  })
+})
+
+test('failures come first, heartbeats apart, and an alert before the one that only shares its group', async () => {
+  const { report } = await played(
+    [
+      ...['Watchdog', 'Ping', 'Quiet'].map((name) => ({ labels: alert(name), at: 6 * day, lasts: 2 * day })),
+      ...every(24 * minute, 40, () => ({ labels: alert('Link'), lasts: 12 * minute })).map((each) => ({
+        ...each,
+        at: each.at + 6 * day,
+      })),
+      { labels: alert('Lost', 'a', 'critical'), at: day, lasts: 8 * minute },
+    ],
+    `route:
+  receiver: chat
+  group_by: [instance]
+  routes:
+    - { matchers: ['alertname=~"Watchdog|Ping"'], group_by: [alertname], repeat_interval: 30m }
+    - { matchers: [severity=critical], receiver: pager }
+receivers:
+  - { name: chat, webhook_configs: [{ url: 'http://receiver.example' }] }
+  - { name: pager, webhook_configs: [{ url: 'http://receiver.example/broken' }] }
+`,
+  )
+  const found = await report('replays=0')
+  expect(found.heartbeats).toEqual([{ alertname: 'Watchdog', notifications: 42 }])
+  expect(found.alerts.map(({ alertname }) => alertname)).toEqual(['Link', 'Ping', 'Quiet', 'Lost'])
+  expect(alertOf('Ping', found)?.findings).toMatchObject([{ objection: 'one incident' }])
+  expect(alertOf('Quiet', found)).toMatchObject({ caused: 2, notifications: 82 })
+  expect(formatReport(found, String)).toMatch(
+    /Failed deliveries to pager webhook.0.: 2 failed, 0 accepted.*403: no.*\nAlert /s,
+  )
+})
+
+test('a misspelled receiver is named', async () => {
+  expect((await noisy.get('receiver=on-cal')).body).toContain('did you mean \\"on-call\\"?')
+})
+
+test('a longer repeat_interval is only for the alerts that stand', () => {
+  expect(alertOf('CertExpiry')?.findings[0]?.routes[0]?.yaml).toContain(
+    'instance="shop.example.org", severity="warning"',
+  )
 })
 
 test('a receiver and matchers narrow the report', async () => {
@@ -143,7 +228,7 @@ test('a history that is shorter than the period is named', async () => {
   expect(total).not.toHaveProperty('previous')
 })
 
-test.each(['last=soon', 'last=0s', 'time_zone=Mars', 'replays=-1', 'format=xml'])(
+test.each(['last=soon', 'last=0s', 'time_zone=Mars', 'replays=-1', 'format=xml', 'receiver=nobody'])(
   '%s is refused by name',
   async (query) => {
     expect(await noisy.get(query)).toMatchObject({
@@ -160,7 +245,7 @@ test.each([
   ['@A', "'@A"],
   ['a,"b"', '"a,""b"""'],
 ])('the name %s stays text in CSV', (alertname, cell) => {
-  expect(reportCsv({ alerts: [{ ...report.total, alertname, receivers: [], findings: [] }], receivers: [] })).toContain(
-    `\nalert,${cell},`,
-  )
+  expect(
+    reportCsv({ alerts: [{ ...report.total, alertname, caused: 0, receivers: [], findings: [] }], receivers: [] }),
+  ).toContain(`\nalert,${cell},`)
 })

@@ -1,5 +1,6 @@
 // Finds escalations that page someone needlessly.
 
+import { heartbeatNames } from '../../../model/heartbeat-name.ts'
 import { formatMatchers, Matcher, matchAll } from '../../../model/matchers/matcher.ts'
 import { contradictoryLabel, exampleOf, onlyValuesOf } from '../../../model/matchers/matcher-sets.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
@@ -40,9 +41,6 @@ function shareStep(one: Route, other: Route): boolean {
     contradictoryLabel([...one.matchers, ...other.matchers]) === undefined
   )
 }
-
-/** The usual names of an alert that always fires. */
-const heartbeatNames = ['Watchdog', 'DeadMansSwitch']
 
 /** Finds routes that escalate an alert of `heartbeats`, or a heartbeat that a route names. No one acknowledges such an alert. */
 export function* checkEscalatedHeartbeats(checked: CheckedConfig): Generator<Finding> {

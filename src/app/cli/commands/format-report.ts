@@ -1,11 +1,13 @@
 // The report on noisy alerts, as text for a terminal.
 
 import type {
+  Objection,
   WireAffectedFirings,
   WireFinding,
   WireReport,
   WireReportCounts,
   WireReportedAlert,
+  WireRouteEdit,
 } from '../../../features/report/schema.ts'
 import { formatOrigin } from '../../../model/config-origin.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
@@ -29,6 +31,15 @@ const gapTexts = {
   dropped: 'entries were dropped',
 }
 
+const objectionTexts: Readonly<Record<Objection, string>> = {
+  'one incident': 'this may have been one incident or one maintenance, and no pattern',
+  'some alerts': 'only some alerts of the rule are affected, so look for the cause there',
+  critical: 'the alert is critical, so look for its cause',
+  'would never fire': 'with a longer `for`, the rule would never have fired',
+  acknowledged: 'a longer `for` would have hidden an alert that someone acknowledged',
+  intended: 'its short repeat_interval looks intended',
+}
+
 /** @param localTime converts a time of the API for the reader */
 export function formatReport(report: WireReport, localTime: LocalTime): string {
   const { total, unused, alertCount } = report
@@ -41,17 +52,24 @@ export function formatReport(report: WireReport, localTime: LocalTime): string {
   const sections = [
     [
       `${total.notifications} notification${total.notifications === 1 ? '' : 's'} in ${period}${before}, ${total.night} of them at night (${report.timeZone})`,
+      ...report.heartbeats.map(
+        ({ alertname, notifications }) => `Counted apart: ${notifications} for the heartbeat ${alertname}.`,
+      ),
       ...report.gaps.map(
         ({ cause, from, to }) => `Not counted from ${localTime(from)} to ${localTime(to)}: ${gapTexts[cause]}.`,
       ),
     ],
-    table(['Alert', ...countHeader, 'Finding', 'Advice', 'Would have meant'], alerts.flatMap(alertRows)),
+    report.failures.flatMap(({ receiver, integration, attempts, accepted, lastAt, lastError }) => [
+      `Failed deliveries to ${receiver} ${integration}: ${attempts} failed, ${accepted} accepted.`,
+      `  The last, at ${localTime(lastAt)}: ${lastError}`,
+    ]),
+    table(['Alert', 'Caused', ...countHeader, 'Finding', 'Advice', 'Would have meant'], alerts.flatMap(alertRows)),
     alertCount > alerts.length ? [`And ${alertCount - alerts.length} more: add matchers, or use --csv.`] : [],
     table(
       ['Receiver', ...countHeader],
       report.receivers.map((counts) => [counts.receiver, ...countCells(counts)]),
     ),
-    ...(changes.length === 0 ? [['No findings.']] : changes),
+    ...(changes.length + report.failures.length === 0 ? [['No findings.']] : changes),
     [
       ...unused.routes.map((route) => `No alert has reached the route ${route.matchers} (${formatOrigin(route)}).`),
       ...unused.receivers.map((name) => `No alert has reached the receiver ${name}.`),
@@ -80,8 +98,10 @@ function table(header: readonly string[], rows: readonly (readonly string[])[]):
 }
 
 function alertRows(alert: WireReportedAlert): readonly (readonly string[])[] {
-  const counts = [alert.alertname, ...countCells(alert)]
-  const [first = ['', '', ''], ...others] = alert.findings.map((each) => [each.kind, each.advice, outcomeOf(each)])
+  const counts = [alert.alertname, String(alert.caused), ...countCells(alert)]
+  const [first = ['', '', ''], ...others] = alert.findings.map((each) =>
+    each.objection ? [each.kind, '-', ''] : [each.kind, each.advice, outcomeOf(each)],
+  )
   return [[...counts, ...first], ...others.map((cells) => [...counts.map(() => ''), ...cells])]
 }
 
@@ -102,7 +122,8 @@ function outcomeOf({ saved, later, never }: WireFinding): string {
 }
 
 function changeLines(alertname: string, finding: WireFinding, localTime: LocalTime): readonly string[] {
-  const { kind, rule, routes } = finding
+  const { kind, rule, routes, objection } = finding
+  if (objection !== undefined) return [`${alertname} is ${kind}.`, `  No advice: ${objectionTexts[objection]}.`]
   const examples = (['never', 'later'] as const).flatMap((when) =>
     (finding[when]?.alerts ?? [])
       .slice(0, maxExamples)
@@ -120,11 +141,23 @@ function changeLines(alertname: string, finding: WireFinding, localTime: LocalTi
           '  Put this into the alerting rule. If the rule already has this key, increase its value by this much:',
           `    ${rule}`,
         ]),
-    ...routes.flatMap((edit) => [
-      `  In the route at ${formatOrigin(edit)}, after any routes that it has:`,
-      ...edit.yaml.split('\n').map((line) => `    ${line}`),
-    ]),
+    ...routes.flatMap(editLines),
     ...examples,
+  ]
+}
+
+/** Lines to paste get no further indentation. */
+function editLines(edit: WireRouteEdit): readonly string[] {
+  if (edit.paste === undefined)
+    return [
+      `  Merge this into the route at ${formatOrigin(edit)}. A new route goes after those that it has:`,
+      ...edit.yaml.split('\n'),
+    ]
+  const { after, replaces, lines } = edit.paste
+  const replaced = replaces === 1 ? `line ${after + 1}` : `lines ${after + 1} to ${after + replaces}`
+  return [
+    `  In the configuration, ${replaces === 0 ? `insert this after line ${after}` : `replace ${replaced} with this`}:`,
+    ...lines.split('\n'),
   ]
 }
 

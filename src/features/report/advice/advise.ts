@@ -1,46 +1,69 @@
-// Chooses the change that answers a finding. Whether it helps is left to the replay.
+// Chooses the change that answers a finding, unless it could do harm. Whether it helps is left to the replay.
 
 import type { Route } from '../../../alerting/routing/route.ts'
+import { quoteMeta } from '../../../formats/go/text/quote-meta.ts'
+import { byImportance, isIdentifying } from '../../../model/labels/distinguishing-labels.ts'
+import type { LabelSet } from '../../../model/labels/label-set.ts'
+import { Matcher } from '../../../model/matchers/matcher.ts'
 import { parseDuration } from '../../../model/time/duration.ts'
 import { type Duration, day } from '../../../model/time/instant.ts'
 import type { Diagnosis } from '../counts/symptoms.ts'
-import type { WireFinding } from '../schema.ts'
+import type { Objection, WireFinding } from '../schema.ts'
+import { thresholds } from '../thresholds.ts'
 import { formatSetting, type RouteChange, type RouteSetting, routeEdits } from './change-routes.ts'
 import { longerFor, longerKeepFiring, type RuleChange, removedRule } from './change-rule.ts'
 
-export type Advice = { readonly finding: WireFinding } & (
-  | RouteChange
-  | { readonly alertname: string; readonly rule: RuleChange }
-)
+export interface Advice {
+  readonly finding: WireFinding
+  /** Absent if the finding has an objection. */
+  readonly change?: RouteChange | { readonly alertname: string; readonly rule: RuleChange }
+}
+
+interface Subject {
+  readonly alertname: string
+  /** Those that its alerts have reached. */
+  readonly routes: readonly Route[]
+  /** The text of the configuration's main file. */
+  readonly text: string
+}
 
 const roundDurations = ['5s', '10s', '15s', '30s', '1m', '2m', '3m', '5m', '10m', '15m', '20m', '30m']
 
 /** The longer one stays below the default retention of the notification log, after which a notification is repeated anyway. */
 const repeatIntervals = [day, 4 * day]
 
+/** A matcher with more values would be out of date tomorrow. */
+const maxValues = 5
+
 /** Returns undefined if the routes of the alert leave nothing to change. */
-export function advise(
-  diagnosis: Diagnosis,
-  { alertname, routes }: { readonly alertname: string; readonly routes: readonly Route[] },
-): Advice | undefined {
+export function advise(diagnosis: Diagnosis, { alertname, routes, text }: Subject): Advice | undefined {
   const { kind } = diagnosis
+  const without = (objection: Objection): Advice => ({ finding: { kind, advice: '', objection, routes: [] } })
   const forRule = (rule: RuleChange, texts: Pick<WireFinding, 'advice' | 'rule'>): Advice => ({
-    alertname,
-    rule,
+    change: { alertname, rule },
     finding: { kind, ...texts, routes: [] },
   })
-  function forRoutes(settingOf: (route: Route) => RouteSetting | undefined): Advice | undefined {
-    const change = { alertname, settings: new Map<Route, RouteSetting>() }
+  function forRoutes(
+    more: readonly Matcher[],
+    settingOf: (route: Route) => RouteSetting | undefined,
+  ): Advice | undefined {
+    const change = {
+      matchers: [new Matcher('=', 'alertname', alertname), ...more],
+      settings: new Map<Route, RouteSetting>(),
+    }
     for (const route of routes) {
       const setting = settingOf(route)
       if (setting !== undefined) change.settings.set(route, setting)
     }
     const advice = [...new Set(change.settings.values().map(formatSetting))].join('; ')
-    return advice === '' ? undefined : { ...change, finding: { kind, advice, routes: routeEdits(change) } }
+    return advice === '' ? undefined : { change, finding: { kind, advice, routes: routeEdits(change, text) } }
   }
+  if (diagnosis.objection !== undefined) return without(diagnosis.objection)
   switch (kind) {
     case 'short-lived': {
       const by = roundAbove(diagnosis.usual)
+      if (diagnosis.longest <= parseDuration(by)) return without('would never fire')
+      if (diagnosis.shortestAcknowledged <= parseDuration(by)) return without('acknowledged')
       return forRule(longerFor(parseDuration(by)), { advice: `for: +${by}`, rule: `for: ${by}` })
     }
     case 'flapping': {
@@ -53,12 +76,13 @@ export function advise(
     case 'silenced':
       return forRule(removedRule, { advice: 'remove the rule' })
     case 'standing':
-      return forRoutes((route) => {
+      if (routes.some(({ repeatInterval }) => repeatInterval < thresholds.intendedRepeat)) return without('intended')
+      return forRoutes(matchersFor(diagnosis.alerts), (route) => {
         const repeatInterval = repeatIntervals.find((each) => each > route.repeatInterval)
         return repeatInterval === undefined ? undefined : { repeatInterval }
       })
     case 'scattered':
-      return forRoutes(({ groupBy, groupByAll }) => {
+      return forRoutes([], ({ groupBy, groupByAll }) => {
         const common = groupBy.filter((name) => !diagnosis.varying.has(name))
         if (!groupByAll && common.length === groupBy.length) return undefined
         return { groupBy: [...new Set(['alertname', ...common])], groupByAll: false }
@@ -66,6 +90,21 @@ export function advise(
     default:
       return kind satisfies never
   }
+}
+
+/** Narrows a route to these alerts of a rule, by what they are on and by their severity. */
+function matchersFor(alerts: readonly LabelSet[]): readonly Matcher[] {
+  const valuesOf = (name: string): readonly string[] => [...new Set(alerts.map((labels) => labels.get(name)))].sort()
+  const names = byImportance(alerts[0]?.names ?? []).filter((name) => valuesOf(name).length <= maxValues)
+  const host = names.find((name) => name !== 'alertname' && isIdentifying(name))
+  return names
+    .filter((name) => name === host || name === 'severity')
+    .map((name) => {
+      const [only = '', other] = valuesOf(name)
+      return other === undefined
+        ? new Matcher('=', name, only)
+        : new Matcher('=~', name, valuesOf(name).map(quoteMeta).join('|'))
+    })
 }
 
 /** Leaves a margin, because at the limit the moment of an evaluation decides. */

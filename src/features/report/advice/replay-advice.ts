@@ -52,10 +52,15 @@ export async function replayAdvice(
   const before = await replay({ to: query.to })
   const findings: WireFinding[] = []
   for (const each of advice) {
+    const { change } = each
+    if (change === undefined) {
+      findings.push(each.finding)
+      continue
+    }
     const changed =
-      'rule' in each
-        ? changeRule(recording, each)
-        : { route: changeRoutes(source.config.route, each), successors: undefined }
+      'rule' in change
+        ? changeRule(recording, change)
+        : { route: changeRoutes(source.config.route, change), successors: undefined }
     const after = await replay(changed)
     if (before.stopped || after.stopped) {
       findings.push(each.finding)

@@ -8,7 +8,12 @@ import type { WireHistoryDetails } from '../../history/schema.ts'
 import type { Period } from '../report-source.ts'
 import type { Firing } from './read-activity.ts'
 
-interface PastSilence extends Period {
+export interface SilencedPeriod extends Period {
+  /** Whether the silence has no matchers but for the alert's name. */
+  readonly isOfWholeRule: boolean
+}
+
+interface PastSilence extends SilencedPeriod {
   readonly id: string
   readonly matchers: readonly Matcher[]
   hasMatched: boolean
@@ -27,18 +32,15 @@ export class PastSilences {
       Object.assign(known, times)
       return
     }
-    const silence = {
-      id,
-      ...times,
-      matchers: matchers.map((text) => parseMatcher(text, 'utf8-strict-mode')),
-      hasMatched: false,
-    }
+    const parsed = matchers.map((text) => parseMatcher(text, 'utf8-strict-mode'))
+    const isOfWholeRule = parsed.every(({ name }) => name === 'alertname')
+    const silence = { id, ...times, matchers: parsed, isOfWholeRule, hasMatched: false }
     this.#index.add(silence, silence.matchers, this.#byId.size)
     this.#byId.set(id, silence)
   }
 
   /** Marks the silences of a firing as used, and returns their times in order. */
-  markMatching(firing: Readonly<Firing>): readonly Period[] {
+  markMatching(firing: Readonly<Firing>): readonly SilencedPeriod[] {
     const found = [...this.#index.candidates(firing.labels)].filter(
       (each) => isActiveIn(each, firing) && matchAll(each.matchers, firing.labels),
     )

@@ -23,10 +23,13 @@ export interface Firing {
 export interface SentNotification {
   readonly at: Instant
   readonly receiver: string
+  readonly integration: string
   readonly groupKey: string
   readonly alerts: readonly LabelSet[]
   /** The firing alerts that were new to the integration. */
   readonly added: readonly LabelSet[]
+  /** The alerts without which it would not have been sent: the new and the resolved ones, or in a repeat all. */
+  readonly causes: readonly LabelSet[]
   readonly isFiring: boolean
 }
 
@@ -78,10 +81,14 @@ export async function readActivity(
 
   function notify({ at, alerts, receiver, integration, groupKey }: ScannedEntry): void {
     const added: LabelSet[] = []
+    const ended: LabelSet[] = []
     const targets: Firing['targets'] = []
     for (const labels of alerts) {
       const known = open.get(labels.fingerprint)?.targets
-      if (known === undefined) continue
+      if (known === undefined) {
+        ended.push(labels)
+        continue
+      }
       let target = known.find((each) => each.receiver === receiver && each.integration === integration)
       if (target === undefined) {
         target = { receiver, integration, sent: 0, repeats: 0 }
@@ -91,12 +98,22 @@ export async function readActivity(
       targets.push(target)
     }
     // The entry has a reason only if this member of the cluster has sent the notification.
-    const isRepeat = added.length === 0 && targets.length === alerts.length
+    const isRepeat = added.length + ended.length === 0
     for (const target of at >= from ? targets : []) {
       target.sent++
       if (isRepeat) target.repeats++
     }
-    listener.addNotification({ at, receiver, groupKey, alerts, added, isFiring: targets.length > 0 })
+    const causes = isRepeat ? alerts : [...added, ...ended]
+    listener.addNotification({
+      at,
+      receiver,
+      integration,
+      groupKey,
+      alerts,
+      added,
+      causes,
+      isFiring: targets.length > 0,
+    })
   }
 
   for (const item of current) {

@@ -1,19 +1,27 @@
-// The rules of the five findings. Watches the firings and notifications of one alert name, and says which rules they meet.
+// The rules of the five findings. Watches the firings and notifications of one alert name, says which rules they meet, and what speaks against
+// the usual advice.
 
 import type { LabelSet } from '../../../model/labels/label-set.ts'
+import { severityFrom } from '../../../model/severity.ts'
 import { type Duration, day, type Instant } from '../../../model/time/instant.ts'
 import type { Period } from '../report-source.ts'
+import type { Objection } from '../schema.ts'
 import { thresholds } from '../thresholds.ts'
 import { Durations } from './durations.ts'
-import { timeSilenced } from './past-silences.ts'
+import { type SilencedPeriod, timeSilenced } from './past-silences.ts'
 import type { Firing, SentNotification } from './read-activity.ts'
 
-export type Diagnosis =
-  /** `usual` covers nine in ten gaps, but only eight in ten short firings, because a longer `for` delays every real alert. */
-  | { readonly kind: 'flapping' | 'short-lived'; readonly usual: Duration }
+type Symptom =
+  /** `usual` covers nine in ten gaps. */
+  | { readonly kind: 'flapping'; readonly usual: Duration }
+  /** `usual` covers only eight in ten short firings, because a longer `for` delays every real alert. */
+  | ({ readonly kind: 'short-lived' } & Readonly<Record<'usual' | 'longest' | 'shortestAcknowledged', Duration>>)
   /** `varying` are the labels in which the instances of one problem differ. */
   | { readonly kind: 'scattered'; readonly varying: ReadonlySet<string> }
-  | { readonly kind: 'standing' | 'silenced' }
+  | { readonly kind: 'standing'; readonly alerts: readonly LabelSet[] }
+  | { readonly kind: 'silenced' }
+
+export type Diagnosis = Symptom & { readonly objection: Objection | undefined }
 
 /** The groups whose first notifications a receiver has got within a short time, each with one of its alerts. */
 interface Burst {
@@ -21,38 +29,83 @@ interface Burst {
   readonly groups: Map<string, LabelSet>
 }
 
+/** The cases of one symptom. */
+class Cases {
+  /** The fingerprints of their alerts. */
+  readonly alerts = new Set<string>()
+  count = 0
+  readonly #apart: Duration
+  #occasions = 0
+  #lastOccasion = Number.NEGATIVE_INFINITY
+
+  constructor({ from, to }: Period) {
+    this.#apart = Math.min(thresholds.occasionGap, (to - from) / 12)
+  }
+
+  /** Whether there were several incidents. */
+  get isPattern(): boolean {
+    return this.#occasions >= thresholds.occasions
+  }
+
+  add(at: Instant, { fingerprint }: LabelSet): void {
+    this.count++
+    this.alerts.add(fingerprint)
+    if (at - this.#lastOccasion < this.#apart) return
+    this.#occasions++
+    this.#lastOccasion = at
+  }
+
+  isUsualAmong(all: number): boolean {
+    return this.count >= thresholds.cases && this.count >= all / 2
+  }
+}
+
 export class Symptoms {
   readonly #period: Period
+  readonly #cases: Readonly<Record<'flapping' | 'short' | 'standing' | 'scattered', Cases>>
   readonly #gaps = new Durations()
-  readonly #short = { lives: new Durations(), occasions: 0, lastEnd: 0 }
-  readonly #firings = { all: 0, notified: 0, answered: 0, standing: 0 }
-  readonly #time = { firing: 0, silenced: 0, first: Number.POSITIVE_INFINITY, last: 0 }
-  readonly #groups = { all: 0, inBursts: 0, varying: new Set<string>() }
+  readonly #shortLives = new Durations()
+  readonly #firings = { all: 0, notified: 0, answered: 0, longest: 0, shortestAcknowledged: Number.POSITIVE_INFINITY }
+  readonly #notifiedAlerts = new Set<string>()
+  readonly #standing = { longest: 0, alerts: new Map<string, LabelSet>() }
+  readonly #time = { firing: 0, silenced: 0, silencedAsRule: 0, first: Number.POSITIVE_INFINITY, last: 0 }
+  readonly #groups = { all: 0, varying: new Set<string>() }
   /** By receiver. */
   readonly #bursts = new Map<string, Burst>()
+  #hasCritical = false
+  #ruleSilencedUntil: Instant = 0
 
   /** @param period the part of the report's period that the history covers */
   constructor(period: Period) {
     this.#period = period
+    const cases = (): Cases => new Cases(period)
+    this.#cases = { flapping: cases(), short: cases(), standing: cases(), scattered: cases() }
   }
 
-  addFiring({ from, to, gap, targets, acknowledgedAt }: Readonly<Firing>, silences: readonly Period[]): void {
-    const start = Math.max(from, this.#period.from)
-    this.#firings.all++
-    this.#time.firing += to - start
-    this.#time.silenced += timeSilenced({ from: start, to }, silences)
-    this.#time.first = Math.min(this.#time.first, start)
-    this.#time.last = to
+  addFiring(firing: Readonly<Firing>, silences: readonly SilencedPeriod[]): void {
+    const { labels, from, to, gap, targets, acknowledgedAt } = firing
+    this.#hasCritical ||= isCritical(labels)
+    this.#addTime({ from: Math.max(from, this.#period.from), to }, silences)
+    const firings = this.#firings
+    firings.all++
     if (targets.length === 0) return
-    this.#firings.notified++
-    if (acknowledgedAt !== undefined || silences.length > 0) this.#firings.answered++
-    else if (targets.some(({ repeats }) => repeats >= thresholds.repeats)) this.#firings.standing++
-    if (gap <= thresholds.flapGap) this.#gaps.add(gap)
+    firings.notified++
+    firings.longest = Math.max(firings.longest, to - from)
+    this.#notifiedAlerts.add(labels.fingerprint)
+    if (acknowledgedAt !== undefined) firings.shortestAcknowledged = Math.min(firings.shortestAcknowledged, to - from)
+    if (acknowledgedAt !== undefined || silences.length > 0) firings.answered++
+    else if (targets.some(({ repeats }) => repeats >= thresholds.repeats)) {
+      this.#cases.standing.add(to, labels)
+      this.#standing.alerts.set(labels.fingerprint, labels)
+      this.#standing.longest = Math.max(this.#standing.longest, to - from)
+    }
+    if (gap <= thresholds.flapGap) {
+      this.#cases.flapping.add(to, labels)
+      this.#gaps.add(gap)
+    }
     if (to === this.#period.to || to - from > thresholds.shortLife) return
-    this.#short.lives.add(to - from)
-    if (from < this.#short.lastEnd) return
-    this.#short.occasions++
-    this.#short.lastEnd = to
+    this.#cases.short.add(to, labels)
+    this.#shortLives.add(to - from)
   }
 
   /** Notes that a notification was the first one of an alert. */
@@ -69,35 +122,84 @@ export class Symptoms {
     if (groups.size < thresholds.burstGroups) return
     const [first] = groups.values()
     for (const member of groups.size === thresholds.burstGroups ? groups.values() : [labels]) {
-      this.#groups.inBursts++
+      this.#cases.scattered.add(burst.at, member)
       for (const name of member.names) if (member.get(name) !== first?.get(name)) this.#groups.varying.add(name)
     }
   }
 
   /** The findings whose advice hides no alert come first. */
   diagnose(): readonly Diagnosis[] {
-    const { notified, answered, standing } = this.#firings
-    const { lives, occasions } = this.#short
-    const found: Diagnosis[] = []
-    if (isUsual(this.#gaps.size, notified)) found.push({ kind: 'flapping', usual: this.#gaps.quantile(0.9) })
-    if (isUsual(this.#groups.inBursts, this.#groups.all))
-      found.push({ kind: 'scattered', varying: this.#groups.varying })
-    if (standing > 0 && standing >= answered) found.push({ kind: 'standing' })
-    if (isUsual(lives.size, notified) && occasions >= thresholds.occasions && answered <= notified / 2)
-      found.push({ kind: 'short-lived', usual: lives.quantile(0.8) })
-    if (this.#isAlwaysSilenced()) found.push({ kind: 'silenced' })
-    return found
+    return [this.#flapping(), this.#scattered(), this.#stands(), this.#shortLived(), this.#silenced()].filter(
+      (each) => each !== undefined,
+    )
   }
 
-  #isAlwaysSilenced(): boolean {
-    const { firing, silenced, first, last } = this.#time
-    // One maintenance window is no reason to remove a rule.
-    const isLasting = last - first >= (this.#period.to - this.#period.from) / 2
+  #flapping(): Diagnosis | undefined {
+    const { flapping } = this.#cases
+    if (!flapping.isUsualAmong(this.#firings.notified)) return undefined
+    const objection = flapping.isPattern ? this.#unlessOfMostAlerts(flapping) : 'one incident'
+    return { kind: 'flapping', usual: this.#gaps.quantile(0.9), objection }
+  }
+
+  #scattered(): Diagnosis | undefined {
+    const { scattered } = this.#cases
+    if (!scattered.isUsualAmong(this.#groups.all)) return undefined
+    return {
+      kind: 'scattered',
+      varying: this.#groups.varying,
+      objection: scattered.isPattern ? undefined : 'one incident',
+    }
+  }
+
+  #stands(): Diagnosis | undefined {
+    const { standing } = this.#cases
+    if (standing.count === 0 || standing.count < this.#firings.answered) return undefined
+    const alerts = [...this.#standing.alerts.values()]
+    const isPattern = standing.isPattern || this.#isLasting(this.#standing.longest)
+    const objection = alerts.some(isCritical) ? 'critical' : isPattern ? undefined : 'one incident'
+    return { kind: 'standing', alerts, objection }
+  }
+
+  #shortLived(): Diagnosis | undefined {
+    const { short } = this.#cases
+    const { notified, answered, longest, shortestAcknowledged } = this.#firings
+    if (!short.isUsualAmong(notified) || !short.isPattern || answered > notified / 2) return undefined
+    const objection = this.#hasCritical ? 'critical' : this.#unlessOfMostAlerts(short)
+    return { kind: 'short-lived', usual: this.#shortLives.quantile(0.8), longest, shortestAcknowledged, objection }
+  }
+
+  #silenced(): Diagnosis | undefined {
+    const { firing, silenced, silencedAsRule, first, last } = this.#time
+    const isAlways = (time: Duration): boolean => 100 * time >= thresholds.silencedPercent * firing
     const isEnough = this.#firings.all >= thresholds.cases || firing >= day
-    return isLasting && isEnough && 100 * silenced >= thresholds.silencedPercent * firing
+    if (!this.#isLasting(last - first) || !isEnough || !isAlways(silenced)) return undefined
+    if (!isAlways(silencedAsRule)) return { kind: 'silenced', objection: 'some alerts' }
+    // A silence that has ended was a maintenance.
+    if (this.#ruleSilencedUntil < this.#period.to) return { kind: 'silenced', objection: 'one incident' }
+    return { kind: 'silenced', objection: this.#hasCritical ? 'critical' : undefined }
+  }
+
+  /** A change of the rule affects all its alerts. */
+  #unlessOfMostAlerts({ alerts }: Cases): Objection | undefined {
+    return alerts.size > this.#notifiedAlerts.size / 2 ? undefined : 'some alerts'
+  }
+
+  #isLasting(duration: Duration): boolean {
+    return duration >= (this.#period.to - this.#period.from) / 2
+  }
+
+  #addTime(firing: Period, silences: readonly SilencedPeriod[]): void {
+    const time = this.#time
+    const ofRule = silences.filter(({ isOfWholeRule }) => isOfWholeRule)
+    time.firing += firing.to - firing.from
+    time.silenced += timeSilenced(firing, silences)
+    time.silencedAsRule += timeSilenced(firing, ofRule)
+    time.first = Math.min(time.first, firing.from)
+    time.last = firing.to
+    for (const { to } of ofRule) this.#ruleSilencedUntil = Math.max(this.#ruleSilencedUntil, to)
   }
 }
 
-function isUsual(cases: number, all: number): boolean {
-  return cases >= thresholds.cases && cases >= all / 2
+function isCritical(labels: LabelSet): boolean {
+  return severityFrom(labels.get('severity')) === 'critical'
 }

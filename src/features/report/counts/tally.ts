@@ -3,6 +3,8 @@
 import type { Config } from '../../../alerting/config/config.ts'
 import { matchRoutes } from '../../../alerting/routing/route.ts'
 import { originOf } from '../../../model/config-origin.ts'
+import { isHeartbeatName } from '../../../model/heartbeat-name.ts'
+import type { LabelSet } from '../../../model/labels/label-set.ts'
 import { formatMatchers, matchAll } from '../../../model/matchers/matcher.ts'
 import { originOfKey } from '../../../model/origin.ts'
 import type { Instant } from '../../../model/time/instant.ts'
@@ -25,17 +27,21 @@ interface AlertRow {
   readonly counts: Counts
   readonly symptoms: Symptoms
   readonly receivers: Set<string>
+  caused: number
 }
 
 export class Tally implements ActivityListener {
   readonly total: Counts
   readonly alerts = new Map<string, AlertRow>()
   readonly receivers = new Map<string, Counts>()
+  /** The notifications of each heartbeat, by its alert name. */
+  readonly heartbeats = new Map<string, number>()
   readonly calendar: Calendar
   readonly reach: Reach
   readonly #options: TallyOptions
   readonly #silences = new PastSilences()
-  readonly #notified = new Set<string>()
+  /** The numbers of notifications by receiver and integration, whatever their alerts. */
+  readonly #accepted = new Map<string, Map<string, number>>()
 
   constructor(options: TallyOptions) {
     this.#options = options
@@ -53,7 +59,7 @@ export class Tally implements ActivityListener {
     const { labels } = firing
     const silences = this.#silences.markMatching(firing)
     this.reach.add(labels)
-    if (!matchAll(matchers, labels)) return
+    if (!matchAll(matchers, labels) || this.#isHeartbeat(labels)) return
     const targets = firing.targets.filter((target) => target.sent > 0 && this.#isSelected(target))
     if (
       receiver !== undefined &&
@@ -69,30 +75,44 @@ export class Tally implements ActivityListener {
 
   addNotification(notification: SentNotification): void {
     const { from, to, matchers } = this.#options
-    const { at, receiver, groupKey, added, isFiring } = notification
-    if (at >= from) this.#notified.add(receiver)
+    const { at, receiver, integration, groupKey, added, causes, isFiring } = notification
+    if (at >= from) {
+      const counts = this.#accepted.get(receiver) ?? new Map<string, number>()
+      this.#accepted.set(receiver, counts.set(integration, (counts.get(integration) ?? 0) + 1))
+    }
     if (at < from - (to - from) || !this.#isSelected(notification)) return
-    const alerts = notification.alerts.filter((labels) => matchAll(matchers, labels))
-    if (alerts.length === 0 && matchers.length > 0) return
+    const { heartbeats = [], alerts = [] } = Object.groupBy(
+      notification.alerts.filter((labels) => matchAll(matchers, labels)),
+      (labels) => (this.#isHeartbeat(labels) ? 'heartbeats' : 'alerts'),
+    )
+    for (const name of at >= from ? namesOf(heartbeats) : [])
+      this.heartbeats.set(name, (this.heartbeats.get(name) ?? 0) + 1)
+    if (alerts.length === 0 && matchers.length + heartbeats.length > 0) return
     const { kind } = originOfKey(groupKey)
     const counted = { at, hour: this.calendar.hourOf(at), isEscalation: isFiring && kind === 'step' }
     this.calendar.add(at)
     this.total.addNotification(counted)
     this.#receiver(receiver).addNotification(counted)
-    for (const name of new Set(alerts.map((labels) => labels.get('alertname')))) {
+    for (const name of namesOf(alerts)) {
       const { counts, receivers } = this.#alert(name)
       counts.addNotification(counted)
       if (at >= from) receivers.add(receiver)
     }
-    if (at < from || kind !== 'group') return
-    for (const labels of added)
-      if (matchAll(matchers, labels))
-        this.#alert(labels.get('alertname')).symptoms.addFirstNotification(notification, labels)
+    if (at < from) return
+    const isCounted = (labels: LabelSet): boolean => matchAll(matchers, labels) && !this.#isHeartbeat(labels)
+    for (const name of namesOf(causes.filter(isCounted))) this.#alert(name).caused++
+    for (const labels of kind === 'group' ? added.filter(isCounted) : [])
+      this.#alert(labels.get('alertname')).symptoms.addFirstNotification(notification, labels)
+  }
+
+  /** Returns how many notifications an integration has accepted in the period. */
+  acceptedBy(receiver: string, integration: string): number {
+    return this.#accepted.get(receiver)?.get(integration) ?? 0
   }
 
   /** Returns what no alert has reached or matched. */
   unused(): WireReport['unused'] {
-    const reached = this.#notified.union(new Set(this.reach.routes.values().map(({ receiver }) => receiver)))
+    const reached = new Set([...this.#accepted.keys(), ...this.reach.routes.values().map(({ receiver }) => receiver)])
     return {
       routes: this.reach
         .unusedRoutes()
@@ -102,6 +122,11 @@ export class Tally implements ActivityListener {
         .unusedIn(this.#options)
         .map(({ id, matchers }) => ({ id, matchers: formatMatchers(matchers) })),
     }
+  }
+
+  #isHeartbeat(labels: LabelSet): boolean {
+    const { heartbeats } = this.#options.config
+    return isHeartbeatName(labels.get('alertname')) || heartbeats.some(({ matchers }) => matchAll(matchers, labels))
   }
 
   #isSelected({ receiver }: { readonly receiver: string }): boolean {
@@ -114,6 +139,7 @@ export class Tally implements ActivityListener {
       counts: new Counts(this.#options),
       symptoms: new Symptoms({ from: Math.max(from, historyStart), to }),
       receivers: new Set<string>(),
+      caused: 0,
     }
     this.alerts.set(name, row)
     return row
@@ -124,4 +150,8 @@ export class Tally implements ActivityListener {
     this.receivers.set(name, row)
     return row
   }
+}
+
+function namesOf(alerts: readonly LabelSet[]): ReadonlySet<string> {
+  return new Set(alerts.map((labels) => labels.get('alertname')))
 }

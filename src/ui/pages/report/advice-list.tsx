@@ -1,14 +1,15 @@
-// The findings, the largest saving first: why an alert is noise, what to change, and what that would have saved and cost.
+// The findings, the noisiest alert first: why an alert is noise, what to change, and what that would have saved and cost.
 
 import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
-import type { WireFinding, WireReport, WireReportedAlert } from '../../../features/report/schema.ts'
+import type { WireFinding, WireReport, WireReportedAlert, WireRouteEdit } from '../../../features/report/schema.ts'
+import { formatOrigin } from '../../../model/config-origin.ts'
 import { Matcher } from '../../../model/matchers/matcher.ts'
 import { Button, buttonClass } from '../../components/button/button.tsx'
 import { CopyButton } from '../../components/button/copy-button.tsx'
 import { formatList } from '../../i18n/formats.ts'
 import { AdviceOutcome } from './advice-outcome.tsx'
-import { findingTexts } from './finding-texts.ts'
+import { findingTexts, objectionTexts } from './finding-texts.ts'
 import { Strip, StripAxis } from './report-charts.tsx'
 import classes from './report-page.module.css'
 
@@ -20,8 +21,7 @@ interface AdviceListProps {
 }
 
 export function AdviceList({ report, isRunning, onPick }: AdviceListProps) {
-  const savingOf = ({ findings }: WireReportedAlert): number => findings[0]?.saved ?? 0
-  const alerts = report.alerts.filter(({ findings }) => findings.length > 0).sort((a, b) => savingOf(b) - savingOf(a))
+  const alerts = report.alerts.filter(({ findings }) => findings.length > 0)
   return (
     <section>
       <h2>{t`What to change first`}</h2>
@@ -36,7 +36,7 @@ export function AdviceList({ report, isRunning, onPick }: AdviceListProps) {
             <div key={finding.kind} className={classes.finding}>
               <div>
                 <h3>
-                  {index === 0 ? `${rank + 1}. ${alert.alertname}` : t`Or instead:`}{' '}
+                  {index === 0 ? `${rank + 1}. ${alert.alertname}` : finding.objection ? t`Also:` : t`Or instead:`}{' '}
                   <span className={classes.kind}>{findingTexts[finding.kind].name}</span>
                 </h3>
                 {index === 0 && <Strip report={report} alert={alert} />}
@@ -47,7 +47,7 @@ export function AdviceList({ report, isRunning, onPick }: AdviceListProps) {
               <Change finding={finding} />
               <div>
                 <AdviceOutcome report={report} finding={finding} notifications={alert.notifications} />
-                {finding.saved === undefined && !isRunning && (
+                {finding.saved === undefined && !finding.objection && !isRunning && (
                   <>
                     <p className="quiet">{t`Not replayed. Choose only this alert, or a shorter time.`}</p>
                     <Button
@@ -77,7 +77,8 @@ function Burden({ alert: { receivers, notifications, night, previous } }: { read
   )
 }
 
-function Change({ finding: { kind, rule, routes } }: { readonly finding: WireFinding }) {
+function Change({ finding: { kind, rule, routes, objection } }: { readonly finding: WireFinding }) {
+  if (objection !== undefined) return <p>{objectionTexts[objection]}</p>
   if (kind === 'silenced') return <p>{t`Remove its alerting rule, and then its silence.`}</p>
   // The editor has only the main file.
   const canTry = routes.length > 0 && routes.every(({ part }) => part === undefined)
@@ -90,18 +91,22 @@ function Change({ finding: { kind, rule, routes } }: { readonly finding: WireFin
           text={rule}
         />
       )}
-      {routes.map(({ part, line, yaml }) => (
-        <Lines
-          key={`${part} ${line}`}
-          caption={
-            part === undefined ? t`Add to the route at line ${line}:` : t`Add to the route in ${part}, line ${line}:`
-          }
-          text={yaml}
-        />
+      {routes.map((edit) => (
+        <Lines key={`${edit.part} ${edit.line}`} caption={captionOf(edit)} text={edit.paste?.lines ?? edit.yaml} />
       ))}
       {canTry && <Link to="/simulation" search={search} className={buttonClass()}>{t`Try`}</Link>}
     </div>
   )
+}
+
+function captionOf({ paste, ...edit }: WireRouteEdit): string {
+  const origin = formatOrigin(edit)
+  if (paste === undefined) return t`Merge this into the route at ${origin}. A new route goes after those that it has:`
+  const { after, replaces } = paste
+  const lines = replaces === 1 ? String(after + 1) : `${after + 1}–${after + replaces}`
+  return replaces === 0
+    ? t`In the configuration, insert this after line ${after}:`
+    : t`In the configuration, replace line ${lines} with this:`
 }
 
 function Lines({ caption, text }: { readonly caption: string; readonly text: string }) {

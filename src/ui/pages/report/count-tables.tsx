@@ -17,7 +17,13 @@ export function CountTables({ report }: { readonly report: WireReport }) {
     <>
       <Table title={t`By alert`} axis={<StripAxis report={report} />}>
         {report.alerts.slice(0, maxAlerts).map((alert) => (
-          <Row key={alert.alertname} report={report} counts={alert} view={{ alertname: alert.alertname }}>
+          <Row
+            key={alert.alertname}
+            report={report}
+            counts={alert}
+            caused={alert.caused}
+            view={{ alertname: alert.alertname }}
+          >
             <Strip report={report} alert={alert} />
           </Row>
         ))}
@@ -43,6 +49,7 @@ function Table({
 }) {
   const columns = [
     t`Name`,
+    t`Caused`,
     t`Sent`,
     t`Before`,
     t`Night`,
@@ -80,14 +87,16 @@ interface RowProps {
   readonly report: WireReport
   readonly counts: WireReportCounts
   readonly view: { readonly alertname: string } | { readonly receiver: string }
+  readonly caused?: number
   readonly children?: ReactNode
 }
 
-function Row({ report, counts, view, children }: RowProps) {
+function Row({ report, counts, caused, view, children }: RowProps) {
   const age = (duration: number | undefined): string => (duration === undefined ? '–' : formatAge(duration))
   return (
     <tr>
       <th scope="row">{'alertname' in view ? view.alertname || '–' : view.receiver}</th>
+      <td>{caused ?? '–'}</td>
       <td>
         <HistoryLink period={report} view={view}>
           {counts.notifications}

@@ -1,7 +1,7 @@
-// The name of each finding, its rule in a sentence, and what its advice costs in any case.
+// The name of each finding, its rule in a sentence, what its advice costs in any case, and why there may be none.
 
 import { t } from '@lingui/core/macro'
-import type { WireFinding } from '../../../features/report/schema.ts'
+import type { Objection, WireFinding } from '../../../features/report/schema.ts'
 import { thresholds } from '../../../features/report/thresholds.ts'
 import { formatAgeInWords } from '../../components/time/format-time.ts'
 
@@ -38,3 +38,12 @@ export const findingTexts: Readonly<Record<WireFinding['kind'], Readonly<Record<
       price: t`The price: you no longer see when it fires.`,
     },
   }
+
+export const objectionTexts: Readonly<Record<Objection, string>> = {
+  'one incident': t`No advice: this may have been one incident or one maintenance, and no pattern.`,
+  'some alerts': t`No advice: only some alerts of the rule are affected, so look for the cause there.`,
+  critical: t`No advice: the alert is critical, so look for its cause.`,
+  'would never fire': t`No advice: with a longer wait, the rule would never have fired.`,
+  acknowledged: t`No advice: a longer wait would have hidden an alert that someone acknowledged.`,
+  intended: t`No advice: its short repeat_interval looks intended.`,
+}

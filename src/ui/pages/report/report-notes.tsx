@@ -5,6 +5,7 @@ import { Link } from '@tanstack/react-router'
 import type { WireReport } from '../../../features/report/schema.ts'
 import { formatDuration } from '../../components/time/format-time.ts'
 import { ShortTime } from '../../components/time/times.tsx'
+import { readHistoryView, writeHistoryView } from '../history/model/history-view.ts'
 
 /** More gaps are folded, so that they do not push the advice away. */
 const maxOpenGaps = 3
@@ -52,10 +53,15 @@ export function Unused({ report }: { readonly report: WireReport }) {
             {t`Receiver`} <strong>{name}</strong>
           </li>
         ))}
+        {/* The history has a silence for longer than the server. */}
         {silences.map(({ id, matchers }) => (
           <li key={id}>
             {t`Silence`}{' '}
-            <Link to="/silences/$silenceId" params={{ silenceId: id }} className="mono">
+            <Link
+              to="/history"
+              search={writeHistoryView({ ...readHistoryView({}), topic: 'silences', search: id, range: 'all' })}
+              className="mono"
+            >
               {matchers}
             </Link>
           </li>

@@ -20,6 +20,7 @@ import { receiverOptions } from '../history/history-toolbar.tsx'
 import { readHistoryView } from '../history/model/history-view.ts'
 import { AdviceList } from './advice-list.tsx'
 import { CountTables } from './count-tables.tsx'
+import { FailureList } from './failure-list.tsx'
 import { DayChart, WeekChart } from './report-charts.tsx'
 import { Gaps, Unused } from './report-notes.tsx'
 import classes from './report-page.module.css'
@@ -90,6 +91,7 @@ export function ReportPage() {
       {error !== undefined && <p role="alert">{error}</p>}
       {report && (
         <div className={classes.report}>
+          <FailureList report={report} />
           <div className={classes.overview}>
             <Headline report={report} />
             <DayChart report={report} />
@@ -120,6 +122,9 @@ function Headline({ report }: { readonly report: WireReport }) {
           : t`${previous} in the period before`}
       </p>
       <p>{t`${night} at night (22:00–07:00), ${weekend} at weekends`}</p>
+      {report.heartbeats.map(({ alertname, notifications: count }) => (
+        <p key={alertname} className="quiet">{t`Counted apart: ${count} for the heartbeat ${alertname}`}</p>
+      ))}
       <p className="quiet">{report.timeZone}</p>
     </header>
   )

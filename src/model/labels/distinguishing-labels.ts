@@ -10,7 +10,7 @@ const identifyingNames: readonly string[] = [
   ...[alertNameLabel, 'rulename', 'persistentvolumeclaim', 'persistentvolume', 'horizontalpodautoscaler'],
   ...['poddisruptionbudget', 'deployment', 'statefulset', 'daemonset', 'cronjob', 'job_name'],
   ...['heartbeat', 'consumergroup', 'topic', 'queue'],
-  ...['host', 'hostname', 'pod', 'node', 'instance', 'container', 'mountpoint', 'device', 'volume'],
+  ...['host', 'hostname', 'pod', 'node', 'instance', 'server', 'container', 'mountpoint', 'device', 'volume'],
   ...['namespace', 'service', 'job', 'cluster'],
 ]
 

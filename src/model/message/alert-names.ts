@@ -3,6 +3,7 @@
 
 import type { Alert } from '../alert.ts'
 import { byImportance, compareLabels, isIdentifying, isMinor } from '../labels/distinguishing-labels.ts'
+import { isExporterLabel } from '../labels/exporter-labels.ts'
 import { alertNameLabel, LabelSet } from '../labels/label-set.ts'
 import { ownWords } from './annotation-texts.ts'
 
@@ -23,7 +24,7 @@ const placeNames: readonly string[] = [
 const partNames: readonly string[] = ['container', 'mountpoint', 'device', 'volume', 'job']
 
 /** A longer subject may be cut, so the list of labels repeats what it says. */
-const maxSubjectLength = 80
+const maxSubjectLength = 120
 const maxPlaces = 3
 
 export interface ListedLabel {
@@ -153,7 +154,7 @@ function rankOf(name: string, labels: LabelSet, text: string): number {
   const [value, isKnown] = [labels.get(name), isIdentifying(name)]
   // A plain word, such as `failed`, is rather a state than a thing, and may be in the text by chance.
   const isThing = isKnown ? !partNames.includes(name) : /^(?=.*[a-z])\S+[-_./:]\S+$/i.test(value.slice(0, 100))
-  const isOfExporter = isExporters(name, labels)
+  const isOfExporter = isExporterLabel(name, labels)
   // Many rules name the instance in every text, also where it is that of the exporter.
   if (isThing && hasWord(text, value) && !(isOfExporter && name === 'instance')) return Rank.named
   if (isOfExporter) return Rank.exporters
@@ -163,19 +164,6 @@ function rankOf(name: string, labels: LabelSet, text: string): number {
 function hasWord(text: string, word: string): boolean {
   const at = word === '' ? -1 : text.indexOf(word)
   return at >= 0 && !/[\w-]/.test(text.charAt(at - 1) + text.charAt(at + word.length))
-}
-
-/** In Kubernetes, an alert also has the labels of the pod that has measured it. */
-function isExporters(name: string, labels: LabelSet): boolean {
-  const job = labels.get('job')
-  const isAboutObjects = job.includes('kube-state-metrics')
-  if (!isAboutObjects && !job.endsWith('exporter')) return false
-  if (name === 'instance') return isAboutObjects
-  const value = labels.get(name)
-  return (
-    ['pod', 'container', 'service', 'job'].includes(name) &&
-    (value.includes(job) || /kube-state-metrics|^kube-rbac-proxy|^exporter$/.test(value))
-  )
 }
 
 /** The place and the counts must still fit on a locked phone. */

@@ -15,8 +15,13 @@ export function textsOf(annotations: LabelSet): readonly string[] {
   const others = annotations.names
     .filter((name) => !sentenceNames.includes(name) && !name.startsWith('tocsin_') && read(name) !== '')
     .filter((name) => !isLinkAnnotation(name, annotations))
-    .sort((one, other) => Number(one.startsWith('__')) - Number(other.startsWith('__')))
+    .sort((one, other) => Number(isInternal(one)) - Number(isInternal(other)))
   return [...sentencesOf(annotations), ...others.map((name) => `${name}: ${read(name)}`)]
+}
+
+/** Whether an annotation, or its text, is one that Grafana has added for itself. */
+export function isInternal(text: string): boolean {
+  return /^__\w+__/.test(text)
 }
 
 /** Returns the summary, the description and the like, each once. */

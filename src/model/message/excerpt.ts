@@ -2,6 +2,7 @@
 
 import type { Alert } from '../alert.ts'
 import type { ListedLabel } from './alert-names.ts'
+import { isInternal } from './annotation-texts.ts'
 import type { Link } from './links.ts'
 import { type Change, type Entry, fires, type Outline } from './outline.ts'
 
@@ -33,6 +34,8 @@ export interface Excerpt extends Block {
     readonly more: number
   }[]
   readonly leftOut: readonly Alert[]
+  /** Whether there was no room for the text of an alert with details. */
+  readonly lacksText: boolean
 }
 
 interface Medium {
@@ -42,6 +45,8 @@ interface Medium {
   readonly write: (part: Part) => string
   /** Whether the details of an alert already have all its texts, labels and links. */
   readonly writesInFull?: boolean
+  /** Whether the message should be short rather than complete. */
+  readonly isBrief?: boolean
 }
 
 /** How many alerts come before the links, and how many have details at most. No one reads more of them. */
@@ -53,10 +58,13 @@ const news: readonly Change[] = ['new', 'resolved', 'no longer reported']
 /** About what a separator takes, and the heading of a section with its count. */
 const [separatorLength, headingLength] = [3, 36]
 
+/** A text that is cut shorter says nothing. */
+const minText = 40
+
 /** Takes time in proportion to the room. The link to acknowledge and the first alert are in the result, even if there is no room for them. */
 export function excerptOf(outline: Outline, medium: Medium): Excerpt {
   const excerpt = choose(outline, medium)
-  return excerpt.leftOut.length === 0
+  return excerpt.leftOut.length === 0 && (medium.isBrief || !excerpt.lacksText)
     ? excerpt
     : choose({ ...outline, links: outline.links.toSpliced(1, 0, ...outline.overview) }, medium)
 }
@@ -68,6 +76,8 @@ function choose(outline: Outline, medium: Medium): Excerpt {
   const forFirst = (count: number, add: (block: FilledBlock) => void): void => {
     if (!medium.writesInFull) space.sections[0]?.details.slice(0, count).forEach(add)
   }
+  const addNotes = (block: FilledBlock): void =>
+    space.addTexts(block, block.source.texts.filter((text) => !isInternal(text)).length)
   // The order of these statements is that of importance.
   space.addLinks(shared, 'Acknowledge')
   space.name(1)
@@ -76,34 +86,42 @@ function choose(outline: Outline, medium: Medium): Excerpt {
   space.addTexts(shared, Math.min(1, outline.sentenceCount))
   space.name(few, news)
   space.addLabels(shared, outline.groupRest.length)
-  space.addLinks(shared, 'Runbook', 'All alerts', 'Open')
+  space.addLinks(shared, 'All alerts', 'Open')
   space.name(maxDetails / 2, news)
   space.name(few)
   forFirst(1, (block) => space.addTexts(block, 2))
   space.addTexts(shared, outline.sentenceCount)
-  space.addLinks(shared, 'Silence', 'Silence all')
+  space.addLinks(shared, 'Runbook')
   space.describe(few)
   forFirst(few, (block) => space.addLinks(block, 'Runbook'))
   forFirst(few, (block) => space.addTexts(block, 2))
+  space.addLinks(shared, 'Silence', 'Silence all')
   space.name(maxDetails, news)
   space.name(maxDetails / 2)
-  space.addTexts(shared, all)
-  forFirst(1, (block) => space.addTexts(block, all))
-  space.addLabels(shared, all)
-  space.addLinks(shared, 'Dashboard', 'Source')
+  space.describe(maxDetails / 2)
+  addNotes(shared)
+  forFirst(1, addNotes)
   space.name(all, ['new'])
   space.describe(maxDetails)
   forFirst(all, (block) => space.addLinks(block, 'Runbook'))
   space.name(all)
   forFirst(all, (block) => space.addTexts(block, 2))
+  space.addLinks(shared, 'Dashboard', 'Source')
   space.completeTexts()
-  forFirst(all, (block) => space.addTexts(block, all))
+  forFirst(all, addNotes)
   space.completeTexts()
-  forFirst(all, (block) => space.addLinks(block, 'Silence', 'Dashboard'))
-  forFirst(all, (block) => space.addLabels(block, all))
-  forFirst(all, (block) => space.addLinks(block, 'Source'))
+  const blocks = [shared, ...(medium.writesInFull ? [] : (space.sections[0]?.details ?? []))]
+  const lacksText = blocks.some(({ texts }) => texts.includes(''))
+  if (!medium.isBrief && !lacksText) {
+    space.addLabels(shared, all)
+    forFirst(all, (block) => space.addLinks(block, 'Silence', 'Dashboard'))
+    for (const block of blocks) space.addLabels(block, all)
+    for (const block of blocks) space.addTexts(block, all)
+    forFirst(all, (block) => space.addLinks(block, 'Source'))
+  }
   return {
     ...shared,
+    lacksText,
     occasions: occasions.texts,
     sections: space.sections.map(({ change, alerts, names, details }) => {
       return { change, details, names: names.slice(details.length), more: alerts.length - names.length }
@@ -178,7 +196,11 @@ class Space {
   /** Adds texts until the block has `count`. */
   addTexts(block: FilledBlock, count: number): void {
     for (const text of block.source.texts.slice(block.texts.length, count))
-      this.#addText(block, { kind: 'text', text, max: this.#firstMax })
+      this.#addText(block, {
+        kind: 'text',
+        text,
+        max: Math.min(this.#firstMax, Math.max(minText, this.#left - separatorLength)),
+      })
   }
 
   /** Adds labels until the block has `count`. */

@@ -2,8 +2,9 @@
 
 import { quoteMeta } from '../../formats/go/text/quote-meta.ts'
 import type { Alert } from '../alert.ts'
-import { compareLabels } from '../labels/distinguishing-labels.ts'
-import { alertNameLabel, commonTo, type LabelSet } from '../labels/label-set.ts'
+import { byImportance, compareLabels } from '../labels/distinguishing-labels.ts'
+import { isExporterLabel } from '../labels/exporter-labels.ts'
+import { alertNameLabel, commonTo, LabelSet } from '../labels/label-set.ts'
 
 /** Its text is Tocsin's own, and its URL has no blanks, quotes or angle brackets. */
 export interface Link {
@@ -68,7 +69,11 @@ export function silenceURL(externalURL: string, alerts: readonly LabelSet[]): st
   const matcher = (name: string, operator: string, value: string): string =>
     (/[\s{}!=~,\\"'`]/.test(name) ? JSON.stringify(name) : name) + operator + JSON.stringify(value)
   const matchers = Array.from(commonTo(alerts), ([name, value]) => matcher(name, '=', value))
-  for (const name of alerts.length > 1 ? compareLabels(alerts).distinguishing : []) {
+  // The pod of an exporter may be replaced while the silence lasts.
+  const isLast = (name: string): number => Number(isExporterLabel(name, alerts[0] ?? LabelSet.empty))
+  const order = (names: Iterable<string>): readonly string[] =>
+    byImportance(names).toSorted((one, other) => isLast(one) - isLast(other))
+  for (const name of alerts.length > 1 ? compareLabels(alerts, order).distinguishing : []) {
     const values = new Set(alerts.map((labels) => labels.get(name)))
     if (values.size <= maxSilencedValues || name === alertNameLabel)
       matchers.push(matcher(name, '=~', Array.from(values, quoteMeta).join('|')))

@@ -44,7 +44,7 @@ export function writeText(outline: Outline, markup: Markup, limit: number): Writ
         return part satisfies never
     }
   }
-  const excerpt = excerptOf(outline, { room, write })
+  const excerpt = excerptOf(outline, { room, write, isBrief: markup.room !== undefined })
   const closingLines = ({ labels, links }: Pick<Block, 'labels' | 'links'>, heading = 'Labels'): readonly string[] => {
     const pairs = joined(labels, ', ')
     return [pairs && `${heading}: ${pairs}`, joined(links, markup.linkSeparator)]

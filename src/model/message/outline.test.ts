@@ -30,6 +30,13 @@ test.each<[Record<string, string>, string, string[], string]>([
   [{ ...objects, persistentvolume: 'pv-1', phase: 'Failed' }, 'pv-1 is Failed', [], 'Bad on pv-1: 1 new'],
   [{ ...objects, lease: 'lock-1' }, 'lock-1 is stale (10.42.1.3:8443)', [], 'Bad on lease=lock-1: 1 new'],
   [{ ...objects, namespace: 'orders' }, 'The quota is full', [], 'Bad in orders: 1 new'],
+  [
+    { job: 'rook-ceph-mgr', pod: 'rook-ceph-mgr-a', container: 'mgr', instance: '10.42.0.9:9283' },
+    '',
+    [],
+    'Bad: 1 new',
+  ],
+  [{ pod: 'search-0', instance: '10.42.0.9:9363' }, 'Slow (instance 10.42.0.9:9363)', [], 'Bad on search-0: 1 new'],
   [{ pod: 'probe-0', node: 'db-7' }, 'db-7 is hot', [], 'Bad on db-7: 1 new'],
   [{ instance: 'db-7', job: 'node', state: 'failed' }, 'A node has failed', [], 'Bad on db-7: 1 new'],
   [{ __alert_rule_uid__: 'be2y8m0', rulename: 'Slow checkout' }, '', [], 'Bad on Slow checkout: 1 new'],
@@ -56,6 +63,13 @@ test.each([
 ])('the title of %j has the highest severity', (severities, counts) => {
   const alerts = severities.map((severity) => deliveredAlert({ alertname: 'Bad', severity }))
   expect(outline(alerts, LabelSet.empty, (index) => ({ isNew: index === 1 })).counts).toBe(counts)
+})
+
+test("Sloth's page comes before a warning, whatever its severity is called", () => {
+  const alerts = [{ severity: 'warning' }, { severity: 'home', sloth_severity: 'page' }].map((labels) =>
+    deliveredAlert(labels),
+  )
+  expect(outline(alerts)).toMatchObject({ severity: 'critical', counts: '2 new (1 home)' })
 })
 
 test.each([[['alertname']], [['namespace']], [['alertname', 'severity', 'endpoint', 'uid']], [undefined]])(

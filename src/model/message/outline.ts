@@ -187,13 +187,19 @@ function sectionsOf(alerts: readonly MessageAlert[]): readonly Section[] {
   })
   return changes.flatMap((change) => {
     const own = byChange[change]?.map(({ alert }) => alert)
-    const bySeverity = own && Object.groupBy(own, ({ labels }) => severityFrom(labels.get('severity')))
+    const bySeverity = own && Object.groupBy(own, ({ labels }) => severityIn(labels))
     return bySeverity ? { change, alerts: severities.flatMap((severity) => bySeverity[severity] ?? []) } : []
   })
 }
 
+/** Users of Sloth give `severity` values of their own, but it marks its pages. */
+function severityIn(labels: LabelSet): Severity {
+  const severity = severityFrom(labels.get('severity'))
+  return severity === 'other' ? severityFrom(labels.get('sloth_severity')) : severity
+}
+
 function severityOf({ alerts: [first] }: Section): Severity {
-  return severityFrom(first?.labels.get('severity') ?? '')
+  return first ? severityIn(first.labels) : 'other'
 }
 
 /** Returns the section with the most severe firing alert. */

@@ -151,6 +151,7 @@ test('a finding has no advice that could do harm', async () => {
     { labels: alert('Seen'), ...long },
     ...every(day, 6, () => ({ labels: alert('OneHost'), lasts: 4 * minute })),
     { labels: alert('OneHost', 'b'), ...long },
+    { labels: alert('OneHost', 'c'), at: day, lasts: 4 * minute },
     ...every(20 * minute, 8, () => ({ labels: alert('Storm'), lasts: 12 * minute })),
     ...every(1000, 6, (index) => ({ labels: alert('Rack', `r${index}`), lasts: hour })),
     { labels: alert('Weekend'), at: day, lasts: 2 * day },

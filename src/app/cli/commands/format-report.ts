@@ -34,7 +34,7 @@ const gapTexts = {
 const objectionTexts: Readonly<Record<Objection, string>> = {
   'one incident': 'this may have been one incident or one maintenance, and no pattern',
   'some alerts': 'only some alerts of the rule are affected, so look for the cause there',
-  critical: 'the alert is critical, so look for its cause',
+  critical: 'it has fired as critical, so look for its cause',
   'would never fire': 'with a longer `for`, the rule would never have fired',
   acknowledged: 'a longer `for` would have hidden an alert that someone acknowledged',
   intended: 'its short repeat_interval looks intended',
@@ -134,7 +134,11 @@ function changeLines(alertname: string, finding: WireFinding, localTime: LocalTi
   )
   return [
     `${alertname} is ${kind}.`,
-    ...(kind === 'silenced' ? ['  Remove its alerting rule, and then its silence.'] : []),
+    ...(kind === 'silenced'
+      ? [
+          '  If no one needs it, remove its alerting rule, and then its silence. Otherwise, narrow the silence: it also hides other instances and severities.',
+        ]
+      : []),
     ...(rule === undefined
       ? []
       : [

@@ -31,9 +31,8 @@ interface Burst {
 
 /** The cases of one symptom. */
 class Cases {
-  /** The fingerprints of their alerts. */
-  readonly alerts = new Set<string>()
   count = 0
+  readonly #byAlert = new Map<string, number>()
   readonly #apart: Duration
   #occasions = 0
   #lastOccasion = Number.NEGATIVE_INFINITY
@@ -47,9 +46,15 @@ class Cases {
     return this.#occasions >= thresholds.occasions
   }
 
+  /** How many alerts have at least a fifth as many cases as the one with the most. */
+  get affectedAlerts(): number {
+    const most = this.#byAlert.values().reduce((one, other) => Math.max(one, other), 0)
+    return [...this.#byAlert.values()].filter((count) => count >= most / 5).length
+  }
+
   add(at: Instant, { fingerprint }: LabelSet): void {
     this.count++
-    this.alerts.add(fingerprint)
+    this.#byAlert.set(fingerprint, (this.#byAlert.get(fingerprint) ?? 0) + 1)
     if (at - this.#lastOccasion < this.#apart) return
     this.#occasions++
     this.#lastOccasion = at
@@ -72,6 +77,7 @@ export class Symptoms {
   readonly #groups = { all: 0, varying: new Set<string>() }
   /** By receiver. */
   readonly #bursts = new Map<string, Burst>()
+  /** The warning of a rule may be the countdown to its critical alert. */
   #hasCritical = false
   #ruleSilencedUntil: Instant = 0
 
@@ -84,7 +90,7 @@ export class Symptoms {
 
   addFiring(firing: Readonly<Firing>, silences: readonly SilencedPeriod[]): void {
     const { labels, from, to, gap, targets, acknowledgedAt } = firing
-    this.#hasCritical ||= isCritical(labels)
+    this.#hasCritical ||= severityFrom(labels.get('severity')) === 'critical'
     this.#addTime({ from: Math.max(from, this.#period.from), to }, silences)
     const firings = this.#firings
     firings.all++
@@ -156,7 +162,7 @@ export class Symptoms {
     if (standing.count === 0 || standing.count < this.#firings.answered) return undefined
     const alerts = [...this.#standing.alerts.values()]
     const isPattern = standing.isPattern || this.#isLasting(this.#standing.longest)
-    const objection = alerts.some(isCritical) ? 'critical' : isPattern ? undefined : 'one incident'
+    const objection = this.#hasCritical ? 'critical' : isPattern ? undefined : 'one incident'
     return { kind: 'standing', alerts, objection }
   }
 
@@ -180,8 +186,8 @@ export class Symptoms {
   }
 
   /** A change of the rule affects all its alerts. */
-  #unlessOfMostAlerts({ alerts }: Cases): Objection | undefined {
-    return alerts.size > this.#notifiedAlerts.size / 2 ? undefined : 'some alerts'
+  #unlessOfMostAlerts({ affectedAlerts }: Cases): Objection | undefined {
+    return affectedAlerts > this.#notifiedAlerts.size / 2 ? undefined : 'some alerts'
   }
 
   #isLasting(duration: Duration): boolean {
@@ -198,8 +204,4 @@ export class Symptoms {
     time.last = firing.to
     for (const { to } of ofRule) this.#ruleSilencedUntil = Math.max(this.#ruleSilencedUntil, to)
   }
-}
-
-function isCritical(labels: LabelSet): boolean {
-  return severityFrom(labels.get('severity')) === 'critical'
 }

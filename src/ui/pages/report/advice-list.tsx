@@ -79,7 +79,10 @@ function Burden({ alert: { receivers, notifications, night, previous } }: { read
 
 function Change({ finding: { kind, rule, routes, objection } }: { readonly finding: WireFinding }) {
   if (objection !== undefined) return <p>{objectionTexts[objection]}</p>
-  if (kind === 'silenced') return <p>{t`Remove its alerting rule, and then its silence.`}</p>
+  if (kind === 'silenced')
+    return (
+      <p>{t`If no one needs it, remove its alerting rule, and then its silence. Otherwise, narrow the silence: it also hides other instances and severities.`}</p>
+    )
   // The editor has only the main file.
   const canTry = routes.length > 0 && routes.every(({ part }) => part === undefined)
   const search = { line: routes.map(({ line }) => String(line)), yaml: routes.map(({ yaml }) => yaml) }

@@ -155,8 +155,9 @@ function rankOf(name: string, labels: LabelSet, text: string): number {
   // A plain word, such as `failed`, is rather a state than a thing, and may be in the text by chance.
   const isThing = isKnown ? !partNames.includes(name) : /^(?=.*[a-z])\S+[-_./:]\S+$/i.test(value.slice(0, 100))
   const isOfExporter = isExporterLabel(name, labels)
-  // Many rules name the instance in every text, also where it is that of the exporter.
-  if (isThing && hasWord(text, value) && !(isOfExporter && name === 'instance')) return Rank.named
+  // Many rules name the instance in every text, also where it is that of the exporter. Some name the pod in place of its machine.
+  const isMisleading = isOfExporter && (name === 'instance' || labels.get('job').endsWith('exporter'))
+  if (isThing && hasWord(text, value) && !isMisleading) return Rank.named
   if (isOfExporter) return Rank.exporters
   return isKnown ? Rank.identifying : Rank.unknown
 }

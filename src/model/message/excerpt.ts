@@ -113,9 +113,8 @@ function choose(outline: Outline, medium: Medium): Excerpt {
   const blocks = [shared, ...(medium.writesInFull ? [] : (space.sections[0]?.details ?? []))]
   const lacksText = blocks.some(({ texts }) => texts.includes(''))
   if (!medium.isBrief && !lacksText) {
-    space.addLabels(shared, all)
-    forFirst(all, (block) => space.addLinks(block, 'Silence', 'Dashboard'))
     for (const block of blocks) space.addLabels(block, all)
+    forFirst(all, (block) => space.addLinks(block, 'Silence', 'Dashboard'))
     for (const block of blocks) space.addTexts(block, all)
     forFirst(all, (block) => space.addLinks(block, 'Source'))
   }

@@ -37,6 +37,7 @@ test.each<[Record<string, string>, string, string[], string]>([
     'Bad: 1 new',
   ],
   [{ pod: 'search-0', instance: '10.42.0.9:9363' }, 'Slow (instance 10.42.0.9:9363)', [], 'Bad on search-0: 1 new'],
+  [exporter('node-exporter'), 'Flapping on node-exporter-5d8f', [], 'Bad on db-7: 1 new'],
   [{ pod: 'probe-0', node: 'db-7' }, 'db-7 is hot', [], 'Bad on db-7: 1 new'],
   [{ instance: 'db-7', job: 'node', state: 'failed' }, 'A node has failed', [], 'Bad on db-7: 1 new'],
   [{ __alert_rule_uid__: 'be2y8m0', rulename: 'Slow checkout' }, '', [], 'Bad on Slow checkout: 1 new'],

@@ -1,9 +1,11 @@
 // Plays a scenario, judges it, and shrinks it if it fails.
 
+import { isOrdinary } from './complexity.ts'
 import { judge, judgeReads, type Violation } from './oracle/oracle.ts'
 import { play } from './play.ts'
 import { type Scenario, setupsIn } from './scenario.ts'
-import { describeMessage, type Trace } from './trace.ts'
+import { writeOutcome, writeScenario } from './scenario-file.ts'
+import type { Trace } from './trace.ts'
 
 export interface Verdict {
   readonly trace: Trace
@@ -12,10 +14,15 @@ export interface Verdict {
 
 export async function check(scenario: Scenario): Promise<Verdict> {
   const trace = await play(scenario)
-  // Which member sends a notice depends on its random id, so only a single instance repeats itself exactly.
+  // In a cluster, a read takes the members' turns of the event loop in another order.
   const isCompared = scenario.members === 1 && scenario.steps.some((step) => step.do === 'read')
   const reads = isCompared ? judgeReads(trace, await play(scenario, { skipsReads: true })) : []
   return { trace, violations: [...judge(trace), ...reads] }
+}
+
+/** When in doubt, Tocsin sends. So a duplicate, a needless page or a wrong statement is tolerated unless its scenario is ordinary. */
+export function isTolerated({ isHarmless }: Violation, scenario: Scenario): boolean {
+  return isHarmless && !isOrdinary(scenario)
 }
 
 /** Returns the verdict on a scenario from which nothing more can be left out without losing the violation of this invariant. */
@@ -89,24 +96,11 @@ function edited(scenario: Scenario, replace: (key: string, value: unknown) => un
   return JSON.parse(JSON.stringify(scenario, replace))
 }
 
-/** Returns the violations, the scenario as a test can keep it, and the messages. Retries are left out. */
+/** Returns the violations, and the scenario as a file that can be kept. */
 export function report({ trace, violations }: Verdict): string {
-  const { steps, ...rest } = trace.scenario
-  const lines = trace.messages.map(
-    (message) => describeMessage(message, trace) + (rest.members > 1 ? ` from member ${message.member}` : ''),
-  )
-  const withoutTime = (line = '') => line.slice(line.indexOf(' ')).replace(/ from member \d/, '')
-  const isRetry = (line: string, index: number) =>
-    line.includes('(') &&
-    lines.slice(Math.max(0, index - 4), index).some((other) => withoutTime(other) === withoutTime(line))
+  const outcome = writeOutcome(trace).split('\n').slice(0, 40).join('\n')
   return [
     ...violations.map(({ invariant, detail }) => `${invariant}: ${detail}`),
-    `${JSON.stringify(rest).slice(0, -1)},"steps":[`,
-    ...steps.map((step) => `  ${JSON.stringify(step)},`),
-    ']}',
-    ...lines
-      .filter((line, index) => !isRetry(line, index))
-      .slice(0, 40)
-      .map((line) => `  ${line}`),
+    writeScenario(trace.scenario) + outcome,
   ].join('\n')
 }

@@ -1,13 +1,15 @@
-// Scenarios on which the simulation has once failed, as it has printed them. The oracle alone judges them.
+// Each kept scenario satisfies the oracle, and leads to the messages in its file. `npm run test:all -- kept-scenarios --update` rewrites them.
 
 import { expect, test } from 'vitest'
 import { bulkIf } from '../support/bulk.ts'
 import { check, report } from './check.ts'
-import scenarios from './kept-scenarios.json' with { type: 'json' }
-import type { Scenario } from './scenario.ts'
+import { keptNames, keptScenario } from './kept-scenarios.ts'
+import { writeOutcome } from './scenario-file.ts'
 
-for (const [index, [name, scenario]] of Object.entries(scenarios).entries())
+for (const [index, name] of keptNames.entries())
   test(name, bulkIf(index % 20 > 0), async () => {
-    const verdict = await check(scenario as Scenario)
+    const { scenario, head, path } = keptScenario(name)
+    const verdict = await check(scenario)
     expect(verdict.violations.length > 0 ? report(verdict) : '').toBe('')
+    await expect(head + writeOutcome(verdict.trace)).toMatchFileSnapshot(path)
   })

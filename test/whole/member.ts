@@ -4,6 +4,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import type { App } from '../../src/app/create-app.ts'
 import type { HistoryStore } from '../../src/features/history/history-entry.ts'
 import { pause } from '../../src/platform/event-loop/clock.ts'
+import type { Storage } from '../../src/platform/storage/storage.ts'
 import type { Random } from '../support/random.ts'
 import { clockOf, type ServerProcess, storageOf } from '../support/server-process.ts'
 import { memoryHistory } from '../support/storage/history.ts'
@@ -22,6 +23,7 @@ export interface Surroundings {
   readonly directory: string
   readonly hasHistory: boolean
   readonly errors: string[]
+  readonly onOutput: ((line: string) => void) | undefined
 }
 
 /** How long a thread takes to start and to compute the occurrences of a schedule. */
@@ -32,7 +34,7 @@ export class Member {
   readonly #around: Surroundings
   readonly #directory: string
   #history: HistoryStore | undefined
-  #storage = memoryStorage()
+  #storage = this.#emptyDisk()
   #running: { readonly app: App; readonly process: ServerProcess; cut(): void } | undefined
   /** The configuration that the member has loaded last. */
   setup: Setup | undefined
@@ -56,7 +58,7 @@ export class Member {
   async start(setup: Setup, without?: 'disk' | 'parts'): Promise<void> {
     const { scenario, world, receivers, random, errors } = this.#around
     if (without === 'disk') {
-      this.#storage = memoryStorage()
+      this.#storage = this.#emptyDisk()
       this.#history &&= memoryHistory(world.clock)
       rmSync(this.#directory, { recursive: true })
     }
@@ -129,6 +131,12 @@ export class Member {
     // A request that is never understood would leave its check without anything to judge.
     if (statusCode === 500 || (statusCode === 400 && method === 'GET')) errors.push(`${line}: ${body}`)
     return statusCode !== 200 ? undefined : /^[[{]/.test(body) ? JSON.parse(body) : (body as T)
+  }
+
+  #emptyDisk(): Storage {
+    return memoryStorage((row) =>
+      this.#around.onOutput?.(`${this.#around.world.clock.now()} member ${this.index} ${row}`),
+    )
   }
 
   get #app(): App {

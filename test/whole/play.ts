@@ -8,6 +8,7 @@ import { Member, type Surroundings } from './member.ts'
 import { Readers } from './readers.ts'
 import { Receivers } from './receivers.ts'
 import { postedIn, type Scenario, type Setup, type Step } from './scenario.ts'
+import { seededIds } from './seeded-ids.ts'
 import { healingTime, type Look, type Trace, type TraceEvent } from './trace.ts'
 import { virtualWorld, type World } from './world.ts'
 
@@ -15,16 +16,26 @@ export interface PlayOptions {
   readonly world?: World
   /** Whether to leave out the steps `read` and `glance`. */
   readonly skipsReads?: boolean
+  /** Gets each message, and each row that a member writes or removes, as a line. */
+  readonly onOutput?: (line: string) => void
   /** How long to wait after the repairs, and again after the alerts have resolved, in seconds. By default, as long as anything may take. */
   readonly calm?: number
 }
 
 export async function play(scenario: Scenario, options: PlayOptions = {}): Promise<Trace> {
   await using scratch = await scratchDirectory(memoryDirectory)
+  using _ = options.world ? undefined : seededIds()
   await using world = options.world ?? virtualWorld(scenario.members)
   const hasHistory = scenario.steps.some((step) => step.do === 'explain' || (step.do === 'read' && step.offset < 0))
-  const around = { scenario, world, hasHistory, directory: scratch.path, receivers: new Receivers(), errors: [] }
-  using player = new Player({ ...around, random: randomNumbers(1) })
+  const around = {
+    scenario,
+    world,
+    hasHistory,
+    directory: scratch.path,
+    receivers: new Receivers(options.onOutput),
+    errors: [],
+  }
+  using player = new Player({ ...around, random: randomNumbers(1), onOutput: options.onOutput })
   return await player.run(options)
 }
 

@@ -11,6 +11,11 @@ const slowness = 6000
 export class Receivers {
   readonly messages: Message[] = []
   readonly rules: AnswerRule[] = []
+  readonly #onOutput: ((line: string) => void) | undefined
+
+  constructor(onOutput?: (line: string) => void) {
+    this.#onOutput = onOutput
+  }
 
   /** Returns the connections of one process. */
   portsOf(member: number, clock: Clock, isAlive: () => boolean): Pick<Ports, 'network' | 'mail'> {
@@ -21,6 +26,10 @@ export class Receivers {
         const answer = answerFor(this.rules, endpoint, member)
         const message: Message = { at: clock.now(), member, endpoint, answer, ...readMessage(endpoint, text) }
         this.messages.push(message)
+        // The id and the boundary of a mail are random.
+        this.#onOutput?.(
+          `${message.at} member ${member} ${endpoint} ${answer} ${text.replace(/^Message-Id: .*|[\da-f]{60}/gm, '')}`,
+        )
         const respond = (status: number): void => {
           if (status === 200 && !signal.aborted) message.confirmedAt = clock.now()
           resolve(status)

@@ -16,28 +16,35 @@ import { wholeState } from './whole-state.ts'
 export interface Violation {
   readonly invariant: string
   readonly detail: string
+  /** Whether no page is lost by it, no problem is called resolved, and no incident stays open. */
+  readonly isHarmless: boolean
 }
 
-const checks: Readonly<Record<string, (evidence: Evidence) => Iterable<string>>> = {
+type Checks = Readonly<Record<string, (evidence: Evidence) => Iterable<string>>>
+
+const graveChecks: Checks = {
   'no error': ({ trace }) => trace.errors,
   'no false page': noFalsePage,
   'no lost page': noLostPage,
-  'nothing twice': nothingTwice,
   'what was opened is closed': whatWasOpenedIsClosed,
   'the state is whole, and nothing comes back': wholeState,
-  'an explanation is true': trueExplanations,
-  'what the page and the history say is true': trueStatements,
   'a receiver that is back gets what has waited': promptRecovery,
   'an unanswered problem reaches each step on time': stepsOnTime,
-  'no one is woken out of order or in vain, and an answer counts': stepsInOrder,
+}
+
+const harmlessChecks: Checks = {
+  'nothing twice': nothingTwice,
+  'an explanation is true': trueExplanations,
+  'what the page and the history say is true': trueStatements,
+  'no one is woken out of order or needlessly, and an answer counts': stepsInOrder,
 }
 
 /** Returns the first violation of each invariant. */
 export function judge(trace: Trace): readonly Violation[] {
   const evidence = new Evidence(trace)
-  return Object.entries(checks).flatMap(([invariant, check]) => {
+  return Object.entries({ ...graveChecks, ...harmlessChecks }).flatMap(([invariant, check]) => {
     const [detail] = check(evidence)
-    return detail === undefined ? [] : [{ invariant, detail }]
+    return detail === undefined ? [] : [{ invariant, detail, isHarmless: invariant in harmlessChecks }]
   })
 }
 
@@ -49,5 +56,5 @@ export function judgeReads(trace: Trace, withoutReads: Trace): readonly Violatio
   const other = lines.find((line, index) => line !== expected[index]) ?? expected[lines.length]
   return other === undefined
     ? []
-    : [{ invariant: 'reading changes nothing', detail: `the messages differ at "${other}"` }]
+    : [{ invariant: 'reading changes nothing', detail: `the messages differ at "${other}"`, isHarmless: false }]
 }

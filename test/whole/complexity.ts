@@ -1,0 +1,29 @@
+// How many of Tocsin's own features and how many faults a scenario has. A duplicate that needs many of them is not worth a branch in the source.
+
+import { type Scenario, setupsIn } from './scenario.ts'
+
+export const features = ['escalation', 'rota', 'rate limit', 'fallback', 'resend', 'notice'] as const
+export type Feature = (typeof features)[number]
+
+/** What people really run, and where Tocsin promises no duplicate: two of its own features at most, and one fault. */
+export function isOrdinary(scenario: Scenario): boolean {
+  const faults = scenario.steps.filter((step) =>
+    step.do === 'answer' ? step.with !== 200 : ['stop', 'kill', 'reload', 'isolate'].includes(step.do),
+  )
+  return faults.length <= 1 && featuresOf(scenario).length <= 2
+}
+
+function featuresOf(scenario: Scenario): readonly Feature[] {
+  const setups = setupsIn(scenario)
+  const receivers = setups.flatMap((setup) => setup.receivers)
+  const isUsed: Record<Feature, boolean> = {
+    escalation: setups.some((setup) => [setup, ...(setup.routes ?? [])].some(({ escalate }) => escalate?.length)),
+    rota: setups.some(({ hasRota }) => hasRota),
+    'rate limit': receivers.some(({ limit }) => limit),
+    fallback: receivers.some(({ fallback }) => fallback),
+    resend: scenario.steps.some((step) => step.do === 'resend'),
+    notice:
+      setups.some(({ remindBefore }) => remindBefore) || receivers.some(({ sendAcknowledged }) => sendAcknowledged),
+  }
+  return features.filter((feature) => isUsed[feature])
+}

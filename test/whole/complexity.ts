@@ -1,16 +1,17 @@
 // How many of Tocsin's own features and how many faults a scenario has. A duplicate that needs many of them is not worth a branch in the source.
 
-import { type Scenario, setupsIn } from './scenario.ts'
+import { type Scenario, type Step, setupsIn } from './scenario.ts'
 
 export const features = ['escalation', 'rota', 'rate limit', 'fallback', 'resend', 'notice'] as const
 export type Feature = (typeof features)[number]
 
 /** What people really run, and where Tocsin promises no duplicate: two of its own features at most, and one fault. */
 export function isOrdinary(scenario: Scenario): boolean {
-  const faults = scenario.steps.filter((step) =>
-    step.do === 'answer' ? step.with !== 200 : ['stop', 'kill', 'reload', 'isolate'].includes(step.do),
-  )
-  return faults.length <= 1 && featuresOf(scenario).length <= 2
+  return scenario.steps.filter(isFault).length <= 1 && featuresOf(scenario).length <= 2
+}
+
+export function isFault(step: Step): boolean {
+  return step.do === 'answer' ? step.with !== 200 : ['stop', 'kill', 'reload', 'isolate'].includes(step.do)
 }
 
 function featuresOf(scenario: Scenario): readonly Feature[] {

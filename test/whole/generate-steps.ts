@@ -123,7 +123,7 @@ function stepMakers({ dice, tempo, members, setup: first, setups }: Circumstance
       const where = { receiver: dice.pick(receivers), ...kind, ...(dice.oneIn(2) && who()) }
       const end = dice.oneIn(8) ? at + dice.pick(tempo.pause) : later(later(at))
       return [
-        { at, do: 'answer', ...where, with: dice.pick([403, 403, 503, 503, 'hang', 'slow']) },
+        { at, do: 'answer', ...where, with: dice.pick([403, 403, 429, 503, 503, 'hang', 'slow']) },
         { at: end, do: 'answer', ...where, with: 200 },
         ...(dice.oneIn(2) ? [{ at: end + 2, do: 'resend', ...who() } as const] : []),
       ]

@@ -1,7 +1,9 @@
-// Makes a scenario from a seed. Each seed leaves out about half of the features and faults, so that the others meet more often.
+// Makes a scenario from a seed. An even seed is what people really run. An odd one leaves out only about half of the features and faults,
+// so that the others meet often.
 
 import { randomNumbers } from '../support/random.ts'
 import { Dice, hour, minute, tempos } from './dice.ts'
+import { chooseFeatures, defaultTimers, withOneFault, withOnly } from './generate-ordinary.ts'
 import { SetupGenerator } from './generate-setup.ts'
 import { generateSteps, inOrder } from './generate-steps.ts'
 import { postedAlerts, type Scenario, type Step } from './scenario.ts'
@@ -11,6 +13,7 @@ export function generateScenario(seed: number, isRealTime = false): Scenario {
   const dice = new Dice(randomNumbers(seed))
   const members = isRealTime || seed % 7 === 0 ? dice.pick([2, 2, 2, 3]) : 1
   const tempo = isRealTime ? tempos.minutes : members > 1 ? tempos.peers : seed % 20 === 5 ? tempos.days : tempos.hours
+  if (seed % 2 === 0 && !isRealTime) return ordinaryScenario(dice, members)
   const setups = new SetupGenerator(dice, tempo, dice.pick(['alertname', 'team']))
   const setup = setups.first(dice.oneIn(members > 1 ? 2 : 3))
   return {
@@ -18,6 +21,15 @@ export function generateScenario(seed: number, isRealTime = false): Scenario {
     ...(dice.oneIn(8) && { startDelay: dice.pick(tempo.fallbackAfter) }),
     steps: generateSteps({ dice, tempo, members, setup, setups }),
   }
+}
+
+function ordinaryScenario(dice: Dice, members: number): Scenario {
+  const tempo = { ...(members > 1 ? tempos.peers : dice.oneIn(4) ? tempos.days : tempos.hours), ...defaultTimers }
+  const chosen = chooseFeatures(dice)
+  const setups = new SetupGenerator(dice, tempo, dice.pick(['alertname', 'team']))
+  const setup = withOnly(chosen, setups.first(chosen.includes('escalation')))
+  const steps = withOneFault(chosen, generateSteps({ dice, tempo, members, setup, setups }), dice)
+  return { members, setup, lifetime: dice.pick(tempo.lifetime), isUntimed: dice.oneIn(2), steps }
 }
 
 /**

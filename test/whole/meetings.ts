@@ -54,6 +54,7 @@ function faultTimes({ messages, events }: Trace): Record<string, readonly number
   return {
     refusal: answered(403),
     outage: answered(503),
+    throttling: answered(429),
     hang: answered('hang'),
     reload: happened(({ type }) => type === 'reloaded'),
     stop: happened((event) => event.type === 'stopped' && !event.isKilled),

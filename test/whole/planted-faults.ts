@@ -13,6 +13,24 @@ interface PlantedFault {
 }
 
 export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
+  'a rate limit allows one more': {
+    seed: 1,
+    file: 'alerting/pipeline/delivery/rate-limits.ts',
+    right: '>= limit.notifications',
+    wrong: '> limit.notifications',
+  },
+  'a repeat comes half an interval late': {
+    seed: 1,
+    file: 'alerting/pipeline/delivery/notification-reason.ts',
+    right: 'now - repeatInterval',
+    wrong: 'now - 1.5 * repeatInterval',
+  },
+  'a fallback stands in at half its time': {
+    seed: 1,
+    file: 'alerting/pipeline/delivery/fallbacks.ts',
+    right: 'const dueAt = since + fallback.after',
+    wrong: 'const dueAt = since + fallback.after / 2',
+  },
   'a digest ignores silences': {
     seed: 19,
     file: 'alerting/pipeline/delivery/present-notification.ts',

@@ -4,6 +4,7 @@ import type { Ports } from '../../src/app/ports.ts'
 import type { Clock } from '../../src/platform/event-loop/clock.ts'
 import { answerFor } from './oracle/answers.ts'
 import { readMessage } from './read-message.ts'
+import { retryAfter } from './scenario.ts'
 import type { AnswerRule, Message } from './trace.ts'
 
 const slowness = 6000
@@ -43,7 +44,8 @@ export class Receivers {
         async request({ url, body }, { signal }) {
           const text = typeof body === 'string' ? body : new TextDecoder().decode(body)
           const status = await receive(new URL(url).pathname.slice(1), text, signal)
-          return status === undefined ? { error: 'aborted' } : { status, headers: {}, body: 'ok' }
+          const headers = status === 429 ? { 'retry-after': `${retryAfter}` } : {}
+          return status === undefined ? { error: 'aborted' } : { status, headers, body: 'ok' }
         },
       },
       mail: {

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { bulkIf } from '../support/bulk.ts'
-import { check, report, shrink } from './check.ts'
+import { check, isTolerated, report, shrink } from './check.ts'
 import { generateScenario, withQuestions } from './generate.ts'
 
 const perTest = 5
@@ -14,7 +14,7 @@ export function testSeeds(first: number, last: number): void {
       for (let seed = from; seed < from + perTest; seed++) {
         const scenario = generateScenario(seed)
         const verdict = await check(seed % 6 === 0 ? withQuestions(scenario, seed, 40) : scenario)
-        const [violation] = verdict.violations
+        const violation = verdict.violations.find((each) => !isTolerated(each, scenario))
         expect(violation && `Seed ${seed}: ${report(await shrink(verdict, violation.invariant))}`).toBeUndefined()
       }
     })

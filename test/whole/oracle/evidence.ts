@@ -34,6 +34,8 @@ export class Evidence {
   readonly troubled: readonly Message[]
   /** How long members may wait for each other's turns, and for each other's changes. */
   readonly lag: number
+  /** When a single server is first stopped or reloaded. 0 for a cluster. */
+  readonly undisturbedUntil: number
 
   constructor(trace: Trace) {
     this.trace = trace
@@ -43,6 +45,8 @@ export class Evidence {
     this.alerts = [...postedIn(trace.scenario), missingHeartbeat]
     this.setups = setupsIn(trace.scenario)
     this.lag = trace.scenario.members === 1 ? 1000 : 50_000
+    const disturbance = trace.events.find(({ type }) => type === 'stopped' || type === 'reloaded')
+    this.undisturbedUntil = trace.scenario.members > 1 ? 0 : (disturbance?.at ?? trace.end)
   }
 
   viewsDuring(member: number, from: number, to: number): readonly View[] {
@@ -90,7 +94,9 @@ export class Evidence {
   }
 
   /** How much longer than a flush a receiver's rate limit may take, and the attempts and pauses that began before `from`. */
-  delayOf({ name, limit }: Receiver, from: number): number {
+  delayOf(receiver: Receiver, from: number): number {
+    const { name } = receiver
+    const limit = this.#mayBeAtLimit(receiver, from) ? receiver.limit : undefined
     const hasFailed = this.troubled.some(
       ({ at, endpoint }) => endpoint.startsWith(`${name}/`) && Math.abs(at - from) < 2 * noticeInterval,
     )
@@ -102,6 +108,21 @@ export class Evidence {
       (hadLimit && limit ? noticeInterval : 0) +
       15_000
     )
+  }
+
+  /** Whether a receiver has got as many messages as any of its limits allows, in the windows that may matter for an alert from this time. */
+  #mayBeAtLimit({ name }: Receiver, from: number): boolean {
+    const receivers = this.setups.flatMap((setup) => setup.receivers)
+    const waits = receivers.map(({ fallback }) => fallback?.after ?? 0)
+    const reach =
+      2 * Math.max(...waits) * 1000 +
+      Math.max(...this.setups.map((setup) => this.flushTime(setup))) +
+      2 * noticeInterval
+    return receivers.some(({ limit, ...each }) => {
+      const isNear = ({ at, endpoint }: Message) =>
+        limit && endpoint.startsWith(`${name}/`) && Math.abs(at - from) < 2 * limit.per * 1000 + reach
+      return limit && each.name === name && this.trace.messages.filter(isNear).length >= limit.notifications
+    })
   }
 
   /** Whether a message may be a retry, which repeats what the last flush has found. */

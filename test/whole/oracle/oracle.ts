@@ -2,7 +2,9 @@
 
 import { describeMessage, type Trace } from '../trace.ts'
 import { whatWasOpenedIsClosed } from './closed.ts'
+import { configuredTimes } from './configured-times.ts'
 import { Evidence } from './evidence.ts'
+import { exactFlushes } from './exact-flushes.ts'
 import { noFalsePage } from './no-false-page.ts'
 import { noLostPage } from './no-lost-page.ts'
 import { nothingTwice } from './nothing-twice.ts'
@@ -26,6 +28,8 @@ const graveChecks: Checks = {
   'no error': ({ trace }) => trace.errors,
   'no false page': noFalsePage,
   'no lost page': noLostPage,
+  'a flush sends its news, and nothing is sent between flushes': exactFlushes,
+  'the times and limits of the configuration hold': configuredTimes,
   'what was opened is closed': whatWasOpenedIsClosed,
   'the state is whole, and nothing comes back': wholeState,
   'a receiver that is back gets what has waited': promptRecovery,

@@ -151,6 +151,7 @@ function* findLate(evidence: Evidence, wait: Wait): Generator<string> {
             each.endpoint === endpoint &&
             each.at >= since &&
             each.at <= deadline &&
+            (each.escalatedFrom === from || each.isDigest || deadline >= evidence.undisturbedUntil) &&
             (each.firing.includes(alert) || each.isCut),
         )
         if (!isPaged)

@@ -1,0 +1,144 @@
+// The times and numbers of the configuration hold, on a single server up to its first stop or reload: a repeat comes, a rate limit is kept, and a
+// digest, a fallback and a retry wait as long as they have to.
+
+import { retryAfter, teams } from '../scenario.ts'
+import { isAccepted, type Message } from '../trace.ts'
+import { chainOf, endpointsOf, receiverOf, routesOf } from './answers.ts'
+import { type Evidence, maxHeadStart, names } from './evidence.ts'
+import { isSuppressedOn } from './knowledge.ts'
+
+export function* configuredTimes(evidence: Evidence): Generator<string> {
+  const messages = evidence.trace.messages.filter(({ at }) => at < evidence.undisturbedUntil)
+  for (const [index, message] of messages.entries()) {
+    const [earlier, later] = [messages.slice(0, index), evidence.trace.messages.slice(index + 1)]
+    const problem =
+      missingRepeat(evidence, message, later) ??
+      missingFallback(evidence, message) ??
+      (evidence.isResent(message)
+        ? undefined
+        : [aboveLimit, earlyDigest, earlyFallback, earlyRetry]
+            .map((find) => find(evidence, message, earlier))
+            .find(Boolean))
+    if (problem !== undefined) yield `${evidence.describe(message)} ${problem}`
+  }
+}
+
+function isUnansweredDuring(evidence: Evidence, alert: string, from: number, to: number): boolean {
+  const views = evidence.viewsDuring(0, from - 1, to)
+  return views.every(
+    (view) =>
+      view.firing.has(alert) &&
+      view.episodes.get(alert) === views[0]?.episodes.get(alert) &&
+      !view.mayBeAcknowledged.has(alert) &&
+      !routesOf(view.setup, alert).some((route) => isSuppressedOn(view, alert, route)),
+  )
+}
+
+/** A repeat comes with the first flush after `repeat_interval`, also to a step. */
+function missingRepeat(evidence: Evidence, message: Message, later: readonly Message[]): string | undefined {
+  const { setup } = evidence.trace.scenario
+  const { at, confirmedAt, endpoint, firing, isDigest, isFallback, escalatedFrom } = message
+  if (confirmedAt === undefined || isDigest || isFallback) return undefined
+  const limits = [receiverOf(endpoint), escalatedFrom].map((name) => chainOf(setup, name)[0]?.limit?.per ?? 0)
+  const waits = setup.repeatInterval + setup.groupInterval + (limits[0] ?? 0)
+  // A step waits while the repeat of the first line is held, and a held message may have begun the interval again.
+  if (limits[1] || (limits[0] && !escalatedFrom)) return undefined
+  const dueAt = confirmedAt + (waits + (limits[0] ?? 0)) * 1000 + maxHeadStart
+  const missing = firing.find(
+    (alert) =>
+      alert in teams &&
+      !later.some((each) => each.endpoint === endpoint && each.at <= dueAt && (names(each, alert) || each.isCut)) &&
+      isUnansweredDuring(evidence, alert, at - setup.groupInterval * 1000, dueAt),
+  )
+  return missing && dueAt < evidence.undisturbedUntil ? `is not repeated by ${evidence.time(dueAt)}` : undefined
+}
+
+/** A fallback is tried `fallback_after` after the first failure, and then 10 s after each flush at the latest. */
+function missingFallback(evidence: Evidence, failed: Message): string | undefined {
+  const { setup } = evidence.trace.scenario
+  const [receiver, fallback] = chainOf(setup, receiverOf(failed.endpoint))
+  if (
+    isAccepted(failed) ||
+    failed.isDigest ||
+    failed.isFallback ||
+    !fallback ||
+    fallback.limit ||
+    evidence.isResent(failed)
+  )
+    return undefined
+  const dueAt = failed.at + (receiver?.fallback?.after ?? 0) * 1000 + 11_000
+  const { messages } = evidence.trace
+  const isMadeUpFor = evidence.accepted.some(
+    ({ endpoint, at }) => endpoint === failed.endpoint && at >= failed.at && at <= dueAt,
+  )
+  if (isMadeUpFor || dueAt >= evidence.undisturbedUntil) return undefined
+  for (const alert of failed.firing.filter(
+    (each) => each in teams && isUnansweredDuring(evidence, each, failed.at, dueAt),
+  )) {
+    const lacking = endpointsOf(fallback).find((endpoint) => {
+      const last = messages.findLast(
+        (each) => each.endpoint === endpoint && each.at <= dueAt && (names(each, alert) || each.isCut),
+      )
+      const isDown = evidence.troubled.some((each) => each.endpoint === endpoint && each.at <= dueAt)
+      return !isDown && (last === undefined || (!last.isCut && !last.firing.includes(alert)))
+    })
+    if (lacking !== undefined) return `has failed, and ${lacking} does not have ${alert} by ${evidence.time(dueAt)}`
+  }
+  return undefined
+}
+
+/** A page that a step would otherwise precede may exceed the limit. */
+function aboveLimit(evidence: Evidence, message: Message, earlier: readonly Message[]): string | undefined {
+  const { setup } = evidence.trace.scenario
+  const limit = chainOf(setup, receiverOf(message.endpoint))[0]?.limit
+  const counts = (each: Message) =>
+    each.endpoint === message.endpoint &&
+    each.isFiring &&
+    !each.isDigest &&
+    isAccepted(each) &&
+    !evidence.isResent(each)
+  if (limit === undefined || !counts(message) || [setup, ...(setup.routes ?? [])].some(({ escalate }) => escalate))
+    return undefined
+  const start = message.at - (message.at % (limit.per * 1000))
+  // Two routes with one key count once.
+  const others = earlier.filter(
+    (each) => each.at >= start && counts(each) && !(each.key === message.key && message.at - each.at < 7000),
+  )
+  return others.length >= limit.notifications ? 'exceeds the rate limit' : undefined
+}
+
+function earlyDigest(evidence: Evidence, message: Message): string | undefined {
+  const { setup, startDelay } = evidence.trace.scenario
+  const { at, isDigest, isFiring, isFallback, endpoint } = message
+  const limit = chainOf(setup, receiverOf(endpoint))[0]?.limit
+  const isTroubled = evidence.troubled.some((each) => each.endpoint === endpoint && each.at < at)
+  if (!isDigest || !isFiring || isFallback || isTroubled || !limit || setup.escalate || startDelay) return undefined
+  return at % (limit.per * 1000) === 0 ? undefined : 'is not sent at the end of a window'
+}
+
+function earlyFallback(evidence: Evidence, { at, isFallback, isFiring, endpoint }: Message): string | undefined {
+  if (!isFallback || !isFiring) return undefined
+  const failing = evidence.trace.scenario.setup.receivers.filter(
+    ({ fallback }) => fallback?.receiver === receiverOf(endpoint),
+  )
+  const isDue = failing.some(({ name, fallback }) =>
+    evidence.troubled.some(
+      (each) => receiverOf(each.endpoint) === name && each.at + (fallback?.after ?? 0) * 1000 <= at,
+    ),
+  )
+  return isDue ? undefined : 'stands in before fallback_after has passed'
+}
+
+function earlyRetry(evidence: Evidence, message: Message, earlier: readonly Message[]): string | undefined {
+  const { at, endpoint, key, firing } = message
+  const last = earlier.findLast((each) => each.endpoint === endpoint && each.key === key)
+  if (last?.answer !== 429 || key === '' || endpoint.endsWith('email') || at >= last.at + retryAfter * 1000)
+    return undefined
+  const isRetry =
+    firing.length > 0 &&
+    firing.every(
+      (alert) =>
+        !evidence.hasSeveralWays(alert, receiverOf(endpoint)) && isUnansweredDuring(evidence, alert, last.at, at),
+    )
+  return isRetry && !message.isDigest && !evidence.isResent(last) ? 'does not wait as Retry-After has asked' : undefined
+}

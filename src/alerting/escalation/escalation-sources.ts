@@ -9,7 +9,7 @@ import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-s
 import type { Dispatcher } from '../dispatch/dispatcher.ts'
 import type { Group } from '../dispatch/group.ts'
 import type { Inhibitor } from '../inhibition/inhibitor.ts'
-import type { Fallbacks } from '../pipeline/delivery/fallbacks.ts'
+import type { Fallbacks } from '../pipeline/fallbacks/fallbacks.ts'
 import type { Pipeline } from '../pipeline/pipeline.ts'
 import type { PresentState } from '../pipeline/present-state.ts'
 import type { TimeIntervals } from '../pipeline/time-intervals.ts'

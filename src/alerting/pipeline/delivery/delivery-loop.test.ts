@@ -16,9 +16,9 @@ import { RecordStore } from '../../../platform/records/record-store.ts'
 import { entryKey, type LogEntry } from '../../notification-log/log-entry.ts'
 import { NotificationLog } from '../../notification-log/notification-log.ts'
 import { importedIdentity } from '../../notification-log/notification-log-snapshot.ts'
+import { RateLimits } from '../digests/rate-limits.ts'
 import { type QueuedNotice, QueuedNotices } from '../outbox/queued-notices.ts'
 import { DeliveryLoops } from './delivery-loops.ts'
-import { RateLimits } from './rate-limits.ts'
 import { Receipts } from './receipts.ts'
 
 const accepted: SendResult = { sent: true }

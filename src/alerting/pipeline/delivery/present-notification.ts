@@ -6,9 +6,9 @@ import { escalatedFromAnnotation, escalationAnnotations } from '../../../model/e
 import { isNoticeAlert } from '../../../model/notice.ts'
 import type { Notification } from '../../../model/notification.ts'
 import type { Instant } from '../../../model/time/instant.ts'
-import { withListedAlerts } from '../outbox/digest-summary.ts'
+import { withListedAlerts } from '../digests/digest-summary.ts'
+import { annotate } from '../fallbacks/fallback-notification.ts'
 import type { PresentState, ReviewedAlert, Way } from '../present-state.ts'
-import { annotate } from './fallback-notification.ts'
 
 /** Like `PresentState.prepare`, for the alerts of a notification and those of its group. */
 export function prepareWithGroup(waiting: Notification, present: PresentState): Promise<unknown> | undefined {

@@ -8,7 +8,7 @@ import type { Notification } from '../../../model/notification.ts'
 import { type Duration, hour, type Instant, isInstant, minute, zeroTimestamp } from '../../../model/time/instant.ts'
 import { parseTimestamp, timestampOf } from '../../../model/time/timestamp.ts'
 import type { RecordFormat } from '../../../platform/records/record-collection.ts'
-import { withListedAlerts } from './digest-summary.ts'
+import { withListedAlerts } from '../digests/digest-summary.ts'
 
 /** How long the outbox waits before it sends a refused notice again. This is the default of group_interval. */
 export const retryInterval: Duration = 5 * minute

@@ -4,8 +4,8 @@
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import { type Notification, withRenotification } from '../../../model/notification.ts'
 import type { Instant } from '../../../model/time/instant.ts'
-import type { Recipient } from './delivery-loops.ts'
-import { type LoggedNotification, loggedStates } from './notification-update.ts'
+import type { Recipient } from '../delivery/delivery-loops.ts'
+import { type LoggedNotification, loggedStates } from '../delivery/notification-update.ts'
 
 /**
  * Returns a function that says from when on a message to a fallback is about the present episode of an alert. An earlier one is not, because the

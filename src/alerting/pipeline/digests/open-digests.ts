@@ -13,11 +13,11 @@ import { every, type Timer } from '../../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
 import type { DeliveryLoops } from '../delivery/delivery-loops.ts'
-import { annotate } from '../delivery/fallback-notification.ts'
 import { reviewHeld } from '../delivery/present-notification.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
+import { annotate } from '../fallbacks/fallback-notification.ts'
+import { noticeNotification, type OutboxEntry, outboxFormat, retryInterval } from '../outbox/outbox-entry.ts'
 import { closingSummary, withListedAlerts } from './digest-summary.ts'
-import { noticeNotification, type OutboxEntry, outboxFormat, retryInterval } from './outbox-entry.ts'
 
 export interface OpenDigestsOptions extends DeliverySources {
   readonly loops: Pick<DeliveryLoops, 'notify' | 'release' | 'sendsResolved'>

@@ -9,7 +9,7 @@ import { holdIn, markIfDropped, withHold } from '../delivery/entry-data.ts'
 import { identityIn, loggedStates } from '../delivery/notification-update.ts'
 import { isOpen, type Receipt } from '../delivery/receipts.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
-import type { QueuedEntry } from './queued-notices.ts'
+import type { QueuedEntry } from '../outbox/queued-notices.ts'
 
 /** What a digest has done with an entry of the outbox. */
 export interface Correction {

@@ -6,12 +6,12 @@ import { escalatedFromAnnotation } from '../../../model/escalation.ts'
 import type { Notification } from '../../../model/notification.ts'
 import { fallbackKey, originOfKey } from '../../../model/origin.ts'
 import type { Instant } from '../../../model/time/instant.ts'
-import { withListedAlerts } from '../outbox/digest-summary.ts'
+import type { DeliveryLoops, Recipient } from '../delivery/delivery-loops.ts'
+import { isOpen, type Receipt, type Receipts } from '../delivery/receipts.ts'
+import { withListedAlerts } from '../digests/digest-summary.ts'
 import { digestEnvelope } from '../outbox/outbox-entry.ts'
 import type { QueuedNotice, QueuedNotices } from '../outbox/queued-notices.ts'
-import type { DeliveryLoops, Recipient } from './delivery-loops.ts'
 import { redirect } from './fallback-notification.ts'
-import { isOpen, type Receipt, type Receipts } from './receipts.ts'
 
 interface Sources {
   readonly queue: Pick<QueuedNotices, 'get' | 'digestsOf'>

@@ -12,12 +12,18 @@ import type { DeliveryData, Notification, NotificationReason } from '../../../mo
 import type { Instant } from '../../../model/time/instant.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
+import { withHold } from '../delivery/entry-data.ts'
+import { type NotificationUpdate, overlookedEnds } from '../delivery/notification-update.ts'
+import {
+  awaitsFirstAttempt,
+  firingMessage,
+  type Receipt,
+  type Receipts,
+  type ReceiptsOptions,
+} from '../delivery/receipts.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
 import { digestEnvelope, type Envelope } from '../outbox/outbox-entry.ts'
 import type { QueuedEntry, QueuedNotices } from '../outbox/queued-notices.ts'
-import { withHold } from './entry-data.ts'
-import { type NotificationUpdate, overlookedEnds } from './notification-update.ts'
-import { awaitsFirstAttempt, firingMessage, type Receipt, type Receipts, type ReceiptsOptions } from './receipts.ts'
 
 export interface RateLimitsOptions
   extends Pick<DeliverySources, 'clock' | 'bus' | 'records' | 'notificationLog'>,

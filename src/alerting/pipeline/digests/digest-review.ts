@@ -8,9 +8,9 @@ import { entryKey } from '../../notification-log/log-entry.ts'
 import { reviewHeld } from '../delivery/present-notification.ts'
 import { isOpen, type Receipt, type Receipts } from '../delivery/receipts.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
+import { retryInterval } from '../outbox/outbox-entry.ts'
+import type { QueuedEntry } from '../outbox/queued-notices.ts'
 import { type Correction, correctLog, unsent } from './correct-log.ts'
-import { retryInterval } from './outbox-entry.ts'
-import type { QueuedEntry } from './queued-notices.ts'
 
 export interface DigestContext extends DeliverySources {
   readonly groupKey: string

@@ -178,6 +178,13 @@ describe('the style', () => {
     expect(placesOf(yields, sources, yieldingFiles)).toEqual([])
   })
 
+  test('only last-notification.ts interprets the entries of the notification log', () => {
+    const fields =
+      /\btocsin(?:Digest|SentAt|Dropped|Included|Ends)|\breplacedFiring\b|\b(?:importedIdentity|isImported)\b|\b(?:entry|known)\??\.(?:firing|resolved)\b/
+    expect(placesOf(fields, join(sources, 'alerting'), readersOfEntries)).toEqual([])
+    expect(['app', 'api', 'features'].flatMap((folder) => placesOf(fields, join(sources, folder), {}))).toEqual([])
+  })
+
   test('nothing mutable stands at module level', () => {
     expect(placesOf(/^(?:export )?(?:let|var) /, sources, moduleState)).toEqual([])
   })
@@ -209,6 +216,14 @@ const readersOfTime = {
   'platform/event-loop/clock.ts': 'it is the one that does',
   'platform/event-loop/timer-queue.ts': 'it sets the timers of the clock',
   'ui/page-clock.ts': 'it is the one of the browser',
+}
+
+/** Files that may read the fields of an entry, each with its reason. */
+const readersOfEntries = {
+  'notification-log/last-notification.ts': 'it is the one that does',
+  'notification-log/log-entry.ts': 'it declares them',
+  'notification-log/notification-log.ts': 'it stores them',
+  'notification-log/notification-log-snapshot.ts': 'it converts them from and to those of Alertmanager',
 }
 
 /** Files that may yield by themselves, each with its reason. */

@@ -1,11 +1,10 @@
 // Converts the state of the coordinator, the notification log and the cluster to what the API reads.
 
 import type { Coordinator } from '../alerting/coordinator/coordinator.ts'
+import { LastNotification } from '../alerting/notification-log/last-notification.ts'
 import type { LogEntry } from '../alerting/notification-log/log-entry.ts'
 import { entryKey } from '../alerting/notification-log/log-entry.ts'
 import type { NotificationLog } from '../alerting/notification-log/notification-log.ts'
-import { holdIn } from '../alerting/pipeline/delivery/entry-data.ts'
-import { senderOf } from '../alerting/pipeline/delivery/notification-update.ts'
 import type { ApiDeps, ClusterView, GroupView } from '../api/api-deps.ts'
 import type { LastResults, NotificationResult } from '../api/read-model/last-results.ts'
 import type { Cluster } from '../cluster/cluster.ts'
@@ -76,12 +75,13 @@ function latestResult(
   entry: LogEntry | undefined,
 ): NotificationResult | undefined {
   if (entry === undefined || (own !== undefined && own.at >= (entry.receivedAt ?? 0))) return own
-  const { isSentByOther, ...sender } = senderOf(entry)
+  const last = new LastNotification(entry)
+  const { isSentByOther, ...sender } = last.sender
   return {
     result: 'sent',
     at: entry.at,
     reason: undefined,
-    digestAt: holdIn(entry.data)?.dueAt,
+    digestAt: last.hold?.dueAt,
     isByOther: isSentByOther,
     ...sender,
   }

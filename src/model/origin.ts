@@ -30,6 +30,11 @@ export function isFromOutbox({ kind }: Pick<Origin, 'kind'>): boolean {
   return kind !== 'group' && kind !== 'step'
 }
 
+/** Like `isFromOutbox`, for a key of the notification log. */
+export function isOutboxKey(groupKey: string): boolean {
+  return groupKey.startsWith('notice:')
+}
+
 /** Returns a group's key at a step. It differs, because a route or another step may send the receiver a group with the same key. */
 export function stepKey(groupKey: string, { from, id }: { readonly from: string; readonly id: string }): string {
   return `${groupKey}:{tocsin_escalated_from=${JSON.stringify(from)}, tocsin_step=${JSON.stringify(id)}}`

@@ -9,9 +9,8 @@ import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-s
 import type { GroupWaits } from '../escalation/group-waits.ts'
 import { type Outlook, PlayedWaits } from '../escalation/played-waits.ts'
 import { answerOf } from '../escalation/progress.ts'
+import { LastNotification } from '../notification-log/last-notification.ts'
 import type { Recipient } from '../pipeline/delivery/delivery-loops.ts'
-import { markIfDropped } from '../pipeline/delivery/entry-data.ts'
-import { identityIn, type LoggedNotification, notifiedAt } from '../pipeline/delivery/notification-update.ts'
 import { awaitsFirstAttempt } from '../pipeline/delivery/receipts.ts'
 import type { Passage, Pipeline, Suppression } from '../pipeline/pipeline.ts'
 import { isShift } from '../pipeline/shifts.ts'
@@ -119,7 +118,7 @@ export class Forecaster {
       // Whether a step is reached again depends on people.
       if (at === never || (isStep && reasons.length > 0)) return
       if (last !== undefined && at >= dropAt) {
-        last = withoutDropped(last, dropped)
+        last = last.without(dropped.map(({ labels, isNew }) => ({ labels, status: isNew ? 'nothing' : undefined })))
         dropAt = never
       }
       const { notification: passed, isPostponed, changesAt } = this.#passageAt(at, { hasEnds })
@@ -129,10 +128,10 @@ export class Forecaster {
         const digest = rateLimits.digestFor(update, notification, integration)
         yield { at: digest?.dueAt ?? at, by: digest ? 'digest' : 'flush', reason: update.reason }
       }
-      if (update !== undefined) last = { at, firing: update.firing, resolved: update.resolved }
+      if (update !== undefined) last = new LastNotification({ groupKey: notification.groupKey, at, ...update })
       hasEnds &&= isPostponed
       // A repeat needs more than the repeat interval. If this flush has passed that time without one, something else must change first.
-      const repeatAt = (last ? notifiedAt(last) : never) + notification.repeatInterval + 1
+      const repeatAt = (last?.repeatsFrom ?? never) + notification.repeatInterval + 1
       const freeAt = about === undefined ? 0 : this.#endOfSuppressions(about, at)
       scheduled = firstFlushFrom(
         Math.max(at + 1, freeAt || Math.min(repeatAt > at ? repeatAt : never, changesAt, dropAt)),
@@ -220,12 +219,4 @@ export class Forecaster {
     if (reason === 'silenced') return Math.max(...by.map((id) => silences.get(id)?.endsAt.at ?? never))
     return (reason === 'inhibited' ? undefined : endOfMuting(this.#snapshot, timeIntervals, at)) ?? never
   }
-}
-
-/** Returns the entry of a group as `correctLog` leaves it, after a digest has left out these alerts. */
-function withoutDropped(last: LoggedNotification, dropped: readonly HeldAlert[]): LoggedNotification {
-  const identityOf = identityIn(last, false)
-  const byIdentity = new Map(dropped.map((held) => [identityOf(held.labels), held]))
-  const firing = last.firing.filter((identity) => !byIdentity.get(identity)?.isNew)
-  return { ...markIfDropped(last, (identity) => byIdentity.has(identity)), firing }
 }

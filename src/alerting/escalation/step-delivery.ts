@@ -15,7 +15,6 @@ import { stepKey } from '../../model/origin.ts'
 import { formatDuration } from '../../model/time/duration.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
 import type { Recipient } from '../pipeline/delivery/delivery-loops.ts'
-import { owedEnds } from '../pipeline/delivery/notification-update.ts'
 import { firingMessage, isOpen } from '../pipeline/delivery/receipts.ts'
 import type { EscalationSources } from './escalation-sources.ts'
 import type { FirstLine } from './first-line.ts'
@@ -102,9 +101,9 @@ export class StepDelivery {
     const due = this.#due.union(new Set(more))
     const targets = this.recipients(step)
     const now = this.#sources.clock.now()
-    const owed = targets.map(({ last }) => owedEnds(last, now))
     const alerts = [...this.#group.alerts].filter((alert) => {
-      if (due.has(alert.labels.fingerprint) || owed.some((isOwedEnd) => isOwedEnd(alert))) return true
+      if (due.has(alert.labels.fingerprint) || targets.some(({ last }) => last?.needsResolution(alert, now)))
+        return true
       const open = targets.map(({ receiptOf }) => receiptOf(alert.labels)).filter(isOpen)
       // An answered alert that only waits for a digest would be news in the message about another one.
       const isOwed = open.some(firingMessage) || isResolvedAt(alert, now)

@@ -10,6 +10,7 @@ import { rowSegments } from '../../platform/storage/row-segments.ts'
 import type { Storage } from '../../platform/storage/storage.ts'
 import { StorageError } from '../../platform/storage/storage-error.ts'
 import { WriteBehindTable } from '../../platform/storage/write-behind-table.ts'
+import { LastNotification } from './last-notification.ts'
 import { entryFormat, entryKey, entryVersion, type LogEntry } from './log-entry.ts'
 
 export type { LogEntry } from './log-entry.ts'
@@ -88,6 +89,12 @@ export class NotificationLog implements AsyncDisposable {
     return this.#entries.get(entryKey(groupKey, integration))
   }
 
+  /** Returns what the entry for a group and an integration means. Unlike `find`, it does not count as a query in the metrics. */
+  last(groupKey: string, integration: IntegrationRef): LastNotification | undefined {
+    const entry = this.#entries.get(entryKey(groupKey, integration))
+    return entry && new LastNotification(entry)
+  }
+
   /**
    * Adds an entry for a delivered notification. Resolves when the entry is on disk. Also resolves when the write fails, because the
    * notification was already sent and the pipeline can continue. The failed write is retried. A disk that stalls is not awaited for long.
@@ -114,9 +121,11 @@ export class NotificationLog implements AsyncDisposable {
     this.#isNeeded = isNeeded
   }
 
-  /** Replaces an entry with a changed copy. Its time grows by a millisecond, so that the other members take it over. Resolves like `record`. */
-  async correct(entry: LogEntry): Promise<void> {
-    this.#entries.set({ ...entry, at: entry.at + 1, version: entryVersion(entry) + 1 })
+  /** Changes an entry. Its time grows by a millisecond, so that the other members take it over. Resolves like `record`. */
+  async correct(key: string, changes: Partial<LogEntry>): Promise<void> {
+    const entry = this.#entries.get(key)
+    if (entry === undefined) return
+    this.#entries.set({ ...entry, ...changes, at: entry.at + 1, version: entryVersion(entry) + 1 })
     this.#listener(entry.key)
     await this.#flush()
   }

@@ -1,7 +1,6 @@
 // Keeps notifications that were not delivered until their integration has learnt what they say, and sends them again on request. Groups go on
 // trying at each flush, as in Alertmanager, but they forget a notification when its alerts resolve.
 
-import { entryKey } from '../../alerting/notification-log/log-entry.ts'
 import type { EventOf } from '../../model/events/event.ts'
 import { isFromOutbox } from '../../model/origin.ts'
 import { minute } from '../../model/time/instant.ts'
@@ -165,7 +164,7 @@ export class DeadLetterStore implements Disposable {
 
   /** Another member may have notified before it knew of the dead letter, and an Alertmanager never knows of it. */
   #isOvertaken({ notification, integration, refusedAt }: DeadLetter): boolean {
-    const last = this.#options.notificationLog.get(entryKey(notification.groupKey, integration))
+    const last = this.#options.notificationLog.last(notification.groupKey, integration)
     return last?.receivedAt !== undefined && last.at >= refusedAt
   }
 

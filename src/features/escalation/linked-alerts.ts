@@ -2,12 +2,11 @@
 
 import { snapshotOf } from '../../alerting/dispatch/group.ts'
 import { hasLink, isLinkedGroup } from '../../alerting/escalation/acknowledge-link.ts'
+import { LastNotification } from '../../alerting/notification-log/last-notification.ts'
 import type { LogEntry } from '../../alerting/notification-log/log-entry.ts'
-import { loggedStates } from '../../alerting/pipeline/delivery/notification-update.ts'
 import { isWithinBounds } from '../../api/identity/alert-bounds.ts'
 import type { Caller } from '../../api/identity/caller.ts'
 import { type Alert, type AlertStatus, isResolvedAt } from '../../model/alert.ts'
-import { isFromOutbox, originOfKey } from '../../model/origin.ts'
 import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
 import type { Services } from '../feature.ts'
 
@@ -68,15 +67,15 @@ export function* sortForCaller(
 export function* readLog(link: string, status: AlertStatus, { notificationLog, alerts }: LinkSources) {
   const messages: LogEntry[] = []
   for (const entry of notificationLog.entries()) {
-    if (entry[status].length > 0 && hasLink(entry, link)) messages.push(entry)
+    if (new LastNotification(entry).has(status) && hasLink(entry, link)) messages.push(entry)
     yield
   }
   const paged = new Set<Alert>()
   for (const entry of messages) {
     // An entry may have hashes by which no alert can be looked up.
-    const statusOf = loggedStates(entry, isFromOutbox(originOfKey(entry.groupKey)))
+    const last = new LastNotification(entry)
     for (const alert of alerts.all()) {
-      if (statusOf(alert.labels) === status) paged.add(alert)
+      if (last.statusOf(alert.labels) === status) paged.add(alert)
       yield
     }
   }

@@ -6,8 +6,6 @@ import type {
   ExplainedSuppression,
   ExplainedTarget,
 } from '../../alerting/coordinator/explain-alert.ts'
-import { holdIn } from '../../alerting/pipeline/delivery/entry-data.ts'
-import { senderOf } from '../../alerting/pipeline/delivery/notification-update.ts'
 import type { RouteTrace } from '../../alerting/routing/trace-routes.ts'
 import type { ApiDeps } from '../../api/api-deps.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
@@ -79,7 +77,7 @@ function wireIntegration(
   explained: ExplainedTarget,
 ): WireExplainedGroup['integrations'][number] {
   const { integration, isAcknowledged, around, last } = explained
-  const { isSentByOther, sender } = senderOf(last)
+  const { isSentByOther, sender } = last?.sender ?? {}
   // By the explained time, what is due before it will have been sent.
   const reason = around?.last === undefined || around.last.at === nextFlush ? explained.reason : undefined
   const nextRepeat = around?.next?.reason === 'repeat interval elapsed' ? around.next.at : undefined
@@ -114,8 +112,8 @@ function lastDelivery(
   { integration, last, sendResolved }: ExplainedTarget,
 ) {
   // Without send_resolved, an entry without firing alerts was recorded, but nothing was sent.
-  const lastNotified = sendResolved || last?.firing.length ? last?.at : undefined
-  const digestAt = holdIn(last?.data)?.dueAt
+  const lastNotified = sendResolved || last?.has('firing') ? last?.at : undefined
+  const digestAt = last?.hold?.dueAt
   const result = lastResult(groupKey, integration)
   return {
     name: integration.name,

@@ -1,12 +1,9 @@
 // Records the notifications that other members of the cluster have sent, so that each member has the history of the whole cluster. A member
 // learns of them through the notification log.
 
-import type { LogEntry } from '../../alerting/notification-log/log-entry.ts'
-import { portableFingerprint } from '../../alerting/notification-log/notification-log-snapshot.ts'
-import { holdIn } from '../../alerting/pipeline/delivery/entry-data.ts'
+import { LastNotification } from '../../alerting/notification-log/last-notification.ts'
 import { integrationFields } from '../../model/integration-name.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
-import { originOfKey } from '../../model/origin.ts'
 import type { Duration } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import type { Services } from '../feature.ts'
@@ -22,10 +19,12 @@ export function recordReceivedNotifications(queue: Pick<HistoryQueue, 'add'>, so
   const startedAt = sources.clock.now()
   sources.notificationLog.onMerge((entry, known) => {
     const { at, groupKey, receiver, integration: name, index, sender } = entry
-    if (at < startedAt || (known && holdIn(known.data) && holdIn(entry.data) && at - known.at <= maxCorrections)) return
+    const last = new LastNotification(entry)
+    const isCorrection = known && new LastNotification(known).hold && last.hold && at - known.at <= maxCorrections
+    if (at < startedAt || isCorrection) return
     const integration = { receiver, name, index }
     const receiptOf = sources.coordinator.deliveries.receipts.of(groupKey, integration)
-    const received = candidatesFor(entry, sources).flatMap((labels) => {
+    const received = candidatesFor(last, sources).flatMap((labels) => {
       const receipt = receiptOf(labels)
       // Other receipts are about earlier messages, or about the digest.
       return receipt.state !== 'none' && receipt.at === at ? { fingerprint: labels.fingerprint, ...receipt } : []
@@ -40,7 +39,7 @@ export function recordReceivedNotifications(queue: Pick<HistoryQueue, 'add'>, so
           isSentByOther: true,
           by: sender === undefined ? [] : [sender],
           ended: own.flatMap(({ status, fingerprint }) => (status === 'resolved' ? fingerprint : [])),
-          ...(entry.firing.length === 0 && { reason: 'all alerts resolved' }),
+          ...(!last.has('firing') && { reason: 'all alerts resolved' }),
           ...(first?.state === 'held' && { dueAt: timestampOf(first.dueAt).text }),
         },
       })
@@ -51,14 +50,11 @@ export function recordReceivedNotifications(queue: Pick<HistoryQueue, 'add'>, so
 const kinds = { named: 'notification sent', 'left out': 'alerts left out', held: 'notification held' } as const
 
 /** Returns the alerts of this member that an entry may list. The entry of a group has only their hashes. */
-function candidatesFor(
-  { groupKey, firing, resolved }: LogEntry,
-  { alerts, coordinator }: Sources,
-): readonly LabelSet[] {
-  const origin = originOfKey(groupKey)
+function candidatesFor(last: LastNotification, { alerts, coordinator }: Sources): readonly LabelSet[] {
+  const { origin } = last
   const found =
     origin.kind === 'digest'
-      ? [...firing, ...resolved].flatMap((identity) => alerts.find(portableFingerprint(identity)) ?? [])
+      ? last.digestFingerprints.flatMap((fingerprint) => alerts.find(fingerprint) ?? [])
       : coordinator.current.dispatcher.groupsWithKey(origin.groupKey).flatMap((group) => [...group.alerts])
   return [...new Map(found.map(({ labels }) => [labels.fingerprint, labels])).values()]
 }

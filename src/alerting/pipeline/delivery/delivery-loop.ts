@@ -39,21 +39,13 @@ import {
 } from '../../../model/notification.ts'
 import { isFromOutbox } from '../../../model/origin.ts'
 import { type Duration, hour, type Instant } from '../../../model/time/instant.ts'
+import { LastNotification, withIncluded, withResolutions } from '../../notification-log/last-notification.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
 import type { TraceStage } from '../stage.ts'
 import { Backoff } from './backoff.ts'
 import { DeliveryTurn } from './delivery-turn.ts'
-import { withFingerprints } from './entry-data.ts'
-import {
-  alertsFor,
-  findUpdate,
-  isOutdatedBy,
-  type LoggedNotification,
-  loggedStates,
-  type NotificationUpdate,
-  senderOf,
-} from './notification-update.ts'
+import { alertsFor, findUpdate, isOutdatedBy, type NotificationUpdate } from './notification-update.ts'
 import { firingMessage, isOpen, type ReceiptOf } from './receipts.ts'
 import type { Sender } from './sender.ts'
 
@@ -347,7 +339,8 @@ export class DeliveryLoop {
       return this.#settle(pending, false)
     if (this.#isInVain(pending)) return void this.#giveUp(pending)
     const endSpan = this.#options.traceStage?.('duplicate', notification)
-    const last = log.find(notification.groupKey, integration)
+    const entry = log.find(notification.groupKey, integration)
+    const last = entry && new LastNotification(entry)
     const isAcknowledged = this.#options.isAcknowledged(notification)
     const update = findUpdate(this.#withoutUnsent(pending), {
       last,
@@ -363,7 +356,7 @@ export class DeliveryLoop {
     this.#turn.end(this.#keyOf(pending))
     if (pending.resend) return this.#settle(pending, true)
     // No repeat renews the entry of acknowledged alerts, or of ends that the group keeps for another integration.
-    if (last !== undefined && last.at < notification.now - notification.repeatInterval) log.retain(last.key)
+    if (last !== undefined && last.at < notification.now - notification.repeatInterval) log.retain(this.#keyOf(pending))
     const alerts = alertsFor(last, notification).map((alert) => ({ fingerprint: alert.labels.fingerprint, by: [] }))
     if (alerts.length === 0) return this.#settle(pending, true)
     bus.emit({
@@ -373,10 +366,10 @@ export class DeliveryLoop {
       alerts,
       integration,
       isAcknowledged,
-      isUnsent:
-        notification.alerts.every((alert) => isResolvedAt(alert, notification.now)) &&
-        this.#isUnlisted(notification, last),
-      ...senderOf(last),
+      isUnsent: notification.alerts.every(
+        (alert) => isResolvedAt(alert, notification.now) && !last?.statusOf(alert.labels),
+      ),
+      ...(last?.sender ?? { isSentByOther: false }),
     })
     return this.#settle(pending, !isOutdated)
   }
@@ -417,11 +410,6 @@ export class DeliveryLoop {
       (resend !== undefined || !isResolvedAt(alert, now)) &&
       !firingMessage(receiptOf(alert.labels))
     return { ...notification, alerts: alerts.filter((alert) => !isUnsent(alert)) }
-  }
-
-  #isUnlisted({ alerts, origin }: Notification, last: LoggedNotification | undefined): boolean {
-    const statusOf = loggedStates(last, isFromOutbox(origin))
-    return alerts.every(({ labels }) => statusOf(labels) === undefined)
   }
 
   #reportUnsentEnds({ groupKey, alerts: all, now }: Notification): void {
@@ -508,7 +496,7 @@ export class DeliveryLoop {
     })
     const data = result.data ?? previous
     const included = leftOut.length > 0 && new Set(alerts).difference(new Set(leftOut))
-    await this.#record(update, included ? withFingerprints(data, 'tocsinIncluded', included) : data)
+    await this.#record(update, included ? withIncluded(data, included) : data)
   }
 
   async #handleFailure({ pending, reason }: PendingUpdate, failure: FailedAttempt, startedAt: Instant): Promise<void> {
@@ -571,7 +559,7 @@ export class DeliveryLoop {
       firing,
       resolved,
       repeatInterval,
-      data: ends.length < resolved.length ? withFingerprints(data, 'tocsinEnds', ends) : data,
+      data: ends.length < resolved.length ? withResolutions(data, ends) : data,
     })
     endSpan?.(0)
     this.#turn.end(this.#keyOf(pending))

@@ -6,9 +6,10 @@ import { type IntegrationRef, integrationName, isSameIntegration } from '../../.
 import type { Notification } from '../../../model/notification.ts'
 import { type Duration, second } from '../../../model/time/instant.ts'
 import { withTimeout } from '../../../platform/event-loop/clock.ts'
+import type { LastNotification } from '../../notification-log/last-notification.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
 import { DeliveryLoop, type DeliveryLoopOptions, type LoopActivity, type Resend } from './delivery-loop.ts'
-import { findUpdate, type LoggedNotification, type NotificationUpdate } from './notification-update.ts'
+import { findUpdate, type NotificationUpdate } from './notification-update.ts'
 import type { ReceiptOf } from './receipts.ts'
 import { Sender } from './sender.ts'
 
@@ -20,7 +21,7 @@ export interface Target {
   readonly integration: IntegrationRef
   readonly sendResolved: boolean
   /** The entry in the notification log. */
-  readonly last: LoggedNotification | undefined
+  readonly last: LastNotification | undefined
   /** Undefined if nothing is being delivered. */
   readonly activity: LoopActivity | undefined
 }
@@ -117,7 +118,7 @@ export class DeliveryLoops {
     return this.#sendersFor(notification).map(({ ref: integration, sendResolved }) => ({
       integration,
       sendResolved,
-      last: this.#options.notificationLog.get(entryKey(notification.groupKey, integration)),
+      last: this.#options.notificationLog.last(notification.groupKey, integration),
       activity: loops.find((loop) => isSameIntegration(loop.integration, integration))?.activity,
     }))
   }

@@ -1,11 +1,17 @@
 import { expect, test } from 'vitest'
+import { deliveredAlert } from '../../../../test/support/delivery.ts'
 import { hour, minute } from '../../../model/time/instant.ts'
-import { type DedupInput, notificationReason } from './notification-reason.ts'
+import { identitiesOf, LastNotification } from '../../notification-log/last-notification.ts'
+import { notificationReason } from './notification-reason.ts'
 
 const now = 1_000_000_000
 const last = { at: now - minute, firing: ['a'], resolved: [] as string[] }
 
-const cases: readonly [string, Partial<DedupInput>, ReturnType<typeof notificationReason>][] = [
+type Named = Record<'firing' | 'resolved', string[]> & { last: typeof last | undefined; sendResolved: boolean }
+
+const alertsNamed = (names: readonly string[] = []) => names.map((alertname) => deliveredAlert({ alertname }))
+
+const cases: readonly [string, Partial<Named>, ReturnType<typeof notificationReason>][] = [
   ['nothing was sent yet, something fires', { last: undefined, firing: ['a'] }, 'first notification'],
   ['nothing was sent yet, everything is resolved', { last: undefined, resolved: ['a'] }, undefined],
   ['unchanged', { firing: ['a'] }, undefined],
@@ -33,14 +39,20 @@ const cases: readonly [string, Partial<DedupInput>, ReturnType<typeof notificati
 ]
 
 test.each(cases)('%s', (_name, input, expected) => {
-  const whole: DedupInput = {
-    last,
-    firing: [],
-    resolved: [],
-    repeatInterval: hour,
-    sendResolved: true,
-    now,
-    ...input,
+  const { last: logged, firing, resolved, sendResolved } = { last, sendResolved: true, ...input }
+  const entry = logged && {
+    groupKey: '{}:{}',
+    at: logged.at,
+    ...identitiesOf('{}:{}', alertsNamed(logged.firing), alertsNamed(logged.resolved)),
   }
-  expect(notificationReason(whole)).toBe(expected)
+  const alerts = { firing: alertsNamed(firing), resolved: alertsNamed(resolved) }
+  expect(
+    notificationReason({
+      ...alerts,
+      last: entry && new LastNotification(entry),
+      repeatInterval: hour,
+      sendResolved,
+      now,
+    }),
+  ).toBe(expected)
 })

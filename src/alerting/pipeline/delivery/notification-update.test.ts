@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest'
 import { deliveredAlert, deliveryOf, resolvedAt } from '../../../../test/support/delivery.ts'
 import { day, hour } from '../../../model/time/instant.ts'
+import { LastNotification, type LoggedFields } from '../../notification-log/last-notification.ts'
 import { importedIdentity } from '../../notification-log/notification-log-snapshot.ts'
-import { findUpdate, type LoggedNotification } from './notification-update.ts'
+import { findUpdate } from './notification-update.ts'
 
 const one = deliveredAlert({ alertname: 'A', n: '1' })
 const two = deliveredAlert({ alertname: 'A', n: '2' })
@@ -10,7 +11,8 @@ const twoResolved = deliveredAlert({ alertname: 'A', n: '2' }, { endsAt: resolve
 const { now } = deliveryOf([one]).notification
 
 /** An entry of the notification log in which both alerts fire. */
-const last: LoggedNotification = {
+const last: LoggedFields = {
+  groupKey: '{}:{}',
   at: now - hour / 2,
   firing: [one.labels.fingerprint, two.labels.fingerprint],
   resolved: [],
@@ -36,20 +38,23 @@ test.each([
   ['nothing new since the import', [one, two], imported, true, undefined],
   ['a resolve since the import', [one, twoResolved], imported, true, { reason: 'some alerts resolved' }],
 ] as const)('%s', (_, alerts, logged, sendResolved, expected) => {
-  const update = findUpdate(deliveryOf(alerts).notification, { last: logged, sendResolved })
+  const update = findUpdate(deliveryOf(alerts).notification, {
+    last: logged && new LastNotification(logged),
+    sendResolved,
+  })
   if (expected === undefined) expect(update).toBeUndefined()
   else expect(update).toMatchObject(expected)
 })
 
 test('the log learns of all alerts; what the integration stored is handed back, except with a first notification', () => {
   const { notification } = deliveryOf([one, twoResolved])
-  expect(findUpdate(notification, { last, sendResolved: true })).toMatchObject({
+  expect(findUpdate(notification, { last: new LastNotification(last), sendResolved: true })).toMatchObject({
     firing: [one.labels.fingerprint],
     resolved: [two.labels.fingerprint],
     previous: { messageId: '7' },
   })
   const ended = { ...last, firing: [], resolved: last.firing }
-  expect(findUpdate(notification, { last: ended, sendResolved: true })).toMatchObject({
+  expect(findUpdate(notification, { last: new LastNotification(ended), sendResolved: true })).toMatchObject({
     reason: 'first notification',
     previous: undefined,
   })
@@ -58,7 +63,12 @@ test('the log learns of all alerts; what the integration stored is handed back, 
 test('the end of a silence repeats a notification, unless its alerts are acknowledged', () => {
   const { notification } = deliveryOf([one])
   const { alerts, now } = notification
-  const last = { at: now - 2, firing: alerts.map(({ labels }) => labels.fingerprint), resolved: [] }
+  const last = new LastNotification({
+    groupKey: '{}:{}',
+    at: now - 2,
+    firing: alerts.map(({ labels }) => labels.fingerprint),
+    resolved: [],
+  })
   const reasons = [false, true].map(
     (isAcknowledged) =>
       findUpdate(

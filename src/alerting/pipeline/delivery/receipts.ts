@@ -4,14 +4,12 @@
 import type { AlertStatus } from '../../../model/alert.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
 import type { LabelSet } from '../../../model/labels/label-set.ts'
-import { fallbackKey, isFromOutbox, originOfKey } from '../../../model/origin.ts'
+import { fallbackKey } from '../../../model/origin.ts'
 import type { Instant } from '../../../model/time/instant.ts'
-import { entryKey, type LogEntry } from '../../notification-log/log-entry.ts'
+import type { LastNotification } from '../../notification-log/last-notification.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
 import { digestEnvelope, partKey } from '../outbox/outbox-entry.ts'
 import type { QueuedNotice, QueuedNotices } from '../outbox/queued-notices.ts'
-import { fingerprintsIn, holdIn } from './entry-data.ts'
-import { loggedStates } from './notification-update.ts'
 
 /** What an integration has of an alert. */
 export type Receipt = { readonly state: 'none' } | Held | Accepted
@@ -84,9 +82,9 @@ export class Receipts {
   /** Returns the receipts of an integration for the alerts of a group, a step, a fallback or a digest. They are those of this moment. */
   of(groupKey: string, integration: IntegrationRef): ReceiptOf {
     const { notificationLog, queue, clock } = this.#options
-    const last = notificationLog.get(entryKey(groupKey, integration))
+    const last = notificationLog.last(groupKey, integration)
     const listed = this.#inMessage(last, integration)
-    const hold = holdIn(last?.data)
+    const hold = last?.hold
     const waiting = queue.digestsOf(integration).map((digest) => ({
       ...digest,
       dueAt: this.#options.dueAtOf(digest),
@@ -115,7 +113,7 @@ export class Receipts {
         const hasTime = hold ? receipt.state !== 'none' : isOpen(receipt)
         const status = isOpen(receipt) ? 'firing' : 'resolved'
         // Without send_resolved, an episode has ended as soon as the group has recorded its end.
-        const hasEnded = last?.firing.length === 0 && this.#options.sendsResolved(integration) === false
+        const hasEnded = last?.has('firing') === false && this.#options.sendsResolved(integration) === false
         return {
           state: 'held',
           status,
@@ -184,9 +182,9 @@ export class Receipts {
 
   /** A large digest has several parts. They are read at the first question, because most groups have no alert in most digests. */
   #inDigest(digestKey: string, integration: IntegrationRef): ReceiptOf {
-    const entries: LogEntry[] = []
+    const entries: LastNotification[] = []
     for (;;) {
-      const entry = this.#options.notificationLog.get(entryKey(partKey(digestKey, entries.length + 1), integration))
+      const entry = this.#options.notificationLog.last(partKey(digestKey, entries.length + 1), integration)
       if (entry === undefined) break
       entries.push(entry)
     }
@@ -197,27 +195,23 @@ export class Receipts {
     }
   }
 
-  /** Takes an entry for what its message has said. */
-  #inMessage(entry: LogEntry | undefined, integration: IntegrationRef): ReceiptOf {
-    if (entry === undefined) return () => none
-    const { at, groupKey, data, receivedAt, sender = '' } = entry
-    const origin = originOfKey(groupKey)
-    const statusOf = loggedStates(entry, isFromOutbox(origin))
-    const included = fingerprintsIn(data, 'tocsinIncluded')
-    const ends = fingerprintsIn(data, 'tocsinEnds')
-    const hasEnds = this.#options.sendsResolved(integration) === true
+  /** Returns the receipts as if an entry stood for a message that was sent, and not held. */
+  #inMessage(last: LastNotification | undefined, integration: IntegrationRef): ReceiptOf {
+    if (last === undefined) return () => none
+    const { isSentByOther, sender = '' } = last.sender
+    const sendsResolved = this.#options.sendsResolved(integration) === true
     const message = {
-      at,
-      ...(origin.kind === 'digest' && { digestKey: groupKey }),
-      ...(receivedAt !== undefined && { sender }),
+      at: last.at,
+      ...(last.origin.kind === 'digest' && { digestKey: last.groupKey }),
+      ...(isSentByOther && { sender }),
     }
     return (labels) => {
-      const status = statusOf(labels)
-      // Without send_resolved, an entry lists ends that were not sent.
-      if (status === undefined || (status === 'resolved' && !hasEnds)) return none
-      if (status === 'resolved' && ends?.has(labels.fingerprint) === false)
+      const status = last.statusOf(labels)
+      // Without send_resolved, an entry lists resolutions that were not sent.
+      if (status === undefined || (status === 'resolved' && !sendsResolved)) return none
+      if (status === 'resolved' && last.isResolvedEarlier(labels))
         return { state: 'named', status, ...message, at: undefined }
-      return { state: included?.has(labels.fingerprint) === false ? 'left out' : 'named', status, ...message }
+      return { state: last.isLeftOut(labels) ? 'left out' : 'named', status, ...message }
     }
   }
 }

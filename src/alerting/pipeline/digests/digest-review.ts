@@ -4,7 +4,6 @@ import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import { escalatedFromAnnotation } from '../../../model/escalation.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
 import type { Instant } from '../../../model/time/instant.ts'
-import { entryKey } from '../../notification-log/log-entry.ts'
 import { reviewHeld } from '../delivery/present-notification.ts'
 import { isOpen, type Receipt, type Receipts } from '../delivery/receipts.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
@@ -38,7 +37,7 @@ export interface DigestReview {
 /** Sorts the entries, and corrects the notification log for those that are finished. Every member of a cluster does this. */
 export function reviewDigest(entries: readonly QueuedEntry[], context: DigestContext): DigestReview {
   const { groupKey, integration, sendResolved, notificationLog, receipts, present, now } = context
-  const isSent = notificationLog.get(entryKey(groupKey, integration)) !== undefined
+  const isSent = notificationLog.last(groupKey, integration) !== undefined
   const receiptOf = receipts.of(groupKey, integration)
   const inGroup = receipts.byGroup(integration)
   const hasNext = context.windowEnd(integration.receiver, now) !== undefined
@@ -105,7 +104,7 @@ function isLeftToHolder(
   { source, envelope }: QueuedEntry,
   { notificationLog, integration, now }: DigestContext,
 ): boolean {
-  const last = source && notificationLog.get(entryKey(source.groupKey, integration))
+  const last = source && notificationLog.last(source.groupKey, integration)
   return last?.receivedAt !== undefined && now < envelope.dueAt + retryInterval
 }
 

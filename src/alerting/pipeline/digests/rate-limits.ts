@@ -11,9 +11,8 @@ import { noticeLabel } from '../../../model/notice.ts'
 import type { DeliveryData, Notification, NotificationReason } from '../../../model/notification.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
-import { entryKey } from '../../notification-log/log-entry.ts'
-import { withHold } from '../delivery/entry-data.ts'
-import { type NotificationUpdate, overlookedEnds } from '../delivery/notification-update.ts'
+import { withHold } from '../../notification-log/last-notification.ts'
+import type { NotificationUpdate } from '../delivery/notification-update.ts'
 import {
   awaitsFirstAttempt,
   firingMessage,
@@ -93,11 +92,11 @@ export class RateLimits {
     bus.emit({ type: 'notification held', integration, groupKey, alerts, reason, until: dueAt })
     const receiptOf = receipts.of(groupKey, integration)
     const earlier = alerts.map(({ labels }) => firingMessage(receiptOf(labels)))
-    const isOverlooked = overlookedEnds(notificationLog.get(entryKey(groupKey, integration)))
+    const last = notificationLog.last(groupKey, integration)
     const entries = alerts.map((alert, index) =>
       origin.kind === 'notice'
         ? { envelope, alert: withNoticeLabel(alert, notification) }
-        : { envelope, alert, source: { groupKey, isNew: earlier[index] === undefined && !isOverlooked(alert) } },
+        : { envelope, alert, source: { groupKey, isNew: earlier[index] === undefined && !last?.hasOverlooked(alert) } },
     )
     // An entry has room for one time, and the alerts may have come in different messages.
     const [sentAt, ...others] = new Set(earlier.flatMap((message) => (message ? [message.at] : [])))
@@ -149,7 +148,7 @@ export class RateLimits {
   /** A reload that shortens the windows has a digest sent before the time in its key. */
   #unsentDigest(integration: IntegrationRef, dueAt: Instant): Envelope {
     const envelope = digestEnvelope(integration, dueAt)
-    const isSent = this.#options.notificationLog.get(entryKey(envelope.groupKey, integration)) !== undefined
+    const isSent = this.#options.notificationLog.last(envelope.groupKey, integration) !== undefined
     return isSent ? this.#unsentDigest(integration, dueAt + 1) : envelope
   }
 

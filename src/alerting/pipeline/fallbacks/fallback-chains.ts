@@ -4,6 +4,7 @@
 import type { DeliveryPolicy, Fallback } from '../../../model/delivery-policy.ts'
 import type { Notification } from '../../../model/notification.ts'
 import { originOfKey } from '../../../model/origin.ts'
+import { LastNotification } from '../../notification-log/last-notification.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
 import type { QueuedNotices } from '../outbox/queued-notices.ts'
 
@@ -46,7 +47,7 @@ export class FallbackChains {
     const { notificationLog, queue } = this.#sources
     for (const entry of notificationLog.entries()) {
       // A digest that waits may still call an alert firing.
-      if (entry.firing.length > 0 || queue.digestsOf({ receiver: entry.receiver }).length > 0)
+      if (new LastNotification(entry).has('firing') || queue.digestsOf({ receiver: entry.receiver }).length > 0)
         yield* pairsLeadingTo(entry)
     }
   }

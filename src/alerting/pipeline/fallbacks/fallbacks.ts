@@ -10,8 +10,6 @@ import { type Duration, hour, type Instant, second } from '../../../model/time/i
 import type { Timer } from '../../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
 import type { DeliveryLoops, GroupHandle, Recipient } from '../delivery/delivery-loops.ts'
-import { holdIn } from '../delivery/entry-data.ts'
-import { owedEnds } from '../delivery/notification-update.ts'
 import { prepareWithGroup, presentNotification } from '../delivery/present-notification.ts'
 import { isOpen, type Receipts } from '../delivery/receipts.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
@@ -271,10 +269,7 @@ export class Fallbacks {
       loops
         .targetsOf(notification, undefined)
         // A resend has a later state than the notification that has failed.
-        .filter(
-          ({ last }) =>
-            last === undefined || last.receivedAt !== undefined || (last.flushedAt ?? last.at) <= notification.now,
-        )
+        .filter(({ last }) => last === undefined || last.receivedAt !== undefined || last.flushedAt <= notification.now)
         .some((target) => loops.updateFor(notification, target)?.alerts.length)
     )
   }
@@ -330,7 +325,7 @@ export class Fallbacks {
       .targetsOf(notification, undefined)
       .every(
         ({ last, sendResolved }) =>
-          last !== undefined && last.at >= first && !holdIn(last.data) && (sendResolved || last.firing.length > 0),
+          last !== undefined && last.at >= first && !last.hold && (sendResolved || last.has('firing')),
       )
     if (hasAccepted) void this.#failingSince.delete(receiver)
     else if (hasEnded)
@@ -402,6 +397,5 @@ function openAt(
   { last, receiptOf }: Pick<Recipient, 'last' | 'receiptOf'>,
   { alerts, now }: Notification,
 ): readonly Alert[] {
-  const isOwedEnd = owedEnds(last, now)
-  return alerts.filter((alert) => isOpen(receiptOf(alert.labels)) || isOwedEnd(alert))
+  return alerts.filter((alert) => isOpen(receiptOf(alert.labels)) || last?.needsResolution(alert, now))
 }

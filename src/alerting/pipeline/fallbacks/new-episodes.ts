@@ -4,17 +4,16 @@
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import { type Notification, withRenotification } from '../../../model/notification.ts'
 import type { Instant } from '../../../model/time/instant.ts'
+import type { LastNotification } from '../../notification-log/last-notification.ts'
 import type { Recipient } from '../delivery/delivery-loops.ts'
-import { type LoggedNotification, loggedStates } from '../delivery/notification-update.ts'
 
 /**
  * Returns a function that says from when on a message to a fallback is about the present episode of an alert. An earlier one is not, because the
  * receiver has since been notified without the alert.
  * @param last the entry of an integration of the receiver
  */
-export function episodeStarts(last: LoggedNotification | undefined): (alert: Alert) => Instant {
-  const statusOf = loggedStates(last, false)
-  return ({ labels, startsAt }) => (last && statusOf(labels) !== 'firing' ? Math.min(startsAt.at, last.at) : 0)
+export function episodeStarts(last: LastNotification | undefined): (alert: Alert) => Instant {
+  return ({ labels, startsAt }) => (last && last.statusOf(labels) !== 'firing' ? Math.min(startsAt.at, last.at) : 0)
 }
 
 /** Like `episodeStarts`, for a message to the receiver. Takes an integration of a fallback. */

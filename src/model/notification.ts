@@ -28,6 +28,9 @@ export interface Renotification {
   readonly reason: NotificationReason
 }
 
+/** The repeat interval of a notification that is never repeated. It is finite, because dead letters are stored as JSON. */
+export const noRepeats: Duration = Number.MAX_SAFE_INTEGER
+
 /** Returns the fingerprints of the alerts that a notification calls firing. */
 export function firingIn({ alerts, now }: Notification): ReadonlySet<string> {
   return new Set(alerts.flatMap((alert) => (isResolvedAt(alert, now) ? [] : alert.labels.fingerprint)))

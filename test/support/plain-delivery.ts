@@ -1,11 +1,8 @@
 // For tests of delivery loops without rate limits, acknowledgements and an alert store.
 
-import type { DeliveryLoopOptions } from '../../src/alerting/pipeline/delivery/delivery-loop.ts'
+import type { OutgoingSources } from '../../src/alerting/pipeline/delivery/outgoing.ts'
 
-export const plainDelivery: Pick<
-  DeliveryLoopOptions,
-  'hold' | 'isAcknowledged' | 'receiptsOf' | 'prepare' | 'refresh'
-> = {
+export const plainDelivery: Pick<OutgoingSources, 'hold' | 'isAcknowledged' | 'receiptsOf' | 'prepare' | 'refresh'> = {
   hold: () => undefined,
   isAcknowledged: () => false,
   receiptsOf: () => () => ({ state: 'none' }),

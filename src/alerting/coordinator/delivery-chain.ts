@@ -5,10 +5,10 @@ import type { Integration } from '../../integrations/integration.ts'
 import type { DeliveryPolicy, DeliveryState } from '../../model/delivery-policy.ts'
 import type { Notice } from '../../model/notice.ts'
 import type { Instant } from '../../model/time/instant.ts'
-import type { DeliveryLoopOptions } from '../pipeline/delivery/delivery-loop.ts'
-import { DeliveryLoops, type Redelivery } from '../pipeline/delivery/delivery-loops.ts'
+import { DeliveryLoops, type DeliveryOptions } from '../pipeline/delivery/delivery-loops.ts'
 import { prepareWithGroup, presentNotification } from '../pipeline/delivery/present-notification.ts'
 import { Receipts } from '../pipeline/delivery/receipts.ts'
+import type { Redelivery } from '../pipeline/delivery/resend.ts'
 import type { DeliverySources } from '../pipeline/delivery-sources.ts'
 import { OpenDigests } from '../pipeline/digests/open-digests.ts'
 import { RateLimits } from '../pipeline/digests/rate-limits.ts'
@@ -19,7 +19,7 @@ import { type QueuedNotice, QueuedNotices } from '../pipeline/outbox/queued-noti
 import type { PresentState } from '../pipeline/present-state.ts'
 
 export type DeliveryChainOptions = DeliverySources &
-  Omit<DeliveryLoopOptions, 'hold' | 'prepare' | 'refresh' | 'receiptsOf'>
+  Omit<DeliveryOptions, 'hold' | 'prepare' | 'refresh' | 'receiptsOf'>
 
 export class DeliveryChain {
   /** Where the pipeline hands its notifications over. */

@@ -23,7 +23,7 @@ import type { GroupTimers } from '../dispatch/group-timers.ts'
 import type { Escalator } from '../escalation/escalator.ts'
 import { Inhibitor } from '../inhibition/inhibitor.ts'
 import type { InhibitRuleConfig } from '../inhibition/rule-schema.ts'
-import type { DeliveryLoopOptions } from '../pipeline/delivery/delivery-loop.ts'
+import type { DeliveryOptions } from '../pipeline/delivery/delivery-loops.ts'
 import { Pipeline } from '../pipeline/pipeline.ts'
 import type { ReviewedAlert, Way } from '../pipeline/present-state.ts'
 import { isShift, startOfShift } from '../pipeline/shifts.ts'
@@ -40,7 +40,7 @@ import { type Flushes, Forecaster, type ForecastSources } from './forecast.ts'
 import { matcherListsOf } from './matcher-lists.ts'
 import { reviewAlerts } from './review-alerts.ts'
 
-export interface GenerationOptions extends ReceiverOptions, Pick<DeliveryLoopOptions, 'turns' | 'traceStage'> {
+export interface GenerationOptions extends ReceiverOptions, Pick<DeliveryOptions, 'turns' | 'traceStage'> {
   readonly bus: EventBus
   /** Calls `notify`, and traces the flush until the promise resolves. */
   readonly traceFlush?: (notification: Notification, notify: () => Promise<boolean>) => Promise<boolean>

@@ -1,10 +1,10 @@
-// An entry of the notification log expires after two repeat intervals, as in Alertmanager, and after `--data.retention` at the latest. A problem may
-// last longer than either, without a message that would renew its entries.
+// Finds the entries of the notification log that must not expire yet, although no repeat renews them. entry-life.ts has the rule.
 
 import { isResolvedAt } from '../../model/alert.ts'
-import { originOfKey } from '../../model/origin.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
+import { outlastsRepeats } from '../notification-log/entry-life.ts'
+import { LastNotification } from '../notification-log/last-notification.ts'
 import type { LogEntry } from '../notification-log/log-entry.ts'
 import type { Generation } from './generation.ts'
 
@@ -13,14 +13,19 @@ interface Sources {
   readonly acknowledgements: Pick<AcknowledgementStore, 'find'>
 }
 
-/** Whether an entry must last while its group fires: an end will be owed, a link may be opened, or an acknowledged alert would seem new without it. */
+/** Whether an entry must last because its group still fires. An acknowledged alert is not repeated either, and would seem new without its entry. */
 export function isStillNeeded(entry: LogEntry, { current, acknowledgements }: Sources, now: Instant): boolean {
-  const { kind, groupKey, failed } = originOfKey(entry.groupKey)
-  const hasLinks = current.receivers.get(entry.receiver)?.some((integration) => integration.hasLinks)
+  const { kind, groupKey, failed } = new LastNotification(entry).origin
+  const hasLinks = current.receivers.get(entry.receiver)?.some((integration) => integration.hasLinks) === true
   return current.dispatcher.groupsWithKey(groupKey).some(({ route, alerts }) => {
-    // The next flush reports an end. Older ends are left over from a downtime, in which other members may have reported them.
+    // An alert counts until the flush that reports its resolution. One that resolved earlier is left over from a downtime.
     const firing = Iterator.from(alerts).filter((alert) => !isResolvedAt(alert, now - route.groupInterval))
-    const isForAll = kind === 'step' || failed.length > 0 || hasLinks || route.notifyResolvedWhenMuted
+    const isForAll = outlastsRepeats({
+      kind,
+      hasLinks,
+      isFallback: failed.length > 0,
+      notifyResolvedWhenMuted: route.notifyResolvedWhenMuted,
+    })
     return firing.some(({ labels }) => isForAll || acknowledgements.find(labels.fingerprint))
   })
 }

@@ -11,6 +11,7 @@ import {
 } from '../../model/escalation.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { Notification } from '../../model/notification.ts'
+import { noRepeats } from '../../model/notification.ts'
 import { stepKey } from '../../model/origin.ts'
 import { formatDuration } from '../../model/time/duration.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
@@ -77,7 +78,7 @@ export class StepDelivery {
   async flush(step: Step, due: DueAlerts, { mayRepeat }: { readonly mayRepeat: boolean }): Promise<boolean> {
     this.#due = due
     this.#flushes++
-    const notification = { ...this.snapshot(step), ...(!mayRepeat && { repeatInterval: Number.MAX_SAFE_INTEGER }) }
+    const notification = { ...this.snapshot(step), ...(!mayRepeat && { repeatInterval: noRepeats }) }
     this.#undelivered = new Set(notification.alerts.map(({ labels }) => labels.fingerprint))
     if (notification.alerts.length === 0) {
       this.#sources.fallbacks.drop(this)

@@ -59,7 +59,7 @@ describe('NotificationLog', () => {
   it.each([
     { repeatInterval: 4 * hour, retained: 8 * hour },
     { repeatInterval: 100 * hour, retained: 120 * hour },
-    { repeatInterval: 0, retained: 120 * hour },
+    { repeatInterval: undefined, retained: 120 * hour },
   ])(
     'retains an entry with a repeat interval of $repeatInterval ms for $retained ms',
     async ({ repeatInterval, retained }) => {

@@ -10,6 +10,7 @@ import { rowSegments } from '../../platform/storage/row-segments.ts'
 import type { Storage } from '../../platform/storage/storage.ts'
 import { StorageError } from '../../platform/storage/storage-error.ts'
 import { WriteBehindTable } from '../../platform/storage/write-behind-table.ts'
+import { expiryOf } from './entry-life.ts'
 import { LastNotification } from './last-notification.ts'
 import { entryFormat, entryKey, entryVersion, type LogEntry } from './log-entry.ts'
 
@@ -34,7 +35,8 @@ export interface Delivered {
   /** The fingerprints of the alerts that were firing. `resolved` has those of the alerts that were resolved. */
   readonly firing: readonly string[]
   readonly resolved: readonly string[]
-  readonly repeatInterval: Duration
+  /** Undefined if the entry outlasts repeats: see entry-life.ts. */
+  readonly repeatInterval: Duration | undefined
   /** Data that the integration needs for its next notification of the group, such as the id of a message. */
   readonly data?: DeliveryData | undefined
 }
@@ -230,8 +232,6 @@ export class NotificationLog implements AsyncDisposable {
   }
 
   #entryFor({ groupKey, integration, at, flushedAt, firing, resolved, repeatInterval, data }: Delivered): LogEntry {
-    // An entry lives for two repeat intervals, but never longer than the retention, as in Alertmanager (nflog/nflog.go, Log).
-    const lifetime = repeatInterval > 0 ? Math.min(2 * repeatInterval, this.#retention) : this.#retention
     const { receiver, name, index } = integration
     const key = entryKey(groupKey, integration)
     const previous = this.#entries.get(key)
@@ -245,8 +245,10 @@ export class NotificationLog implements AsyncDisposable {
       at,
       ...(flushedAt !== undefined && flushedAt < at && { flushedAt }),
       ...(version > at && { version }),
-      // The end of a group must outlast a retained entry that a member which is away still has.
-      expiresAt: Math.max(at + lifetime, firing.length === 0 ? (previous?.expiresAt ?? 0) : 0),
+      expiresAt: expiryOf(
+        { at, repeatInterval, isFiring: firing.length > 0, replacesUntil: previous?.expiresAt },
+        this.#retention,
+      ),
       firing,
       resolved,
       ...(data && { data }),

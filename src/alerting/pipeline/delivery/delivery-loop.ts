@@ -1,5 +1,5 @@
 // Delivers the notifications of one group through one integration, and retries until the integration has received the
-// latest one.
+// latest one. The loop compares, sends, records and backs off. What a notification contains is the business of `Outgoing`.
 //
 // A delivery loop is always in one of these states:
 //
@@ -8,7 +8,7 @@
 //   integration has already been notified of everything, the loop settles the notification and goes back to idle. If
 //   there are alerts to send, the loop acquires a permit of the integration and goes to sending. If no permit is free,
 //   it goes to waiting. If there are no alerts to send but the log entry has to change, it goes to recording. It does
-//   the same if a rate limit has put the alerts into a digest.
+//   the same if the alerts are held back for later.
 // - awaiting its turn: in a cluster, other instances may notify before this one. When they have had their time,
 //   the loop compares again. By then, the notification log says whether one of them has notified.
 // - waiting: the loop waits for a permit of the integration, for an attempt of another loop with the same alerts, or for the present state. Then it compares again.
@@ -27,26 +27,16 @@
 // integration was notified of while the loop was waiting or backing off.
 
 import type { AttemptResult } from '../../../integrations/integration.ts'
-import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { EventOf } from '../../../model/events/event.ts'
 import { type IntegrationRef, integrationName } from '../../../model/integration-name.ts'
-import {
-  type Delivery,
-  type DeliveryData,
-  firingIn,
-  joinProblems,
-  type Notification,
-} from '../../../model/notification.ts'
-import { isFromOutbox } from '../../../model/origin.ts'
+import { type Delivery, type DeliveryData, joinProblems, type Notification } from '../../../model/notification.ts'
 import { type Duration, hour, type Instant } from '../../../model/time/instant.ts'
-import { LastNotification, withIncluded, withResolutions } from '../../notification-log/last-notification.ts'
-import { entryKey } from '../../notification-log/log-entry.ts'
+import { withIncluded } from '../../notification-log/last-notification.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
-import type { TraceStage } from '../stage.ts'
 import { Backoff } from './backoff.ts'
 import { DeliveryTurn } from './delivery-turn.ts'
-import { alertsFor, findUpdate, isOutdatedBy, type NotificationUpdate } from './notification-update.ts'
-import { firingMessage, isOpen, type ReceiptOf } from './receipts.ts'
+import type { NotificationUpdate } from './notification-update.ts'
+import type { Outgoing } from './outgoing.ts'
 import type { Sender } from './sender.ts'
 
 /**
@@ -55,40 +45,10 @@ import type { Sender } from './sender.ts'
  */
 const maxRetryAfter: Duration = hour
 
-/**
- * Returns undefined if the update may be sent. Otherwise, adds its alerts to a digest, and resolves with the data for the notification log
- * when they are on disk. Resolves with undefined if they are only in memory, because the write has failed.
- */
-export type HoldUpdate = (
-  update: NotificationUpdate,
-  notification: Notification,
-  integration: IntegrationRef,
-) => Promise<DeliveryData | undefined> | undefined
-
-/** A single attempt that a person has asked for. It is neither held nor retried, because the person waits for the result. */
-export interface Resend {
-  /** See `UpdateContext.owed`. Another member may send some of them while the loop awaits its turn. */
-  readonly owed: () => readonly string[]
-  /** Called before the attempt, if there is one. */
-  readonly onAttempt: () => void
-  readonly onResult: (result: AttemptResult) => void
-}
-
 /** What all delivery loops share. */
 export interface DeliveryLoopOptions extends Pick<DeliverySources, 'clock' | 'bus' | 'notificationLog' | 'turns'> {
   /** Returns a number from 0 up to but not including 1, for the jitter of the back-off. */
   readonly random: () => number
-  /** Whether all firing alerts of a notification are acknowledged. */
-  readonly isAcknowledged: (notification: Notification) => boolean
-  readonly traceStage?: TraceStage | undefined
-  /** Applies the receiver's rate limit. */
-  readonly hold: HoldUpdate
-  /** Returns what the integration has of the alerts of a group. */
-  readonly receiptsOf: (groupKey: string, integration: IntegrationRef) => ReceiptOf
-  /** Brings a notice, a digest or a resend up to date before each attempt. No flush of a group does that for it. */
-  readonly refresh: (waiting: Notification) => Notification
-  /** Returns a promise if `refresh` would be slow or incomplete now. See `PresentState.prepare`. */
-  readonly prepare: (waiting: Notification) => Promise<unknown> | undefined
 }
 
 /** What ties one loop to its integration, and to the other loops. */
@@ -100,7 +60,7 @@ interface LoopTies {
    */
   readonly findSender: () => Sender | undefined
   /** Returns an attempt of another loop that may make a notification needless, if one is under way. The loop waits for it. */
-  readonly rivalOf: (notification: Notification) => Promise<unknown> | undefined
+  readonly rivalOf: (outgoing: Outgoing) => Promise<unknown> | undefined
   /** The functions that end the pauses of this integration's loops. */
   readonly pauses: Set<() => void>
   /** Called when the loop has become idle. An idle loop has no state worth keeping, so its owner can drop it. */
@@ -109,16 +69,11 @@ interface LoopTies {
 
 /** A notification that has not been delivered yet. */
 interface PendingNotification {
-  notification: Notification
-  readonly resend: Resend | undefined
+  readonly outgoing: Outgoing
   /** Resolves the promise of `notify`. */
   readonly settle: (isDelivered: boolean) => void
   /** True if the event `notification started` was emitted. */
   isStarted: boolean
-  /** True once it was compared with the notification log. */
-  isCompared: boolean
-  /** True if a resend has reported a later state of its alerts while it waited. */
-  isOvertaken: boolean
   attempts: number
   lastFailure: FailedAttempt | undefined
 }
@@ -196,20 +151,11 @@ export class DeliveryLoop {
    * was notified or needed no notification. Resolves with false if the loop gave up the notification, for example
    * because a newer one replaced it.
    */
-  notify(notification: Notification, resend?: Resend): Promise<boolean> {
+  notify(outgoing: Outgoing): Promise<boolean> {
     return new Promise((settle) => {
       this.drop()
-      this.#latest = {
-        notification,
-        resend,
-        settle,
-        isStarted: false,
-        isCompared: false,
-        isOvertaken: false,
-        attempts: 0,
-        lastFailure: undefined,
-      }
-      if (this.#state.name === 'idle') this.#running = this.#run(this.#keyOf(this.#latest))
+      this.#latest = { outgoing, settle, isStarted: false, attempts: 0, lastFailure: undefined }
+      if (this.#state.name === 'idle') this.#running = this.#run(outgoing.key)
       else this.#delay(this.#latest, this.#lastError ?? 'an earlier notification was still being sent')
     })
   }
@@ -231,27 +177,30 @@ export class DeliveryLoop {
   get activity(): LoopActivity {
     const state = this.#state
     return {
-      latest: this.#latest?.notification,
-      attempt: state.name === 'sending' ? { notification: state.current.notification, since: state.since } : undefined,
+      latest: this.#latest?.outgoing.notification,
+      attempt:
+        state.name === 'sending'
+          ? { notification: state.current.outgoing.notification, since: state.since }
+          : undefined,
       nextAttempt: state.name === 'backing off' ? state.until : undefined,
       awaitsFirstTurn: state.name === 'awaiting its turn' && state.isFirst,
       isFailing: this.#isFailing,
     }
   }
 
-  /** Call this when a resend for an entry of the notification log was accepted. A retry must not call firing what the resend has called resolved. */
-  overtake(key: string): void {
-    if (this.#latest !== undefined && this.#keyOf(this.#latest) === key) this.#latest.isOvertaken = true
+  /** The newest notification, until it is delivered or given up. */
+  get latest(): Outgoing | undefined {
+    return this.#latest?.outgoing
   }
 
   /** Whether an attempt for this entry of the notification log is under way. */
   isSending(key: string): boolean {
-    return this.#current !== undefined && this.#keyOf(this.#current) === key
+    return this.#current?.outgoing.key === key
   }
 
   /** Returns the attempt under way, if it has one of these alerts. */
   attemptWith(fingerprints: ReadonlySet<string>): Promise<unknown> | undefined {
-    const alerts = this.#state.name === 'sending' ? this.#state.current.notification.alerts : []
+    const alerts = this.#state.name === 'sending' ? this.#state.current.outgoing.notification.alerts : []
     return alerts.some(({ labels }) => fingerprints.has(labels.fingerprint)) ? this.#attempt : undefined
   }
 
@@ -273,20 +222,20 @@ export class DeliveryLoop {
 
   get #isFailing(): boolean {
     return (
-      this.#lastError !== undefined || (!!this.#latest && this.#options.turns.failures(this.#keyOf(this.#latest)) > 0)
+      this.#lastError !== undefined || (!!this.#latest && this.#options.turns.failures(this.#latest.outgoing.key) > 0)
     )
   }
 
   async #run(key: string): Promise<void> {
     try {
       while (this.#latest !== undefined) {
-        const preparing = this.#prepare(this.#latest)
+        const preparing = this.#latest.outgoing.prepare(this.#isFailing)
         if (preparing !== undefined) {
           this.#enter({ name: 'waiting' })
           await preparing
           if (this.#latest === undefined) break
         }
-        const rival = this.#rivalOf(this.#latest)
+        const rival = this.#ties.rivalOf(this.#latest.outgoing)
         if (rival !== undefined) {
           this.#enter({ name: 'waiting' })
           await Promise.allSettled([rival])
@@ -300,12 +249,10 @@ export class DeliveryLoop {
           await wait.done
           continue
         }
-        const held = update.pending.resend
-          ? undefined
-          : this.#options.hold(update, update.pending.notification, this.integration)
+        const held = update.pending.outgoing.hold(update)
         if (held !== undefined) {
           this.#enter({ name: 'recording', current: update.pending })
-          // A digest that is not on disk would not survive a crash, so the group must not count as notified. Its next flush tries again.
+          // Held alerts that are not on disk would not survive a crash, so they do not count as delivered. The next flush tries again.
           await held.then((data) => (data ? this.#record(update, data) : this.#settle(update.pending, false)))
           continue
         }
@@ -330,48 +277,15 @@ export class DeliveryLoop {
    */
   #compare(pending: PendingNotification): PendingUpdate | undefined {
     this.#enter({ name: 'comparing' })
-    const { bus, notificationLog: log, refresh } = this.#options
-    const { integration, findSender } = this.#ties
-    if (isRefreshed(pending)) pending.notification = refresh(pending.notification)
-    const { notification } = pending
-    const sender = findSender()
-    if (sender === undefined || sender.isClosing || notification.alerts.length === 0)
-      return this.#settle(pending, false)
-    if (this.#isInVain(pending)) return void this.#giveUp(pending)
-    const endSpan = this.#options.traceStage?.('duplicate', notification)
-    const entry = log.find(notification.groupKey, integration)
-    const last = entry && new LastNotification(entry)
-    const isAcknowledged = this.#options.isAcknowledged(notification)
-    const update = findUpdate(this.#withoutUnsent(pending), {
-      last,
-      sendResolved: sender.sendResolved,
-      isAcknowledged,
-      owed: pending.resend?.owed(),
-    })
-    if (!sender.sendResolved && !pending.isCompared) this.#reportUnsentEnds(notification)
-    pending.isCompared = true
-    const isOutdated = update !== undefined && isOutdatedBy(last, notification)
-    endSpan?.(update === undefined || isOutdated ? notification.alerts.length : 0)
-    if (update !== undefined && !isOutdated) return { ...update, pending, sender }
-    this.#turn.end(this.#keyOf(pending))
-    if (pending.resend) return this.#settle(pending, true)
-    // No repeat renews the entry of acknowledged alerts, or of ends that the group keeps for another integration.
-    if (last !== undefined && last.at < notification.now - notification.repeatInterval) log.retain(this.#keyOf(pending))
-    const alerts = alertsFor(last, notification).map((alert) => ({ fingerprint: alert.labels.fingerprint, by: [] }))
-    if (alerts.length === 0) return this.#settle(pending, true)
-    bus.emit({
-      type: 'notification stopped',
-      reason: 'duplicate',
-      notification,
-      alerts,
-      integration,
-      isAcknowledged,
-      isUnsent: notification.alerts.every(
-        (alert) => isResolvedAt(alert, notification.now) && !last?.statusOf(alert.labels),
-      ),
-      ...(last?.sender ?? { isSentByOther: false }),
-    })
-    return this.#settle(pending, !isOutdated)
+    const { outgoing } = pending
+    const hasAlerts = outgoing.refresh()
+    const sender = this.#ties.findSender()
+    if (sender === undefined || sender.isClosing || !hasAlerts) return this.#settle(pending, false)
+    if (outgoing.isNeedless(this.#isFailing)) return void this.#giveUp(pending)
+    const comparison = outgoing.compare(sender)
+    if (comparison.update !== undefined) return { ...comparison.update, pending, sender }
+    this.#turn.end(outgoing.key)
+    return this.#settle(pending, outgoing.skip(comparison))
   }
 
   #enter(next: State): void {
@@ -381,59 +295,15 @@ export class DeliveryLoop {
     this.#state = next
   }
 
-  #prepare(pending: PendingNotification): Promise<unknown> | undefined {
-    return isRefreshed(pending) || this.#isEscalatingRetry(pending)
-      ? this.#options.prepare(pending.notification)
-      : undefined
-  }
-
-  #isEscalatingRetry({ notification: { nextStep, origin } }: PendingNotification): boolean {
-    return nextStep !== undefined && origin.kind === 'group' && this.#isFailing
-  }
-
-  /** On a route that escalates, a retry wakes no one for alerts that have resolved. The next flush sends whatever is owed then. */
-  #isInVain(pending: PendingNotification): boolean {
-    if (!this.#isEscalatingRetry(pending)) return false
-    const firing = firingIn(pending.notification)
-    return firing.size > 0 && firing.isDisjointFrom(firingIn(this.#options.refresh(pending.notification)))
-  }
-
-  /** The entry of a step lists an alert that only waits for a digest. If that alert is answered, it would be news in a message about another one. */
-  #withoutUnsent({ notification, resend }: PendingNotification): Notification {
-    const { origin, groupKey, alerts, now } = notification
-    if (origin.kind !== 'step' || origin.withheld.length === 0) return notification
-    const withheld = new Set(origin.withheld)
-    const receiptOf = this.#options.receiptsOf(groupKey, this.integration)
-    // The rate limit keeps back the end of such an alert, but a resend does not pass it.
-    const isUnsent = (alert: Alert): boolean =>
-      withheld.has(alert.labels.fingerprint) &&
-      (resend !== undefined || !isResolvedAt(alert, now)) &&
-      !firingMessage(receiptOf(alert.labels))
-    return { ...notification, alerts: alerts.filter((alert) => !isUnsent(alert)) }
-  }
-
-  #reportUnsentEnds({ groupKey, alerts: all, now }: Notification): void {
-    const { bus, receiptsOf } = this.#options
-    const ended = all.filter((alert) => isResolvedAt(alert, now))
-    if (ended.length === 0) return
-    const receiptOf = receiptsOf(groupKey, this.integration)
-    const alerts = ended.filter(({ labels }) => isOpen(receiptOf(labels)))
-    if (alerts.length > 0) bus.emit({ type: 'end not sent', integration: this.integration, groupKey, alerts })
-  }
-
-  #rivalOf({ resend, notification }: PendingNotification): Promise<unknown> | undefined {
-    return resend ? undefined : this.#ties.rivalOf(notification)
-  }
-
-  #keyOf({ notification }: PendingNotification): string {
-    return entryKey(notification.groupKey, this.integration)
-  }
-
   #start(pending: PendingNotification): void {
     if (pending.isStarted) return
     pending.isStarted = true
     const { bus } = this.#options
-    bus.emit({ type: 'notification started', integration: this.integration, notification: pending.notification })
+    bus.emit({
+      type: 'notification started',
+      integration: this.integration,
+      notification: pending.outgoing.notification,
+    })
   }
 
   /**
@@ -443,7 +313,7 @@ export class DeliveryLoop {
   async #sendWithPermit(permit: Promise<void>, sender: Sender): Promise<void> {
     this.#enter({ name: 'waiting' })
     await permit
-    const update = this.#latest && !this.#rivalOf(this.#latest) ? this.#compare(this.#latest) : undefined
+    const update = this.#latest && !this.#ties.rivalOf(this.#latest.outgoing) ? this.#compare(this.#latest) : undefined
     // The permit belongs to `sender`. If a reload has replaced the sender in the meantime, the permit is not valid for
     // the new sender.
     if (update?.sender === sender && update.alerts.length > 0) await this.#send(update)
@@ -453,18 +323,19 @@ export class DeliveryLoop {
   /** Enters the state `sending`. The loop must hold a permit of the sender. */
   async #send(update: PendingUpdate): Promise<void> {
     const { pending, sender, reason, added, alerts, previous, lastNotified } = update
-    const { notification } = pending
+    const { outgoing } = pending
+    const { notification } = outgoing
     const startedAt = this.#options.clock.now()
     this.#enter({ name: 'sending', current: pending, since: startedAt })
     this.#start(pending)
     pending.attempts++
-    pending.resend?.onAttempt()
+    outgoing.attempting()
     const delivery: Delivery = {
       notification,
       alerts,
       reason,
       added,
-      logKey: this.#keyOf(pending),
+      logKey: outgoing.key,
       ...(previous && { previous }),
       ...(lastNotified !== undefined && { lastNotified }),
     }
@@ -472,7 +343,7 @@ export class DeliveryLoop {
     this.#attempt = attempt
     const result = await attempt
     this.#lastError = result.sent ? undefined : result.error
-    pending.resend?.onResult(result)
+    outgoing.attempted(result)
     if (!result.sent) return this.#handleFailure(update, result, startedAt)
     this.#backoff.reset()
     const { integration, pauses } = this.#ties
@@ -502,12 +373,12 @@ export class DeliveryLoop {
   async #handleFailure({ pending, reason }: PendingUpdate, failure: FailedAttempt, startedAt: Instant): Promise<void> {
     pending.lastFailure = failure
     const { turns } = this.#options
-    const key = this.#keyOf(pending)
-    if (!failure.retry || pending.resend) {
+    const { key, notification, mayRetry } = pending.outgoing
+    if (!failure.retry || !mayRetry) {
       this.#options.notificationLog.retain(key)
       this.#turn.fail(key, 0)
       this.#backoff.reset()
-      this.#giveUp(pending, { notification: pending.notification, reason })
+      this.#giveUp(pending, { notification, reason })
       return
     }
     if (pending.attempts === 1) this.#delay(pending, failure.error)
@@ -524,45 +395,28 @@ export class DeliveryLoop {
     const asked = Math.min(failure.after ?? 0, maxRetryAfter)
     const wait = Math.max(0, pause, asked)
     this.#turn.fail(key, wait)
-    // If only this group fails, at least every other pause has its full length.
+    // Two pauses in a row are never cut short. Otherwise, the successes of other groups would make this one retry without a pause.
     await this.#backOff(wait, { mayHurry: asked === 0 && !this.#wasHurried })
   }
 
-  /** Without its entry in the notification log, an integration that is down for long would never be sent the end of what it knows. */
+  /** Reports a delay. The entry in the notification log must outlast the outage, or the resolved notification would never be sent. */
   #delay(pending: PendingNotification, error: string): void {
     const { bus, notificationLog } = this.#options
-    notificationLog.retain(this.#keyOf(pending))
-    bus.emit({ type: 'notification delayed', integration: this.integration, notification: pending.notification, error })
+    notificationLog.retain(pending.outgoing.key)
+    bus.emit({
+      type: 'notification delayed',
+      integration: this.integration,
+      notification: pending.outgoing.notification,
+      error,
+    })
   }
 
   /** Enters the state `recording`. Writes to the notification log what the integration has been notified of. */
-  async #record(
-    { pending, sender, alerts, firing, resolved }: PendingUpdate,
-    data: DeliveryData | undefined,
-  ): Promise<void> {
+  async #record(update: PendingUpdate, data: DeliveryData | undefined): Promise<void> {
+    const { pending, sender } = update
     this.#enter({ name: 'recording', current: pending })
-    const { clock, notificationLog } = this.#options
-    const { notification } = pending
-    const { groupKey, now: flushedAt, notifyResolvedWhenMuted, origin, fallbackFor } = notification
-    // The log usually removes an entry after two repeat intervals, and with an interval of 0, retains it as long as possible. That is needed
-    // wherever the end may come, or a link be opened, without a repeat before it.
-    const isRepeated =
-      !notifyResolvedWhenMuted && !sender.hasLinks && origin.kind === 'group' && fallbackFor === undefined
-    const repeatInterval = isRepeated ? notification.repeatInterval : 0
-    const ends = resolved.length === 0 ? [] : alerts.filter((alert) => isResolvedAt(alert, flushedAt))
-    const endSpan = this.#options.traceStage?.('record', notification)
-    await notificationLog.record({
-      groupKey,
-      integration: this.integration,
-      at: clock.now(),
-      flushedAt,
-      firing,
-      resolved,
-      repeatInterval,
-      data: ends.length < resolved.length ? withResolutions(data, ends) : data,
-    })
-    endSpan?.(0)
-    this.#turn.end(this.#keyOf(pending))
+    await pending.outgoing.record(update, sender, data)
+    this.#turn.end(pending.outgoing.key)
     this.#settle(pending, true)
   }
 
@@ -606,7 +460,8 @@ export class DeliveryLoop {
     // Failures of an integration that a reload has removed are not reported.
     if (pending.lastFailure === undefined || findSender() === undefined) return
     const { reason, error, payload } = pending.lastFailure
-    const { attempts, notification } = pending
+    const { attempts } = pending
+    const { notification } = pending.outgoing
     const why = refused === undefined ? '' : ' due to unrecoverable error'
     this.#options.bus.emit({
       type: 'notification failed',
@@ -621,9 +476,4 @@ export class DeliveryLoop {
       ...(payload && { payload }),
     })
   }
-}
-
-/** Whether each attempt has the present state of the alerts. The retry of a group has that of its last flush, as in Alertmanager. */
-function isRefreshed({ resend, isOvertaken, notification }: PendingNotification): boolean {
-  return resend !== undefined || isOvertaken || isFromOutbox(notification.origin)
 }

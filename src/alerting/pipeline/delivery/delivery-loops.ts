@@ -1,16 +1,18 @@
 // Manages the delivery loops of all groups, and the integrations that they send through. A reload of the configuration
 // replaces the integrations, but the delivery loops continue.
 
-import type { AttemptResult, Integration } from '../../../integrations/integration.ts'
+import type { Integration } from '../../../integrations/integration.ts'
 import { type IntegrationRef, integrationName, isSameIntegration } from '../../../model/integration-name.ts'
 import type { Notification } from '../../../model/notification.ts'
 import { type Duration, second } from '../../../model/time/instant.ts'
 import { withTimeout } from '../../../platform/event-loop/clock.ts'
 import type { LastNotification } from '../../notification-log/last-notification.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
-import { DeliveryLoop, type DeliveryLoopOptions, type LoopActivity, type Resend } from './delivery-loop.ts'
+import { DeliveryLoop, type DeliveryLoopOptions, type LoopActivity } from './delivery-loop.ts'
 import { findUpdate, type NotificationUpdate } from './notification-update.ts'
+import { Outgoing, type OutgoingSources } from './outgoing.ts'
 import type { ReceiptOf } from './receipts.ts'
+import { type Redelivery, Resend } from './resend.ts'
 import { Sender } from './sender.ts'
 
 /** How long a person waits while other members of the cluster have the turn. */
@@ -29,11 +31,7 @@ export interface Target {
 /** An integration, with what it has of each alert. */
 export type Recipient = Target & { readonly receiptOf: ReceiptOf }
 
-/** An earlier notification, and where to send it. */
-export interface Redelivery extends Pick<Resend, 'owed' | 'onAttempt'> {
-  readonly integration: IntegrationRef
-  readonly notification: Notification
-}
+export type DeliveryOptions = DeliveryLoopOptions & OutgoingSources
 
 /** Identifies the group that a delivery belongs to. Only the identity of the object matters. */
 export type GroupHandle = object
@@ -43,7 +41,7 @@ export type GroupHandle = object
  * for each other.
  */
 export class DeliveryLoops {
-  readonly #options: DeliveryLoopOptions
+  readonly #options: DeliveryOptions
   /** The lists are changed in place, so that the garbage collector frees ended loops early: see docs/HAZARDS.md. */
   readonly #loops = new Map<GroupHandle, DeliveryLoop[]>()
   /** The integrations of the current configuration, by receiver. */
@@ -60,7 +58,7 @@ export class DeliveryLoops {
   /** See `LoopTies.pauses`. By receiver and integration. */
   readonly #pauses = new Map<string, Set<() => void>>()
 
-  constructor(options: DeliveryLoopOptions) {
+  constructor(options: DeliveryOptions) {
     this.#options = options
   }
 
@@ -104,7 +102,7 @@ export class DeliveryLoops {
 
   /** Like `notify`, for one integration of the receiver. */
   notifyOne(notification: Notification, group: GroupHandle, integration: IntegrationRef): Promise<boolean> {
-    return this.#loopFor(group, integration).notify(notification)
+    return this.#loopFor(group, integration).notify(new Outgoing(notification, integration, this.#options))
   }
 
   /** Whether an integration has `send_resolved`. Undefined if the configuration does not use it. */
@@ -136,8 +134,9 @@ export class DeliveryLoops {
     return findUpdate(notification, { last, sendResolved, isAcknowledged: this.#options.isAcknowledged(notification) })
   }
 
-  /** Makes one attempt in a loop of its own, for which that of the group waits. Resolves with the reason if nothing was sent. */
-  async redeliver({ integration, notification, ...resend }: Redelivery): Promise<string | undefined> {
+  /** Makes one attempt in a separate loop. The group's own loop waits meanwhile. Resolves with the reason if nothing was sent. */
+  async redeliver(redelivery: Redelivery): Promise<string | undefined> {
+    const { integration, notification, owed } = redelivery
     const sendResolved = this.sendsResolved(integration)
     if (sendResolved === undefined) return 'the configuration no longer uses its integration'
     const key = entryKey(notification.groupKey, integration)
@@ -145,23 +144,22 @@ export class DeliveryLoops {
     if (others.some((loop) => loop.isSending(key)) || this.#resends.has(key)) return 'it is being sent already'
     const handle = {}
     const loop = this.#loopFor(handle, integration)
-    const results: AttemptResult[] = []
-    const onResult = (result: AttemptResult): void => {
-      results.push(result)
-      if (result.sent) for (const other of others) other.overtake(key)
-    }
-    const ended = loop.notify(notification, { ...resend, onResult })
+    // A retry must not call an alert firing that the resend has called resolved.
+    const resend = new Resend(redelivery, this.#options, () => {
+      for (const { latest } of others) if (latest?.key === key) latest.followAlerts()
+    })
+    const ended = loop.notify(resend)
     this.#resends.set(key, ended)
     await withTimeout(resendPatience, ended, this.#options.clock)
     const isLate = loop.size > 0
     this.release(handle)
     const isDelivered = await ended
     this.#resends.delete(key)
-    const [result] = results
+    const { result } = resend
     if (result !== undefined) return result.sent ? undefined : result.error
     if (isLate) return 'the cluster is about to try this integration: send it again in a moment'
     if (!isDelivered) return 'its alerts are silenced, inhibited or muted, or go to another receiver now'
-    return sendResolved || resend.owed().length === 0
+    return sendResolved || owed().length === 0
       ? 'the integration knows the present state of its alerts: discard it'
       : 'only ends are left to send, and the integration has no send_resolved'
   }
@@ -226,7 +224,7 @@ export class DeliveryLoops {
       pauses,
       findSender: () => this.#findSender(integration),
       onIdle: (idle) => this.#forget(group, idle),
-      rivalOf: (notification) => this.#rivalOf(notification, integration),
+      rivalOf: (outgoing) => (outgoing instanceof Resend ? undefined : this.#rivalOf(outgoing)),
     })
     loops.push(loop)
     this.#loops.set(group, loops)
@@ -234,8 +232,8 @@ export class DeliveryLoops {
   }
 
   /** Any notification waits for a resend under its key. A digest also waits for other messages with its alerts, because it may leave these out then. */
-  #rivalOf({ groupKey, origin, alerts }: Notification, integration: IntegrationRef): Promise<unknown> | undefined {
-    const resend = this.#resends.size > 0 ? this.#resends.get(entryKey(groupKey, integration)) : undefined
+  #rivalOf({ key, integration, notification: { origin, alerts } }: Outgoing): Promise<unknown> | undefined {
+    const resend = this.#resends.size > 0 ? this.#resends.get(key) : undefined
     if (resend !== undefined || origin.kind !== 'digest') return resend
     const listed = new Set(alerts.slice(1).map(({ labels }) => labels.fingerprint))
     return this.#loops

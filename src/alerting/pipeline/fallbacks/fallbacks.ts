@@ -4,7 +4,7 @@
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { DeliveryPolicy, Fallback } from '../../../model/delivery-policy.ts'
-import { firingIn, type Notification } from '../../../model/notification.ts'
+import { firingIn, type Notification, noRepeats } from '../../../model/notification.ts'
 import { fallbackKey } from '../../../model/origin.ts'
 import { type Duration, hour, type Instant, second } from '../../../model/time/instant.ts'
 import type { Timer } from '../../../platform/event-loop/clock.ts'
@@ -344,7 +344,7 @@ export class Fallbacks {
     // The ends wait while another alert of the group fires and is suppressed, so the group must keep them.
     if (flushed.notifyResolvedWhenMuted && notification.alerts.length === 0) return false
     // The fallback does not stand in, so it gets nothing again.
-    const onlyEnds = { repeatInterval: Number.MAX_SAFE_INTEGER, renotify: undefined }
+    const onlyEnds = { repeatInterval: noRepeats, renotify: undefined }
     const results = fallbacks.flatMap((fallback) => {
       const next = redirect(notification, fallback)
       const redirected = this.#handleFor(next, group)

@@ -5,6 +5,7 @@ import { type IntegrationRef, integrationName } from '../../../model/integration
 import { alertNameLabel, LabelSet } from '../../../model/labels/label-set.ts'
 import { digestName, type Notice } from '../../../model/notice.ts'
 import type { Notification } from '../../../model/notification.ts'
+import { noRepeats } from '../../../model/notification.ts'
 import { type Duration, hour, type Instant, isInstant, minute, zeroTimestamp } from '../../../model/time/instant.ts'
 import { parseTimestamp, timestampOf } from '../../../model/time/timestamp.ts'
 import type { RecordFormat } from '../../../platform/records/record-collection.ts'
@@ -78,7 +79,7 @@ export function noticeNotification(
     routeId: '',
     routeLabels: LabelSet.empty,
     receiver,
-    repeatInterval: Number.MAX_SAFE_INTEGER,
+    repeatInterval: noRepeats,
     notifyResolvedWhenMuted: false,
     muteTimeIntervals: [],
     activeTimeIntervals: [],

@@ -1,0 +1,216 @@
+// A notification on its way to one integration. The delivery loop asks it what is left to send, so the loop need not know whether it comes from a
+// group, an escalation step or the outbox.
+
+import type { AttemptResult } from '../../../integrations/integration.ts'
+import { type Alert, isResolvedAt } from '../../../model/alert.ts'
+import type { IntegrationRef } from '../../../model/integration-name.ts'
+import { type DeliveryData, firingIn, type Notification } from '../../../model/notification.ts'
+import { isFromOutbox } from '../../../model/origin.ts'
+import { outlastsRepeats } from '../../notification-log/entry-life.ts'
+import { LastNotification, withResolutions } from '../../notification-log/last-notification.ts'
+import { entryKey } from '../../notification-log/log-entry.ts'
+import type { DeliverySources } from '../delivery-sources.ts'
+import type { TraceStage } from '../stage.ts'
+import { alertsFor, findUpdate, isOutdatedBy, type NotificationUpdate } from './notification-update.ts'
+import { firingMessage, isOpen, type ReceiptOf } from './receipts.ts'
+import type { Sender } from './sender.ts'
+
+/**
+ * Returns undefined if the update may be sent. Otherwise, adds its alerts to a digest, and resolves with the data for the notification log
+ * when they are on disk. Resolves with undefined if they are only in memory, because the write has failed.
+ */
+export type HoldUpdate = (
+  update: NotificationUpdate,
+  notification: Notification,
+  integration: IntegrationRef,
+) => Promise<DeliveryData | undefined> | undefined
+
+export interface OutgoingSources extends Pick<DeliverySources, 'clock' | 'bus' | 'notificationLog'> {
+  /** Whether all firing alerts of a notification are acknowledged. */
+  readonly isAcknowledged: (notification: Notification) => boolean
+  readonly traceStage?: TraceStage | undefined
+  /** Applies the receiver's rate limit. */
+  readonly hold: HoldUpdate
+  /** Returns what the integration has of the alerts of a group. */
+  readonly receiptsOf: (groupKey: string, integration: IntegrationRef) => ReceiptOf
+  /** Returns a notification with the present state of its alerts. */
+  readonly refresh: (waiting: Notification) => Notification
+  /** Returns a promise if `refresh` would be slow or incomplete now. See `PresentState.prepare`. */
+  readonly prepare: (waiting: Notification) => Promise<unknown> | undefined
+}
+
+/** The result of comparing a notification with the notification log. */
+export interface Comparison {
+  /** Undefined if there is nothing to send or to record. */
+  readonly update: NotificationUpdate | undefined
+  readonly last: LastNotification | undefined
+  readonly isAcknowledged: boolean
+  /** See `isOutdatedBy`. */
+  readonly isOutdated: boolean
+}
+
+export class Outgoing {
+  readonly integration: IntegrationRef
+  /** The key of its entry in the notification log. */
+  readonly key: string
+  /** Whether an attempt that may succeed later is made again. */
+  readonly mayRetry: boolean = true
+  readonly #sources: OutgoingSources
+  #notification: Notification
+  #followsAlerts: boolean
+  #isCompared = false
+
+  constructor(notification: Notification, integration: IntegrationRef, sources: OutgoingSources) {
+    this.integration = integration
+    this.key = entryKey(notification.groupKey, integration)
+    this.#sources = sources
+    this.#notification = notification
+    this.#followsAlerts = isFromOutbox(notification.origin)
+  }
+
+  get notification(): Notification {
+    return this.#notification
+  }
+
+  /**
+   * Makes each further attempt send the present state of the alerts, as notices and digests always do. Without this, the retries of a group send
+   * the state of its last flush, as in Alertmanager.
+   */
+  followAlerts(): void {
+    this.#followsAlerts = true
+  }
+
+  /** Returns a promise if `refresh` or `isNeedless` cannot answer yet. @param isFailing whether the last attempt has failed */
+  prepare(isFailing: boolean): Promise<unknown> | undefined {
+    const readsAlerts = this.#followsAlerts || this.#isEscalatingRetry(isFailing)
+    return readsAlerts ? this.#sources.prepare(this.#notification) : undefined
+  }
+
+  /** Call this before each comparison. Returns false if no alert is left. */
+  refresh(): boolean {
+    if (this.#followsAlerts) this.#notification = this.#sources.refresh(this.#notification)
+    return this.#notification.alerts.length > 0
+  }
+
+  /** On a route that escalates, a retry is needless once none of its alerts fires any more. The next flush sends what is owed then. */
+  isNeedless(isFailing: boolean): boolean {
+    if (!this.#isEscalatingRetry(isFailing)) return false
+    const firing = firingIn(this.#notification)
+    return firing.size > 0 && firing.isDisjointFrom(firingIn(this.#sources.refresh(this.#notification)))
+  }
+
+  /** Finds out what the integration has to be notified of. */
+  compare({ sendResolved }: Pick<Sender, 'sendResolved'>): Comparison {
+    const { notificationLog, traceStage } = this.#sources
+    const notification = this.#notification
+    const endSpan = traceStage?.('duplicate', notification)
+    const entry = notificationLog.find(notification.groupKey, this.integration)
+    const last = entry && new LastNotification(entry)
+    const isAcknowledged = this.#sources.isAcknowledged(notification)
+    const found = findUpdate(this.#withoutUnsent(), { last, sendResolved, isAcknowledged, owed: this.owed() })
+    if (!sendResolved && !this.#isCompared) this.#reportUnsentResolutions()
+    this.#isCompared = true
+    const isOutdated = found !== undefined && isOutdatedBy(last, notification)
+    const update = isOutdated ? undefined : found
+    endSpan?.(update === undefined ? notification.alerts.length : 0)
+    return { update, last, isAcknowledged, isOutdated }
+  }
+
+  /** Call this if a comparison has found no update. Returns whether the notification counts as delivered. */
+  skip({ last, isAcknowledged, isOutdated }: Comparison): boolean {
+    const { bus, notificationLog } = this.#sources
+    const { notification, integration } = this
+    const { now, repeatInterval } = notification
+    // An entry is still in use here, but no repeat has renewed it, for example because its alerts are acknowledged.
+    if (last !== undefined && last.at < now - repeatInterval) notificationLog.retain(this.key)
+    const alerts = alertsFor(last, notification).map((alert) => ({ fingerprint: alert.labels.fingerprint, by: [] }))
+    if (alerts.length === 0) return true
+    bus.emit({
+      type: 'notification stopped',
+      reason: 'duplicate',
+      notification,
+      alerts,
+      integration,
+      isAcknowledged,
+      isUnsent: notification.alerts.every((alert) => isResolvedAt(alert, now) && !last?.statusOf(alert.labels)),
+      ...(last?.sender ?? { isSentByOther: false }),
+    })
+    return !isOutdated
+  }
+
+  /** See `HoldUpdate`. */
+  hold(update: NotificationUpdate): ReturnType<HoldUpdate> {
+    return this.#sources.hold(update, this.#notification, this.integration)
+  }
+
+  /** Called before each attempt. */
+  attempting(): void {}
+
+  /** Called with the result of each attempt. */
+  attempted(_result: AttemptResult): void {}
+
+  /** Writes an update to the notification log. Resolves like `NotificationLog.record`. */
+  async record(
+    { alerts, firing, resolved }: NotificationUpdate,
+    { hasLinks }: Pick<Sender, 'hasLinks'>,
+    data: DeliveryData | undefined,
+  ): Promise<void> {
+    const { clock, notificationLog, traceStage } = this.#sources
+    const {
+      groupKey,
+      now: flushedAt,
+      notifyResolvedWhenMuted,
+      origin,
+      fallbackFor,
+      repeatInterval,
+    } = this.#notification
+    const use = { kind: origin.kind, isFallback: fallbackFor !== undefined, hasLinks, notifyResolvedWhenMuted }
+    const reported = resolved.length === 0 ? [] : alerts.filter((alert) => isResolvedAt(alert, flushedAt))
+    const endSpan = traceStage?.('record', this.#notification)
+    await notificationLog.record({
+      groupKey,
+      integration: this.integration,
+      at: clock.now(),
+      flushedAt,
+      firing,
+      resolved,
+      repeatInterval: outlastsRepeats(use) ? undefined : repeatInterval,
+      data: reported.length < resolved.length ? withResolutions(data, reported) : data,
+    })
+    endSpan?.(0)
+  }
+
+  /** See `UpdateContext.owed`. Undefined unless this is a resend. */
+  protected owed(): readonly string[] | undefined {
+    return undefined
+  }
+
+  #isEscalatingRetry(isFailing: boolean): boolean {
+    return isFailing && this.#notification.nextStep !== undefined && this.#notification.origin.kind === 'group'
+  }
+
+  /** Leaves out the alerts that are no longer due at a step, and that the step has never been sent because they waited for a digest. */
+  #withoutUnsent(): Notification {
+    const { origin, groupKey, alerts, now } = this.#notification
+    if (origin.kind !== 'step' || origin.withheld.length === 0) return this.#notification
+    const withheld = new Set(origin.withheld)
+    const receiptOf = this.#sources.receiptsOf(groupKey, this.integration)
+    // Their resolutions are left to the rate limit, which drops them. A resend bypasses the rate limit.
+    const isResend = !this.mayRetry
+    const isUnsent = (alert: Alert): boolean =>
+      withheld.has(alert.labels.fingerprint) &&
+      (isResend || !isResolvedAt(alert, now)) &&
+      !firingMessage(receiptOf(alert.labels))
+    return { ...this.#notification, alerts: alerts.filter((alert) => !isUnsent(alert)) }
+  }
+
+  #reportUnsentResolutions(): void {
+    const { bus, receiptsOf } = this.#sources
+    const { groupKey, alerts: all, now } = this.#notification
+    const resolved = all.filter((alert) => isResolvedAt(alert, now))
+    if (resolved.length === 0) return
+    const receiptOf = receiptsOf(groupKey, this.integration)
+    const alerts = resolved.filter(({ labels }) => isOpen(receiptOf(labels)))
+    if (alerts.length > 0) bus.emit({ type: 'end not sent', integration: this.integration, groupKey, alerts })
+  }
+}

@@ -1,0 +1,54 @@
+// A single attempt to send a dead letter again. It is neither held nor retried, because a person waits for the result.
+
+import type { AttemptResult } from '../../../integrations/integration.ts'
+import type { IntegrationRef } from '../../../model/integration-name.ts'
+import type { Notification } from '../../../model/notification.ts'
+import { Outgoing, type OutgoingSources } from './outgoing.ts'
+
+/** An earlier notification, and where to send it. */
+export interface Redelivery {
+  readonly integration: IntegrationRef
+  readonly notification: Notification
+  /** See `UpdateContext.owed`. Another member may send some of these alerts while the resend awaits its turn. */
+  readonly owed: () => readonly string[]
+  /** Called before the attempt, if there is one. */
+  readonly onAttempt: () => void
+}
+
+export class Resend extends Outgoing {
+  override readonly mayRetry = false
+  /** Undefined until the attempt has been made. */
+  result: AttemptResult | undefined
+  readonly #redelivery: Redelivery
+  readonly #onSent: () => void
+
+  /** @param onSent called as soon as the integration has accepted the resend */
+  constructor(redelivery: Redelivery, sources: OutgoingSources, onSent: () => void) {
+    super(redelivery.notification, redelivery.integration, sources)
+    this.#redelivery = redelivery
+    this.#onSent = onSent
+    this.followAlerts()
+  }
+
+  /** A resend that has nothing to send changes nothing, and is not reported. */
+  override skip(): boolean {
+    return true
+  }
+
+  override hold(): undefined {
+    return undefined
+  }
+
+  override attempting(): void {
+    this.#redelivery.onAttempt()
+  }
+
+  override attempted(result: AttemptResult): void {
+    this.result = result
+    if (result.sent) this.#onSent()
+  }
+
+  protected override owed(): readonly string[] {
+    return this.#redelivery.owed()
+  }
+}

@@ -89,6 +89,8 @@ export interface Notification {
   readonly origin: Origin
   /** If `receiver` is a fallback: the receiver for which the notification was meant. */
   readonly fallbackFor?: string
+  /** If `receiver` is a fallback: all receivers that have not accepted the notification, beginning with `fallbackFor`. */
+  readonly failed?: readonly string[]
   /** In a digest: the fingerprints of the alerts that its integration has from an earlier message. */
   readonly repeated?: readonly string[]
   readonly repeatInterval: Duration

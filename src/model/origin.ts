@@ -11,8 +11,10 @@ export type Origin =
   | { readonly kind: 'group'; readonly groupKey: string }
   | StepOrigin
   | { readonly kind: 'notice' }
-  /** `of` is the integration whose rate limit has held the alerts. A `digest end` reports ends to one that has accepted the digest. */
-  | { readonly kind: 'digest' | 'digest end'; readonly of: IntegrationRef }
+  /** `of` is the integration whose rate limit has held the alerts. `key` is that of the digest itself, also at a fallback. */
+  | { readonly kind: 'digest'; readonly of: IntegrationRef; readonly key: string }
+  /** Reports resolutions to an integration that has accepted a digest. */
+  | { readonly kind: 'digest end'; readonly of: IntegrationRef }
 
 /** An escalation step of a group. */
 export interface StepOrigin {

@@ -1,6 +1,7 @@
 // Keeps notifications that were not delivered until their integration has learnt what they say, and sends them again on request. Groups go on
 // trying at each flush, as in Alertmanager, but they forget a notification when its alerts resolve.
 
+import { listedIn } from '../../alerting/pipeline/digests/held-alert.ts'
 import type { EventOf } from '../../model/events/event.ts'
 import { isFromOutbox } from '../../model/origin.ts'
 import { minute } from '../../model/time/instant.ts'
@@ -96,14 +97,14 @@ export class DeadLetterStore implements Disposable {
   }
 
   #dropped({ notification, reason }: EventOf<'notice dropped'>): void {
-    const { origin, alerts, now } = notification
+    const { origin, now } = notification
     const error = {
       expired: 'it was not accepted within --data.retention',
       ended: 'its alerts ended while the rate limit held them, and the integration has no send_resolved',
       'unknown receiver': 'the configuration no longer has its integration',
     }[reason]
     if ('of' in origin)
-      this.#keep(newLetter(notification, { integration: origin.of, error, owed: alerts.slice(1), now }))
+      this.#keep(newLetter(notification, { integration: origin.of, error, owed: listedIn(notification), now }))
   }
 
   /** A refused notice is retried by the outbox until nothing of it is left to say. */

@@ -172,7 +172,7 @@ interface StoredOrigin {
 export const letterFormat = { encode: encodeDeadLetter, decode: decodeDeadLetter }
 
 /** Returns the JSON of a dead letter. */
-function encodeDeadLetter({ notification: { origin, ...notification }, ...letter }: DeadLetter): unknown {
+function encodeDeadLetter({ notification: { origin, failed: _, ...notification }, ...letter }: DeadLetter): unknown {
   const stored: StoredOrigin = {
     ...(origin.kind === 'step' && { escalation: origin }),
     ...(isFromOutbox(origin) && { isNotice: true }),
@@ -182,10 +182,10 @@ function encodeDeadLetter({ notification: { origin, ...notification }, ...letter
   return { ...letter, notification: { ...notification, ...stored } }
 }
 
-function decodeOrigin({ escalation, isNotice, digestOf, closesDigest }: StoredOrigin, key: string): Origin {
-  if (digestOf !== undefined) return { kind: closesDigest ? 'digest end' : 'digest', of: digestOf }
+function decodeOrigin({ escalation, isNotice, digestOf, closesDigest }: StoredOrigin, groupKey: string): Origin {
+  if (digestOf !== undefined)
+    return closesDigest ? { kind: 'digest end', of: digestOf } : { kind: 'digest', of: digestOf, key: groupKey }
   if (isNotice) return { kind: 'notice' }
-  const { groupKey } = originOfKey(key)
   return escalation === undefined ? { kind: 'group', groupKey } : { ...escalation, kind: 'step', groupKey }
 }
 
@@ -199,12 +199,14 @@ function decodeDeadLetter(json: unknown): DeadLetter | undefined {
     ...notification.alerts.flatMap(({ startsAt, endsAt }) => [startsAt.at, endsAt.at]),
   ]
   if (!texts.every((text) => typeof text === 'string') || !times.every(isInstant)) return undefined
+  const { groupKey, failed } = originOfKey(notification.groupKey)
   return {
     ...letter,
     owed: Array.isArray(letter.owed) ? letter.owed : [],
     notification: {
       ...notification,
-      origin: decodeOrigin(notification as StoredOrigin, notification.groupKey),
+      origin: decodeOrigin(notification as StoredOrigin, groupKey),
+      ...(failed.length > 0 && { failed }),
       groupLabels: LabelSet.fromRecord(notification.groupLabels),
       routeLabels: LabelSet.fromRecord(notification.routeLabels),
       alerts: notification.alerts.map((alert) => ({

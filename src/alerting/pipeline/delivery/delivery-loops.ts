@@ -8,6 +8,7 @@ import { type Duration, second } from '../../../model/time/instant.ts'
 import { withTimeout } from '../../../platform/event-loop/clock.ts'
 import type { LastNotification } from '../../notification-log/last-notification.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
+import { listedIn } from '../digests/held-alert.ts'
 import { DeliveryLoop, type DeliveryLoopOptions, type LoopActivity } from './delivery-loop.ts'
 import { findUpdate, type NotificationUpdate } from './notification-update.ts'
 import { Outgoing, type OutgoingSources } from './outgoing.ts'
@@ -232,10 +233,10 @@ export class DeliveryLoops {
   }
 
   /** Any notification waits for a resend under its key. A digest also waits for other messages with its alerts, because it may leave these out then. */
-  #rivalOf({ key, integration, notification: { origin, alerts } }: Outgoing): Promise<unknown> | undefined {
+  #rivalOf({ key, integration, notification }: Outgoing): Promise<unknown> | undefined {
     const resend = this.#resends.size > 0 ? this.#resends.get(key) : undefined
-    if (resend !== undefined || origin.kind !== 'digest') return resend
-    const listed = new Set(alerts.slice(1).map(({ labels }) => labels.fingerprint))
+    if (resend !== undefined || notification.origin.kind !== 'digest') return resend
+    const listed = new Set(listedIn(notification).map(({ labels }) => labels.fingerprint))
     return this.#loops
       .values()
       .flatMap((loops) => loops.filter((loop) => isSameIntegration(loop.integration, integration)))

@@ -1,12 +1,11 @@
 // Brings a notification that has waited up to date.
 
-import { type Alert, compareAlerts, isResolvedAt, withAnnotations } from '../../../model/alert.ts'
-import { fallbackAnnotation } from '../../../model/delivery-policy.ts'
-import { escalatedFromAnnotation, escalationAnnotations } from '../../../model/escalation.ts'
-import { isNoticeAlert } from '../../../model/notice.ts'
+import { compareAlerts, isResolvedAt, withAnnotations } from '../../../model/alert.ts'
+import { escalationAnnotations } from '../../../model/escalation.ts'
 import type { Notification } from '../../../model/notification.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import { withListedAlerts } from '../digests/digest-summary.ts'
+import { listedIn, type ReviewedHeldAlert, reviewHeld } from '../digests/held-alert.ts'
 import { annotate } from '../fallbacks/fallback-notification.ts'
 import type { PresentState, ReviewedAlert, Way } from '../present-state.ts'
 
@@ -23,29 +22,21 @@ export function presentNotification(waiting: Notification, present: PresentState
   const { origin, alerts } = waiting
   switch (origin.kind) {
     case 'digest end': {
-      const isFalse = ({ alert, verdict }: ReviewedAlert, index: number): boolean =>
-        verdict === 'suppressed' || isResolvedAt(alert, now) !== isResolvedAt(alerts[index + 1] ?? alert, now)
+      const isOutdated = ({ copy, alert, verdict }: ReviewedHeldAlert): boolean =>
+        verdict === 'suppressed' || isResolvedAt(alert, now) !== isResolvedAt(copy, now)
       // `OpenDigests` makes another one if it is still needed.
-      return reviewHeld(alerts.slice(1), origin.of.receiver, present).some(isFalse)
+      return reviewHeld(listedIn(waiting), origin.of.receiver, present).some(isOutdated)
         ? { ...waiting, alerts: [] }
         : waiting
     }
     case 'digest': {
-      const held = alerts.slice(1)
-      // An alert that fires again is news of its group. So is the end of one at a step, which must not be woken for it.
-      const isInVain = (alert: Alert, copy = alert): boolean =>
-        isResolvedAt(copy, now)
-          ? !isResolvedAt(alert, now)
-          : isResolvedAt(alert, now) && copy.annotations.has(escalatedFromAnnotation)
-      const passing = reviewHeld(held, origin.of.receiver, present).filter(
-        ({ alert, verdict }, index) => verdict === 'passes' && !isInVain(alert, held[index]),
+      // If an alert fires again, its group sends it. If it has resolved on the way to a step, the step is not woken.
+      const isNeedless = ({ copy, alert, escalatedFrom }: ReviewedHeldAlert): boolean =>
+        isResolvedAt(copy, now) ? !isResolvedAt(alert, now) : isResolvedAt(alert, now) && escalatedFrom !== undefined
+      const passing = reviewHeld(listedIn(waiting), origin.of.receiver, present).flatMap((held) =>
+        held.verdict === 'passes' && !isNeedless(held) ? held.alert : [],
       )
-      return annotate(
-        withListedAlerts(
-          { ...waiting, now },
-          passing.map(({ alert }) => alert),
-        ),
-      )
+      return annotate(withListedAlerts({ ...waiting, now }, passing))
     }
     case 'notice':
       return { ...waiting, now, alerts: alerts.filter((alert) => !present.isOutdated(alert)) }
@@ -97,25 +88,4 @@ export function wayOf({ origin, receiver, fallbackFor = receiver }: Notification
     from: origin.kind === 'step' ? origin.from : undefined,
     groupKey: 'groupKey' in origin ? origin.groupKey : undefined,
   }
-}
-
-/**
- * Like `PresentState.review`, for the alerts of a digest, among which there may be notices. They have come by different ways, which their
- * annotations say.
- */
-export function reviewHeld(held: readonly Alert[], receiver: string, present: PresentState): readonly ReviewedAlert[] {
-  const reviewed = present.review(
-    held.filter((alert) => !isNoticeAlert(alert)),
-    ({ annotations }) => ({
-      receiver: annotations.get(fallbackAnnotation) || receiver,
-      from: annotations.get(escalatedFromAnnotation) || undefined,
-      isInDigest: true,
-    }),
-  )
-  let next = 0
-  return held.map((alert) =>
-    isNoticeAlert(alert)
-      ? { alert, verdict: present.isOutdated(alert) ? 'suppressed' : 'passes' }
-      : (reviewed[next++] as ReviewedAlert),
-  )
 }

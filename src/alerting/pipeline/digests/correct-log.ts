@@ -11,7 +11,7 @@ import type { DeliverySources } from '../delivery-sources.ts'
 import type { QueuedEntry } from '../outbox/queued-notices.ts'
 
 /** What a digest has done with an entry of the outbox. */
-export interface Correction {
+export interface Outcome {
   readonly entry: QueuedEntry
   /** From the digest. */
   readonly receipt: Receipt
@@ -19,8 +19,8 @@ export interface Correction {
   readonly status: AlertStatus | 'nothing' | undefined
 }
 
-/** Returns the correction for an entry that leaves the outbox without having been sent. */
-export function unsent(entry: QueuedEntry): Correction {
+/** Returns the outcome of an entry that leaves the outbox without having been sent. */
+export function unsent(entry: QueuedEntry): Outcome {
   return { entry, receipt: { state: 'none' }, status: entry.source?.isNew ? 'nothing' : undefined }
 }
 
@@ -30,12 +30,12 @@ interface Context extends Pick<DeliverySources, 'notificationLog' | 'alerts'> {
 }
 
 /** Resolves when the corrections are on disk. */
-export function correctLog(corrections: readonly Correction[], context: Context): Promise<unknown> {
+export function correctLog(outcomes: readonly Outcome[], context: Context): Promise<unknown> {
   const { integration, notificationLog } = context
-  const byGroup = Map.groupBy(corrections, ({ entry }) => entry.source?.groupKey)
+  const byGroup = Map.groupBy(outcomes, ({ entry }) => entry.source?.groupKey)
   const writes = Array.from(byGroup, ([groupKey, all]) => {
     const last = groupKey === undefined ? undefined : notificationLog.last(groupKey, integration)
-    const own = last === undefined ? [] : all.filter((correction) => isLatestNews(correction, last, context))
+    const own = last === undefined ? [] : all.filter((outcome) => isLatestNews(outcome, last, context))
     if (last === undefined || own[0] === undefined) return undefined
     const changes = last.corrected(
       own.map(({ entry, receipt, status }) => ({
@@ -50,12 +50,12 @@ export function correctLog(corrections: readonly Correction[], context: Context)
   return Promise.all(writes)
 }
 
-/** A later notification of the group has all of its alerts again, unless this digest has been accepted later still. */
-function isLatestNews({ entry, receipt }: Correction, last: LastNotification, { alerts, now }: Context): boolean {
+/** An outcome corrects an entry that was held for this digest or an earlier one. It corrects any other entry only if the digest was sent after it. */
+function isLatestNews({ entry, receipt }: Outcome, last: LastNotification, { alerts, now }: Context): boolean {
   const { hold } = last
   const isLater = receipt.state !== 'none' && (receipt.at ?? 0) > last.at
   if (hold !== undefined) return hold.dueAt <= entry.envelope.dueAt || isLater
-  // Only an alert that still fires is sure to have a group that will record its end.
+  // An alert is added as firing only while it fires. Otherwise, its group may have closed, and nothing would record its resolution.
   const stored = alerts.get(entry.alert.labels.fingerprint)
   return isLater && isOpen(receipt) && stored !== undefined && !isResolvedAt(stored, now)
 }

@@ -2,22 +2,21 @@
 // incident by the key of the message that has opened it. A fallback is also sent each of the ends, since the group's message would be about another incident.
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
-import { fallbackAnnotation } from '../../../model/delivery-policy.ts'
-import { escalatedFromAnnotation } from '../../../model/escalation.ts'
 import type { EventOf } from '../../../model/events/event.ts'
 import { isNoticeAlert } from '../../../model/notice.ts'
 import type { Notification } from '../../../model/notification.ts'
+import { originOfKey } from '../../../model/origin.ts'
 import { type Instant, minute } from '../../../model/time/instant.ts'
 import { timestampOf } from '../../../model/time/timestamp.ts'
 import { every, type Timer } from '../../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
 import type { DeliveryLoops } from '../delivery/delivery-loops.ts'
-import { reviewHeld } from '../delivery/present-notification.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
 import { annotate } from '../fallbacks/fallback-notification.ts'
 import { noticeNotification, type OutboxEntry, outboxFormat, retryInterval } from '../outbox/outbox-entry.ts'
 import { closingSummary, withListedAlerts } from './digest-summary.ts'
+import { decodeHeld, reviewHeld } from './held-alert.ts'
 
 export interface OpenDigestsOptions extends DeliverySources {
   readonly loops: Pick<DeliveryLoops, 'notify' | 'release' | 'sendsResolved'>
@@ -29,6 +28,8 @@ interface OpenDigest extends OutboxEntry {
   readonly firing: readonly string[]
   /** These alerts themselves, if the integration is a fallback. No group would send it their ends. */
   readonly unclosed: readonly Alert[]
+  /** See `Notification.failed`. It is not stored, because the key has it. */
+  readonly failed: readonly string[]
 }
 
 /** Has no timer while no digest is open. */
@@ -65,7 +66,7 @@ export class OpenDigests {
   }
 
   #sent({
-    notification: { groupKey, origin, fallbackFor, now },
+    notification: { groupKey, origin, fallbackFor, failed = [], now },
     integration,
     alerts,
   }: EventOf<'notification sent'>): void {
@@ -82,6 +83,7 @@ export class OpenDigests {
     const digest = {
       envelope: { groupKey, receiver: integration.receiver, dueAt: now, digestOf: integration },
       alert: closingSummary(summary, firing),
+      failed,
       unclosed: fallbackFor === undefined ? [] : firing,
       firing: firing.map(({ labels }) => labels.fingerprint),
     }
@@ -121,13 +123,14 @@ export class OpenDigests {
     const { clock, loops, present } = this.#options
     await present.prepare(this.#owedAlerts(key))
     const now = clock.now()
-    const { envelope, alert } = this.#open.get(key) ?? {}
+    const { envelope, alert, failed = [] } = this.#open.get(key) ?? {}
     const handle = this.#closing.get(key) ?? { retryAt: now }
     const of = envelope?.digestOf
     if (!alert || !of || !this.#isRunning || handle.retryAt > now || !loops.sendsResolved(of)) return
     // An alert that is no longer due at its step stays in the message, or its end would be no news later.
-    const passing = reviewHeld(this.#owedAlerts(key), of.receiver, present).flatMap(({ alert, verdict }) =>
-      verdict === 'passes' || (verdict === 'rerouted' && alert.annotations.has(escalatedFromAnnotation)) ? alert : [],
+    const passing = reviewHeld(this.#owedAlerts(key), of.receiver, present).flatMap(
+      ({ alert, verdict, escalatedFrom }) =>
+        verdict === 'passes' || (verdict === 'rerouted' && escalatedFrom !== undefined) ? alert : [],
     )
     const { ends = [], firing = [] } = Object.groupBy(passing, (each) => (isResolvedAt(each, now) ? 'ends' : 'firing'))
     // Without a firing alert, the message would close the incident.
@@ -135,11 +138,11 @@ export class OpenDigests {
     handle.retryAt = now + retryInterval
     this.#closing.set(key, handle)
     const summary = { ...alert, endsAt: timestampOf(now) }
-    const fallbackFor = alert.annotations.get(fallbackAnnotation)
+    const { fallbackFor } = decodeHeld(alert)
     const closing: Notification = {
       ...noticeNotification(envelope, summary, { now, flush: 1 }),
       origin: { kind: 'digest end', of },
-      ...(fallbackFor !== '' && { fallbackFor }),
+      ...(fallbackFor !== undefined && { fallbackFor, failed }),
     }
     const notification = isClosed
       ? { ...closing, alerts: [summary, ...ends] }
@@ -173,5 +176,7 @@ function encode({ envelope, alert, firing, unclosed }: OpenDigest): unknown {
 function decode(json: unknown): OpenDigest | undefined {
   const { alerts, firing } = json as Record<string, unknown[]> // For another form, this function throws, and the record is ignored.
   const [summary, ...others] = (alerts ?? []).flatMap((each) => outboxFormat.decode(each) ?? [])
-  return summary && firing && { ...summary, firing: firing.map(String), unclosed: others.map(({ alert }) => alert) }
+  if (!summary || !firing) return undefined
+  const { failed } = originOfKey(summary.envelope.groupKey)
+  return { ...summary, failed, firing: firing.map(String), unclosed: others.map(({ alert }) => alert) }
 }

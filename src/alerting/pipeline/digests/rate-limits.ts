@@ -1,28 +1,24 @@
 // Limits how many notifications an integration sends in a fixed window. The alerts of further notifications go into a digest, which the outbox
-// sends at the end of the window. Windows begin at multiples of their length, so the members of a cluster agree on them.
+// sends at the end of the window. admission.ts has the rule; this file keeps the counts.
 
 import { hash } from 'node:crypto'
-import { type Alert, isResolvedAt } from '../../../model/alert.ts'
+import type { Alert } from '../../../model/alert.ts'
 import type { DeliveryPolicy, DeliveryState, RateLimit } from '../../../model/delivery-policy.ts'
 import type { EventOf } from '../../../model/events/event.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
 import { noticeLabel } from '../../../model/notice.ts'
-import type { DeliveryData, Notification, NotificationReason } from '../../../model/notification.ts'
+import type { DeliveryData, Notification } from '../../../model/notification.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
 import { withHold } from '../../notification-log/last-notification.ts'
 import type { NotificationUpdate } from '../delivery/notification-update.ts'
-import {
-  awaitsFirstAttempt,
-  firingMessage,
-  type Receipt,
-  type Receipts,
-  type ReceiptsOptions,
-} from '../delivery/receipts.ts'
+import { firingMessage, type Receipts, type ReceiptsOptions } from '../delivery/receipts.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
 import { digestEnvelope, type Envelope } from '../outbox/outbox-entry.ts'
 import type { QueuedEntry, QueuedNotices } from '../outbox/queued-notices.ts'
+import { admissionOf, windowEnd } from './admission.ts'
+import { afterSending } from './withdrawal.ts'
 
 export interface RateLimitsOptions
   extends Pick<DeliverySources, 'clock' | 'bus' | 'records' | 'notificationLog'>,
@@ -34,12 +30,13 @@ export interface RateLimitsOptions
 /** A notification that counts towards the limit of a window. The group key of a window's digest identifies the window. */
 type CountedNotification = Pick<Envelope, 'groupKey' | 'dueAt'>
 
-/** What may wait for a digest although an escalation step is due before it. It pages the step for nothing that the receiver lacks. */
-const patientReasons: readonly NotificationReason[] = [
-  'repeat interval elapsed',
-  'some alerts resolved',
-  'all alerts resolved',
-]
+/** Where a notification goes: into the count of a window, or into a digest. */
+interface Place {
+  /** The same for all attempts of the notification in this window, whichever member makes them. */
+  readonly key: string
+  readonly counted: CountedNotification
+  readonly digest: Envelope | undefined
+}
 
 /** The rate limits of all receivers. */
 export class RateLimits {
@@ -66,12 +63,12 @@ export class RateLimits {
   /** Returns the end of the receiver's window that contains this time. Undefined if it has no rate limit. */
   windowEnd(receiver: string, at: Instant): Instant | undefined {
     const limit = this.#limits.get(receiver)
-    return limit && windowEnd(limit, at)
+    return limit && windowEnd(limit.per, at)
   }
 
   /** If an update would be held at this time, because its window is used up already, returns the digest into which it would go. */
   digestFor(update: NotificationUpdate, notification: Notification, integration: IntegrationRef): Envelope | undefined {
-    return this.#windowOf(update, notification, integration)?.digest
+    return this.#placeFor(update, notification, integration)?.digest
   }
 
   /** See `HoldUpdate`. */
@@ -82,9 +79,9 @@ export class RateLimits {
   ): Promise<DeliveryData | undefined> | undefined {
     if (!this.#limits.has(integration.receiver)) return undefined
     const { clock, bus, queue, receipts, notificationLog } = this.#options
-    const window = this.#windowOf(update, { ...notification, now: clock.now() }, integration)
-    if (window === undefined) return undefined
-    const { digest: envelope, key, counted } = window
+    const place = this.#placeFor(update, { ...notification, now: clock.now() }, integration)
+    if (place === undefined) return undefined
+    const { digest: envelope, key, counted } = place
     if (envelope === undefined) return void this.#counted.set(key, counted, { expiresAt: counted.dueAt })
     const { dueAt } = envelope
     const { alerts, reason, previous, hasIncident } = update
@@ -98,7 +95,7 @@ export class RateLimits {
         ? { envelope, alert: withNoticeLabel(alert, notification) }
         : { envelope, alert, source: { groupKey, isNew: earlier[index] === undefined && !last?.hasOverlooked(alert) } },
     )
-    // An entry has room for one time, and the alerts may have come in different messages.
+    // The notification log stores one time. If the alerts were sent at different times, it stores none.
     const [sentAt, ...others] = new Set(earlier.flatMap((message) => (message ? [message.at] : [])))
     const hold = { dueAt, hasIncident, sentAt: others.length === 0 ? sentAt : undefined }
     return queue.add(entries).then((isWritten) => (isWritten ? withHold(previous, hold) : undefined))
@@ -113,64 +110,46 @@ export class RateLimits {
     return { alerts: Math.max(...counts), dueAt: Math.min(...digests.map(this.#options.dueAtOf)) }
   }
 
-  /** Returns the window in which an update still has to find a place. `key` is the same for all attempts in that window, whichever member makes them. */
-  #windowOf(
-    { alerts, reason, hasIncident, lastNotified }: NotificationUpdate,
-    { groupKey, origin, now, nextStep, renotify }: Notification,
-    integration: IntegrationRef,
-  ) {
+  /** Returns undefined if the update needs no place. */
+  #placeFor(update: NotificationUpdate, notification: Notification, integration: IntegrationRef): Place | undefined {
     const limit = this.#limits.get(integration.receiver)
-    if (limit === undefined || alerts.length === 0 || 'of' in origin) return undefined
-    // A pager closes an incident only for a notification with the key of the group that has opened it.
-    if (hasIncident && reason === 'all alerts resolved') return undefined
-    const { groupKey: name, dueAt: end } = digestEnvelope(integration, windowEnd(limit, now))
-    const key = hash('sha256', `${name}${groupKey} ${lastNotified}`, 'base64url')
-    // The receiver gets at least half of the time until the next step to answer.
-    const dueAt = nextStep ? Math.min(end, windowEnd({ per: Math.ceil(nextStep.after / 2) }, now)) : end
-    const receipts = (): readonly Receipt[] =>
-      alerts.map(({ labels }) => labels).map(this.#options.receipts.of(groupKey, integration))
-    const mayWait = (): boolean =>
-      patientReasons.includes(reason) && !receipts().some((receipt) => awaitsFirstAttempt(receipt))
-    const followsAcknowledgement =
-      renotify?.reason === 'acknowledgement ended' && (reason === renotify.reason || renotify.at > (lastNotified ?? 0))
-    const isUrgent = nextStep && (followsAcknowledgement || (dueAt >= nextStep.at && !mayWait()))
-    // The digest drops the ends of what a step has never got.
-    const isInVain = origin.kind === 'step' && reason === 'all alerts resolved' && !receipts().some(firingMessage)
-    if (!isInVain && this.#counted.get(key) !== undefined) return undefined
-    const isHeld = isInVain || (!isUrgent && (this.#windows.get(name)?.count ?? 0) >= limit.notifications)
-    return {
-      key,
-      counted: { groupKey: name, dueAt: end },
-      digest: isHeld ? this.#unsentDigest(integration, dueAt) : undefined,
-    }
+    if (limit === undefined) return undefined
+    const { groupKey, now } = notification
+    const { groupKey: name, dueAt: end } = digestEnvelope(integration, windowEnd(limit.per, now))
+    const key = hash('sha256', `${name}${groupKey} ${update.lastNotified}`, 'base64url')
+    const admission = admissionOf(update, notification, {
+      per: limit.per,
+      isFull: (this.#windows.get(name)?.count ?? 0) >= limit.notifications,
+      hasPlace: this.#counted.get(key) !== undefined,
+      receipts: () => update.alerts.map(({ labels }) => labels).map(this.#options.receipts.of(groupKey, integration)),
+    })
+    if (admission.kind === 'free') return undefined
+    const digest = admission.kind === 'held' ? this.#unsentDigest(integration, admission.dueAt) : undefined
+    return { key, counted: { groupKey: name, dueAt: end }, digest }
   }
 
-  /** A reload that shortens the windows has a digest sent before the time in its key. */
+  /** Returns a digest that has not been sent yet. One may be sent before the time in its key, if a reload has shortened the window. */
   #unsentDigest(integration: IntegrationRef, dueAt: Instant): Envelope {
     const envelope = digestEnvelope(integration, dueAt)
     const isSent = this.#options.notificationLog.last(envelope.groupKey, integration) !== undefined
     return isSent ? this.#unsentDigest(integration, dueAt + 1) : envelope
   }
 
-  /** What an integration has accepted need not be in its digests. A group's own message is newer than anything that it has had held. */
+  /** Takes what an integration has just accepted out of its other digests. */
   #withdraw({ integration, notification: { groupKey, origin }, alerts }: EventOf<'notification sent'>): void {
     const { queue, clock } = this.#options
     for (const { envelope, entries } of queue.digestsOf(integration)) {
       if (envelope.groupKey === groupKey) continue
-      const [said, owed]: [QueuedEntry[], QueuedEntry[]] = [[], []]
+      const [needless, changed]: [QueuedEntry[], QueuedEntry[]] = [[], []]
       for (const alert of alerts) {
         for (const entry of entries.get(alert.labels.fingerprint) ?? []) {
-          const { source } = entry
-          const isDigest = origin.kind === 'digest'
-          if (isDigest ? isCoveredBy(entry.alert, alert, clock.now()) : (source?.groupKey ?? groupKey) === groupKey)
-            said.push(entry)
-          // This digest has changed what the integration had when the other state was held.
-          else if (isDigest && source && source.isNew !== isResolvedAt(alert, clock.now()))
-            owed.push({ ...entry, source: { ...source, isNew: !source.isNew } })
+          const next = afterSending(entry, { groupKey, origin, alert }, clock.now())
+          if (next === undefined) needless.push(entry)
+          else if (next !== entry) changed.push(next)
         }
       }
-      void queue.remove(said)
-      void queue.add(owed)
+      void queue.remove(needless)
+      void queue.add(changed)
     }
   }
 
@@ -184,17 +163,6 @@ export class RateLimits {
     for (const [key, { end }] of this.#windows) if (end <= now) this.#windows.delete(key)
     this.#windows.set(groupKey, { end: dueAt, count: 1 })
   }
-}
-
-/** Whether a held copy adds nothing to the one that was sent: it has the same state, or an earlier one. */
-function isCoveredBy(held: Alert, sent: Alert, now: Instant): boolean {
-  // In both copies, only a resolved alert has an end.
-  if (isResolvedAt(sent, now)) return isResolvedAt(held, now) || held.updatedAt.at < sent.endsAt.at
-  return !isResolvedAt(held, now) || held.updatedAt.at < sent.updatedAt.at
-}
-
-function windowEnd({ per }: Pick<RateLimit, 'per'>, at: Instant): Instant {
-  return (Math.floor(at / per) + 1) * per
 }
 
 function withNoticeLabel(alert: Alert, { groupKey }: Notification): Alert {

@@ -3,7 +3,6 @@
 
 import type { DeliveryPolicy, Fallback } from '../../../model/delivery-policy.ts'
 import type { Notification } from '../../../model/notification.ts'
-import { originOfKey } from '../../../model/origin.ts'
 import { LastNotification } from '../../notification-log/last-notification.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
 import type { QueuedNotices } from '../outbox/queued-notices.ts'
@@ -46,15 +45,16 @@ export class FallbackChains {
   *open(): Generator<FallbackPair> {
     const { notificationLog, queue } = this.#sources
     for (const entry of notificationLog.entries()) {
+      const last = new LastNotification(entry)
       // A digest that waits may still call an alert firing.
-      if (new LastNotification(entry).has('firing') || queue.digestsOf({ receiver: entry.receiver }).length > 0)
-        yield* pairsLeadingTo(entry)
+      if (last.has('firing') || queue.digestsOf({ receiver: entry.receiver }).length > 0)
+        yield* pairsLeadingTo({ receiver: entry.receiver, failed: last.origin.failed })
     }
   }
 
   /** Former fallbacks may form a cycle with present ones, so those through which the notification has come are left out. */
-  formerOf({ receiver, groupKey }: Notification): readonly string[] {
-    return this.#former.get(receiver)?.filter((name) => !originOfKey(groupKey).failed.includes(name)) ?? []
+  formerOf({ receiver, failed }: Notification): readonly string[] {
+    return this.#former.get(receiver)?.filter((name) => !failed?.includes(name)) ?? []
   }
 
   /** Returns the fallback of a notification's receiver, followed by its former ones. */
@@ -75,8 +75,7 @@ export class FallbackChains {
 /** Returns the whole way by which a notification has come to a fallback. Its end takes the same way, also through fallbacks that have failed. */
 function pairsLeadingTo({
   receiver: last,
-  groupKey,
-}: Pick<Notification, 'receiver' | 'groupKey'>): readonly FallbackPair[] {
-  const { failed } = originOfKey(groupKey)
+  failed = [],
+}: Pick<Notification, 'receiver' | 'failed'>): readonly FallbackPair[] {
   return failed.map((receiver, index) => ({ receiver, fallback: failed[index + 1] ?? last }))
 }

@@ -2,13 +2,13 @@
 // have reached the fallback by itself.
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
-import { escalatedFromAnnotation } from '../../../model/escalation.ts'
 import type { Notification } from '../../../model/notification.ts'
-import { fallbackKey, originOfKey } from '../../../model/origin.ts'
+import { fallbackKey } from '../../../model/origin.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { DeliveryLoops, Recipient } from '../delivery/delivery-loops.ts'
 import { isOpen, type Receipt, type Receipts } from '../delivery/receipts.ts'
 import { withListedAlerts } from '../digests/digest-summary.ts'
+import { decodeHeld, listedIn } from '../digests/held-alert.ts'
 import { digestEnvelope } from '../outbox/outbox-entry.ts'
 import type { QueuedNotice, QueuedNotices } from '../outbox/queued-notices.ts'
 import { redirect } from './fallback-notification.ts'
@@ -25,7 +25,7 @@ interface Sources {
 export function withoutKnownAlerts(digest: Notification, fallback: string, sources: Sources): Notification {
   const { queue, loops, receipts, isUndelivered } = sources
   const { origin, now } = digest
-  const own = origin.kind === 'digest' ? queue.get(originOfKey(digest.groupKey).groupKey) : undefined
+  const own = origin.kind === 'digest' ? queue.get(origin.key) : undefined
   if (origin.kind !== 'digest' || own === undefined) return digest
   const { groupKey, receiver, dueAt } = own.envelope
   const { hasMessage, hasAlert } = readFallback(redirect(digest, fallback), sources)
@@ -43,12 +43,12 @@ export function withoutKnownAlerts(digest: Notification, fallback: string, sourc
   const digestKeys = [groupKey, ...ofWindow, ...siblings.map(({ envelope }) => envelope.groupKey)]
   const isKnown = (alert: Alert): boolean =>
     // If the fallback of a step has the alert at all, it gets the end in the way in which it got the alert.
-    (isResolvedAt(alert, now) && alert.annotations.has(escalatedFromAnnotation)) ||
+    (isResolvedAt(alert, now) && decodeHeld(alert).escalatedFrom !== undefined) ||
     // The end of an episode belongs to the first digest that had it, whose entry in the notification log may no longer list it.
     (isResolvedAt(alert, now) && passedOn.some((other) => heldStart(alert, other) === heldStart(alert, own))) ||
     coming.some(({ entries }) => entries.has(alert.labels.fingerprint)) ||
     [...groupsOf(alert, own), ...digestKeys].some((key) => hasAlert(key, alert))
-  const listed = digest.alerts.slice(1)
+  const listed = listedIn(digest)
   const unknown = listed.filter((alert) => !isKnown(alert))
   if (!hasMessage(groupKey)) return withListedAlerts(digest, unknown)
 
@@ -69,9 +69,9 @@ export function withoutKnownAlerts(digest: Notification, fallback: string, sourc
 /** Whether this is a digest for a fallback that has got all of its alerts from their groups while it waited. */
 export function isNeedlessDigest(waiting: Notification, sources: Omit<Sources, 'isUndelivered'>): boolean {
   if (waiting.origin.kind !== 'digest' || waiting.fallbackFor === undefined) return false
-  const digest = sources.queue.get(originOfKey(waiting.groupKey).groupKey)
+  const digest = sources.queue.get(waiting.origin.key)
   const { hasAlert } = readFallback(waiting, sources)
-  return waiting.alerts.slice(1).every((alert) => groupsOf(alert, digest).some((key) => hasAlert(key, alert)))
+  return listedIn(waiting).every((alert) => groupsOf(alert, digest).some((key) => hasAlert(key, alert)))
 }
 
 function groupsOf({ labels }: Alert, digest: QueuedNotice | undefined): readonly string[] {
@@ -94,7 +94,7 @@ function readFallback(
   redirected: Notification,
   { loops, receipts }: Pick<Sources, 'loops' | 'receipts'>,
 ): FallbackState {
-  const { failed } = originOfKey(redirected.groupKey)
+  const { failed = [] } = redirected
   const known = new Map<string, readonly Recipient[]>()
   const targetsOf = (key: string) => {
     const groupKey = failed.reduce((before, receiver) => fallbackKey({ groupKey: before, receiver }), key)

@@ -7,11 +7,17 @@ import { fallbackKey } from '../../../model/origin.ts'
 
 /** Addresses a notification to a fallback. The alerts stay the same objects. */
 export function redirect(notification: Notification, receiver: string): Notification {
-  const { fallbackFor = notification.receiver } = notification
-  return { ...notification, groupKey: fallbackKey(notification), receiver, fallbackFor }
+  const { fallbackFor = notification.receiver, failed = [] } = notification
+  return {
+    ...notification,
+    groupKey: fallbackKey(notification),
+    receiver,
+    fallbackFor,
+    failed: [...failed, notification.receiver],
+  }
 }
 
-/** Adds to each alert of a redirected notification for whom its receiver stands in. An alert of a digest may say that already. */
+/** Annotates each alert of a redirected notification with the receiver for which it was meant, unless an earlier fallback has done so. */
 export function annotate(notification: Notification): Notification {
   const { alerts, fallbackFor } = notification
   if (fallbackFor === undefined) return notification

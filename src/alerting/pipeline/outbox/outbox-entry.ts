@@ -87,7 +87,7 @@ export function noticeNotification(
     untilNextFlush: retryInterval,
     flush,
     alerts: [alert],
-    origin: digestOf ? { kind: 'digest', of: digestOf } : { kind: 'notice' },
+    origin: digestOf ? { kind: 'digest', of: digestOf, key: groupKey } : { kind: 'notice' },
   }
 }
 

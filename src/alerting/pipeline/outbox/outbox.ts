@@ -13,6 +13,7 @@ import type { DeliverySources } from '../delivery-sources.ts'
 import { correctLog, unsent } from '../digests/correct-log.ts'
 import { type DigestReview, reviewDigest } from '../digests/digest-review.ts'
 import { withListedAlerts } from '../digests/digest-summary.ts'
+import { listedIn } from '../digests/held-alert.ts'
 import type { Fallbacks } from '../fallbacks/fallbacks.ts'
 import { digestEnvelope, digestNotification, noticeEntry, noticeNotification, retryInterval } from './outbox-entry.ts'
 import type { QueuedEntry, QueuedNotice, QueuedNotices } from './queued-notices.ts'
@@ -133,7 +134,8 @@ export class Outbox {
     if (schedule.unknownSince !== undefined && now < schedule.unknownSince + retryInterval) return
     const entries = [...notice.entries.values()].flat()
     bus.assert(entries.length > 0, 'the outbox flushes only notices that have entries')
-    const { listed, finished, late, lost, corrected } = this.#review(notice.envelope, entries, now)
+    const { listed, finished, late, lost, outcomes } = this.#review(notice.envelope, entries, now)
+    const corrected = digestOf && correctLog(outcomes, { ...this.#options, integration: digestOf, now })
     const circumstances = { now, externalURL: this.#options.externalURL(), flush: schedule.flushes + 1 }
     const [first] = listed
     if (first === undefined || finished.length > 0) {
@@ -171,11 +173,12 @@ export class Outbox {
         groupKey,
         integration: digestOf,
         sendResolved: loops.sendsResolved(digestOf),
+        hasNext: this.#options.windowEnd(digestOf.receiver, now) !== undefined,
         now,
       })
     const alerts = all.map(({ alert }) => alert)
     const isOutdated = alerts.some(present.isOutdated)
-    return { listed: isOutdated ? [] : alerts, finished: isOutdated ? all : [], late: [], lost: [] }
+    return { listed: isOutdated ? [] : alerts, finished: isOutdated ? all : [], late: [], lost: [], outcomes: [] }
   }
 
   async #postpone(entries: DigestReview['late'], integration: IntegrationRef): Promise<void> {
@@ -187,12 +190,16 @@ export class Outbox {
   /** @param digest has the alerts that have ended before an integration without `send_resolved` got them */
   #reportLost(digest: Notification, integration: IntegrationRef): void {
     const standIns = this.#options.fallbacks.standInsFor(digest)
-    const lost = digest.alerts
-      .slice(1)
-      .filter(({ labels }) => standIns.every(({ receiptOf }) => receiptOf(labels).state === 'none'))
+    const lost = listedIn(digest).filter(({ labels }) =>
+      standIns.every(({ receiptOf }) => receiptOf(labels).state === 'none'),
+    )
     // All of them have one key, so that they add to one dead letter.
     const { groupKey } = digestEnvelope(integration, 0)
-    if (lost.length > 0) this.#abandon(withListedAlerts({ ...digest, groupKey }, lost), 'ended')
+    if (lost.length > 0)
+      this.#abandon(
+        withListedAlerts({ ...digest, groupKey, origin: { kind: 'digest', of: integration, key: groupKey } }, lost),
+        'ended',
+      )
   }
 
   #abandon(notification: Notification, reason: EventOf<'notice dropped'>['reason']): void {

@@ -9,23 +9,16 @@ import type { Instant } from '../../model/time/instant.ts'
 import { type Group, groupKeyFor, snapshotOf } from '../dispatch/group.ts'
 import { type EscalationRecords, recordId } from './escalation-records.ts'
 import type { EscalationSources } from './escalation-sources.ts'
-import {
-  type Answer,
-  advance,
-  answerOf,
-  carriedOver,
-  hasBegunAgain,
-  outlastsDip,
-  type Progress,
-  renotifyOfNew,
-} from './progress.ts'
+import { brokenInvariant, type ObservedAlert, planReview, type ReviewPlan } from './plan-review.ts'
+import { answerOf, carriedOver, hasBegunAgain, outlastsDip, type Progress, renotifyOfNew } from './progress.ts'
 import type { Step, StepRequest } from './steps.ts'
-import { advanceGroup, type GroupWait, noWait, paused, runningSince, type Wait } from './wait.ts'
+import { type GroupWait, noWait, paused, runningSince, type Wait } from './wait.ts'
 
 /** How many alerts are observed without a look at the time budget. */
 const sliceSize = 100
 
-export interface WaitSources extends Pick<EscalationSources, 'current' | 'acknowledgements' | 'clock' | 'startAt'> {
+export interface WaitSources
+  extends Pick<EscalationSources, 'current' | 'acknowledgements' | 'clock' | 'startAt' | 'bus'> {
   readonly records: EscalationRecords
 }
 
@@ -100,52 +93,40 @@ export class GroupWaits {
 
   /** Brings all waits up to date, and yields in between. @param flushed the group's own notification, if it is being flushed */
   *observe(now: Instant, flushed: Notification | undefined): Generator<void, Findings, void> {
-    const { groupInterval: maxGap } = this.#group.route
-    const { hasTwin } = this
+    const { acknowledgements, bus } = this.#sources
+    const context = { now, maxGap: this.#group.route.groupInterval, hasTwin: this.hasTwin }
     const unanswered = new Map<Fingerprint, Alert>()
     const inhibited = new Set<Fingerprint>()
-    let [hasNewAnswer, hasNewWait, hasEndedInhibition, gapFrom] = [false, false, false, 0]
-    let [longest, changesAt] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]
+    let [hasNewWait, hasEndedInhibition, changesAt] = [false, false, Number.POSITIVE_INFINITY]
     this.#wait = this.#wait === undefined ? this.#takeOverWait() : this.wait
-    for (const slice of this.#slices(now)) {
-      for (const { alert, isSuppressed, answer } of slice) {
+    const all = [...this.#group.alerts]
+    let plan: ReviewPlan | undefined
+    for (let from = 0; plan === undefined || from < all.length; from += sliceSize) {
+      if (from > 0) yield
+      plan = planReview(this.wait, this.#observeSlice(all.slice(from, from + sliceSize), now, flushed), context, plan)
+      const broken = brokenInvariant(plan)
+      if (broken !== undefined) bus.assert(false, broken)
+      for (const { alert, known, progress, isSuppressed, isInhibited, isUnanswered } of plan.alerts) {
         const { fingerprint } = alert.labels
-        const known = this.progressOf(alert)
-        // Even if another member has seen the answer end first, the steps of this one have to wait for the first line.
+        // This member's own progress says whether the wait is new here, even if another member has seen the answer end first.
         const before = this.#progress.get(fingerprint) ?? known
-        const flushedAt = this.#group.isUnprocessed(fingerprint) ? undefined : flushed?.now
-        const isInhibited = () => this.#sources.current().inhibitor.findInhibition(alert.labels, now) !== undefined
-        const progress = advance(known, { alert, isSuppressed, isInhibited, answer, flushedAt, hasTwin, now, maxGap })
         this.#setProgress(fingerprint, progress, known)
-        const wasWaiting = this.#unanswered.has(fingerprint) || known?.since !== undefined
-        if (isResolvedAt(alert, now)) {
-          if (wasWaiting) gapFrom = Math.max(gapFrom, alert.endsAt.at, alert.updatedAt.at)
-          continue
-        }
-        if (wasWaiting) gapFrom = now
-        hasNewAnswer ||= wasWaiting && answer !== undefined
-        changesAt = Math.min(
-          changesAt,
-          alert.endsAt.at,
-          this.#sources.acknowledgements.endOf(fingerprint, now) ?? changesAt,
-        )
-        if (progress && progress.answer === undefined && isSuppressed && isInhibited()) inhibited.add(fingerprint)
-        if (isSuppressed || answer !== undefined) continue
+        if (isResolvedAt(alert, now)) continue
+        changesAt = Math.min(changesAt, alert.endsAt.at, acknowledgements.endOf(fingerprint, now) ?? changesAt)
+        if (progress && progress.answer === undefined && isSuppressed && isInhibited?.()) inhibited.add(fingerprint)
+        if (!isUnanswered) continue
         unanswered.set(fingerprint, alert)
         const isNewWait = before?.answer !== undefined || hasBegunAgain(before, progress)
         if (this.#inhibited.has(fingerprint)) hasEndedInhibition ||= isNewWait
         else hasNewWait ||= isNewWait
-        longest = Math.min(longest, progress?.since ?? longest)
       }
-      yield
     }
     this.#unanswered = unanswered
     this.#inhibited = inhibited
     // A reload may have taken alerts away.
     for (const fingerprint of this.#progress.keys())
       if (!this.#group.has(fingerprint)) this.#progress.delete(fingerprint)
-    const gap = unanswered.size > 0 ? undefined : gapFrom || now
-    this.#setWait(advanceGroup(this.wait, { now, maxGap, hasNewAnswer, longest, gapFrom: gap }))
+    this.#setWait(plan.wait)
     return { hasNewWait, hasEndedInhibition, changesAt }
   }
 
@@ -211,22 +192,26 @@ export class GroupWaits {
     return wait
   }
 
-  *#slices(now: Instant): Generator<readonly { alert: Alert; isSuppressed: boolean; answer: Answer | undefined }[]> {
+  #observeSlice(alerts: readonly Alert[], now: Instant, flushed: Notification | undefined): readonly ObservedAlert[] {
     const { current, acknowledgements } = this.#sources
     const { key, labels, route } = this.#group
-    const all = [...this.#group.alerts]
-    for (let from = 0; from < all.length; from += sliceSize) {
-      const alerts = all.slice(from, from + sliceSize)
-      const slice = { ...snapshotOf({ route, key, labels, alerts: [] }, now), alerts }
-      const { pipeline } = current()
-      const passing = new Set(pipeline.unsuppressed(slice))
-      const silenced = pipeline.silenced({ ...slice, alerts: alerts.filter((alert) => !passing.has(alert)) })
-      yield alerts.map((alert) => {
-        const { fingerprint } = alert.labels
-        const answer = answerOf(acknowledgements.find(fingerprint), silenced.has(fingerprint))
-        return { alert, isSuppressed: !passing.has(alert), answer }
-      })
-    }
+    const slice = { ...snapshotOf({ route, key, labels, alerts: [] }, now), alerts }
+    const { pipeline, inhibitor } = current()
+    const passing = new Set(pipeline.unsuppressed(slice))
+    const silenced = pipeline.silenced({ ...slice, alerts: alerts.filter((alert) => !passing.has(alert)) })
+    return alerts.map((alert) => {
+      const { fingerprint } = alert.labels
+      const known = this.progressOf(alert)
+      return {
+        alert,
+        known,
+        wasWaiting: this.#unanswered.has(fingerprint) || known?.since !== undefined,
+        isSuppressed: !passing.has(alert),
+        isInhibited: () => inhibitor.findInhibition(alert.labels, now) !== undefined,
+        answer: answerOf(acknowledgements.find(fingerprint), silenced.has(fingerprint)),
+        flushedAt: this.#group.isUnprocessed(fingerprint) ? undefined : flushed?.now,
+      }
+    })
   }
 
   /** A record of an earlier episode counts only if it says when that has ended, and if the next review finds the gap short. */

@@ -4,8 +4,9 @@ import type { Alert } from '../../model/alert.ts'
 import type { Notification, Renotification } from '../../model/notification.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { GroupWaits } from './group-waits.ts'
-import { type Answer, advance, hasBegunAgain, type Progress } from './progress.ts'
-import { advanceGroup, type GroupWait, resumedSince, runningSince } from './wait.ts'
+import { planReview } from './plan-review.ts'
+import { type Answer, hasBegunAgain, type Progress } from './progress.ts'
+import { type GroupWait, resumedSince } from './wait.ts'
 
 /** What holds for the alerts from some time on. */
 export interface Outlook {
@@ -68,21 +69,22 @@ export class PlayedWaits {
 
   #observe(now: Instant): NewWait['reasons'] {
     const { outlookAt, maxGap, waits } = this.#options
-    const { hasTwin } = waits
     const { passing, answerTo, changesAt } = outlookAt(now)
-    const reasons: NewWait['reasons'] = []
-    let gapFrom: Instant | undefined = now
-    let longest = Number.POSITIVE_INFINITY
-    for (const [alert, known] of this.#progress) {
-      const [isSuppressed, answer] = [!passing.has(alert), answerTo(alert)]
-      const progress = advance(known, { alert, isSuppressed, answer, flushedAt: undefined, hasTwin, now, maxGap })
-      this.#progress.set(alert, progress)
-      if (hasBegunAgain(known, progress)) reasons.push(progress?.renotify)
-      if (!isSuppressed && answer === undefined) gapFrom = undefined
-      longest = Math.min(longest, runningSince(progress) ?? longest)
-    }
-    this.#wait = advanceGroup(this.#wait, { now, maxGap, hasNewAnswer: false, gapFrom, longest })
+    // No one answers in a forecast, so it does not matter which alerts were waiting.
+    const observed = Array.from(this.#progress, ([alert, known]) => ({
+      alert,
+      known,
+      wasWaiting: false,
+      isSuppressed: !passing.has(alert),
+      answer: answerTo(alert),
+      flushedAt: undefined,
+    }))
+    const { alerts, wait } = planReview(this.#wait, observed, { now, maxGap, hasTwin: waits.hasTwin })
+    for (const { alert, progress } of alerts) this.#progress.set(alert, progress)
+    this.#wait = wait
     this.#next = changesAt
-    return reasons
+    return alerts
+      .filter(({ known, progress }) => hasBegunAgain(known, progress))
+      .map(({ progress }) => progress?.renotify)
   }
 }

@@ -1,0 +1,77 @@
+// What a review makes of the waits of a group and of its alerts. The server and the forecast both go by it. The functions are pure.
+
+import { isResolvedAt } from '../../model/alert.ts'
+import type { Instant } from '../../model/time/instant.ts'
+import { advance, type Observation, type Progress } from './progress.ts'
+import { advanceGroup, type GroupObservation, type GroupWait, runningSince } from './wait.ts'
+
+/** An alert as a review finds it. */
+export interface ObservedAlert extends Omit<Observation, keyof ReviewContext> {
+  readonly known: Progress | undefined
+  /** Whether it counted for the wait of the group at the last review. */
+  readonly wasWaiting: boolean
+}
+
+export type ReviewContext = Pick<Observation, 'now' | 'maxGap' | 'hasTwin'>
+
+export interface PlannedAlert extends ObservedAlert {
+  readonly progress: Progress | undefined
+  /** Whether it fires, and is neither answered nor suppressed. */
+  readonly isUnanswered: boolean
+}
+
+export interface ReviewPlan extends Tally {
+  readonly alerts: readonly PlannedAlert[]
+  readonly wait: GroupWait
+}
+
+/** What the alerts that have been reviewed so far mean for the wait of their group. */
+interface Tally extends Pick<GroupObservation, 'hasNewAnswer' | 'longest'> {
+  readonly hasUnanswered: boolean
+  /** The last time at which one of them counted for the wait. 0 if none did. */
+  readonly waitedUntil: Instant
+}
+
+const noAlerts: Tally = { hasNewAnswer: false, longest: Number.POSITIVE_INFINITY, hasUnanswered: false, waitedUntil: 0 }
+
+/**
+ * Returns the progress of each alert, and the wait of the group.
+ * @param earlier a large group is planned in slices. This is the plan of the slice before; only the wait in the last plan is valid.
+ */
+export function planReview(
+  wait: GroupWait,
+  observed: readonly ObservedAlert[],
+  context: ReviewContext,
+  earlier: Tally = noAlerts,
+): ReviewPlan {
+  const { now, maxGap } = context
+  let { hasNewAnswer, longest, hasUnanswered, waitedUntil } = earlier
+  const alerts = observed.map((each) => {
+    const { alert, known, wasWaiting, isSuppressed, answer } = each
+    const progress = advance(known, { ...each, ...context })
+    const isFiring = !isResolvedAt(alert, now)
+    const isUnanswered = isFiring && !isSuppressed && answer === undefined
+    if (wasWaiting) waitedUntil = isFiring ? now : Math.max(waitedUntil, alert.endsAt.at, alert.updatedAt.at)
+    hasNewAnswer ||= wasWaiting && isFiring && answer !== undefined
+    hasUnanswered ||= isUnanswered
+    if (isUnanswered) longest = Math.min(longest, progress?.since ?? longest)
+    return { ...each, progress, isUnanswered }
+  })
+  const gapFrom = hasUnanswered ? undefined : waitedUntil || now
+  const tally = { hasNewAnswer, longest, hasUnanswered, waitedUntil }
+  return { ...tally, alerts, wait: advanceGroup(wait, { now, maxGap, hasNewAnswer, longest, gapFrom }) }
+}
+
+/** Returns the invariant that a plan breaks, if there is one. */
+export function brokenInvariant({ alerts, wait, hasUnanswered }: ReviewPlan): string | undefined {
+  const since = runningSince(wait)
+  if (since !== undefined && !hasUnanswered)
+    return 'the wait of a group runs only while one of its alerts is unanswered'
+  for (const { progress, isUnanswered } of alerts) {
+    const own = runningSince(progress)
+    if (own === undefined) continue
+    if (!isUnanswered) return 'the wait of an alert runs only while it is unanswered'
+    if (since === undefined || own < since) return 'a group has waited at least as long as each of its alerts'
+  }
+  return undefined
+}

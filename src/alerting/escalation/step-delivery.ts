@@ -16,7 +16,8 @@ import { stepKey } from '../../model/origin.ts'
 import { formatDuration } from '../../model/time/duration.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
 import type { Recipient } from '../pipeline/delivery/delivery-loops.ts'
-import { firingMessage, isOpen } from '../pipeline/delivery/receipts.ts'
+import { isOwedResolution } from '../pipeline/delivery/owed-resolutions.ts'
+import { firingMessage } from '../pipeline/delivery/receipts.ts'
 import type { EscalationSources } from './escalation-sources.ts'
 import type { FirstLine } from './first-line.ts'
 import type { GroupWaits } from './group-waits.ts'
@@ -103,12 +104,11 @@ export class StepDelivery {
     const targets = this.recipients(step)
     const now = this.#sources.clock.now()
     const alerts = [...this.#group.alerts].filter((alert) => {
-      if (due.has(alert.labels.fingerprint) || targets.some(({ last }) => last?.needsResolution(alert, now)))
-        return true
-      const open = targets.map(({ receiptOf }) => receiptOf(alert.labels)).filter(isOpen)
-      // An answered alert that only waits for a digest would be news in the message about another one.
-      const isOwed = open.some(firingMessage) || isResolvedAt(alert, now)
-      return open.length > 0 ? isOwed : this.#undelivered.has(alert.labels.fingerprint)
+      if (due.has(alert.labels.fingerprint)) return true
+      const owed = targets.filter((target) => isOwedResolution(target, alert, now))
+      if (owed.length === 0) return this.#undelivered.has(alert.labels.fingerprint)
+      // A firing alert that has only been held for a digest is left out. It would be a new page, although it is no longer due.
+      return isResolvedAt(alert, now) || owed.some(({ receiptOf }) => firingMessage(receiptOf(alert.labels)))
     })
     const request = this.#waits.wait.requests?.find((each) => each.step === step.id)
     const isMissed = this.#firstLine.hasMissed(alerts.filter(({ labels }) => due.has(labels.fingerprint)))

@@ -4,14 +4,15 @@
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { DeliveryPolicy, Fallback } from '../../../model/delivery-policy.ts'
-import { firingIn, type Notification, noRepeats } from '../../../model/notification.ts'
+import { firingIn, type Notification } from '../../../model/notification.ts'
 import { fallbackKey } from '../../../model/origin.ts'
 import { type Duration, hour, type Instant, second } from '../../../model/time/instant.ts'
 import type { Timer } from '../../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
 import type { DeliveryLoops, GroupHandle, Recipient } from '../delivery/delivery-loops.ts'
+import { isOwedResolution, sendResolutions } from '../delivery/owed-resolutions.ts'
 import { prepareWithGroup, presentNotification } from '../delivery/present-notification.ts'
-import { isOpen, type Receipts } from '../delivery/receipts.ts'
+import type { Receipts } from '../delivery/receipts.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
 import type { QueuedNotices } from '../outbox/queued-notices.ts'
 import { FallbackChains, type FallbackPair } from './fallback-chains.ts'
@@ -180,7 +181,8 @@ export class Fallbacks {
   /** Returns the alerts of a notification whose end is owed to an integration of its receiver, or of a fallback. */
   openAlerts(notification: Notification): ReadonlySet<Alert> {
     const targets = this.addressesOf(notification).flatMap((address) => address.targets)
-    return new Set(targets.flatMap((target) => openAt(target, notification)))
+    const { alerts, now } = notification
+    return new Set(alerts.filter((alert) => targets.some((target) => isOwedResolution(target, alert, now))))
   }
 
   drop(group: GroupHandle): void {
@@ -334,31 +336,19 @@ export class Fallbacks {
 
   /** Sends fallbacks, and their fallbacks, the ends of the alerts that they have as firing. Their incidents would stay open otherwise. */
   async #sendResolved(flushed: Notification, group: GroupHandle, fallbacks: readonly string[]): Promise<boolean> {
-    const { loops, present, receipts, clock } = this.#options
+    const { present, clock } = this.#options
     // A digest may have other alerts at a fallback than here, so `OpenDigests` sends its ends.
     if (flushed.origin.kind === 'digest') return true
     if (fallbacks.length === 0 || !flushed.alerts.some((alert) => isResolvedAt(alert, flushed.now))) return true
     await prepareWithGroup(flushed, present)
     const notification = presentNotification(flushed, present, clock.now())
-    const { now } = notification
     // The ends wait while another alert of the group fires and is suppressed, so the group must keep them.
     if (flushed.notifyResolvedWhenMuted && notification.alerts.length === 0) return false
-    // The fallback does not stand in, so it gets nothing again.
-    const onlyEnds = { repeatInterval: noRepeats, renotify: undefined }
     const results = fallbacks.flatMap((fallback) => {
       const next = redirect(notification, fallback)
       const redirected = this.#handleFor(next, group)
-      const targets = loops.targetsOf(next, redirected)
-      // An attempt under way may still open an incident, so the group keeps the ends until its next flush.
-      const isSending = targets.some(
-        ({ activity }) => activity?.attempt && firingIn(activity.attempt.notification).size > 0,
-      )
-      const sent = targets.map(({ integration, last }) => {
-        const alerts = openAt({ last, receiptOf: receipts.of(next.groupKey, integration) }, next)
-        const hasEnds = alerts.some((alert) => isResolvedAt(alert, now))
-        return !hasEnds || loops.notifyOne(annotate({ ...next, alerts, ...onlyEnds }), redirected, integration)
-      })
-      return [!isSending, ...sent, this.#sendResolved(next, redirected, this.#chains.allOf(next))]
+      const sent = sendResolutions(next, redirected, this.#options)
+      return [...sent, this.#sendResolved(next, redirected, this.#chains.allOf(next))]
     })
     return (await Promise.all(results)).every(Boolean)
   }
@@ -390,12 +380,4 @@ export class Fallbacks {
     this.#outages.delete(receiver)
     this.#options.bus.emit({ type: 'fallback ended', receiver, fallback: outage.fallback })
   }
-}
-
-/** Returns the alerts of a notification whose end is owed to an integration. */
-function openAt(
-  { last, receiptOf }: Pick<Recipient, 'last' | 'receiptOf'>,
-  { alerts, now }: Notification,
-): readonly Alert[] {
-  return alerts.filter((alert) => isOpen(receiptOf(alert.labels)) || last?.needsResolution(alert, now))
 }

@@ -1,0 +1,51 @@
+// A receiver that no longer gets a group, such as a former fallback or a removed escalation step, is still owed the resolutions of the alerts that
+// it has as firing. Its incident would stay open otherwise.
+
+import { type Alert, isResolvedAt } from '../../../model/alert.ts'
+import { firingIn, type Notification, noRepeats } from '../../../model/notification.ts'
+import type { Instant } from '../../../model/time/instant.ts'
+import { annotate } from '../fallbacks/fallback-notification.ts'
+import type { DeliveryLoops, GroupHandle, Recipient } from './delivery-loops.ts'
+import { isOpen, type Receipts } from './receipts.ts'
+
+interface Sources {
+  readonly loops: Pick<DeliveryLoops, 'targetsOf' | 'notifyOne'>
+  readonly receipts: Pick<Receipts, 'of'>
+}
+
+/** Whether an integration is owed the resolution of an alert, now or when the alert resolves. */
+export function isOwedResolution(
+  { last, receiptOf }: Pick<Recipient, 'last' | 'receiptOf'>,
+  alert: Alert,
+  now: Instant,
+): boolean {
+  return isOpen(receiptOf(alert.labels)) || last?.needsResolution(alert, now) === true
+}
+
+/**
+ * Sends each integration of the notification's receiver the resolutions that it is owed, along with those of its alerts that still fire. It is sent
+ * no other alert, and no repeat. The group may forget its resolved alerts if all of the results are true.
+ */
+export function sendResolutions(
+  notification: Notification,
+  group: GroupHandle,
+  { loops, receipts }: Sources,
+): readonly (boolean | Promise<boolean>)[] {
+  const { groupKey, now } = notification
+  const targets = loops.targetsOf(notification, group)
+  // An attempt under way may still open an incident, which the next flush then has to close.
+  const isSending = targets.some(
+    ({ activity }) => activity?.attempt && firingIn(activity.attempt.notification).size > 0,
+  )
+  const sent = targets.map(({ integration, last }) => {
+    const recipient = { last, receiptOf: receipts.of(groupKey, integration) }
+    const alerts = notification.alerts.filter((alert) => isOwedResolution(recipient, alert, now))
+    if (!alerts.some((alert) => isResolvedAt(alert, now))) return true
+    return loops.notifyOne(
+      annotate({ ...notification, alerts, repeatInterval: noRepeats, renotify: undefined }),
+      group,
+      integration,
+    )
+  })
+  return [!isSending, ...sent]
+}

@@ -14,7 +14,7 @@ export type Origin =
   /** `of` is the integration whose rate limit has held the alerts. `key` is that of the digest itself, also at a fallback. */
   | { readonly kind: 'digest'; readonly of: IntegrationRef; readonly key: string }
   /** Reports resolutions to an integration that has accepted a digest. */
-  | { readonly kind: 'digest end'; readonly of: IntegrationRef }
+  | { readonly kind: 'digest resolution'; readonly of: IntegrationRef }
 
 /** An escalation step of a group. */
 export interface StepOrigin {
@@ -23,8 +23,8 @@ export interface StepOrigin {
   readonly groupKey: string
   /** The receiver of the group. */
   readonly from: string
-  /** The fingerprints of the alerts that must page no one. An integration gets them only if it has them as firing, so that it gets their end. */
-  readonly withheld: readonly string[]
+  /** The fingerprints of the alerts that are not due at the step. An integration gets such an alert only if it has it as firing already. */
+  readonly notDue: readonly string[]
 }
 
 /** Whether a notification comes from the outbox, and not from a group. */

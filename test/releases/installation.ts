@@ -202,7 +202,7 @@ export async function use(installation: Installation, folder: string): Promise<v
 export async function until(description: string, holds: () => Promise<boolean>): Promise<void> {
   const deadline = Date.now() + 30_000
   while (!(await holds())) {
-    if (Date.now() > deadline) throw new Error(`waited in vain until ${description}`)
+    if (Date.now() > deadline) throw new Error(`timed out waiting until ${description}`)
     await setTimeout(50)
   }
 }

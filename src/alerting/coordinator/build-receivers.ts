@@ -21,7 +21,7 @@ export interface ReceiverOptions extends Pick<IntegrationContext, 'clock' | 'tra
 
 /**
  * Returns the integrations of all receivers that are in use, and the composer that they share.
- * @param options.owedReceivers are owed the end of an incident, and stay in use even if the configuration does not refer to them
+ * @param options.owedReceivers are owed a resolved notification, and stay in use even if the configuration does not refer to them
  */
 export function buildReceivers(
   config: Config,

@@ -73,7 +73,7 @@ export class DeliveryChain {
     this.#openDigests.start()
   }
 
-  /** The fallbacks that have open alerts, and the receivers of digests. They are owed the ends, whatever a new configuration says. */
+  /** The fallbacks that have open alerts, and the receivers of digests. They are owed resolutions, whatever a new configuration says. */
   owedReceivers(): readonly string[] {
     return [
       ...this.fallbacks.used().map(({ fallback }) => fallback),

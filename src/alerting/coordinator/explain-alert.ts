@@ -36,9 +36,9 @@ export interface ExplainedGroup {
   readonly labels: LabelSet
   /** The first flush from the explained time on. Undefined if the group does not exist. */
   readonly nextFlush: Instant | undefined
-  /** Whether the alert has ended, and stays in the group until its receiver is notified. */
+  /** Whether the alert has resolved, and stays in the group until its receiver is notified. */
   readonly hasEnded: boolean
-  /** When the alert began. An end that was sent before then is that of an earlier episode. */
+  /** When the alert began. A resolution that was sent before then belongs to an earlier episode. */
   readonly startsAt: Instant
   /** Whether a flush of the group has had the alert. */
   readonly wasFlushed: boolean
@@ -125,7 +125,7 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
   const alerts = [...(group?.alerts ?? [])]
   // The group keeps a resolved alert until its receiver is notified, even if the alert store has removed the alert.
   const member = alerts.find((each) => each.labels.fingerprint === fingerprint)
-  // An alert that has ended and left its group is explained as if it fired again.
+  // An alert that has resolved and left its group is explained as if it fired again.
   const subject = member ?? (isResolvedAt(alert, now) ? hypotheticalAlert(alert.labels, now) : alert)
   // An alert that fires in a snapshot has no end, so it still fires at any later time.
   const snapshot = snapshotOf({ route, key, labels, alerts: member === undefined ? [...alerts, subject] : alerts }, now)
@@ -133,7 +133,7 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
   const explain = (what: Subject) => explainAddresses(what, alert.labels, sources)
   const escalating = group && escalator.of(group)
   const steps = (member && escalating?.stepsFor(member)) ?? []
-  // A step that a reload has removed is only owed its ends.
+  // A step that a reload has removed is sent only resolutions.
   const keysInForce = new Set(escalating?.steps.map((step) => stepKey(key, step)))
   return {
     route,

@@ -96,7 +96,7 @@ export class Forecaster {
     for (const forecast of this.flushes(target, about)) {
       waiting.push(forecast)
       digestAt ??= forecast.at
-      // A later flush may be too urgent to be held, and then overtakes the digest.
+      // A later flush may be too urgent to be held. Its message then comes before the digest.
       if (forecast.by !== 'digest' || forecast.at > digestAt) break
     }
     return waiting.sort((one, other) => one.at - other.at)[0]
@@ -112,7 +112,7 @@ export class Forecaster {
     // A step gets an acknowledged alert only along with others, so their waits count.
     const isAcknowledged = about && this.#sources.acknowledgements.find(about.fingerprint)
     const waits = this.#playWaits(isStep && !isAcknowledged ? about : undefined)
-    let [scheduled, last, hasEnds] = [this.#flushes.first, target.last, true]
+    let [scheduled, last, hasResolved] = [this.#flushes.first, target.last, true]
     for (let count = 0; count < maxFlushes; count++) {
       const { at, reasons } = waits?.nextNewWait(scheduled) ?? { at: scheduled, reasons: [] }
       // Whether a step is reached again depends on people.
@@ -121,7 +121,7 @@ export class Forecaster {
         last = last.without(dropped.map(({ labels, isNew }) => ({ labels, status: isNew ? 'nothing' : undefined })))
         dropAt = never
       }
-      const { notification: passed, isPostponed, changesAt } = this.#passageAt(at, { hasEnds })
+      const { notification: passed, isPostponed, changesAt } = this.#passageAt(at, { hasResolved })
       const notification = withRenotification(waits?.amend(passed) ?? passed, reasons)
       const update = loops.updateFor(notification, { last, sendResolved })
       if (update?.alerts.some(({ labels }) => labels.equals(about ?? labels))) {
@@ -129,7 +129,7 @@ export class Forecaster {
         yield { at: digest?.dueAt ?? at, by: digest ? 'digest' : 'flush', reason: update.reason }
       }
       if (update !== undefined) last = new LastNotification({ groupKey: notification.groupKey, at, ...update })
-      hasEnds &&= isPostponed
+      hasResolved &&= isPostponed
       // A repeat needs more than the repeat interval. If this flush has passed that time without one, something else must change first.
       const repeatAt = (last?.repeatsFrom ?? never) + notification.repeatInterval + 1
       const freeAt = about === undefined ? 0 : this.#endOfSuppressions(about, at)
@@ -150,7 +150,7 @@ export class Forecaster {
       (alert) => !isResolvedAt(alert, snapshot.now) && alert.labels.equals(only ?? alert.labels),
     )
     const outlookAt = (now: Instant): Outlook => {
-      const { passing, changesAt } = this.#passageAt(now, { hasEnds: false })
+      const { passing, changesAt } = this.#passageAt(now, { hasResolved: false })
       const silenced = pipeline.silenced({ ...snapshot, now, alerts: firing.filter((alert) => !passing.has(alert)) })
       return {
         passing,
@@ -171,26 +171,26 @@ export class Forecaster {
       // A step that is due before the digest has the alert sent first.
       const step =
         origin.kind === 'group' && awaitsFirstAttempt(receipt, this.#flushes.escalation?.waits.newsSince(alert))
-          ? this.#passageAt(now, { hasEnds: true }).notification.nextStep
+          ? this.#passageAt(now, { hasResolved: true }).notification.nextStep
           : undefined
       const stepAt = step && (step.at > now ? step.at : this.#flushes.escalation?.nextStepAt)
       const dueAt =
         stepAt !== undefined && !this.#sources.acknowledgements.find(alert.labels.fingerprint)
           ? Math.min(stepAt, receipt.dueAt)
           : receipt.dueAt
-      const { passing } = this.#passageAt(dueAt, { hasEnds: true })
+      const { passing } = this.#passageAt(dueAt, { hasResolved: true })
       const isListed = passing.has(alert) && (sendResolved || !isResolvedAt(alert, now))
       return { labels: alert.labels, dueAt, isNew: receipt.earlier === undefined, isListed }
     })
   }
 
-  /** @param options.hasEnds false once the resolved alerts have left the group */
-  #passageAt(at: Instant, { hasEnds }: { readonly hasEnds: boolean }): PlayedFlush {
-    const known = this.#passages.get(`${at} ${hasEnds}`)
+  /** @param options.hasResolved false once the resolved alerts have left the group */
+  #passageAt(at: Instant, { hasResolved }: { readonly hasResolved: boolean }): PlayedFlush {
+    const known = this.#passages.get(`${at} ${hasResolved}`)
     if (known !== undefined) return known
     const { pipeline, acknowledgements, timeIntervals } = this.#sources
     const snapshot = this.#snapshot
-    const alerts = hasEnds ? snapshot.alerts : snapshot.alerts.filter((alert) => !isResolvedAt(alert, snapshot.now))
+    const alerts = hasResolved ? snapshot.alerts : snapshot.alerts.filter((alert) => !isResolvedAt(alert, snapshot.now))
     const isPagedAgain = this.#flushes.escalation !== undefined || isShift(snapshot, timeIntervals)
     let changesAt = (isPagedAgain && activityOf(snapshot, timeIntervals, at).until) || never
     const passage = pipeline.preview({ ...snapshot, alerts }, at, (reason, stopped) => {
@@ -201,7 +201,7 @@ export class Forecaster {
     for (const { labels } of passage.notification.alerts)
       changesAt = Math.min(changesAt, acknowledgements.endOf(labels.fingerprint, at) ?? never)
     const result = { ...passage, passing: new Set(passage.notification.alerts), changesAt }
-    this.#passages.set(`${at} ${hasEnds}`, result)
+    this.#passages.set(`${at} ${hasResolved}`, result)
     return result
   }
 

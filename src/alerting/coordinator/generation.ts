@@ -219,7 +219,9 @@ export class Generation {
    * false.
    */
   notify(flushed: Notification, group: Pick<Group, 'isCurrent'>): Promise<boolean> {
-    const notification = this.#leavesEndsToTwin(flushed) ? { ...flushed, notifyResolvedWhenMuted: false } : flushed
+    const notification = this.#leavesResolutionToDuplicate(flushed)
+      ? { ...flushed, notifyResolvedWhenMuted: false }
+      : flushed
     const rendered = this.#renderRouteLabels(notification)
     const slow = this.#options.silences.computeSlowMatches(notification.alerts.map(({ labels }) => labels))
     const ended = this.#options.endedSilences.computeSlowMatches(notification)
@@ -231,18 +233,18 @@ export class Generation {
     )
   }
 
-  /** Two shifts of one receiver may have the same key, and so one incident. Only one of them reports its end: the one on duty, or else the first. */
-  #leavesEndsToTwin({ notifyResolvedWhenMuted, origin, routeId, alerts, now }: Notification): boolean {
+  /** Two shifts with one receiver may have the same key, and so share an incident. Only one of them closes it: the one on duty, or else the first. */
+  #leavesResolutionToDuplicate({ notifyResolvedWhenMuted, origin, routeId, alerts, now }: Notification): boolean {
     if (!notifyResolvedWhenMuted || !('groupKey' in origin)) return false
     const groups = this.dispatcher.groupsWithKey(origin.groupKey)
     const own = groups.find(({ route }) => route.id === routeId)
     const isOnDuty = ({ route }: Group): boolean => this.mutedBy(route, now).length === 0
     if (own === undefined || groups.length === 1 || isOnDuty(own)) return false
-    const twins = groups.filter(
+    const duplicates = groups.filter(
       (group) =>
         group.route.receiver === own.route.receiver && alerts.every(({ labels }) => group.has(labels.fingerprint)),
     )
-    return (twins.find(isOnDuty) ?? twins.find(({ route }) => route.notifyResolvedWhenMuted) ?? own) !== own
+    return (duplicates.find(isOnDuty) ?? duplicates.find(({ route }) => route.notifyResolvedWhenMuted) ?? own) !== own
   }
 
   /** Adds the end of a silence with `renotify`, and the beginning of a shift. */

@@ -1,6 +1,6 @@
 // How long a start waits for clients to resend their alerts. An alert expires during a downtime although it still fires, because no one has
-// accepted its resends. Reporting that end would close its incident, end its acknowledgement, and page everyone again a minute later.
-// Alertmanager has no such ends, because it starts without alerts. The functions are pure.
+// accepted its resends. Reporting it as resolved would close its incident, end its acknowledgement, and page everyone again a minute later.
+// Alertmanager does not have this problem, because it starts without alerts. The functions are pure.
 
 import type { Alert } from '../../model/alert.ts'
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
@@ -17,7 +17,7 @@ export interface Downtime {
 
 /**
  * Returns how long a start waits. A time without alerts may also be a quiet one. It counts as a downtime if a flush was missed, or if the alert of
- * a rule is expiring: Prometheus would have resent that, or reported its end.
+ * a rule is expiring: Prometheus would have resent that, or reported it as resolved.
  */
 export function resendWait(groups: Iterable<Pick<Group, 'alerts' | 'nextFlush'>>, downtime: Downtime): Duration {
   let [wait, overdue, isRuleSilent] = [0, 0, false]

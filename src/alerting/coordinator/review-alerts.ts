@@ -38,7 +38,7 @@ export function reviewAlerts(
       verdict: 'rerouted',
     }),
   )
-  // An end is still owed after its route is gone.
+  // A resolution is still owed after its route is gone.
   const formerRoute: Route = { ...root, muteTimeIntervals: [], activeTimeIntervals: [] }
   const routed = reviews.flatMap((review) => {
     const own = routesOf(review.alert, review.way, sources)
@@ -54,8 +54,8 @@ export function reviewAlerts(
     )
     for (const { review } of own) {
       const { alert, way } = review
-      const isOwedEnd = way.isInDigest && route.notifyResolvedWhenMuted && isResolvedAt(alert, now)
-      if (!(passing.has(alert) || isOwedEnd) || review.verdict === 'passes') continue
+      const isOwed = way.isInDigest && route.notifyResolvedWhenMuted && isResolvedAt(alert, now)
+      if (!(passing.has(alert) || isOwed) || review.verdict === 'passes') continue
       const isDue = way.from === undefined || isResolvedAt(alert, now) || escalator.isDue(alert, route, way.receiver)
       review.verdict = isDue ? 'passes' : 'rerouted'
     }

@@ -217,7 +217,7 @@ export class Group {
   /** Flushes the group between two flushes of its schedule, which stays as it is. */
   flushNow(): void {
     if (this.#isStopped || this.#postpone(() => this.flushNow())) return
-    // An attempt gets as much time as at any other flush.
+    // The attempt may take a whole group_interval, although the next regular flush comes earlier.
     void this.#notify({ ...this.#takeSnapshot(this.#clock.now()), untilNextFlush: this.#route.groupInterval })
   }
 

@@ -8,7 +8,10 @@ import type { GroupAssignment } from './plan-adoption.ts'
 /** Whether the receiver of an assignment has its alert as firing, from the group with this key. */
 export type HasNotified = (groupKey: string, assignment: GroupAssignment) => boolean
 
-/** Returns the saved timers that no group has any more, by the names of the new groups with the same receiver and labels. */
+/**
+ * Matches each saved timer whose group no longer exists to a new group with the same receiver and labels. Returns the timers by the names of the new
+ * groups.
+ */
 export function movedTimers(
   assignments: readonly GroupAssignment[],
   saved: Iterable<NamedTimer>,
@@ -25,7 +28,7 @@ export function movedTimers(
     ({ receiver, labels }) => `${receiver}:${labels}`,
   )
   const moved = new Map<string, GroupTimer>()
-  // A timer does not say which alerts its group had. If several fit, the notification log does.
+  // If several timers fit a new group, the one from whose group the receiver has got the alerts is preferred.
   for (const fits of orphans.size === 0 ? [] : [hasNotified, () => true]) {
     for (const assignment of newcomers) {
       const { name, route, labels } = assignment

@@ -115,7 +115,7 @@ function receiverAndLabels({ receiver }: Route, labels: LabelSet): string {
   return `${receiver}:${labels}`
 }
 
-/** True if the receiver had not yet been notified of the alert's end when the group's timer was saved. */
+/** True if the receiver had not yet been notified of the alert's resolution when the group's timer was saved. */
 function isResolvePending({ endsAt, updatedAt }: Alert, timer: GroupTimer | undefined): boolean {
   return timer !== undefined && Math.max(endsAt.at, updatedAt.at) > timer.resolvedNotifiedThrough
 }

@@ -57,12 +57,18 @@ export class EscalatingGroup {
   readonly #deliveries = new Map<string, StepDelivery>()
   #timer: Timer | undefined
   #reviewAt: Instant = Number.POSITIVE_INFINITY
-  /** When the group is flushed at the latest, because an inhibition has ended. The first line keeps half of its time to answer. */
+  /**
+   * After an inhibition has ended: when the group is flushed at the latest, so that the first line has half of its time to answer before the first
+   * step.
+   */
   #flushBy: Instant = Number.POSITIVE_INFINITY
   #isStopped = false
   /** Until when the route is on duty. Cached until the next review, because `stateOf` needs it for each alert. */
   #activity: Activity | undefined
-  /** The steps that the shared record has had. It goes when the group closes at any member, which need not have sent their ends. */
+  /**
+   * The steps that the group has paged. The shared record of them is deleted when any member closes the group, which may be before they got their
+   * resolutions.
+   */
   #usedSteps: readonly Step[]
 
   constructor(group: Group, sources: GroupSources) {
@@ -104,19 +110,19 @@ export class EscalatingGroup {
     const { alerts, origin, now } = notification
     const [first] = this.steps
     if (first === undefined) return notification
-    const withheld = new Set(origin.kind === 'step' ? origin.withheld : [])
+    const notDue = new Set(origin.kind === 'step' ? origin.notDue : [])
     const reasons = alerts.map((alert) => {
       const { fingerprint } = alert.labels
-      if (isResolvedAt(alert, now) || withheld.has(fingerprint) || acknowledgements.find(fingerprint, now))
+      if (isResolvedAt(alert, now) || notDue.has(fingerprint) || acknowledgements.find(fingerprint, now))
         return undefined
-      // The copy in a notification has lost its end.
+      // The group's version of the alert is used, because the copy in a notification has no end time.
       return this.waits.renotifyOf(this.group.get(fingerprint) ?? alert)
     })
     const since = resumedSince(this.waits.wait, now, this.group.route.groupInterval) ?? now
     if (origin.kind === 'step') return this.#amendStep(notification, since, reasons)
     const nextStep = { at: since + first.after, after: first.after }
-    const overtaking = notification.fallbackFor === undefined ? this.#firstLine.overtaking : undefined
-    return withRenotification({ ...notification, nextStep }, [...reasons, overtaking])
+    const bypass = notification.fallbackFor === undefined ? this.#firstLine.bypass : undefined
+    return withRenotification({ ...notification, nextStep }, [...reasons, bypass])
   }
 
   stop(): void {
@@ -154,7 +160,7 @@ export class EscalatingGroup {
     const { fingerprint } = alert.labels
     const progress = waits.progressOf(alert)
     const isWaiting = progress ? runningSince(progress) !== undefined : waits.unanswered.has(fingerprint)
-    // The response to an acknowledgement does not wait for the next review.
+    // The acknowledgement is looked up here, so that the API shows it before the next review.
     const since =
       isWaiting && !acknowledgements.find(fingerprint) ? (runningSince(waits.wait) ?? progress?.since) : undefined
     if (isResolvedAt(alert, clock.now()) || (progress ?? since) === undefined) return undefined
@@ -209,7 +215,7 @@ export class EscalatingGroup {
 
   /** Pages a step at once, after the route's receiver. */
   async escalateNow(request: StepRequest, author: string): Promise<void> {
-    // An answer that no review has seen yet would begin the wait again.
+    // The group is reviewed first. An answer that a later review found would start the wait again, and undo the request.
     await this.#advanced()
     this.waits.skipTo(request, author, this.#sources.clock.now())
     this.group.flushNow()
@@ -242,11 +248,11 @@ export class EscalatingGroup {
   /** Resolves with true if nothing is left to deliver. @param flushed the group's own notification, if it is being flushed */
   async #review(flushed?: Notification): Promise<boolean> {
     await this.#advanced(flushed)
-    // Ends may be owed even if the shared record has gone during a downtime.
-    const hasEnds = flushed?.alerts.some((alert) => isResolvedAt(alert, flushed.now))
+    // Steps may be owed resolutions even if no record says that they were paged: it may have been deleted during a downtime.
+    const hasResolved = flushed?.alerts.some((alert) => isResolvedAt(alert, flushed.now))
     const isRetrying = this.#deliveries.values().some((delivery) => delivery.isUndelivered)
-    if (!hasEnds && !isRetrying && this.#usedSteps.length === 0) return !this.#isStopped
-    // After a downtime, the group's own flush is due too. It brings another review, and must come first.
+    if (!hasResolved && !isRetrying && this.#usedSteps.length === 0) return !this.#isStopped
+    // If the group's flush is overdue, the steps wait for it, so that the first line is notified first. The flush brings another review.
     if (flushed === undefined && this.group.nextFlush <= this.#sources.clock.now()) return false
     await this.#firstLine.headStart()
     const results = await Promise.all(await this.#sources.queue.add(this.#handOver(flushed !== undefined)))
@@ -274,7 +280,7 @@ export class EscalatingGroup {
     for (const step of this.#allSteps()) this.#deliveryOf(step).withdraw(step, waits.unanswered)
     const added = reaching.flat()
     const isBehind =
-      this.#firstLine.overtakeDigest(added, now) || (!flushed && added.length > 0 && this.#firstLineLacksAlerts)
+      this.#firstLine.bypassDigest(added, now) || (!flushed && added.length > 0 && this.#firstLineLacksAlerts)
     if (hasEndedInhibition && steps[0])
       this.#flushBy = Math.min(this.#flushBy, due.length > 0 ? now : now + Math.floor(steps[0].after / 2))
     if (isBehind || (hasNewWait && steps.length > 0) || this.#flushBy <= now) {
@@ -288,7 +294,7 @@ export class EscalatingGroup {
     this.wake(Math.min(...times))
   }
 
-  /** Lets the unanswered alerts reach a step that is due, if a flush has had them. Returns those that this member has yet to hand over. */
+  /** Marks the unanswered alerts that a flush has included as having reached a step that is due. Returns those that this member has not sent to it yet. */
   *#reach(step: Step, since: Instant): Generator<void, readonly Alert[], void> {
     const { records, bus } = this.#sources
     const delivery = this.#deliveryOf(step)
@@ -322,9 +328,9 @@ export class EscalatingGroup {
         : []
       const due = new Set(alerts.map(({ labels }) => labels.fingerprint))
       const delivery = this.#deliveryOf(step)
-      // Another member, at which the step is not due, may have held the message to the first line since the step was reached.
+      // The first line must have an alert before a step gets it. Another member may have held that message since the step was reached.
       if (
-        this.#firstLine.overtakeDigest(
+        this.#firstLine.bypassDigest(
           alerts.filter((alert) => !delivery.has(alert)),
           this.#sources.clock.now(),
         )
@@ -332,7 +338,7 @@ export class EscalatingGroup {
         this.group.flushNow()
         return [Promise.resolve(false)]
       }
-      // An alert that was inhibited for a moment returns with the next flush, as it does for the first line.
+      // Between flushes, a step is sent a change only if the first line has the alerts already. Otherwise, both get them at the next flush.
       if (isFlush || (delivery.differsFrom(due) && !this.#firstLine.lacks(alerts)))
         results.push(delivery.flush(step, due, { mayRepeat }))
       yield
@@ -352,7 +358,7 @@ export class EscalatingGroup {
     const { requests = [], requestedAt } = waits.wait
     const isRequested = ({ id }: Step): boolean => requests.some(({ step }) => step === id)
     const requested = steps.findLast(isRequested)?.after ?? 0
-    // Whoever gives up an acknowledgement to call a later step is not paged for that.
+    // Escalate now ends the acknowledgement. The steps before the requested one are not paged again because of that.
     const isGivenUp = (each: Renotification | undefined): boolean =>
       requested > own.after && !isRequested(own) && each?.reason === 'acknowledgement ended' && each.at <= requestedAt
     const amended = withRenotification(
@@ -384,7 +390,10 @@ export class EscalatingGroup {
     )
   }
 
-  /** The groups of several routes may have one key. A step belongs to the route from which it came, or to the first if that is gone. */
+  /**
+   * Whether this group sends the resolutions to a removed step. Of several groups with one key, the one whose route had the step does, or else the
+   * first.
+   */
   #owns({ from }: Step): boolean {
     const { group } = this
     const { config, dispatcher } = this.#sources.current()

@@ -6,12 +6,12 @@ import { type Duration, day } from '../../model/time/instant.ts'
 import type { RecordCollection } from '../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
 import type { Group } from '../dispatch/group.ts'
-import { twinNumber } from '../routing/route-identity.ts'
+import { duplicateNumber } from '../routing/route-identity.ts'
 import { decodeProgress, type Progress, shiftedProgress } from './progress.ts'
 import { decodeSteps, isSameStep, type Step } from './steps.ts'
 import { decodeGroupWait, type GroupWait, runningSince, shiftedWait } from './wait.ts'
 
-/** Each episode leaves a tombstone. If a member brings a record back later, it belongs to an earlier episode, and is deleted again. */
+/** Tombstones are kept for only a day, because each episode of an alert leaves one. A record that comes back later is outdated, and is deleted again. */
 const tombstoneAge = day
 
 /** Identifies a group at all members, and in links. Sibling routes can have groups with the same key. */
@@ -21,7 +21,7 @@ export function groupId(groupKey: string, receiver: string): string {
 
 /** Identifies the records of a group. Routes do not share them, even if they have the same matchers and receiver. */
 export function recordId({ key, name, route }: Pick<Group, 'key' | 'name' | 'route'>): string {
-  return groupId(key, route.receiver + twinNumber(route, name))
+  return groupId(key, route.receiver + duplicateNumber(route, name))
 }
 
 export class EscalationRecords {
@@ -29,7 +29,7 @@ export class EscalationRecords {
   readonly #progress: RecordCollection<Progress>
   /** By the id of the group. */
   readonly #waits: RecordCollection<GroupWait>
-  /** The steps that a group has used, by its key. Their receivers learn of its end even if a reload removes the steps. */
+  /** The steps that a group has used, by its key. Their receivers get its resolutions even if a reload removes the steps. */
   readonly #usedSteps: RecordCollection<readonly Step[]>
 
   /** @param onChange called with the id of a group when its wait, or the progress of one of its alerts, has changed */

@@ -40,7 +40,7 @@ export class Escalator {
   constructor(options: EscalatorOptions) {
     const { bus, clock } = options
     const records = new EscalationRecords(options.records, (id, isReplicated) => {
-      // Members that disagree, as during a rolling reload, would otherwise correct each other as fast as they can.
+      // The review waits a second. Members with different configurations would otherwise overwrite each other's records without a pause.
       if (isReplicated) this.#byId.get(id)?.wake(clock.now() + second)
       bus.emit({ type: 'escalations changed' })
     })
@@ -55,7 +55,7 @@ export class Escalator {
         const isResend =
           previous && isResolvedAt(previous, now) === isResolvedAt(alert, now) && previous.endsAt.at <= alert.endsAt.at
         if (!isResend) this.#changed.push(alert.labels)
-        // There is no review during the start delay.
+        // No review runs during the start delay, so an alert that resolves and fires again is noted here.
         if (now < options.startAt() && previous && isResolvedAt(previous, now) && !isResolvedAt(alert, now))
           for (const { waits } of this.groupsOf(alert.labels)) waits.bridgeDip(previous, alert, now)
       },
@@ -119,7 +119,7 @@ export class Escalator {
     await present.prepare(alerts)
     const budget = scheduler.startJob()
     const requests = new Map<EscalatingGroup, StepRequest>()
-    const ends: Promise<unknown>[] = []
+    const removals: Promise<unknown>[] = []
     for (const alert of alerts) {
       for (const escalating of this.#groupsWith(alert.labels).flatMap((group) => this.#adopt(group) ?? [])) {
         const offer = escalating.offerFor(alert, this.#triedSteps(alert))
@@ -133,11 +133,11 @@ export class Escalator {
       if (budget.isExhausted) await budget.yield()
     }
     for (const fingerprint of requests.values().flatMap(({ fingerprints }) => fingerprints)) {
-      ends.push(acknowledgements.end(fingerprint, author))
+      removals.push(acknowledgements.end(fingerprint, author))
       if (budget.isExhausted) await budget.yield()
     }
     await Promise.all([
-      ...ends,
+      ...removals,
       ...Array.from(requests, ([escalating, request]) => escalating.escalateNow(request, author)),
     ])
     return [...requests.values()]
@@ -152,7 +152,7 @@ export class Escalator {
     if (this.#groups.size === 0) this.#watch.stop()
   }
 
-  /** The receivers of the steps that open groups have used. They are owed the ends, whatever a new configuration says. */
+  /** The receivers of the steps that open groups have used. They are owed resolutions, whatever a new configuration says. */
   usedReceivers(): Iterable<string> {
     const { isAlone, current } = this.#options
     // Another member may still use the present steps until it is reloaded, too.
@@ -205,14 +205,14 @@ export class Escalator {
     return queue.add(
       records.gc(
         () => current().dispatcher.groups(),
-        // Another member may have a group that this one lacks. Its waits would begin again at each collection.
+        // In a cluster, the record of a firing alert is kept even without a group here, because another member may have that group.
         (id, fingerprint) =>
           this.#byId.get(id)?.group.has(fingerprint) || (!isAlone() && fires(alerts.find(fingerprint))),
       ),
     )
   }
 
-  /** Returns the ids of the steps that an alert had reached where its escalation has stopped, as in the shift before. */
+  /** Returns the ids of the steps that an alert has reached on its other routes whose escalation has stopped, such as the previous shift. */
   #triedSteps(alert: Alert): readonly string[] {
     const states = this.groupsOf(alert.labels).map((each) => each.stateOf(alert))
     return states.length < 2
@@ -229,7 +229,7 @@ export class Escalator {
   viewOf(group: Group): EscalatingGroup | undefined {
     const { records } = this.#sources
     const hasSteps = group.route.escalate.length > 0 || records.usedSteps(group).length > 0
-    // A wait whose steps a reload has removed must still see answers, because the next reload may bring steps back.
+    // A group whose steps a reload has removed is still watched while it has a wait, because the next reload may bring the steps back.
     const isWatched = hasSteps || (records.hasWaits && records.wait(recordId(group)) !== undefined)
     return this.#groups.get(group) ?? (isWatched ? new EscalatingGroup(group, this.#sources) : undefined)
   }

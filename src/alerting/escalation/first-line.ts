@@ -1,4 +1,5 @@
-// Keeps the receiver of a route ahead of its steps, also while its message is under way or held by its rate limit.
+// Makes sure that the first line, the receiver of the route, is notified before the escalation steps, even if its message is slow or held for a
+// digest.
 
 import type { Alert } from '../../model/alert.ts'
 import type { Renotification } from '../../model/notification.ts'
@@ -18,7 +19,7 @@ export class FirstLine {
   readonly #waits: GroupWaits
   readonly #sources: EscalationSources
   #headStart: Promise<unknown> = Promise.resolve()
-  #overtaking: Renotification | undefined
+  #bypass: Renotification | undefined
 
   constructor(group: Group, waits: GroupWaits, sources: EscalationSources) {
     this.#group = group
@@ -35,42 +36,42 @@ export class FirstLine {
       awaited = this.#headStart
       await withTimeout(deadline - clock.now(), this.#headStart, clock)
     }
-    // The member that has the turn may have died.
+    // If another member should notify the first line and has not, the steps also wait until this one has taken over.
     while (clock.now() < deadline + peerTimeout && this.#targets().some(({ activity }) => activity?.awaitsFirstTurn))
       await pause(clock, second)
   }
 
-  /** Has the first line notified of the alerts that its rate limit still held when a step was due. */
-  get overtaking(): Renotification | undefined {
-    return this.#overtaking
+  /** If a step was due while the first line's alerts were held: the `renotify` that has them sent at once. */
+  get bypass(): Renotification | undefined {
+    return this.#bypass
   }
 
   /** Call this at each flush. @param delivered settles when the first line has accepted or refused the notification */
   flushed(delivered: Promise<unknown>): void {
-    // A receiver that is being retried has had its turn.
+    // The steps do not wait for a first line that is failing.
     if (!this.#targets().every(({ activity }) => activity?.nextAttempt))
       this.#waitFor(withTimeout(maxHeadStart, Promise.allSettled([delivered]), this.#sources.clock))
   }
 
   /**
-   * Call this with the alerts that have just reached a step. A rate limit sends its digest before the first step (`Notification.nextStep`), unless
-   * a reload, a downtime or a person has brought the two together. Returns true if the group has to be flushed for that reason.
+   * Call this with the alerts that have just reached a step. Returns true if the group has to be flushed, because they are still held for the first
+   * line. This is rare: a digest is due before the first step, unless a reload, a downtime or Escalate now has changed the times.
    */
-  overtakeDigest(alerts: readonly Alert[], now: Instant): boolean {
-    const digests = this.#held(alerts).filter(({ isUntried, at }) => isUntried && at > (this.#overtaking?.at ?? 0))
+  bypassDigest(alerts: readonly Alert[], now: Instant): boolean {
+    const digests = this.#held(alerts).filter(({ isUntried, at }) => isUntried && at > (this.#bypass?.at ?? 0))
     if (digests.some(({ dueAt }) => dueAt <= now)) this.#waitFor(pause(this.#sources.clock, maxHeadStart))
     if (!digests.some(({ dueAt }) => dueAt > now)) return false
-    this.#overtaking = { at: now, reason: 'new alerts added' }
+    this.#bypass = { at: now, reason: 'new alerts added' }
     return true
   }
 
-  /** Whether one of the alerts waits for a digest. That is due within half of the first step's `after`; one that takes longer, without a downtime, has been tried. */
+  /** Whether one of the alerts waits for a digest that is not overdue. A digest is due within half of the first step's `after`. */
   awaitsDigest(alerts: readonly Alert[], firstAfter: Duration): boolean {
     const { clock, startAt } = this.#sources
     return this.#held(alerts).some(({ at }) => clock.now() <= Math.max(at, startAt()) + firstAfter / 2)
   }
 
-  /** Whether it has not got one of the alerts since its wait began, and is not being sent it. A digest may have dropped an alert while that was suppressed. */
+  /** Whether there is an alert that the first line has not got since its wait began, and is not being sent either. */
   lacks(alerts: readonly Alert[]): boolean {
     const targets = alerts.length === 0 ? [] : this.#targets()
     return alerts.some((alert) =>
@@ -81,7 +82,7 @@ export class FirstLine {
     )
   }
 
-  /** Whether it has accepted none of the alerts since their waits began. False while a first attempt is under way or awaited. */
+  /** Whether the first line has accepted none of the alerts since their waits began. False while its first attempt is under way or awaited. */
   hasMissed(alerts: readonly Alert[]): boolean {
     const hasNone = ({ activity, receiptOf }: Recipient): boolean =>
       activity?.isFailing !== false &&

@@ -1,5 +1,5 @@
-// The waits of one group and of its alerts. A member of a cluster goes by its own, so that one which suppresses an alert does not stop another
-// which does not. The shared records are for a member that starts, and for what a person has done at another member.
+// How long one group and each of its alerts have been unanswered. Each member of a cluster keeps its own waits, so an alert that only one member
+// suppresses still escalates. The shared records serve a member that starts, and carry what a person has done at another member.
 
 import { isSameEpisode } from '../../model/acknowledgement.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
@@ -26,7 +26,10 @@ export interface WaitSources
 interface Findings {
   /** Whether the wait of an alert has begun again, which the route's receiver has to learn at once. */
   readonly hasNewWait: boolean
-  /** Like `hasNewWait`, for an unanswered alert that was inhibited until now. Such an alert often resolves shortly after its cause. */
+  /**
+   * Whether the wait of an alert has begun again because its inhibition has ended. This is less urgent: such an alert often resolves soon after its
+   * cause.
+   */
   readonly hasEndedInhibition: boolean
   /** When an alert expires or an acknowledgement runs out next. No event reports that. */
   readonly changesAt: Instant
@@ -57,14 +60,14 @@ export class GroupWaits {
   get wait(): GroupWait {
     const stored = this.#sources.records.wait(this.id) ?? noWait
     if (this.#wait !== undefined) return stored.requestedAt > this.#wait.requestedAt ? stored : this.#wait
-    // A wait that still runs may be left over from other alerts, which have ended during a downtime.
+    // A stored wait is continued only if one of the group's alerts took part in it. Its alerts may all have resolved during a downtime.
     const isContinued = (alert: Alert): boolean => alert.startsAt.at <= stored.changedAt || !!this.#stored(alert)
     const isValid = runningSince(stored) === undefined || Iterator.from(this.#group.alerts).some(isContinued)
     return isValid ? stored : { ...stored, since: undefined }
   }
 
-  /** See `Observation.hasTwin`. */
-  get hasTwin(): boolean {
+  /** See `Observation.hasDuplicateRoute`. */
+  get hasDuplicateRoute(): boolean {
     const { key, route } = this.#group
     const siblings = this.#sources.current().dispatcher.groupsWithKey(key)
     return siblings.some((each) => each !== this.#group && each.route.receiver === route.receiver)
@@ -75,18 +78,18 @@ export class GroupWaits {
     const { fingerprint } = alert.labels
     const own = this.#progress.get(fingerprint)
     if (own === undefined) return this.#group.isUnprocessed(fingerprint) ? undefined : this.#stored(alert)
-    // If another member has seen the answer end first, the receivers must not be notified of that twice.
+    // If another member has already seen the answer end, its record counts, so that the receivers are not notified of that twice.
     const stored = own.answer && this.#stored(alert)
     return (stored?.renotify?.at ?? 0) > (own.renotify?.at ?? 0) ? stored : own
   }
 
-  /** Returns the `renotify` that a flush finds for an alert. Before the first one here, the record of another member counts. */
+  /** Returns the `renotify` that a flush finds for an alert. Until this member has flushed the alert, the shared record counts. */
   renotifyOf(alert: Alert): Renotification | undefined {
     const progress = this.progressOf(alert) ?? this.#stored(alert)
     return progress === undefined ? renotifyOfNew(alert, this.#sources.clock.now()) : progress.renotify
   }
 
-  /** Returns when the alert began, or its wait began again. A dip does not count. An earlier message is no page for this wait. */
+  /** Returns when the alert began, or when its wait last began again. A message from before then does not count as a page for the present wait. */
   newsSince(alert: Alert): Instant {
     return this.progressOf(alert)?.renotify?.at ?? alert.startsAt.at
   }
@@ -94,7 +97,7 @@ export class GroupWaits {
   /** Brings all waits up to date, and yields in between. @param flushed the group's own notification, if it is being flushed */
   *observe(now: Instant, flushed: Notification | undefined): Generator<void, Findings, void> {
     const { acknowledgements, bus } = this.#sources
-    const context = { now, maxGap: this.#group.route.groupInterval, hasTwin: this.hasTwin }
+    const context = { now, maxGap: this.#group.route.groupInterval, hasDuplicateRoute: this.hasDuplicateRoute }
     const unanswered = new Map<Fingerprint, Alert>()
     const inhibited = new Set<Fingerprint>()
     let [hasNewWait, hasEndedInhibition, changesAt] = [false, false, Number.POSITIVE_INFINITY]
@@ -130,10 +133,10 @@ export class GroupWaits {
     return { hasNewWait, hasEndedInhibition, changesAt }
   }
 
-  /** Carries a wait that runs over a short gap which no review has seen. @param ended the version of the alert before it fired again */
-  bridgeDip(ended: Alert, alert: Alert, now: Instant): void {
-    const stored = this.#stored(ended)
-    if (!stored || runningSince(stored) === undefined || now - ended.endsAt.at >= this.#group.route.groupInterval)
+  /** Keeps the wait of an alert that has resolved and fired again within `group_interval`, while no review ran. @param resolved its resolved version */
+  bridgeDip(resolved: Alert, alert: Alert, now: Instant): void {
+    const stored = this.#stored(resolved)
+    if (!stored || runningSince(stored) === undefined || now - resolved.endsAt.at >= this.#group.route.groupInterval)
       return
     this.#sources.records.setProgress(this.id, alert.labels.fingerprint, carriedOver(stored, alert, now))
   }
@@ -146,7 +149,10 @@ export class GroupWaits {
     this.#setProgress(alert.labels.fingerprint, { ...known, reached }, known)
   }
 
-  /** Makes steps due now, as if the group had waited for them. So have the alerts of the request, whose waits outlast an answer to others. */
+  /**
+   * Makes steps due now, by moving back the start of the group's wait. The waits of the requested alerts are moved too, so an answer to other alerts
+   * does not undo this.
+   */
   skipTo({ step, due, fingerprints }: StepRequest, author: string, now: Instant): void {
     const { wait } = this
     const since = Math.min(now - step.after, runningSince(wait) ?? now)
@@ -160,7 +166,10 @@ export class GroupWaits {
     }
   }
 
-  /** Call this when the group stops. If it has kept its key through an edit of its route, the next group looks for the wait under the new key. */
+  /**
+   * Call this when the group stops. If it still had the key from before its route was edited, stores its wait under the key that the next group will
+   * have.
+   */
   passOn(): void {
     const { hasForeignKey, size, route, labels, name } = this.#group
     if (!hasForeignKey || size > 0) return
@@ -178,13 +187,16 @@ export class GroupWaits {
     this.#setWait({ ...paused(this.wait, now), changedAt: now })
   }
 
-  /** Goes by the records again. Call this when they were moved along with the wall clock. */
+  /**
+   * Forgets the waits in memory, so that they are read from the records again. Call this after the records were adjusted to a change of the wall
+   * clock.
+   */
   reload(): void {
     this.#progress.clear()
     this.#wait = undefined
   }
 
-  /** A wait that is left over must also leave the records, or the next start would continue it. */
+  /** Returns the stored wait at the first review. If it is not continued, its record is stopped too, or the next start would continue it. */
   #takeOverWait(): GroupWait {
     const { records } = this.#sources
     const { wait } = this
@@ -214,7 +226,7 @@ export class GroupWaits {
     })
   }
 
-  /** A record of an earlier episode counts only if it says when that has ended, and if the next review finds the gap short. */
+  /** Returns the stored progress of an alert. That of an earlier episode counts only if the alert has fired again after a short gap. */
   #stored(alert: Alert): Progress | undefined {
     const { records, clock, startAt } = this.#sources
     const stored = records.progress(this.id, alert.labels.fingerprint)
@@ -241,7 +253,7 @@ export class GroupWaits {
   }
 }
 
-/** A wait that runs replaces the record of a member at which it does not, so that a restart does not lose it. */
+/** Whether a member's own wait replaces the shared record. A running wait replaces one that does not run, so that a restart does not lose it. */
 function outranks(own: Wait | undefined, stored: Wait | undefined): boolean {
   return runningSince(own) !== undefined && runningSince(stored) === undefined
 }

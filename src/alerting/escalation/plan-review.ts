@@ -12,7 +12,7 @@ export interface ObservedAlert extends Omit<Observation, keyof ReviewContext> {
   readonly wasWaiting: boolean
 }
 
-export type ReviewContext = Pick<Observation, 'now' | 'maxGap' | 'hasTwin'>
+export type ReviewContext = Pick<Observation, 'now' | 'maxGap' | 'hasDuplicateRoute'>
 
 export interface PlannedAlert extends ObservedAlert {
   readonly progress: Progress | undefined

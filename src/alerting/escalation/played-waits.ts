@@ -79,7 +79,11 @@ export class PlayedWaits {
       answer: answerTo(alert),
       flushedAt: undefined,
     }))
-    const { alerts, wait } = planReview(this.#wait, observed, { now, maxGap, hasTwin: waits.hasTwin })
+    const { alerts, wait } = planReview(this.#wait, observed, {
+      now,
+      maxGap,
+      hasDuplicateRoute: waits.hasDuplicateRoute,
+    })
     for (const { alert, progress } of alerts) this.#progress.set(alert, progress)
     this.#wait = wait
     this.#next = changesAt

@@ -10,7 +10,7 @@ import { decodeWait, paused, resumedSince, runningSince, shiftedWait, type Wait 
 /** How a person has answered an alert. */
 export type Answer = 'acknowledgement' | 'silence'
 
-/** An alert from its first notification until its end is reported. The names of the fields must not change, because they are stored. */
+/** An alert from its first notification until its resolution is reported. The names of the fields must not change, because they are stored. */
 export interface Progress extends EpisodeMark, Wait {
   readonly answer?: Answer | undefined
   /** When the alert began, or its wait had to begin again. A receiver that was last notified before then is notified again. */
@@ -31,8 +31,8 @@ export interface Observation {
   readonly answer: Answer | undefined
   /** The time of the flush, if the alert is observed because a flush has included it. */
   readonly flushedAt: Instant | undefined
-  /** Whether another route has the same key and receiver, and may have notified in place of this one. */
-  readonly hasTwin?: boolean
+  /** Whether another route has the same matchers and receiver. It may have notified in place of this one. */
+  readonly hasDuplicateRoute?: boolean
   /** A forecast leaves this out, because no inhibition begins in it. */
   readonly isInhibited?: () => boolean
   readonly now: Instant
@@ -62,9 +62,9 @@ export function advance(known: Progress | undefined, seen: Observation): Progres
   const since = resumedSince(progress, now, maxGap)
   if (since !== undefined) return { ...progress, since, pausedAt: undefined }
   const longFrom = (progress.pausedAt ?? 0) + maxGap
-  // The gap was short, and no wait had begun before it.
+  // The gap was short, but no wait had begun before it, so the first one begins now.
   if (now < longFrom) return begin(seen)
-  // With `now`, a member that notices the end a moment later would repeat the message of another.
+  // `renotify` is dated back by up to a minute. A member that notices the change a moment later then does not repeat the message of another.
   const at = Math.max(now - minute, longFrom)
   return begunAgain(progress, { at, reason: 'suppression ended' }, now)
 }
@@ -75,7 +75,10 @@ export function hasBegunAgain(before: Progress | undefined, after: Progress | un
   return before !== undefined && reason !== 'new alerts added' && before.renotify !== after?.renotify
 }
 
-/** Returns the `renotify` of an alert that is new. The notification log may still have its last episode, if that has ended while it was suppressed. */
+/**
+ * Returns the `renotify` of a new alert. It is needed if the notification log still lists the last episode as firing, because that has resolved while
+ * it was suppressed.
+ */
 export function renotifyOfNew({ startsAt, updatedAt }: Alert, now: Instant): Renotification {
   // If a client sends an end but no start, the start equals the end.
   return { at: startsAt.at <= now ? startsAt.at : Math.min(updatedAt.at, now), reason: 'new alerts added' }
@@ -93,17 +96,20 @@ export function answerOf(acknowledgement: object | undefined, isSilenced: boolea
   return isSilenced ? 'silence' : undefined
 }
 
-/** An answer counts before the first flush, too, and so does what suppresses the alert at a twin: another route may have notified the same receiver. */
+/**
+ * Returns the first progress of an alert, normally at its first flush. It gets a stopped one earlier if it is acknowledged, or if it is silenced or
+ * inhibited and a duplicate route may have notified of it.
+ */
 function begin({
   alert,
   isSuppressed,
   answer,
   flushedAt,
-  hasTwin,
+  hasDuplicateRoute,
   isInhibited,
   now,
 }: Observation): Progress | undefined {
-  const isStopped = answer === 'acknowledgement' || (hasTwin && (answer === 'silence' || isInhibited?.()))
+  const isStopped = answer === 'acknowledgement' || (hasDuplicateRoute && (answer === 'silence' || isInhibited?.()))
   if (!isStopped && (flushedAt === undefined || isSuppressed)) return undefined
   const since = flushedAt ?? now
   return {
@@ -130,10 +136,16 @@ function afterDip(known: Progress, { alert, now, maxGap }: Observation): Progres
   return outlastsDip(known, now, maxGap) ? carriedOver(known, alert, now) : undefined
 }
 
-/** A message that the receiver gets meanwhile, by another route, already follows the end of the answer. It does not follow a later inhibition. */
-function suppressedAfterAnswer(progress: Progress, { hasTwin, isInhibited, now, maxGap }: Observation): Progress {
+/**
+ * Notes when the answer to an alert has ended while the alert is still suppressed. On a duplicate route, a long inhibition after that cancels the
+ * answer, so that the end of the inhibition is what notifies again.
+ */
+function suppressedAfterAnswer(
+  progress: Progress,
+  { hasDuplicateRoute, isInhibited, now, maxGap }: Observation,
+): Progress {
   if (progress.pausedAt === undefined) return { ...progress, pausedAt: now }
-  const isSuperseded = hasTwin && now - progress.pausedAt >= maxGap && isInhibited?.()
+  const isSuperseded = hasDuplicateRoute && now - progress.pausedAt >= maxGap && isInhibited?.()
   return isSuperseded ? { ...progress, answer: undefined } : progress
 }
 

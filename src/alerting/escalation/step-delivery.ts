@@ -34,7 +34,7 @@ export class StepDelivery {
   readonly #sources: EscalationSources
   #flushes = 0
   #due: DueAlerts = new Set()
-  /** The alerts of the last notification, until it is delivered. An attempt may be under way that the notification log does not know yet. */
+  /** The alerts of the last notification, until it is delivered. The receiver may already have them although the notification log does not say so. */
   #undelivered: ReadonlySet<Fingerprint> = new Set()
 
   constructor(
@@ -64,7 +64,7 @@ export class StepDelivery {
     return this.#due.has(labels.fingerprint)
   }
 
-  /** Whether the receiver cannot wait for the next flush of the group: further alerts are due, or a retry has one that no longer is. */
+  /** Whether the step has to be flushed before the group's next flush: further alerts are due, or a retry contains one that is no longer due. */
   differsFrom(due: DueAlerts): boolean {
     return !due.isSubsetOf(this.#due) || (this.isUndelivered && due.size < this.#due.size)
   }
@@ -96,7 +96,7 @@ export class StepDelivery {
   }
 
   /**
-   * Returns the notification with the due alerts, and with those whose end the receiver may be owed.
+   * Returns the notification with the due alerts, and with those whose resolution the receiver may be owed.
    * @param more alerts that count as due, too
    */
   snapshot(step: Step, more: readonly Fingerprint[] = []): Notification {
@@ -135,16 +135,16 @@ export class StepDelivery {
 
   #addressedTo({ receiver, from }: Step, alerts: readonly Alert[], due: DueAlerts = new Set()): Notification {
     const { route: own, key, labels, nextFlush } = this.#group
-    // The step of a route that is gone is only owed its ends, which the time intervals of another route must not hold back.
+    // If the step's route is gone, it is sent only resolutions. The time intervals of this other route must not hold them back.
     const route = own.receiver === from ? own : { ...own, muteTimeIntervals: [], activeTimeIntervals: [] }
     const { acknowledgements, clock } = this.#sources
-    const isWithheld = (alert: Alert, { fingerprint } = alert.labels): boolean =>
+    const isNotDue = (alert: Alert, { fingerprint } = alert.labels): boolean =>
       !due.has(fingerprint) || isResolvedAt(alert, clock.now()) || acknowledgements.find(fingerprint) !== undefined
-    const withheld = alerts.filter((alert) => isWithheld(alert)).map((alert) => alert.labels.fingerprint)
+    const notDue = alerts.filter((alert) => isNotDue(alert)).map((alert) => alert.labels.fingerprint)
     return {
       ...snapshotOf({ route, key: this.#groupKey, labels, nextFlush, alerts }, clock.now(), this.#flushes),
       receiver,
-      origin: { kind: 'step', groupKey: key, from, withheld },
+      origin: { kind: 'step', groupKey: key, from, notDue },
     }
   }
 }

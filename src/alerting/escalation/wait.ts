@@ -53,7 +53,7 @@ export interface GroupObservation {
   readonly longest: Instant
 }
 
-/** Returns the same object if nothing has changed. An answer begins the wait again, but takes nothing from the waits of the other alerts. */
+/** Returns the same object if nothing has changed. After an answer, the group has waited as long as its oldest alert that is still unanswered. */
 export function advanceGroup(known: GroupWait, seen: GroupObservation): GroupWait {
   const { now, maxGap, hasNewAnswer, gapFrom, longest } = seen
   const kept = hasNewAnswer ? noWait : known

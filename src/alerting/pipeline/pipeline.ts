@@ -82,7 +82,7 @@ export class Pipeline {
     )
   }
 
-  /** Returns the alerts that the stages let pass, without an event. It is for alerts that have waited, so their ends are owed. */
+  /** Returns the alerts that the stages let pass, without emitting an event. A message that has waited asks this before it is sent. */
   unsuppressed(notification: Notification): readonly Alert[] {
     const passed = runStages(this.#stages, notification, {}).alerts
     if (!notification.notifyResolvedWhenMuted) return passed

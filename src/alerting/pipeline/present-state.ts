@@ -1,5 +1,5 @@
-// What a waiting message asks before it is sent. A digest, a fallback and a dead letter keep copies of their alerts only for what may end and be
-// forgotten in the meantime. src/alerting/coordinator/review-alerts.ts has the answers.
+// A digest, a fallback and a dead letter send their alerts some time after the flush, so they first look up the alerts' present state. Their own
+// copies are used only for alerts that the store has forgotten. src/alerting/coordinator/review-alerts.ts implements this interface.
 
 import type { Alert } from '../../model/alert.ts'
 import type { Notification } from '../../model/notification.ts'
@@ -18,16 +18,19 @@ export interface Way {
   readonly receiver: string
   /** If the receiver is that of a step: the receiver of the route. */
   readonly from?: string | undefined
-  /** The key of its group. While that is open, other routes to the receiver do not count. */
+  /** The key of its group. While that group is open, only its route is checked, and no other route to the same receiver. */
   readonly groupKey?: string | undefined
-  /** A digest closes no group's incident, so `notify_resolved_when_muted` lets each of its ends pass. */
+  /**
+   * Whether it waits in a digest. With `notify_resolved_when_muted`, its resolution then always passes, because it cannot close a group's incident too
+   * early.
+   */
   readonly isInDigest?: boolean
 }
 
 export interface PresentState {
   /** Returns a promise if questions about these alerts cannot be answered yet. It never rejects. */
   prepare(alerts: readonly Alert[]): Promise<unknown> | undefined
-  /** Returns the present state of earlier copies of alerts, in the same order. An alert that is no longer known has ended. */
+  /** Returns the present state of earlier copies of alerts, in the same order. An alert that is no longer known counts as resolved. */
   review(alerts: readonly Alert[], wayOf: (alert: Alert) => Way): readonly ReviewedAlert[]
   /** Adds the `renotify` and the `nextStep` that a flush with these alerts would have. */
   amend(notification: Notification): Notification

@@ -42,7 +42,7 @@ export interface Activity {
   readonly until: Instant | undefined
 }
 
-/** Ends the longer search early for short shifts, which would block the event loop. */
+/** The search looks at no more than this many boundaries of intervals. With short shifts, it would block the event loop otherwise. */
 const maxSteps = 300
 
 /** Returns whether a route is active at `now`, and until when. */

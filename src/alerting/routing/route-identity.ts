@@ -20,7 +20,7 @@ export function routeIdentities(root: Route): ReadonlyMap<Route, string> {
 }
 
 /** Returns the number that distinguishes a route from earlier ones with the same key and receiver, such as ` (2)`. The first has ''. */
-export function twinNumber(route: Route, groupName: string): string {
+export function duplicateNumber(route: Route, groupName: string): string {
   const { length } = plainName(route)
   return groupName.slice(length, groupName.indexOf(':', length))
 }

@@ -74,13 +74,13 @@ test('the index finds the same routes as matching every child in turn', () => {
 })
 
 test('ids are unique where keys are not, and matchers are sorted', () => {
-  const twins = treeOf(`
+  const duplicates = treeOf(`
   receiver: a
   routes:
   - matchers: [b="2", a="1"]
   - matchers: [a="1", b="2"]
     continue: true`)
-  const [root, ...routes] = [...walkRoutes(twins)]
+  const [root, ...routes] = [...walkRoutes(duplicates)]
   expect(root).toMatchObject({ id: '{}', key: '{}', index: 2 })
   expect(routes.map(({ key }) => key)).toEqual(['{}/{a="1",b="2"}', '{}/{a="1",b="2"}'])
   expect(routes.map(({ id }) => id)).toEqual(['{}/{a="1",b="2"}/0', '{}/{a="1",b="2"}/1'])

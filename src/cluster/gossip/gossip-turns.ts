@@ -178,7 +178,7 @@ export class GossipTurns implements Turns {
     }
     const attempts = this.#attemptsOf(key)
     if (type === 'failed') {
-      // The reports of different members can overtake each other.
+      // The reports of different members can arrive out of order.
       if (failures <= attempts.failures && attempts.holder !== member) return
       this.#release(attempts)
       attempts.notBefore = this.#now() + retryAfter

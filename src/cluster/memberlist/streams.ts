@@ -59,7 +59,7 @@ export class Streams {
 
   /**
    * Sends a message, and reads the answer. Rejects when the other member cannot be reached, or takes too long.
-   * @param request.message creates the message; called once the other member is connected, so that no large message is created in vain
+   * @param request.message creates the message; called once the other member is connected, so that no large message is created needlessly
    */
   request<T>(transport: Transport, { to, message, read }: StreamRequest<T>): Promise<T> {
     return this.#open(transport, to, async (socket) => {

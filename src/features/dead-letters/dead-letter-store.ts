@@ -83,7 +83,7 @@ export class DeadLetterStore implements Disposable {
   async resend(letter: DeadLetter, author: string | undefined): Promise<string | undefined> {
     if (letter.notification.alerts.length === 0) return 'its alerts were too large to be kept: discard it'
     const onAttempt = (): void => this.#report(letter, { action: 'resent', author })
-    const owed = (): readonly string[] => (this.#isOvertaken(letter) ? this.#restOf(letter) : letter)?.owed ?? []
+    const owed = (): readonly string[] => (this.#isSentSince(letter) ? this.#restOf(letter) : letter)?.owed ?? []
     return this.#options.deliveries.redeliver({ ...letter, owed, onAttempt })
   }
 
@@ -158,13 +158,13 @@ export class DeadLetterStore implements Disposable {
         if (budget.countItem()) await budget.yield()
         if (!this.#isRunning || collection.get(letter.id) !== letter) continue
         if (collection !== this.#records) this.#delayed.check(letter)
-        else if (this.#isOvertaken(letter)) this.#learnt(letter, this.#restOf(letter))
+        else if (this.#isSentSince(letter)) this.#learnt(letter, this.#restOf(letter))
       }
     }
   }
 
   /** Another member may have notified before it knew of the dead letter, and an Alertmanager never knows of it. */
-  #isOvertaken({ notification, integration, refusedAt }: DeadLetter): boolean {
+  #isSentSince({ notification, integration, refusedAt }: DeadLetter): boolean {
     const last = this.#options.notificationLog.last(notification.groupKey, integration)
     return last?.receivedAt !== undefined && last.at >= refusedAt
   }

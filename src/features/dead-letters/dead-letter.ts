@@ -72,7 +72,7 @@ function owedAlerts({ notification, owed }: DeadLetter): readonly Alert[] {
 
 /**
  * Returns the firing alerts of a notification that neither the integration nor a fallback has, or is about to get with a digest.
- * @param failure.since if the notification is an earlier one: when it failed. The end of an alert that was sent later has named it, too.
+ * @param failure.since if the notification is an earlier one: when it failed. A resolution that was sent later also counts as having named its alert.
  */
 export function missingAlerts(
   notification: Notification,
@@ -163,7 +163,7 @@ type Stored<T> = T extends LabelSet ? Record<string, string> : { readonly [Key i
 
 /** How the origin of a notification is stored. The names must not change, because other versions of Tocsin read them. */
 interface StoredOrigin {
-  readonly escalation?: Pick<StepOrigin, 'from' | 'withheld'>
+  readonly escalation?: Omit<StepOrigin, 'notDue'> & { readonly withheld: StepOrigin['notDue'] }
   readonly isNotice?: true
   readonly digestOf?: IntegrationRef
   readonly closesDigest?: true
@@ -174,19 +174,23 @@ export const letterFormat = { encode: encodeDeadLetter, decode: decodeDeadLetter
 /** Returns the JSON of a dead letter. */
 function encodeDeadLetter({ notification: { origin, failed: _, ...notification }, ...letter }: DeadLetter): unknown {
   const stored: StoredOrigin = {
-    ...(origin.kind === 'step' && { escalation: origin }),
+    ...(origin.kind === 'step' && {
+      escalation: { kind: origin.kind, groupKey: origin.groupKey, from: origin.from, withheld: origin.notDue },
+    }),
     ...(isFromOutbox(origin) && { isNotice: true }),
     ...('of' in origin && { digestOf: origin.of }),
-    ...(origin.kind === 'digest end' && { closesDigest: true }),
+    ...(origin.kind === 'digest resolution' && { closesDigest: true }),
   }
   return { ...letter, notification: { ...notification, ...stored } }
 }
 
 function decodeOrigin({ escalation, isNotice, digestOf, closesDigest }: StoredOrigin, groupKey: string): Origin {
   if (digestOf !== undefined)
-    return closesDigest ? { kind: 'digest end', of: digestOf } : { kind: 'digest', of: digestOf, key: groupKey }
+    return closesDigest ? { kind: 'digest resolution', of: digestOf } : { kind: 'digest', of: digestOf, key: groupKey }
   if (isNotice) return { kind: 'notice' }
-  return escalation === undefined ? { kind: 'group', groupKey } : { ...escalation, kind: 'step', groupKey }
+  return escalation === undefined
+    ? { kind: 'group', groupKey }
+    : { kind: 'step', groupKey, from: escalation.from, notDue: escalation.withheld }
 }
 
 /** Restores a dead letter from its JSON. Throws or returns undefined if the value has another form. */

@@ -70,7 +70,7 @@ export function occasionsOf(circumstances: Circumstances): readonly Occasion[] {
     occasions.push({ tag: 'ESCALATED', sentence: `Escalated from ${from}: ${escalation}.` })
   if (origin === 'digest')
     occasions.push({ tag: 'DIGEST', sentence: 'A rate limit has held these alerts back, so they come together.' })
-  if (origin === 'digest end') occasions.push({ tag: 'DIGEST', sentence: 'This is about an earlier digest.' })
+  if (origin === 'digest resolution') occasions.push({ tag: 'DIGEST', sentence: 'This is about an earlier digest.' })
   if (again !== undefined) occasions.push({ ...(cause === 'shift began' && { tag: 'HANDOVER' }), sentence: again })
   if (hasExpired) occasions.push({ sentence: 'What is no longer reported may still be broken: check its source.' })
   return occasions

@@ -36,7 +36,7 @@ test('waiting jobs share turns too', async () => {
   expect(await turnsOf({ a: 8, b: 2, c: 2, d: 2, e: 2 })).toEqual({ a: 0, b: 1, c: 1, d: 1, e: 2 })
 })
 
-test('a new job does not overtake those that wait', async () => {
+test('a new job does not run before those that wait', async () => {
   const clock = new ManualClock(0)
   const batcher = new TickBatcher(clock)
   const ran: string[] = []

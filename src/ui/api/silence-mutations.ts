@@ -56,14 +56,14 @@ async function submit(services: Services, { silences, unconfirmed }: Submission)
   const saved: string[] = []
   try {
     await settleAll(silences, async (silence) => {
-      const twin = leftovers.find((each) => hasSameMatchers(each, silence))
+      const leftover = leftovers.find((each) => hasSameMatchers(each, silence))
       // With another start, the server would replace an active silence.
-      const hasBegun = twin?.status.state === 'active' && Date.parse(silence.startsAt) <= clock.now()
+      const hasBegun = leftover?.status.state === 'active' && Date.parse(silence.startsAt) <= clock.now()
       saved.push(
         await postSilence(services, {
-          ...(twin && { id: twin.id }),
+          ...(leftover && { id: leftover.id }),
           ...silence,
-          ...(hasBegun && { startsAt: twin.startsAt }),
+          ...(hasBegun && { startsAt: leftover.startsAt }),
         }),
       )
     })

@@ -229,7 +229,7 @@ test('a history that is shorter than the period is named', async () => {
   expect(total).not.toHaveProperty('previous')
 })
 
-test.each(['last=soon', 'last=0s', 'time_zone=Mars', 'replays=-1', 'format=xml', 'receiver=nobody'])(
+test.each(['last=soon', 'last=0s', 'time_zone=Mars', 'replays=-1', 'format=xml', 'receiver=unknown'])(
   '%s is refused by name',
   async (query) => {
     expect(await noisy.get(query)).toMatchObject({

@@ -16,7 +16,7 @@ import type { ReceiptOf } from './receipts.ts'
 import { type Redelivery, Resend } from './resend.ts'
 import { Sender } from './sender.ts'
 
-/** How long a person waits while other members of the cluster have the turn. */
+/** How long a resend waits for its turn in a cluster before the person is asked to try again. */
 const resendPatience: Duration = 5 * second
 
 /** An integration, and where it stands with a group. */
@@ -162,7 +162,7 @@ export class DeliveryLoops {
     if (!isDelivered) return 'its alerts are silenced, inhibited or muted, or go to another receiver now'
     return sendResolved || owed().length === 0
       ? 'the integration knows the present state of its alerts: discard it'
-      : 'only ends are left to send, and the integration has no send_resolved'
+      : 'only resolved alerts are left to send, and the integration has no send_resolved'
   }
 
   /** How many notifications wait to be sent, or are being sent. */
@@ -232,7 +232,7 @@ export class DeliveryLoops {
     return loop
   }
 
-  /** Any notification waits for a resend under its key. A digest also waits for other messages with its alerts, because it may leave these out then. */
+  /** Returns the attempt that a notification must wait for: a resend with the same key or, for a digest, any other message with one of its alerts. */
   #rivalOf({ key, integration, notification }: Outgoing): Promise<unknown> | undefined {
     const resend = this.#resends.size > 0 ? this.#resends.get(key) : undefined
     if (resend !== undefined || notification.origin.kind !== 'digest') return resend

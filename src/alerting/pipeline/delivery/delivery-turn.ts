@@ -17,7 +17,7 @@ export interface TurnWait {
 export class DeliveryTurn {
   readonly #turns: Turns
   readonly #bus: EventBus
-  /** This stays true if a newer notification replaces the waiting one. */
+  /** Whether this member has the turn. It keeps the turn if a newer notification replaces the waiting one. */
   #isMine = false
   /** Whether the loop has waited for its turn, and has made no attempt since. */
   #hasWaited = false

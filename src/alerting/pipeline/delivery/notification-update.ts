@@ -46,13 +46,13 @@ export function findUpdate(notification: Notification, context: UpdateContext): 
   const isOwedAlert = ({ labels }: Alert): boolean => owed?.includes(labels.fingerprint) === true
   // `OpenDigests` passes only resolutions that are owed, whatever the last message has listed.
   const isNews = (alert: Alert): boolean =>
-    isOwedAlert(alert) || origin.kind === 'digest end' || !last?.postdates(alert)
+    isOwedAlert(alert) || origin.kind === 'digest resolution' || !last?.postdates(alert)
   const resolved = allResolved.filter(isNews)
   if (firing.length + resolved.length === 0) return undefined
 
-  const withheld = origin.kind === 'step' ? new Set(origin.withheld) : undefined
-  const paging = withheld ? firing.filter(({ labels }) => !withheld.has(labels.fingerprint)) : firing
-  const isQuiet = isAcknowledged || (withheld !== undefined && paging.length === 0)
+  const notDue = origin.kind === 'step' ? new Set(origin.notDue) : undefined
+  const paging = notDue ? firing.filter(({ labels }) => !notDue.has(labels.fingerprint)) : firing
+  const isQuiet = isAcknowledged || (notDue !== undefined && paging.length === 0)
   const news = notificationReason({
     last,
     firing,
@@ -84,12 +84,12 @@ export function findUpdate(notification: Notification, context: UpdateContext): 
   }
 }
 
-/** Returns the alerts of a notification that an integration with this entry may get. See `StepOrigin.withheld`. */
+/** Returns the alerts of a notification that an integration with this entry may get. See `StepOrigin.notDue`. */
 export function alertsFor(last: LastNotification | undefined, { alerts, origin, now }: Notification): readonly Alert[] {
-  if (origin.kind !== 'step' || origin.withheld.length === 0) return alerts
-  const withheld = new Set(origin.withheld)
+  if (origin.kind !== 'step' || origin.notDue.length === 0) return alerts
+  const notDue = new Set(origin.notDue)
   const isOwed = (alert: Alert) => last?.statusOf(alert.labels) === 'firing' || last?.needsResolution(alert, now)
-  return alerts.filter((alert) => !withheld.has(alert.labels.fingerprint) || isOwed(alert))
+  return alerts.filter((alert) => !notDue.has(alert.labels.fingerprint) || isOwed(alert))
 }
 
 /**

@@ -192,13 +192,13 @@ export class Outgoing {
   /** Leaves out the alerts that are no longer due at a step, and that the step has never been sent because they waited for a digest. */
   #withoutUnsent(): Notification {
     const { origin, groupKey, alerts, now } = this.#notification
-    if (origin.kind !== 'step' || origin.withheld.length === 0) return this.#notification
-    const withheld = new Set(origin.withheld)
+    if (origin.kind !== 'step' || origin.notDue.length === 0) return this.#notification
+    const notDue = new Set(origin.notDue)
     const receiptOf = this.#sources.receiptsOf(groupKey, this.integration)
-    // Their resolutions are left to the rate limit, which drops them. A resend bypasses the rate limit.
+    // Such an alert stays if it has resolved, so that the rate limit can drop its held copy. A resend has no rate limit.
     const isResend = !this.mayRetry
     const isUnsent = (alert: Alert): boolean =>
-      withheld.has(alert.labels.fingerprint) &&
+      notDue.has(alert.labels.fingerprint) &&
       (isResend || !isResolvedAt(alert, now)) &&
       !firingMessage(receiptOf(alert.labels))
     return { ...this.#notification, alerts: alerts.filter((alert) => !isUnsent(alert)) }

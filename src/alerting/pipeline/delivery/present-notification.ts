@@ -15,13 +15,13 @@ export function prepareWithGroup(waiting: Notification, present: PresentState): 
 }
 
 /**
- * Returns the notification with the alerts that a flush would send now, and those of its own that have ended since. It may have none.
+ * Returns the notification with the alerts that a flush would send now, and with those of its own that have resolved since. It may have none.
  * `PresentState.prepare` must have been called.
  */
 export function presentNotification(waiting: Notification, present: PresentState, now: Instant): Notification {
   const { origin, alerts } = waiting
   switch (origin.kind) {
-    case 'digest end': {
+    case 'digest resolution': {
       const isOutdated = ({ copy, alert, verdict }: ReviewedHeldAlert): boolean =>
         verdict === 'suppressed' || isResolvedAt(alert, now) !== isResolvedAt(copy, now)
       // `OpenDigests` makes another one if it is still needed.
@@ -45,18 +45,18 @@ export function presentNotification(waiting: Notification, present: PresentState
       return withAlerts({ ...waiting, now }, passing, present)
     }
     case 'step': {
-      // The receiver must go on seeing the alerts that it has, even if they are no longer due, or it would take them for resolved.
+      // An alert that is no longer due stays in the message, because the receiver would otherwise think that it has resolved.
       const kept = reviewWithGroup(waiting, present, now).filter(({ verdict }) => verdict !== 'suppressed')
-      const notDue = kept.filter(({ alert, verdict }) => verdict === 'rerouted' || isResolvedAt(alert, now))
-      const withheld = [...new Set([...origin.withheld, ...notDue.map(({ alert }) => alert.labels.fingerprint)])]
-      return withAlerts({ ...waiting, now, origin: { ...origin, withheld } }, kept, present)
+      const stopped = kept.filter(({ alert, verdict }) => verdict === 'rerouted' || isResolvedAt(alert, now))
+      const notDue = [...new Set([...origin.notDue, ...stopped.map(({ alert }) => alert.labels.fingerprint)])]
+      return withAlerts({ ...waiting, now, origin: { ...origin, notDue } }, kept, present)
     }
     default:
       return origin satisfies never
   }
 }
 
-/** Reviews the alerts of a notification and those of its group. One that now fires in another group is left to that, which will also send its end. */
+/** Reviews the alerts of a notification and those of its group. An alert that has moved to another group is left out: that group notifies of it. */
 function reviewWithGroup(waiting: Notification, present: PresentState, now: Instant): readonly ReviewedAlert[] {
   const marks = waiting.origin.kind === 'step' && waiting.alerts[0]?.annotations.only(escalationAnnotations)
   const grouped = new Map(
@@ -71,7 +71,7 @@ function reviewWithGroup(waiting: Notification, present: PresentState, now: Inst
     .filter(({ alert }) => grouped.has(alert.labels.fingerprint) || isResolvedAt(alert, now))
 }
 
-/** The alert that was the reason to send the others again may have ended, or have been answered. */
+/** Replaces the alerts. `renotify` is worked out again, because the alert that has caused it may have resolved or been answered. */
 function withAlerts(
   { renotify, ...waiting }: Notification,
   reviewed: readonly ReviewedAlert[],

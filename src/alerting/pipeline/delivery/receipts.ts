@@ -1,4 +1,4 @@
-// Answers what an integration has of an alert. No other code should read the notification log for that: its entry lists an alert that waits for a
+// Answers what an integration really has of an alert. The notification log alone does not say: its entry lists an alert that waits for a
 // digest, or that did not fit into the message, as if it had been sent.
 
 import type { AlertStatus } from '../../../model/alert.ts'
@@ -17,7 +17,7 @@ export type Receipt = { readonly state: 'none' } | Held | Accepted
 /** The alert waits for a digest. */
 interface Held {
   readonly state: 'held'
-  /** As it was held. */
+  /** The state of the alert when it was held. */
   readonly status: AlertStatus
   readonly at: Instant
   readonly dueAt: Instant
@@ -50,7 +50,7 @@ export function firingMessage(receipt: Receipt): Accepted | undefined {
   return receipt.state !== 'none' && receipt.status === 'firing' ? receipt : undefined
 }
 
-/** Whether the integration has an alert as firing, or is about to get it so. It is then owed the end. */
+/** Whether the integration has an alert as firing, or is about to get it so. It is then owed the resolution. */
 export function isOpen(receipt: Receipt): boolean {
   return receipt.state !== 'none' && receipt.status === 'firing'
 }
@@ -66,7 +66,7 @@ export function awaitsFirstAttempt(receipt: Receipt, since: Instant = 0): boolea
 
 export interface ReceiptsOptions extends Pick<DeliverySources, 'clock' | 'notificationLog'> {
   readonly queue: Pick<QueuedNotices, 'digestsOf'>
-  /** When a digest is sent first. A reload may have brought that forward. */
+  /** When a digest is tried next. */
   readonly dueAtOf: (digest: QueuedNotice) => Instant
   /** Undefined if the configuration does not use the integration. */
   readonly sendsResolved: (integration: IntegrationRef) => boolean | undefined
@@ -93,26 +93,26 @@ export class Receipts {
     if (hold === undefined && waiting.length === 0) return listed
     const heldIn = hold && digestEnvelope(integration, hold.dueAt).groupKey
     const inDigest = heldIn === undefined ? () => none : this.#inDigest(heldIn, integration)
-    // An escalation step may bring the digest of the group's last notification ahead of an older one.
+    // The digest of the group's last notification is asked first. On a route that escalates, it may be due before an older one.
     const isLast = ({ envelope }: QueuedNotice): number => Number(envelope.dueAt === hold?.dueAt)
     const newestFirst = waiting.toReversed().sort((one, other) => isLast(other) - isLast(one))
     const earlier: Accepted = { state: 'named', status: 'firing', at: hold ? hold.sentAt : last?.at }
     return (labels) => {
       const receipt = listed(labels)
-      // The entry of another member may arrive before the news that its message has taken the alert out of the digest.
+      // A message of another member has named the alert. That member's removal of the alert from the digest may not have arrived yet.
       if (hold === undefined && last?.receivedAt !== undefined && receipt.state !== 'none') return receipt
       for (const { envelope, entries, dueAt, sent } of newestFirst) {
         const entry = entries.get(labels.fingerprint)?.find(({ source }) => source?.groupKey === groupKey)
         if (entry === undefined) continue
         const accepted = sent(labels)
         if (accepted.state !== 'none') return accepted
-        // The member that has held the alert did not know of the group's message.
+        // A message of the group has named this episode, and the member that has held the alert did not know that.
         if (!hold && entry.source?.isNew && isOpen(receipt) && (last?.at ?? 0) >= entry.alert.startsAt.at)
           return receipt
-        // The time in the entry is only about the alerts of its own notification.
+        // The entry says when the alert was sent only if it lists the alert.
         const hasTime = hold ? receipt.state !== 'none' : isOpen(receipt)
         const status = isOpen(receipt) ? 'firing' : 'resolved'
-        // Without send_resolved, an episode has ended as soon as the group has recorded its end.
+        // Without send_resolved, an earlier message no longer counts once the group has recorded that nothing fires.
         const hasEnded = last?.has('firing') === false && this.#options.sendsResolved(integration) === false
         return {
           state: 'held',
@@ -127,7 +127,7 @@ export class Receipts {
       if (hold === undefined || heldIn === undefined || last === undefined || receipt.state === 'none') return receipt
       const accepted = inDigest(labels)
       if (accepted.state !== 'none') return accepted
-      // The entry of another member may arrive before the records of its digest.
+      // Another member has held the alert, and the records of its digest have not arrived yet.
       if (last.receivedAt !== undefined && hold.dueAt > clock.now())
         return {
           state: 'held',
@@ -138,7 +138,7 @@ export class Receipts {
           earlier: undefined,
         }
       if (receipt.status === 'resolved') return none
-      // The alert was not new, or has gone with an earlier digest. Or its digest is closed, and no longer says what it had.
+      // No digest lists the alert any more, so some earlier message has had it. Its time is known only if the digest has dropped the alert.
       return hold.isDropped ? earlier : { ...earlier, at: undefined }
     }
   }
@@ -180,7 +180,7 @@ export class Receipts {
     }
   }
 
-  /** A large digest has several parts. They are read at the first question, because most groups have no alert in most digests. */
+  /** Returns the receipts from all parts of a digest. The parts are read only when an alert is asked for, which is rare. */
   #inDigest(digestKey: string, integration: IntegrationRef): ReceiptOf {
     const entries: LastNotification[] = []
     for (;;) {

@@ -24,7 +24,7 @@ export interface WindowFacts {
   readonly receipts: () => readonly Receipt[]
 }
 
-/** These notifications tell the receiver of no new firing alert. */
+/** Notifications with these reasons have no new firing alert. */
 const reasonsWithoutPage: readonly NotificationReason[] = [
   'repeat interval elapsed',
   'some alerts resolved',

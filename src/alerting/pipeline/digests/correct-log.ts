@@ -13,7 +13,7 @@ import type { QueuedEntry } from '../outbox/queued-notices.ts'
 /** What a digest has done with an entry of the outbox. */
 export interface Outcome {
   readonly entry: QueuedEntry
-  /** From the digest. */
+  /** What the integration has of the alert from the digest. */
   readonly receipt: Receipt
   /** What the integration really has of the alert. Undefined if the notification log is right about that. */
   readonly status: AlertStatus | 'nothing' | undefined

@@ -43,7 +43,7 @@ export function withListedAlerts(digest: Notification, listed: readonly Alert[])
   return { ...digest, alerts: [summary, ...[...byName(listed).values()].flatMap((named) => named.sort(compareAlerts))] }
 }
 
-/** Returns the summary as it is sent when these alerts, which it has listed as firing, have all ended. Its labels stay, because they identify it. */
+/** Returns the summary for the message that closes a digest, once these alerts have all resolved. Its labels stay the same, because they identify it. */
 export function closingSummary(summary: Alert, firing: readonly Alert[]): Alert {
   const texts = { summary: 'The alerts of this digest have resolved', description: namesOf(firing) }
   return { ...summary, annotations: LabelSet.fromEntries([...summary.annotations, ...Object.entries(texts)]) }

@@ -1,5 +1,5 @@
-// Closes the incident that a digest has opened, once all of its alerts have ended. Their groups cannot do that, because a service knows an
-// incident by the key of the message that has opened it. A fallback is also sent each of the ends, since the group's message would be about another incident.
+// Closes the incident that a digest has opened, once all of its alerts have resolved. Their groups cannot do that, because a service knows an
+// incident by the key of the message that has opened it. A fallback is also sent each single resolution, because no group sends it those.
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { EventOf } from '../../../model/events/event.ts'
@@ -26,7 +26,7 @@ export interface OpenDigestsOptions extends DeliverySources {
 interface OpenDigest extends OutboxEntry {
   /** The fingerprints of the alerts that it has listed as firing. */
   readonly firing: readonly string[]
-  /** These alerts themselves, if the integration is a fallback. No group would send it their ends. */
+  /** These alerts themselves, if the integration is a fallback. They are kept to send it their resolutions. */
   readonly unclosed: readonly Alert[]
   /** See `Notification.failed`. It is not stored, because the key has it. */
   readonly failed: readonly string[]
@@ -75,7 +75,7 @@ export class OpenDigests {
     const key = entryKey(groupKey, integration)
     if (isResolvedAt(summary, now)) return void this.#open.delete(key)
     const named = new Set(listed.map(({ labels }) => labels.fingerprint))
-    // An earlier message under this key may have had alerts that are suppressed now.
+    // Alerts that an earlier message of this digest has called firing stay open, even if this message lacks them.
     const earlier = (this.#open.get(key)?.unclosed ?? []).filter(({ labels }) => !named.has(labels.fingerprint))
     const firing = [...earlier, ...listed.filter((alert) => !isResolvedAt(alert, now) && !isNoticeAlert(alert))]
     // Like a notice itself, a digest with nothing but notices never resolves.
@@ -90,7 +90,7 @@ export class OpenDigests {
     this.#write(key, digest, now)
   }
 
-  /** The record is renewed along with the entry in the notification log, so its end can always be tried for `--data.retention`. */
+  /** The record lasts twice as long as its entry in the notification log, so that closing can be tried for the whole of `--data.retention`. */
   #write(key: string, digest: OpenDigest, now: Instant): void {
     void this.#open.set(key, digest, { expiresAt: now + 2 * this.#options.retention })
   }
@@ -103,23 +103,23 @@ export class OpenDigests {
     const { clock, alerts, turns, startAt, notificationLog } = this.#options
     const now = clock.now()
     if (turns.settling?.() !== undefined || now < startAt()) return
-    const hasEnded = (alert: Alert | undefined): boolean => alert === undefined || isResolvedAt(alert, now)
+    const hasResolved = (alert: Alert | undefined): boolean => alert === undefined || isResolvedAt(alert, now)
     const due = new Map<string, boolean>()
     for (const [key, digest] of this.#open.entries()) {
-      const ended = digest.firing.filter((fingerprint) => hasEnded(alerts.get(fingerprint))).length
-      if (ended === digest.firing.length || (ended > 0 && digest.unclosed.length > 0))
-        due.set(key, ended === digest.firing.length)
-      if (ended < digest.firing.length && notificationLog.retain(key)) this.#write(key, digest, now)
+      const resolved = digest.firing.filter((fingerprint) => hasResolved(alerts.get(fingerprint))).length
+      if (resolved === digest.firing.length || (resolved > 0 && digest.unclosed.length > 0))
+        due.set(key, resolved === digest.firing.length)
+      if (resolved < digest.firing.length && notificationLog.retain(key)) this.#write(key, digest, now)
     }
     for (const key of this.#closing.keys()) if (!due.has(key)) this.#release(key)
-    for (const [key, isClosed] of due) void this.#sendEnds(key, isClosed)
+    for (const [key, isClosed] of due) void this.#sendResolutions(key, isClosed)
     if (!this.#open.isEmpty) return
     this.#timer?.cancel()
     this.#timer = undefined
   }
 
-  /** @param isClosed whether all alerts of the digest have ended */
-  async #sendEnds(key: string, isClosed: boolean): Promise<void> {
+  /** @param isClosed whether all alerts of the digest have resolved */
+  async #sendResolutions(key: string, isClosed: boolean): Promise<void> {
     const { clock, loops, present } = this.#options
     await present.prepare(this.#owedAlerts(key))
     const now = clock.now()
@@ -127,32 +127,37 @@ export class OpenDigests {
     const handle = this.#closing.get(key) ?? { retryAt: now }
     const of = envelope?.digestOf
     if (!alert || !of || !this.#isRunning || handle.retryAt > now || !loops.sendsResolved(of)) return
-    // An alert that is no longer due at its step stays in the message, or its end would be no news later.
+    // An alert that is no longer due at its step stays in the message. Otherwise, its later resolution would not count as a change.
     const passing = reviewHeld(this.#owedAlerts(key), of.receiver, present).flatMap(
       ({ alert, verdict, escalatedFrom }) =>
         verdict === 'passes' || (verdict === 'rerouted' && escalatedFrom !== undefined) ? alert : [],
     )
-    const { ends = [], firing = [] } = Object.groupBy(passing, (each) => (isResolvedAt(each, now) ? 'ends' : 'firing'))
-    // Without a firing alert, the message would close the incident.
-    if (!isClosed && (ends.length === 0 || firing.length === 0)) return
+    const { resolutions = [], firing = [] } = Object.groupBy(passing, (each) =>
+      isResolvedAt(each, now) ? 'resolutions' : 'firing',
+    )
+    // While the digest is open, a message needs a resolution to report, and a firing alert so that it does not close the incident.
+    if (!isClosed && (resolutions.length === 0 || firing.length === 0)) return
     handle.retryAt = now + retryInterval
     this.#closing.set(key, handle)
     const summary = { ...alert, endsAt: timestampOf(now) }
     const { fallbackFor } = decodeHeld(alert)
     const closing: Notification = {
       ...noticeNotification(envelope, summary, { now, flush: 1 }),
-      origin: { kind: 'digest end', of },
+      origin: { kind: 'digest resolution', of },
       ...(fallbackFor !== undefined && { fallbackFor, failed }),
     }
     const notification = isClosed
-      ? { ...closing, alerts: [summary, ...ends] }
+      ? { ...closing, alerts: [summary, ...resolutions] }
       : annotate(withListedAlerts(closing, passing))
     if (!(await loops.notify(notification, handle)) || !this.#isRunning) return
     if (isClosed) await this.#open.delete(key)
     else handle.retryAt = now
   }
 
-  /** Returns the alerts whose ends no group would send. Beyond a partition, another member may have sent an end before the digest called it firing. */
+  /**
+   * Returns the alerts whose resolutions no group will send: all of them at a fallback, and elsewhere those that had resolved before the digest called
+   * them firing.
+   */
   #owedAlerts(key: string): readonly Alert[] {
     const digest = this.#open.get(key)
     if (digest === undefined || digest.unclosed.length > 0) return digest?.unclosed ?? []

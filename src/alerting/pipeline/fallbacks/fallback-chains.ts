@@ -1,5 +1,5 @@
 // Which receivers stand in for which: the fallbacks of the configuration, and those of earlier ones that may still have open alerts. The latter are
-// sent only the ends.
+// sent only resolutions.
 
 import type { DeliveryPolicy, Fallback } from '../../../model/delivery-policy.ts'
 import type { Notification } from '../../../model/notification.ts'
@@ -23,7 +23,7 @@ export class FallbackChains {
 
   constructor(sources: Sources) {
     this.#sources = sources
-    // A person may send the dead letter of a former fallback again.
+    // A former fallback can still get firing alerts, if a person sends its dead letter again. It is then owed their resolutions.
     sources.bus.on('notification sent', ({ notification }) => {
       if (notification.fallbackFor !== undefined) this.#noteFormer(pairsLeadingTo(notification))
     })
@@ -34,7 +34,7 @@ export class FallbackChains {
     return this.#current
   }
 
-  /** Takes over the fallbacks of a configuration. @param used those that may be owed ends */
+  /** Takes over the fallbacks of a configuration. @param used those that may be owed resolutions */
   configure(policies: readonly DeliveryPolicy[], used: readonly FallbackPair[]): void {
     this.#current = new Map(policies.flatMap(({ name, fallback }) => (fallback ? [[name, fallback]] : [])))
     this.#former.clear()
@@ -52,7 +52,7 @@ export class FallbackChains {
     }
   }
 
-  /** Former fallbacks may form a cycle with present ones, so those through which the notification has come are left out. */
+  /** Returns the former fallbacks of a notification's receiver. Those that the notification has passed already are left out, which prevents a cycle. */
   formerOf({ receiver, failed }: Notification): readonly string[] {
     return this.#former.get(receiver)?.filter((name) => !failed?.includes(name)) ?? []
   }
@@ -72,7 +72,7 @@ export class FallbackChains {
   }
 }
 
-/** Returns the whole way by which a notification has come to a fallback. Its end takes the same way, also through fallbacks that have failed. */
+/** Returns each receiver on the way to a fallback, with the one after it. The resolutions later take the same way. */
 function pairsLeadingTo({
   receiver: last,
   failed = [],

@@ -35,16 +35,16 @@ export function withoutKnownAlerts(digest: Notification, fallback: string, sourc
     ({ envelope }) => (hasMessage(envelope.groupKey) ? 'passedOn' : 'unsent'),
   )
   const coming = digest.fallbackFor === undefined ? unsent.filter(isUndelivered) : []
-  // Those of the same window may have been delivered since the fallback got them.
+  // The fallback may also have the alerts from the digests of the receiver's other integrations for this window, which may have left the queue.
   const part = groupKey.slice(digestEnvelope(origin.of, dueAt).groupKey.length)
   const ofWindow = loops
     .targetsOf({ ...digest, receiver, origin: { kind: 'notice' } }, undefined)
     .map(({ integration }) => digestEnvelope(integration, dueAt).groupKey + part)
   const digestKeys = [groupKey, ...ofWindow, ...siblings.map(({ envelope }) => envelope.groupKey)]
   const isKnown = (alert: Alert): boolean =>
-    // If the fallback of a step has the alert at all, it gets the end in the way in which it got the alert.
+    // A digest never brings a resolution to the fallback of a step. The message that has brought it the alert is followed by its own resolution.
     (isResolvedAt(alert, now) && decodeHeld(alert).escalatedFrom !== undefined) ||
-    // The end of an episode belongs to the first digest that had it, whose entry in the notification log may no longer list it.
+    // If an earlier digest has brought this episode to the fallback, the resolution follows that digest and not this one.
     (isResolvedAt(alert, now) && passedOn.some((other) => heldStart(alert, other) === heldStart(alert, own))) ||
     coming.some(({ entries }) => entries.has(alert.labels.fingerprint)) ||
     [...groupsOf(alert, own), ...digestKeys].some((key) => hasAlert(key, alert))
@@ -52,11 +52,11 @@ export function withoutKnownAlerts(digest: Notification, fallback: string, sourc
   const unknown = listed.filter((alert) => !isKnown(alert))
   if (!hasMessage(groupKey)) return withListedAlerts(digest, unknown)
 
-  // Once a fallback has the digest, `OpenDigests` sends it the ends. But an alert that has dipped between two flushes is no news to its group.
+  // The fallback has this digest already. It is sent again only if it holds a firing alert that the fallback lacks, and that no flush would send.
   const waitsHere = (receipt: Receipt): boolean =>
     receipt.state === 'held' &&
     isOpen(receipt) &&
-    // A fallback that fails has been handed the alert with only one of the digests.
+    // At the fallback of a fallback, any digest counts, because the first fallback was handed the alert with only one of them.
     (receipt.digestKey === groupKey || digest.fallbackFor !== undefined)
   const inGroup = receipts.byGroup(origin.of)
   const missed = unknown.filter(
@@ -107,14 +107,14 @@ function readFallback(
   return {
     hasMessage: (key) => targetsOf(key).every(({ last }) => last !== undefined),
     hasAlert(key, alert) {
-      // An alert that the store has forgotten seems to have ended just now.
+      // `updatedAt` bounds the time of a resolution, because an alert that the store has forgotten is given the present time as its end.
       const [status, since] = isResolvedAt(alert, redirected.now)
         ? ['resolved', Math.min(alert.endsAt.at, alert.updatedAt.at)]
         : ['firing', alert.startsAt.at]
       return (known.get(key) ?? targetsOf(key)).every(({ receiptOf, last }) => {
         const receipt = receiptOf(alert.labels)
         if (receipt.state === 'none' || receipt.status !== status) return false
-        // An end that an earlier message had has no time of its own.
+        // A resolution that an earlier message has reported has no time in its receipt, so the time of the last message counts.
         return (receipt.at ?? (status === 'resolved' && last ? last.at : 0)) >= since
       })
     },

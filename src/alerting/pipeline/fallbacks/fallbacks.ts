@@ -23,7 +23,7 @@ import { episodeStarts, episodeStartsAfterFallback, withNewEpisodes } from './ne
 /** How long a receiver has for each notification, even if its fallback already stands in. It may have recovered. */
 const gracePeriod: Duration = 10 * second
 
-/** How long a receiver counts as failing after alerts have resolved that it never accepted, unless it accepts others. */
+/** If alerts resolve before a receiver has accepted them, it counts as failing for this long, or until it accepts others. */
 const failureMemory: Duration = hour
 
 export interface FallbacksOptions extends DeliverySources {
@@ -65,7 +65,10 @@ export class Fallbacks {
   readonly #undelivered = new Map<GroupHandle, Undelivered>()
   /** The values of `Undelivered.since` by `fallbackKey`, so that restarts do not postpone a fallback. */
   readonly #saved: RecordCollection<Instant>
-  /** Since when each receiver has failed groups that no longer wait. Otherwise, short alerts would never reach a fallback. */
+  /**
+   * Since when each receiver has been failing, kept after the alerts have resolved. Otherwise, alerts shorter than `fallback_after` would never reach
+   * a fallback.
+   */
   readonly #failingSince: RecordCollection<Instant>
   /** The handle under which a group is delivered to the fallback. The fallback of a fallback treats it as a group again. */
   readonly #redirected = new Map<GroupHandle, { readonly groupKey: string }>()
@@ -109,7 +112,7 @@ export class Fallbacks {
     const former = this.#chains.formerOf(notification)
     const accepted = this.#options.loops.notify(notification, group)
     const redirected = this.#redirected.get(group)
-    // The ends that still wait for a fallback may be outdated. The group has kept them, so they are handed over again.
+    // Resolutions that still wait for a fallback may be outdated, so they are dropped. This flush hands over those that still hold.
     if (redirected && !this.#outages.get(notification.receiver)?.groups.has(group)) this.drop(redirected)
     if (fallback !== undefined) this.#watch(notification, group, fallback)
     const delivered =
@@ -143,7 +146,7 @@ export class Fallbacks {
     const undelivered = group && !isStandingIn ? this.#undelivered.get(group) : undefined
     const others = this.#chains.allOf(notification).flatMap((name) => {
       const redirected = redirect(notification, name)
-      // After a restart, the outage may be overdue, and the fallback may know everything already.
+      // A fallback is announced only if it lacks something. After a restart, it may have got everything already.
       const isComing = undelivered && name === fallback?.receiver && this.#isNeeded(redirected)
       const dueAt = isComing ? Math.max(undelivered.since + fallback.after, undelivered.checkAt) : undefined
       return this.addressesOf(redirected, group && this.#redirected.get(group), address).map((each, index) =>
@@ -153,7 +156,10 @@ export class Fallbacks {
     return [address, ...others]
   }
 
-  /** Makes a new episode news to a receiver or a fallback that has missed the end of the last one. At a step, the escalation does that. */
+  /**
+   * If an alert has resolved and fired again while a receiver or its fallback was down, has that one notified again. For steps, the escalation does
+   * this.
+   */
   amend(notification: Notification): Notification {
     const { origin, receiver, fallbackFor } = notification
     if (origin.kind !== 'group') return notification
@@ -178,7 +184,7 @@ export class Fallbacks {
       .flatMap(({ targets }) => targets)
   }
 
-  /** Returns the alerts of a notification whose end is owed to an integration of its receiver, or of a fallback. */
+  /** Returns the alerts of a notification whose resolution is owed to an integration of its receiver, or of a fallback. */
   openAlerts(notification: Notification): ReadonlySet<Alert> {
     const targets = this.addressesOf(notification).flatMap((address) => address.targets)
     const { alerts, now } = notification
@@ -231,7 +237,7 @@ export class Fallbacks {
     return undelivered
   }
 
-  /** The fallbacks of a group get its next notification only after the grace period. Until then, they must not be sent what is outdated. */
+  /** Drops what waits for the fallbacks of a group. It is outdated, and they get the next notification only after the grace period. */
   #stopRetries(group: GroupHandle): void {
     for (let handle = this.#redirected.get(group); handle; handle = this.#redirected.get(handle))
       this.#options.loops.drop(handle)
@@ -252,7 +258,7 @@ export class Fallbacks {
     if (!this.#isNeeded(notification)) {
       this.#updateFailingSince(notification, undelivered)
       this.#standDown(group)
-      // The receiver's loop may sleep for an hour, if `Retry-After` has asked for that.
+      // The fallback gets its resolutions now, because the receiver's loop may not wake for an hour after a `Retry-After`.
       void this.#sendResolved(notification, group, [fallback.receiver])
       return
     }
@@ -270,7 +276,7 @@ export class Fallbacks {
       !isNeedlessDigest(notification, this.#options) &&
       loops
         .targetsOf(notification, undefined)
-        // A resend has a later state than the notification that has failed.
+        // An integration needs nothing if a person has since sent it a later state than that of the failed notification.
         .filter(({ last }) => last === undefined || last.receivedAt !== undefined || last.flushedAt <= notification.now)
         .some((target) => loops.updateFor(notification, target)?.alerts.length)
     )
@@ -300,7 +306,7 @@ export class Fallbacks {
     outage.groups.add(group)
     const sources = { ...this.#options, isUndelivered: (digest: GroupHandle) => this.#undelivered.has(digest) }
     const next = redirect(withoutKnownAlerts(notification, fallback.receiver, sources), fallback.receiver)
-    // What is news again to the receiver need not be to its fallback.
+    // `renotify` is worked out again for the fallback, which may have been notified since.
     const amended = present.amend(annotate({ ...next, renotify: undefined }))
     if (next.alerts.length > 0) void this.notify(amended, this.#handleFor(next, group))
   }
@@ -311,17 +317,17 @@ export class Fallbacks {
     const fallback = [this.#chains.current.get(notification.receiver)?.receiver ?? []].flat()
     if (undelivered !== undefined) this.#updateFailingSince(notification, undelivered)
     if (undelivered?.notification === notification) this.drop(group)
-    // A slow receiver may always be one flush behind, which is no failure.
+    // The receiver has accepted an earlier notification, so it is slow and not failing. Its time begins again.
     else if (undelivered !== undefined) undelivered.since = this.#options.clock.now()
     return this.#sendResolved(notification, group, fallback)
   }
 
-  /** A notification also counts as delivered if its alerts have resolved before the receiver has heard of them. That is no recovery. */
+  /** Remembers whether the receiver is failing. It has recovered only if it has accepted a message, and not if its alerts have merely resolved unsent. */
   #updateFailingSince(notification: Notification, { since, wasFiring }: Undelivered): void {
     const { receiver } = notification
     const known = this.#failingSince.get(receiver)
-    const hasEnded = wasFiring && firingIn(notification).size === 0
-    if (known === undefined && !hasEnded) return
+    const hasResolved = wasFiring && firingIn(notification).size === 0
+    if (known === undefined && !hasResolved) return
     const first = known ?? since
     const hasAccepted = this.#options.loops
       .targetsOf(notification, undefined)
@@ -330,19 +336,19 @@ export class Fallbacks {
           last !== undefined && last.at >= first && !last.hold && (sendResolved || last.has('firing')),
       )
     if (hasAccepted) void this.#failingSince.delete(receiver)
-    else if (hasEnded)
+    else if (hasResolved)
       void this.#failingSince.set(receiver, first, { expiresAt: this.#options.clock.now() + failureMemory })
   }
 
-  /** Sends fallbacks, and their fallbacks, the ends of the alerts that they have as firing. Their incidents would stay open otherwise. */
+  /** Sends fallbacks, and their fallbacks, the resolutions that they are owed. Resolves with true if nothing is left to deliver. */
   async #sendResolved(flushed: Notification, group: GroupHandle, fallbacks: readonly string[]): Promise<boolean> {
     const { present, clock } = this.#options
-    // A digest may have other alerts at a fallback than here, so `OpenDigests` sends its ends.
+    // `OpenDigests` sends the resolutions of a digest, because it knows which of its alerts a fallback has got.
     if (flushed.origin.kind === 'digest') return true
     if (fallbacks.length === 0 || !flushed.alerts.some((alert) => isResolvedAt(alert, flushed.now))) return true
     await prepareWithGroup(flushed, present)
     const notification = presentNotification(flushed, present, clock.now())
-    // The ends wait while another alert of the group fires and is suppressed, so the group must keep them.
+    // While another alert of the group fires and is suppressed, no resolution is sent, so the group must keep its resolved alerts.
     if (flushed.notifyResolvedWhenMuted && notification.alerts.length === 0) return false
     const results = fallbacks.flatMap((fallback) => {
       const next = redirect(notification, fallback)

@@ -1,5 +1,5 @@
-// An alert may resolve and fire again while a receiver or its fallback is down. The one that has missed the end finds no news in its entry of the
-// notification log, and the last word of the other would stay "resolved". The functions are pure.
+// An alert may resolve and fire again while a receiver or its fallback is down. The one that was down still has it as firing, so it would not be
+// notified, and the last message that a person sees would be the other's "resolved". These functions find such alerts. They are pure.
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import { type Notification, withRenotification } from '../../../model/notification.ts'
@@ -8,8 +8,8 @@ import type { LastNotification } from '../../notification-log/last-notification.
 import type { Recipient } from '../delivery/delivery-loops.ts'
 
 /**
- * Returns a function that says from when on a message to a fallback is about the present episode of an alert. An earlier one is not, because the
- * receiver has since been notified without the alert.
+ * Returns a function that says when the present episode of an alert began, if the receiver has been notified without the alert since an earlier
+ * episode. A message to a fallback from before that time is about the earlier episode. The function returns 0 if any message counts.
  * @param last the entry of an integration of the receiver
  */
 export function episodeStarts(last: LastNotification | undefined): (alert: Alert) => Instant {
@@ -20,13 +20,13 @@ export function episodeStarts(last: LastNotification | undefined): (alert: Alert
 export function episodeStartsAfterFallback({ receiptOf, last }: Recipient): (alert: Alert) => Instant {
   return ({ labels, startsAt }) => {
     const receipt = receiptOf(labels)
-    // An end in a digest does not close the incident of the group.
+    // Only a resolution in the group's own message counts, because a digest does not close the group's incident.
     const hasEnd = receipt.state === 'named' && receipt.status === 'resolved' && receipt.digestKey === undefined
     return hasEnd ? Math.min(startsAt.at, last?.at ?? 0) : 0
   }
 }
 
-/** Makes the firing alerts of a notification news to whoever was last notified before their episodes. */
+/** Has the notification sent again to each integration that was last notified before the present episode of one of its firing alerts. */
 export function withNewEpisodes(
   notification: Notification,
   starts: readonly ((alert: Alert) => Instant)[],

@@ -130,7 +130,8 @@ interface StoredEntry extends Envelope {
 
 export const outboxFormat: Required<RecordFormat<OutboxEntry>> = {
   name: 'outbox',
-  // Each alert of each digest leaves a tombstone. If a member brings a notice back later, the notification log says that it was sent.
+  // Tombstones are kept only briefly, because each alert of each digest leaves one. The notification log prevents a notice that comes back from being
+  // sent twice.
   tombstoneAge: hour,
   encode: ({ envelope, alert, source }): StoredEntry => ({
     ...envelope,

@@ -77,7 +77,7 @@ export class Outbox {
     return activity === undefined ? flushAt : (activity.nextAttempt ?? dueAt)
   }
 
-  /** Flushes a notice now, if it is due. Call this when it was sent past the outbox. */
+  /** Flushes a notice now, if it is due. Call this after a person has sent its dead letter again, so that the outbox sees that it was sent. */
   reconsider(groupKey: string): void {
     const notice = this.#options.queue.get(groupKey)
     if (notice !== undefined) this.changed(notice)
@@ -88,7 +88,7 @@ export class Outbox {
     const { clock, bus, windowEnd } = this.#options
     const { groupKey, receiver, dueAt, digestOf } = notice.envelope
     if (notice.entries.size === 0) {
-      // A release alone would leave one attempt to a digest that waits for another.
+      // Without `drop`, a digest that is waiting for another attempt to finish would still be tried once.
       this.#options.fallbacks.drop(notice)
       this.#release(notice)
       bus.emit({ type: 'notice ended', groupKey })
@@ -130,7 +130,7 @@ export class Outbox {
       ? this.#options.loops.sendsResolved(digestOf) !== undefined
       : this.#receivers?.has(receiver)
     schedule.unknownSince = isKnown ? undefined : (schedule.unknownSince ?? now)
-    // Another member may already have a configuration with this receiver, or still have one.
+    // During a rolling reload, other members may know the receiver. They get one retry interval to send the notice before it is given up.
     if (schedule.unknownSince !== undefined && now < schedule.unknownSince + retryInterval) return
     const entries = [...notice.entries.values()].flat()
     bus.assert(entries.length > 0, 'the outbox flushes only notices that have entries')
@@ -139,7 +139,7 @@ export class Outbox {
     const circumstances = { now, externalURL: this.#options.externalURL(), flush: schedule.flushes + 1 }
     const [first] = listed
     if (first === undefined || finished.length > 0) {
-      // The wait for the fallback goes on for the alerts that remain.
+      // If alerts remain, only the present attempt is dropped, so the time until the fallback stands in keeps running.
       if (first === undefined) fallbacks.drop(notice)
       else this.#options.loops.drop(notice)
       if (digestOf && lost.length > 0)
@@ -187,13 +187,13 @@ export class Outbox {
     await this.#options.queue.add(entries.map(({ alert, source }) => ({ envelope, alert, source })))
   }
 
-  /** @param digest has the alerts that have ended before an integration without `send_resolved` got them */
+  /** Makes a dead letter of alerts that have resolved before an integration without `send_resolved` got them, unless a fallback has got them. */
   #reportLost(digest: Notification, integration: IntegrationRef): void {
     const standIns = this.#options.fallbacks.standInsFor(digest)
     const lost = listedIn(digest).filter(({ labels }) =>
       standIns.every(({ receiptOf }) => receiptOf(labels).state === 'none'),
     )
-    // All of them have one key, so that they add to one dead letter.
+    // All such losses of an integration have one key, so that they add to one dead letter.
     const { groupKey } = digestEnvelope(integration, 0)
     if (lost.length > 0)
       this.#abandon(

@@ -1,0 +1,79 @@
+import { expect, test } from 'vitest'
+import { deliveredAlert, deliveryOf, resolvedAt } from '../../../../test/support/delivery.ts'
+import type { Receipt } from '../delivery/receipts.ts'
+import { type DigestFacts, type Fate, fateOf } from './fate.ts'
+import type { ReviewedHeldAlert } from './held-alert.ts'
+
+const firing = deliveredAlert({ alertname: 'DiskFull' })
+const resolved = deliveredAlert({ alertname: 'DiskFull' }, { endsAt: resolvedAt })
+const { now } = deliveryOf([firing]).notification
+const none: Receipt = { state: 'none' }
+const named: Receipt = { state: 'named', status: 'firing', at: now }
+const step = { escalatedFrom: 'team' }
+const firesAgainAtStep = { ...step, copy: resolved, verdict: 'rerouted' } as const
+
+const cases: readonly [string, Partial<ReviewedHeldAlert>, Partial<DigestFacts>, Fate][] = [
+  ['a firing alert', {}, {}, 'list'],
+  ['one that has resolved while it waited', { alert: resolved }, {}, 'list'],
+  ['one that is silenced now', { verdict: 'suppressed' }, {}, 'drop'],
+  ['one whose integration is gone', {}, { sendResolved: undefined }, 'drop'],
+  [
+    'a resolution whose integration is gone, which becomes a dead letter',
+    { alert: resolved },
+    { sendResolved: undefined },
+    'list',
+  ],
+  ['one that the digest has had', {}, { isSent: true, receipt: named }, 'sent'],
+  ['one that was held after the digest was sent', {}, { isSent: true }, 'postpone'],
+  [
+    'a resolution after the digest has called it firing',
+    { copy: resolved, alert: resolved },
+    { isSent: true, receipt: named },
+    'postpone',
+  ],
+  ['one that has resolved after the digest was sent', { alert: resolved }, { isSent: true, receipt: named }, 'sent'],
+  ['a new alert that its group has sent since', {}, { groupReceipt: () => named }, 'sent by group'],
+  ['one whose earlier episode its group has sent', {}, { groupReceipt: () => ({ ...named, at: 1 }) }, 'list'],
+  ['a repeat', {}, { isNew: false, groupReceipt: () => named }, 'list'],
+  ['a new alert that has resolved, without send_resolved', { alert: resolved }, { sendResolved: false }, 'lose'],
+  [
+    'a known alert that has resolved, without send_resolved',
+    { alert: resolved },
+    { sendResolved: false, isNew: false },
+    'drop',
+  ],
+  ['one that has resolved before its step has got it', { ...step, alert: resolved }, {}, 'drop'],
+  ['the same without send_resolved', { ...step, alert: resolved }, { sendResolved: false }, 'drop'],
+  ['a resolution of what a step has', { ...step, alert: resolved }, { isNew: false }, 'list'],
+  ['a new alert that goes elsewhere now', { verdict: 'rerouted', lacksRoute: true }, {}, 'drop'],
+  ['a known alert that goes elsewhere now', { verdict: 'rerouted', lacksRoute: true }, { isNew: false }, 'rerouted'],
+  [
+    'one that another member may have a route for',
+    { verdict: 'rerouted', lacksRoute: true },
+    { awaitsHolder: () => true },
+    'leave',
+  ],
+  ['a resolution for a step, whose alert fires again', firesAgainAtStep, { isNew: false }, 'carry over'],
+  ['the same without a next digest', firesAgainAtStep, { isNew: false, hasNext: false }, 'rerouted'],
+]
+
+test.each(cases)('the fate of %s', (_, held, facts, expected) => {
+  const plain = {
+    copy: firing,
+    alert: firing,
+    verdict: 'passes',
+    escalatedFrom: undefined,
+    fallbackFor: undefined,
+  } as const
+  const usual = {
+    now,
+    sendResolved: true,
+    isSent: false,
+    hasNext: true,
+    isNew: true,
+    receipt: none,
+    groupReceipt: () => none,
+    awaitsHolder: () => false,
+  }
+  expect(fateOf({ ...plain, ...held }, { ...usual, ...facts })).toBe(expected)
+})

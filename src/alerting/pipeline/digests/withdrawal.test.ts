@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest'
+import { deliveredAlert } from '../../../../test/support/delivery.ts'
+import { timestampOf } from '../../../model/time/timestamp.ts'
+import { digestEnvelope } from '../outbox/outbox-entry.ts'
+import { afterSending } from './withdrawal.ts'
+
+const of = { receiver: 'team', name: 'webhook', index: 0 }
+const firingAt = (at: number) => deliveredAlert({ alertname: 'A' }, { updatedAt: timestampOf(at) })
+const resolvedAt = (at: number) => ({ ...firingAt(at), endsAt: timestampOf(at) })
+const byGroup = (groupKey: string) => ({ groupKey, origin: { kind: 'group', groupKey } }) as const
+const byDigest = { groupKey: 'digest', origin: { kind: 'digest', of, key: 'digest' } } as const
+
+// The last two columns: whether the held alert is new before and after. Undefined if it leaves the digest.
+test.each([
+  ['its own group sends it', firingAt(1), byGroup('own'), resolvedAt(2), true, undefined],
+  ['another group sends it', firingAt(1), byGroup('other'), firingAt(2), true, true],
+  ['another digest sends the same state', firingAt(2), byDigest, firingAt(1), true, undefined],
+  ['another digest sends its resolution', firingAt(1), byDigest, resolvedAt(2), true, undefined],
+  ['another digest sends its next episode', resolvedAt(1), byDigest, firingAt(2), false, undefined],
+  ['another digest sends the page for a held resolution', resolvedAt(2), byDigest, firingAt(1), true, false],
+  ['another digest resolves the episode before it', firingAt(2), byDigest, resolvedAt(1), false, true],
+])('a held alert after %s', (_, alert, message, sent, isNew, expected) => {
+  const entry = { envelope: digestEnvelope(of, 100), alert, source: { groupKey: 'own', isNew } }
+  expect(afterSending(entry, { ...message, alert: sent }, 10)?.source.isNew).toBe(expected)
+})

@@ -6,7 +6,7 @@ import { hash } from 'node:crypto'
 import { cpSync, existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Scenario } from './scenario.ts'
-import { inLanes, workerIn } from './workers.ts'
+import { inParallel, workerIn } from './workers.ts'
 
 const project = join(import.meta.dirname, '../..')
 
@@ -14,11 +14,11 @@ const project = join(import.meta.dirname, '../..')
 export async function compareRevisions(
   commit: string,
   scenarios: readonly (readonly [string, Scenario])[],
-  lanes: number,
+  cores: number,
 ): Promise<number> {
   const other = checkOut(commit)
   let differences = 0
-  await inLanes(scenarios, lanes, async (next) => {
+  await inParallel(scenarios, cores, async (next) => {
     using here = workerIn()
     using there = workerIn(join(other, 'test/whole'))
     for (const [name, scenario] of next) {

@@ -15,7 +15,7 @@ interface PlantedFault {
 export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   'a rate limit allows one more': {
     seed: 1,
-    file: 'alerting/pipeline/delivery/rate-limits.ts',
+    file: 'alerting/pipeline/digests/rate-limits.ts',
     right: '>= limit.notifications',
     wrong: '> limit.notifications',
   },
@@ -27,19 +27,19 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   },
   'a fallback stands in at half its time': {
     seed: 1,
-    file: 'alerting/pipeline/delivery/fallbacks.ts',
+    file: 'alerting/pipeline/fallbacks/fallbacks.ts',
     right: 'const dueAt = since + fallback.after',
     wrong: 'const dueAt = since + fallback.after / 2',
   },
   'a digest ignores silences': {
     seed: 19,
-    file: 'alerting/pipeline/delivery/present-notification.ts',
-    right: '(reviewed[next++] as ReviewedAlert)',
-    wrong: "{ ...reviewed[next++], verdict: 'passes' }",
+    file: 'alerting/pipeline/digests/held-alert.ts',
+    right: '...(reviewed[next++] as ReviewedAlert)',
+    wrong: "...reviewed[next++], verdict: 'passes'",
   },
   'what a digest has left out counts as notified': {
     seed: 22,
-    file: 'alerting/pipeline/outbox/correct-log.ts',
+    file: 'alerting/pipeline/digests/correct-log.ts',
     right: "entry.source?.isNew ? 'nothing' : undefined",
     wrong: 'undefined',
   },
@@ -55,9 +55,9 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     right: 'at: digest?.dueAt ?? at,',
     wrong: 'at: this.#flushes.first,',
   },
-  'a digest of ends fires': {
+  'a digest of resolutions fires': {
     seed: 5,
-    file: 'alerting/pipeline/outbox/digest-summary.ts',
+    file: 'alerting/pipeline/digests/digest-summary.ts',
     right: 'firing.length > 0 ? zeroTimestamp : timestampOf(now)',
     wrong: 'zeroTimestamp',
   },
@@ -85,7 +85,7 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     right: 'hasNewAnswer ? noWait : known',
     wrong: 'noWait',
   },
-  'a step overtakes the first line when an answer ends': {
+  'a step comes before the first line when an answer ends': {
     seed: 4,
     file: 'alerting/escalation/escalating-group.ts',
     right: 'hasNewWait && steps.length > 0',
@@ -93,19 +93,19 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   },
   'a digest is never closed': {
     seed: 2,
-    file: 'alerting/pipeline/outbox/open-digests.ts',
-    right: 'void this.#sendEnds(key, isClosed)',
+    file: 'alerting/pipeline/digests/open-digests.ts',
+    right: 'void this.#sendResolutions(key, isClosed)',
     wrong: 'void key',
   },
-  'a fallback never hears of ends after the outage': {
+  'a fallback never hears of resolutions after the outage': {
     seed: 2,
-    file: 'alerting/pipeline/delivery/fallbacks.ts',
-    right: '!hasEnds ||',
-    wrong: 'true ||',
+    file: 'alerting/pipeline/delivery/owed-resolutions.ts',
+    right: 'if (!alerts.some(',
+    wrong: 'if (true || alerts.some(',
   },
   'a fallback sends the state of the last flush': {
     seed: 43,
-    file: 'alerting/pipeline/delivery/fallbacks.ts',
+    file: 'alerting/pipeline/fallbacks/fallbacks.ts',
     right: 'presentNotification(undelivered.notification, present, clock.now())',
     wrong: 'undelivered.notification',
   },
@@ -154,10 +154,10 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   'an explanation of the future changes the notification log': {
     seed: 81,
     file: 'alerting/coordinator/forecast.ts',
-    right: 'if (update !== undefined) last =',
+    right: 'hasResolved &&= isPostponed',
     wrong: `if (target.last && at > this.#snapshot.now)
-      void this.#sources.notificationLog.record({ ...target.last, integration, repeatInterval: 0, at: this.#snapshot.now })
-      if (update !== undefined) last =`,
+      void this.#sources.notificationLog.record({ groupKey: notification.groupKey, firing: [], resolved: [], integration, at: this.#snapshot.now })
+      hasResolved &&= isPostponed`,
   },
 }
 

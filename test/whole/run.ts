@@ -9,7 +9,7 @@ import { keptNames, keptScenario } from './kept-scenarios.ts'
 import { meetingTable } from './meetings.ts'
 import type { Scenario } from './scenario.ts'
 import { isUndisturbed, type Removal, sharpnessTable } from './sharpness.ts'
-import { inLanes, workerIn } from './workers.ts'
+import { inParallel, workerIn } from './workers.ts'
 
 const { values } = parseArgs({
   allowNegative: true,
@@ -30,7 +30,7 @@ const { values } = parseArgs({
 
 const count = Number(values.seeds ?? (values.against || values.sharpness ? 500 : 5000))
 const seeds = Array.from({ length: count }, (_, index) => Number(values.from) + index)
-const lanes = Number(values.jobs)
+const cores = Number(values.jobs)
 const print = (text: string): void => void process.stdout.write(`${text}\n`)
 
 function scenarioOf(seed: number): Scenario {
@@ -42,7 +42,7 @@ function scenarioOf(seed: number): Scenario {
 async function judgeSeeds(): Promise<number> {
   const meetings = new Map<string, number>()
   const total = { seeds: 0, days: 0, messages: 0, explanations: 0, unknown: 0, failed: 0, tolerated: 0 }
-  await inLanes(seeds, lanes, async (next) => {
+  await inParallel(seeds, cores, async (next) => {
     using worker = workerIn()
     for (const seed of next) {
       if (total.failed >= Number(values.failures)) return
@@ -69,14 +69,14 @@ async function compare(commit: string): Promise<number> {
     ...keptNames.map((name) => [name, keptScenario(name).scenario] as const),
     ...seeds.map((seed) => [`Seed ${seed}`, scenarioOf(seed)] as const),
   ]
-  const differences = await compareRevisions(commit, scenarios, lanes)
+  const differences = await compareRevisions(commit, scenarios, cores)
   print(`${keptNames.length} kept scenarios and ${count} seeds, ${differences} differ from ${commit}`)
   return differences
 }
 
 async function measureSharpness(): Promise<number> {
   const removals: Removal[] = []
-  await inLanes(seeds.map((seed) => generateScenario(seed)).filter(isUndisturbed), lanes, async (next) => {
+  await inParallel(seeds.map((seed) => generateScenario(seed)).filter(isUndisturbed), cores, async (next) => {
     using worker = workerIn()
     for (const scenario of next) removals.push(...(await worker.run('sharpness', scenario)))
   })

@@ -21,10 +21,10 @@ export function workerIn(folder = import.meta.dirname): Worker {
   return { run: run as Worker['run'], [Symbol.dispose]: () => void child?.kill() }
 }
 
-/** Runs `lanes` loops at once, which share the items. Prints the progress. */
-export async function inLanes<T>(
+/** Runs a loop on each core. The loops share the items. Prints the progress. */
+export async function inParallel<T>(
   items: readonly T[],
-  lanes: number,
+  cores: number,
   loop: (next: Iterable<T>) => Promise<void>,
 ): Promise<void> {
   let taken = 0
@@ -34,5 +34,5 @@ export async function inLanes<T>(
       yield items[taken++] as T
     }
   }
-  await Promise.all(Array.from({ length: lanes }, () => loop(next())))
+  await Promise.all(Array.from({ length: cores }, () => loop(next())))
 }

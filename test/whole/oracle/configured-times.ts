@@ -72,9 +72,13 @@ function missingFallback(evidence: Evidence, failed: Message): string | undefine
     ({ endpoint, at }) => endpoint === failed.endpoint && at >= failed.at && at <= dueAt,
   )
   if (isMadeUpFor || dueAt >= evidence.undisturbedUntil) return undefined
-  for (const alert of failed.firing.filter(
+  // The alert that was the news of the message may have gone, and the receiver may have the others already.
+  const isNews = (alert: string) =>
+    !evidence.accepted.some((each) => each.endpoint === failed.endpoint && each.at < failed.at && names(each, alert))
+  const unanswered = failed.firing.filter(
     (each) => each in teams && isUnansweredDuring(evidence, each, failed.at, dueAt),
-  )) {
+  )
+  for (const alert of unanswered.length < failed.firing.length ? unanswered.filter(isNews) : unanswered) {
     const lacking = endpointsOf(fallback).find((endpoint) => {
       const last = messages.findLast(
         (each) => each.endpoint === endpoint && each.at <= dueAt && (names(each, alert) || each.isCut),

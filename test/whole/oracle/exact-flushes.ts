@@ -263,7 +263,7 @@ class Recipient {
   #isEarly(message: Message, { from, to, flushes }: Life): boolean {
     const { evidence, setup, route } = this.#way
     const { at, isDigest } = message
-    if (isDigest || at < from || at > to || flushes.some((flush) => flush.at === at)) return false
+    if (isDigest || at <= from || at > to || flushes.some((flush) => flush.at === at)) return false
     return stepsOf(setup, route).length === 0 && !hasTrouble(this.#way, at) && !evidence.isResent(message)
   }
 

@@ -32,6 +32,11 @@ export function isFromOutbox({ kind }: Pick<Origin, 'kind'>): boolean {
   return kind !== 'group' && kind !== 'step'
 }
 
+/** Whether a notification is a digest, or the resolution of one. */
+export function isOfDigest(origin: Origin): origin is Extract<Origin, { readonly of: IntegrationRef }> {
+  return origin.kind === 'digest' || origin.kind === 'digest resolution'
+}
+
 /** Like `isFromOutbox`, for a key of the notification log. */
 export function isOutboxKey(groupKey: string): boolean {
   return groupKey.startsWith('notice:')

@@ -26,13 +26,18 @@ export interface ReviewPlan extends Tally {
 }
 
 /** What the alerts that have been reviewed so far mean for the wait of their group. */
-interface Tally extends Pick<GroupObservation, 'hasNewAnswer' | 'longest'> {
+interface Tally extends Pick<GroupObservation, 'hasNewAnswer' | 'oldestSince'> {
   readonly hasUnanswered: boolean
   /** The last time at which one of them counted for the wait. 0 if none did. */
   readonly waitedUntil: Instant
 }
 
-const noAlerts: Tally = { hasNewAnswer: false, longest: Number.POSITIVE_INFINITY, hasUnanswered: false, waitedUntil: 0 }
+const noAlerts: Tally = {
+  hasNewAnswer: false,
+  oldestSince: Number.POSITIVE_INFINITY,
+  hasUnanswered: false,
+  waitedUntil: 0,
+}
 
 /**
  * Returns the progress of each alert, and the wait of the group.
@@ -45,7 +50,7 @@ export function planReview(
   earlier: Tally = noAlerts,
 ): ReviewPlan {
   const { now, maxGap } = context
-  let { hasNewAnswer, longest, hasUnanswered, waitedUntil } = earlier
+  let { hasNewAnswer, oldestSince, hasUnanswered, waitedUntil } = earlier
   const alerts = observed.map((each) => {
     const { alert, known, wasWaiting, isSuppressed, answer } = each
     const progress = advance(known, { ...each, ...context })
@@ -54,12 +59,12 @@ export function planReview(
     if (wasWaiting) waitedUntil = isFiring ? now : Math.max(waitedUntil, alert.endsAt.at, alert.updatedAt.at)
     hasNewAnswer ||= wasWaiting && isFiring && answer !== undefined
     hasUnanswered ||= isUnanswered
-    if (isUnanswered) longest = Math.min(longest, progress?.since ?? longest)
+    if (isUnanswered) oldestSince = Math.min(oldestSince, progress?.since ?? oldestSince)
     return { ...each, progress, isUnanswered }
   })
   const gapFrom = hasUnanswered ? undefined : waitedUntil || now
-  const tally = { hasNewAnswer, longest, hasUnanswered, waitedUntil }
-  return { ...tally, alerts, wait: advanceGroup(wait, { now, maxGap, hasNewAnswer, longest, gapFrom }) }
+  const tally = { hasNewAnswer, oldestSince, hasUnanswered, waitedUntil }
+  return { ...tally, alerts, wait: advanceGroup(wait, { now, maxGap, hasNewAnswer, oldestSince, gapFrom }) }
 }
 
 /** Returns the invariant that a plan breaks, if there is one. */

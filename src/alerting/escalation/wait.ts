@@ -50,15 +50,15 @@ export interface GroupObservation {
   /** Since when no alert is unanswered. Undefined if one is. */
   readonly gapFrom: Instant | undefined
   /** The `since` of the unanswered alert that has waited longest. Infinite if none has been flushed. */
-  readonly longest: Instant
+  readonly oldestSince: Instant
 }
 
 /** Returns the same object if nothing has changed. After an answer, the group has waited as long as its oldest alert that is still unanswered. */
 export function advanceGroup(known: GroupWait, seen: GroupObservation): GroupWait {
-  const { now, maxGap, hasNewAnswer, gapFrom, longest } = seen
+  const { now, maxGap, hasNewAnswer, gapFrom, oldestSince } = seen
   const kept = hasNewAnswer ? noWait : known
   const continued = resumedSince(kept, now, maxGap)
-  const resumed = Math.min(continued ?? longest, longest)
+  const resumed = Math.min(continued ?? oldestSince, oldestSince)
   const { since, pausedAt }: Wait =
     gapFrom === undefined
       ? { since: Number.isFinite(resumed) ? resumed : undefined }

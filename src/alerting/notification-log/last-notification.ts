@@ -117,8 +117,8 @@ export class LastNotification {
     return this.#subset('tocsinIncluded')?.has(fingerprint) === false
   }
 
-  /** Whether an alert that is listed as resolved was not in the message, because an earlier message had reported that. */
-  isResolvedEarlier({ fingerprint }: LabelSet): boolean {
+  /** Whether an alert is listed as resolved although the message lacked it: an earlier message had reported it, or there is no `send_resolved`. */
+  isResolutionOmitted({ fingerprint }: LabelSet): boolean {
     return this.#subset('tocsinEnds')?.has(fingerprint) === false
   }
 
@@ -134,7 +134,7 @@ export class LastNotification {
     return status === 'resolved' ? updatedAt.at <= flushedAt : status === undefined && updatedAt.at < flushedAt
   }
 
-  /** Whether the entry before this one listed a resolved alert as firing, and this one lacks it: its sender has never had the alert. */
+  /** Whether another member has written this entry without knowing of a resolved alert. The entry that it has replaced had the alert as firing. */
   hasOverlooked(alert: Alert): boolean {
     return !!this.#replaced?.statusOf(alert.labels) && isResolvedAt(alert, this.at) && !this.statusOf(alert.labels)
   }
@@ -172,7 +172,7 @@ export class LastNotification {
     return { firing, resolved, data: withHold(entry.data, isDropped ? { ...hold, isDropped } : hold) }
   }
 
-  /** Returns the notification as it will stand after a digest has left out these alerts. */
+  /** For a forecast: returns the notification with the firing alerts and the hold that it will have after a digest has left out these alerts. */
   without(dropped: readonly Pick<Correction, 'labels' | 'status'>[]): LastNotification {
     const corrections = dropped.map((each) => ({ ...each, isSent: false }))
     const { firing = this.#entry.firing, data } = this.corrected(corrections, this.at) ?? {}

@@ -3,7 +3,7 @@
 
 import { listedIn } from '../../alerting/pipeline/digests/held-alert.ts'
 import type { EventOf } from '../../model/events/event.ts'
-import { isFromOutbox } from '../../model/origin.ts'
+import { isFromOutbox, isOfDigest } from '../../model/origin.ts'
 import { minute } from '../../model/time/instant.ts'
 import { every, type Timer } from '../../platform/event-loop/clock.ts'
 import { shareNextRun } from '../../platform/event-loop/share-next-run.ts'
@@ -103,7 +103,7 @@ export class DeadLetterStore implements Disposable {
       ended: 'its alerts ended while the rate limit held them, and the integration has no send_resolved',
       'unknown receiver': 'the configuration no longer has its integration',
     }[reason]
-    if ('of' in origin)
+    if (isOfDigest(origin))
       this.#keep(newLetter(notification, { integration: origin.of, error, owed: listedIn(notification), now }))
   }
 

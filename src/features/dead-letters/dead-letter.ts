@@ -9,7 +9,7 @@ import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { type IntegrationRef, isSameIntegration } from '../../model/integration-name.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification, NotificationReason } from '../../model/notification.ts'
-import { isFromOutbox, type Origin, originOfKey, type StepOrigin } from '../../model/origin.ts'
+import { isFromOutbox, isOfDigest, type Origin, originOfKey, type StepOrigin } from '../../model/origin.ts'
 import { type Instant, isInstant } from '../../model/time/instant.ts'
 
 /** Further ones are not kept. Evicting old ones instead would rewrite all of them at each flush of a storm. */
@@ -178,7 +178,7 @@ function encodeDeadLetter({ notification: { origin, failed: _, ...notification }
       escalation: { kind: origin.kind, groupKey: origin.groupKey, from: origin.from, withheld: origin.notDue },
     }),
     ...(isFromOutbox(origin) && { isNotice: true }),
-    ...('of' in origin && { digestOf: origin.of }),
+    ...(isOfDigest(origin) && { digestOf: origin.of }),
     ...(origin.kind === 'digest resolution' && { closesDigest: true }),
   }
   return { ...letter, notification: { ...notification, ...stored } }

@@ -285,7 +285,7 @@ export class DeliveryLoop {
     const comparison = outgoing.compare(sender)
     if (comparison.update !== undefined) return { ...comparison.update, pending, sender }
     this.#turn.end(outgoing.key)
-    return this.#settle(pending, outgoing.skip(comparison))
+    return this.#settle(pending, outgoing.finishUnsent(comparison))
   }
 
   #enter(next: State): void {

@@ -4,6 +4,7 @@
 import type { Integration } from '../../../integrations/integration.ts'
 import { type IntegrationRef, integrationName, isSameIntegration } from '../../../model/integration-name.ts'
 import type { Notification } from '../../../model/notification.ts'
+import { isOfDigest } from '../../../model/origin.ts'
 import { type Duration, second } from '../../../model/time/instant.ts'
 import { withTimeout } from '../../../platform/event-loop/clock.ts'
 import type { LastNotification } from '../../notification-log/last-notification.ts'
@@ -208,7 +209,7 @@ export class DeliveryLoops {
   /** A digest goes only to its own integration, unless a fallback stands in. */
   #sendersFor({ receiver, origin }: Notification): readonly Sender[] {
     const senders = this.#senders.get(receiver) ?? []
-    return 'of' in origin && origin.of.receiver === receiver
+    return isOfDigest(origin) && origin.of.receiver === receiver
       ? senders.filter(({ ref }) => isSameIntegration(ref, origin.of))
       : senders
   }

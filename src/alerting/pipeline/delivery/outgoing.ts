@@ -116,8 +116,8 @@ export class Outgoing {
     return { update, last, isAcknowledged, isOutdated }
   }
 
-  /** Call this if a comparison has found no update. Returns whether the notification counts as delivered. */
-  skip({ last, isAcknowledged, isOutdated }: Comparison): boolean {
+  /** Call this if there is nothing to send. Returns true, unless another member has notified since the flush: the next flush must then compare again. */
+  finishUnsent({ last, isAcknowledged, isOutdated }: Comparison): boolean {
     const { bus, notificationLog } = this.#sources
     const { notification, integration } = this
     const { now, repeatInterval } = notification

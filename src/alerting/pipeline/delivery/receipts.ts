@@ -209,7 +209,7 @@ export class Receipts {
       const status = last.statusOf(labels)
       // Without send_resolved, an entry lists resolutions that were not sent.
       if (status === undefined || (status === 'resolved' && !sendsResolved)) return none
-      if (status === 'resolved' && last.isResolvedEarlier(labels))
+      if (status === 'resolved' && last.isResolutionOmitted(labels))
         return { state: 'named', status, ...message, at: undefined }
       return { state: last.isLeftOut(labels) ? 'left out' : 'named', status, ...message }
     }

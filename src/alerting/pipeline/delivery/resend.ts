@@ -31,7 +31,7 @@ export class Resend extends Outgoing {
   }
 
   /** A resend that has nothing to send changes nothing, and is not reported. */
-  override skip(): boolean {
+  override finishUnsent(): boolean {
     return true
   }
 

@@ -1,6 +1,7 @@
 // Decides whether a rate limit lets a notification pass, or holds it for a digest. The functions are pure.
 
 import type { Notification, NotificationReason } from '../../../model/notification.ts'
+import { isOfDigest } from '../../../model/origin.ts'
 import type { Duration, Instant } from '../../../model/time/instant.ts'
 import type { NotificationUpdate } from '../delivery/notification-update.ts'
 import { awaitsFirstAttempt, firingMessage, type Receipt } from '../delivery/receipts.ts'
@@ -36,7 +37,7 @@ export function admissionOf(update: Update, notification: Limited, window: Windo
   const { origin } = notification
   const isResolution = reason === 'all alerts resolved'
   // A digest is never held again. Nor is the message that closes a group's incident, because a digest cannot close it.
-  if (alerts.length === 0 || 'of' in origin || (hasIncident && isResolution)) return { kind: 'free' }
+  if (alerts.length === 0 || isOfDigest(origin) || (hasIncident && isResolution)) return { kind: 'free' }
   const held = { kind: 'held', dueAt: digestTime(notification, window.per) } as const
   // A step that was never sent these alerts must not be woken by their resolution. The digest drops it.
   if (origin.kind === 'step' && isResolution && !window.receipts().some(firingMessage)) return held
@@ -54,7 +55,10 @@ function digestTime({ now, nextStep }: Limited, per: Duration): Instant {
   return Math.min(windowEnd(per, now), windowEnd(nextStep ? Math.ceil(nextStep.after / 2) : per, now))
 }
 
-/** On a route that escalates, a page exceeds the limit if an acknowledgement has ended, or if the next step would be paged before the digest. */
+/**
+ * Whether a notification is sent although the window is full. On a route that escalates, it is if an acknowledgement has ended, or if the next step
+ * would otherwise be notified first.
+ */
 function isUrgent(
   { reason, lastNotified = 0 }: Update,
   { nextStep, renotify }: Limited,

@@ -36,7 +36,7 @@ export interface DigestReview {
 /** Every member of a cluster reviews each digest. */
 export function reviewDigest(entries: readonly QueuedEntry[], context: DigestContext): DigestReview {
   const { groupKey, integration, sendResolved, hasNext, notificationLog, receipts, present, now } = context
-  const digest = { now, sendResolved, hasNext, isSent: notificationLog.last(groupKey, integration) !== undefined }
+  const digest = { now, sendResolved, hasNext, isDigestSent: notificationLog.last(groupKey, integration) !== undefined }
   const receiptOf = receipts.of(groupKey, integration)
   const inGroup = receipts.byGroup(integration)
   const [listed, lost] = [new Map<string, Alert>(), new Map<string, Alert>()]
@@ -57,19 +57,20 @@ export function reviewDigest(entries: readonly QueuedEntry[], context: DigestCon
         !!source &&
         notificationLog.last(source.groupKey, integration)?.receivedAt !== undefined,
     })
-    if (fate === 'leave') continue
+    if (fate === 'await holder') continue
     if (fate === 'list') {
       // If a route and a step have both held the alert, the copy of the route is listed: it stays valid when the alert is acknowledged.
       if (!listed.has(labels.fingerprint) || held.escalatedFrom === undefined)
         listed.set(labels.fingerprint, held.alert)
       continue
     }
-    if (fate === 'postpone' || fate === 'carry over') late.push(entry)
+    if (fate === 'too late' || fate === 'owed to step') late.push(entry)
     else finished.push(entry)
-    if (fate === 'lose') lost.set(labels.fingerprint, held.alert)
-    if (fate === 'drop' || fate === 'lose') outcomes.push(unsent(entry))
-    else if (fate === 'rerouted' || fate === 'carry over') outcomes.push({ entry, receipt, status: 'firing' })
-    else if (fate === 'sent' && receipt.state !== 'none') outcomes.push({ entry, receipt, status: receipt.status })
+    if (fate === 'dead letter') lost.set(labels.fingerprint, held.alert)
+    if (fate === 'drop' || fate === 'dead letter') outcomes.push(unsent(entry))
+    else if (fate === 'rerouted' || fate === 'owed to step') outcomes.push({ entry, receipt, status: 'firing' })
+    else if (fate === 'sent by digest' && receipt.state !== 'none')
+      outcomes.push({ entry, receipt, status: receipt.status })
   }
   return { listed: [...listed.values()], finished, late, lost: [...lost.values()], outcomes }
 }

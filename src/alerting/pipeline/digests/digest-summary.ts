@@ -43,7 +43,10 @@ export function withListedAlerts(digest: Notification, listed: readonly Alert[])
   return { ...digest, alerts: [summary, ...[...byName(listed).values()].flatMap((named) => named.sort(compareAlerts))] }
 }
 
-/** Returns the summary for the message that closes a digest, once these alerts have all resolved. Its labels stay the same, because they identify it. */
+/**
+ * Returns the summary for the message that closes a digest, once these alerts have all resolved. It keeps the labels of the last summary that was
+ * sent.
+ */
 export function closingSummary(summary: Alert, firing: readonly Alert[]): Alert {
   const texts = { summary: 'The alerts of this digest have resolved', description: namesOf(firing) }
   return { ...summary, annotations: LabelSet.fromEntries([...summary.annotations, ...Object.entries(texts)]) }

@@ -9,13 +9,13 @@ export type Fate =
   /** The digest lists it. */
   | 'list'
   /** The digest has been sent without it, so it moves to the next one. */
-  | 'postpone'
+  | 'too late'
   /** It has resolved and fires again, but is not due at its step. It moves to the next digest, because the step is still owed a resolution. */
-  | 'carry over'
+  | 'owed to step'
   /** It stays where it is for now. The member that has held it may have a route for it that this one lacks. */
-  | 'leave'
+  | 'await holder'
   /** The digest has been sent with it. */
-  | 'sent'
+  | 'sent by digest'
   /** Another member has sent it in a message of its group. */
   | 'sent by group'
   /** It no longer goes to this receiver, which still has it as firing from an earlier message. */
@@ -23,17 +23,17 @@ export type Fate =
   /** It is not sent, because it is suppressed, or of no use to the receiver. */
   | 'drop'
   /** It has resolved before it was ever sent, and the integration has no `send_resolved`. It becomes a dead letter. */
-  | 'lose'
+  | 'dead letter'
 
 export interface DigestFacts {
   readonly now: Instant
   /** Undefined if the configuration no longer has the integration. */
   readonly sendResolved: boolean | undefined
   /** Whether the integration has accepted the digest. */
-  readonly isSent: boolean
+  readonly isDigestSent: boolean
   /** Whether the receiver still has a rate limit, and so a next digest. */
   readonly hasNext: boolean
-  /** Whether the integration did not have the alert as firing when it was held. Undefined for a notice. */
+  /** True if the alert was new to the integration when it was held, and false if the integration had it as firing. Undefined for a notice. */
   readonly isNew: boolean | undefined
   /** What the integration has of the alert from the digest. */
   readonly receipt: Receipt
@@ -45,25 +45,25 @@ export interface DigestFacts {
 
 export function fateOf(held: ReviewedHeldAlert, facts: DigestFacts): Fate {
   const { copy, alert, verdict, lacksRoute, escalatedFrom } = held
-  const { now, sendResolved, isSent, hasNext, isNew, receipt } = facts
+  const { now, sendResolved, isDigestSent, hasNext, isNew, receipt } = facts
   const [wasResolved, isResolved] = [isResolvedAt(copy, now), isResolvedAt(alert, now)]
   const isForStep = escalatedFrom !== undefined
-  if (!isSent && isNew && isOwnPage(facts.groupReceipt(), held)) return 'sent by group'
-  if (lacksRoute && receipt.state === 'none' && facts.awaitsHolder()) return 'leave'
+  if (!isDigestSent && isNew && isOwnPage(facts.groupReceipt(), held)) return 'sent by group'
+  if (lacksRoute && receipt.state === 'none' && facts.awaitsHolder()) return 'await holder'
 
   // A step is not woken for an alert that has resolved before the step has heard of it.
-  const wakesStep = isResolved && isForStep && isNew === true
+  const isUnknownToStep = isResolved && isForStep && isNew === true
   // If the integration is gone, the group sends a firing alert to the new ones.
   const isWanted =
-    verdict === 'passes' && (isResolved ? sendResolved !== false && !wakesStep : sendResolved !== undefined)
+    verdict === 'passes' && (isResolved ? sendResolved !== false && !isUnknownToStep : sendResolved !== undefined)
   // A digest that has called the alert firing does not count as having sent its resolution.
   const isUnsent = receipt.state === 'none' || (isOpen(receipt) && wasResolved && isResolved)
-  if (isWanted && isUnsent) return isSent ? 'postpone' : 'list'
-  if (receipt.state !== 'none') return 'sent'
+  if (isWanted && isUnsent) return isDigestSent ? 'too late' : 'list'
+  if (receipt.state !== 'none') return 'sent by digest'
 
   if (verdict === 'rerouted' && !isNew)
-    return isForStep && isNew === false && wasResolved && hasNext && sendResolved ? 'carry over' : 'rerouted'
-  return verdict === 'passes' && isNew && sendResolved === false && !isForStep ? 'lose' : 'drop'
+    return isForStep && isNew === false && wasResolved && hasNext && sendResolved ? 'owed to step' : 'rerouted'
+  return verdict === 'passes' && isNew && sendResolved === false && !isForStep ? 'dead letter' : 'drop'
 }
 
 /** Whether a message of the group itself has called this episode of the alert firing. */

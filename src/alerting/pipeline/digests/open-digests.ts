@@ -5,7 +5,7 @@ import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { EventOf } from '../../../model/events/event.ts'
 import { isNoticeAlert } from '../../../model/notice.ts'
 import type { Notification } from '../../../model/notification.ts'
-import { originOfKey } from '../../../model/origin.ts'
+import { isOfDigest, originOfKey } from '../../../model/origin.ts'
 import { type Instant, minute } from '../../../model/time/instant.ts'
 import { timestampOf } from '../../../model/time/timestamp.ts'
 import { every, type Timer } from '../../../platform/event-loop/clock.ts'
@@ -27,7 +27,7 @@ interface OpenDigest extends OutboxEntry {
   /** The fingerprints of the alerts that it has listed as firing. */
   readonly firing: readonly string[]
   /** These alerts themselves, if the integration is a fallback. They are kept to send it their resolutions. */
-  readonly unclosed: readonly Alert[]
+  readonly atFallback: readonly Alert[]
   /** See `Notification.failed`. It is not stored, because the key has it. */
   readonly failed: readonly string[]
 }
@@ -70,13 +70,13 @@ export class OpenDigests {
     integration,
     alerts,
   }: EventOf<'notification sent'>): void {
-    const [summary, ...listed] = 'of' in origin ? alerts : []
+    const [summary, ...listed] = isOfDigest(origin) ? alerts : []
     if (summary === undefined) return
     const key = entryKey(groupKey, integration)
     if (isResolvedAt(summary, now)) return void this.#open.delete(key)
     const named = new Set(listed.map(({ labels }) => labels.fingerprint))
-    // Alerts that an earlier message of this digest has called firing stay open, even if this message lacks them.
-    const earlier = (this.#open.get(key)?.unclosed ?? []).filter(({ labels }) => !named.has(labels.fingerprint))
+    // At a fallback, alerts that an earlier message of this digest has called firing stay open, even if this message lacks them.
+    const earlier = (this.#open.get(key)?.atFallback ?? []).filter(({ labels }) => !named.has(labels.fingerprint))
     const firing = [...earlier, ...listed.filter((alert) => !isResolvedAt(alert, now) && !isNoticeAlert(alert))]
     // Like a notice itself, a digest with nothing but notices never resolves.
     if (firing.length === 0 || !this.#options.loops.sendsResolved(integration)) return
@@ -84,7 +84,7 @@ export class OpenDigests {
       envelope: { groupKey, receiver: integration.receiver, dueAt: now, digestOf: integration },
       alert: closingSummary(summary, firing),
       failed,
-      unclosed: fallbackFor === undefined ? [] : firing,
+      atFallback: fallbackFor === undefined ? [] : firing,
       firing: firing.map(({ labels }) => labels.fingerprint),
     }
     this.#write(key, digest, now)
@@ -107,7 +107,7 @@ export class OpenDigests {
     const due = new Map<string, boolean>()
     for (const [key, digest] of this.#open.entries()) {
       const resolved = digest.firing.filter((fingerprint) => hasResolved(alerts.get(fingerprint))).length
-      if (resolved === digest.firing.length || (resolved > 0 && digest.unclosed.length > 0))
+      if (resolved === digest.firing.length || (resolved > 0 && digest.atFallback.length > 0))
         due.set(key, resolved === digest.firing.length)
       if (resolved < digest.firing.length && notificationLog.retain(key)) this.#write(key, digest, now)
     }
@@ -160,7 +160,7 @@ export class OpenDigests {
    */
   #owedAlerts(key: string): readonly Alert[] {
     const digest = this.#open.get(key)
-    if (digest === undefined || digest.unclosed.length > 0) return digest?.unclosed ?? []
+    if (digest === undefined || digest.atFallback.length > 0) return digest?.atFallback ?? []
     const sentAt = digest.envelope.dueAt
     return digest.firing
       .flatMap((fingerprint) => this.#options.alerts.find(fingerprint) ?? [])
@@ -174,8 +174,8 @@ export class OpenDigests {
   }
 }
 
-function encode({ envelope, alert, firing, unclosed }: OpenDigest): unknown {
-  return { alerts: [alert, ...unclosed].map((each) => outboxFormat.encode({ envelope, alert: each })), firing }
+function encode({ envelope, alert, firing, atFallback }: OpenDigest): unknown {
+  return { alerts: [alert, ...atFallback].map((each) => outboxFormat.encode({ envelope, alert: each })), firing }
 }
 
 function decode(json: unknown): OpenDigest | undefined {
@@ -183,5 +183,5 @@ function decode(json: unknown): OpenDigest | undefined {
   const [summary, ...others] = (alerts ?? []).flatMap((each) => outboxFormat.decode(each) ?? [])
   if (!summary || !firing) return undefined
   const { failed } = originOfKey(summary.envelope.groupKey)
-  return { ...summary, failed, firing: firing.map(String), unclosed: others.map(({ alert }) => alert) }
+  return { ...summary, failed, firing: firing.map(String), atFallback: others.map(({ alert }) => alert) }
 }

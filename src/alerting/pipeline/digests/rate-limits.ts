@@ -71,7 +71,7 @@ export class RateLimits {
     return this.#placeFor(update, notification, integration)?.digest
   }
 
-  /** See `HoldUpdate`. */
+  /** Counts an update towards its window and returns undefined, or adds it to a digest. See `HoldUpdate`. */
   hold(
     update: NotificationUpdate,
     notification: Notification,

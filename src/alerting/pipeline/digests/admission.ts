@@ -7,20 +7,20 @@ import type { NotificationUpdate } from '../delivery/notification-update.ts'
 import { awaitsFirstAttempt, firingMessage, type Receipt } from '../delivery/receipts.ts'
 
 export type Admission =
-  /** It is sent, and takes no place in the window. */
+  /** The notification is sent, and does not count towards the limit of the window. */
   | { readonly kind: 'free' }
-  /** It is sent, and takes a place. */
+  /** The notification is sent, and counts towards the limit of the window. */
   | { readonly kind: 'counted' }
   | { readonly kind: 'held'; readonly dueAt: Instant }
 
 type Update = Pick<NotificationUpdate, 'alerts' | 'reason' | 'hasIncident' | 'lastNotified'>
 type Limited = Pick<Notification, 'origin' | 'now' | 'nextStep' | 'renotify'>
 
-/** The present window of an integration, and what the integration has of the alerts of the update. */
+/** The current rate limit window of an integration, and the integration's receipts for the alerts of the update. */
 export interface WindowFacts {
   readonly per: Duration
   readonly isFull: boolean
-  /** Whether an earlier attempt of the same notification, by any member, has taken a place. */
+  /** Whether an earlier attempt of the same notification, by any member, has already been counted in this window. */
   readonly hasPlace: boolean
   readonly receipts: () => readonly Receipt[]
 }
@@ -36,28 +36,32 @@ export function admissionOf(update: Update, notification: Limited, window: Windo
   const { alerts, reason, hasIncident } = update
   const { origin } = notification
   const isResolution = reason === 'all alerts resolved'
-  // A digest is never held again. Nor is the message that closes a group's incident, because a digest cannot close it.
+  // A digest is never held. Nor is the message that closes a group's incident, because a digest cannot close that incident.
   if (alerts.length === 0 || isOfDigest(origin) || (hasIncident && isResolution)) return { kind: 'free' }
   const held = { kind: 'held', dueAt: digestTime(notification, window.per) } as const
-  // A step that was never sent these alerts must not be woken by their resolution. The digest drops it.
+  // A step that never got these alerts must not be woken by their resolutions. Hold them even if the window has room: the digest will drop them.
   if (origin.kind === 'step' && isResolution && !window.receipts().some(firingMessage)) return held
   if (window.hasPlace) return { kind: 'free' }
   return window.isFull && !isUrgent(update, notification, held.dueAt, window) ? held : { kind: 'counted' }
 }
 
-/** Returns the end of the window that contains a time. Windows begin at multiples of their length, so the members of a cluster agree on them. */
+/** Returns the end of the window that contains `at`. Windows begin at multiples of their length, so all members of a cluster agree on them. */
 export function windowEnd(per: Duration, at: Instant): Instant {
   return (Math.floor(at / per) + 1) * per
 }
 
-/** A digest is due at the end of the window. On a route that escalates, it comes early enough to leave the receiver half of its time to answer. */
+/**
+ * Returns the time at which the digest is due: normally the end of the window. On a route that escalates, the digest waits for at most half of
+ * `nextStep.after`, so that the receiver has time to answer.
+ */
 function digestTime({ now, nextStep }: Limited, per: Duration): Instant {
   return Math.min(windowEnd(per, now), windowEnd(nextStep ? Math.ceil(nextStep.after / 2) : per, now))
 }
 
 /**
- * Whether a notification is sent although the window is full. On a route that escalates, it is if an acknowledgement has ended, or if the next step
- * would otherwise be notified first.
+ * Whether a notification must be sent although the window is full. This happens only if an escalation step follows, and in two cases:
+ * - An acknowledgement has ended.
+ * - The integration has not got one of the firing alerts yet, and the next step would be due no later than the digest.
  */
 function isUrgent(
   { reason, lastNotified = 0 }: Update,

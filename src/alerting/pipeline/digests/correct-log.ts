@@ -1,5 +1,5 @@
-// A group counts as notified as soon as its alerts are held. Its entry in the notification log is therefore corrected if the digest says something
-// else in the end, or nothing.
+// The notification log records a group as notified as soon as its alerts are held. The digest may later send an alert in another state, or drop the
+// alert. This file then corrects the group's log entry, so that the next flush compares with what the integration really got.
 
 import { type AlertStatus, isResolvedAt } from '../../../model/alert.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
@@ -13,9 +13,9 @@ import type { QueuedEntry } from '../outbox/queued-notices.ts'
 /** What a digest has done with an entry of the outbox. */
 export interface Outcome {
   readonly entry: QueuedEntry
-  /** What the integration has of the alert from the digest. */
+  /** The receipt for the alert from the digest. Its state is `none` if the digest did not send the alert. */
   readonly receipt: Receipt
-  /** What the integration really has of the alert. Undefined if the notification log is right about that. */
+  /** The status that the group's log entry should list for the alert. `nothing` removes the alert, and undefined leaves the log entry as it is. */
   readonly status: AlertStatus | 'nothing' | undefined
 }
 
@@ -29,7 +29,7 @@ interface Context extends Pick<DeliverySources, 'notificationLog' | 'alerts'> {
   readonly now: Instant
 }
 
-/** Resolves when the corrections are on disk. */
+/** Corrects the log entries of the groups whose alerts were held. Resolves when the corrections are on disk. */
 export function correctLog(outcomes: readonly Outcome[], context: Context): Promise<unknown> {
   const { integration, notificationLog } = context
   const byGroup = Map.groupBy(outcomes, ({ entry }) => entry.source?.groupKey)
@@ -50,12 +50,16 @@ export function correctLog(outcomes: readonly Outcome[], context: Context): Prom
   return Promise.all(writes)
 }
 
-/** An outcome corrects an entry that was held for this digest or an earlier one. It corrects any other entry only if the digest was sent after it. */
+/**
+ * Whether an outcome is recent enough to correct the group's log entry, `last`. If `last` was held for this digest or an earlier digest, the answer
+ * is yes. Otherwise, the digest must have been sent after `last`.
+ */
 function isLatestNews({ entry, receipt }: Outcome, last: LastNotification, { alerts, now }: Context): boolean {
   const { hold } = last
   const isLater = receipt.state !== 'none' && (receipt.at ?? 0) > last.at
   if (hold !== undefined) return hold.dueAt <= entry.envelope.dueAt || isLater
-  // An alert is added as firing only while it fires. Otherwise, its group may have closed, and nothing would record its resolution.
+  // `last` was not held, so correct it only for an alert that still fires. The group of a resolved alert may be gone, and the log would then keep the
+  // alert as firing.
   const stored = alerts.get(entry.alert.labels.fingerprint)
   return isLater && isOpen(receipt) && stored !== undefined && !isResolvedAt(stored, now)
 }

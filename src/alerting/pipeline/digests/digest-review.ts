@@ -1,4 +1,4 @@
-// Sorts the entries of a digest that is due by their fates. It gathers the facts for `fateOf`, and changes nothing.
+// Sorts the entries of a due digest by their fates. This file gathers the facts for `fateOf`, and changes nothing.
 
 import type { Alert } from '../../../model/alert.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
@@ -21,7 +21,7 @@ export interface DigestContext
 }
 
 export interface DigestReview {
-  /** What the digest has to say now. */
+  /** The alerts that the digest must send now. */
   readonly listed: readonly Alert[]
   /** The entries that are no longer needed. */
   readonly finished: readonly QueuedEntry[]
@@ -29,7 +29,7 @@ export interface DigestReview {
   readonly late: readonly QueuedEntry[]
   /** The alerts that become a dead letter. */
   readonly lost: readonly Alert[]
-  /** What the notification log has to learn before these entries are removed. */
+  /** The corrections for the notification log. Write them before the `finished` and `late` entries are removed from the outbox. */
   readonly outcomes: readonly Outcome[]
 }
 
@@ -59,7 +59,7 @@ export function reviewDigest(entries: readonly QueuedEntry[], context: DigestCon
     })
     if (fate === 'await holder') continue
     if (fate === 'list') {
-      // If a route and a step have both held the alert, the copy of the route is listed: it stays valid when the alert is acknowledged.
+      // If a route and a step have both held the alert, list the route's copy. Unlike the step's copy, it is still sent after an acknowledgement.
       if (!listed.has(labels.fingerprint) || held.escalatedFrom === undefined)
         listed.set(labels.fingerprint, held.alert)
       continue

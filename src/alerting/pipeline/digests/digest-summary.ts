@@ -1,4 +1,4 @@
-// The first alert of a digest, which says what the others are. The functions are pure.
+// Builds the summary of a digest: its first alert, which counts and names the alerts that follow. The functions are pure.
 
 import { type Alert, compareAlerts, isResolvedAt } from '../../../model/alert.ts'
 import { escalationAnnotations } from '../../../model/escalation.ts'
@@ -8,12 +8,12 @@ import type { Notification } from '../../../model/notification.ts'
 import { zeroTimestamp } from '../../../model/time/instant.ts'
 import { timestampOf } from '../../../model/time/timestamp.ts'
 
-/** The summary lists at most this many names of firing alerts, and as many of resolved ones. */
+/** The summary lists at most this many names of firing alerts, and at most this many names of resolved alerts. */
 const maxNames = 20
 
 /**
- * Returns a digest with these alerts behind its summary. It is empty without any. The summary fires only while one of them does, because a
- * firing alert opens an incident.
+ * Returns the digest with an updated summary, followed by the `listed` alerts. If `listed` is empty, the result has no alerts, not even a summary.
+ * The summary fires only if a listed alert fires, because a firing summary opens an incident.
  */
 export function withListedAlerts(digest: Notification, listed: readonly Alert[]): Notification {
   const { now, origin, fallbackFor = digest.receiver } = digest
@@ -26,9 +26,9 @@ export function withListedAlerts(digest: Notification, listed: readonly Alert[])
     ...(firing.length > 0 ? [namesOf(firing)] : []),
     ...(resolved.length > 0 ? [`resolved: ${namesOf(resolved)}`] : []),
   ]
-  // Templates may choose a channel or a priority by the common labels, so the summary must have them too.
+  // Templates may choose a channel or a priority by the common labels, so the summary gets the labels that all listed alerts share.
   const common = commonTo(listed.map(({ labels }) => labels)).toJSON()
-  // Default titles take [ESCALATED …] from the common annotations.
+  // Default titles take [ESCALATED …] from the common annotations, so the summary also gets the escalation annotations that all listed alerts share.
   const marks = commonTo(listed.map(({ annotations }) => annotations.only(escalationAnnotations))).toJSON()
   const summary: Alert = {
     ...previous,
@@ -44,8 +44,8 @@ export function withListedAlerts(digest: Notification, listed: readonly Alert[])
 }
 
 /**
- * Returns the summary for the message that closes a digest, once these alerts have all resolved. It keeps the labels of the last summary that was
- * sent.
+ * Returns the summary for the message that will close a digest after all `firing` alerts have resolved. The result keeps the labels of `summary`,
+ * which is the last summary that was sent.
  */
 export function closingSummary(summary: Alert, firing: readonly Alert[]): Alert {
   const texts = { summary: 'The alerts of this digest have resolved', description: namesOf(firing) }

@@ -6,40 +6,43 @@ import { isOpen, type Receipt } from '../delivery/receipts.ts'
 import type { ReviewedHeldAlert } from './held-alert.ts'
 
 export type Fate =
-  /** The digest lists it. */
+  /** The digest lists the alert. */
   | 'list'
-  /** The digest has been sent without it, so it moves to the next one. */
+  /** The digest has already been sent without the alert, so the alert moves to the next digest. */
   | 'too late'
-  /** It has resolved and fires again, but is not due at its step. It moves to the next digest, because the step is still owed a resolution. */
+  /**
+   * The alert was held as resolved and fires again, but is not due at its step. The step is still owed a resolution, so the alert moves to the next
+   * digest.
+   */
   | 'owed to step'
-  /** It stays where it is for now. The member that has held it may have a route for it that this one lacks. */
+  /** The alert stays in the outbox for now. This member has no route for the alert, but the member that held it may have such a route. */
   | 'await holder'
-  /** The digest has been sent with it. */
+  /** The digest has already sent the alert. */
   | 'sent by digest'
-  /** Another member has sent it in a message of its group. */
+  /** The alert's own group has already sent the alert, from another member. */
   | 'sent by group'
-  /** It no longer goes to this receiver, which still has it as firing from an earlier message. */
+  /** The alert no longer goes to this receiver. The receiver got it as firing in an earlier message, so the notification log must list it as firing. */
   | 'rerouted'
-  /** It is not sent, because it is suppressed, or of no use to the receiver. */
+  /** The alert is not sent, because it is suppressed, or of no use to the receiver. */
   | 'drop'
-  /** It has resolved before it was ever sent, and the integration has no `send_resolved`. It becomes a dead letter. */
+  /** The alert resolved before it was ever sent, and the integration does not have `send_resolved`. The alert becomes a dead letter. */
   | 'dead letter'
 
 export interface DigestFacts {
   readonly now: Instant
-  /** Undefined if the configuration no longer has the integration. */
+  /** The `send_resolved` setting of the integration. Undefined if the configuration no longer has the integration. */
   readonly sendResolved: boolean | undefined
   /** Whether the integration has accepted the digest. */
   readonly isDigestSent: boolean
-  /** Whether the receiver still has a rate limit, and so a next digest. */
+  /** Whether a next digest can follow, which requires that the receiver still has a rate limit. */
   readonly hasNext: boolean
-  /** True if the alert was new to the integration when it was held, and false if the integration had it as firing. Undefined for a notice. */
+  /** True if the alert was new to the integration when it was held. False if an earlier message had reported it as firing. Undefined for a notice. */
   readonly isNew: boolean | undefined
-  /** What the integration has of the alert from the digest. */
+  /** The integration's receipt for the alert from this digest. */
   readonly receipt: Receipt
-  /** What it has of the alert from the alert's own group. */
+  /** The integration's receipt for the alert from the alert's own group. */
   readonly groupReceipt: () => Receipt
-  /** Whether another member has held the alert, and has not yet had the time to send it. */
+  /** Whether another member held the alert, and that member's time to send it (`retryInterval` after the digest is due) has not run out. */
   readonly awaitsHolder: () => boolean
 }
 
@@ -51,12 +54,12 @@ export function fateOf(held: ReviewedHeldAlert, facts: DigestFacts): Fate {
   if (!isDigestSent && isNew && isOwnPage(facts.groupReceipt(), held)) return 'sent by group'
   if (lacksRoute && receipt.state === 'none' && facts.awaitsHolder()) return 'await holder'
 
-  // A step is not woken for an alert that has resolved before the step has heard of it.
+  // Do not wake a step for the resolution of an alert that the step never got.
   const isUnknownToStep = isResolved && isForStep && isNew === true
-  // If the integration is gone, the group sends a firing alert to the new ones.
+  // If a reload has removed the integration, a firing alert is not wanted here: its group sends it to the receiver's new integrations.
   const isWanted =
     verdict === 'passes' && (isResolved ? sendResolved !== false && !isUnknownToStep : sendResolved !== undefined)
-  // A digest that has called the alert firing does not count as having sent its resolution.
+  // A resolution is still unsent if the digest has reported the alert only as firing.
   const isUnsent = receipt.state === 'none' || (isOpen(receipt) && wasResolved && isResolved)
   if (isWanted && isUnsent) return isDigestSent ? 'too late' : 'list'
   if (receipt.state !== 'none') return 'sent by digest'
@@ -66,7 +69,7 @@ export function fateOf(held: ReviewedHeldAlert, facts: DigestFacts): Fate {
   return verdict === 'passes' && isNew && sendResolved === false && !isForStep ? 'dead letter' : 'drop'
 }
 
-/** Whether a message of the group itself has called this episode of the alert firing. */
+/** Whether the alert's own group, and not a digest, has sent a message that names this episode as firing. */
 function isOwnPage(receipt: Receipt, { copy }: ReviewedHeldAlert): boolean {
   return receipt.state === 'named' && isOpen(receipt) && !receipt.digestKey && (receipt.at ?? 0) >= copy.startsAt.at
 }

@@ -1,5 +1,5 @@
-// An alert in a digest, with the way by which it has come. The outbox, open digests and dead letters store only the alert as it is sent, so its way
-// is decoded here from its annotations. No other file of the pipeline reads them for that.
+// An alert in a digest, and how it got there: through an escalation step, a fallback, or neither. The outbox, open digests and dead letters store
+// only the alert, so this file decodes these facts from the alert's annotations. No other file of the pipeline decodes them.
 
 import type { Alert } from '../../../model/alert.ts'
 import { fallbackAnnotation } from '../../../model/delivery-policy.ts'
@@ -9,15 +9,15 @@ import type { Notification } from '../../../model/notification.ts'
 import type { PresentState, ReviewedAlert } from '../present-state.ts'
 
 export interface HeldAlert {
-  /** As it was when it was held. */
+  /** The alert as it was when it was held. */
   readonly copy: Alert
-  /** If it was held for an escalation step: the receiver of the route. */
+  /** If the alert was held for an escalation step: the route's own receiver. */
   readonly escalatedFrom: string | undefined
-  /** If it has come to a fallback: the receiver for which it was meant. */
+  /** If the alert was sent to a fallback: the receiver for which the alert was meant. */
   readonly fallbackFor: string | undefined
 }
 
-/** A held alert, and what a flush would find of it now. */
+/** A held alert, together with its present state as a flush would find it. */
 export type ReviewedHeldAlert = HeldAlert & ReviewedAlert
 
 export function decodeHeld(copy: Alert): HeldAlert {
@@ -28,12 +28,12 @@ export function decodeHeld(copy: Alert): HeldAlert {
   }
 }
 
-/** Returns the alerts of a digest without its summary, which is the first. */
+/** Returns the alerts of a digest without the summary, which is the first alert. */
 export function listedIn({ alerts }: Pick<Notification, 'alerts'>): readonly Alert[] {
   return alerts.slice(1)
 }
 
-/** Like `PresentState.review`, for the alerts of a digest to a receiver. There may be notices among them. */
+/** Returns the present state of the alerts in a digest for `receiver`. Unlike `PresentState.review`, this function also handles held notices. */
 export function reviewHeld(
   copies: readonly Alert[],
   receiver: string,

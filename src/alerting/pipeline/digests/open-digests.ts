@@ -1,5 +1,6 @@
-// Closes the incident that a digest has opened, once all of its alerts have resolved. Their groups cannot do that, because a service knows an
-// incident by the key of the message that has opened it. A fallback is also sent each single resolution, because no group sends it those.
+// Closes the incident that a digest has opened, once all alerts of the digest have resolved. The alerts' groups cannot close it, because a service
+// knows the incident only by the digest's key. If a fallback got the digest, this file also sends the fallback the resolution of each alert, because
+// no group does so.
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { EventOf } from '../../../model/events/event.ts'
@@ -22,21 +23,21 @@ export interface OpenDigestsOptions extends DeliverySources {
   readonly loops: Pick<DeliveryLoops, 'notify' | 'release' | 'sendsResolved'>
 }
 
-/** The summary of a digest, addressed to the integration that has accepted it. */
+/** A sent digest whose incident is still open. `alert` is the closing summary, and `envelope` addresses the integration that accepted the digest. */
 interface OpenDigest extends OutboxEntry {
-  /** The fingerprints of the alerts that it has listed as firing. */
+  /** The fingerprints of the alerts that the digest has listed as firing. */
   readonly firing: readonly string[]
-  /** These alerts themselves, if the integration is a fallback. They are kept to send it their resolutions. */
+  /** If the integration belongs to a fallback: copies of the `firing` alerts, kept to send their resolutions. Otherwise empty. */
   readonly atFallback: readonly Alert[]
-  /** See `Notification.failed`. It is not stored, because the key has it. */
+  /** The receivers that did not accept the digest, as in `Notification.failed`. The list is not stored: `decode` reads it from the group key. */
   readonly failed: readonly string[]
 }
 
-/** Has no timer while no digest is open. */
+/** Checks the open digests once a minute. The timer runs only while a digest is open. */
 export class OpenDigests {
   readonly #options: OpenDigestsOptions
   readonly #open: RecordCollection<OpenDigest>
-  /** When the next attempt to close a digest is due. The objects are the handles of the deliveries. */
+  /** For each digest, the earliest time of the next attempt to send its resolutions. Each value also serves as the `GroupHandle` of that delivery. */
   readonly #closing = new Map<string, { retryAt: number }>()
   #timer: Timer | undefined
   #isRunning = false
@@ -75,10 +76,10 @@ export class OpenDigests {
     const key = entryKey(groupKey, integration)
     if (isResolvedAt(summary, now)) return void this.#open.delete(key)
     const named = new Set(listed.map(({ labels }) => labels.fingerprint))
-    // At a fallback, alerts that an earlier message of this digest has called firing stay open, even if this message lacks them.
+    // A fallback may get several messages for one digest. An alert that fired in an earlier message stays open, even if this message omits the alert.
     const earlier = (this.#open.get(key)?.atFallback ?? []).filter(({ labels }) => !named.has(labels.fingerprint))
     const firing = [...earlier, ...listed.filter((alert) => !isResolvedAt(alert, now) && !isNoticeAlert(alert))]
-    // Like a notice itself, a digest with nothing but notices never resolves.
+    // A notice never resolves, so a digest that lists only notices is never closed.
     if (firing.length === 0 || !this.#options.loops.sendsResolved(integration)) return
     const digest = {
       envelope: { groupKey, receiver: integration.receiver, dueAt: now, digestOf: integration },
@@ -90,7 +91,10 @@ export class OpenDigests {
     this.#write(key, digest, now)
   }
 
-  /** The record lasts twice as long as its entry in the notification log, so that closing can be tried for the whole of `--data.retention`. */
+  /**
+   * The record lasts for twice `--data.retention`. The digest's log entry may last for one such period, which leaves another for attempts to close
+   * the digest.
+   */
   #write(key: string, digest: OpenDigest, now: Instant): void {
     void this.#open.set(key, digest, { expiresAt: now + 2 * this.#options.retention })
   }
@@ -127,7 +131,7 @@ export class OpenDigests {
     const handle = this.#closing.get(key) ?? { retryAt: now }
     const of = envelope?.digestOf
     if (!alert || !of || !this.#isRunning || handle.retryAt > now || !loops.sendsResolved(of)) return
-    // An alert that is no longer due at its step stays in the message. Otherwise, its later resolution would not count as a change.
+    // Keep an alert that is no longer due at its step in the message. Otherwise, its later resolution would not count as a change, and would not be sent.
     const passing = reviewHeld(this.#owedAlerts(key), of.receiver, present).flatMap(
       ({ alert, verdict, escalatedFrom }) =>
         verdict === 'passes' || (verdict === 'rerouted' && escalatedFrom !== undefined) ? alert : [],
@@ -135,7 +139,8 @@ export class OpenDigests {
     const { resolutions = [], firing = [] } = Object.groupBy(passing, (each) =>
       isResolvedAt(each, now) ? 'resolutions' : 'firing',
     )
-    // While the digest is open, a message needs a resolution to report, and a firing alert so that it does not close the incident.
+    // While the digest is open, send a message only if it has both a resolution to report and a firing alert. Without a firing alert, the message
+    // would close the incident.
     if (!isClosed && (resolutions.length === 0 || firing.length === 0)) return
     handle.retryAt = now + retryInterval
     this.#closing.set(key, handle)
@@ -155,8 +160,8 @@ export class OpenDigests {
   }
 
   /**
-   * Returns the alerts whose resolutions no group will send: all of them at a fallback, and elsewhere those that had resolved before the digest called
-   * them firing.
+   * Returns the alerts whose resolutions no group will send. At a fallback, these are all alerts that the digest listed as firing. At the receiver
+   * itself, they are the alerts that had already resolved when the digest listed them as firing.
    */
   #owedAlerts(key: string): readonly Alert[] {
     const digest = this.#open.get(key)

@@ -27,12 +27,12 @@ export interface RateLimitsOptions
   readonly queue: QueuedNotices
 }
 
-/** A notification that counts towards the limit of a window. The group key of a window's digest identifies the window. */
+/** A notification that counts towards the limit of a window. `groupKey`, the key of the window's digest, identifies the window. `dueAt` is its end. */
 type CountedNotification = Pick<Envelope, 'groupKey' | 'dueAt'>
 
 /** Where a notification goes: into the count of a window, or into a digest. */
 interface Place {
-  /** The same for all attempts of the notification in this window, whichever member makes them. */
+  /** The key of the record that counts the notification. All attempts in this window share the key, on every member, so they count only once. */
   readonly key: string
   readonly counted: CountedNotification
   readonly digest: Envelope | undefined
@@ -55,23 +55,26 @@ export class RateLimits {
     options.bus.on('notification sent', (event) => this.#withdraw(event))
   }
 
-  /** Takes over the limits of a configuration. */
+  /** Replaces the limits with those of a new configuration. */
   configure(policies: readonly DeliveryPolicy[]): void {
     this.#limits = new Map(policies.flatMap(({ name, rateLimit }) => (rateLimit ? [[name, rateLimit]] : [])))
   }
 
-  /** Returns the end of the receiver's window that contains this time. Undefined if it has no rate limit. */
+  /** Returns the end of the receiver's window that contains `at`. Undefined if the receiver has no rate limit. */
   windowEnd(receiver: string, at: Instant): Instant | undefined {
     const limit = this.#limits.get(receiver)
     return limit && windowEnd(limit.per, at)
   }
 
-  /** If an update would be held at this time, because its window is used up already, returns the digest into which it would go. */
+  /** Returns the digest that would hold the update at `notification.now`, or undefined if the update would be sent. Changes nothing. */
   digestFor(update: NotificationUpdate, notification: Notification, integration: IntegrationRef): Envelope | undefined {
     return this.#placeFor(update, notification, integration)?.digest
   }
 
-  /** Counts an update towards its window and returns undefined, or adds it to a digest. See `HoldUpdate`. */
+  /**
+   * Returns undefined if the update may be sent, and counts it towards the limit where `admissionOf` says so. Otherwise, adds its alerts to a digest,
+   * and resolves with the data for the notification log, or with undefined if the write has failed.
+   */
   hold(
     update: NotificationUpdate,
     notification: Notification,
@@ -95,13 +98,16 @@ export class RateLimits {
         ? { envelope, alert: withNoticeLabel(alert, notification) }
         : { envelope, alert, source: { groupKey, isNew: earlier[index] === undefined && !last?.hasOverlooked(alert) } },
     )
-    // The notification log stores one time. If the alerts were sent at different times, it stores none.
+    // The log entry has room for only one `sentAt`. If the alerts were last sent at different times, `sentAt` stays undefined.
     const [sentAt, ...others] = new Set(earlier.flatMap((message) => (message ? [message.at] : [])))
     const hold = { dueAt, hasIncident, sentAt: others.length === 0 ? sentAt : undefined }
     return queue.add(entries).then((isWritten) => (isWritten ? withHold(previous, hold) : undefined))
   }
 
-  /** Returns what waits for the digests of a receiver. The number is that of the integration with the most alerts. */
+  /**
+   * Returns how many alerts wait for the digests of a receiver, and the time of the next digest. The count is that of the integration with the most
+   * alerts.
+   */
   digestOf(receiver: string): DeliveryState['digest'] {
     const digests = this.#options.queue.digestsOf({ receiver })
     if (digests.length === 0) return undefined
@@ -110,7 +116,7 @@ export class RateLimits {
     return { alerts: Math.max(...counts), dueAt: Math.min(...digests.map(this.#options.dueAtOf)) }
   }
 
-  /** Returns undefined if the update needs no place. */
+  /** Returns undefined if the update is neither counted nor held. */
   #placeFor(update: NotificationUpdate, notification: Notification, integration: IntegrationRef): Place | undefined {
     const limit = this.#limits.get(integration.receiver)
     if (limit === undefined) return undefined
@@ -128,14 +134,14 @@ export class RateLimits {
     return { key, counted: { groupKey: name, dueAt: end }, digest }
   }
 
-  /** Returns a digest that has not been sent yet. One may be sent before the time in its key, if a reload has shortened the window. */
+  /** Returns the first digest from `dueAt` on that has not been sent. A digest may be sent before its `dueAt` if a reload has shortened the window. */
   #unsentDigest(integration: IntegrationRef, dueAt: Instant): Envelope {
     const envelope = digestEnvelope(integration, dueAt)
     const isSent = this.#options.notificationLog.last(envelope.groupKey, integration) !== undefined
     return isSent ? this.#unsentDigest(integration, dueAt + 1) : envelope
   }
 
-  /** Takes what an integration has just accepted out of its other digests. */
+  /** An integration has just accepted a message. Removes or updates the copies of the message's alerts that wait in the integration's other digests. */
   #withdraw({ integration, notification: { groupKey, origin }, alerts }: EventOf<'notification sent'>): void {
     const { queue, clock } = this.#options
     for (const { envelope, entries } of queue.digestsOf(integration)) {

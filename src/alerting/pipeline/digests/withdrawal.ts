@@ -1,31 +1,33 @@
-// What a message that an integration has accepted means for a copy of the same alert that still waits for a digest. The functions are pure.
+// An integration may accept a message with an alert while a copy of that alert still waits for a digest. This file decides what happens to the
+// waiting copy. The functions are pure.
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { Notification } from '../../../model/notification.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { OutboxEntry } from '../outbox/outbox-entry.ts'
 
-/** An alert as a message has had it. */
+/** An alert as it was sent, with the group key and the origin of the message. */
 interface SentAlert extends Pick<Notification, 'groupKey' | 'origin'> {
   readonly alert: Alert
 }
 
-/** Returns undefined if the entry is no longer needed, a changed entry if the message has changed its meaning, and otherwise the same object. */
+/** Returns undefined if the outbox entry is no longer needed, a new entry if `source.isNew` must change, and otherwise the same object. */
 export function afterSending<Entry extends OutboxEntry>(
   entry: Entry,
   sent: SentAlert,
   now: Instant,
 ): Entry | undefined {
   const { source } = entry
-  // A group's own message is newer than anything that was held for that group.
+  // A group's own message replaces whatever was held for that group. An entry that was held for another group stays.
   if (sent.origin.kind !== 'digest') return (source?.groupKey ?? sent.groupKey) === sent.groupKey ? undefined : entry
   if (isCoveredBy(entry.alert, sent.alert, now)) return undefined
-  // The entry has a later state than the other digest, so that digest now decides whether the integration has the alert as firing.
+  // The entry is newer than what the other digest has sent, so the entry stays. If that digest sent a resolution, the alert is new to the integration
+  // again.
   const isNew = isResolvedAt(sent.alert, now)
   return source === undefined || source.isNew === isNew ? entry : { ...entry, source: { ...source, isNew } }
 }
 
-/** Whether a held copy adds nothing to the one that was sent: it has the same state, or an earlier one. */
+/** Whether the held copy adds nothing to the sent alert: both have the same status, or the held copy is older. */
 function isCoveredBy(held: Alert, sent: Alert, now: Instant): boolean {
   if (isResolvedAt(sent, now)) return isResolvedAt(held, now) || held.updatedAt.at < sent.endsAt.at
   return !isResolvedAt(held, now) || held.updatedAt.at < sent.updatedAt.at

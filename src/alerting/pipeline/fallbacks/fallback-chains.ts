@@ -1,5 +1,5 @@
-// Which receivers stand in for which: the fallbacks of the configuration, and those of earlier ones that may still have open alerts. The latter are
-// sent only resolutions.
+// Tracks the fallbacks of each receiver. The current fallback is the one in the configuration. A "former" fallback comes from an earlier
+// configuration, and may still have alerts as firing. A former fallback is sent only resolutions.
 
 import type { DeliveryPolicy, Fallback } from '../../../model/delivery-policy.ts'
 import type { Notification } from '../../../model/notification.ts'
@@ -23,7 +23,7 @@ export class FallbackChains {
 
   constructor(sources: Sources) {
     this.#sources = sources
-    // A former fallback can still get firing alerts, if a person sends its dead letter again. It is then owed their resolutions.
+    // A former fallback can still get firing alerts, if a person sends its dead letter again. Remember that fallback, so that it gets the resolutions too.
     sources.bus.on('notification sent', ({ notification }) => {
       if (notification.fallbackFor !== undefined) this.#noteFormer(pairsLeadingTo(notification))
     })
@@ -34,30 +34,33 @@ export class FallbackChains {
     return this.#current
   }
 
-  /** Takes over the fallbacks of a configuration. @param used those that may be owed resolutions */
+  /**
+   * Replaces the fallbacks with those of a new configuration.
+   * @param used the fallbacks that may be owed resolutions. Those that the new configuration lacks become former fallbacks.
+   */
   configure(policies: readonly DeliveryPolicy[], used: readonly FallbackPair[]): void {
     this.#current = new Map(policies.flatMap(({ name, fallback }) => (fallback ? [[name, fallback]] : [])))
     this.#former.clear()
     this.#noteFormer(used)
   }
 
-  /** Yields the fallbacks that may have open alerts, once for each group. */
+  /** Yields the fallbacks that may have alerts as firing, each with its receiver. A pair is repeated for each log entry that involves it. */
   *open(): Generator<FallbackPair> {
     const { notificationLog, queue } = this.#sources
     for (const entry of notificationLog.entries()) {
       const last = new LastNotification(entry)
-      // A digest that waits may still call an alert firing.
+      // A waiting digest counts too, because it may yet send an alert as firing.
       if (last.has('firing') || queue.digestsOf({ receiver: entry.receiver }).length > 0)
         yield* pairsLeadingTo({ receiver: entry.receiver, failed: last.origin.failed })
     }
   }
 
-  /** Returns the former fallbacks of a notification's receiver. Those that the notification has passed already are left out, which prevents a cycle. */
+  /** Returns the former fallbacks of a notification's receiver. To prevent a cycle, leaves out the receivers in the notification's `failed` list. */
   formerOf({ receiver, failed }: Notification): readonly string[] {
     return this.#former.get(receiver)?.filter((name) => !failed?.includes(name)) ?? []
   }
 
-  /** Returns the fallback of a notification's receiver, followed by its former ones. */
+  /** Returns the current fallback of a notification's receiver, followed by the receiver's former fallbacks. */
   allOf(notification: Notification): readonly string[] {
     const current = this.#current.get(notification.receiver)
     return [...(current ? [current.receiver] : []), ...this.formerOf(notification)]
@@ -72,7 +75,7 @@ export class FallbackChains {
   }
 }
 
-/** Returns each receiver on the way to a fallback, with the one after it. The resolutions later take the same way. */
+/** Returns the chain that led to a fallback, as pairs: `failed` [a, b] and `receiver` c give a → b and b → c. Resolutions later follow the same chain. */
 function pairsLeadingTo({
   receiver: last,
   failed = [],

@@ -1,5 +1,5 @@
-// Decides which alerts of a failing digest go to a fallback. An alert may wait in the digests of several windows and integrations, and its group may
-// have reached the fallback by itself.
+// Decides which alerts of a failing digest go to a fallback, so that the fallback does not get an alert twice. An alert may wait in the digests of
+// several windows and integrations, and the alert's own group may already have notified the fallback.
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { Notification } from '../../../model/notification.ts'
@@ -21,7 +21,10 @@ interface Sources {
   readonly isUndelivered: (digest: QueuedNotice) => boolean
 }
 
-/** Leaves out of a digest what the fallback has from the alert's group, or gets with another digest. Other notifications stay as they are. */
+/**
+ * Removes the alerts from a digest that the fallback already got from their groups, or gets with another digest. A notification that is not a digest
+ * is returned unchanged.
+ */
 export function withoutKnownAlerts(digest: Notification, fallback: string, sources: Sources): Notification {
   const { queue, loops, receipts, isUndelivered } = sources
   const { origin, now } = digest
@@ -35,16 +38,17 @@ export function withoutKnownAlerts(digest: Notification, fallback: string, sourc
     ({ envelope }) => (hasMessage(envelope.groupKey) ? 'passedOn' : 'unsent'),
   )
   const coming = digest.fallbackFor === undefined ? unsent.filter(isUndelivered) : []
-  // The fallback may also have the alerts from the digests of the receiver's other integrations for this window, which may have left the queue.
+  // The fallback may also have got the alerts from this window's digests for the receiver's other integrations. These digests may have left the
+  // queue, so their keys are computed.
   const part = groupKey.slice(digestEnvelope(origin.of, dueAt).groupKey.length)
   const ofWindow = loops
     .targetsOf({ ...digest, receiver, origin: { kind: 'notice' } }, undefined)
     .map(({ integration }) => digestEnvelope(integration, dueAt).groupKey + part)
   const digestKeys = [groupKey, ...ofWindow, ...siblings.map(({ envelope }) => envelope.groupKey)]
   const isKnown = (alert: Alert): boolean =>
-    // A digest never brings a resolution to the fallback of a step. The message that has brought it the alert is followed by its own resolution.
+    // A digest never sends a resolution to the fallback of a step. If the fallback got the alert, the resolution follows the message that had the alert.
     (isResolvedAt(alert, now) && decodeHeld(alert).escalatedFrom !== undefined) ||
-    // If an earlier digest has brought this episode to the fallback, the resolution follows that digest and not this one.
+    // If the fallback got this episode with an earlier digest, the resolution is sent under the key of that earlier digest.
     (isResolvedAt(alert, now) && passedOn.some((other) => heldStart(alert, other) === heldStart(alert, own))) ||
     coming.some(({ entries }) => entries.has(alert.labels.fingerprint)) ||
     [...groupsOf(alert, own), ...digestKeys].some((key) => hasAlert(key, alert))
@@ -52,11 +56,11 @@ export function withoutKnownAlerts(digest: Notification, fallback: string, sourc
   const unknown = listed.filter((alert) => !isKnown(alert))
   if (!hasMessage(groupKey)) return withListedAlerts(digest, unknown)
 
-  // The fallback has this digest already. It is sent again only if it holds a firing alert that the fallback lacks, and that no flush would send.
+  // The fallback already got this digest. Send it again only for a firing alert that the fallback lacks, and that no flush of a group would send.
   const waitsHere = (receipt: Receipt): boolean =>
     receipt.state === 'held' &&
     isOpen(receipt) &&
-    // At the fallback of a fallback, any digest counts, because the first fallback was handed the alert with only one of them.
+    // At the fallback of a fallback, the alert may wait in any digest, because the first fallback was handed the alert with only one of the digests.
     (receipt.digestKey === groupKey || digest.fallbackFor !== undefined)
   const inGroup = receipts.byGroup(origin.of)
   const missed = unknown.filter(
@@ -66,7 +70,7 @@ export function withoutKnownAlerts(digest: Notification, fallback: string, sourc
   return withListedAlerts(digest, missed.length > 0 ? [...missed, ...open] : [])
 }
 
-/** Whether this is a digest for a fallback that has got all of its alerts from their groups while it waited. */
+/** Whether `waiting` is a digest for a fallback, and the fallback has meanwhile got all of the digest's alerts from their own groups. */
 export function isNeedlessDigest(waiting: Notification, sources: Omit<Sources, 'isUndelivered'>): boolean {
   if (waiting.origin.kind !== 'digest' || waiting.fallbackFor === undefined) return false
   const digest = sources.queue.get(waiting.origin.key)
@@ -78,15 +82,15 @@ function groupsOf({ labels }: Alert, digest: QueuedNotice | undefined): readonly
   return digest?.entries.get(labels.fingerprint)?.flatMap(({ source }) => source?.groupKey ?? []) ?? []
 }
 
-/** Returns the start of the episode for which a digest holds an alert, if it does. */
+/** Returns the start of the episode that a digest holds for an alert. Undefined if the digest does not hold the alert. */
 function heldStart({ labels }: Alert, digest: QueuedNotice): Instant | undefined {
   return digest.entries.get(labels.fingerprint)?.[0]?.alert.startsAt.at
 }
 
-/** What all integrations of a fallback have got from a group or a digest. The key is the one that this has at its own receiver. */
+/** What every integration of a fallback has got from a group or a digest. `key` is the original group key, without the suffix for the fallback. */
 interface FallbackState {
   readonly hasMessage: (key: string) => boolean
-  /** Whether they have the present state of the alert. */
+  /** Whether every integration has got the present state of the alert. */
   readonly hasAlert: (key: string, alert: Alert) => boolean
 }
 
@@ -107,14 +111,15 @@ function readFallback(
   return {
     hasMessage: (key) => targetsOf(key).every(({ last }) => last !== undefined),
     hasAlert(key, alert) {
-      // `updatedAt` bounds the time of a resolution, because an alert that the store has forgotten is given the present time as its end.
+      // For a resolution, use `updatedAt` if it is earlier than `endsAt`. An alert that the store has forgotten gets the present time as its end, so
+      // no message would be recent enough.
       const [status, since] = isResolvedAt(alert, redirected.now)
         ? ['resolved', Math.min(alert.endsAt.at, alert.updatedAt.at)]
         : ['firing', alert.startsAt.at]
       return (known.get(key) ?? targetsOf(key)).every(({ receiptOf, last }) => {
         const receipt = receiptOf(alert.labels)
         if (receipt.state === 'none' || receipt.status !== status) return false
-        // A resolution that an earlier message has reported has no time in its receipt, so the time of the last message counts.
+        // The receipt of a resolution has no time if a message before the last one reported it. Use the time of the last message instead.
         return (receipt.at ?? (status === 'resolved' && last ? last.at : 0)) >= since
       })
     },

@@ -1,4 +1,4 @@
-// Turns the notification of a receiver into that of its fallback. The functions are pure.
+// Turns a notification for a receiver into a notification for the receiver's fallback. The functions are pure.
 
 import { withAnnotations } from '../../../model/alert.ts'
 import { fallbackAnnotation } from '../../../model/delivery-policy.ts'
@@ -17,7 +17,7 @@ export function redirect(notification: Notification, receiver: string): Notifica
   }
 }
 
-/** Annotates each alert of a redirected notification with the receiver for which it was meant, unless an earlier fallback has done so. */
+/** Annotates each alert of a redirected notification with the receiver for which the alert was meant. An alert that has this annotation keeps it. */
 export function annotate(notification: Notification): Notification {
   const { alerts, fallbackFor } = notification
   if (fallbackFor === undefined) return notification

@@ -1,4 +1,4 @@
-// Passes notifications on to the delivery loops, and also sends them to the receiver's fallback if they are not delivered in time. It does not
+// Passes notifications on to the delivery loops. If a notification is not delivered in time, also sends it to the receiver's fallback. It does not
 // matter whether an integration fails, refuses or hangs, or which member of the cluster has made the attempts. The receiver itself is retried as
 // usual, so it takes over again as soon as it works.
 
@@ -20,10 +20,10 @@ import { isNeedlessDigest, withoutKnownAlerts } from './fallback-digest.ts'
 import { annotate, redirect } from './fallback-notification.ts'
 import { episodeStarts, episodeStartsAfterFallback, withNewEpisodes } from './new-episodes.ts'
 
-/** How long a receiver has for each notification, even if its fallback already stands in. It may have recovered. */
+/** How long a receiver gets to accept a notification even while its fallback stands in, because the receiver may have recovered. */
 const gracePeriod: Duration = 10 * second
 
-/** If alerts resolve before a receiver has accepted them, it counts as failing for this long, or until it accepts others. */
+/** If alerts resolve before a receiver has accepted them, the receiver counts as failing for this long, or until it accepts a message. */
 const failureMemory: Duration = hour
 
 export interface FallbacksOptions extends DeliverySources {
@@ -35,20 +35,22 @@ export interface FallbacksOptions extends DeliverySources {
 /** A notification as it goes to its receiver or to a fallback. */
 export interface Address {
   readonly notification: Notification
-  /** For a fallback that is about to stand in: when it does at the latest, unless the receiver before it recovers. */
+  /** For a fallback that is about to stand in: the latest time at which it will do so, unless the failing receiver recovers. */
   readonly dueAt: Instant | undefined
   readonly targets: readonly Recipient[]
 }
 
-/** The latest notification of a group, while it is not delivered. */
+/** The latest notification of a group, kept until the receiver has accepted it. */
 interface Undelivered {
   notification: Notification
-  /** When the first of the undelivered notifications was flushed. */
+  /**
+   * The time from which `fallback_after` counts: normally the flush of the first undelivered notification, or earlier if the receiver was already failing.
+   */
   since: Instant
-  /** Whether an earlier one of the undelivered notifications had firing alerts. */
+  /** Whether any undelivered notification before `notification` had firing alerts. */
   wasFiring: boolean
   timer: Timer | undefined
-  /** When the timer fires. If there was nothing to stand in for, the next flush sets it again. */
+  /** The time at which the timer fires. If `#standIn` found nothing to send, this is the expected time of the check after the next flush. */
   checkAt: Instant
 }
 
@@ -59,18 +61,18 @@ interface Outage {
   readonly groups: Set<GroupHandle>
 }
 
-/** Decorates `DeliveryLoops`, which documents `notify`, `drop` and `release`. */
+/** Wraps `DeliveryLoops`, and adds fallbacks to its methods `notify`, `drop` and `release`. That class documents these methods. */
 export class Fallbacks {
   readonly #options: FallbacksOptions
   readonly #undelivered = new Map<GroupHandle, Undelivered>()
   /** The values of `Undelivered.since` by `fallbackKey`, so that restarts do not postpone a fallback. */
   readonly #saved: RecordCollection<Instant>
   /**
-   * Since when each receiver has been failing, kept after the alerts have resolved. Otherwise, alerts shorter than `fallback_after` would never reach
-   * a fallback.
+   * The time since which each receiver has been failing. It is kept after the undelivered alerts have resolved. Otherwise, alerts that fire for less
+   * than `fallback_after` would never reach a fallback.
    */
   readonly #failingSince: RecordCollection<Instant>
-  /** The handle under which a group is delivered to the fallback. The fallback of a fallback treats it as a group again. */
+  /** For each group, the handle under which it is delivered to the fallback. If the fallback has a fallback too, that handle is also a key of this map. */
   readonly #redirected = new Map<GroupHandle, { readonly groupKey: string }>()
   readonly #outages = new Map<string, Outage>()
   readonly #chains: FallbackChains
@@ -86,7 +88,7 @@ export class Fallbacks {
     })
   }
 
-  /** Returns the fallbacks that stand in, or have open alerts, each with its receiver. They stay in use whatever a new configuration says. */
+  /** Returns the fallbacks that stand in or may have alerts as firing, each with its receiver. They stay in use even if a new configuration drops them. */
   used(): readonly FallbackPair[] {
     return [
       ...Array.from(this.#outages, ([receiver, { fallback }]) => ({ receiver, fallback })),
@@ -94,7 +96,7 @@ export class Fallbacks {
     ]
   }
 
-  /** Takes over the fallbacks of a configuration. They must not form a cycle. */
+  /** Replaces the fallbacks with those of a new configuration. The fallbacks must not form a cycle. */
   configure(policies: readonly DeliveryPolicy[]): void {
     const previous = this.#chains.current
     this.#chains.configure(policies, this.used())
@@ -112,7 +114,7 @@ export class Fallbacks {
     const former = this.#chains.formerOf(notification)
     const accepted = this.#options.loops.notify(notification, group)
     const redirected = this.#redirected.get(group)
-    // Resolutions that still wait for a fallback may be outdated, so they are dropped. This flush hands over those that still hold.
+    // Drop the resolutions that still wait for a fallback, because they may be outdated. This flush hands over again those that are still true.
     if (redirected && !this.#outages.get(notification.receiver)?.groups.has(group)) this.drop(redirected)
     if (fallback !== undefined) this.#watch(notification, group, fallback)
     const delivered =
@@ -126,8 +128,9 @@ export class Fallbacks {
   }
 
   /**
-   * Returns the address of a notification, followed by those of its receiver's fallbacks, and of their fallbacks.
-   * @param group if it is given, the addresses also say what is under way
+   * Returns the address of a notification, followed by the addresses of its receiver's fallbacks, and of their fallbacks.
+   * @param group if it is given, the addresses also say which attempts are under way, and when a fallback will stand in
+   * @param failed only for the recursion: the address of the receiver for which this receiver is a fallback
    */
   addressesOf(notification: Notification, group?: GroupHandle, failed?: Address): readonly Address[] {
     const { loops, receipts } = this.#options
@@ -146,7 +149,7 @@ export class Fallbacks {
     const undelivered = group && !isStandingIn ? this.#undelivered.get(group) : undefined
     const others = this.#chains.allOf(notification).flatMap((name) => {
       const redirected = redirect(notification, name)
-      // A fallback is announced only if it lacks something. After a restart, it may have got everything already.
+      // A fallback gets a `dueAt` only if there is something to send to it. After a restart, it may have got everything already.
       const isComing = undelivered && name === fallback?.receiver && this.#isNeeded(redirected)
       const dueAt = isComing ? Math.max(undelivered.since + fallback.after, undelivered.checkAt) : undefined
       return this.addressesOf(redirected, group && this.#redirected.get(group), address).map((each, index) =>
@@ -157,8 +160,8 @@ export class Fallbacks {
   }
 
   /**
-   * If an alert has resolved and fired again while a receiver or its fallback was down, has that one notified again. For steps, the escalation does
-   * this.
+   * Sets `renotify` if an alert resolved and fired again while the receiver or its fallback was down, so that the new episode is sent. Only a group's
+   * own notification is changed: `Escalator.amend` does the same for steps.
    */
   amend(notification: Notification): Notification {
     const { origin, receiver, fallbackFor } = notification
@@ -201,12 +204,15 @@ export class Fallbacks {
     this.#releaseFallback(group)
   }
 
-  /** Returns since when the fallback of a receiver stands in. Undefined if it does not. */
+  /** Returns the time since which the receiver's fallback has been standing in. Undefined if no fallback stands in. */
   standsInSince(receiver: string): Instant | undefined {
     return this.#outages.get(receiver)?.since
   }
 
-  /** Call this at the shutdown before the groups are released, so that the next process continues their outages. */
+  /**
+   * Call this at shutdown, before the groups are released. Releasing them would otherwise delete the saved times that the next process needs to
+   * continue the outages.
+   */
   stop(): void {
     for (const { timer } of this.#undelivered.values()) timer?.cancel()
     this.#undelivered.clear()
@@ -237,7 +243,7 @@ export class Fallbacks {
     return undelivered
   }
 
-  /** Drops what waits for the fallbacks of a group. It is outdated, and they get the next notification only after the grace period. */
+  /** Drops the outdated notifications that wait for a group's fallbacks. They would otherwise be retried during the next notification's grace period. */
   #stopRetries(group: GroupHandle): void {
     for (let handle = this.#redirected.get(group); handle; handle = this.#redirected.get(handle))
       this.#options.loops.drop(handle)
@@ -254,11 +260,11 @@ export class Fallbacks {
     const fallback = this.#chains.current.get(notification.receiver)
     undelivered.timer = undefined
     if (fallback === undefined) return
-    // Another member, or a person with the dead letter, may have delivered what was refused here.
+    // The notification may have been delivered meanwhile: by another member, or by a person who sent its dead letter again.
     if (!this.#isNeeded(notification)) {
       this.#updateFailingSince(notification, undelivered)
       this.#standDown(group)
-      // The fallback gets its resolutions now, because the receiver's loop may not wake for an hour after a `Retry-After`.
+      // Send the fallback its resolutions now. `#delivered` would wait for the receiver's loop, which may pause for an hour after a `Retry-After`.
       void this.#sendResolved(notification, group, [fallback.receiver])
       return
     }
@@ -276,7 +282,7 @@ export class Fallbacks {
       !isNeedlessDigest(notification, this.#options) &&
       loops
         .targetsOf(notification, undefined)
-        // An integration needs nothing if a person has since sent it a later state than that of the failed notification.
+        // Skip an integration to which this member has since sent a newer state, which happens if a person sends a dead letter again.
         .filter(({ last }) => last === undefined || last.receivedAt !== undefined || last.flushedAt <= notification.now)
         .some((target) => loops.updateFor(notification, target)?.alerts.length)
     )
@@ -311,18 +317,18 @@ export class Fallbacks {
     if (next.alerts.length > 0) void this.notify(amended, this.#handleFor(next, group))
   }
 
-  /** Resolves with true if the fallbacks need no further notification either. */
+  /** Called when the receiver needs nothing more of a notification. Sends the fallback its resolutions, and resolves with true if none is left to send. */
   async #delivered(notification: Notification, group: GroupHandle): Promise<boolean> {
     const undelivered = this.#undelivered.get(group)
     const fallback = [this.#chains.current.get(notification.receiver)?.receiver ?? []].flat()
     if (undelivered !== undefined) this.#updateFailingSince(notification, undelivered)
     if (undelivered?.notification === notification) this.drop(group)
-    // The receiver has accepted an earlier notification, so it is slow and not failing. Its time begins again.
+    // The accepted notification is not the latest, so the receiver is slow but not failing. `fallback_after` counts from now again.
     else if (undelivered !== undefined) undelivered.since = this.#options.clock.now()
     return this.#sendResolved(notification, group, fallback)
   }
 
-  /** Remembers whether the receiver is failing. It has recovered only if it has accepted a message, and not if its alerts have merely resolved unsent. */
+  /** Records whether the receiver is failing. Only an accepted message counts as a recovery. Alerts that resolve unsent do not. */
   #updateFailingSince(notification: Notification, { since, wasFiring }: Undelivered): void {
     const { receiver } = notification
     const known = this.#failingSince.get(receiver)

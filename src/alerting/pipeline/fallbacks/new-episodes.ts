@@ -1,5 +1,6 @@
-// An alert may resolve and fire again while a receiver or its fallback is down. The one that was down still has it as firing, so it would not be
-// notified, and the last message that a person sees would be the other's "resolved". These functions find such alerts. They are pure.
+// An alert may resolve and fire again while a receiver is down. The fallback gets the resolution, but the receiver still has the alert as firing, and
+// so would not be notified of the new episode. The last message that a person sees would say "resolved". The same can happen with the two roles
+// swapped. These functions find such alerts, so that the notification is sent again. They are pure.
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import { type Notification, withRenotification } from '../../../model/notification.ts'
@@ -8,15 +9,15 @@ import type { LastNotification } from '../../notification-log/last-notification.
 import type { Recipient } from '../delivery/delivery-loops.ts'
 
 /**
- * Returns a function that says when the present episode of an alert began, if the receiver has been notified without the alert since an earlier
- * episode. A message to a fallback from before that time is about the earlier episode. The function returns 0 if any message counts.
- * @param last the entry of an integration of the receiver
+ * Returns a function that gives the start of an alert's present episode. A message to a fallback before that time was about an earlier episode. The
+ * function returns 0, so that nothing is sent again, if `last` is missing or lists the alert as firing.
+ * @param last the log entry of one of the receiver's integrations
  */
 export function episodeStarts(last: LastNotification | undefined): (alert: Alert) => Instant {
   return ({ labels, startsAt }) => (last && last.statusOf(labels) !== 'firing' ? Math.min(startsAt.at, last.at) : 0)
 }
 
-/** Like `episodeStarts`, for a message to the receiver. Takes an integration of a fallback. */
+/** Like `episodeStarts`, with the roles swapped: finds the resolutions that an integration of a fallback got, so that the receiver is notified again. */
 export function episodeStartsAfterFallback({ receiptOf, last }: Recipient): (alert: Alert) => Instant {
   return ({ labels, startsAt }) => {
     const receipt = receiptOf(labels)
@@ -26,7 +27,7 @@ export function episodeStartsAfterFallback({ receiptOf, last }: Recipient): (ale
   }
 }
 
-/** Has the notification sent again to each integration that was last notified before the present episode of one of its firing alerts. */
+/** Sets `renotify`, so that an integration is notified again if its last message is older than the present episode of one of the firing alerts. */
 export function withNewEpisodes(
   notification: Notification,
   starts: readonly ((alert: Alert) => Instant)[],

@@ -1,5 +1,5 @@
-// Delivers Tocsin's own notices, including digests. Every member of a cluster flushes each of them like a group: it reads the present state, and
-// passes the result to its delivery loops. The turns and the notification log then ensure that only one member sends it.
+// Delivers Tocsin's own notices, including digests. Every member of a cluster flushes each notice like a group: the member reads the present state,
+// and passes the result to its delivery loops. The turns and the notification log then ensure that only one member sends the notice.
 
 import type { EventOf } from '../../../model/events/event.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
@@ -23,31 +23,31 @@ export interface OutboxOptions extends DeliverySources {
   readonly receipts: Receipts
   readonly loops: Pick<DeliveryLoops, 'activityOf' | 'drop' | 'sendsResolved'>
   readonly fallbacks: Pick<Fallbacks, 'notify' | 'release' | 'drop' | 'addressesOf' | 'standInsFor'>
-  /** Returns the end of the receiver's window that contains this time. Undefined if it has no rate limit. */
+  /** Returns the end of the receiver's window that contains `at`. Undefined if the receiver has no rate limit. */
   readonly windowEnd: (receiver: string, at: Instant) => Instant | undefined
 }
 
 interface Schedule {
   dueAt: Instant
   flushes: number
-  /** Since when the configuration lacks the receiver or the integration. */
+  /** The time of the first flush that found the receiver or the integration missing from the configuration. Undefined while it is present. */
   unknownSince?: Instant | undefined
   timer?: Timer
-  /** When the timer fires. */
+  /** The time at which the timer fires. */
   flushAt?: Instant
 }
 
 export class Outbox {
   readonly #options: OutboxOptions
   readonly #schedules = new Map<QueuedNotice, Schedule>()
-  /** Undefined before `start` and after `stop`. */
+  /** The receivers of the configuration. Undefined before `start` and after `stop`. */
   #receivers: ReadonlySet<string> | undefined
 
   constructor(options: OutboxOptions) {
     this.#options = options
   }
 
-  /** Begins to deliver to these receivers. A reload calls this again: it may have repaired a receiver, or shortened a window. */
+  /** Begins to deliver to these receivers. Call this again after each reload, which may have repaired a receiver or shortened a window. */
   start(receivers: ReadonlySet<string>): void {
     this.#receivers = receivers
     for (const notice of this.#options.queue.all()) this.changed(notice)
@@ -59,7 +59,7 @@ export class Outbox {
     for (const notice of this.#schedules.keys()) this.#release(notice)
   }
 
-  /** See `SendNotice`. */
+  /** Queues a notice, unless it is already queued or sent. Resolves when the notice is on disk. If the write fails, the notice is still sent. */
   async send(notice: Notice): Promise<void> {
     const { clock, bus, fallbacks, externalURL } = this.#options
     const now = clock.now()
@@ -70,20 +70,20 @@ export class Outbox {
     await this.#options.queue.add([{ envelope, alert }])
   }
 
-  /** Returns when a digest is tried next. A time in the past means that this is under way. */
+  /** Returns the time of a digest's next attempt. A time in the past means that the attempt is under way. */
   dueAtOf(digest: QueuedNotice): Instant {
     const { dueAt = digest.envelope.dueAt, flushAt = dueAt } = this.#schedules.get(digest) ?? {}
     const activity = this.#options.loops.activityOf(digest)
     return activity === undefined ? flushAt : (activity.nextAttempt ?? dueAt)
   }
 
-  /** Flushes a notice now, if it is due. Call this after a person has sent its dead letter again, so that the outbox sees that it was sent. */
+  /** Flushes a notice now, if it is due. Call this after a person has resent the notice's dead letter, so that the outbox sees the notice as sent. */
   reconsider(groupKey: string): void {
     const notice = this.#options.queue.get(groupKey)
     if (notice !== undefined) this.changed(notice)
   }
 
-  /** Call this when the entries of a notice have changed. If it is due, it is flushed at once, so that its retries have the change. */
+  /** Call this when the entries of a notice have changed. A notice that is due is flushed at once, so that its retries include the change. */
   changed(notice: QueuedNotice): void {
     const { clock, bus, windowEnd } = this.#options
     const { groupKey, receiver, dueAt, digestOf } = notice.envelope
@@ -122,7 +122,7 @@ export class Outbox {
     if (preparing !== undefined) await preparing
     if (this.#schedules.get(notice) !== schedule) return
     const now = clock.now()
-    // The start may have been postponed since the timer was set.
+    // `startAt`, before which nothing may be sent, may have been postponed since the timer was set.
     if (now < this.#options.startAt()) return this.#flushAt(notice, now)
     const { receiver, digestOf, dueAt } = notice.envelope
     this.#flushAt(notice, now + retryInterval)
@@ -130,7 +130,7 @@ export class Outbox {
       ? this.#options.loops.sendsResolved(digestOf) !== undefined
       : this.#receivers?.has(receiver)
     schedule.unknownSince = isKnown ? undefined : (schedule.unknownSince ?? now)
-    // During a rolling reload, other members may know the receiver. They get one retry interval to send the notice before it is given up.
+    // During a rolling reload, other members may know the receiver. Give them one retry interval to send the notice before this member abandons it.
     if (schedule.unknownSince !== undefined && now < schedule.unknownSince + retryInterval) return
     const entries = [...notice.entries.values()].flat()
     bus.assert(entries.length > 0, 'the outbox flushes only notices that have entries')
@@ -139,14 +139,14 @@ export class Outbox {
     const circumstances = { now, externalURL: this.#options.externalURL(), flush: schedule.flushes + 1 }
     const [first] = listed
     if (first === undefined || finished.length > 0) {
-      // If alerts remain, only the present attempt is dropped, so the time until the fallback stands in keeps running.
+      // If alerts remain, drop only the waiting attempt. `fallbacks.drop` would also reset the time until the fallback stands in.
       if (first === undefined) fallbacks.drop(notice)
       else this.#options.loops.drop(notice)
       if (digestOf && lost.length > 0)
         this.#reportLost(digestNotification(notice.envelope, lost, circumstances), digestOf)
       await corrected
       if (digestOf !== undefined && late.length > 0) await this.#postpone(late, digestOf)
-      // This flushes the notice again if anything is left.
+      // The removal calls `changed`, which flushes the notice again if entries are left.
       return void this.#options.queue.remove([...finished, ...late])
     }
     schedule.flushes++
@@ -160,7 +160,7 @@ export class Outbox {
       return void this.#options.queue.remove(entries)
     }
     if (!(await fallbacks.notify(notification, notice)) || this.#receivers === undefined) return
-    // The next flush finds a digest in the notification log, and finishes its entries.
+    // Flush a digest once more. That flush finds the digest in the notification log, and removes the entries that were sent.
     if (digestOf !== undefined) this.#flushAt(notice, clock.now())
     else await this.#options.queue.remove(entries)
   }
@@ -187,13 +187,15 @@ export class Outbox {
     await this.#options.queue.add(entries.map(({ alert, source }) => ({ envelope, alert, source })))
   }
 
-  /** Makes a dead letter of alerts that have resolved before an integration without `send_resolved` got them, unless a fallback has got them. */
+  /**
+   * Makes a dead letter of alerts that resolved while they were held for an integration without `send_resolved`. Alerts that a fallback got are left out.
+   */
   #reportLost(digest: Notification, integration: IntegrationRef): void {
     const standIns = this.#options.fallbacks.standInsFor(digest)
     const lost = listedIn(digest).filter(({ labels }) =>
       standIns.every(({ receiptOf }) => receiptOf(labels).state === 'none'),
     )
-    // All such losses of an integration have one key, so that they add to one dead letter.
+    // The time 0 gives all lost alerts of an integration the same key, so that they are collected in one dead letter.
     const { groupKey } = digestEnvelope(integration, 0)
     if (lost.length > 0)
       this.#abandon(

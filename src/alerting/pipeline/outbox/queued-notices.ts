@@ -1,4 +1,4 @@
-// The records of the outbox, put together into notices. All members of a cluster have all of them.
+// Groups the records of the outbox into notices. Every member of a cluster has all the records.
 
 import { hash } from 'node:crypto'
 import type { Alert } from '../../../model/alert.ts'
@@ -8,10 +8,10 @@ import type { RecordCollection, RecordWrite } from '../../../platform/records/re
 import type { DeliverySources } from '../delivery-sources.ts'
 import { type Envelope, type OutboxEntry, outboxFormat, partKey } from './outbox-entry.ts'
 
-/** How many records are changed before the disk is awaited, which lets the event loop serve others. */
+/** How many records are changed before the code waits for the disk. The wait lets the event loop do other work. */
 const batchSize = 200
 
-/** A digest with more alerts is split into several notices, because each one is sorted and compared in one turn of the event loop. */
+/** A digest with more alerts than this is split into several notices, because sorting and comparing the alerts of a notice blocks the event loop. */
 const maxAlerts = 1000
 
 /** An entry with the key of its record. */
@@ -19,22 +19,22 @@ export interface QueuedEntry extends OutboxEntry {
   readonly key: string
 }
 
-/** A notice that is not delivered yet. It is the same object until it has no entries left. */
+/** A notice that is not delivered yet. The object stays the same until the notice has no entries left, so it can serve as a `GroupHandle`. */
 export interface QueuedNotice {
   readonly envelope: Envelope
-  /** By the fingerprints of their alerts. An alert has one for each group whose notification of it was held. */
+  /** The entries, by the fingerprints of their alerts. An alert has one entry for each group that held it. */
   readonly entries: ReadonlyMap<string, readonly QueuedEntry[]>
 }
 
 export interface QueuedNoticesOptions extends Pick<DeliverySources, 'records' | 'retention'> {
-  /** Called when an entry was added to a notice or removed from it, by whichever member. */
+  /** Called when any member has added, replaced or removed an entry of a notice. */
   readonly onChange: (notice: QueuedNotice) => void
 }
 
 export class QueuedNotices {
   readonly #options: QueuedNoticesOptions
   readonly #records: RecordCollection<OutboxEntry>
-  /** By their group keys. */
+  /** All notices, by their group keys. */
   readonly #notices = new Map<string, QueuedNotice & { readonly entries: Map<string, readonly QueuedEntry[]> }>()
   /** Those notices that are digests, by their receivers. */
   readonly #digests = new Map<string, Set<QueuedNotice>>()
@@ -57,7 +57,10 @@ export class QueuedNotices {
     return this.#notices.get(groupKey)
   }
 
-  /** Takes the alerts out of a digest that have left its queue since the outbox has flushed it. */
+  /**
+   * Returns the digest without the alerts that have left the queue since the digest was flushed. If the whole digest has left the queue, it is
+   * returned unchanged.
+   */
   stillQueued(digest: Notification): Notification {
     const entries = digest.origin.kind === 'digest' ? this.get(digest.groupKey)?.entries : undefined
     if (entries === undefined) return digest
@@ -66,7 +69,9 @@ export class QueuedNotices {
     return { ...digest, alerts }
   }
 
-  /** Returns the digests of an integration, or of all integrations of a receiver, oldest first. */
+  /**
+   * Returns the digests of an integration, or of all integrations of a receiver. They are sorted by key, which begins with the time at which they are due.
+   */
   digestsOf({
     receiver,
     name,
@@ -87,23 +92,23 @@ export class QueuedNotices {
   add(entries: readonly OutboxEntry[]): Promise<boolean> {
     return inBatches(entries, (given) => {
       const entry = { ...given, envelope: this.#findRoom(given.envelope, given.alert) }
-      // A record outlasts the last attempt, so that a notice that was never delivered is reported even after a downtime.
+      // The record outlasts the last attempt by one retention period, so that an undelivered notice is still reported after a downtime.
       return this.#records.set(keyOf(entry), entry, { expiresAt: entry.envelope.dueAt + 2 * this.#options.retention })
     })
   }
 
-  /** Removes entries, unless they have been replaced. */
+  /** Removes entries. An entry that `add` has replaced since the caller read it stays in the queue. */
   remove(entries: readonly QueuedEntry[]): Promise<boolean> {
     return inBatches(entries, async (entry) => {
       if (!this.get(entry.envelope.groupKey)?.entries.get(entry.alert.labels.fingerprint)?.includes(entry))
         return undefined
-      // The collection does not report the deletion of a record that has expired.
+      // Update the notice here, because the collection does not call its subscribers when an expired record is deleted.
       this.#removed(entry)
       return this.#records.delete(entry.key)
     })
   }
 
-  /** Returns the envelope of the first notice of a digest that has the alert already, or is not full. */
+  /** A large digest is split into several notices. Returns the envelope of the first notice that already has the alert, or has room for it. */
   #findRoom(envelope: Envelope, { labels }: Alert): Envelope {
     for (let number = 1; ; number++) {
       const groupKey = partKey(envelope.groupKey, number)

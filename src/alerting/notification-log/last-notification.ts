@@ -1,7 +1,7 @@
 // What an entry of the notification log means. No other file reads an entry's lists of alerts or its data.
 //
-// Alertmanager's fields cannot say that a rate limit has held a notification, or that a message lacked some of its alerts. Tocsin stores this in
-// the entry's data, under names that begin with `tocsin` and must not change.
+// Alertmanager's fields cannot say that a rate limit has held a notification, or that a message lacked some of its alerts. Tocsin stores these facts
+// in the entry's `data`, under names that begin with `tocsin`. The names are persisted, so they must not change.
 
 import { type Alert, type AlertStatus, isResolvedAt } from '../../model/alert.ts'
 import { alertNameLabel, type LabelSet } from '../../model/labels/label-set.ts'
@@ -12,7 +12,7 @@ import type { Instant } from '../../model/time/instant.ts'
 import type { LogEntry } from './log-entry.ts'
 import { importedIdentity, isImported, portableFingerprint, portableIdentity } from './notification-log-snapshot.ts'
 
-/** The fields of an entry that have a meaning here. A forecast makes them up for notifications that have not been sent. */
+/** The fields of an entry that `LastNotification` reads. A forecast builds these fields for notifications that have not been sent yet. */
 export type LoggedFields = Pick<
   LogEntry,
   'groupKey' | 'at' | 'flushedAt' | 'firing' | 'resolved' | 'data' | 'receivedAt' | 'replacedFiring' | 'sender'
@@ -21,13 +21,13 @@ export type LoggedFields = Pick<
 /** The alerts of a notification as an entry lists them. */
 export type Identities = Pick<LogEntry, 'firing' | 'resolved'>
 
-/** Says that the last notification of a group went into a digest. */
+/** Records that a rate limit has held the last notification of a group for a digest. */
 export interface Hold {
-  /** When that digest is due. */
+  /** The time at which the digest is due. */
   readonly dueAt: Instant
   /** Whether the group has opened an incident with a message of its own. No digest can close that incident. */
   readonly hasIncident: boolean
-  /** When the integration had last accepted a message with the group's alerts. Undefined if it had not, or if that is not known. */
+  /** The time at which the integration last accepted a message with the group's alerts. Undefined if it never did, or if the time is not known. */
   readonly sentAt: Instant | undefined
   /** Whether the digest has left out all firing alerts of the group. The message at `sentAt` is then still the last one. */
   readonly isDropped?: boolean
@@ -36,18 +36,18 @@ export interface Hold {
 /** What a digest has done with one of the alerts that an entry lists as held. */
 export interface Correction {
   readonly labels: LabelSet
-  /** Whether the digest has included the alert. */
+  /** Whether the digest has sent the alert. */
   readonly isSent: boolean
-  /** What the integration really has of the alert. Undefined if the entry is right about that. */
+  /** The state in which the integration really knows the alert, or `nothing` if it does not know the alert. Undefined if the entry is already right. */
   readonly status: AlertStatus | 'nothing' | undefined
 }
 
-/** The last notification of a group to one integration. A held alert counts as notified here: `Receipts` says what the integration really has. */
+/** The last notification of a group to one integration. A held alert counts as notified here. To learn what was really sent, ask `Receipts`. */
 export class LastNotification {
   readonly groupKey: string
-  /** When the integration accepted it, or a rate limit held it. */
+  /** The time at which the integration accepted the notification, or at which a rate limit held it. */
   readonly at: Instant
-  /** When this instance received the entry from another member of the cluster. Undefined if it wrote the entry itself. */
+  /** The time at which the entry arrived from another member. Undefined if this instance wrote the entry, or read it from disk after a restart. */
   readonly receivedAt: Instant | undefined
   readonly hold: Hold | undefined
   readonly #entry: LoggedFields
@@ -68,7 +68,7 @@ export class LastNotification {
     return originOfKey(this.groupKey)
   }
 
-  /** When its group was flushed for it. */
+  /** The time of the flush that produced the notification, or `at` if that time is not known. */
   get flushedAt(): Instant {
     return this.#entry.flushedAt ?? this.at
   }
@@ -78,36 +78,36 @@ export class LastNotification {
     return (this.hold?.isDropped ? this.hold.sentAt : undefined) ?? Math.min(this.at, this.receivedAt ?? this.at)
   }
 
-  /** Whether another member of the cluster has sent it, and the name of that member if it is known. */
+  /** Whether another member of the cluster has sent the notification, and the name of that member if it is known. */
   get sender(): { readonly isSentByOther: boolean; readonly sender?: string } {
     const { sender } = this.#entry
     if (this.receivedAt === undefined) return { isSentByOther: false }
     return { isSentByOther: true, ...(sender !== undefined && { sender }) }
   }
 
-  /** What the integration itself has stored with its message. */
+  /** The data that the integration has stored with its message, without the fields that begin with `tocsin`. */
   get ownData(): DeliveryData | undefined {
     return withoutOurs(this.#entry.data)
   }
 
-  /** Whether it lists any alert in this state. */
+  /** Whether the entry lists any alert in this state. */
   has(status: AlertStatus): boolean {
     return this.#entry[status].length > 0
   }
 
-  /** Returns the state in which it lists an alert, if it does. */
+  /** Returns the state in which the entry lists an alert. Undefined if the alert is not listed. */
   statusOf(labels: LabelSet): AlertStatus | undefined {
     const identity = this.#identify(labels)
     const { firing, resolved } = this.#listed
     return firing.has(identity) ? 'firing' : resolved.has(identity) ? 'resolved' : undefined
   }
 
-  /** Whether it lists all of these alerts in this state. */
+  /** Whether the entry lists all of these alerts in this state. */
   listsAll(alerts: readonly Alert[], status: AlertStatus): boolean {
     return alerts.every(({ labels }) => this.#listed[status].has(this.#identify(labels)))
   }
 
-  /** The fingerprints of the alerts of a digest. Other entries may have hashes by which no alert can be looked up. */
+  /** The fingerprints of the listed alerts. Use this only for the entry of a digest: other entries may list hashes that are not fingerprints. */
   get digestFingerprints(): readonly string[] {
     return [...this.#entry.firing, ...this.#entry.resolved].map(portableFingerprint)
   }
@@ -117,31 +117,38 @@ export class LastNotification {
     return this.#subset('tocsinIncluded')?.has(fingerprint) === false
   }
 
-  /** Whether an alert is listed as resolved although the message lacked it: an earlier message had reported it, or there is no `send_resolved`. */
+  /**
+   * Whether the message omitted an alert that the entry lists as resolved. That happens if an earlier message has reported the resolution, or if the
+   * integration has `send_resolved: false`.
+   */
   isResolutionOmitted({ fingerprint }: LabelSet): boolean {
     return this.#subset('tocsinEnds')?.has(fingerprint) === false
   }
 
   /**
-   * Whether an alert had resolved before this notification was made, so that its resolution is no news. A group keeps such an alert only
+   * Whether this notification was made after the alert had resolved, so that the resolution is no news. A group still contains such an alert only
    * because another integration has failed, or because this member was away.
    */
   postdates({ labels, updatedAt, endsAt }: Alert): boolean {
     const { flushedAt, hold } = this
     const status = this.statusOf(labels) ?? this.#replaced?.statusOf(labels)
-    // An alert may expire later without an update. The group's own incident then still has to be closed.
+    // An alert can expire after the flush without a change of `updatedAt`. Its resolution is then news, because it must close the group's incident.
     if (hold?.hasIncident && endsAt.at > flushedAt) return false
     return status === 'resolved' ? updatedAt.at <= flushedAt : status === undefined && updatedAt.at < flushedAt
   }
 
-  /** Whether another member has written this entry without knowing of a resolved alert. The entry that it has replaced had the alert as firing. */
+  /**
+   * Whether another member wrote this entry without knowing that the alert had resolved. The replaced entry listed the alert as firing, and this
+   * entry does not list it at all, so the resolution is still owed.
+   */
   hasOverlooked(alert: Alert): boolean {
     return !!this.#replaced?.statusOf(alert.labels) && isResolvedAt(alert, this.at) && !this.statusOf(alert.labels)
   }
 
   /**
-   * Whether a resolution has to be sent although the integration may not have the alert as firing. This is so if it was overlooked, or if it is
-   * needed to close the group's own incident. Once digests have reported all alerts of the entry, any resolution will do for that.
+   * Whether a resolution must be sent even if the integration's receipt does not show the alert as firing. There are two cases: another member has
+   * overlooked the resolution, or the last notification was held and the group's own incident is still open. In the second case, the entry must list
+   * the alert as firing. If the entry lists no firing alert, any resolution serves to close the incident.
    */
   needsResolution(alert: Alert, now: Instant): boolean {
     if (this.hasOverlooked(alert)) return true
@@ -149,13 +156,13 @@ export class LastNotification {
     return !this.has('firing') || this.statusOf(alert.labels) === 'firing'
   }
 
-  /** Returns the fields that change because a digest has not said what was held for it. Undefined if the entry is right. */
+  /** Returns the corrected fields of the entry after a digest has not sent the alerts as they were held. Undefined if the entry needs no correction. */
   corrected(
     corrections: readonly Correction[],
     dueAt: Instant,
   ): Pick<LogEntry, 'firing' | 'resolved' | 'data'> | undefined {
     const entry = this.#entry
-    // Only an alert that the digest has sent may be added. The incident that had any other may have been closed since.
+    // Add an unlisted alert to the entry only if the digest has sent it. If only an earlier message named the alert, that incident may be closed by now.
     const valid = corrections.filter(({ labels, isSent }) => isSent || this.statusOf(labels))
     const byIdentity = new Map(valid.map((each) => [this.#identify(each.labels), each]))
     const listOf = (status: AlertStatus): readonly string[] => {
@@ -168,11 +175,11 @@ export class LastNotification {
     const isUnsent = (identity: string): boolean => byIdentity.get(identity)?.isSent === false
     const isDropped = hold.sentAt !== undefined && !hold.isDropped && this.has('firing') && entry.firing.every(isUnsent)
     if (!isDropped && `${firing} ${resolved}` === `${entry.firing} ${entry.resolved}`) return undefined
-    // With a hold, the receipts look for the alerts in the digest.
+    // The corrected entry always gets a hold, because the hold makes `Receipts` look for the alerts in the digest.
     return { firing, resolved, data: withHold(entry.data, isDropped ? { ...hold, isDropped } : hold) }
   }
 
-  /** For a forecast: returns the notification with the firing alerts and the hold that it will have after a digest has left out these alerts. */
+  /** For a forecast: returns a copy whose firing alerts and hold are what they will be after a digest has dropped these alerts. */
   without(dropped: readonly Pick<Correction, 'labels' | 'status'>[]): LastNotification {
     const corrections = dropped.map((each) => ({ ...each, isSent: false }))
     const { firing = this.#entry.firing, data } = this.corrected(corrections, this.at) ?? {}
@@ -184,7 +191,7 @@ export class LastNotification {
     return this.#lists
   }
 
-  /** An entry that has come from Alertmanager, or by gossip, has Alertmanager's hashes. */
+  /** Returns the identity under which the entry lists an alert. An entry from Alertmanager or from gossip uses Alertmanager's hashes, not fingerprints. */
   #identify(labels: LabelSet): string {
     const entry = this.#entry
     this.#identityOf ??=
@@ -192,7 +199,7 @@ export class LastNotification {
     return this.#identityOf(labels)
   }
 
-  /** The firing alerts of the entry that this one has replaced, if it has come from another member. */
+  /** If this entry has come from another member: the entry that it has replaced, reduced to its firing alerts. */
   get #replaced(): LastNotification | undefined {
     const { groupKey, at, replacedFiring: firing } = this.#entry
     this.#replacedFiring ??= firing && new LastNotification({ groupKey, at, firing, resolved: [] })
@@ -206,10 +213,13 @@ export class LastNotification {
   }
 }
 
-/** The fields with the fingerprints of those alerts of an entry that its message had. Each is present only if the message lacked some. */
+/**
+ * The fields of `data` that list, by fingerprint, what a message really contained: `tocsinIncluded` its alerts, and `tocsinEnds` its resolutions. A
+ * field is present only if the message lacked some of those that the entry lists.
+ */
 type Subset = 'tocsinIncluded' | 'tocsinEnds'
 
-/** Returns how a new entry under a group key lists these alerts. */
+/** Returns the lists `firing` and `resolved` for a new entry with this group key. */
 export function identitiesOf(groupKey: string, firing: readonly Alert[], resolved: readonly Alert[]): Identities {
   const identityOf = identityUnder(groupKey)
   return {
@@ -266,8 +276,9 @@ function identityUnder(groupKey: string): (labels: LabelSet) => string {
 }
 
 /**
- * The alerts of a notice are not in the alert store, so their identities must be valid for other members as they are. The summary of a digest is
- * identified by its name alone, because its other labels change with the alerts that it lists.
+ * Returns the identity of an alert in the entry of a notice or a digest. Such an alert may not be in the alert store, so its identity must be valid
+ * for other members without translation. The summary of a digest is identified only by its alert name, because its other labels change with the
+ * alerts that it lists.
  */
 function identityInNotice(labels: LabelSet): string {
   return portableIdentity(labels.get(alertNameLabel) === digestName ? labels.only([alertNameLabel]) : labels)

@@ -1,4 +1,4 @@
-// What fallbacks, rate limits and the outbox need of the rest of the server.
+// What fallbacks, rate limits and the outbox need from the rest of the server.
 
 import type { EventBus } from '../../model/events/event-bus.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
@@ -17,7 +17,7 @@ export interface DeliverySources {
   readonly notificationLog: NotificationLog
   readonly turns: Turns
   readonly present: PresentState
-  /** How long a notice that cannot be delivered is retried, and an open digest is remembered. */
+  /** How long an undelivered notice is retried, and how long an open digest is remembered. */
   readonly retention: Duration
   readonly externalURL: () => string
   /** Nothing is sent before this time. */

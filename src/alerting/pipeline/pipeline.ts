@@ -15,12 +15,12 @@ import { createStages, type StageSources } from './stages.ts'
 
 export interface PipelineOptions extends StageSources, Pick<StageObservers, 'traceStage'> {
   readonly bus: EventBus
-  /** Adds `renotify` and `nextStep` to a notification that has passed the stages. */
+  /** Adds `renotify` and `nextStep` to a notification after the stages have removed its suppressed alerts. */
   readonly amend: (notification: Notification) => Notification
   readonly fallbacks: Pick<Fallbacks, 'notify' | 'drop' | 'openAlerts'>
 }
 
-/** Something that suppresses an alert. See `StoppedAlert`. */
+/** Something that suppresses an alert. `by` contains ids of silences, fingerprints of source alerts, or names of time intervals. */
 export interface Suppression {
   readonly reason: StopReason
   readonly by: readonly string[]
@@ -28,7 +28,7 @@ export interface Suppression {
 
 /** What a flush hands to the integrations. */
 export interface Passage {
-  /** It may have no alerts. */
+  /** The notification may have no alerts. */
   readonly notification: Notification
   /** Whether the group must keep its resolved alerts for a later flush. */
   readonly isPostponed: boolean
@@ -53,7 +53,8 @@ export class Pipeline {
   /**
    * Processes a notification. Resolves with true if nothing is left to deliver: every integration was notified or
    * needed no notification, or all alerts are suppressed. The group can then remove its resolved alerts. Resolves with
-   * false if an integration was not notified, or if a later flush replaced this notification.
+   * false if an integration was not notified, if a later flush replaced this notification, or if
+   * `notify_resolved_when_muted` has postponed a resolution.
    */
   run(flushed: Notification, group: GroupHandle): Promise<boolean> {
     const { fallbacks } = this.#options
@@ -64,8 +65,8 @@ export class Pipeline {
   }
 
   /**
-   * Returns what a flush, now or later, would hand to the integrations if no alert changes until then. Silences and time intervals apply as they
-   * will at that time. Inhibitions apply as they do now, because clients keep moving the ends of their source alerts.
+   * Returns what a flush at the time `at` would hand to the integrations if no alert changes until then. Silences and time intervals apply as they
+   * will at that time. Inhibitions apply as they do now, because clients keep extending the end times of the source alerts.
    */
   preview(present: Notification, at: Instant, onStopped?: StageObservers['onStopped']): Passage {
     const later = { ...present, now: at }
@@ -73,8 +74,8 @@ export class Pipeline {
   }
 
   /**
-   * Returns everything that would suppress the only alert of a notification at the time `at`, like `preview`. The first suppression is the
-   * one that `run` reports.
+   * Returns everything that would suppress an alert at the time `at`, by the same rules as `preview`. The notification must contain only that alert.
+   * The first suppression in the result is the one that `run` reports.
    */
   suppressionsOf(present: Notification, at: Instant): readonly Suppression[] {
     return this.#stagesAsOf(present.now).flatMap((stage) =>
@@ -82,14 +83,14 @@ export class Pipeline {
     )
   }
 
-  /** Returns the alerts that the stages let pass, without emitting an event. A message that has waited asks this before it is sent. */
+  /** Returns the alerts that the stages let pass, without emitting an event. Used to check the alerts of a waiting message again before it is sent. */
   unsuppressed(notification: Notification): readonly Alert[] {
     const passed = runStages(this.#stages, notification, {}).alerts
     if (!notification.notifyResolvedWhenMuted) return passed
     return addResolved(notification, { passed, open: new Set(notification.alerts) }).alerts
   }
 
-  /** Returns the alerts that a silence suppresses, whatever else does. */
+  /** Returns the fingerprints of the silenced alerts, including those that are also inhibited or muted. */
   silenced(notification: Notification): ReadonlySet<Fingerprint> {
     const stopped = this.#stages.find(({ reason }) => reason === 'silenced')?.decide(notification).stopped
     return new Set(stopped?.map(({ fingerprint }) => fingerprint))
@@ -101,7 +102,7 @@ export class Pipeline {
     )
   }
 
-  /** Adds what `notify_resolved_when_muted` and `renotify` add to the alerts that have passed the stages. */
+  /** Completes the result of the stages: adds the resolutions for `notify_resolved_when_muted`, and then `renotify` and `nextStep`. */
   #passage(flushed: Notification, passed: Notification): Passage {
     const { fallbacks, amend } = this.#options
     const { alerts, isPostponed } = flushed.notifyResolvedWhenMuted

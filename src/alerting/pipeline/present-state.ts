@@ -7,34 +7,34 @@ import type { Notification } from '../../model/notification.ts'
 /** An alert as a flush would find it now. */
 export interface ReviewedAlert {
   readonly alert: Alert
-  /** `rerouted`: it fires, but no route leads to the receiver any more, or the alert is not due at the step. */
+  /** `rerouted` means that the alert fires, but no route leads to the receiver any more, or the alert is not due at the step. */
   readonly verdict: 'passes' | 'suppressed' | 'rerouted'
-  /** True if it is `rerouted` because this configuration has no such route. */
+  /** True if the verdict is `rerouted` because no route of this configuration leads the alert to the receiver. */
   readonly lacksRoute?: boolean
 }
 
-/** How an alert has come to a receiver, or to a fallback of that. */
+/** How an alert has come to a receiver. For an alert at a fallback, `receiver` is the receiver for which the fallback stands in. */
 export interface Way {
   readonly receiver: string
-  /** If the receiver is that of a step: the receiver of the route. */
+  /** Set if `receiver` belongs to an escalation step: the route's own receiver (the first line). */
   readonly from?: string | undefined
-  /** The key of its group. While that group is open, only its route is checked, and no other route to the same receiver. */
+  /** The key of the alert's group. While the group exists, only its route is checked, and no other route to the same receiver. */
   readonly groupKey?: string | undefined
   /**
-   * Whether it waits in a digest. With `notify_resolved_when_muted`, its resolution then always passes, because it cannot close a group's incident too
-   * early.
+   * Whether the alert waits in a digest. If so, and with `notify_resolved_when_muted`, its resolution passes even while the alert is suppressed. That
+   * is safe because a digest cannot close a group's incident too early.
    */
   readonly isInDigest?: boolean
 }
 
 export interface PresentState {
-  /** Returns a promise if questions about these alerts cannot be answered yet. It never rejects. */
+  /** Returns a promise to await before asking about these alerts, or undefined if the answers are ready now. The promise never rejects. */
   prepare(alerts: readonly Alert[]): Promise<unknown> | undefined
   /** Returns the present state of earlier copies of alerts, in the same order. An alert that is no longer known counts as resolved. */
   review(alerts: readonly Alert[], wayOf: (alert: Alert) => Way): readonly ReviewedAlert[]
   /** Adds the `renotify` and the `nextStep` that a flush with these alerts would have. */
   amend(notification: Notification): Notification
-  /** Returns the alerts of the notification's group, if that is still open. */
+  /** Returns the alerts of the notification's group, or no alerts if the group no longer exists. */
   groupOf(notification: Notification): Iterable<Alert>
   /** Whether the alert of a notice or of a digest says something that is no longer true. */
   isOutdated(alert: Alert): boolean

@@ -11,10 +11,10 @@ export interface Resolution {
 }
 
 /**
- * Returns the alerts that passed the stages, and also the suppressed alerts that have resolved. If no alert passed and a suppressed alert
- * is still firing, returns no alerts yet: a notification of resolved alerts alone would close the incident.
+ * Returns the alerts that the stages let pass, plus the suppressed alerts that have resolved. If the stages let no alert pass and a suppressed
+ * alert is still firing, returns no alerts yet: a notification with only resolved alerts would close the incident too early.
  *
- * @param open see `Fallbacks.openAlerts`. Suppressed alerts that are not among them are ignored.
+ * @param open the alerts whose resolution is owed to an integration (`Fallbacks.openAlerts`). All other suppressed alerts are ignored.
  */
 export function addResolved(
   { alerts, now }: Notification,

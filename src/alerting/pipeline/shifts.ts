@@ -1,4 +1,5 @@
-// The handover between the shifts of a rota. A route is a shift if one of its time intervals has a recurrence, which Alertmanager does not know.
+// The handover between the shifts of a rota. A route is a shift if one of its time intervals has a recurrence. Only Tocsin has recurrences, so a
+// route from a plain Alertmanager configuration is never a shift.
 
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
 import { boundaries, intervalsOf, isActiveAt, type TimedRoute, type TimeIntervals } from './time-intervals.ts'
@@ -9,7 +10,7 @@ export function isShift(route: TimedRoute, intervals: TimeIntervals): boolean {
   return intervalsOf([route], intervals).some(({ recurrence }) => recurrence !== undefined)
 }
 
-/** Returns when the route last became active. Undefined if that is longer ago than `within`. */
+/** Returns the time at which the route last became active. Undefined if the route has not become active in the period `within` before `now`. */
 export function startOfShift(
   route: TimedRoute,
   intervals: TimeIntervals,

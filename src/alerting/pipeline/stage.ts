@@ -31,8 +31,8 @@ export interface Stage {
 }
 
 /**
- * Begins the span of a stage, of the comparison with the notification log (`duplicate`), or of the write to that log (`record`). Returns a
- * function that ends the span with the number of stopped alerts, or undefined if the flush is not traced.
+ * Begins the trace span of a stage, of the comparison with the notification log (`duplicate`), or of the write to that log (`record`). Returns a
+ * function that closes the span and takes the number of stopped alerts. Returns undefined if the flush is not traced.
  */
 export type TraceStage = (
   stage: StopReason | 'record',

@@ -26,9 +26,12 @@ export function mutedByTimes(route: TimedRoute, intervals: TimeIntervals, now: I
   return inactive.length === 0 ? muting : [...new Set([...inactive, ...muting])]
 }
 
-/** Returns the first whole minute after `now` in which the route is not muted, or undefined if it is beyond the lookahead. */
+/**
+ * Returns the first whole minute after `now` in which the route is not muted. Undefined if `activityOf` finds no such minute, or if the route has no
+ * known time intervals.
+ */
 export function endOfMuting(route: TimedRoute, intervals: TimeIntervals, now: Instant): Instant | undefined {
-  // The history keeps configurations without their overlay, and so a route of the past may lack the intervals that muted it.
+  // The history stores configurations without their overlay, so a route from the history may lack the intervals that muted it.
   if (intervalsOf([route], intervals).length === 0) return undefined
   const next = (Math.floor(now / minute) + 1) * minute
   const { isActive, until } = activityOf(route, intervals, next)
@@ -38,18 +41,21 @@ export function endOfMuting(route: TimedRoute, intervals: TimeIntervals, now: In
 /** Whether the time intervals of a route let it notify. */
 export interface Activity {
   readonly isActive: boolean
-  /** When that changes. Undefined if that is beyond the search, which covers 8 days, or up to 100 with a recurrence. */
+  /**
+   * The time at which `isActive` changes. Undefined if the search finds no change. It covers 8 days, or up to 100 days if an interval has a
+   * recurrence.
+   */
   readonly until: Instant | undefined
 }
 
-/** The search looks at no more than this many boundaries of intervals. With short shifts, it would block the event loop otherwise. */
+/** Beyond the first 8 days, the search stops once it has checked this many boundaries in total. Otherwise, short shifts would block the event loop. */
 const maxSteps = 300
 
 /** Returns whether a route is active at `now`, and until when. */
 export function activityOf(route: TimedRoute, intervals: TimeIntervals, now: Instant): Activity {
   const isActive = isActiveAt(route, intervals, now)
   const used = intervalsOf([route], intervals)
-  // The next turn in a rota is often weeks away.
+  // The next shift of a route in a rota is often weeks away, so the search looks further ahead.
   const lookahead = (used.some(({ recurrence }) => recurrence !== undefined) ? 100 : 8) * day
   let steps = 0
   for (const at of boundaries(used, { first: now, last: now + lookahead })) {
@@ -64,13 +70,13 @@ export function isActiveAt(route: TimedRoute, intervals: TimeIntervals, now: Ins
   return mutedByTimes(route, intervals, now).length === 0
 }
 
-/** Returns the intervals to which some routes refer. */
+/** Returns the time intervals to which these routes refer. */
 export function intervalsOf(routes: readonly TimedRoute[], intervals: TimeIntervals): readonly TimeInterval[] {
   const names = new Set(routes.flatMap((route) => [...route.muteTimeIntervals, ...route.activeTimeIntervals]))
   return [...names].flatMap((name) => intervals.get(name) ?? [])
 }
 
-/** Yields the beginning of a span, and then each time in it at which one of the intervals may begin or end. */
+/** Yields `first`, and then each time up to `last` at which one of the intervals may begin or end. */
 export function* boundaries(intervals: readonly TimeInterval[], { first, last }: TimeSpan): Generator<Instant> {
   const cursors = intervals.map((interval) => ({ interval, next: first }))
   for (let at = first; at <= last; at = Math.min(...cursors.map(({ next }) => next))) {

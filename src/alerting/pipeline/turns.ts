@@ -4,9 +4,9 @@ import type { Duration } from '../../model/time/instant.ts'
 
 /**
  * Decides which member makes the next attempt to notify. The parameter `key` stands for a group and an integration. It is the key of their
- * row in the notification log. All members have the same notifications to deliver, so each of them calls these methods with the same keys.
+ * entry in the notification log. All members have the same notifications to deliver, so each member calls these methods with the same keys.
  *
- * A turn begins when `take` allows the attempt. It ends with `end` or `fail`, or when the other members learn that the member is gone.
+ * A turn begins when `take` allows the attempt. It lasts until `end` or `fail` is called, or until the other members learn that its holder is gone.
  */
 export interface Turns {
   /**
@@ -24,19 +24,19 @@ export interface Turns {
   begin(key: string): void
   /** Called when the attempt has failed. The next attempt, by any member, is due after `retryAfter`. */
   fail(key: string, retryAfter: Duration): void
-  /** Called when the integration was notified, which the notification log already says, or when it needs no notification. */
+  /** Called after the notification log has recorded that the integration was notified, or when the integration needs no notification. */
   end(key: string): void
   /** Returns how many attempts of all members have failed since the last success. The pauses between attempts grow with this number. */
   failures(key: string): number
-  /** Returns the name of the member for which this one waits. Undefined if it does not wait, or if the member is not known. */
+  /** Returns the name of the member for which this member waits. Undefined if this member does not wait, or if the other member is not known. */
   awaited?(key: string): string | undefined
-  /** Whether the awaited member has handed the turn over because it had nothing to send, as opposed to having failed. */
+  /** Whether the awaited member has handed the turn to this member because it had nothing to send. False if the awaited member has failed. */
   wasHandedOver?(key: string): boolean
-  /** Called by the implementations of the port when a row of the notification log has arrived from another member. */
+  /** Called by the cluster code, not by the delivery loops, when an entry of the notification log has arrived from another member. */
   notified?(key: string): void
 }
 
-/** The only member may always make the next attempt. `failures` returns 0, because the delivery loops also count their own failures. */
+/** The turns of an instance without a cluster: it may always make the next attempt. `failures` returns 0, because each loop counts its own failures. */
 export const soleTurns: Turns = {
   take: () => undefined,
   begin: () => undefined,

@@ -1,5 +1,5 @@
-// Delivers the notifications of one group through one integration, and retries until the integration has received the
-// latest one. The loop compares, sends, records and backs off. What a notification contains is the business of `Outgoing`.
+// Delivers the notifications of one group through one integration, and retries until the integration has received the latest notification. The loop
+// compares, sends, records and backs off. `Outgoing` decides what a notification contains.
 //
 // A delivery loop is always in one of these states:
 //
@@ -7,11 +7,12 @@
 // - comparing: the loop compares the notification with the integration's entry in the notification log. If the
 //   integration has already been notified of everything, the loop settles the notification and goes back to idle. If
 //   there are alerts to send, the loop acquires a permit of the integration and goes to sending. If no permit is free,
-//   it goes to waiting. If there are no alerts to send but the log entry has to change, it goes to recording. It does
-//   the same if the alerts are held back for later.
-// - awaiting its turn: in a cluster, other instances may notify before this one. When they have had their time,
-//   the loop compares again. By then, the notification log says whether one of them has notified.
-// - waiting: the loop waits for a permit of the integration, for an attempt of another loop with the same alerts, or for the present state. Then it compares again.
+//   it goes to waiting. If there are no alerts to send but the log entry has to change, it goes to recording. It also
+//   goes to recording if a rate limit holds the alerts for a digest.
+// - awaiting its turn: in a cluster, another member may have the turn to notify. After the wait, the loop compares again.
+//   By then, the notification log says whether another member has notified.
+// - waiting: the loop waits for a permit of the integration, for another loop's attempt with the same alerts, or until the
+//   present state of the alerts can be read. Then it compares again.
 // - sending: one attempt is under way. After a success, the loop goes to recording. After a failure that may be
 //   temporary, it goes to backing off. After any other failure, it gives up the notification and goes back to
 //   comparing. The next flush of the group tries again.
@@ -51,7 +52,7 @@ export interface DeliveryLoopOptions extends Pick<DeliverySources, 'clock' | 'bu
   readonly random: () => number
 }
 
-/** What ties one loop to its integration, and to the other loops. */
+/** What connects a loop to its integration and to the other loops. */
 interface LoopTies {
   readonly integration: IntegrationRef
   /**
@@ -59,9 +60,12 @@ interface LoopTies {
    * integration.
    */
   readonly findSender: () => Sender | undefined
-  /** Returns an attempt of another loop that may make a notification needless, if one is under way. The loop waits for it. */
+  /** Returns another loop's attempt that is under way and may make this notification needless. This loop waits for that attempt to finish. */
   readonly rivalOf: (outgoing: Outgoing) => Promise<unknown> | undefined
-  /** The functions that end the pauses of this integration's loops. */
+  /**
+   * One function for each loop of this integration whose back-off may be cut short. After a success, a loop calls them all, so those loops retry at
+   * once.
+   */
   readonly pauses: Set<() => void>
   /** Called when the loop has become idle. An idle loop has no state worth keeping, so its owner can drop it. */
   readonly onIdle: (loop: DeliveryLoop) => void
@@ -110,9 +114,9 @@ export interface LoopActivity {
   readonly latest: Notification | undefined
   /** The attempt under way. */
   readonly attempt: { readonly notification: Notification; readonly since: Instant } | undefined
-  /** When the loop retries after a failed attempt. Undefined unless it is backing off. */
+  /** The time at which the loop retries after a failed attempt. Undefined unless the loop is backing off. */
   readonly nextAttempt: Instant | undefined
-  /** Whether it waits for another member of the cluster, and knows of no failed attempt. */
+  /** Whether the loop waits for another member's turn, and knows of no failed attempt. */
   readonly awaitsFirstTurn: boolean
   /** Whether the last attempt has failed, here or at another member. */
   readonly isFailing: boolean
@@ -133,7 +137,7 @@ export class DeliveryLoop {
   #isCancelled = false
   /** Why the last attempt has failed. Undefined after a success. */
   #lastError: string | undefined
-  /** Whether the success of another group has ended the last pause. */
+  /** Whether the last back-off was cut short because the integration accepted another group's notification. */
   #wasHurried = false
   #running: Promise<void> = Promise.resolve()
   #attempt: Promise<unknown> | undefined
@@ -167,7 +171,7 @@ export class DeliveryLoop {
     if (dropped !== undefined && dropped !== this.#current) this.#giveUp(dropped)
   }
 
-  /** Ends all retries. A notification that waits for a permit or another loop still gets one attempt. */
+  /** Stops all retries. If the loop is in the state `waiting`, its notification still gets one attempt. */
   cancel(): void {
     this.#isCancelled = true
     if (this.#state.name !== 'waiting') this.drop()
@@ -193,12 +197,12 @@ export class DeliveryLoop {
     return this.#latest?.outgoing
   }
 
-  /** Whether an attempt for this entry of the notification log is under way. */
+  /** Whether the loop is sending or recording a notification with this key of the notification log. */
   isSending(key: string): boolean {
     return this.#current?.outgoing.key === key
   }
 
-  /** Returns the attempt under way, if it has one of these alerts. */
+  /** Returns the attempt under way if its notification contains one of these alerts. */
   attemptWith(fingerprints: ReadonlySet<string>): Promise<unknown> | undefined {
     const alerts = this.#state.name === 'sending' ? this.#state.current.outgoing.notification.alerts : []
     return alerts.some(({ labels }) => fingerprints.has(labels.fingerprint)) ? this.#attempt : undefined
@@ -215,7 +219,7 @@ export class DeliveryLoop {
     return this.#running
   }
 
-  /** The notification whose attempt is under way. */
+  /** The notification that is being sent or recorded. */
   get #current(): PendingNotification | undefined {
     return 'current' in this.#state ? this.#state.current : undefined
   }
@@ -395,11 +399,11 @@ export class DeliveryLoop {
     const asked = Math.min(failure.after ?? 0, maxRetryAfter)
     const wait = Math.max(0, pause, asked)
     this.#turn.fail(key, wait)
-    // Two pauses in a row are never cut short. Otherwise, the successes of other groups would make this one retry without a pause.
+    // If the last pause was cut short, this pause runs in full. Otherwise, steady successes of other groups would make this loop retry without a pause.
     await this.#backOff(wait, { mayHurry: asked === 0 && !this.#wasHurried })
   }
 
-  /** Reports a delay. The entry in the notification log must outlast the outage, or the resolved notification would never be sent. */
+  /** Reports a delay, and keeps the entry in the notification log from expiring. Without the entry, the resolved notification would never be sent. */
   #delay(pending: PendingNotification, error: string): void {
     const { bus, notificationLog } = this.#options
     notificationLog.retain(pending.outgoing.key)
@@ -420,7 +424,10 @@ export class DeliveryLoop {
     this.#settle(pending, true)
   }
 
-  /** Enters the state `backing off`. Resolves after `wait`, or earlier if the loop is cancelled or hurried. */
+  /**
+   * Enters the state `backing off`. Resolves after `wait`, or earlier if the loop is cancelled. With `mayHurry`, it also resolves as soon as the
+   * integration accepts another group's notification.
+   */
   async #backOff(wait: Duration, { mayHurry }: { readonly mayHurry: boolean }): Promise<void> {
     const { clock } = this.#options
     const { promise, resolve } = Promise.withResolvers<boolean>()

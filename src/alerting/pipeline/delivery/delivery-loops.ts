@@ -17,10 +17,10 @@ import type { ReceiptOf } from './receipts.ts'
 import { type Redelivery, Resend } from './resend.ts'
 import { Sender } from './sender.ts'
 
-/** How long a resend waits for its turn in a cluster before the person is asked to try again. */
+/** How long the resend of a dead letter waits for its turn in a cluster. After this time, the person is asked to try again. */
 const resendPatience: Duration = 5 * second
 
-/** An integration, and where it stands with a group. */
+/** An integration, with its last notification of a group and the delivery that is in progress. */
 export interface Target {
   readonly integration: IntegrationRef
   readonly sendResolved: boolean
@@ -30,7 +30,7 @@ export interface Target {
   readonly activity: LoopActivity | undefined
 }
 
-/** An integration, with what it has of each alert. */
+/** A `Target`, with the integration's receipt for each alert. */
 export type Recipient = Target & { readonly receiptOf: ReceiptOf }
 
 export type DeliveryOptions = DeliveryLoopOptions & OutgoingSources
@@ -44,7 +44,7 @@ export type GroupHandle = object
  */
 export class DeliveryLoops {
   readonly #options: DeliveryOptions
-  /** The lists are changed in place, so that the garbage collector frees ended loops early: see docs/HAZARDS.md. */
+  /** The loops of each group. The arrays are changed in place, so that the garbage collector frees finished loops early (docs/HAZARDS.md). */
   readonly #loops = new Map<GroupHandle, DeliveryLoop[]>()
   /** The integrations of the current configuration, by receiver. */
   #senders: ReadonlyMap<string, readonly Sender[]> = new Map()
@@ -55,9 +55,9 @@ export class DeliveryLoops {
    * `drained` waits for these promises, and for the loops in `#loops`.
    */
   readonly #ending = new Set<Promise<void>>()
-  /** The attempts that people have asked for, by the keys of their entries in the notification log. */
+  /** The resends of dead letters that are in progress, by the keys of their entries in the notification log. */
   readonly #resends = new Map<string, Promise<unknown>>()
-  /** See `LoopTies.pauses`. By receiver and integration. */
+  /** For each integration, the functions that cut short the back-off of its loops (`LoopTies.pauses`). */
   readonly #pauses = new Map<string, Set<() => void>>()
 
   constructor(options: DeliveryOptions) {
@@ -107,7 +107,7 @@ export class DeliveryLoops {
     return this.#loopFor(group, integration).notify(new Outgoing(notification, integration, this.#options))
   }
 
-  /** Whether an integration has `send_resolved`. Undefined if the configuration does not use it. */
+  /** Whether an integration has `send_resolved: true`. Undefined if the configuration does not use the integration. */
   sendsResolved(integration: IntegrationRef): boolean | undefined {
     return this.#findSender(integration)?.sendResolved
   }
@@ -123,12 +123,12 @@ export class DeliveryLoops {
     }))
   }
 
-  /** Returns what the loop of a digest is doing. A digest has only one. */
+  /** Returns what the loop of a digest is doing. A digest goes to one integration, so it has only one loop. */
   activityOf(digest: GroupHandle): LoopActivity | undefined {
     return this.#loops.get(digest)?.[0]?.activity
   }
 
-  /** Returns what a loop would make of a notification. Its `alerts` are empty if only the notification log would change. */
+  /** Returns what a loop would send and record for a notification. The result has no `alerts` if only the notification log would change. */
   updateFor(
     notification: Notification,
     { last, sendResolved }: Pick<Target, 'last' | 'sendResolved'>,
@@ -136,7 +136,10 @@ export class DeliveryLoops {
     return findUpdate(notification, { last, sendResolved, isAcknowledged: this.#options.isAcknowledged(notification) })
   }
 
-  /** Makes one attempt in a separate loop. The group's own loop waits meanwhile. Resolves with the reason if nothing was sent. */
+  /**
+   * Sends a dead letter again, with one attempt in a separate loop. The group's own loop waits meanwhile. Resolves with undefined after a success,
+   * and otherwise with the reason why nothing was sent.
+   */
   async redeliver(redelivery: Redelivery): Promise<string | undefined> {
     const { integration, notification, owed } = redelivery
     const sendResolved = this.sendsResolved(integration)
@@ -146,7 +149,8 @@ export class DeliveryLoops {
     if (others.some((loop) => loop.isSending(key)) || this.#resends.has(key)) return 'it is being sent already'
     const handle = {}
     const loop = this.#loopFor(handle, integration)
-    // A retry must not call an alert firing that the resend has called resolved.
+    // After a successful resend, the group's own retries switch to the present state of the alerts. Otherwise, a retry could report an alert as
+    // firing that the resend has just reported as resolved.
     const resend = new Resend(redelivery, this.#options, () => {
       for (const { latest } of others) if (latest?.key === key) latest.followAlerts()
     })
@@ -206,7 +210,7 @@ export class DeliveryLoops {
     await Promise.all(senders.map((sender) => sender.close()))
   }
 
-  /** A digest goes only to its own integration, unless a fallback stands in. */
+  /** Returns the senders of the notification's receiver. A digest goes only to the integration that it was held for, unless a fallback stands in. */
   #sendersFor({ receiver, origin }: Notification): readonly Sender[] {
     const senders = this.#senders.get(receiver) ?? []
     return isOfDigest(origin) && origin.of.receiver === receiver

@@ -1,5 +1,5 @@
-// Whether it is this instance's turn to make the next attempt of one delivery loop. The cluster decides; this class remembers the decision, and
-// reports who has notified in whose place.
+// Tracks whether this member has the turn to make the next attempt of one delivery loop. The cluster decides who has the turn. This class remembers
+// the decision, and reports whether this member has notified in place of another member.
 
 import type { EventBus } from '../../../model/events/event-bus.ts'
 import type { Duration } from '../../../model/time/instant.ts'
@@ -9,11 +9,11 @@ import type { Turns } from '../turns.ts'
 export interface TurnWait {
   /** Resolves when the loop should compare with the notification log again. */
   readonly done: Promise<void>
-  /** Ends the wait early. */
+  /** Stops waiting early. */
   readonly end: () => void
 }
 
-/** The parameter `key` of the methods is that of `Turns`. */
+/** In all methods, `key` is the key of the entry in the notification log, as in `Turns`. */
 export class DeliveryTurn {
   readonly #turns: Turns
   readonly #bus: EventBus
@@ -28,12 +28,12 @@ export class DeliveryTurn {
     this.#bus = bus
   }
 
-  /** The member that should have notified first. Undefined if there was none, or if it is not known. */
+  /** The member that should have notified before this member. Undefined if this member did not take over, or if the other member is not known. */
   get insteadOf(): string | undefined {
     return this.#awaited
   }
 
-  /** Begins an attempt and returns undefined if it is this instance's turn. Otherwise, begins to wait. */
+  /** If this member has the turn, reports that its attempt begins and returns undefined. Otherwise, returns the wait for the turn. */
   take(key: string): TurnWait | undefined {
     const turn = this.#isMine ? undefined : this.#turns.take(key)
     if (turn !== undefined) return this.#wait(turn, key)
@@ -51,7 +51,7 @@ export class DeliveryTurn {
     this.#turns.fail(key, retryAfter)
   }
 
-  /** Call this method when the integration was notified, by whichever member, or needs no notification. */
+  /** Call this method when any member has notified the integration, or when the integration needs no notification. */
   end(key: string): void {
     this.#turns.end(key)
     if (this.#hasWaited) this.#bus.emit({ type: 'turn taken', by: 'other', isTakeover: false })
@@ -60,7 +60,7 @@ export class DeliveryTurn {
     this.#awaited = undefined
   }
 
-  /** Gives back a turn whose notification was dropped, so that the other members do not wait for it. */
+  /** Gives the turn back after the notification was dropped, so that the other members do not wait for this member. */
   release(key: string): void {
     if (this.#isMine) this.#turns.end(key)
     this.#isMine = false

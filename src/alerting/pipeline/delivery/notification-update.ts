@@ -10,7 +10,7 @@ import { notificationReason } from './notification-reason.ts'
 /** What to send to an integration, and what to write to the notification log afterwards. */
 export interface NotificationUpdate extends Identities {
   readonly reason: NotificationReason
-  /** See `Delivery.added`. */
+  /** The fingerprints of the alerts that are new to the integration. Becomes `Delivery.added`. */
   readonly added?: ReadonlySet<string> | undefined
   /**
    * The alerts to send. They do not include resolved alerts if the integration has `send_resolved: false`, so the list
@@ -21,18 +21,18 @@ export interface NotificationUpdate extends Identities {
    * The data that the integration stored with its last notification of this group. Undefined for a first notification.
    */
   readonly previous: DeliveryData | undefined
-  /** Whether the integration has received a message about this group alone since the group began to fire. */
+  /** Whether the integration has received a message from the group itself, not just a digest, since the group began to fire. */
   readonly hasIncident: boolean
-  /** When the integration was last notified of this group. Undefined if the notification log has no entry. */
+  /** The time at which the integration was last notified of this group. Undefined if the notification log has no entry. */
   readonly lastNotified: Instant | undefined
 }
 
 interface UpdateContext {
   readonly last: LastNotification | undefined
   readonly sendResolved: boolean
-  /** Whether all firing alerts are acknowledged. Then only changes are sent. */
+  /** Whether all firing alerts are acknowledged. If so, changes are sent, but repeats are not. */
   readonly isAcknowledged?: boolean
-  /** For a resend: the fingerprints of the alerts that it must name, even if they have resolved. */
+  /** For the resend of a dead letter: the fingerprints of the alerts that the message must name, even if they have resolved. */
   readonly owed?: readonly string[] | undefined
 }
 
@@ -44,7 +44,7 @@ export function findUpdate(notification: Notification, context: UpdateContext): 
   const firing = alerts.filter((alert) => !isResolvedAt(alert, now))
   const allResolved = firing.length === alerts.length ? [] : alerts.filter((alert) => isResolvedAt(alert, now))
   const isOwedAlert = ({ labels }: Alert): boolean => owed?.includes(labels.fingerprint) === true
-  // `OpenDigests` passes only resolutions that are owed, whatever the last message has listed.
+  // In the resolution of a digest, every resolved alert is news, whatever the entry lists: `OpenDigests` includes only resolutions that are owed.
   const isNews = (alert: Alert): boolean =>
     isOwedAlert(alert) || origin.kind === 'digest resolution' || !last?.postdates(alert)
   const resolved = allResolved.filter(isNews)
@@ -57,7 +57,7 @@ export function findUpdate(notification: Notification, context: UpdateContext): 
     last,
     firing,
     resolved,
-    // A new shift is also sent the alerts that are acknowledged.
+    // `renotify` is ignored if no alert needs attention. The exception is a new shift, which must also learn of acknowledged alerts.
     renotify: isQuiet && renotify?.reason !== 'shift began' ? undefined : renotify,
     repeatInterval: isQuiet ? Number.POSITIVE_INFINITY : notification.repeatInterval,
     sendResolved,
@@ -71,7 +71,7 @@ export function findUpdate(notification: Notification, context: UpdateContext): 
   const reason = news ?? (isOwed ? reasonForOwed(firing, resolved) : undefined)
   if (reason === undefined) return undefined
   const isFirst = reason === 'first notification'
-  // An old resolution that the last entry lacks may never have been sent, so the new entry must not list it either.
+  // A resolution that is no news stays in the log only if the last entry lists the alert. Otherwise, the log could claim a resolution that was never sent.
   const logged = allResolved.filter((alert) => isNews(alert) || last?.statusOf(alert.labels))
   return {
     reason,
@@ -84,7 +84,10 @@ export function findUpdate(notification: Notification, context: UpdateContext): 
   }
 }
 
-/** Returns the alerts of a notification that an integration with this entry may get. See `StepOrigin.notDue`. */
+/**
+ * Returns the alerts of a notification that an integration may get, given its last entry. An alert that is not due at an escalation step is included
+ * only if the entry lists it as firing, or if its resolution is needed.
+ */
 export function alertsFor(last: LastNotification | undefined, { alerts, origin, now }: Notification): readonly Alert[] {
   if (origin.kind !== 'step' || origin.notDue.length === 0) return alerts
   const notDue = new Set(origin.notDue)
@@ -101,7 +104,10 @@ export function isOutdatedBy(last: LastNotification | undefined, notification: N
   return alertsFor(last, notification).every(({ labels }) => last.statusOf(labels) !== undefined)
 }
 
-/** The new alerts are those that the last notification lacks. If it lacks none, they are those that have begun to fire again since. */
+/**
+ * Returns the fingerprints of the firing alerts that are new to the integration. If the integration already knows all of them as firing, returns
+ * those that have started to fire again since the last notification.
+ */
 function addedAlerts(
   firing: readonly Alert[],
   { repeated, fallbackFor }: Notification,

@@ -1,5 +1,5 @@
-// A notification on its way to one integration. The delivery loop asks it what is left to send, so the loop need not know whether it comes from a
-// group, an escalation step or the outbox.
+// A notification on its way to one integration. The delivery loop asks `Outgoing` what is left to send, so the loop need not know whether the
+// notification comes from a group, an escalation step or the outbox.
 
 import type { AttemptResult } from '../../../integrations/integration.ts'
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
@@ -16,8 +16,8 @@ import { firingMessage, isOpen, type ReceiptOf } from './receipts.ts'
 import type { Sender } from './sender.ts'
 
 /**
- * Returns undefined if the update may be sent. Otherwise, adds its alerts to a digest, and resolves with the data for the notification log
- * when they are on disk. Resolves with undefined if they are only in memory, because the write has failed.
+ * Returns undefined if the update may be sent now. Otherwise, adds its alerts to a digest and returns a promise. Once the alerts are on disk, the
+ * promise resolves with the data for the notification log. If the write fails, it resolves with undefined, and the alerts are only in memory.
  */
 export type HoldUpdate = (
   update: NotificationUpdate,
@@ -31,11 +31,11 @@ export interface OutgoingSources extends Pick<DeliverySources, 'clock' | 'bus' |
   readonly traceStage?: TraceStage | undefined
   /** Applies the receiver's rate limit. */
   readonly hold: HoldUpdate
-  /** Returns what the integration has of the alerts of a group. */
+  /** Returns the integration's receipts for the alerts of a group. */
   readonly receiptsOf: (groupKey: string, integration: IntegrationRef) => ReceiptOf
   /** Returns a notification with the present state of its alerts. */
   readonly refresh: (waiting: Notification) => Notification
-  /** Returns a promise if `refresh` would be slow or incomplete now. See `PresentState.prepare`. */
+  /** Returns a promise to await before calling `refresh`, or undefined if `refresh` can answer quickly and completely now. */
   readonly prepare: (waiting: Notification) => Promise<unknown> | undefined
 }
 
@@ -45,15 +45,15 @@ export interface Comparison {
   readonly update: NotificationUpdate | undefined
   readonly last: LastNotification | undefined
   readonly isAcknowledged: boolean
-  /** See `isOutdatedBy`. */
+  /** Whether another member has notified of all these alerts since the flush. If so, nothing is sent, because that member may have sent newer states. */
   readonly isOutdated: boolean
 }
 
 export class Outgoing {
   readonly integration: IntegrationRef
-  /** The key of its entry in the notification log. */
+  /** The key of the entry for this group and integration in the notification log. */
   readonly key: string
-  /** Whether an attempt that may succeed later is made again. */
+  /** Whether the loop retries after a temporary failure. */
   readonly mayRetry: boolean = true
   readonly #sources: OutgoingSources
   #notification: Notification
@@ -92,7 +92,10 @@ export class Outgoing {
     return this.#notification.alerts.length > 0
   }
 
-  /** On a route that escalates, a retry is needless once none of its alerts fires any more. The next flush sends what is owed then. */
+  /**
+   * Whether the loop should give up a retry. That is so on a route that escalates, once none of the notification's firing alerts fires any more. The
+   * next flush sends any resolutions that are owed.
+   */
   isNeedless(isFailing: boolean): boolean {
     if (!this.#isEscalatingRetry(isFailing)) return false
     const firing = firingIn(this.#notification)
@@ -116,12 +119,15 @@ export class Outgoing {
     return { update, last, isAcknowledged, isOutdated }
   }
 
-  /** Call this if there is nothing to send. Returns true, unless another member has notified since the flush: the next flush must then compare again. */
+  /**
+   * Call this if the comparison has found nothing to send. Returns whether the notification counts as delivered. It does not if another member has
+   * notified since the flush, because the next flush must then compare again.
+   */
   finishUnsent({ last, isAcknowledged, isOutdated }: Comparison): boolean {
     const { bus, notificationLog } = this.#sources
     const { notification, integration } = this
     const { now, repeatInterval } = notification
-    // An entry is still in use here, but no repeat has renewed it, for example because its alerts are acknowledged.
+    // The entry is still needed, but no repeat has renewed it, for example because its alerts are acknowledged. Keep the entry from expiring.
     if (last !== undefined && last.at < now - repeatInterval) notificationLog.retain(this.key)
     const alerts = alertsFor(last, notification).map((alert) => ({ fingerprint: alert.labels.fingerprint, by: [] }))
     if (alerts.length === 0) return true
@@ -138,7 +144,7 @@ export class Outgoing {
     return !isOutdated
   }
 
-  /** See `HoldUpdate`. */
+  /** Applies the receiver's rate limit. Returns undefined if the update may be sent now, and a promise if it is held (`HoldUpdate`). */
   hold(update: NotificationUpdate): ReturnType<HoldUpdate> {
     return this.#sources.hold(update, this.#notification, this.integration)
   }
@@ -149,7 +155,7 @@ export class Outgoing {
   /** Called with the result of each attempt. */
   attempted(_result: AttemptResult): void {}
 
-  /** Writes an update to the notification log. Resolves like `NotificationLog.record`. */
+  /** Writes an update to the notification log. Resolves when the entry is on disk, but also if the write fails or stalls. */
   async record(
     { alerts, firing, resolved }: NotificationUpdate,
     { hasLinks }: Pick<Sender, 'hasLinks'>,
@@ -180,7 +186,7 @@ export class Outgoing {
     endSpan?.(0)
   }
 
-  /** See `UpdateContext.owed`. Undefined unless this is a resend. */
+  /** For the resend of a dead letter: the fingerprints of the alerts that the message must name. Undefined for any other notification. */
   protected owed(): readonly string[] | undefined {
     return undefined
   }
@@ -189,13 +195,16 @@ export class Outgoing {
     return isFailing && this.#notification.nextStep !== undefined && this.#notification.origin.kind === 'group'
   }
 
-  /** Leaves out the alerts that are no longer due at a step, and that the step has never been sent because they waited for a digest. */
+  /**
+   * Returns the notification without the alerts that are no longer due at its step and that were never sent to the step. The log entry may list such
+   * alerts, because they were held for a digest.
+   */
   #withoutUnsent(): Notification {
     const { origin, groupKey, alerts, now } = this.#notification
     if (origin.kind !== 'step' || origin.notDue.length === 0) return this.#notification
     const notDue = new Set(origin.notDue)
     const receiptOf = this.#sources.receiptsOf(groupKey, this.integration)
-    // Such an alert stays if it has resolved, so that the rate limit can drop its held copy. A resend has no rate limit.
+    // A resolved alert stays in the notification, so that the rate limit can drop its held copy. A resend bypasses the rate limit, so it omits the alert.
     const isResend = !this.mayRetry
     const isUnsent = (alert: Alert): boolean =>
       notDue.has(alert.labels.fingerprint) &&

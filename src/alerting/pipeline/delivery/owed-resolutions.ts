@@ -1,5 +1,5 @@
-// A receiver that no longer gets a group, such as a former fallback or a removed escalation step, is still owed the resolutions of the alerts that
-// it has as firing. Its incident would stay open otherwise.
+// A receiver can stop getting a group's notifications, for example a fallback that no longer stands in, or a removed escalation step. The receiver is
+// still owed the resolutions of the alerts that it knows as firing. Without them, its incident would stay open.
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import { firingIn, type Notification, noRepeats } from '../../../model/notification.ts'
@@ -23,8 +23,8 @@ export function isOwedResolution(
 }
 
 /**
- * Sends each integration of the notification's receiver the resolutions that it is owed, along with those of its alerts that still fire. It is sent
- * no other alert, and no repeat. The group may forget its resolved alerts if all of the results are true.
+ * Sends each integration of the notification's receiver the resolutions that it is owed. The message also lists the alerts that the integration knows
+ * as firing and that still fire. No other alert is sent, and no repeat. The group may forget its resolved alerts if all results are true.
  */
 export function sendResolutions(
   notification: Notification,
@@ -33,7 +33,7 @@ export function sendResolutions(
 ): readonly (boolean | Promise<boolean>)[] {
   const { groupKey, now } = notification
   const targets = loops.targetsOf(notification, group)
-  // An attempt under way may still open an incident, which the next flush then has to close.
+  // An attempt under way may still open an incident. The group must then keep its resolved alerts, so that the next flush can close the incident.
   const isSending = targets.some(
     ({ activity }) => activity?.attempt && firingIn(activity.attempt.notification).size > 0,
   )

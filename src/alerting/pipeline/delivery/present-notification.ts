@@ -1,4 +1,4 @@
-// Brings a notification that has waited up to date.
+// Updates a waiting notification with the present state of its alerts.
 
 import { compareAlerts, isResolvedAt, withAnnotations } from '../../../model/alert.ts'
 import { escalationAnnotations } from '../../../model/escalation.ts'
@@ -15,8 +15,8 @@ export function prepareWithGroup(waiting: Notification, present: PresentState): 
 }
 
 /**
- * Returns the notification with the alerts that a flush would send now, and with those of its own that have resolved since. It may have none.
- * `PresentState.prepare` must have been called.
+ * Returns the notification with the alerts that a flush would send now, plus the notification's own alerts that have resolved while it waited. The
+ * result may have no alerts. Await `prepareWithGroup` first.
  */
 export function presentNotification(waiting: Notification, present: PresentState, now: Instant): Notification {
   const { origin, alerts } = waiting
@@ -24,13 +24,14 @@ export function presentNotification(waiting: Notification, present: PresentState
     case 'digest resolution': {
       const isOutdated = ({ copy, alert, verdict }: ReviewedHeldAlert): boolean =>
         verdict === 'suppressed' || isResolvedAt(alert, now) !== isResolvedAt(copy, now)
-      // `OpenDigests` makes another one if it is still needed.
+      // If any listed alert is suppressed or has changed its state, nothing is sent. `OpenDigests` creates a new resolution if one is still needed.
       return reviewHeld(listedIn(waiting), origin.of.receiver, present).some(isOutdated)
         ? { ...waiting, alerts: [] }
         : waiting
     }
     case 'digest': {
-      // If an alert fires again, its group sends it. If it has resolved on the way to a step, the step is not woken.
+      // The digest drops a held resolution if the alert fires again, because the alert's group sends that news. It also drops an alert that has
+      // resolved while it was held for an escalation step, so that no one at the step is woken.
       const isNeedless = ({ copy, alert, escalatedFrom }: ReviewedHeldAlert): boolean =>
         isResolvedAt(copy, now) ? !isResolvedAt(alert, now) : isResolvedAt(alert, now) && escalatedFrom !== undefined
       const passing = reviewHeld(listedIn(waiting), origin.of.receiver, present).flatMap((held) =>
@@ -71,7 +72,7 @@ function reviewWithGroup(waiting: Notification, present: PresentState, now: Inst
     .filter(({ alert }) => grouped.has(alert.labels.fingerprint) || isResolvedAt(alert, now))
 }
 
-/** Replaces the alerts. `renotify` is worked out again, because the alert that has caused it may have resolved or been answered. */
+/** Replaces the alerts. Computes `renotify` again, because the alert that caused the renotification may have resolved or been answered. */
 function withAlerts(
   { renotify, ...waiting }: Notification,
   reviewed: readonly ReviewedAlert[],
@@ -81,7 +82,7 @@ function withAlerts(
   return annotate(renotify ? present.amend(notification) : notification)
 }
 
-/** Returns the way of the alerts of a group or a step. */
+/** Returns how the alerts of a group or a step have come to the notification's receiver. */
 export function wayOf({ origin, receiver, fallbackFor = receiver }: Notification): Way {
   return {
     receiver: fallbackFor,

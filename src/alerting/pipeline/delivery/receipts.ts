@@ -1,5 +1,5 @@
-// Answers what an integration really has of an alert. The notification log alone does not say: its entry lists an alert that waits for a
-// digest, or that did not fit into the message, as if it had been sent.
+// Finds out what an integration has really received about an alert. The notification log is not enough for that: an entry also lists alerts that wait
+// for a digest, or that did not fit into the message, as if they had been sent.
 
 import type { AlertStatus } from '../../../model/alert.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
@@ -11,7 +11,7 @@ import type { DeliverySources } from '../delivery-sources.ts'
 import { digestEnvelope, partKey } from '../outbox/outbox-entry.ts'
 import type { QueuedNotice, QueuedNotices } from '../outbox/queued-notices.ts'
 
-/** What an integration has of an alert. */
+/** How far an alert has got towards an integration. */
 export type Receipt = { readonly state: 'none' } | Held | Accepted
 
 /** The alert waits for a digest. */
@@ -21,22 +21,22 @@ interface Held {
   readonly status: AlertStatus
   readonly at: Instant
   readonly dueAt: Instant
-  /** True if the digest has failed, and `dueAt` is its next attempt. */
+  /** True if the digest is overdue, as after a failed attempt. `dueAt` is then the time of its next attempt. */
   readonly isRetried?: boolean
   readonly digestKey: string
-  /** Present if the integration has the alert as firing from an earlier message. */
+  /** The earlier message that reported the alert to the integration as firing, if there was such a message. */
   readonly earlier: Accepted | undefined
 }
 
-/** The integration has accepted a message. It has named the alert, or only counted it, because there was no room. */
+/** The integration has accepted a message that either named the alert (`named`), or only counted it for lack of room (`left out`). */
 export interface Accepted {
   readonly state: 'named' | 'left out'
   readonly status: AlertStatus
-  /** Undefined if it is not known. */
+  /** The time at which the integration accepted the message. Undefined if the time is not known. */
   readonly at: Instant | undefined
   /** Present if the message was a digest. */
   readonly digestKey?: string
-  /** Present if another member of the cluster has sent the message: its name, or '' if that is not known. */
+  /** Present if another member of the cluster has sent the message: the member's name, or '' if the name is not known. */
   readonly sender?: string
 }
 
@@ -44,20 +44,20 @@ export type ReceiptOf = (labels: LabelSet) => Receipt
 
 const none: Receipt = { state: 'none' }
 
-/** Returns the message from which the integration has an alert as firing, if there is one. */
+/** Returns the accepted message from which the integration knows the alert as firing, if there is such a message. */
 export function firingMessage(receipt: Receipt): Accepted | undefined {
   if (receipt.state === 'held') return receipt.earlier
   return receipt.state !== 'none' && receipt.status === 'firing' ? receipt : undefined
 }
 
-/** Whether the integration has an alert as firing, or is about to get it so. It is then owed the resolution. */
+/** Whether the integration knows the alert as firing, or will learn so from a waiting digest. The integration is then owed the resolution. */
 export function isOpen(receipt: Receipt): boolean {
   return receipt.state !== 'none' && receipt.status === 'firing'
 }
 
 /**
  * Whether a firing alert is new to the integration, and waits for a digest that has not been tried.
- * @param since messages before this time do not count
+ * @param since the alert still counts as new if the integration was last notified of it before this time
  */
 export function awaitsFirstAttempt(receipt: Receipt, since: Instant = 0): boolean {
   if (receipt.state !== 'held' || !isOpen(receipt) || receipt.isRetried) return false
@@ -66,9 +66,9 @@ export function awaitsFirstAttempt(receipt: Receipt, since: Instant = 0): boolea
 
 export interface ReceiptsOptions extends Pick<DeliverySources, 'clock' | 'notificationLog'> {
   readonly queue: Pick<QueuedNotices, 'digestsOf'>
-  /** When a digest is tried next. */
+  /** Returns the time at which a digest is tried next. */
   readonly dueAtOf: (digest: QueuedNotice) => Instant
-  /** Undefined if the configuration does not use the integration. */
+  /** Whether an integration has `send_resolved: true`. Undefined if the configuration does not use the integration. */
   readonly sendsResolved: (integration: IntegrationRef) => boolean | undefined
 }
 
@@ -79,7 +79,7 @@ export class Receipts {
     this.#options = options
   }
 
-  /** Returns the receipts of an integration for the alerts of a group, a step, a fallback or a digest. They are those of this moment. */
+  /** Returns an integration's receipts for the alerts of a group, a step, a fallback or a digest. Call it again after a change, or they are outdated. */
   of(groupKey: string, integration: IntegrationRef): ReceiptOf {
     const { notificationLog, queue, clock } = this.#options
     const last = notificationLog.last(groupKey, integration)
@@ -93,23 +93,24 @@ export class Receipts {
     if (hold === undefined && waiting.length === 0) return listed
     const heldIn = hold && digestEnvelope(integration, hold.dueAt).groupKey
     const inDigest = heldIn === undefined ? () => none : this.#inDigest(heldIn, integration)
-    // The digest of the group's last notification is asked first. On a route that escalates, it may be due before an older one.
+    // Search the digest that holds the group's last notification first. On a route that escalates, that digest may be due before an older digest.
     const isLast = ({ envelope }: QueuedNotice): number => Number(envelope.dueAt === hold?.dueAt)
     const newestFirst = waiting.toReversed().sort((one, other) => isLast(other) - isLast(one))
     const earlier: Accepted = { state: 'named', status: 'firing', at: hold ? hold.sentAt : last?.at }
     return (labels) => {
       const receipt = listed(labels)
-      // A message of another member has named the alert. That member's removal of the alert from the digest may not have arrived yet.
+      // Another member has sent the alert in a message. Ignore the waiting digests: the alert's removal from them may not have arrived here yet.
       if (hold === undefined && last?.receivedAt !== undefined && receipt.state !== 'none') return receipt
       for (const { envelope, entries, dueAt, sent } of newestFirst) {
         const entry = entries.get(labels.fingerprint)?.find(({ source }) => source?.groupKey === groupKey)
         if (entry === undefined) continue
         const accepted = sent(labels)
         if (accepted.state !== 'none') return accepted
-        // A message of the group has named this episode, and the member that has held the alert did not know that.
+        // The alert was held as new, but a message of the group has already reported this episode. The member that held the alert did not know of the
+        // message, so the message counts.
         if (!hold && entry.source?.isNew && isOpen(receipt) && (last?.at ?? 0) >= entry.alert.startsAt.at)
           return receipt
-        // The entry says when the alert was sent only if it lists the alert.
+        // The time in the log entry applies to this alert only if the log entry lists the alert.
         const hasTime = hold ? receipt.state !== 'none' : isOpen(receipt)
         const status = isOpen(receipt) ? 'firing' : 'resolved'
         // Without send_resolved, an earlier message no longer counts once the group has recorded that nothing fires.
@@ -127,7 +128,7 @@ export class Receipts {
       if (hold === undefined || heldIn === undefined || last === undefined || receipt.state === 'none') return receipt
       const accepted = inDigest(labels)
       if (accepted.state !== 'none') return accepted
-      // Another member has held the alert, and the records of its digest have not arrived yet.
+      // Another member has held the alert, and the records of the digest have not arrived here yet. Report the alert as held anyway.
       if (last.receivedAt !== undefined && hold.dueAt > clock.now())
         return {
           state: 'held',
@@ -138,7 +139,8 @@ export class Receipts {
           earlier: undefined,
         }
       if (receipt.status === 'resolved') return none
-      // No digest lists the alert any more, so some earlier message has had it. Its time is known only if the digest has dropped the alert.
+      // No digest lists the alert any more, so an earlier message must have reported it. The time of that message is known only if the digest has
+      // dropped all firing alerts of the group.
       return hold.isDropped ? earlier : { ...earlier, at: undefined }
     }
   }
@@ -154,8 +156,10 @@ export class Receipts {
   }
 
   /**
-   * Like `of`, for an integration of a fallback. It may also have got an alert with a digest that its receiver has not accepted.
-   * @param failed the receipts of that receiver's integrations
+   * Returns the receipts of a fallback's integration. Besides the group's notifications, the fallback may have got an alert in a digest that the
+   * failing receiver did not accept.
+   * @param own the result of `of` for the fallback's integration
+   * @param failed the failing receiver, and the receipts of its integrations
    */
   atFallback(
     own: ReceiptOf,
@@ -180,7 +184,7 @@ export class Receipts {
     }
   }
 
-  /** Returns the receipts from all parts of a digest. The parts are read only when an alert is asked for, which is rare. */
+  /** Returns the receipts from all parts of a digest. They are built only on the first question about an alert, because most callers never ask. */
   #inDigest(digestKey: string, integration: IntegrationRef): ReceiptOf {
     const entries: LastNotification[] = []
     for (;;) {
@@ -195,7 +199,7 @@ export class Receipts {
     }
   }
 
-  /** Returns the receipts as if an entry stood for a message that was sent, and not held. */
+  /** Returns the receipts that follow from one log entry. Treats the entry as a sent message, even if the notification was held. */
   #inMessage(last: LastNotification | undefined, integration: IntegrationRef): ReceiptOf {
     if (last === undefined) return () => none
     const { isSentByOther, sender = '' } = last.sender

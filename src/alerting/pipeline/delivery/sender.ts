@@ -1,8 +1,8 @@
 // Makes attempts to send notifications through one integration. Limits how many attempts run at once, and how long each
 // of them may take. delivery-loop.ts decides whether and when to retry.
 //
-// Each attempt needs a permit. A slow attempt gives its permit back before it ends, so that it does not delay the
-// notifications of other groups. It goes on without the permit.
+// Each attempt needs a permit. A slow attempt gives its permit back early and continues without one, so that it does not delay the notifications of
+// other groups.
 
 import type { AttemptResult, Integration } from '../../../integrations/integration.ts'
 import { errorMessage } from '../../../model/error-message.ts'
@@ -19,10 +19,7 @@ const maxPermits = 64
 /** After this time, an attempt counts as slow and gives its permit back. */
 export const slowAfter: Duration = 10 * second
 
-/**
- * The maximum number of attempts under way. When it is reached, slow attempts keep their permits. Otherwise, a service
- * that hangs could use up all sockets of the process.
- */
+/** Once this many attempts are under way, slow attempts keep their permits. Otherwise, a service that hangs could use up all sockets of the process. */
 const maxUnderWay = 1024
 
 /**
@@ -65,7 +62,7 @@ export class Sender {
     return this.#integration.hasLinks === true
   }
 
-  /** True once the sender is drained or closed: no attempt may start any more. */
+  /** True once `drain` or `close` has been called. No attempt may start after that. */
   get isClosing(): boolean {
     return this.#isClosing
   }
@@ -146,7 +143,7 @@ export class Sender {
     let timer = this.#clock.at(startedAt + slowAfter, () => {
       if (this.#underWay.length < maxUnderWay) releasePermit()
       this.#bus.emit({ type: 'attempt unanswered', integration: this.ref, notification, alerts, startedAt })
-      // If the integration has a timeout, it ends the attempt itself.
+      // An integration with its own timeout aborts the attempt itself.
       if (this.#integration.timeout !== undefined) return
       timer = this.#clock.at(startedAt + timeLimit(notification, startedAt), () =>
         abort.abort(new DOMException('the attempt took too long', 'TimeoutError')),

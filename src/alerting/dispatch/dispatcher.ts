@@ -88,7 +88,7 @@ export class Dispatcher {
     const groups = new Map([...(predecessor?.groups() ?? [])].map((group) => [group.name, group]))
     const timerOf = (name: string): GroupTimer | undefined => timers.get(name)
     const { adopted, opened } = planAdoption(assignments, { groups, timerOf }, now)
-    // Groups that keep a key come first, because a new group must not get it.
+    // Groups that keep an existing key are added first, so that `unusedKeyFor` does not give the same key to a new group.
     for (const plan of adopted) this.#adopt(plan, now)
     const isMoved = ({ name }: PlannedGroup): number => Number(timerOf(name)?.groupKey !== undefined)
     for (const plan of opened.toSorted((one, other) => isMoved(other) - isMoved(one))) this.#reopen(plan, now)
@@ -116,7 +116,7 @@ export class Dispatcher {
     return matchRoutes(this.#options.route, labels).flatMap((route) => this.findGroup(route, labels) ?? [])
   }
 
-  /** See `GroupIndex.withKey`. */
+  /** Returns the open groups with this key. There are several if routes have the same matchers. */
   groupsWithKey(key: string): readonly Group[] {
     return this.#groups.withKey(key)
   }

@@ -8,7 +8,7 @@ export class GroupIndex implements Iterable<Group> {
   readonly #groups = new Map<Route, Map<string, Group>>()
   /** Groups that a reload has moved from another route, and that have kept the key of the other route. */
   readonly #withForeignKey = new Set<Group>()
-  /** Undefined until it is needed, which is only in a cluster. */
+  /** The groups by key. Built at the first call of `withKey`, and kept up to date from then on. */
   #byKey: Map<string, Group[]> | undefined
   #size = 0
 

@@ -7,8 +7,8 @@
 //
 // At a flush, the group takes a snapshot of its alerts, and its owner notifies the receiver. The schedule does not wait
 // for the delivery. If the receiver is still down at flush 2, the notification of flush 2 replaces that of flush 1.
-// Once a notification is delivered, its resolved alerts leave the group. The group ends when it has no alerts left. The
-// next alert opens a new group.
+// Once a notification is delivered, its resolved alerts leave the group. The group closes when it has no alerts left.
+// The next alert opens a new group.
 
 import { type Alert, compareAlerts, isResolvedAt } from '../../model/alert.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
@@ -46,11 +46,11 @@ export interface GroupOptions {
   readonly clock: Clock
   readonly owner: GroupOwner
   /**
-   * The time at which the first flush is due. If this time has passed, the first flush happens at once. The following
-   * flushes happen as if the first one had been on time.
+   * The time at which the first flush is due. If this time is in the past, the first flush happens at once. The
+   * following flushes happen as if the first one had been on time.
    */
   readonly firstFlush: Instant
-  /** When the group was opened. The group does not have to notify of alerts that resolved before this time. */
+  /** The time at which the group was opened. The group does not have to notify of alerts that resolved before this time. */
   readonly openedAt: Instant
   /** How long the group keeps a resolved alert whose notification cannot be delivered. */
   readonly retention: Duration
@@ -214,7 +214,7 @@ export class Group {
     void this.#notify(this.#takeSnapshot(now))
   }
 
-  /** Flushes the group between two flushes of its schedule, which stays as it is. */
+  /** Flushes the group at once. The times of the regular flushes do not change. */
   flushNow(): void {
     if (this.#isStopped || this.#postpone(() => this.flushNow())) return
     // The attempt may take a whole group_interval, although the next regular flush comes earlier.
@@ -233,7 +233,7 @@ export class Group {
     this.#owner.onTimerChange(this)
   }
 
-  /** Ends all flushes and retries. An attempt that is under way is finished. */
+  /** Stops all flushes and retries. An attempt that is under way is allowed to finish. */
   stop(): void {
     if (this.#isStopped) return
     this.#isStopped = true
@@ -265,7 +265,7 @@ export class Group {
     void this.#notify(this.#takeSnapshot(now))
   }
 
-  /** During the start delay, and while the owner is settling, runs `task` afterwards and returns true. */
+  /** Returns true if `task` has to wait for the start delay or for `GroupOwner.settling`, and runs it afterwards. Otherwise, only returns false. */
   #postpone(task: (now: Instant) => void): boolean {
     const clock = this.#clock
     const startAt = this.#owner.startAt()
@@ -274,7 +274,7 @@ export class Group {
       return true
     }
     const settling = this.#owner.settling?.()
-    // Timers share a time budget, so thousands of postponed flushes do not block the event loop.
+    // Run the task from a timer. Timers share a time budget, so thousands of postponed flushes do not block the event loop.
     void settling?.then(() => clock.at(clock.now(), () => task(clock.now())))
     return settling !== undefined
   }
@@ -336,10 +336,10 @@ export class Group {
   }
 }
 
-/** What a snapshot needs of a group, which need not exist. */
+/** The properties of a group that `snapshotOf` uses. Callers can also describe a group that is not open. */
 export type GroupState = Pick<Group, 'route' | 'key' | 'labels' | 'alerts'> & { readonly nextFlush?: Instant }
 
-/** Returns the notification of a group at a time. @param flush the number of the flush, or 0 if it is none */
+/** Returns the notification of a group at `now`. @param flush the number of the flush, or 0 if the snapshot is not taken for a flush */
 export function snapshotOf(group: GroupState, now: Instant, flush = 0): Notification {
   const { route, key: groupKey, labels: groupLabels, alerts, nextFlush = now } = group
   const snapshot: Alert[] = []

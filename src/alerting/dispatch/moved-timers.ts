@@ -1,11 +1,11 @@
-// Finds the groups whose routes were edited while no server ran. They continue as they would after a reload (plan-adoption.ts), with their keys, so
-// that no one is notified again and their incidents are closed.
+// Finds the groups whose routes were edited while the server was down. These groups continue with their keys, as after a reload (plan-adoption.ts).
+// As a result, no one is notified again, and the resolutions still close the incidents that were opened under these keys.
 
 import { readGroupName } from '../routing/route-identity.ts'
 import type { GroupTimer, NamedTimer } from './group-timers.ts'
 import type { GroupAssignment } from './plan-adoption.ts'
 
-/** Whether the receiver of an assignment has its alert as firing, from the group with this key. */
+/** Whether the group with this key has notified the assignment's receiver that the assignment's alert is firing. */
 export type HasNotified = (groupKey: string, assignment: GroupAssignment) => boolean
 
 /**
@@ -28,7 +28,7 @@ export function movedTimers(
     ({ receiver, labels }) => `${receiver}:${labels}`,
   )
   const moved = new Map<string, GroupTimer>()
-  // If several timers fit a new group, the one from whose group the receiver has got the alerts is preferred.
+  // Two passes: first match timers whose group has notified the receiver of the alert, and then any timer with the same receiver and labels.
   for (const fits of orphans.size === 0 ? [] : [hasNotified, () => true]) {
     for (const assignment of newcomers) {
       const { name, route, labels } = assignment

@@ -51,7 +51,7 @@ export interface AdoptionPlan<G extends ExistingGroup> {
  * Plans the groups to which the new route tree has assigned the alerts.
  *
  * An existing group continues if the new route tree still has its route. The group also continues if its alerts now
- * belong to another route that has the same receiver and groups by the same labels. All other groups end.
+ * belong to another route that has the same receiver and groups by the same labels. All other groups stop.
  *
  * The planned groups contain all firing alerts. They contain a resolved alert only if the receiver has not yet been
  * notified that it resolved.

@@ -1,4 +1,4 @@
-// The link in a message that leads to the page of its alerts. It has no secret, and opening it changes nothing.
+// The link in a message to the web page on which its alerts can be acknowledged. The link contains no secret, and opening it changes nothing.
 
 import { percentEncoded } from '../../model/message/links.ts'
 import type { Notification } from '../../model/notification.ts'
@@ -9,12 +9,12 @@ import { groupId } from './escalation-records.ts'
 /** A notification, or its entry in the notification log. */
 type Message = Pick<Notification, 'groupKey' | 'receiver'>
 
-/** The receiver only suggests a name to the page, and must not make the link too long for a push message. */
+/** A longer receiver name is left out, so that the link fits into a push message. The web page uses the name only as a suggestion. */
 const maxNameLength = 200
 
 /**
- * Returns the path of the page on which the alerts of a notification can be acknowledged. The labels themselves could make the link longer than a
- * message may be.
+ * Returns the path of the page on which the alerts of a notification can be acknowledged. The path contains the fingerprint of the group's labels, because
+ * the labels themselves could be too long for a message.
  */
 export function acknowledgePath(notification: Notification): string {
   const name = percentEncoded(notification.receiver)
@@ -22,17 +22,20 @@ export function acknowledgePath(notification: Notification): string {
   return `/#/acknowledge/${notification.groupLabels.fingerprint}${sourceId(notification)}${query}`
 }
 
-/** Whether a message has this link. @param link the last part of the path */
+/** Whether a link belongs to the group or digest from which a message comes. @param link the last part of the path */
 export function hasLink(message: Message, link: string): boolean {
   return link.endsWith(sourceId(message))
 }
 
-/** Whether the messages of a group have this link. Its first part saves hashing the keys of all groups. */
+/** Whether a link belongs to this group. The fingerprint is compared first, so that the keys of most groups need not be hashed. */
 export function isLinkedGroup({ labels, key, route }: Group, link: string): boolean {
   return link.startsWith(labels.fingerprint) && hasLink({ groupKey: key, receiver: route.receiver }, link)
 }
 
-/** Identifies the group or the digest from which a message comes, also at a step or a fallback. Links that were sent depend on it. */
+/**
+ * Identifies the group or the digest from which a message comes, even if the message goes to a step or a fallback. Do not change how the id is computed,
+ * or links in messages that were already sent stop working.
+ */
 function sourceId(message: Message): string {
   const { groupKey, from, failed } = originOfKey(message.groupKey)
   return groupId(groupKey, from ?? failed[0] ?? message.receiver)

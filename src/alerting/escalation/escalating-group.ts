@@ -1,5 +1,5 @@
-// The escalation of one group. A review brings the waits up to date, hands the unanswered alerts to the steps that are due, and sets the timer for
-// the next review. It reads only the present state, so a review too many does no harm.
+// The escalation of one group. A review brings the waits up to date, hands the unanswered alerts to the steps that are due, and sets the timer for the
+// next review. A review reads only the present state, so an extra review does no harm.
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { type Notification, type Renotification, withRenotification } from '../../model/notification.ts'
@@ -20,7 +20,7 @@ import { StepDelivery } from './step-delivery.ts'
 import { isSameStep, type Step, type StepRequest, stepsOf, unionOfSteps } from './steps.ts'
 import { resumedSince, runningSince } from './wait.ts'
 
-/** A review reads all alerts of its group, so a storm of changes in a large group is looked at less often. */
+/** The delay of a review, for each alert in the group: 10,000 alerts mean 0.5 s. A review reads all alerts, so large groups are reviewed less often. */
 const pausePerAlert: Duration = 0.05
 
 export interface GroupSources extends EscalationSources, WaitSources {
@@ -32,12 +32,12 @@ export interface EscalatingAlert {
   readonly alert: Alert
   /** The receiver of the route. */
   readonly from: string
-  /** Whether it is acknowledged or suppressed. */
+  /** True if the alert's wait is not running, because the alert is acknowledged or suppressed. */
   readonly isStopped: boolean
-  /** The steps that it has not reached, each with its time unless it is stopped, or the route goes off duty before. */
+  /** The steps that the alert has not reached, with their due times. `at` is undefined if `isStopped`, or if the route goes off duty first. */
   readonly awaited: readonly (Step & { readonly at: Instant | undefined })[]
   readonly reached: readonly Step[]
-  /** When time intervals begin to mute the route, if a step would be due only after that. */
+  /** The time at which a time interval begins to mute the route. Set only if an awaited step would be due at or after that time. */
   readonly offDutyAt: Instant | undefined
 }
 
@@ -45,7 +45,7 @@ export interface EscalatingAlert {
 interface ForecastStep {
   readonly snapshot: Notification
   readonly handle: object
-  /** When the alert reaches the step. Undefined if it has. */
+  /** The time at which the alert will reach the step. Undefined if the alert has already reached it. */
   readonly dueAt: Instant | undefined
 }
 
@@ -58,16 +58,16 @@ export class EscalatingGroup {
   #timer: Timer | undefined
   #reviewAt: Instant = Number.POSITIVE_INFINITY
   /**
-   * After an inhibition has ended: when the group is flushed at the latest, so that the first line has half of its time to answer before the first
-   * step.
+   * The deadline for the flush that follows an inhibition, or infinity if there is none. The deadline leaves the first line half of the first step's
+   * `after` to answer.
    */
   #flushBy: Instant = Number.POSITIVE_INFINITY
   #isStopped = false
-  /** Until when the route is on duty. Cached until the next review, because `stateOf` needs it for each alert. */
+  /** Whether the route is on duty, and until what time. Cached until the next review, because `stateOf` needs it for each alert. */
   #activity: Activity | undefined
   /**
-   * The steps that the group has paged. The shared record of them is deleted when any member closes the group, which may be before they got their
-   * resolutions.
+   * This member's copy of the steps that the group has used. The first member to close the group deletes the shared record, but this member may still have
+   * to send resolutions to these steps.
    */
   #usedSteps: readonly Step[]
 
@@ -79,7 +79,7 @@ export class EscalatingGroup {
     this.#firstLine = new FirstLine(group, this.waits, sources)
   }
 
-  /** Makes sure that there is a review at this time or earlier. */
+  /** Schedules a review for `at`, unless an earlier one is scheduled. The start delay and `pausePerAlert` can postpone the review. */
   wake(at: Instant): void {
     if (this.#isStopped || at >= this.#reviewAt) return
     const { clock, startAt } = this.#sources
@@ -104,7 +104,7 @@ export class EscalatingGroup {
     return this.#review(notification)
   }
 
-  /** Adds to a notification of the group or of a step, which has passed the stages, what the escalation asks of its delivery. */
+  /** Adds `nextStep` and `renotify` to a notification of the group or of a step. Call this after the pipeline stages have filtered the alerts. */
   amend(notification: Notification): Notification {
     const { acknowledgements } = this.#sources
     const { alerts, origin, now } = notification
@@ -137,13 +137,13 @@ export class EscalatingGroup {
     return stepsOf(this.group.route, this.#sources.current())
   }
 
-  /** When the next step is due. Undefined if none is left, or if the wait does not run. */
+  /** The time at which the next step is due. Undefined if no step is left, or if the group's wait is not running. */
   get nextStepAt(): Instant | undefined {
     const since = runningSince(this.waits.wait)
     return since && this.steps.map(({ after }) => since + after).find((at) => at > this.#sources.clock.now())
   }
 
-  /** When the group is flushed out of turn, so that the first line comes before the next step. Infinite if that is not needed. */
+  /** The time of the extra flush that notifies the first line before the next step. Infinite if no extra flush is needed. */
   get flushBeforeStep(): Instant {
     const { nextStepAt } = this
     return nextStepAt !== undefined && this.#firstLineLacksAlerts ? Math.min(nextStepAt, this.#flushBy) : this.#flushBy
@@ -153,7 +153,7 @@ export class EscalatingGroup {
     return this.#firstLine.lacks([...this.waits.unanswered.values()].filter((alert) => this.waits.progressOf(alert)))
   }
 
-  /** Returns undefined if the alert does not fire, or if no wait has begun for it or its group. */
+  /** Returns how far an alert has escalated. Undefined if the alert is resolved, or if it has no progress and is not waiting with its group. */
   stateOf(alert: Alert): EscalatingAlert | undefined {
     const { clock, acknowledgements, startAt } = this.#sources
     const { group, waits } = this
@@ -182,7 +182,7 @@ export class EscalatingGroup {
     }
   }
 
-  /** Returns the steps that an alert has reached, and those for which it waits. */
+  /** Returns, for a forecast, the steps that an alert has reached and the awaited steps that have a due time. */
   stepsFor(alert: Alert): readonly ForecastStep[] {
     const { reached = [], awaited = [], isStopped = true } = this.stateOf(alert) ?? {}
     const describe = (step: Step, dueAt?: Instant): ForecastStep => {
@@ -197,8 +197,8 @@ export class EscalatingGroup {
   }
 
   /**
-   * Returns what a person can ask for. Undefined if the alert is suppressed, or has reached all steps.
-   * @param tried the ids of the steps that the alert has reached on another route. They are passed over if a later step is left.
+   * Returns the steps that "Escalate now" would page for an alert. Undefined if the alert is resolved or suppressed, or has reached all steps.
+   * @param tried the ids of the steps that the alert has reached on other routes. The offer goes to the first step not among them, if there is one.
    */
   offerFor(alert: Alert, tried: readonly string[]): StepRequest | undefined {
     const { clock, current } = this.#sources
@@ -215,7 +215,7 @@ export class EscalatingGroup {
 
   /** Pages a step at once, after the route's receiver. */
   async escalateNow(request: StepRequest, author: string): Promise<void> {
-    // The group is reviewed first. An answer that a later review found would start the wait again, and undo the request.
+    // Review the group first. Otherwise, a later review could find an earlier answer, restart the wait, and so undo the request.
     await this.#advanced()
     this.waits.skipTo(request, author, this.#sources.clock.now())
     this.group.flushNow()
@@ -227,13 +227,13 @@ export class EscalatingGroup {
     return this.#allSteps().flatMap((step) => this.#deliveryOf(step).recipients(step))
   }
 
-  /** Returns the steps of an alert whose receiver, or its fallback, has accepted a message in which the alert fires. */
+  /** Returns the steps whose receiver or fallback has accepted a message in which this alert is firing. */
   pagedSteps(alert: Alert): readonly Step[] {
     const hasAlert = ({ receiptOf }: Recipient) => firingMessage(receiptOf(alert.labels))
     return this.#allSteps().filter((step) => this.#deliveryOf(step).recipients(step).some(hasAlert))
   }
 
-  /** Reviews the group when its timer fires. The start delay is final only after this instance has caught up with its cluster. */
+  /** Reviews the group when its timer fires. Waits first until this instance has caught up with its cluster, because `startAt` can change until then. */
   #woken(): void {
     const { clock, present, startAt } = this.#sources
     const settling = present.prepare([])
@@ -248,7 +248,7 @@ export class EscalatingGroup {
   /** Resolves with true if nothing is left to deliver. @param flushed the group's own notification, if it is being flushed */
   async #review(flushed?: Notification): Promise<boolean> {
     await this.#advanced(flushed)
-    // Steps may be owed resolutions even if no record says that they were paged: it may have been deleted during a downtime.
+    // A resolved alert is handed to the steps even if no record says that they were paged. The record may have been deleted during a downtime.
     const hasResolved = flushed?.alerts.some((alert) => isResolvedAt(alert, flushed.now))
     const isRetrying = this.#deliveries.values().some((delivery) => delivery.isUndelivered)
     if (!hasResolved && !isRetrying && this.#usedSteps.length === 0) return !this.#isStopped
@@ -288,13 +288,16 @@ export class EscalatingGroup {
       group.flushNow()
     }
     const times = [changesAt, this.#flushBy, ...awaited.map(({ after }) => since + after)]
-    // Time intervals begin and end at whole minutes.
+    // Time intervals begin and end at whole minutes, so a route that uses them is reviewed every minute.
     if (group.route.muteTimeIntervals.length + group.route.activeTimeIntervals.length > 0)
       times.push(now - (now % minute) + minute)
     this.wake(Math.min(...times))
   }
 
-  /** Marks the unanswered alerts that a flush has included as having reached a step that is due. Returns those that this member has not sent to it yet. */
+  /**
+   * Records that the unanswered alerts have reached a step that is due. Skips alerts that have no progress yet, because no flush has included them.
+   * Returns the alerts that this member has yet to hand to the step.
+   */
   *#reach(step: Step, since: Instant): Generator<void, readonly Alert[], void> {
     const { records, bus } = this.#sources
     const delivery = this.#deliveryOf(step)
@@ -318,7 +321,7 @@ export class EscalatingGroup {
 
   *#handOver(isFlush: boolean): Generator<void, readonly Promise<boolean>[], void> {
     const unanswered = [...this.waits.unanswered.values()]
-    // The route's receiver gets its repeat first: at a flush, or with the digest that holds it.
+    // The first line gets each repeat before the steps do. So a step repeats only at a flush, and not while the first line waits for a digest.
     const mayRepeat = isFlush && !this.#firstLine.awaitsDigest(unanswered.slice(0, 1), this.steps[0]?.after ?? 0)
     const results: Promise<boolean>[] = []
     for (const step of this.#allSteps()) {
@@ -328,7 +331,7 @@ export class EscalatingGroup {
         : []
       const due = new Set(alerts.map(({ labels }) => labels.fingerprint))
       const delivery = this.#deliveryOf(step)
-      // The first line must have an alert before a step gets it. Another member may have held that message since the step was reached.
+      // The first line must get an alert before a step does. Check again here: another member may have held the alert for a digest since `#reach`.
       if (
         this.#firstLine.bypassDigest(
           alerts.filter((alert) => !delivery.has(alert)),
@@ -338,7 +341,7 @@ export class EscalatingGroup {
         this.group.flushNow()
         return [Promise.resolve(false)]
       }
-      // Between flushes, a step is sent a change only if the first line has the alerts already. Otherwise, both get them at the next flush.
+      // Between flushes, a step is notified of a change only if the first line already has the alerts. Otherwise, both wait for the next flush.
       if (isFlush || (delivery.differsFrom(due) && !this.#firstLine.lacks(alerts)))
         results.push(delivery.flush(step, due, { mayRepeat }))
       yield
@@ -352,20 +355,21 @@ export class EscalatingGroup {
     reasons: readonly (Renotification | undefined)[],
   ): Notification {
     const { steps, group, waits } = this
-    // The key at a step's fallback begins with that of the step.
+    // The key of a step's fallback begins with the key of the step, so `startsWith` matches both.
     const own = steps.find((step) => notification.groupKey.startsWith(stepKey(group.key, step)))
     if (own === undefined) return notification
     const { requests = [], requestedAt } = waits.wait
     const isRequested = ({ id }: Step): boolean => requests.some(({ step }) => step === id)
     const requested = steps.findLast(isRequested)?.after ?? 0
-    // Escalate now ends the acknowledgement. The steps before the requested one are not paged again because of that.
+    // "Escalate now" removes the acknowledgement, which would normally notify every step again. Leave out that reason for the steps before the requested
+    // step, so that they are not paged again.
     const isGivenUp = (each: Renotification | undefined): boolean =>
       requested > own.after && !isRequested(own) && each?.reason === 'acknowledgement ended' && each.at <= requestedAt
     const amended = withRenotification(
       notification,
       reasons.filter((each) => !isGivenUp(each)),
     )
-    // A step that a person has asked for is as urgent as if the next one were due.
+    // No rate limit may hold the notification of a requested step or of an earlier step. A `nextStep` that is already due ensures that.
     if (requested >= own.after) return { ...amended, nextStep: { at: since, after: own.after } }
     const next = steps.find(({ after }) => after > own.after)
     return next ? { ...amended, nextStep: { at: since + next.after, after: next.after - own.after } } : amended
@@ -391,8 +395,8 @@ export class EscalatingGroup {
   }
 
   /**
-   * Whether this group sends the resolutions to a removed step. Of several groups with one key, the one whose route had the step does, or else the
-   * first.
+   * Whether this group is responsible for sending resolutions to a removed step. Several groups can share a key, and so share their used steps.
+   * The group whose route's receiver is the step's `from` is responsible. If there is no such route, the first group with the key is.
    */
   #owns({ from }: Step): boolean {
     const { group } = this

@@ -1,4 +1,4 @@
-// What escalations remember. Every member of a cluster reaches the same conclusions by itself, and shares them so that restarts lose nothing.
+// The stored state of escalations. Each member of a cluster computes this state by itself, and shares it as records so that a restart loses nothing.
 
 import { hash } from 'node:crypto'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
@@ -11,15 +11,15 @@ import { decodeProgress, type Progress, shiftedProgress } from './progress.ts'
 import { decodeSteps, isSameStep, type Step } from './steps.ts'
 import { decodeGroupWait, type GroupWait, runningSince, shiftedWait } from './wait.ts'
 
-/** Tombstones are kept for only a day, because each episode of an alert leaves one. A record that comes back later is outdated, and is deleted again. */
+/** Each episode of an alert leaves a tombstone, so tombstones are kept for only a day. If a deleted record comes back later, it is deleted again. */
 const tombstoneAge = day
 
-/** Identifies a group at all members, and in links. Sibling routes can have groups with the same key. */
+/** Identifies a group at all members, and in links. The id includes the receiver, because sibling routes can have groups with the same key. */
 export function groupId(groupKey: string, receiver: string): string {
   return hash('sha256', JSON.stringify([groupKey, receiver])).slice(0, 16)
 }
 
-/** Identifies the records of a group. Routes do not share them, even if they have the same matchers and receiver. */
+/** Returns the id under which a group's records are stored. Unlike `groupId`, it differs between duplicate routes, so they share no waits. */
 export function recordId({ key, name, route }: Pick<Group, 'key' | 'name' | 'route'>): string {
   return groupId(key, route.receiver + duplicateNumber(route, name))
 }
@@ -29,7 +29,7 @@ export class EscalationRecords {
   readonly #progress: RecordCollection<Progress>
   /** By the id of the group. */
   readonly #waits: RecordCollection<GroupWait>
-  /** The steps that a group has used, by its key. Their receivers get its resolutions even if a reload removes the steps. */
+  /** The steps that each group has used, by group key. Their receivers get the group's resolutions even if a reload removes the steps. */
   readonly #usedSteps: RecordCollection<readonly Step[]>
 
   /** @param onChange called with the id of a group when its wait, or the progress of one of its alerts, has changed */
@@ -45,7 +45,7 @@ export class EscalationRecords {
     return this.#progress.get(`${id}/${fingerprint}`)
   }
 
-  /** Undefined deletes the record. */
+  /** Stores the progress of an alert, or deletes the record if `progress` is undefined. */
   setProgress(id: string, fingerprint: Fingerprint, progress: Progress | undefined): void {
     const key = `${id}/${fingerprint}`
     void (progress === undefined ? this.#progress.delete(key) : this.#progress.set(key, progress))
@@ -55,14 +55,14 @@ export class EscalationRecords {
     return this.#waits.get(id)
   }
 
-  /** @param maxGap how long a wait that does not run may still be continued */
+  /** @param maxGap the record of a wait that is not running expires this long after the wait's last change */
   setWait(id: string, wait: GroupWait, maxGap: Duration): void {
     void this.#waits.set(id, wait, {
       expiresAt: runningSince(wait) === undefined ? wait.changedAt + maxGap : undefined,
     })
   }
 
-  /** A fast check for hot paths. */
+  /** Whether any group has a stored wait. This check is cheap enough for hot paths. */
   get hasWaits(): boolean {
     return !this.#waits.isEmpty
   }
@@ -93,7 +93,10 @@ export class EscalationRecords {
       this.setWait(id, { ...shiftedWait(wait, by), changedAt: wait.changedAt + by }, tombstoneAge)
   }
 
-  /** Deletes, in steps, the records of alerts and groups that a reload or a crash has removed. @param isNeeded gets the id of a group, and an alert of it */
+  /**
+   * Deletes the records of alerts and groups that a reload or a crash has removed. Yields often, so that the event loop is not blocked.
+   * @param isNeeded whether to keep the progress of the alert with this fingerprint in the group with this id
+   */
   *gc(
     groups: () => Iterable<Group>,
     isNeeded: (id: string, fingerprint: Fingerprint) => boolean,

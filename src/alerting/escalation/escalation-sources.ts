@@ -15,7 +15,7 @@ import type { PresentState } from '../pipeline/present-state.ts'
 import type { TimeIntervals } from '../pipeline/time-intervals.ts'
 import type { Route } from '../routing/route.ts'
 
-/** The parts of `Generation` that escalations use. */
+/** The parts of `Generation` (the configuration in force, and the objects built from it) that escalations use. */
 export interface InForce {
   readonly config: {
     readonly route: Route

@@ -1,4 +1,4 @@
-// Keeps an `EscalatingGroup` for each group that has steps, and has it reviewed whenever something happens that concerns it.
+// Keeps an `EscalatingGroup` for each group that has steps, and schedules its review when its alerts, answers, suppressions or records change.
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
@@ -22,7 +22,7 @@ export interface EscalatorOptions extends WatchSources, EscalationSources {
   readonly alerts: Pick<AlertStore, 'subscribe' | 'find'>
   readonly scheduler: FairScheduler
   readonly records: RecordStore
-  /** Whether there are no other members. Only then does a step of the wall clock move the waits, because they are shared. */
+  /** Whether this instance has no other cluster members. The waits are shared, so they follow a jump of the wall clock only if this is true. */
   readonly isAlone: () => boolean
 }
 
@@ -40,7 +40,7 @@ export class Escalator {
   constructor(options: EscalatorOptions) {
     const { bus, clock } = options
     const records = new EscalationRecords(options.records, (id, isReplicated) => {
-      // The review waits a second. Members with different configurations would otherwise overwrite each other's records without a pause.
+      // Delay the review by a second. Otherwise, members with different configurations would overwrite each other's records in a tight loop.
       if (isReplicated) this.#byId.get(id)?.wake(clock.now() + second)
       bus.emit({ type: 'escalations changed' })
     })
@@ -63,7 +63,7 @@ export class Escalator {
         if (options.current().dispatcher.groupsWithKey(groupKey).length === 0) records.forgetSteps(groupKey)
       },
     })
-    // By now, the alerts are in their groups.
+    // This subscriber runs after the batch has been dispatched, so the changed alerts are already in their groups.
     options.alerts.subscribe((_, now) => {
       for (const group of new Set(this.#changed.splice(0).flatMap((labels) => this.#groupsWith(labels)))) {
         const isContinued = !this.#groups.has(group) && group.route.escalate.length > 0 && records.wait(recordId(group))
@@ -92,7 +92,7 @@ export class Escalator {
     return Promise.all([own, escalating.flushed(notification, own)]).then((results) => results.every(Boolean))
   }
 
-  /** See `EscalatingGroup.amend`. */
+  /** Adds `nextStep` and `renotify` to a notification whose group escalates. Returns other notifications unchanged. */
   amend(notification: Notification): Notification {
     const { origin, routeId } = notification
     if (!this.#hasSteps || !('groupKey' in origin)) return notification
@@ -110,9 +110,9 @@ export class Escalator {
   }
 
   /**
-   * Pages the next step of each group of these alerts. Later steps come as much earlier. The acknowledgements of the alerts end, because whoever asks
-   * for help no longer answers for them. Returns one entry for each group that has had a step left.
-   * @param author the user who asks for it
+   * Pages the next step of each group of these alerts. The later steps are brought forward by the same amount of time. Removes the acknowledgements of the
+   * escalated alerts, because a person who asks for help is no longer handling them. Returns one request for each group that had a step left.
+   * @param author the user who asks for the escalation
    */
   async escalateNow(alerts: readonly Alert[], author: string): Promise<readonly StepRequest[]> {
     const { present, acknowledgements, scheduler } = this.#options
@@ -126,7 +126,7 @@ export class Escalator {
         if (offer === undefined) continue
         const known: StepRequest = requests.get(escalating) ?? { ...offer, fingerprints: [] }
         known.fingerprints.push(...offer.fingerprints)
-        // Of the steps of one group, the latest counts. The earlier ones become due with it.
+        // The alerts of a group may have different next steps. Request the step with the longest `after`; the earlier steps become due with it.
         const { step } = offer.step.after > known.step.after ? offer : known
         requests.set(escalating, { ...known, step, due: unionOfSteps(known.due, offer.due) })
       }
@@ -155,7 +155,7 @@ export class Escalator {
   /** The receivers of the steps that open groups have used. They are owed resolutions, whatever a new configuration says. */
   usedReceivers(): Iterable<string> {
     const { isAlone, current } = this.#options
-    // Another member may still use the present steps until it is reloaded, too.
+    // In a cluster, include all configured steps too. Another member may still use them until it has also reloaded its configuration.
     const steps =
       this.#hasSteps && !isAlone() ? [...walkRoutes(current().config.route)].flatMap(({ escalate }) => escalate) : []
     return [...this.#sources.records.usedReceivers(), ...steps.map(({ receiver }) => receiver)]
@@ -171,17 +171,17 @@ export class Escalator {
     }
   }
 
-  /** Returns undefined if the group has no steps, or has not been flushed yet. */
+  /** Returns the escalation of a group, if one is being tracked. Tracking of a group with steps begins at its first flush at the latest. */
   of(group: Group): EscalatingGroup | undefined {
     return this.#groups.get(group)
   }
 
-  /** Returns those groups of an alert that have steps. */
+  /** Returns the tracked escalations of the groups to which an alert with these labels belongs. */
   groupsOf(labels: LabelSet): readonly EscalatingGroup[] {
     return this.#groupsWith(labels).flatMap((group) => this.#groups.get(group) ?? [])
   }
 
-  /** Whether an alert has reached a step of a route with this receiver, and is not acknowledged. */
+  /** Whether an alert is unanswered, and has reached a step of `route` that notifies `receiver`. */
   isDue(alert: Alert, route: Route, receiver: string): boolean {
     const escalating = this.groupsOf(alert.labels).find(({ group }) => group.route === route)
     const progress = escalating?.waits.progressOf(escalating.group.get(alert.labels.fingerprint) ?? alert)
@@ -212,7 +212,10 @@ export class Escalator {
     )
   }
 
-  /** Returns the ids of the steps that an alert has reached on its other routes whose escalation has stopped, such as the previous shift. */
+  /**
+   * Returns the ids of the steps that an alert has reached on routes where its escalation has stopped, such as the previous shift of a rota.
+   * Returns none if the alert escalates on only one route.
+   */
   #triedSteps(alert: Alert): readonly string[] {
     const states = this.groupsOf(alert.labels).map((each) => each.stateOf(alert))
     return states.length < 2
@@ -225,7 +228,7 @@ export class Escalator {
     return this.#options.current().dispatcher.groupsOf(labels)
   }
 
-  /** Returns the escalation of a group, or what it would be if it began now. Undefined if the group has neither steps nor a wait. */
+  /** Returns the tracked escalation of a group, or else a new one that is not tracked. Undefined if the group has neither steps nor a wait. */
   viewOf(group: Group): EscalatingGroup | undefined {
     const { records } = this.#sources
     const hasSteps = group.route.escalate.length > 0 || records.usedSteps(group).length > 0
@@ -243,7 +246,7 @@ export class Escalator {
     return adopted
   }
 
-  /** Follows a new configuration. @param adoptGroups puts its groups in place */
+  /** Updates the escalations for a new configuration. @param adoptGroups makes the new dispatcher adopt the groups */
   regroup(adoptGroups: () => void): void {
     const before = [...this.#groups.values()]
     adoptGroups()

@@ -11,7 +11,7 @@ import { type Accepted, awaitsFirstAttempt, firingMessage, isOpen } from '../pip
 import type { EscalationSources } from './escalation-sources.ts'
 import type { GroupWaits } from './group-waits.ts'
 
-/** How long steps wait at most for a message to the first line that is under way. */
+/** The longest time for which the steps wait for a message that is being sent to the first line. */
 const maxHeadStart: Duration = 5 * second
 
 export class FirstLine {
@@ -27,21 +27,21 @@ export class FirstLine {
     this.#sources = sources
   }
 
-  /** Resolves when the steps may follow the latest message. */
+  /** Resolves when the steps may be notified: the first line has accepted or refused its latest message, or the head start has run out. */
   async headStart(): Promise<void> {
     const { clock, peerTimeout = 0 } = this.#sources
     const deadline = clock.now() + maxHeadStart
-    // A later flush may replace the message before it has been tried.
+    // A later flush may replace the message before it has been tried. In that case, wait for the new message too.
     for (let awaited: unknown; awaited !== this.#headStart && clock.now() < deadline; ) {
       awaited = this.#headStart
       await withTimeout(deadline - clock.now(), this.#headStart, clock)
     }
-    // If another member should notify the first line and has not, the steps also wait until this one has taken over.
+    // If it is another member's turn to notify the first line, the steps wait until that member has done so, or this member has taken over.
     while (clock.now() < deadline + peerTimeout && this.#targets().some(({ activity }) => activity?.awaitsFirstTurn))
       await pause(clock, second)
   }
 
-  /** If a step was due while the first line's alerts were held: the `renotify` that has them sent at once. */
+  /** The `renotify` that sends the first line's held alerts at once. Set when a step becomes due while these alerts still wait for a digest. */
   get bypass(): Renotification | undefined {
     return this.#bypass
   }
@@ -54,8 +54,9 @@ export class FirstLine {
   }
 
   /**
-   * Call this with the alerts that have just reached a step. Returns true if the group has to be flushed, because they are still held for the first
-   * line. This is rare: a digest is due before the first step, unless a reload, a downtime or Escalate now has changed the times.
+   * Call this with the alerts that a step is about to get. Returns true if some are still held for a later digest to the first line. The caller must then
+   * flush the group, and `bypass` makes that flush send them at once. If the digest is already due, the steps only wait `maxHeadStart` for it.
+   * This is rare: a digest is due before the first step, unless a reload, a downtime or "Escalate now" has changed the times.
    */
   bypassDigest(alerts: readonly Alert[], now: Instant): boolean {
     const digests = this.#held(alerts).filter(({ isUntried, at }) => isUntried && at > (this.#bypass?.at ?? 0))
@@ -65,13 +66,19 @@ export class FirstLine {
     return true
   }
 
-  /** Whether one of the alerts waits for a digest that is not overdue. A digest is due within half of the first step's `after`. */
+  /**
+   * Whether one of the alerts waits for a digest that is not overdue. A digest is overdue once the alert has been held for half of the first step's
+   * `after`, not counting the start delay.
+   */
   awaitsDigest(alerts: readonly Alert[], firstAfter: Duration): boolean {
     const { clock, startAt } = this.#sources
     return this.#held(alerts).some(({ at }) => clock.now() <= Math.max(at, startAt()) + firstAfter / 2)
   }
 
-  /** Whether there is an alert that the first line has not got since its wait began, and is not being sent either. */
+  /**
+   * Whether the first line still needs one of the alerts: no integration has got that alert since its wait began, and none has a message pending.
+   * An alert that is held for a digest, or was left out of a message, counts as got.
+   */
   lacks(alerts: readonly Alert[]): boolean {
     const targets = alerts.length === 0 ? [] : this.#targets()
     return alerts.some((alert) =>
@@ -82,7 +89,7 @@ export class FirstLine {
     )
   }
 
-  /** Whether the first line has accepted none of the alerts since their waits began. False while its first attempt is under way or awaited. */
+  /** Whether the first line has accepted none of the alerts since their waits began. False while a delivery is pending that has not failed yet. */
   hasMissed(alerts: readonly Alert[]): boolean {
     const hasNone = ({ activity, receiptOf }: Recipient): boolean =>
       activity?.isFailing !== false &&

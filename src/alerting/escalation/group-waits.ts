@@ -1,5 +1,6 @@
-// How long one group and each of its alerts have been unanswered. Each member of a cluster keeps its own waits, so an alert that only one member
-// suppresses still escalates. The shared records serve a member that starts, and carry what a person has done at another member.
+// Tracks how long one group and each of its alerts have been unanswered. Each member of a cluster keeps its own waits, so an alert that one member
+// suppresses still escalates at the other members. A member reads the shared records when it starts, and to learn what a person has done at another
+// member.
 
 import { isSameEpisode } from '../../model/acknowledgement.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
@@ -14,7 +15,7 @@ import { answerOf, carriedOver, hasBegunAgain, outlastsDip, type Progress, renot
 import type { Step, StepRequest } from './steps.ts'
 import { type GroupWait, noWait, paused, runningSince, type Wait } from './wait.ts'
 
-/** How many alerts are observed without a look at the time budget. */
+/** The number of alerts that `observe` handles between two checks of the time budget. */
 const sliceSize = 100
 
 export interface WaitSources
@@ -24,19 +25,19 @@ export interface WaitSources
 
 /** What `observe` has found. */
 interface Findings {
-  /** Whether the wait of an alert has begun again, which the route's receiver has to learn at once. */
+  /** Whether the wait of an alert has begun again. If so, the first line has to be notified at once. */
   readonly hasNewWait: boolean
   /**
-   * Whether the wait of an alert has begun again because its inhibition has ended. This is less urgent: such an alert often resolves soon after its
-   * cause.
+   * Whether the wait of an alert has begun again because the alert is no longer inhibited. The first line need not be notified at once, because such an
+   * alert often resolves soon after the alert that inhibited it.
    */
   readonly hasEndedInhibition: boolean
-  /** When an alert expires or an acknowledgement runs out next. No event reports that. */
+  /** The next time at which an alert or an acknowledgement expires. No event reports an expiry, so the caller has to schedule a review. */
   readonly changesAt: Instant
 }
 
 export class GroupWaits {
-  /** See `recordId`. */
+  /** The id under which the group's records are stored (`recordId`). */
   readonly id: string
   readonly #group: Group
   readonly #sources: WaitSources
@@ -60,36 +61,37 @@ export class GroupWaits {
   get wait(): GroupWait {
     const stored = this.#sources.records.wait(this.id) ?? noWait
     if (this.#wait !== undefined) return stored.requestedAt > this.#wait.requestedAt ? stored : this.#wait
-    // A stored wait is continued only if one of the group's alerts took part in it. Its alerts may all have resolved during a downtime.
+    // A stored wait is continued only if one of the group's present alerts took part in it. Otherwise, the wait belongs to alerts that resolved during a
+    // downtime, and new alerts would escalate too early.
     const isContinued = (alert: Alert): boolean => alert.startsAt.at <= stored.changedAt || !!this.#stored(alert)
     const isValid = runningSince(stored) === undefined || Iterator.from(this.#group.alerts).some(isContinued)
     return isValid ? stored : { ...stored, since: undefined }
   }
 
-  /** See `Observation.hasDuplicateRoute`. */
+  /** Whether another open group has the same key and receiver. That group may have notified the receiver in place of this group. */
   get hasDuplicateRoute(): boolean {
     const { key, route } = this.#group
     const siblings = this.#sources.current().dispatcher.groupsWithKey(key)
     return siblings.some((each) => each !== this.#group && each.route.receiver === route.receiver)
   }
 
-  /** Returns undefined until a flush has let the alert pass. */
+  /** Returns the progress of an alert. It is normally undefined until a flush has included the alert unsuppressed (exceptions: `begin` in progress.ts). */
   progressOf(alert: Alert): Progress | undefined {
     const { fingerprint } = alert.labels
     const own = this.#progress.get(fingerprint)
     if (own === undefined) return this.#group.isUnprocessed(fingerprint) ? undefined : this.#stored(alert)
-    // If another member has already seen the answer end, its record counts, so that the receivers are not notified of that twice.
+    // Another member may have noticed first that the alert is no longer answered. Use its record then, so that the receivers are notified only once.
     const stored = own.answer && this.#stored(alert)
     return (stored?.renotify?.at ?? 0) > (own.renotify?.at ?? 0) ? stored : own
   }
 
-  /** Returns the `renotify` that a flush finds for an alert. Until this member has flushed the alert, the shared record counts. */
+  /** Returns the `renotify` of an alert for a flush. Until this member has flushed the alert, the value comes from the shared record, if there is one. */
   renotifyOf(alert: Alert): Renotification | undefined {
     const progress = this.progressOf(alert) ?? this.#stored(alert)
     return progress === undefined ? renotifyOfNew(alert, this.#sources.clock.now()) : progress.renotify
   }
 
-  /** Returns when the alert began, or when its wait last began again. A message from before then does not count as a page for the present wait. */
+  /** Returns the time at which the alert started, or at which its wait last began again. Earlier messages do not count as a page for the present wait. */
   newsSince(alert: Alert): Instant {
     return this.progressOf(alert)?.renotify?.at ?? alert.startsAt.at
   }
@@ -111,7 +113,7 @@ export class GroupWaits {
       if (broken !== undefined) bus.assert(false, broken)
       for (const { alert, known, progress, isSuppressed, isInhibited, isUnanswered } of plan.alerts) {
         const { fingerprint } = alert.labels
-        // This member's own progress says whether the wait is new here, even if another member has seen the answer end first.
+        // Compare with this member's own progress. `known` may come from another member at which the wait has already begun again.
         const before = this.#progress.get(fingerprint) ?? known
         this.#setProgress(fingerprint, progress, known)
         if (isResolvedAt(alert, now)) continue
@@ -126,14 +128,17 @@ export class GroupWaits {
     }
     this.#unanswered = unanswered
     this.#inhibited = inhibited
-    // A reload may have taken alerts away.
+    // Forget the progress of alerts that have left the group, for example because of a reload.
     for (const fingerprint of this.#progress.keys())
       if (!this.#group.has(fingerprint)) this.#progress.delete(fingerprint)
     this.#setWait(plan.wait)
     return { hasNewWait, hasEndedInhibition, changesAt }
   }
 
-  /** Keeps the wait of an alert that has resolved and fired again within `group_interval`, while no review ran. @param resolved its resolved version */
+  /**
+   * Keeps the wait of an alert that has resolved and fired again within `group_interval`, while no review ran.
+   * @param resolved the previous, resolved version of `alert`
+   */
   bridgeDip(resolved: Alert, alert: Alert, now: Instant): void {
     const stored = this.#stored(resolved)
     if (!stored || runningSince(stored) === undefined || now - resolved.endsAt.at >= this.#group.route.groupInterval)
@@ -150,8 +155,8 @@ export class GroupWaits {
   }
 
   /**
-   * Makes steps due now, by moving back the start of the group's wait. The waits of the requested alerts are moved too, so an answer to other alerts
-   * does not undo this.
+   * Makes the requested steps due now, by moving the start of the group's wait into the past. The waits of the requested alerts are moved too.
+   * Otherwise, an answer to another alert would reset the group's wait to their shorter waits, and undo the request.
    */
   skipTo({ step, due, fingerprints }: StepRequest, author: string, now: Instant): void {
     const { wait } = this
@@ -167,8 +172,8 @@ export class GroupWaits {
   }
 
   /**
-   * Call this when the group stops. If it still had the key from before its route was edited, stores its wait under the key that the next group will
-   * have.
+   * Call this when the group stops. An empty group may still have the key from before its route was edited, but the next group with these labels gets the
+   * route's present key. Stores the wait under the present key, so that the next group can continue the wait.
    */
   passOn(): void {
     const { hasForeignKey, size, route, labels, name } = this.#group
@@ -180,7 +185,7 @@ export class GroupWaits {
     )
   }
 
-  /** Call this when a reload has removed the group. If another one brings it back, the time in between is a gap. */
+  /** Pauses all waits. Call this when a reload has removed the group. If a later reload brings the group back, the time in between counts as a gap. */
   pause(): void {
     const now = this.#sources.clock.now()
     for (const [fingerprint, known] of this.#progress) this.#setProgress(fingerprint, paused(known, now), known)
@@ -196,7 +201,10 @@ export class GroupWaits {
     this.#wait = undefined
   }
 
-  /** Returns the stored wait at the first review. If it is not continued, its record is stopped too, or the next start would continue it. */
+  /**
+   * Returns the wait with which the first review starts. If the stored wait is running but must not be continued (see `wait`), also stops it in the
+   * record. Otherwise, the next restart could continue the outdated wait, and page a step too early.
+   */
   #takeOverWait(): GroupWait {
     const { records } = this.#sources
     const { wait } = this
@@ -226,7 +234,7 @@ export class GroupWaits {
     })
   }
 
-  /** Returns the stored progress of an alert. That of an earlier episode counts only if the alert has fired again after a short gap. */
+  /** Returns the stored progress of an alert. Progress from an earlier episode counts only if it is paused and survives the gap (`outlastsDip`). */
   #stored(alert: Alert): Progress | undefined {
     const { records, clock, startAt } = this.#sources
     const stored = records.progress(this.id, alert.labels.fingerprint)

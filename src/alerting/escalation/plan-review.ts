@@ -1,4 +1,4 @@
-// What a review makes of the waits of a group and of its alerts. The server and the forecast both go by it. The functions are pure.
+// Computes the new waits of a group and of its alerts at a review. Real reviews and forecasts both use these functions, which are pure.
 
 import { isResolvedAt } from '../../model/alert.ts'
 import type { Instant } from '../../model/time/instant.ts'
@@ -8,7 +8,7 @@ import { advanceGroup, type GroupObservation, type GroupWait, runningSince } fro
 /** An alert as a review finds it. */
 export interface ObservedAlert extends Omit<Observation, keyof ReviewContext> {
   readonly known: Progress | undefined
-  /** Whether it counted for the wait of the group at the last review. */
+  /** Whether the alert counted for the group's wait at the last review. */
   readonly wasWaiting: boolean
 }
 
@@ -16,7 +16,7 @@ export type ReviewContext = Pick<Observation, 'now' | 'maxGap' | 'hasDuplicateRo
 
 export interface PlannedAlert extends ObservedAlert {
   readonly progress: Progress | undefined
-  /** Whether it fires, and is neither answered nor suppressed. */
+  /** Whether the alert is firing, and is neither answered nor suppressed. */
   readonly isUnanswered: boolean
 }
 
@@ -28,7 +28,7 @@ export interface ReviewPlan extends Tally {
 /** What the alerts that have been reviewed so far mean for the wait of their group. */
 interface Tally extends Pick<GroupObservation, 'hasNewAnswer' | 'oldestSince'> {
   readonly hasUnanswered: boolean
-  /** The last time at which one of them counted for the wait. 0 if none did. */
+  /** The last time at which any of these alerts counted for the group's wait. 0 if none did. */
   readonly waitedUntil: Instant
 }
 
@@ -41,7 +41,7 @@ const noAlerts: Tally = {
 
 /**
  * Returns the progress of each alert, and the wait of the group.
- * @param earlier a large group is planned in slices. This is the plan of the slice before; only the wait in the last plan is valid.
+ * @param earlier the plan of the previous slice, if a large group is planned in slices. Only the `wait` in the plan of the last slice is valid.
  */
 export function planReview(
   wait: GroupWait,

@@ -1,4 +1,4 @@
-// Plays the waits of a group and of its alerts into the future, for a forecast. It changes nothing.
+// Computes how the waits of a group and of its alerts will develop, for a forecast. The real waits are not changed.
 
 import type { Alert } from '../../model/alert.ts'
 import type { Notification, Renotification } from '../../model/notification.ts'
@@ -8,15 +8,15 @@ import { planReview } from './plan-review.ts'
 import { type Answer, hasBegunAgain, type Progress } from './progress.ts'
 import { type GroupWait, resumedSince } from './wait.ts'
 
-/** What holds for the alerts from some time on. */
+/** Which alerts are unsuppressed (`passing`) and which are answered, from a given time until `changesAt`. */
 export interface Outlook {
   readonly passing: ReadonlySet<Alert>
   readonly answerTo: (alert: Alert) => Answer | undefined
-  /** When that may change next. */
+  /** The next time at which `passing` or an answer may change. */
   readonly changesAt: Instant
 }
 
-/** A flush out of turn, because waits begin again. */
+/** An extra flush that will happen at `at`, because the waits of some alerts begin again. */
 interface NewWait {
   readonly at: Instant
   readonly reasons: (Renotification | undefined)[]
@@ -31,7 +31,7 @@ interface PlayedWaitsOptions {
   readonly outlookAt: (at: Instant) => Outlook
 }
 
-/** How many changes are played. A time interval has them without end. */
+/** The most changes that one forecast plays. Without a limit, a recurring time interval would produce changes forever. */
 const maxChanges = 120
 
 export class PlayedWaits {
@@ -49,7 +49,7 @@ export class PlayedWaits {
     this.#next = from
   }
 
-  /** Plays up to a time, and stops earlier if the wait of an alert begins again. */
+  /** Plays the waits up to `until`, and returns the first extra flush on the way. Undefined if no wait begins again by then. */
   nextNewWait(until: Instant): NewWait | undefined {
     while (this.#next <= until && Number.isFinite(this.#next) && this.#changes++ < maxChanges) {
       const at = this.#next
@@ -59,7 +59,7 @@ export class PlayedWaits {
     return undefined
   }
 
-  /** Gives a notification to the first line the `nextStep` of the played wait. It decides whether a rate limit may hold the notification. */
+  /** Sets `nextStep` in a notification to the first line from the played wait. `nextStep` decides whether a rate limit may hold the notification. */
   amend(notification: Notification): Notification {
     const { origin, nextStep, now } = notification
     if (origin.kind !== 'group' || nextStep === undefined) return notification
@@ -70,7 +70,7 @@ export class PlayedWaits {
   #observe(now: Instant): NewWait['reasons'] {
     const { outlookAt, maxGap, waits } = this.#options
     const { passing, answerTo, changesAt } = outlookAt(now)
-    // No one answers in a forecast, so it does not matter which alerts were waiting.
+    // `wasWaiting` can be false for all alerts: it is needed to detect new answers, and no one answers in a forecast.
     const observed = Array.from(this.#progress, ([alert, known]) => ({
       alert,
       known,

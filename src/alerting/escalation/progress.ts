@@ -10,10 +10,10 @@ import { decodeWait, paused, resumedSince, runningSince, shiftedWait, type Wait 
 /** How a person has answered an alert. */
 export type Answer = 'acknowledgement' | 'silence'
 
-/** An alert from its first notification until its resolution is reported. The names of the fields must not change, because they are stored. */
+/** The escalation state of an alert, from its first notification until its resolution is flushed. The fields are stored, so do not rename them. */
 export interface Progress extends EpisodeMark, Wait {
   readonly answer?: Answer | undefined
-  /** When the alert began, or its wait had to begin again. A receiver that was last notified before then is notified again. */
+  /** The time at which the alert started or its wait began again, and the reason. A receiver last notified before that time is notified again. */
   readonly renotify?: Renotification | undefined
   readonly reached: readonly ReachedStep[]
 }
@@ -31,16 +31,19 @@ export interface Observation {
   readonly answer: Answer | undefined
   /** The time of the flush, if the alert is observed because a flush has included it. */
   readonly flushedAt: Instant | undefined
-  /** Whether another route has the same matchers and receiver. It may have notified in place of this one. */
+  /** Whether another route has the same matchers and receiver. That route may have notified the receiver in place of this route. */
   readonly hasDuplicateRoute?: boolean
-  /** A forecast leaves this out, because no inhibition begins in it. */
+  /** Whether the alert is inhibited. Forecasts leave this out, because they assume that no new inhibition begins. */
   readonly isInhibited?: () => boolean
   readonly now: Instant
-  /** A gap of this length or more begins the wait again. */
+  /** A wait that has been paused for this long or longer starts again from zero. This is the route's `group_interval`. */
   readonly maxGap: Duration
 }
 
-/** Returns the same object if nothing has changed, and undefined before the first notification of the alert, and after its last. */
+/**
+ * Returns the progress of an alert after an observation, which is `known` itself if nothing has changed. Returns undefined if the alert's escalation has
+ * not begun (`begin`), or if a flush has included the alert's resolution.
+ */
 export function advance(known: Progress | undefined, seen: Observation): Progress | undefined {
   const { alert, isSuppressed, answer, flushedAt, now, maxGap } = seen
   if (isResolvedAt(alert, now)) {
@@ -62,9 +65,10 @@ export function advance(known: Progress | undefined, seen: Observation): Progres
   const since = resumedSince(progress, now, maxGap)
   if (since !== undefined) return { ...progress, since, pausedAt: undefined }
   const longFrom = (progress.pausedAt ?? 0) + maxGap
-  // The gap was short, but no wait had begun before it, so the first one begins now.
+  // The gap was short, but the alert had no wait before the gap. Its first wait can begin now.
   if (now < longFrom) return begin(seen)
-  // `renotify` is dated back by up to a minute. A member that notices the change a moment later then does not repeat the message of another.
+  // `renotify` is dated back by up to a minute. If another member noticed the change a moment earlier and has sent its message, that message is then newer
+  // than `renotify`, and this member does not repeat it.
   const at = Math.max(now - minute, longFrom)
   return begunAgain(progress, { at, reason: 'suppression ended' }, now)
 }
@@ -76,15 +80,15 @@ export function hasBegunAgain(before: Progress | undefined, after: Progress | un
 }
 
 /**
- * Returns the `renotify` of a new alert. It is needed if the notification log still lists the last episode as firing, because that has resolved while
- * it was suppressed.
+ * Returns the `renotify` of a new alert. If the previous episode resolved while it was suppressed, the notification log still lists the alert as firing.
+ * Without `renotify`, the new episode would then not be notified.
  */
 export function renotifyOfNew({ startsAt, updatedAt }: Alert, now: Instant): Renotification {
-  // If a client sends an end but no start, the start equals the end.
+  // If a client sends an end time but no start time, the start equals the end and may be in the future. Use the time of the last update then.
   return { at: startsAt.at <= now ? startsAt.at : Math.min(updatedAt.at, now), reason: 'new alerts added' }
 }
 
-/** Whether the receiver of a step is to be notified of the alert. */
+/** Whether the receiver of a step is to be notified of the alert: the alert has reached the step, and its wait is running. */
 export function isDueAt(progress: Progress | undefined, stepId: string): boolean {
   if (progress === undefined || runningSince(progress) === undefined) return false
   return progress.reached.some(({ id }) => id === stepId)
@@ -97,8 +101,9 @@ export function answerOf(acknowledgement: object | undefined, isSilenced: boolea
 }
 
 /**
- * Returns the first progress of an alert, normally at its first flush. It gets a stopped one earlier if it is acknowledged, or if it is silenced or
- * inhibited and a duplicate route may have notified of it.
+ * Returns the first progress of an alert, or undefined if it is too early. The wait normally begins at the first flush that includes the alert
+ * unsuppressed. Two kinds of alert get a progress without such a flush, with a wait that is not running: an acknowledged alert, and a silenced or
+ * inhibited alert that a duplicate route may already have sent.
  */
 function begin({
   alert,
@@ -121,12 +126,12 @@ function begin({
   }
 }
 
-/** Whether an alert that is found to fire again at this time goes on where it was. It does unless the gap was long. */
+/** Whether an alert that has resolved, and is firing again at `at`, keeps its progress. True if it was answered, or if the gap is below `maxGap`. */
 export function outlastsDip(known: Progress, at: Instant, maxGap: Duration): boolean {
   return known.answer !== undefined || resumedSince(known, at, maxGap) !== undefined
 }
 
-/** Returns the progress of an alert's last episode as that of the present one. */
+/** Returns the progress of an alert's previous episode, marked as belonging to the present episode. */
 export function carriedOver(known: Progress, { startsAt }: Alert, now: Instant): Progress {
   return { ...known, createdAt: now, alertStartsAt: startsAt.at }
 }
@@ -137,8 +142,9 @@ function afterDip(known: Progress, { alert, now, maxGap }: Observation): Progres
 }
 
 /**
- * Notes when the answer to an alert has ended while the alert is still suppressed. On a duplicate route, a long inhibition after that cancels the
- * answer, so that the end of the inhibition is what notifies again.
+ * Handles an alert that is no longer answered, but is still suppressed. Sets `pausedAt` to the time at which this was first seen.
+ * On a duplicate route, the answer is forgotten if the alert is inhibited `maxGap` or more after that time. The receivers are then notified again with the
+ * reason 'suppression ended', instead of 'silence ended' or 'acknowledgement ended'.
  */
 function suppressedAfterAnswer(
   progress: Progress,
@@ -153,7 +159,7 @@ function begunAgain(progress: Progress, renotify: Renotification, now: Instant):
   return { ...progress, answer: undefined, renotify, since: now, pausedAt: undefined, reached: [] }
 }
 
-/** Returns the progress after the wall clock was set by `by` milliseconds. */
+/** Returns the progress with its times adjusted after the wall clock has moved by `by` milliseconds. */
 export function shiftedProgress({ createdAt, renotify, ...progress }: Progress, by: Duration): Progress {
   return {
     ...shiftedWait(progress, by),

@@ -1,5 +1,5 @@
-// Runs the reviews of all groups one after the other, as one long job. Thousands of them may be due at once, and two of one group must not
-// overlap, or alerts that are due together would not share a message.
+// Runs the reviews of all groups one after the other. They share one time budget, because thousands may be due at once. Two reviews of the same group must
+// not overlap, or alerts that are due together would be sent in separate messages.
 
 import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
 import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
@@ -15,7 +15,7 @@ export class ReviewQueue {
     this.#scheduler = scheduler
   }
 
-  /** Resolves with the result of the steps, which begin when all earlier ones are complete. */
+  /** Runs a generator after all generators that were added before it have finished. Resolves with its return value. */
   add<T>(steps: Generator<void, T, void>): Promise<T> {
     const budget = (this.#length++ > 0 && this.#budget) || this.#scheduler.startJob()
     this.#budget = budget

@@ -34,7 +34,10 @@ export class StepDelivery {
   readonly #sources: EscalationSources
   #flushes = 0
   #due: DueAlerts = new Set()
-  /** The alerts of the last notification, until it is delivered. The receiver may already have them although the notification log does not say so. */
+  /**
+   * The alerts of the last notification, until it is delivered. The receiver may already have them although the notification log does not say so.
+   * `snapshot` therefore keeps them in the next notification.
+   */
   #undelivered: ReadonlySet<Fingerprint> = new Set()
 
   constructor(
@@ -49,7 +52,7 @@ export class StepDelivery {
     this.#sources = sources
   }
 
-  /** See `Group.isCurrent`. */
+  /** Whether the notification comes from the latest flush of this step, and `release` has not been called since. */
   isCurrent({ flush }: Notification): boolean {
     return flush === this.#flushes
   }
@@ -69,13 +72,13 @@ export class StepDelivery {
     return !due.isSubsetOf(this.#due) || (this.isUndelivered && due.size < this.#due.size)
   }
 
-  /** Takes the alerts that have resolved or were answered out of a notification that is being retried. */
+  /** Replaces an undelivered notification if some of its due alerts have resolved, or are answered or suppressed. Those alerts are then no longer due. */
   withdraw(step: Step, unanswered: ReadonlyMap<Fingerprint, Alert>): void {
     if (this.isUndelivered && !this.#due.isSubsetOf(unanswered))
       void this.flush(step, this.#due.intersection(unanswered), { mayRepeat: false })
   }
 
-  /** Notifies the receiver if it has news. Resolves with true if nothing is left to deliver. */
+  /** Sends the step's alerts through the pipeline, which notifies the receiver if there is news. Resolves with true if nothing is left to deliver. */
   async flush(step: Step, due: DueAlerts, { mayRepeat }: { readonly mayRepeat: boolean }): Promise<boolean> {
     this.#due = due
     this.#flushes++
@@ -107,7 +110,7 @@ export class StepDelivery {
       if (due.has(alert.labels.fingerprint)) return true
       const owed = targets.filter((target) => isOwedResolution(target, alert, now))
       if (owed.length === 0) return this.#undelivered.has(alert.labels.fingerprint)
-      // A firing alert that has only been held for a digest is left out. It would be a new page, although it is no longer due.
+      // Leave out a firing alert that was only held for a digest and never sent. It is no longer due, so it must not page the receiver now.
       return isResolvedAt(alert, now) || owed.some(({ receiptOf }) => firingMessage(receiptOf(alert.labels)))
     })
     const request = this.#waits.wait.requests?.find((each) => each.step === step.id)
@@ -125,7 +128,7 @@ export class StepDelivery {
     )
   }
 
-  /** Ends all retries. */
+  /** Stops all retries. */
   release(): void {
     const { fallbacks, bus } = this.#sources
     this.#flushes++
@@ -135,7 +138,8 @@ export class StepDelivery {
 
   #addressedTo({ receiver, from }: Step, alerts: readonly Alert[], due: DueAlerts = new Set()): Notification {
     const { route: own, key, labels, nextFlush } = this.#group
-    // If the step's route is gone, it is sent only resolutions. The time intervals of this other route must not hold them back.
+    // If the step belonged to a route that a reload has removed, it gets only resolutions. The time intervals of the group's present route must not
+    // suppress them.
     const route = own.receiver === from ? own : { ...own, muteTimeIntervals: [], activeTimeIntervals: [] }
     const { acknowledgements, clock } = this.#sources
     const isNotDue = (alert: Alert, { fingerprint } = alert.labels): boolean =>

@@ -1,4 +1,4 @@
-// The steps of a route, with names that stay the same when a reload adds, removes or delays other steps.
+// The steps of a route, with ids that stay the same when a reload adds, removes or delays other steps.
 
 import type { EscalationStep } from '../../model/escalation.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
@@ -7,7 +7,7 @@ import type { InForce } from './escalation-sources.ts'
 
 /** The names of the fields must not change, because they are stored. */
 export interface Step extends EscalationStep {
-  /** The receiver, with a number if an earlier step has it too. */
+  /** The name of the step's receiver, with a number if an earlier step has the same receiver. For example: `boss`, then `boss#2`. */
   readonly id: string
   /** The receiver of the route. */
   readonly from: string
@@ -15,14 +15,14 @@ export interface Step extends EscalationStep {
 
 /** What "Escalate now" pages for some alerts of a group. */
 export interface StepRequest {
-  /** The first step that they have not reached. */
+  /** The step to page: normally the first step that the alerts have not reached. */
   readonly step: Step
-  /** That step and those that become due with it: the steps before it, and those that other alerts of the group have reached. */
+  /** `step`, and the other steps that the alerts reach with it: earlier steps, and steps for which the group has already waited long enough. */
   readonly due: readonly Step[]
   readonly fingerprints: Fingerprint[]
 }
 
-/** Returns no steps if the route's own receiver has no integrations. Such a route discards alerts, whatever it inherits. */
+/** Returns the steps of a route. A route whose receiver has no integrations is meant to discard alerts, so it has no steps, even if it inherits some. */
 export function stepsOf(
   { escalate, receiver: from }: Route,
   { receivers }: Pick<InForce, 'receivers'>,
@@ -39,7 +39,7 @@ export function isSameStep(one: Step, other: Step): boolean {
   return one.id === other.id && one.from === other.from
 }
 
-/** Returns some steps, followed by those of `others` that are not among them. */
+/** Returns `steps`, followed by each step of `others` that is not in `steps`. */
 export function unionOfSteps(steps: readonly Step[], others: readonly Step[]): readonly Step[] {
   return [...steps, ...others.filter((other) => !steps.some((step) => isSameStep(step, other)))]
 }

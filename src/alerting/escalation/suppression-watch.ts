@@ -1,4 +1,5 @@
-// Notices when a silence or an inhibition begins or ends. Groups look at that only when they are flushed, but a step must be on time.
+// Detects when a silence or an inhibition begins or stops applying. A group checks its suppressions only at a flush, which is too late for a step that is
+// due between flushes.
 
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
 import type { Timer } from '../../platform/event-loop/clock.ts'
@@ -6,7 +7,7 @@ import type { AlertStore } from '../alerts/alert-store.ts'
 import type { SilenceStore } from '../silences/silence-store.ts'
 import type { EscalationSources } from './escalation-sources.ts'
 
-/** Each change causes a review of all escalating alerts, so a storm of changes is looked at only this often. */
+/** The shortest time between two checks. A check that finds a change causes a review of all escalating groups, which is expensive. */
 const minPause: Duration = second
 
 export interface WatchSources extends Pick<EscalationSources, 'clock' | 'bus' | 'current'> {

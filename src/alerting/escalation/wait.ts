@@ -8,16 +8,16 @@ import { type Duration, type Instant, isInstant } from '../../model/time/instant
 
 /** The names of the fields must not change, because they are stored. */
 export interface Wait {
-  /** When the wait began, moved by the length of its pauses. Undefined if it has to begin again. */
+  /** The time at which the wait began, moved later by the length of its past pauses. Undefined if the wait has yet to begin, or to begin again. */
   readonly since: Instant | undefined
-  /** When the present gap began. */
+  /** The time at which the present pause began. Undefined if the wait is not paused. */
   readonly pausedAt?: Instant | undefined
 }
 
-/** The wait of a group. It outlasts the group by `group_interval`, because the next alert may continue it. */
+/** The wait of a group. Its record is kept for `group_interval` after the group closes, because a new group with the same key may continue the wait. */
 export interface GroupWait extends Wait {
   readonly changedAt: Instant
-  /** When a person last asked for the next step. 0 if no one has. */
+  /** The time at which a person last used "Escalate now". 0 if no one has. */
   readonly requestedAt: Instant
   /** Who has asked for which steps during this wait. */
   readonly requests?: readonly { readonly step: string; readonly author: string }[] | undefined
@@ -30,12 +30,12 @@ export function runningSince(wait: Wait | undefined): Instant | undefined {
   return wait?.pausedAt === undefined ? wait?.since : undefined
 }
 
-/** Returns the same object if the wait does not run. */
+/** Pauses a running wait. Returns the same object if the wait is not running. */
 export function paused<W extends Wait>(wait: W, pausedAt: Instant): W {
   return runningSince(wait) === undefined ? wait : { ...wait, pausedAt }
 }
 
-/** Returns the `since` of a wait that goes on now. Undefined if its gap has lasted for `maxGap` or more. */
+/** Returns the `since` that a wait has if it resumes now: a pause of 2m moves `since` 2m later. Undefined if the pause has lasted `maxGap` or more. */
 export function resumedSince({ since, pausedAt }: Wait, now: Instant, maxGap: Duration): Instant | undefined {
   if (since === undefined || pausedAt === undefined) return since
   return now - pausedAt < maxGap ? since + (now - pausedAt) : undefined
@@ -47,13 +47,16 @@ export interface GroupObservation {
   readonly maxGap: Duration
   /** Whether a person has answered an alert since the last review. */
   readonly hasNewAnswer: boolean
-  /** Since when no alert is unanswered. Undefined if one is. */
+  /** The time since which the group has had no unanswered alert. Undefined if it has one now. */
   readonly gapFrom: Instant | undefined
   /** The `since` of the unanswered alert that has waited longest. Infinite if none has been flushed. */
   readonly oldestSince: Instant
 }
 
-/** Returns the same object if nothing has changed. After an answer, the group has waited as long as its oldest alert that is still unanswered. */
+/**
+ * Returns the wait of a group after a review, which is `known` itself if nothing has changed. After a new answer, the group's wait becomes the longest
+ * wait among the alerts that are still unanswered.
+ */
 export function advanceGroup(known: GroupWait, seen: GroupObservation): GroupWait {
   const { now, maxGap, hasNewAnswer, gapFrom, oldestSince } = seen
   const kept = hasNewAnswer ? noWait : known
@@ -67,7 +70,7 @@ export function advanceGroup(known: GroupWait, seen: GroupObservation): GroupWai
   return { ...known, since, pausedAt, changedAt: now, requests: continued === undefined ? undefined : known.requests }
 }
 
-/** Returns the wait after the wall clock was set by `by` milliseconds. */
+/** Returns the wait with its times adjusted after the wall clock has moved by `by` milliseconds. */
 export function shiftedWait<W extends Wait>(wait: W, by: Duration): W {
   return { ...wait, since: wait.since && wait.since + by, pausedAt: wait.pausedAt && wait.pausedAt + by }
 }

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { deliveredAlert } from '../../../../test/support/delivery.ts'
 import { timestampOf } from '../../../model/time/timestamp.ts'
-import { digestEnvelope } from '../outbox/outbox-entry.ts'
+import { digestEnvelope, outboxFormat } from '../outbox/outbox-entry.ts'
 import { afterSending } from './withdrawal.ts'
 
 const of = { receiver: 'team', name: 'webhook', index: 0 }
-const firingAt = (at: number) => deliveredAlert({ alertname: 'A' }, { updatedAt: timestampOf(at) })
-const resolvedAt = (at: number) => ({ ...firingAt(at), endsAt: timestampOf(at) })
+const firingAt = (at: number) => deliveredAlert({ alertname: 'A' }, { startsAt: timestampOf(at), updatedAt: timestampOf(at) })
+const resolvedAt = (at: number) => ({ ...firingAt(0), endsAt: timestampOf(at), updatedAt: timestampOf(at) })
 const byGroup = (groupKey: string) => ({ groupKey, origin: { kind: 'group', groupKey } }) as const
 const byDigest = { groupKey: 'digest', origin: { kind: 'digest', of, key: 'digest' } } as const
 
@@ -20,6 +20,7 @@ test.each([
   ['another digest sends the page for a held resolution', resolvedAt(2), byDigest, firingAt(1), true, false],
   ['another digest resolves the episode before it', firingAt(2), byDigest, resolvedAt(1), false, true],
 ])('a held alert after %s', (_, alert, message, sent, isNew, expected) => {
-  const entry = { envelope: digestEnvelope(of, 100), alert, source: { groupKey: 'own', isNew } }
-  expect(afterSending(entry, { ...message, alert: sent }, 10)?.source.isNew).toBe(expected)
+  const held = { envelope: digestEnvelope(of, 100), alert, source: { groupKey: 'own', isNew } }
+  const entry = outboxFormat.decode(JSON.parse(JSON.stringify(outboxFormat.encode(held))))!
+  expect(afterSending(entry, { ...message, alert: sent }, 10)?.source?.isNew).toBe(expected)
 })

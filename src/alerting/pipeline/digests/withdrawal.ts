@@ -29,6 +29,7 @@ export function afterSending<Entry extends OutboxEntry>(
 
 /** Whether the held copy adds nothing to the sent alert: both have the same status, or the held copy is older. */
 function isCoveredBy(held: Alert, sent: Alert, now: Instant): boolean {
-  if (isResolvedAt(sent, now)) return isResolvedAt(held, now) || held.updatedAt.at < sent.endsAt.at
-  return !isResolvedAt(held, now) || held.updatedAt.at < sent.updatedAt.at
+  // The outbox does not store `updatedAt`, so the age of a held copy is that of its start or its end.
+  if (isResolvedAt(sent, now)) return isResolvedAt(held, now) || held.startsAt.at < sent.endsAt.at
+  return !isResolvedAt(held, now) || held.endsAt.at < sent.updatedAt.at
 }

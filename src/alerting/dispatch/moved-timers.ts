@@ -28,7 +28,7 @@ export function movedTimers(
     ({ receiver, labels }) => `${receiver}:${labels}`,
   )
   const moved = new Map<string, GroupTimer>()
-  // Two passes: first match timers whose group has notified the receiver of the alert, and then any timer with the same receiver and labels.
+  // Several old timers may fit a new group. The first pass gives it the timer of an old group that has sent one of its alerts. The second takes any.
   for (const fits of orphans.size === 0 ? [] : [hasNotified, () => true]) {
     for (const assignment of newcomers) {
       const { name, route, labels } = assignment

@@ -103,7 +103,7 @@ export class Escalator {
     return (group && this.viewOf(group))?.amend(notification) ?? notification
   }
 
-  /** Returns the steps that `escalateNow` would page for an alert. */
+  /** Returns the steps that `escalateNow` would notify for an alert: in each of its groups, the next step and those that become due with it. */
   stepsOnRequest(alert: Alert): readonly Step[] {
     const tried = this.#triedSteps(alert)
     return this.#groupsWith(alert.labels).flatMap((group) => this.viewOf(group)?.offerFor(alert, tried)?.due ?? [])

@@ -1,4 +1,4 @@
-// The steps of a route, with ids that stay the same when a reload adds, removes or delays other steps.
+// The steps of a route. A step's id is made from its receiver, so it stays the same when a reload adds, removes or delays steps with other receivers.
 
 import type { EscalationStep } from '../../model/escalation.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'

@@ -27,7 +27,10 @@ export function episodeStartsAfterFallback({ receiptOf, last }: Recipient): (ale
   }
 }
 
-/** Sets `renotify`, so that an integration is notified again if its last message is older than the present episode of one of the firing alerts. */
+/**
+ * Sets `renotify` to the latest time at which an episode of a firing alert began. An integration whose last message is older is notified again.
+ * @param starts functions from `episodeStarts` or `episodeStartsAfterFallback`
+ */
 export function withNewEpisodes(
   notification: Notification,
   starts: readonly ((alert: Alert) => Instant)[],

@@ -27,7 +27,7 @@ export interface GroupSources extends EscalationSources, WaitSources {
   readonly queue: ReviewQueue
 }
 
-/** An alert whose escalation has begun. */
+/** An alert whose wait, or whose group's wait, has begun. It need not have reached a step yet. */
 export interface EscalatingAlert {
   readonly alert: Alert
   /** The receiver of the route. */

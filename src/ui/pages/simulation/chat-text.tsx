@@ -1,10 +1,10 @@
-// The text of a message roughly as a chat shows it: with bold words, and links by their names. It makes no elements from the text but these.
+// The text of a message roughly as a chat shows it: with bold words, code, and links by their names. It makes no other elements from the text.
 
 import classes from './message-preview.module.css'
 
-/** Links of Slack, Markdown and HTML; bold texts; and escaped signs. */
+/** Code; links of Slack, Markdown and HTML; and bold texts. */
 const markup =
-  /(<https?:[^|<>\s]+\|[^<>]*>|\[[^[\]\n]*\]\(https?:[^)\s]*\)|<a href="[^"]*">[^<]*<\/a>|<b>[^<]*<\/b>|\*\*[^*\n]+\*\*|(?<!\\)\*[^*\s][^*\n]*\*)/
+  /(``` .*? ```|`` .*? ``|(?<!\\)`[^`\n]+`|<code>[^<]*<\/code>|<https?:[^|<>\s]+\|[^<>]*>|\[[^[\]\n]*\]\(https?:[^)\s]*\)|<a href="[^"]*">[^<]*<\/a>|<b>[^<]*<\/b>|\*\*[^*\n]+\*\*|(?<!\\)\*[^*\s][^*\n]*\*)/
 
 const entities: Readonly<Record<string, string>> = {
   lt: '<',
@@ -19,10 +19,15 @@ const entities: Readonly<Record<string, string>> = {
 export function ChatText({ text }: { readonly text: string }) {
   return text.split(markup).map((part, index) => {
     if (index % 2 === 0) return unescaped(part)
-    const [, url] = /^(?:<|<a href="|\[.*\]\()(https?:[^|")]*)/.exec(part) ?? []
-    const name = unescaped(part.replace(/^(?:<https?:[^|]*\||<[^>]*>|\[|\*+)|(?:<\/\w>|>|\]\(.*|\*+)$/g, ''))
     // The order of the parts never changes.
     const key = `${index}`
+    if (/^(?:`|<code>)/.test(part)) {
+      // A backslash in code is no escape.
+      const code = part.replace(/^(?:`+ ?|<code>)|(?: ?`+|<\/code>)$/g, '').replaceAll('\\', '\\\\')
+      return <code key={key}>{unescaped(code)}</code>
+    }
+    const [, url] = /^(?:<|<a href="|\[.*\]\()(https?:[^|")]*)/.exec(part) ?? []
+    const name = unescaped(part.replace(/^(?:<https?:[^|]*\||<[^>]*>|\[|\*+)|(?:<\/\w>|>|\]\(.*|\*+)$/g, ''))
     return url === undefined ? (
       <b key={key}>{name}</b>
     ) : (

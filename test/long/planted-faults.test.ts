@@ -18,9 +18,9 @@ function search(fault: string, from: number, seeds: number) {
 
 test.each(Object.entries(plantedFaults))('the simulation notices it if %s', (name, { seed }) => {
   const { stdout, stderr } = search(name, seed, 2000)
-  const [, failed] = /^Seed (\d+): (?!no error)/m.exec(stdout) ?? []
+  const [, failed] = /^Seed (\d+)(?:, tolerated)?: (?!no error)/m.exec(stdout) ?? []
   expect(failed, stdout + stderr).toBeDefined()
   // A seed that fails anyway would show nothing.
   const control = search('', Number(failed), 1)
-  expect(control.status, control.stdout).toBe(0)
+  expect(control.stdout).toContain('0 tolerated, 0 failed')
 })

@@ -14,19 +14,19 @@ interface PlantedFault {
 
 export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   'a rate limit allows one more': {
-    seed: 1,
+    seed: 18,
     file: 'alerting/pipeline/digests/rate-limits.ts',
     right: '>= limit.notifications',
     wrong: '> limit.notifications',
   },
   'a repeat comes half an interval late': {
-    seed: 1,
+    seed: 19,
     file: 'alerting/pipeline/delivery/notification-reason.ts',
     right: 'now - repeatInterval',
     wrong: 'now - 1.5 * repeatInterval',
   },
   'a fallback stands in at half its time': {
-    seed: 1,
+    seed: 45,
     file: 'alerting/pipeline/fallbacks/fallbacks.ts',
     right: 'const dueAt = since + fallback.after',
     wrong: 'const dueAt = since + fallback.after / 2',
@@ -38,19 +38,19 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     wrong: "...reviewed[next++], verdict: 'passes'",
   },
   'what a digest has left out counts as notified': {
-    seed: 22,
+    seed: 89,
     file: 'alerting/pipeline/digests/correct-log.ts',
     right: "entry.source?.isNew ? 'nothing' : undefined",
     wrong: 'undefined',
   },
   'an explanation takes the end of an alert for a notification of it': {
-    seed: 26,
+    seed: 52,
     file: 'features/explain/recorded-progress.ts',
     right: 'sent.findLast(({ isEnd }) => !isEnd)',
     wrong: 'sent.at(-1)',
   },
   'an explanation announces the next flush as the repetition': {
-    seed: 13,
+    seed: 20,
     file: 'alerting/coordinator/forecast.ts',
     right: 'at: digest?.dueAt ?? at,',
     wrong: 'at: this.#flushes.first,',
@@ -68,13 +68,13 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     wrong: 'since + after / 2 <= now',
   },
   'an escalation step waits for the next flush': {
-    seed: 2,
+    seed: 3,
     file: 'alerting/escalation/escalating-group.ts',
     right: 'this.wake(Math.min(...times))',
     wrong: '',
   },
   'an acknowledgement does not begin the wait again': {
-    seed: 2,
+    seed: 3,
     file: 'alerting/escalation/group-waits.ts',
     right: 'answerOf(acknowledgements.find(fingerprint),',
     wrong: 'answerOf(undefined,',
@@ -86,19 +86,19 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     wrong: 'noWait',
   },
   'a step comes before the first line when an answer ends': {
-    seed: 4,
+    seed: 86,
     file: 'alerting/escalation/escalating-group.ts',
     right: 'hasNewWait && steps.length > 0',
     wrong: 'false',
   },
   'a digest is never closed': {
-    seed: 2,
+    seed: 5,
     file: 'alerting/pipeline/digests/open-digests.ts',
     right: 'void this.#sendResolutions(key, isClosed)',
     wrong: 'void key',
   },
   'a fallback never hears of resolutions after the outage': {
-    seed: 2,
+    seed: 27,
     file: 'alerting/pipeline/delivery/owed-resolutions.ts',
     right: 'if (!alerts.some(',
     wrong: 'if (true || alerts.some(',
@@ -110,19 +110,19 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     wrong: 'undelivered.notification',
   },
   'alerts that end during an outage are forgotten': {
-    seed: 96,
+    seed: 103,
     file: 'features/dead-letters/delayed-alerts.ts',
     right: 'if (dead !== undefined)',
     wrong: 'if (false)',
   },
   'the notification log is not written to disk': {
-    seed: 16,
+    seed: 25,
     file: 'alerting/notification-log/notification-log.ts',
     right: "name: 'notification_log',",
     wrong: "name: 'log' + Math.random(),",
   },
   'acknowledged alerts are repeated': {
-    seed: 1241,
+    seed: 1300,
     file: 'alerting/acknowledgements/acknowledgement-store.ts',
     right: 'if (this.#records.isEmpty) return false',
     wrong: 'if (true) return false',
@@ -146,13 +146,13 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     wrong: '',
   },
   'members do not wait for their turn': {
-    seed: 70,
+    seed: 105,
     file: 'cluster/gossip/gossip-turns.ts',
     right: 'return delay > 0 ? this.#wait(key, since, delay) : undefined',
     wrong: 'return undefined',
   },
   'an explanation of the future changes the notification log': {
-    seed: 81,
+    seed: 82,
     file: 'alerting/coordinator/forecast.ts',
     right: 'hasResolved &&= isPostponed',
     wrong: `if (target.last && at > this.#snapshot.now)

@@ -22,7 +22,7 @@ const { values } = parseArgs({
     seeds: { type: 'string' },
     /** By default, seeds that have most likely never been run. */
     from: { type: 'string', default: `${randomInt(1_000_000, 2_000_000_000)}` },
-    /** The run ends after this many failures. */
+    /** The run ends after this many failures, including tolerated ones. */
     failures: { type: 'string', default: '20' },
     jobs: { type: 'string', default: `${availableParallelism()}` },
   },
@@ -45,7 +45,7 @@ async function judgeSeeds(): Promise<number> {
   await inParallel(seeds, cores, async (next) => {
     using worker = workerIn()
     for (const seed of next) {
-      if (total.failed >= Number(values.failures)) return
+      if (total.failed + total.tolerated >= Number(values.failures)) return
       const { failure, ...result } = await worker.run('judge', scenarioOf(seed), values.shrink)
       total.seeds++
       for (const pair of result.meetings) meetings.set(pair, (meetings.get(pair) ?? 0) + 1)

@@ -49,3 +49,15 @@ test('only the timers of existing groups are retained', async () => {
   await clock.advance(second)
   expect(['a', 'b', 'c'].map((name) => open().get(name) !== undefined)).toEqual([false, true, false])
 })
+
+test.each([
+  [{}, true],
+  [{ isDelivered: 'yes' }, false],
+  [{ groupKey: 7 }, false],
+  [{ nextFlush: null }, false],
+])('whether a stored timer with %o is read', async (fault: object, isRead) => {
+  const { clock, open, timer } = setUp()
+  open().save('a', { ...timer(0), ...fault })
+  await clock.advance(second)
+  expect(open().get('a') !== undefined).toBe(isRead)
+})

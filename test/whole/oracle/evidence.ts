@@ -125,6 +125,22 @@ export class Evidence {
     })
   }
 
+  /** Whether the window of an integration may be full at a time. Digests, retries and messages that close an incident take no place in it. */
+  isLimitReached({ limit }: Receiver, endpoint: string, at: number): boolean {
+    if (limit === undefined) return false
+    const own = this.trace.messages.filter((each) => each.endpoint === endpoint && each.at <= at && !each.isDigest)
+    const start = at - (at % (limit.per * 1000))
+    const counted = own.filter((message, index) => {
+      if (message.at < start || message.key === '') return message.at >= start
+      const earlier = own.slice(0, index).filter(({ key }) => key === message.key)
+      const last = earlier.at(-1)
+      const isRetry = last && !isAccepted(last) && last.at >= start && last.at < message.at
+      const closes = !message.isFiring && earlier.findLast((each) => each.at < message.at && each.confirmedAt)?.isFiring
+      return !isRetry && !closes
+    })
+    return counted.length >= limit.notifications
+  }
+
   /** Whether a message may be a retry, which repeats what the last flush has found. */
   isRetry(message: Message): boolean {
     return this.troubled.some(

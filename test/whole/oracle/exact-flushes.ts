@@ -17,6 +17,8 @@ interface Way {
   readonly setup: Setup
   readonly route: Omit<Route, 'team'>
   readonly alerts: readonly string[]
+  /** No flush is checked from this time on. */
+  readonly knownUntil: number
 }
 
 interface Flush {
@@ -44,14 +46,18 @@ export function* exactFlushes(evidence: Evidence): Generator<string> {
     evidence.alerts.map((alert) => [evidence.alerts.filter((other) => areGrouped(setup, alert, other)).join(), alert]),
   )
   for (const [key, alert] of groups) {
-    // The trace does not say when Tocsin posts the alert about a heartbeat.
     const alerts = key.split(',').filter((each) => each !== missingHeartbeat)
-    if (alerts.length === 0 || (setup.heartbeat && key.includes(missingHeartbeat))) continue
+    if (alerts.length === 0) continue
+    // The trace does not say when exactly Tocsin posts the alert about a heartbeat.
+    const unknown = evidence.views[0]?.find(
+      ({ mayFire }) => key.includes(missingHeartbeat) && mayFire.has(missingHeartbeat),
+    )
+    const knownUntil = Math.min(evidence.undisturbedUntil, unknown?.from ?? Number.POSITIVE_INFINITY)
     const routes = routesOf(setup, alert)
     for (const route of routes) {
       const [receiver] = chainOf(setup, route.receiver)
       if (receiver === undefined) continue
-      const way = { evidence, setup, route, alerts }
+      const way = { evidence, setup, route, alerts, knownUntil }
       const lives = livesOf(way)
       const others = routes.filter((each) => each !== route && each.receiver === route.receiver)
       for (const { kind, sendResolved } of receiver.integrations) {
@@ -94,7 +100,7 @@ function livesOf(way: Way): readonly Life[] {
     const life: Life = { from: post.at, to: post.at, flushes: [] }
     lives.push(life)
     for (let at = post.at + setup.groupWait * 1000; ; at += interval) {
-      let isKnown = at < evidence.undisturbedUntil
+      let isKnown = at < way.knownUntil
       for (; posts[0] !== undefined && posts[0].at < at; posts.shift()) {
         const { at: postedAt } = posts[0]
         // After an inhibition, an escalation has a flush of its own, which may have closed the group.
@@ -170,6 +176,8 @@ class Recipient {
   #mayHave = new Set<string>()
   #has = new Set<string>()
   #notifiedAt = 0
+  /** When the last digest that may hold one of the alerts is due at the latest. */
+  #heldUntil = 0
   /** Whether the notification log may have changed without a message. */
   #isInDoubt = false
 
@@ -202,11 +210,12 @@ class Recipient {
         }
         const news = flush.isCertain && !this.#isBusy(flush.at) ? this.#newsIn(flush) : []
         const isSent = pending.some(({ at, isDigest }) => at === flush.at && !isDigest)
-        const mayHold = this.#isLimitReached(flush.at)
+        const mayHold = evidence.isLimitReached(this.#receiver, this.#endpoint, flush.at)
         if (news.length > 0 && !isSent) {
           const due = `the flush at ${evidence.time(flush.at)} has news of ${news} for ${this.#endpoint}`
           if (!mayHold) yield `${due}, and sends nothing`
-          else if (news.some((alert) => this.#isLostInDigest(alert, flush.at))) yield `${due}, and no digest has it`
+          else if (news.some((alert) => this.#isLostInDigest(alert, flush.at, this.#mayHave.size === 0)))
+            yield `${due}, and no digest has it`
         }
         if (!isSent) this.#passWithoutMessage(flush, { isHeld: mayHold && (news.length > 0 || this.#isInDoubt) })
       }
@@ -241,6 +250,7 @@ class Recipient {
 
   #passWithoutMessage({ at, firing, resolved, isCertain }: Flush, { isHeld }: { isHeld: boolean }): void {
     if (isHeld || !isCertain) {
+      if (firing.length > 0 || !isCertain) this.#heldUntil = this.#windowEnd(at)
       this.#mayHave = this.#mayHave.union(new Set(isCertain ? firing : this.#way.alerts))
       this.#has = this.#has.intersection(new Set(firing))
       this.#notifiedAt = this.#mayHave.size > 0 && isHeld ? at : this.#notifiedAt
@@ -249,9 +259,21 @@ class Recipient {
       resolved.length > 0 &&
       !this.#sendResolved &&
       !this.#isBusy(at) &&
-      !this.#receiver.limit
+      !this.#mayAwaitDigest(at)
     )
       this.#mayHave.clear()
+  }
+
+  #windowEnd(at: number): number {
+    const per = (this.#receiver.limit?.per ?? 1) * 1000
+    return at - (at % per) + per
+  }
+
+  #mayAwaitDigest(at: number): boolean {
+    const hasFailed = this.#way.evidence.troubled.some(
+      (each) => each.isDigest && each.endpoint === this.#endpoint && each.at <= at,
+    )
+    return this.#receiver.limit !== undefined && (at <= this.#heldUntil || hasFailed)
   }
 
   /** Whether the configuration has more reasons for a message than this check knows. */
@@ -275,27 +297,13 @@ class Recipient {
     return last.answer === 'slow' ? (last.confirmedAt ?? at) >= at || isResent : last.at > at - aftermath
   }
 
-  /** A message that closes an incident does not count. */
-  #isLimitReached(at: number): boolean {
-    const { limit } = this.#receiver
-    if (limit === undefined) return false
-    const own = this.#way.evidence.trace.messages.filter(({ endpoint }) => endpoint === this.#endpoint)
-    const closes = (message: Message) =>
-      !message.isFiring &&
-      own.some((each) => each.key === message.key && each.isFiring && each.at < message.at) &&
-      own.findLast((each) => each.key === message.key && each.at < message.at && each.confirmedAt)?.isFiring
-    const start = at - (at % (limit.per * 1000))
-    return (
-      own.filter((each) => start <= each.at && each.at <= at && !each.isDigest && !closes(each)).length >=
-      limit.notifications
-    )
-  }
-
-  /** Whether a held alert is in no message by the end of its window, although nothing has spoken against that. */
-  #isLostInDigest(alert: string, heldAt: number): boolean {
+  /**
+   * Whether a held alert is in no message by the end of its window, although nothing has spoken against that.
+   * @param isPage whether the group has no incident, so that it sends no resolution of its own while the window is full
+   */
+  #isLostInDigest(alert: string, heldAt: number, isPage: boolean): boolean {
     const { evidence, route } = this.#way
-    const per = (this.#receiver.limit?.per ?? 0) * 1000
-    const dueAt = heldAt - (heldAt % per) + per
+    const dueAt = this.#windowEnd(heldAt)
     const views = evidence.viewsDuring(0, heldAt, dueAt)
     const isDropped = views.some(
       (view) => isSuppressedOn(view, alert, route) || !(this.#sendResolved || view.firing.has(alert)),
@@ -304,7 +312,11 @@ class Recipient {
       ({ endpoint, at }) => endpoint === this.#endpoint && at > heldAt - aftermath && at <= dueAt,
     )
     const isNamed = this.#messages.some(
-      (each) => each.at >= heldAt && each.at <= dueAt && (names(each, alert) || each.isCut),
+      (each) =>
+        each.at >= heldAt &&
+        each.at <= dueAt &&
+        (names(each, alert) || each.isCut) &&
+        (each.isDigest || each.isFiring || !isPage),
     )
     return dueAt < evidence.undisturbedUntil && !isDropped && !isDelayed && !isNamed
   }

@@ -124,8 +124,11 @@ function* findLate(evidence: Evidence, wait: Wait): Generator<string> {
         return at + evidence.lag < to ? at : []
       })
       const dueAt = Math.min(start + after * 1000, ...withGroup)
+      const mayBeHeld = (endpoint: string) =>
+        dueAt + 2 * maxHeadStart >= evidence.undisturbedUntil ||
+        [dueAt - 1, dueAt + 2 * maxHeadStart].some((at) => evidence.isLimitReached(receiver, endpoint, at))
       const isPlain =
-        !receiver.limit &&
+        !(receiver.limit && endpointsOf(receiver).some(mayBeHeld)) &&
         !evidence.trace.messages.some(
           ({ endpoint, answer, at }) => receiverOf(endpoint) === receiver.name && answer !== 200 && at <= dueAt,
         )

@@ -90,7 +90,7 @@ test.each([[['alertname']], [['namespace']], [['alertname', 'severity', 'endpoin
   },
 )
 
-test('resolved alerts are told apart, with their places, and a short text has the labels of the group', () => {
+test('resolved alerts can be distinguished, with their places, and a short text has the labels of the group', () => {
   const random = randomNumbers(3)
   for (let round = 0; round < 1000; round++) {
     const alerts = randomAlerts(random)

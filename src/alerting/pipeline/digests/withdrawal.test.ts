@@ -5,7 +5,8 @@ import { digestEnvelope, outboxFormat } from '../outbox/outbox-entry.ts'
 import { afterSending } from './withdrawal.ts'
 
 const of = { receiver: 'team', name: 'webhook', index: 0 }
-const firingAt = (at: number) => deliveredAlert({ alertname: 'A' }, { startsAt: timestampOf(at), updatedAt: timestampOf(at) })
+const firingAt = (at: number) =>
+  deliveredAlert({ alertname: 'A' }, { startsAt: timestampOf(at), updatedAt: timestampOf(at) })
 const resolvedAt = (at: number) => ({ ...firingAt(0), endsAt: timestampOf(at), updatedAt: timestampOf(at) })
 const byGroup = (groupKey: string) => ({ groupKey, origin: { kind: 'group', groupKey } }) as const
 const byDigest = { groupKey: 'digest', origin: { kind: 'digest', of, key: 'digest' } } as const

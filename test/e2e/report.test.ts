@@ -28,7 +28,11 @@ function rules(start: number, isAdvised: boolean): string {
   const instance = (expr: string, name: number) => `label_replace(${expr}, "instance", "${name}", "", "")`
   const pulses = `${during(30)} % 5 < 2.5`
   return ` ${JSON.stringify([
-    { alert: 'Blip', expr: `${instance(pulses, 1)} or ${instance(during(30), 2)}`, ...(isAdvised && { for: '5s' }) },
+    {
+      alert: 'Blip',
+      expr: `${instance(pulses, 1)} or ${instance(pulses, 2)} or ${instance(during(30), 3)}`,
+      ...(isAdvised && { for: '5s' }),
+    },
     { alert: 'Link', expr: pulses, ...(isAdvised && { keep_firing_for: '5s' }) },
     ...(isAdvised ? [] : [{ alert: 'Swap', expr: `${pulses} or ${instance(during(1000), 2)}` }]),
   ])}`

@@ -156,7 +156,7 @@ export class Outgoing {
   attempted(_result: AttemptResult): void {}
 
   /** Writes an update to the notification log. Resolves when the entry is on disk, but also if the write fails or stalls. */
-  async record(
+  record(
     { alerts, firing, resolved }: NotificationUpdate,
     { hasLinks }: Pick<Sender, 'hasLinks'>,
     data: DeliveryData | undefined,
@@ -173,7 +173,7 @@ export class Outgoing {
     const use = { kind: origin.kind, isFallback: fallbackFor !== undefined, hasLinks, notifyResolvedWhenMuted }
     const reported = resolved.length === 0 ? [] : alerts.filter((alert) => isResolvedAt(alert, flushedAt))
     const endSpan = traceStage?.('record', this.#notification)
-    await notificationLog.record({
+    const written = notificationLog.record({
       groupKey,
       integration: this.integration,
       at: clock.now(),
@@ -183,7 +183,7 @@ export class Outgoing {
       repeatInterval: outlastsRepeats(use) ? undefined : repeatInterval,
       data: reported.length < resolved.length ? withResolutions(data, reported) : data,
     })
-    endSpan?.(0)
+    return endSpan === undefined ? written : written.then(() => endSpan(0))
   }
 
   /** For the resend of a dead letter: the fingerprints of the alerts that the message must name. Undefined for any other notification. */

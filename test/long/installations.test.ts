@@ -155,20 +155,22 @@ test("the README's first alert arrives in a fresh clone, for an ordinary user wi
   expect(await succeed([...asUser, ...command], clone)).toContain('the first alert has arrived')
 })
 
-test('a git URL', async () => {
-  const global = await run([
-    ...ofUser,
-    'npm',
-    'install',
-    '--global',
-    '--prefix',
-    folder('refused'),
-    `git+file://${folder('repository')}`,
-  ])
-  expect(global).toMatchObject({ code: 1, stderr: expect.stringContaining('Run `npm pack URL`') })
-  const cwd = await install('from-git', `git+file://${folder('repository')}`)
-  await takesAnAlert([...withoutNode, join(cwd, 'node_modules/.bin/tocsin')])
-})
+// It builds the whole project twice more, which takes minutes.
+if (process.env.BEFORE_RELEASE === '1')
+  test('a git URL', async () => {
+    const global = await run([
+      ...ofUser,
+      'npm',
+      'install',
+      '--global',
+      '--prefix',
+      folder('refused'),
+      `git+file://${folder('repository')}`,
+    ])
+    expect(global).toMatchObject({ code: 1, stderr: expect.stringContaining('Run `npm pack URL`') })
+    const cwd = await install('from-git', `git+file://${folder('repository')}`)
+    await takesAnAlert([...withoutNode, join(cwd, 'node_modules/.bin/tocsin')])
+  })
 
 describe('npm run release', () => {
   const released = (pattern: string): string => globSync(join(folder('release'), pattern))[0] ?? pattern

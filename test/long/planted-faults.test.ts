@@ -18,9 +18,10 @@ function search(fault: string, from: number, seeds: number) {
 
 test.each(Object.entries(plantedFaults))('the simulation notices it if %s', (name, { seed }) => {
   const { stdout, stderr } = search(name, seed, 2000)
-  const [, failed] = /^Seed (\d+)(?:, tolerated)?: (?!no error)/m.exec(stdout) ?? []
+  const [, failed, tolerated] = /^Seed (\d+)(, tolerated)?: (?!no error)/m.exec(stdout) ?? []
   expect(failed, stdout + stderr).toBeDefined()
-  // A seed that fails anyway would show nothing.
+  // A seed that fails anyway would show nothing. The tests of the fixed seeds already say that these do not.
+  if (Number(failed) <= 200 && !tolerated) return
   const control = search('', Number(failed), 1)
   expect(control.stdout).toContain('0 tolerated, 0 failed')
 })

@@ -1,5 +1,5 @@
 // The last release, built from its commit, and today's server take turns in one data directory. Each build takes over a minute, so the
-// earlier releases take part only with ALL_RELEASES=1. stored-data.test.ts opens the data of all releases.
+// earlier releases take part only with BEFORE_RELEASE=1. stored-data.test.ts opens the data of all releases.
 
 import { expect, test } from 'vitest'
 import { install, use } from '../releases/installation.ts'
@@ -9,7 +9,7 @@ import { startProcess } from '../support/processes/child-process.ts'
 import { freePort } from '../support/processes/free-port.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 
-test.for(recordedReleases().slice(process.env.ALL_RELEASES === '1' ? 0 : -1))(
+test.for(recordedReleases().slice(process.env.BEFORE_RELEASE === '1' ? 0 : -1))(
   '%s refuses a directory that today has migrated, or has all of it',
   async (name, { skip }) => {
     const commit = name.slice(name.lastIndexOf('-') + 1)

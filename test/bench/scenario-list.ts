@@ -13,6 +13,7 @@ import { reads } from './scenarios/reads.ts'
 import { ready } from './scenarios/ready.ts'
 import { reload } from './scenarios/reload.ts'
 import { silencesMade } from './scenarios/silences-made.ts'
+import { storms } from './scenarios/storm.ts'
 
 export const scenarios: readonly Scenario[] = [
   day(1000),
@@ -22,6 +23,7 @@ export const scenarios: readonly Scenario[] = [
   reads,
   notificationsDue,
   notificationLatency,
+  ...storms,
   silencesMade,
   reload,
   memory,

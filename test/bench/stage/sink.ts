@@ -1,4 +1,4 @@
-// A webhook that records when notifications arrive. It runs in a process of its own.
+// A webhook and a mail server that record when notifications arrive. They run in a process of their own.
 
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
@@ -9,6 +9,8 @@ import type { Arrival, FromSink, Goal, ToSink } from './processes/sink-process.t
 export interface Sink extends AsyncDisposable {
   /** The URL without a path. The sink never responds on the path /hang. */
   readonly url: string
+  /** The host and port of the mail server. */
+  readonly smarthost: string
   /** Resolves when the goal is reached. Rejects after this many seconds. */
   reached(goal: Goal, withinSeconds: number): Promise<void>
   /** All notifications so far, in order. */
@@ -17,10 +19,11 @@ export interface Sink extends AsyncDisposable {
 
 export async function openSink(): Promise<Sink> {
   const child = fork(join(import.meta.dirname, 'processes/sink-process.ts'))
-  const { port } = await next('listening')
+  const { port, smtpPort } = await next('listening')
 
   return {
     url: `http://127.0.0.1:${port}`,
+    smarthost: `127.0.0.1:${smtpPort}`,
     reached(goal, withinSeconds) {
       const reached = next('reached', withinSeconds * 1000).then(
         () => {},

@@ -1,14 +1,16 @@
-// A cheap webhook in a process of its own. It records when each notification arrives, and responds with 200, or never on /hang.
+// A cheap webhook and mail server in a process of its own. It records when each notification arrives. The webhook responds with 200, or never on /hang.
 
-import { type AddressInfo, createServer } from 'node:net'
+import { once } from 'node:events'
+import { type AddressInfo, createServer, type Server } from 'node:net'
 import { type Message, MessageReader } from '../../load/message-reader.ts'
 import { monotonic } from '../monotonic.ts'
+import { serveSmtp } from './mail-sink.ts'
 
 /** A notification that arrived. */
 export interface Arrival {
   /** The time on the monotonic clock. */
   readonly at: number
-  /** The path of the webhook's URL. */
+  /** The path of the webhook's URL. A mail to `GROUP@NAME` has the path `/NAME`. */
   readonly path: string
   readonly group: string
   /** The number of its alerts. */
@@ -26,7 +28,7 @@ export interface Goal {
 
 /** Messages to the parent process. */
 export type FromSink =
-  | { readonly type: 'listening'; readonly port: number }
+  | { readonly type: 'listening'; readonly port: number; readonly smtpPort: number }
   | { readonly type: 'reached' }
   | { readonly type: 'arrivals'; readonly arrivals: readonly Arrival[] }
 
@@ -37,9 +39,9 @@ const answer = Buffer.from('HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n')
 const fingerprint = Buffer.from('"fingerprint":"')
 const groupKey = Buffer.from('"groupKey":"')
 
-if (import.meta.main) listen()
+if (import.meta.main) await listen()
 
-function listen(): void {
+async function listen(): Promise<void> {
   const arrivals: Arrival[] = []
   /** For each path: the number of alerts in the last notification of each group, and their sum. */
   const notified = new Map<string, { readonly groups: Map<string, number>; alerts: number }>()
@@ -49,16 +51,16 @@ function listen(): void {
     const reader = new MessageReader(true, (message) => {
       const arrival = arrivalOf(message)
       if (arrival.path !== '/hang') socket.write(answer)
-      arrivals.push(arrival)
-      count(arrival)
-      lookAtGoal()
+      record(arrival)
     })
     socket.on('data', (data: Buffer) => reader.push(data))
     socket.on('error', () => {}) // a server that was killed
   })
-  // A server that opens a connection for each group at once is not to wait for the sink: a dropped SYN costs a second.
-  server.listen({ port: 0, host: '127.0.0.1', backlog: 65_535 }, () =>
-    send({ type: 'listening', port: (server.address() as AddressInfo).port }),
+  const mailServer = createServer({ noDelay: true }, (socket) =>
+    serveSmtp(socket, (recipient) => {
+      const [group = '', name] = recipient.split('@')
+      record({ at: monotonic(), path: `/${name}`, group, alerts: 1 })
+    }),
   )
   process.on('message', (message: ToSink) => {
     if (message.type === 'list') return send({ type: 'arrivals', arrivals })
@@ -67,11 +69,16 @@ function listen(): void {
   })
   process.on('disconnect', () => process.exit())
 
-  function count({ path, group, alerts }: Arrival): void {
+  send({ type: 'listening', port: await portOf(server), smtpPort: await portOf(mailServer) })
+
+  function record(arrival: Arrival): void {
+    const { path, group, alerts } = arrival
+    arrivals.push(arrival)
     const there = notified.get(path) ?? { groups: new Map<string, number>(), alerts: 0 }
     notified.set(path, there)
     there.alerts += alerts - (there.groups.get(group) ?? 0)
     there.groups.set(group, alerts)
+    lookAtGoal()
   }
 
   function lookAtGoal(): void {
@@ -81,6 +88,12 @@ function listen(): void {
     goal = undefined
     send({ type: 'reached' })
   }
+}
+
+async function portOf(server: Server): Promise<number> {
+  // A server that opens a connection for each group at once is not to wait for the sink: a dropped SYN costs a second.
+  await once(server.listen({ port: 0, host: '127.0.0.1', backlog: 65_535 }), 'listening')
+  return (server.address() as AddressInfo).port
 }
 
 function arrivalOf({ startLine, body }: Message): Arrival {

@@ -1,9 +1,9 @@
 // Whose message a notification is, and the group keys that follow from that. A service knows an incident by its key, and the notification log and
 // the history store nothing else, so the format of the keys must not change.
 
+import { goQuote } from '../formats/go/text/quote.ts'
 import { goUnquote } from '../formats/go/text/unquote.ts'
 import type { IntegrationRef } from './integration-name.ts'
-import { LabelSet } from './labels/label-set.ts'
 
 /** A fallback's notification has the origin of the one that its receiver has not accepted. */
 export type Origin =
@@ -49,7 +49,7 @@ export function stepKey(groupKey: string, { from, id }: { readonly from: string;
 
 /** Returns a key at the fallback of `receiver`. It differs, because a route or a second receiver may send the fallback a group with the same key. */
 export function fallbackKey({ groupKey, receiver }: { readonly groupKey: string; readonly receiver: string }): string {
-  return `${groupKey}:${LabelSet.fromRecord({ fallback_for: receiver })}`
+  return `${groupKey}:{fallback_for=${goQuote(receiver)}}`
 }
 
 /** What a stored key says about its origin. */

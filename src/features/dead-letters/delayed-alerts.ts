@@ -4,7 +4,7 @@
 import { wayOf } from '../../alerting/pipeline/delivery/present-notification.ts'
 import { isResolvedAt } from '../../model/alert.ts'
 import type { EventOf } from '../../model/events/event.ts'
-import { fallbackKey, isFromOutbox } from '../../model/origin.ts'
+import { fallbackKey, isFromOutbox, originOfKey } from '../../model/origin.ts'
 import type { Duration } from '../../model/time/instant.ts'
 import type { RecordCollection } from '../../platform/records/record-collection.ts'
 import type { Services } from '../feature.ts'
@@ -85,11 +85,10 @@ export class DelayedAlerts {
     alerts,
   }: Pick<EventOf<'notification held'>, 'groupKey' | 'integration' | 'alerts'>): void {
     if (this.records.isEmpty) return
-    const id = deadLetterId(groupKey, integration)
-    for (const letter of this.records.values()) {
-      if (letter.id === id || groupKey.startsWith(fallbackKey(letter.notification)))
-        this.#replace(letter, withoutAlerts(letter, alerts))
-    }
+    const own = this.records.get(deadLetterId(groupKey, integration))
+    const candidates = originOfKey(groupKey).failed.length > 0 ? this.records.values() : []
+    const ofFailed = candidates.filter(({ notification }) => groupKey.startsWith(fallbackKey(notification)))
+    for (const letter of own ? [own, ...ofFailed] : ofFailed) this.#replace(letter, withoutAlerts(letter, alerts))
   }
 
   #replace(known: DeadLetter | undefined, letter: DeadLetter | undefined): void {

@@ -148,11 +148,11 @@ function parseAddresses(option: string, text: string): readonly Address[] {
 }
 
 function createMetadata(now: number): MailMetadata {
-  const unique = randomBytes(8).toString('hex')
+  const random = randomBytes(38).toString('hex')
   return {
     now,
     utcOffset: -new Date(now).getTimezoneOffset(),
-    messageId: `<${Math.trunc(now)}.${unique}@${hostname()}>`,
-    boundary: randomBytes(30).toString('hex'),
+    messageId: `<${Math.trunc(now)}.${random.slice(0, 16)}@${hostname()}>`,
+    boundary: random.slice(16),
   }
 }

@@ -1,32 +1,30 @@
 // Collects a mail in the form in which SMTP transfers it.
 
-/** In bytes. */
-const blockSize = 65_536
+/** In characters. A block ends after the lines that reach this length. */
+const blockLength = 65_536
+
+const encoder = new TextEncoder()
 
 /** A mail that grows by parts. It consists of blocks, because one buffer for a mail of unknown size would have to be copied when it grows. */
 export class MailData {
   readonly #blocks: Uint8Array[] = []
-  /** How many bytes of the last block are in use. */
-  #used = blockSize
+  /** The lines of the next block. */
+  #text = ''
 
   /** Adds lines of text. Ends each line with CRLF, and doubles dots at the start of lines (RFC 5321, 4.5.2). */
   addLines(text: string): void {
-    const bytes = Buffer.from(text.replace(/\r?\n/g, '\r\n').replace(/^\./gm, '..'))
-    for (let start = 0; start < bytes.length; ) {
-      if (this.#used === blockSize) {
-        this.#blocks.push(new Uint8Array(blockSize))
-        this.#used = 0
-      }
-      const part = bytes.subarray(start, start + blockSize - this.#used)
-      this.#blocks.at(-1)?.set(part, this.#used)
-      this.#used += part.length
-      start += part.length
-    }
+    this.#text += text.replace(/(?<!\r)\n/g, '\r\n').replace(/^\./gm, '..')
+    if (this.#text.length >= blockLength) this.#endBlock()
   }
 
   /** Returns the whole mail. */
   end(): readonly Uint8Array[] {
-    const last = this.#blocks.pop()
-    return last === undefined ? [] : [...this.#blocks, last.slice(0, this.#used)]
+    if (this.#text !== '') this.#endBlock()
+    return this.#blocks
+  }
+
+  #endBlock(): void {
+    this.#blocks.push(encoder.encode(this.#text))
+    this.#text = ''
   }
 }

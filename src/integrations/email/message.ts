@@ -1,7 +1,7 @@
 // Composes mails from headers and a body, which is plain text, HTML, or both. Follows Alertmanager's
 // notify/email/email.go. The functions are pure: they take the time and random values as arguments.
 //
-// nodemailer only encodes the parts. Its MimeNode would change the headers: it drops empty ones and a To without an address, and replaces
+// nodemailer's MimeNode is not used, because it would change the headers: it drops empty ones and a To without an address, and replaces
 // line breaks.
 
 import { createHash } from 'node:crypto'

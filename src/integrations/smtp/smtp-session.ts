@@ -143,9 +143,13 @@ export class SmtpSession {
     const refusals = await this.#sendRecipients(mail.to, signal)
     await this.#expect({ what: 'DATA', line: 'DATA', firstDigit: 3 }, signal)
     // The socket is missing only if the connection has ended. The next command then fails.
-    const { _socket: socket } = this.#connection
-    if (socket) for (const part of mail.data) socket.write(part)
-    await this.#expect({ what: 'the mail', line: '.', firstDigit: 2 }, signal)
+    const socket = this.#connection._socket || undefined
+    // The mail and the dot that ends it leave in one system call.
+    socket?.cork()
+    for (const part of mail.data) socket?.write(part)
+    const accepted = this.#expect({ what: 'the mail', line: '.', firstDigit: 2 }, signal)
+    socket?.uncork()
+    await accepted
     this.#mailCount++
     return refusals
   }

@@ -25,8 +25,11 @@ export class LabelSet {
 
   /** Creates a set from a plain object. */
   static fromRecord(record: Readonly<Record<string, string>>): LabelSet {
-    const entries = Object.entries(record)
-    return entries.length === 0 ? LabelSet.empty : LabelSet.fromEntries(entries)
+    const names = Object.keys(record).sort(compareUtf8)
+    return LabelSet.fromSorted(
+      names,
+      names.map((name) => record[name] as string),
+    )
   }
 
   /** Creates a set from pairs in any order. If a name is repeated, its last value counts. */
@@ -89,14 +92,14 @@ export class LabelSet {
 
   /** Returns the labels for which `keep` returns true. */
   filter(keep: (name: string, value: string) => boolean): LabelSet {
-    const kept = [...this.entries()].filter(([name, value]) => keep(name, value))
-    if (kept.length === this.size) return this
-    return kept.length === 0
-      ? LabelSet.empty
-      : new LabelSet(
-          kept.map(([name]) => name),
-          kept.map(([, value]) => value),
-        )
+    const [names, values]: [string[], string[]] = [[], []]
+    for (const [i, name] of this.#names.entries()) {
+      const value = this.#values[i] as string
+      if (!keep(name, value)) continue
+      names.push(name)
+      values.push(value)
+    }
+    return names.length === this.size ? this : LabelSet.fromSorted(names, values)
   }
 
   /** Returns the labels whose names are in `names`. */
@@ -166,7 +169,7 @@ export class LabelSet {
 
   /** Formats the labels as Go does: `{alertname="X", job="j"}`. */
   toString(): string {
-    return `{${[...this.entries()].map(([name, value]) => `${name}=${goQuote(value)}`).join(', ')}}`
+    return `{${this.#names.map((name, i) => `${name}=${goQuote(this.#values[i] as string)}`).join(', ')}}`
   }
 
   /**

@@ -67,6 +67,8 @@ interface CallSite {
   readonly access: Access
 }
 
+const noOperands: readonly OperandNode[] = []
+
 export class Call {
   readonly #caller: Caller
   readonly #site: CallSite
@@ -75,14 +77,14 @@ export class Call {
   constructor(caller: Caller, site: CallSite) {
     this.#caller = caller
     this.#site = site
-    this.#operands = site.access.operands?.slice(1) ?? []
+    this.#operands = site.access.operands?.length === 1 ? noOperands : (site.access.operands?.slice(1) ?? noOperands)
   }
 
   ofFunction(called: GoFunction): Value {
     const { name } = this.#site
     this.#checkCount(called.parameters.length, called.isVariadic === true)
     if (name === 'and' || name === 'or') return this.#shortCircuit(name)
-    const args = this.#arguments(called.parameters, called.isVariadic === true)
+    const args = this.#arguments(called.parameters)
     const { context } = this.#caller.environment
     if (name === 'call') return this.#guarded(() => this.#callValue(args))
     return this.#guarded(() => called.call(args, context), args)
@@ -92,7 +94,7 @@ export class Call {
     const { parameters } = method
     this.#checkCount(parameters.length, method.isVariadic === true)
     if (method.uncallable !== undefined) this.#caller.fail(method.uncallable)
-    const args = this.#arguments(parameters, method.isVariadic === true)
+    const args = this.#arguments(parameters)
     const { context } = this.#caller.environment
     return this.#guarded(() => method.call(receiver, args, context), [receiver, ...args])
   }
@@ -111,14 +113,14 @@ export class Call {
     }
   }
 
-  #arguments(parameters: readonly GoType[], isVariadic: boolean): Value[] {
+  #arguments(parameters: readonly GoType[]): Value[] {
     const { dot, final } = this.#site.access
+    const args: Value[] = []
+    // `#checkCount` has ensured that only a variadic function has more arguments than parameters.
     const last = parameters.length - 1
-    const typeAt = (index: number): GoType => {
-      return isVariadic && index >= last ? (parameters[last] as GoType) : (parameters[index] as GoType)
-    }
-    const args = this.#operands.map((operand, index) => this.#argument(dot, typeAt(index), operand))
-    if (final !== undefined) args.push(this.#checked(final.value, typeAt(args.length)))
+    for (const operand of this.#operands)
+      args.push(this.#argument(dot, parameters[Math.min(args.length, last)] as GoType, operand))
+    if (final !== undefined) args.push(this.#checked(final.value, parameters[Math.min(args.length, last)] as GoType))
     return args
   }
 

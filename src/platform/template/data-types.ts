@@ -153,7 +153,10 @@ function columnOf(pairs: Value, column: number): readonly Value[] {
 }
 
 function without(kv: GoMap, names: ReadonlySet<Value>): GoMap {
-  return new GoMap(kvType, new Map([...kv.entries].filter(([name]) => !names.has(name))))
+  const kept = kv.sortedKeys.filter((name) => !names.has(name))
+  const entries = new Map<string, Value>()
+  for (const name of kept) entries.set(name, kv.entries.get(name))
+  return GoMap.sorted(kvType, entries, kept)
 }
 
 function withStatus(alerts: Slice, status: string): Slice {

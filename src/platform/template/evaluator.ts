@@ -114,18 +114,19 @@ export class Evaluator implements Caller {
 
   /** Evaluates an operand that has no arguments of its own. */
   operand(dot: Value, node: ComputedNode): Value {
-    const access = { dot, operands: undefined, final: undefined }
+    // All accesses have their members in one order, and none is made by spreading. That keeps this hot code fast.
+    const [operands, final] = [undefined, undefined]
     switch (node.kind) {
       case 'field':
-        return this.#field({ ...access, node })
+        return this.#field({ dot, node, operands, final })
       case 'variable':
-        return this.#variable({ ...access, node })
+        return this.#variable({ dot, node, operands, final })
       case 'pipe':
         return this.pipeline(dot, node)
       case 'identifier':
-        return this.#call({ ...access, node }, node)
+        return this.#call({ dot, node, operands, final }, node)
       case 'chain':
-        return this.#chain({ ...access, node })
+        return this.#chain({ dot, node, operands, final })
       default:
         return node satisfies never
     }
@@ -210,7 +211,12 @@ export class Evaluator implements Caller {
     let receiver = start
     const last = names.length - 1
     for (let i = 0; i < last; i++) {
-      receiver = this.#fieldOf(receiver, names[i] as string, { ...access, operands: undefined, final: undefined })
+      receiver = this.#fieldOf(receiver, names[i] as string, {
+        dot: access.dot,
+        node: access.node,
+        operands: undefined,
+        final: undefined,
+      })
     }
     return this.#fieldOf(receiver, names[last] as string, access)
   }

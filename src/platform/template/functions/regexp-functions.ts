@@ -39,7 +39,7 @@ export function regexpFunctions(): Readonly<Record<string, GoFunction>> {
       parameters: [stringType, stringType, stringType],
       call: ([source, replacement, text], context) => {
         const pattern = replacements.get(source as string, context)
-        return replaceAll(pattern, text as string, { expand: expansion(replacement as string), context })
+        return replaceAll(pattern, text as string, { replacement: replacement as string, context })
       },
     },
   }
@@ -90,9 +90,10 @@ type Expansion = (matcher: Matcher) => string
 function replaceAll(
   { size, compiled }: Compiled<RE2JS>,
   text: string,
-  { expand, context }: { readonly expand: Expansion; readonly context: CallContext },
+  { replacement, context }: { readonly replacement: string; readonly context: CallContext },
 ): string {
   const matcher = compiled.matcher(text)
+  let expand: Expansion | undefined
   let result = ''
   let lastEnd = 0
   let search = 0
@@ -100,6 +101,7 @@ function replaceAll(
     // To find even a short match, the engine may have to read the text to its end.
     context.spendOnMatch(workOf(size, text.length - search))
     if (!matcher.find(search)) break
+    expand ??= expansion(replacement)
     const start = matcher.start()
     const end = matcher.end()
     result += text.slice(lastEnd, start)

@@ -62,6 +62,8 @@ function unquoted(character: string): string {
 }
 
 function escapeMarkup(text: string): string {
+  // Most texts need no escaping, and a test is much faster than a replacement with a function.
+  if (!/[\0"&'+<>]/.test(text)) return text
   return text.replace(/[\0"&'+<>]/g, (character) => references[character] as string)
 }
 

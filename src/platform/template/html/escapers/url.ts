@@ -10,13 +10,12 @@ export function filterUrl({ text, type }: Content): string {
 
 /** Encodes all special characters, for a query or a fragment. Trusted URL parts are only normalized. */
 export function escapeUrl(content: Content): string {
-  return content.type === 'url' ? normalizeUrl(content) : encodeAllBut(content.text, /[-._~A-Za-z0-9]/)
+  return content.type === 'url' ? normalizeUrl(content) : content.text.replace(/[^-._~A-Za-z0-9]/gu, percentEncoded)
 }
 
 /** Encodes only characters that are not allowed in URLs. `&` and `+` still need escaping for HTML. */
 export function normalizeUrl({ text }: Content): string {
-  const valid = /[-._~A-Za-z0-9!#$&*+,/:;=?@[\]]|%(?=[0-9a-fA-F]{2})/
-  return encodeAllBut(text, valid)
+  return text.replace(/[^-._~A-Za-z0-9!#$&*+,/:;=?@[\]%]|%(?![0-9a-fA-F]{2})/gu, percentEncoded)
 }
 
 /** Filters the value of a srcset, which has URLs with widths, separated by commas. Unsafe images become placeholders. */
@@ -37,19 +36,6 @@ function filterImage(image: string): string {
 function isSafeUrl(url: string): boolean {
   const scheme = /^[^:]*(?=:)/.exec(url)?.[0]
   return scheme === undefined || scheme.includes('/') || /^(?:https?|mailto)$/iu.test(scheme)
-}
-
-function encodeAllBut(text: string, valid: RegExp): string {
-  // The sticky pattern is matched against the whole text, so that it can look ahead to the following characters.
-  const kept = new RegExp(valid, 'y')
-  let encoded = ''
-  for (let at = 0; at < text.length; ) {
-    kept.lastIndex = at
-    const character = String.fromCodePoint(text.codePointAt(at) as number)
-    encoded += kept.test(text) ? character : percentEncoded(character)
-    at += character.length
-  }
-  return encoded
 }
 
 function percentEncoded(character: string): string {

@@ -55,6 +55,8 @@ export interface App {
   readonly metrics: Pick<MetricRegistry, 'all'>
   /** When the start delay ends. The time is final once the server is ready. */
   startAt(): Instant
+  /** See `Coordinator.overdueGroupsFlushed`. Await it before `listen`. */
+  overdueGroupsFlushed(): Promise<unknown>
   /** Starts to listen. If an address is not available, throws an Error that names the address. */
   listen(): Promise<Listeners>
   /** Resolves when the code that `listen` has begun to load for the configured integrations is loaded. */
@@ -202,6 +204,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   return {
     server,
     metrics,
+    overdueGroupsFlushed: () => coordinator.overdueGroupsFlushed(),
     startAt: () => coordinator.startAt,
     prepared: () => prepared,
     listen: async () => {

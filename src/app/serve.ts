@@ -3,7 +3,7 @@
 import path from 'node:path'
 import { errorMessage } from '../model/error-message.ts'
 import { type Duration, second } from '../model/time/instant.ts'
-import { type Clock, pause, SystemClock, type Timer } from '../platform/event-loop/clock.ts'
+import { type Clock, SystemClock, type Timer } from '../platform/event-loop/clock.ts'
 import { ConfigError } from '../platform/schema/config-error.ts'
 import type { DiskThread } from '../platform/storage/sqlite/disk-thread.ts'
 import { descriptorWriter, LogOutput } from '../platform/telemetry/log-output.ts'
@@ -65,7 +65,7 @@ async function run(
 ): Promise<void> {
   let settings: Timer | undefined
   try {
-    await flushOverdueGroups(clock)
+    await app.overdueGroupsFlushed()
     await app.listen()
     await app.prepared()
     settings = applyV8Settings(clock, process.constrainedMemory())
@@ -87,18 +87,6 @@ function exitDuringStart(signal: NodeJS.Signals, logger: Logger, output: LogOutp
   // ends the process. Only the first process of a container survives it.
   process.removeAllListeners(signal).kill(process.pid, signal)
   process.exit(0)
-}
-
-/**
- * Resolves when all timers that are already due have run. They include the flushes that came due while the process was
- * down. These flushes have to happen before a client can change the alerts.
- *
- * Otherwise, a receiver might never be notified that an alert has resolved. The previous process may have notified the
- * receiver of the firing alert, and may have been killed before it could record this in the notification log. If the
- * alert resolved before the next flush, there would seem to be nothing to notify of.
- */
-function flushOverdueGroups(clock: Clock): Promise<void> {
-  return pause(clock, 0)
 }
 
 function logOutput(clock: Clock): LogOutput {

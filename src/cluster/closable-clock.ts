@@ -3,6 +3,7 @@
 
 import type { Duration, Instant } from '../model/time/instant.ts'
 import type { Clock, Timer } from '../platform/event-loop/clock.ts'
+import type { Party } from '../platform/event-loop/fair-queue.ts'
 
 export class ClosableClock implements Clock {
   readonly #clock: Clock
@@ -18,12 +19,16 @@ export class ClosableClock implements Clock {
   }
 
   /** Does not run the task once the clock is closed. */
-  at(when: Instant, task: () => void): Timer {
+  at(when: Instant, task: () => void, party?: Party): Timer {
     if (this.#isClosed) return { cancel: () => undefined }
-    const timer = this.#clock.at(when, () => {
-      this.#timers.delete(timer)
-      task()
-    })
+    const timer = this.#clock.at(
+      when,
+      () => {
+        this.#timers.delete(timer)
+        task()
+      },
+      party,
+    )
     this.#timers.add(timer)
     return {
       cancel: () => {

@@ -7,7 +7,7 @@ import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import { minute } from '../../model/time/instant.ts'
-import { every } from '../../platform/event-loop/clock.ts'
+import { every, pause } from '../../platform/event-loop/clock.ts'
 import { shareNextRun } from '../../platform/event-loop/share-next-run.ts'
 import type { Timer } from '../../platform/event-loop/timer-queue.ts'
 import { summarizeProblem } from '../../platform/schema/config-error.ts'
@@ -110,6 +110,17 @@ export class Coordinator {
   load(scope: LoadScope = 'all'): Promise<void> {
     if (scope === 'all') this.#nextScope = scope
     return this.#shareNextLoad()
+  }
+
+  /**
+   * Resolves when the flushes that came due while the process was down have begun. They have to happen before a client can change the alerts.
+   *
+   * Otherwise, a receiver might never be notified that an alert has resolved. The previous process may have notified the receiver of the firing alert,
+   * and may have been killed before it could record this in the notification log. If the alert resolved before the next flush, there would seem to be
+   * nothing to notify of.
+   */
+  overdueGroupsFlushed(): Promise<unknown> {
+    return Promise.all(this.current.receivers.keys().map((receiver) => pause(this.#options.clock, 0, receiver)))
   }
 
   /** When the first groups are flushed. */

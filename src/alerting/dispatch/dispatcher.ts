@@ -175,7 +175,7 @@ export class Dispatcher {
       firstFlush: Math.min(timer?.nextFlush ?? latest, latest),
     })
     this.#restoreAlerts(group, alerts, now)
-    if (timer?.isDelivered === false) clock.at(now, () => group.resume(clock.now()))
+    if (timer?.isDelivered === false) clock.at(now, () => group.resume(clock.now()), route.receiver)
   }
 
   /**

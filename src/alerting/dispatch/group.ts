@@ -243,7 +243,11 @@ export class Group {
 
   #flushAt(at: Instant): void {
     this.#nextFlush = at
-    this.#flushTimer = this.#clock.at(at, () => this.#flush(this.#clock.now()))
+    this.#flushTimer = this.#runAt(at, (now) => this.#flush(now))
+  }
+
+  #runAt(at: Instant, task: (now: Instant) => void): Timer {
+    return this.#clock.at(at, () => task(this.#clock.now()), this.#route.receiver)
   }
 
   #bringFlushForward(latest: Instant): void {
@@ -270,12 +274,12 @@ export class Group {
     const clock = this.#clock
     const startAt = this.#owner.startAt()
     if (clock.now() < startAt) {
-      clock.at(startAt, () => task(clock.now()))
+      this.#runAt(startAt, task)
       return true
     }
     const settling = this.#owner.settling?.()
     // Run the task from a timer. Timers share a time budget, so thousands of postponed flushes do not block the event loop.
-    void settling?.then(() => clock.at(clock.now(), () => task(clock.now())))
+    void settling?.then(() => this.#runAt(clock.now(), task))
     return settling !== undefined
   }
 

@@ -86,7 +86,7 @@ export class EscalatingGroup {
     this.cancelTimer()
     this.#reviewAt = at
     const earliest = Math.max(startAt(), clock.now() + Math.floor(this.group.size * pausePerAlert))
-    this.#timer = clock.at(Math.max(at, earliest), () => this.#woken())
+    this.#timer = clock.at(Math.max(at, earliest), () => this.#woken(), this.group.route.receiver)
   }
 
   cancelTimer(): void {
@@ -255,14 +255,16 @@ export class EscalatingGroup {
     // If the group's flush is overdue, the steps wait for it, so that the first line is notified first. The flush brings another review.
     if (flushed === undefined && this.group.nextFlush <= this.#sources.clock.now()) return false
     await this.#firstLine.headStart()
-    const results = await Promise.all(await this.#sources.queue.add(this.#handOver(flushed !== undefined)))
+    const results = await Promise.all(
+      await this.#sources.queue.add(this.#handOver(flushed !== undefined), this.group.route.receiver),
+    )
     return !this.#isStopped && results.every(Boolean)
   }
 
   async #advanced(flushed?: Notification): Promise<void> {
     const { present, queue } = this.#sources
     await present.prepare([...this.group.alerts])
-    await queue.add(this.#advance(flushed))
+    await queue.add(this.#advance(flushed), this.group.route.receiver)
   }
 
   *#advance(flushed: Notification | undefined): Generator<void, void, void> {

@@ -1,27 +1,37 @@
-// Runs the reviews of all groups one after the other. They share one time budget, because thousands may be due at once. Two reviews of the same group must
+// Runs the reviews of all groups one after the other, and lets their receivers take turns. They share one time budget, because thousands may be due at once. Two reviews of the same group must
 // not overlap, or alerts that are due together would be sent in separate messages.
 
 import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
+import { FairQueue, type Party } from '../../platform/event-loop/fair-queue.ts'
 import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { TimeBudget } from '../../platform/event-loop/time-budget.ts'
 
 export class ReviewQueue {
   readonly #scheduler: FairScheduler
-  #last: Promise<unknown> = Promise.resolve()
-  #length = 0
-  #budget: TimeBudget | undefined
+  readonly #waiting = new FairQueue<(budget: TimeBudget) => Promise<void>>()
+  #isRunning = false
 
   constructor(scheduler: FairScheduler) {
     this.#scheduler = scheduler
   }
 
-  /** Runs a generator after all generators that were added before it have finished. Resolves with its return value. */
-  add<T>(steps: Generator<void, T, void>): Promise<T> {
-    const budget = (this.#length++ > 0 && this.#budget) || this.#scheduler.startJob()
-    this.#budget = budget
-    const result = this.#last.then(() => runWithinBudget(steps, budget))
-    const leave = (): void => void this.#length--
-    this.#last = result.then(leave, leave)
-    return result
+  /** Runs a generator after those that were added before it for the same party. Resolves with its return value. */
+  add<T>(steps: Generator<void, T, void>, party?: Party): Promise<T> {
+    return new Promise((resolve, reject) => {
+      this.#waiting.add((budget) => runWithinBudget(steps, budget).then(resolve, reject), party)
+      if (!this.#isRunning) void this.#run()
+    })
+  }
+
+  async #run(): Promise<void> {
+    const budget = this.#scheduler.startJob()
+    this.#isRunning = true
+    // The caller of `add` may be in the middle of a flush, which a review must not see.
+    await undefined
+    for (let review = this.#waiting.take(); review !== undefined; review = this.#waiting.take()) {
+      await review(budget)
+      if (budget.isExhausted) await budget.yield()
+    }
+    this.#isRunning = false
   }
 }

@@ -73,3 +73,16 @@ test('timers run in the order of their times, whichever others are cancelled', a
   const remaining = all.filter(({ isCancelled }) => !isCancelled)
   expect(ran).toEqual(remaining.toSorted((a, b) => a.due - b.due).map(({ id }) => id))
 })
+
+test('parties take turns among the due timers, and a timer can be cancelled while it awaits its turn', async () => {
+  const timers = new TimerQueue(() => 0)
+  const order: string[] = []
+  await new Promise<void>((resolve) => {
+    timers.set(0, () => cancelled.cancel(), 'storm')
+    for (const name of ['storm 1', 'storm 2']) timers.set(0, () => order.push(name), 'storm')
+    const cancelled = timers.set(0, () => order.push('cancelled'), 'storm')
+    timers.set(0, resolve, 'storm')
+    for (const name of ['page 1', 'page 2']) timers.set(0, () => order.push(name), 'pager')
+  })
+  expect(order).toEqual(['page 1', 'storm 1', 'page 2', 'storm 2'])
+})

@@ -1,8 +1,9 @@
-// Timers that run by the monotonic clock. When many timers are due together, they run in the order in which they became due. Only as many
-// run in one event loop turn as the time budget allows.
+// Timers that run by the monotonic clock. When many timers are due together, their parties take turns, and the timers of one party
+// run in the order in which they became due. Only as many run in one event loop turn as the time budget allows.
 
 import type { Duration } from '../../model/time/instant.ts'
 import { budgets } from './budgets.ts'
+import { FairQueue, type Party } from './fair-queue.ts'
 import { runInNextTurn } from './next-turn.ts'
 
 /** A timer that was set. `cancel` does nothing when the timer has already run or was already cancelled. */
@@ -20,6 +21,8 @@ const maxTimeout = 2 ** 31 - 1
 export class TimerQueue {
   readonly #monotonic: () => Duration
   readonly #timers = new TimerHeap()
+  /** The timers that have become due, and have left the heap. */
+  readonly #due = new FairQueue<QueuedTimer>()
   #lastOrder = 0
   #timeout: NodeJS.Timeout | undefined
   /** When `#runDue` is called next. Negative infinity stands for the next turn, and positive infinity for never. */
@@ -31,13 +34,14 @@ export class TimerQueue {
   }
 
   /** Runs `task` once at `due`, a time of the monotonic clock. If `due` is past, `task` runs in the next event loop turn. */
-  set(due: Duration, task: () => void): Timer {
+  set(due: Duration, task: () => void, party?: Party): Timer {
     const now = this.#monotonic()
     const timer = new QueuedTimer(this.#remove, {
       // Math.max would let NaN into the heap, which would then lose its order.
       due: due > now ? due : now,
       order: ++this.#lastOrder,
       task,
+      party,
     })
     this.#timers.add(timer)
     if (timer.due < this.#wakeUpAt) this.#sleepUntil(timer.due)
@@ -63,17 +67,18 @@ export class TimerQueue {
   readonly #runDue = (): void => {
     this.#wakeUpAt = Number.NEGATIVE_INFINITY
     const start = this.#monotonic()
-    // Timers that are set during this loop run in a later turn.
-    const lastOrder = this.#lastOrder
     try {
-      do {
+      // Timers that the tasks set run in a later turn.
+      for (let count = 0; count < budgets.shortSteps; count++) {
         const timer = this.#timers.first
-        if (timer === undefined || timer.due > start || timer.order > lastOrder) break
+        if (timer === undefined || timer.due > start) break
         this.#timers.delete(timer)
-        timer.task()
-      } while (this.#monotonic() - start < budgets.timers)
+        this.#due.add(timer, timer.party)
+      }
+      do this.#due.take()?.task?.()
+      while (!this.#due.isEmpty && this.#monotonic() - start < budgets.timers)
     } finally {
-      this.#sleepUntil(this.#timers.first?.due ?? Number.POSITIVE_INFINITY)
+      this.#sleepUntil(this.#due.isEmpty ? (this.#timers.first?.due ?? Number.POSITIVE_INFINITY) : start)
     }
   }
 }
@@ -83,19 +88,26 @@ class QueuedTimer implements Timer {
   readonly due: Duration
   /** Decides between timers that are due at the same time. */
   readonly order: number
-  readonly task: () => void
-  /** Its index in the heap, or -1 when it has run or was cancelled. */
+  readonly party: Party
+  /** Undefined once the timer is cancelled. */
+  task: (() => void) | undefined
+  /** Its index in the heap, or -1 once it has left the heap. */
   index = -1
   readonly #remove: (timer: QueuedTimer) => void
 
-  constructor(remove: (timer: QueuedTimer) => void, { due, order, task }: Pick<QueuedTimer, 'due' | 'order' | 'task'>) {
+  constructor(
+    remove: (timer: QueuedTimer) => void,
+    { due, order, task, party }: Pick<QueuedTimer, 'due' | 'order' | 'task' | 'party'>,
+  ) {
     this.#remove = remove
     this.due = due
     this.order = order
     this.task = task
+    this.party = party
   }
 
   cancel(): void {
+    this.task = undefined
     if (this.index >= 0) this.#remove(this)
   }
 

@@ -138,10 +138,10 @@ export class RecordStore implements AsyncDisposable {
     if (keys.length === 0) return undefined
     for (const key of keys) this.#unwritten.delete(key)
     try {
-      await Promise.all([
-        this.#table.put(keys.flatMap((key) => this.#rows.get(key) ?? [])),
-        this.#table.remove(keys.filter((key) => !this.#rows.has(key))),
-      ])
+      const rows = keys.flatMap((key) => this.#rows.get(key) ?? [])
+      const written = this.#table.put(rows)
+      if (rows.length === keys.length) await written
+      else await Promise.all([written, this.#table.remove(keys.filter((key) => !this.#rows.has(key)))])
       return undefined
     } catch (error) {
       if (!(error instanceof StorageError)) throw error

@@ -433,7 +433,7 @@ export class DeliveryLoop {
     const { promise, resolve } = Promise.withResolvers<boolean>()
     const until = clock.now() + wait
     const [end, hurry] = [() => resolve(false), () => resolve(true)]
-    const timer = clock.at(until, end)
+    const timer = clock.at(until, end, this.integration.receiver)
     if (mayHurry) this.#ties.pauses.add(hurry)
     this.#enter({ name: 'backing off', end, until })
     this.#wasHurried = await promise

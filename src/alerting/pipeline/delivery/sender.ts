@@ -72,7 +72,7 @@ export class Sender {
    * resolves when the caller has a permit.
    */
   acquire(): Promise<void> | undefined {
-    return this.#permits.acquire()
+    return this.#permits.acquire(this.ref.receiver)
   }
 
   /** Releases a permit that is not used for an attempt. */

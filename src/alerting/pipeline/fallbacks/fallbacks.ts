@@ -251,7 +251,8 @@ export class Fallbacks {
 
   #checkAt(time: Instant, undelivered: Undelivered, group: GroupHandle): void {
     undelivered.checkAt = time
-    undelivered.timer = this.#options.clock.at(time, () => this.#check(undelivered, group))
+    const { receiver } = undelivered.notification
+    undelivered.timer = this.#options.clock.at(time, () => this.#check(undelivered, group), receiver)
   }
 
   #check(undelivered: Undelivered, group: GroupHandle): void {

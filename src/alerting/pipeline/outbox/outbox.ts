@@ -113,7 +113,11 @@ export class Outbox {
     if (schedule === undefined) return
     schedule.timer?.cancel()
     schedule.flushAt = Math.max(at, this.#options.startAt())
-    schedule.timer = this.#options.clock.at(schedule.flushAt, () => void this.#flush(notice, schedule))
+    schedule.timer = this.#options.clock.at(
+      schedule.flushAt,
+      () => void this.#flush(notice, schedule),
+      notice.envelope.receiver,
+    )
   }
 
   async #flush(notice: QueuedNotice, schedule: Schedule): Promise<void> {

@@ -4,6 +4,7 @@
 import { type Transferable, Worker } from 'node:worker_threads'
 import { type Duration, minute } from '../../../model/time/instant.ts'
 import type { Clock, Timer } from '../clock.ts'
+import { FairQueue, type Party } from '../fair-queue.ts'
 import { type CallBack, cloneableError, type FromWorker, type Jobs, type ToWorker } from './worker-protocol.ts'
 
 /** A thread that has not finished its job after this time is taken to hang, unless the job has a limit of its own. */
@@ -54,6 +55,8 @@ export interface JobOptions {
    * free the memory. Default: false.
    */
   readonly isLarge?: boolean
+  /** Whose job it is. The parties take turns at the threads. */
+  readonly party?: Party
   /** Buffers and ports of the input that are moved to the thread instead of copied. The caller must not use them afterwards. */
   readonly transfer?: readonly Transferable[]
   /** Called when the job calls its `callBack` parameter. The job receives the result. */
@@ -84,6 +87,8 @@ export class WorkerPool<J extends Jobs> implements AsyncDisposable {
   readonly #options: WorkerPoolOptions
   readonly #threads = new Set<Thread>()
   readonly #waiting = new Set<Task>()
+  /** The order of the waiting tasks. A cancelled task stays here until its turn. Large tasks have their own queue, so that others can pass them. */
+  readonly #queues = { large: new FairQueue<Task>(), ordinary: new FairQueue<Task>() }
   #lastId = 0
   #isClosed = false
 
@@ -92,7 +97,7 @@ export class WorkerPool<J extends Jobs> implements AsyncDisposable {
   }
 
   /**
-   * Runs a job in a thread. Jobs start in the order of the calls. Rejects with the error of the job, with the reason of `signal`, with a
+   * Runs a job in a thread. The jobs of one party start in the order of the calls. Rejects with the error of the job, with the reason of `signal`, with a
    * WorkerEndedError, or with a WorkerBusyError. The error of a job keeps its message, but not its class.
    */
   run<K extends keyof J & string>(
@@ -122,6 +127,7 @@ export class WorkerPool<J extends Jobs> implements AsyncDisposable {
       }
       signal?.addEventListener('abort', onAbort, { once: true })
       this.#waiting.add(task)
+      this.#queues[options.isLarge ? 'large' : 'ordinary'].add(task, options.party)
       this.#assign()
       if (this.#waiting.size > maxWaiting && this.#waiting.delete(task))
         task.reject(new WorkerBusyError(`${maxWaiting} jobs are waiting already`))
@@ -140,13 +146,16 @@ export class WorkerPool<J extends Jobs> implements AsyncDisposable {
 
   /** Gives waiting tasks to idle threads. Starts new threads if necessary, up to the maximum. */
   #assign(): void {
-    for (const task of this.#waiting) {
-      if (task.options.isLarge === true && this.#isLargeRunning()) continue
-      const thread = this.#idleThread()
-      if (thread === undefined) return
-      this.#waiting.delete(task)
-      this.#start(thread, task)
+    const { large, ordinary } = this.#queues
+    while (this.#hasRoom()) {
+      const task = (this.#isLargeRunning() ? undefined : large.take()) ?? ordinary.take()
+      if (task === undefined) return
+      if (this.#waiting.delete(task)) this.#start(this.#idleThread() ?? this.#startThread(), task)
     }
+  }
+
+  #hasRoom(): boolean {
+    return this.#threads.size < (this.#options.threads ?? 1) || this.#idleThread() !== undefined
   }
 
   #isLargeRunning(): boolean {
@@ -155,8 +164,7 @@ export class WorkerPool<J extends Jobs> implements AsyncDisposable {
   }
 
   #idleThread(): Thread | undefined {
-    for (const thread of this.#threads) if (thread.task === undefined) return thread
-    return this.#threads.size < (this.#options.threads ?? 1) ? this.#startThread() : undefined
+    return this.#threads.values().find(({ task }) => task === undefined)
   }
 
   #startThread(): Thread {

@@ -2,7 +2,7 @@
 // than one, and requests that arrive meanwhile share the next.
 
 import { budgets } from '../../event-loop/budgets.ts'
-import { runAfterConsequences } from '../../event-loop/next-turn.ts'
+import { runAfterConsequences, runInNextTurn } from '../../event-loop/next-turn.ts'
 import type { StoredRow } from './stored-row.ts'
 
 /** A change of one row in one table. Without `row`, the row is deleted. */
@@ -71,6 +71,7 @@ export class GroupCommitQueue {
 
   /** Queues changes, and resolves when all of them are written. More than `maxBatchSize` changes are split into several commits. */
   async push(changes: readonly Change[]): Promise<void> {
+    if (changes.length === 1) return this.#add({ collect: () => changes }, 1)
     const parts: Promise<void>[] = []
     for (let from = 0; from < changes.length; from += maxBatchSize) {
       const part = changes.slice(from, from + maxBatchSize)
@@ -108,9 +109,16 @@ export class GroupCommitQueue {
   /** Schedules the next commit, if a batch is waiting. */
   #scheduleNext(): void {
     const batch = this.#batches[0]
+    const followsCommit = this.#isBusy
     this.#isBusy = batch !== undefined
     if (batch === undefined) for (const resolve of this.#idleListeners.splice(0)) resolve()
-    else runAfterConsequences(() => void this.#commitNext())
+    else runAfterConsequences(() => this.#commitAfter(followsCommit ? budgets.turnsBetweenCommits : 0))
+  }
+
+  /** Begins the next commit after this many event loop turns, or as soon as it is full. */
+  #commitAfter(turns: number): void {
+    if (turns === 0 || this.#batches.length > 1) void this.#commitNext()
+    else runInNextTurn(() => this.#commitAfter(turns - 1))
   }
 
   async #commitNext(): Promise<void> {

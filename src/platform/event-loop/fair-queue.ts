@@ -1,0 +1,53 @@
+// The queue for work that several receivers wait for: flushes, reviews, retries, permits and worker threads. One receiver's storm must not delay the
+// page of another, so the receivers take turns.
+
+/** Whose work an item is: the name of a receiver. All other work shares `undefined`. */
+export type Party = string | undefined
+
+interface Link<T> {
+  readonly item: T
+  next: Link<T> | undefined
+}
+
+/** The items of one party, from the oldest to the newest. */
+interface Line<T> {
+  readonly party: Party
+  first: Link<T>
+  last: Link<T>
+}
+
+/** A round-robin queue. The items of one party keep their order. */
+export class FairQueue<T> {
+  /** In the order of their turns. A party without items has no line. */
+  readonly #lines = new Map<Party, Line<T>>()
+
+  get isEmpty(): boolean {
+    return this.#lines.size === 0
+  }
+
+  add(item: T, party: Party): void {
+    const link: Link<T> = { item, next: undefined }
+    const line = this.#lines.get(party)
+    if (line === undefined) this.#lines.set(party, { party, first: link, last: link })
+    else {
+      line.last.next = link
+      line.last = link
+    }
+  }
+
+  /** Removes and returns the oldest item of the party whose turn it is. Undefined if there is none. */
+  take(): T | undefined {
+    const line = this.#lines.values().next().value
+    if (line === undefined) return undefined
+    const { first, party } = line
+    // A party with further items goes to the back.
+    if (first.next === undefined || this.#lines.size > 1) this.#lines.delete(party)
+    if (first.next !== undefined) {
+      line.first = first.next
+      this.#lines.set(party, line)
+    }
+    // Otherwise, one link in the old generation of the heap would keep all later ones alive until the next full collection.
+    first.next = undefined
+    return first.item
+  }
+}

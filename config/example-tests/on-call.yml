@@ -1,350 +1,154 @@
 config_file: ../examples/on-call.yml
-start: 2027-01-04T08:59:00+01:00 # a minute before a week of B
+start: 2027-01-04T08:00:00+01:00 # an hour before A relieves E
 tests:
-  - name: what no one answers reaches the second line and the lead, once each
-    alerts: [{ at: 1h, labels: { alertname: DiskFull } }]
+  - name: what no one answers reaches the next in line and the lead, once each
+    alerts: [{ at: 2h, labels: { alertname: DiskFull } }]
     expect:
-      - { at: 1h30s, receiver: on-call-b }
-      - { at: 1h15m30s, receiver: second-line, escalated_from: on-call-b }
-      - { at: 1h45m30s, receiver: lead, escalated_from: on-call-b }
+      - { at: 2h30s, receiver: on-call-a }
+      - { at: 2h10m30s, receiver: on-call-b, escalated_from: primary }
+      - { at: 2h25m30s, receiver: lead, escalated_from: primary }
+    expect_nothing_else: true
+
+  - name: the timer runs on at a handover, and all who were paged get the resolution
+    alerts: [{ at: 36m, until: 1h10m, labels: { alertname: DiskFull } }]
+    expect:
+      - { at: 36m30s, receiver: on-call-e }
+      - { at: 46m30s, receiver: on-call-a, escalated_from: primary }
+      - { at: 1h, receiver: on-call-a }
+      - { at: 1h, receiver: on-call-b, escalated_from: primary }
+      - { at: 1h1m30s, receiver: lead }
+      - { receiver: on-call-e, status: resolved }
+      - { receiver: on-call-a, status: resolved }
+      - { receiver: on-call-a, status: resolved }
+      - { receiver: on-call-b, status: resolved }
+      - { receiver: lead, status: resolved }
+    expect_nothing_else: true
+
+  - name: C takes a night from A
+    overrides: [{ at: 10h, for: 15h, receiver: on-call-a, by: on-call-c }]
+    alerts:
+      - { at: 18h, until: 18h5m, labels: { alertname: AtNight } }
+      - { at: 26h, until: 26h5m, labels: { alertname: InTheMorning } }
+    expect:
+      - { at: 18h30s, receiver: on-call-c, alerts: [AtNight] }
+      - { receiver: on-call-c, status: resolved }
+      - { at: 26h30s, receiver: on-call-a, alerts: [InTheMorning] }
+      - { receiver: on-call-a, status: resolved }
     expect_nothing_else: true
 
   - name: the watchdog wakes no one
     alerts: [{ labels: { alertname: Watchdog } }]
     expect: [{ at: 30s, receiver: watchdog }]
-    expect_none: [{ receiver: on-call-b }, { receiver: second-line }, { receiver: lead }]
+    expect_none: [{ receiver: primary }, { receiver: secondary }, { receiver: lead }]
 
-  # At each handover, one alert is due at 08:59:30 and one at 09:00:00. Times are elapsed time, so they are an hour less in summer.
-  - name: B takes one Wednesday from A
-    alerts:
-      - { at: 16d, until: 16d1m, labels: { alertname: Before } } # 2027-01-20
-      - { at: 16d30s, until: 16d2m, labels: { alertname: After } }
-      - { at: 17d, until: 17d1m, labels: { alertname: Before } } # 2027-01-21
-      - { at: 17d30s, until: 17d2m, labels: { alertname: After } }
-    expect:
-      - { at: 16d30s, receiver: on-call-a, alerts: [Before] }
-      - { at: 16d1m, receiver: on-call-b, alerts: [After] }
-      - { receiver: on-call-a, status: resolved, alerts: [Before] }
-      - { receiver: on-call-b, status: resolved, alerts: [After] }
-      - { at: 17d30s, receiver: on-call-b, alerts: [Before] }
-      - { at: 17d1m, receiver: on-call-a, alerts: [After] }
-      - { receiver: on-call-b, status: resolved, alerts: [Before] }
-      - { receiver: on-call-a, status: resolved, alerts: [After] }
-    expect_nothing_else: true
-
+  # An alert fires across each handover, so the new member is sent it at 09:00. Times are elapsed time, so they are an hour less in summer.
   - name: each week of a year begins on Monday at 09:00
     alerts:
-      - { at: 7d, until: 7d1m, labels: { alertname: Before } } # 2027-01-11
-      - { at: 7d30s, until: 7d2m, labels: { alertname: After } }
-      - { at: 14d, until: 14d1m, labels: { alertname: Before } } # 2027-01-18
-      - { at: 14d30s, until: 14d2m, labels: { alertname: After } }
-      - { at: 21d, until: 21d1m, labels: { alertname: Before } } # 2027-01-25
-      - { at: 21d30s, until: 21d2m, labels: { alertname: After } }
-      - { at: 28d, until: 28d1m, labels: { alertname: Before } } # 2027-02-01
-      - { at: 28d30s, until: 28d2m, labels: { alertname: After } }
-      - { at: 35d, until: 35d1m, labels: { alertname: Before } } # 2027-02-08
-      - { at: 35d30s, until: 35d2m, labels: { alertname: After } }
-      - { at: 42d, until: 42d1m, labels: { alertname: Before } } # 2027-02-15
-      - { at: 42d30s, until: 42d2m, labels: { alertname: After } }
-      - { at: 49d, until: 49d1m, labels: { alertname: Before } } # 2027-02-22
-      - { at: 49d30s, until: 49d2m, labels: { alertname: After } }
-      - { at: 56d, until: 56d1m, labels: { alertname: Before } } # 2027-03-01
-      - { at: 56d30s, until: 56d2m, labels: { alertname: After } }
-      - { at: 63d, until: 63d1m, labels: { alertname: Before } } # 2027-03-08
-      - { at: 63d30s, until: 63d2m, labels: { alertname: After } }
-      - { at: 70d, until: 70d1m, labels: { alertname: Before } } # 2027-03-15
-      - { at: 70d30s, until: 70d2m, labels: { alertname: After } }
-      - { at: 77d, until: 77d1m, labels: { alertname: Before } } # 2027-03-22
-      - { at: 77d30s, until: 77d2m, labels: { alertname: After } }
-      - { at: 83d23h, until: 83d23h1m, labels: { alertname: Before } } # 2027-03-29
-      - { at: 83d23h30s, until: 83d23h2m, labels: { alertname: After } }
-      - { at: 90d23h, until: 90d23h1m, labels: { alertname: Before } } # 2027-04-05
-      - { at: 90d23h30s, until: 90d23h2m, labels: { alertname: After } }
-      - { at: 97d23h, until: 97d23h1m, labels: { alertname: Before } } # 2027-04-12
-      - { at: 97d23h30s, until: 97d23h2m, labels: { alertname: After } }
-      - { at: 104d23h, until: 104d23h1m, labels: { alertname: Before } } # 2027-04-19
-      - { at: 104d23h30s, until: 104d23h2m, labels: { alertname: After } }
-      - { at: 111d23h, until: 111d23h1m, labels: { alertname: Before } } # 2027-04-26
-      - { at: 111d23h30s, until: 111d23h2m, labels: { alertname: After } }
-      - { at: 118d23h, until: 118d23h1m, labels: { alertname: Before } } # 2027-05-03
-      - { at: 118d23h30s, until: 118d23h2m, labels: { alertname: After } }
-      - { at: 125d23h, until: 125d23h1m, labels: { alertname: Before } } # 2027-05-10
-      - { at: 125d23h30s, until: 125d23h2m, labels: { alertname: After } }
-      - { at: 132d23h, until: 132d23h1m, labels: { alertname: Before } } # 2027-05-17
-      - { at: 132d23h30s, until: 132d23h2m, labels: { alertname: After } }
-      - { at: 139d23h, until: 139d23h1m, labels: { alertname: Before } } # 2027-05-24
-      - { at: 139d23h30s, until: 139d23h2m, labels: { alertname: After } }
-      - { at: 146d23h, until: 146d23h1m, labels: { alertname: Before } } # 2027-05-31
-      - { at: 146d23h30s, until: 146d23h2m, labels: { alertname: After } }
-      - { at: 153d23h, until: 153d23h1m, labels: { alertname: Before } } # 2027-06-07
-      - { at: 153d23h30s, until: 153d23h2m, labels: { alertname: After } }
-      - { at: 160d23h, until: 160d23h1m, labels: { alertname: Before } } # 2027-06-14
-      - { at: 160d23h30s, until: 160d23h2m, labels: { alertname: After } }
-      - { at: 167d23h, until: 167d23h1m, labels: { alertname: Before } } # 2027-06-21
-      - { at: 167d23h30s, until: 167d23h2m, labels: { alertname: After } }
-      - { at: 174d23h, until: 174d23h1m, labels: { alertname: Before } } # 2027-06-28
-      - { at: 174d23h30s, until: 174d23h2m, labels: { alertname: After } }
-      - { at: 181d23h, until: 181d23h1m, labels: { alertname: Before } } # 2027-07-05
-      - { at: 181d23h30s, until: 181d23h2m, labels: { alertname: After } }
-      - { at: 188d23h, until: 188d23h1m, labels: { alertname: Before } } # 2027-07-12
-      - { at: 188d23h30s, until: 188d23h2m, labels: { alertname: After } }
-      - { at: 195d23h, until: 195d23h1m, labels: { alertname: Before } } # 2027-07-19
-      - { at: 195d23h30s, until: 195d23h2m, labels: { alertname: After } }
-      - { at: 202d23h, until: 202d23h1m, labels: { alertname: Before } } # 2027-07-26
-      - { at: 202d23h30s, until: 202d23h2m, labels: { alertname: After } }
-      - { at: 209d23h, until: 209d23h1m, labels: { alertname: Before } } # 2027-08-02
-      - { at: 209d23h30s, until: 209d23h2m, labels: { alertname: After } }
-      - { at: 216d23h, until: 216d23h1m, labels: { alertname: Before } } # 2027-08-09
-      - { at: 216d23h30s, until: 216d23h2m, labels: { alertname: After } }
-      - { at: 223d23h, until: 223d23h1m, labels: { alertname: Before } } # 2027-08-16
-      - { at: 223d23h30s, until: 223d23h2m, labels: { alertname: After } }
-      - { at: 230d23h, until: 230d23h1m, labels: { alertname: Before } } # 2027-08-23
-      - { at: 230d23h30s, until: 230d23h2m, labels: { alertname: After } }
-      - { at: 237d23h, until: 237d23h1m, labels: { alertname: Before } } # 2027-08-30
-      - { at: 237d23h30s, until: 237d23h2m, labels: { alertname: After } }
-      - { at: 244d23h, until: 244d23h1m, labels: { alertname: Before } } # 2027-09-06
-      - { at: 244d23h30s, until: 244d23h2m, labels: { alertname: After } }
-      - { at: 251d23h, until: 251d23h1m, labels: { alertname: Before } } # 2027-09-13
-      - { at: 251d23h30s, until: 251d23h2m, labels: { alertname: After } }
-      - { at: 258d23h, until: 258d23h1m, labels: { alertname: Before } } # 2027-09-20
-      - { at: 258d23h30s, until: 258d23h2m, labels: { alertname: After } }
-      - { at: 265d23h, until: 265d23h1m, labels: { alertname: Before } } # 2027-09-27
-      - { at: 265d23h30s, until: 265d23h2m, labels: { alertname: After } }
-      - { at: 272d23h, until: 272d23h1m, labels: { alertname: Before } } # 2027-10-04
-      - { at: 272d23h30s, until: 272d23h2m, labels: { alertname: After } }
-      - { at: 279d23h, until: 279d23h1m, labels: { alertname: Before } } # 2027-10-11
-      - { at: 279d23h30s, until: 279d23h2m, labels: { alertname: After } }
-      - { at: 286d23h, until: 286d23h1m, labels: { alertname: Before } } # 2027-10-18
-      - { at: 286d23h30s, until: 286d23h2m, labels: { alertname: After } }
-      - { at: 293d23h, until: 293d23h1m, labels: { alertname: Before } } # 2027-10-25
-      - { at: 293d23h30s, until: 293d23h2m, labels: { alertname: After } }
-      - { at: 301d, until: 301d1m, labels: { alertname: Before } } # 2027-11-01
-      - { at: 301d30s, until: 301d2m, labels: { alertname: After } }
-      - { at: 308d, until: 308d1m, labels: { alertname: Before } } # 2027-11-08
-      - { at: 308d30s, until: 308d2m, labels: { alertname: After } }
-      - { at: 315d, until: 315d1m, labels: { alertname: Before } } # 2027-11-15
-      - { at: 315d30s, until: 315d2m, labels: { alertname: After } }
-      - { at: 322d, until: 322d1m, labels: { alertname: Before } } # 2027-11-22
-      - { at: 322d30s, until: 322d2m, labels: { alertname: After } }
-      - { at: 329d, until: 329d1m, labels: { alertname: Before } } # 2027-11-29
-      - { at: 329d30s, until: 329d2m, labels: { alertname: After } }
-      - { at: 336d, until: 336d1m, labels: { alertname: Before } } # 2027-12-06
-      - { at: 336d30s, until: 336d2m, labels: { alertname: After } }
-      - { at: 343d, until: 343d1m, labels: { alertname: Before } } # 2027-12-13
-      - { at: 343d30s, until: 343d2m, labels: { alertname: After } }
-      - { at: 350d, until: 350d1m, labels: { alertname: Before } } # 2027-12-20
-      - { at: 350d30s, until: 350d2m, labels: { alertname: After } }
-      - { at: 357d, until: 357d1m, labels: { alertname: Before } } # 2027-12-27
-      - { at: 357d30s, until: 357d2m, labels: { alertname: After } }
-      - { at: 364d, until: 364d1m, labels: { alertname: Before } } # 2028-01-03
-      - { at: 364d30s, until: 364d2m, labels: { alertname: After } }
+      - { at: 58m, until: 1h2m, labels: { alertname: DiskFull } }
+      - { at: 7d58m, until: 7d1h2m, labels: { alertname: DiskFull } }
+      - { at: 14d58m, until: 14d1h2m, labels: { alertname: DiskFull } }
+      - { at: 21d58m, until: 21d1h2m, labels: { alertname: DiskFull } }
+      - { at: 28d58m, until: 28d1h2m, labels: { alertname: DiskFull } }
+      - { at: 35d58m, until: 35d1h2m, labels: { alertname: DiskFull } }
+      - { at: 42d58m, until: 42d1h2m, labels: { alertname: DiskFull } }
+      - { at: 49d58m, until: 49d1h2m, labels: { alertname: DiskFull } }
+      - { at: 56d58m, until: 56d1h2m, labels: { alertname: DiskFull } }
+      - { at: 63d58m, until: 63d1h2m, labels: { alertname: DiskFull } }
+      - { at: 70d58m, until: 70d1h2m, labels: { alertname: DiskFull } }
+      - { at: 77d58m, until: 77d1h2m, labels: { alertname: DiskFull } }
+      - { at: 83d23h58m, until: 84d2m, labels: { alertname: DiskFull } }
+      - { at: 90d23h58m, until: 91d2m, labels: { alertname: DiskFull } }
+      - { at: 97d23h58m, until: 98d2m, labels: { alertname: DiskFull } }
+      - { at: 104d23h58m, until: 105d2m, labels: { alertname: DiskFull } }
+      - { at: 111d23h58m, until: 112d2m, labels: { alertname: DiskFull } }
+      - { at: 118d23h58m, until: 119d2m, labels: { alertname: DiskFull } }
+      - { at: 125d23h58m, until: 126d2m, labels: { alertname: DiskFull } }
+      - { at: 132d23h58m, until: 133d2m, labels: { alertname: DiskFull } }
+      - { at: 139d23h58m, until: 140d2m, labels: { alertname: DiskFull } }
+      - { at: 146d23h58m, until: 147d2m, labels: { alertname: DiskFull } }
+      - { at: 153d23h58m, until: 154d2m, labels: { alertname: DiskFull } }
+      - { at: 160d23h58m, until: 161d2m, labels: { alertname: DiskFull } }
+      - { at: 167d23h58m, until: 168d2m, labels: { alertname: DiskFull } }
+      - { at: 174d23h58m, until: 175d2m, labels: { alertname: DiskFull } }
+      - { at: 181d23h58m, until: 182d2m, labels: { alertname: DiskFull } }
+      - { at: 188d23h58m, until: 189d2m, labels: { alertname: DiskFull } }
+      - { at: 195d23h58m, until: 196d2m, labels: { alertname: DiskFull } }
+      - { at: 202d23h58m, until: 203d2m, labels: { alertname: DiskFull } }
+      - { at: 209d23h58m, until: 210d2m, labels: { alertname: DiskFull } }
+      - { at: 216d23h58m, until: 217d2m, labels: { alertname: DiskFull } }
+      - { at: 223d23h58m, until: 224d2m, labels: { alertname: DiskFull } }
+      - { at: 230d23h58m, until: 231d2m, labels: { alertname: DiskFull } }
+      - { at: 237d23h58m, until: 238d2m, labels: { alertname: DiskFull } }
+      - { at: 244d23h58m, until: 245d2m, labels: { alertname: DiskFull } }
+      - { at: 251d23h58m, until: 252d2m, labels: { alertname: DiskFull } }
+      - { at: 258d23h58m, until: 259d2m, labels: { alertname: DiskFull } }
+      - { at: 265d23h58m, until: 266d2m, labels: { alertname: DiskFull } }
+      - { at: 272d23h58m, until: 273d2m, labels: { alertname: DiskFull } }
+      - { at: 279d23h58m, until: 280d2m, labels: { alertname: DiskFull } }
+      - { at: 286d23h58m, until: 287d2m, labels: { alertname: DiskFull } }
+      - { at: 293d23h58m, until: 294d2m, labels: { alertname: DiskFull } }
+      - { at: 301d58m, until: 301d1h2m, labels: { alertname: DiskFull } }
+      - { at: 308d58m, until: 308d1h2m, labels: { alertname: DiskFull } }
+      - { at: 315d58m, until: 315d1h2m, labels: { alertname: DiskFull } }
+      - { at: 322d58m, until: 322d1h2m, labels: { alertname: DiskFull } }
+      - { at: 329d58m, until: 329d1h2m, labels: { alertname: DiskFull } }
+      - { at: 336d58m, until: 336d1h2m, labels: { alertname: DiskFull } }
+      - { at: 343d58m, until: 343d1h2m, labels: { alertname: DiskFull } }
+      - { at: 350d58m, until: 350d1h2m, labels: { alertname: DiskFull } }
+      - { at: 357d58m, until: 357d1h2m, labels: { alertname: DiskFull } }
+      - { at: 364d58m, until: 364d1h2m, labels: { alertname: DiskFull } }
     expect:
-      - { at: 7d30s, receiver: on-call-b, alerts: [Before] }
-      - { at: 7d1m, receiver: on-call-c, alerts: [After] }
-      - { receiver: on-call-b, status: resolved, alerts: [Before] }
-      - { receiver: on-call-c, status: resolved, alerts: [After] }
-      - { at: 14d30s, receiver: on-call-c, alerts: [Before] }
-      - { at: 14d1m, receiver: on-call-a, alerts: [After] }
-      - { receiver: on-call-c, status: resolved, alerts: [Before] }
-      - { receiver: on-call-a, status: resolved, alerts: [After] }
-      - { at: 21d30s, receiver: on-call-a, alerts: [Before] }
-      - { at: 21d1m, receiver: on-call-b, alerts: [After] }
-      - { receiver: on-call-a, status: resolved, alerts: [Before] }
-      - { receiver: on-call-b, status: resolved, alerts: [After] }
-      - { at: 28d30s, receiver: on-call-b, alerts: [Before] }
-      - { at: 28d1m, receiver: on-call-c, alerts: [After] }
-      - { receiver: on-call-b, status: resolved, alerts: [Before] }
-      - { receiver: on-call-c, status: resolved, alerts: [After] }
-      - { at: 35d30s, receiver: on-call-c, alerts: [Before] }
-      - { at: 35d1m, receiver: on-call-a, alerts: [After] }
-      - { receiver: on-call-c, status: resolved, alerts: [Before] }
-      - { receiver: on-call-a, status: resolved, alerts: [After] }
-      - { at: 42d30s, receiver: on-call-a, alerts: [Before] }
-      - { at: 42d1m, receiver: on-call-b, alerts: [After] }
-      - { receiver: on-call-a, status: resolved, alerts: [Before] }
-      - { receiver: on-call-b, status: resolved, alerts: [After] }
-      - { at: 49d30s, receiver: on-call-b, alerts: [Before] }
-      - { at: 49d1m, receiver: on-call-c, alerts: [After] }
-      - { receiver: on-call-b, status: resolved, alerts: [Before] }
-      - { receiver: on-call-c, status: resolved, alerts: [After] }
-      - { at: 56d30s, receiver: on-call-c, alerts: [Before] }
-      - { at: 56d1m, receiver: on-call-a, alerts: [After] }
-      - { receiver: on-call-c, status: resolved, alerts: [Before] }
-      - { receiver: on-call-a, status: resolved, alerts: [After] }
-      - { at: 63d30s, receiver: on-call-a, alerts: [Before] }
-      - { at: 63d1m, receiver: on-call-b, alerts: [After] }
-      - { receiver: on-call-a, status: resolved, alerts: [Before] }
-      - { receiver: on-call-b, status: resolved, alerts: [After] }
-      - { at: 70d30s, receiver: on-call-b, alerts: [Before] }
-      - { at: 70d1m, receiver: on-call-c, alerts: [After] }
-      - { receiver: on-call-b, status: resolved, alerts: [Before] }
-      - { receiver: on-call-c, status: resolved, alerts: [After] }
-      - { at: 77d30s, receiver: on-call-c, alerts: [Before] }
-      - { at: 77d1m, receiver: on-call-a, alerts: [After] }
-      - { receiver: on-call-c, status: resolved, alerts: [Before] }
-      - { receiver: on-call-a, status: resolved, alerts: [After] }
-      - { at: 83d23h30s, receiver: on-call-a, alerts: [Before] }
-      - { at: 83d23h1m, receiver: on-call-b, alerts: [After] }
-      - { receiver: on-call-a, status: resolved, alerts: [Before] }
-      - { receiver: on-call-b, status: resolved, alerts: [After] }
-      - { at: 90d23h30s, receiver: on-call-b, alerts: [Before] }
-      - { at: 90d23h1m, receiver: on-call-c, alerts: [After] }
-      - { receiver: on-call-b, status: resolved, alerts: [Before] }
-      - { receiver: on-call-c, status: resolved, alerts: [After] }
-      - { at: 97d23h30s, receiver: on-call-c, alerts: [Before] }
-      - { at: 97d23h1m, receiver: on-call-a, alerts: [After] }
-      - { receiver: on-call-c, status: resolved, alerts: [Before] }
-      - { receiver: on-call-a, status: resolved, alerts: [After] }
-      - { at: 104d23h30s, receiver: on-call-a, alerts: [Before] }
-      - { at: 104d23h1m, receiver: on-call-b, alerts: [After] }
-      - { receiver: on-call-a, status: resolved, alerts: [Before] }
-      - { receiver: on-call-b, status: resolved, alerts: [After] }
-      - { at: 111d23h30s, receiver: on-call-b, alerts: [Before] }
-      - { at: 111d23h1m, receiver: on-call-c, alerts: [After] }
-      - { receiver: on-call-b, status: resolved, alerts: [Before] }
-      - { receiver: on-call-c, status: resolved, alerts: [After] }
-      - { at: 118d23h30s, receiver: on-call-c, alerts: [Before] }
-      - { at: 118d23h1m, receiver: on-call-a, alerts: [After] }
-      - { receiver: on-call-c, status: resolved, alerts: [Before] }
-      - { receiver: on-call-a, status: resolved, alerts: [After] }
-      - { at: 125d23h30s, receiver: on-call-a, alerts: [Before] }
-      - { at: 125d23h1m, receiver: on-call-b, alerts: [After] }
-      - { receiver: on-call-a, status: resolved, alerts: [Before] }
-      - { receiver: on-call-b, status: resolved, alerts: [After] }
-      - { at: 132d23h30s, receiver: on-call-b, alerts: [Before] }
-      - { at: 132d23h1m, receiver: on-call-c, alerts: [After] }
-      - { receiver: on-call-b, status: resolved, alerts: [Before] }
-      - { receiver: on-call-c, status: resolved, alerts: [After] }
-      - { at: 139d23h30s, receiver: on-call-c, alerts: [Before] }
-      - { at: 139d23h1m, receiver: on-call-a, alerts: [After] }
-      - { receiver: on-call-c, status: resolved, alerts: [Before] }
-      - { receiver: on-call-a, status: resolved, alerts: [After] }
-      - { at: 146d23h30s, receiver: on-call-a, alerts: [Before] }
-      - { at: 146d23h1m, receiver: on-call-b, alerts: [After] }
-      - { receiver: on-call-a, status: resolved, alerts: [Before] }
-      - { receiver: on-call-b, status: resolved, alerts: [After] }
-      - { at: 153d23h30s, receiver: on-call-b, alerts: [Before] }
-      - { at: 153d23h1m, receiver: on-call-c, alerts: [After] }
-      - { receiver: on-call-b, status: resolved, alerts: [Before] }
-      - { receiver: on-call-c, status: resolved, alerts: [After] }
-      - { at: 160d23h30s, receiver: on-call-c, alerts: [Before] }
-      - { at: 160d23h1m, receiver: on-call-a, alerts: [After] }
-      - { receiver: on-call-c, status: resolved, alerts: [Before] }
-      - { receiver: on-call-a, status: resolved, alerts: [After] }
-      - { at: 167d23h30s, receiver: on-call-a, alerts: [Before] }
-      - { at: 167d23h1m, receiver: on-call-b, alerts: [After] }
-      - { receiver: on-call-a, status: resolved, alerts: [Before] }
-      - { receiver: on-call-b, status: resolved, alerts: [After] }
-      - { at: 174d23h30s, receiver: on-call-b, alerts: [Before] }
-      - { at: 174d23h1m, receiver: on-call-c, alerts: [After] }
-      - { receiver: on-call-b, status: resolved, alerts: [Before] }
-      - { receiver: on-call-c, status: resolved, alerts: [After] }
-      - { at: 181d23h30s, receiver: on-call-c, alerts: [Before] }
-      - { at: 181d23h1m, receiver: on-call-a, alerts: [After] }
-      - { receiver: on-call-c, status: resolved, alerts: [Before] }
-      - { receiver: on-call-a, status: resolved, alerts: [After] }
-      - { at: 188d23h30s, receiver: on-call-a, alerts: [Before] }
-      - { at: 188d23h1m, receiver: on-call-b, alerts: [After] }
-      - { receiver: on-call-a, status: resolved, alerts: [Before] }
-      - { receiver: on-call-b, status: resolved, alerts: [After] }
-      - { at: 195d23h30s, receiver: on-call-b, alerts: [Before] }
-      - { at: 195d23h1m, receiver: on-call-c, alerts: [After] }
-      - { receiver: on-call-b, status: resolved, alerts: [Before] }
-      - { receiver: on-call-c, status: resolved, alerts: [After] }
-      - { at: 202d23h30s, receiver: on-call-c, alerts: [Before] }
-      - { at: 202d23h1m, receiver: on-call-a, alerts: [After] }
-      - { receiver: on-call-c, status: resolved, alerts: [Before] }
-      - { receiver: on-call-a, status: resolved, alerts: [After] }
-      - { at: 209d23h30s, receiver: on-call-a, alerts: [Before] }
-      - { at: 209d23h1m, receiver: on-call-b, alerts: [After] }
-      - { receiver: on-call-a, status: resolved, alerts: [Before] }
-      - { receiver: on-call-b, status: resolved, alerts: [After] }
-      - { at: 216d23h30s, receiver: on-call-b, alerts: [Before] }
-      - { at: 216d23h1m, receiver: on-call-c, alerts: [After] }
-      - { receiver: on-call-b, status: resolved, alerts: [Before] }
-      - { receiver: on-call-c, status: resolved, alerts: [After] }
-      - { at: 223d23h30s, receiver: on-call-c, alerts: [Before] }
-      - { at: 223d23h1m, receiver: on-call-a, alerts: [After] }
-      - { receiver: on-call-c, status: resolved, alerts: [Before] }
-      - { receiver: on-call-a, status: resolved, alerts: [After] }
-      - { at: 230d23h30s, receiver: on-call-a, alerts: [Before] }
-      - { at: 230d23h1m, receiver: on-call-b, alerts: [After] }
-      - { receiver: on-call-a, status: resolved, alerts: [Before] }
-      - { receiver: on-call-b, status: resolved, alerts: [After] }
-      - { at: 237d23h30s, receiver: on-call-b, alerts: [Before] }
-      - { at: 237d23h1m, receiver: on-call-c, alerts: [After] }
-      - { receiver: on-call-b, status: resolved, alerts: [Before] }
-      - { receiver: on-call-c, status: resolved, alerts: [After] }
-      - { at: 244d23h30s, receiver: on-call-c, alerts: [Before] }
-      - { at: 244d23h1m, receiver: on-call-a, alerts: [After] }
-      - { receiver: on-call-c, status: resolved, alerts: [Before] }
-      - { receiver: on-call-a, status: resolved, alerts: [After] }
-      - { at: 251d23h30s, receiver: on-call-a, alerts: [Before] }
-      - { at: 251d23h1m, receiver: on-call-b, alerts: [After] }
-      - { receiver: on-call-a, status: resolved, alerts: [Before] }
-      - { receiver: on-call-b, status: resolved, alerts: [After] }
-      - { at: 258d23h30s, receiver: on-call-b, alerts: [Before] }
-      - { at: 258d23h1m, receiver: on-call-c, alerts: [After] }
-      - { receiver: on-call-b, status: resolved, alerts: [Before] }
-      - { receiver: on-call-c, status: resolved, alerts: [After] }
-      - { at: 265d23h30s, receiver: on-call-c, alerts: [Before] }
-      - { at: 265d23h1m, receiver: on-call-a, alerts: [After] }
-      - { receiver: on-call-c, status: resolved, alerts: [Before] }
-      - { receiver: on-call-a, status: resolved, alerts: [After] }
-      - { at: 272d23h30s, receiver: on-call-a, alerts: [Before] }
-      - { at: 272d23h1m, receiver: on-call-b, alerts: [After] }
-      - { receiver: on-call-a, status: resolved, alerts: [Before] }
-      - { receiver: on-call-b, status: resolved, alerts: [After] }
-      - { at: 279d23h30s, receiver: on-call-b, alerts: [Before] }
-      - { at: 279d23h1m, receiver: on-call-c, alerts: [After] }
-      - { receiver: on-call-b, status: resolved, alerts: [Before] }
-      - { receiver: on-call-c, status: resolved, alerts: [After] }
-      - { at: 286d23h30s, receiver: on-call-c, alerts: [Before] }
-      - { at: 286d23h1m, receiver: on-call-a, alerts: [After] }
-      - { receiver: on-call-c, status: resolved, alerts: [Before] }
-      - { receiver: on-call-a, status: resolved, alerts: [After] }
-      - { at: 293d23h30s, receiver: on-call-a, alerts: [Before] }
-      - { at: 293d23h1m, receiver: on-call-b, alerts: [After] }
-      - { receiver: on-call-a, status: resolved, alerts: [Before] }
-      - { receiver: on-call-b, status: resolved, alerts: [After] }
-      - { at: 301d30s, receiver: on-call-b, alerts: [Before] }
-      - { at: 301d1m, receiver: on-call-c, alerts: [After] }
-      - { receiver: on-call-b, status: resolved, alerts: [Before] }
-      - { receiver: on-call-c, status: resolved, alerts: [After] }
-      - { at: 308d30s, receiver: on-call-c, alerts: [Before] }
-      - { at: 308d1m, receiver: on-call-a, alerts: [After] }
-      - { receiver: on-call-c, status: resolved, alerts: [Before] }
-      - { receiver: on-call-a, status: resolved, alerts: [After] }
-      - { at: 315d30s, receiver: on-call-a, alerts: [Before] }
-      - { at: 315d1m, receiver: on-call-b, alerts: [After] }
-      - { receiver: on-call-a, status: resolved, alerts: [Before] }
-      - { receiver: on-call-b, status: resolved, alerts: [After] }
-      - { at: 322d30s, receiver: on-call-b, alerts: [Before] }
-      - { at: 322d1m, receiver: on-call-c, alerts: [After] }
-      - { receiver: on-call-b, status: resolved, alerts: [Before] }
-      - { receiver: on-call-c, status: resolved, alerts: [After] }
-      - { at: 329d30s, receiver: on-call-c, alerts: [Before] }
-      - { at: 329d1m, receiver: on-call-a, alerts: [After] }
-      - { receiver: on-call-c, status: resolved, alerts: [Before] }
-      - { receiver: on-call-a, status: resolved, alerts: [After] }
-      - { at: 336d30s, receiver: on-call-a, alerts: [Before] }
-      - { at: 336d1m, receiver: on-call-b, alerts: [After] }
-      - { receiver: on-call-a, status: resolved, alerts: [Before] }
-      - { receiver: on-call-b, status: resolved, alerts: [After] }
-      - { at: 343d30s, receiver: on-call-b, alerts: [Before] }
-      - { at: 343d1m, receiver: on-call-c, alerts: [After] }
-      - { receiver: on-call-b, status: resolved, alerts: [Before] }
-      - { receiver: on-call-c, status: resolved, alerts: [After] }
-      - { at: 350d30s, receiver: on-call-c, alerts: [Before] }
-      - { at: 350d1m, receiver: on-call-a, alerts: [After] }
-      - { receiver: on-call-c, status: resolved, alerts: [Before] }
-      - { receiver: on-call-a, status: resolved, alerts: [After] }
-      - { at: 357d30s, receiver: on-call-a, alerts: [Before] }
-      - { at: 357d1m, receiver: on-call-b, alerts: [After] }
-      - { receiver: on-call-a, status: resolved, alerts: [Before] }
-      - { receiver: on-call-b, status: resolved, alerts: [After] }
-      - { at: 364d30s, receiver: on-call-b, alerts: [Before] }
-      - { at: 364d1m, receiver: on-call-c, alerts: [After] }
-      - { receiver: on-call-b, status: resolved, alerts: [Before] }
-      - { receiver: on-call-c, status: resolved, alerts: [After] }
-    expect_nothing_else: true
+      - { at: 1h, receiver: on-call-a, status: firing } # 2027-01-04
+      - { at: 7d1h, receiver: on-call-b, status: firing } # 2027-01-11
+      - { at: 14d1h, receiver: on-call-c, status: firing } # 2027-01-18
+      - { at: 21d1h, receiver: on-call-d, status: firing } # 2027-01-25
+      - { at: 28d1h, receiver: on-call-e, status: firing } # 2027-02-01
+      - { at: 35d1h, receiver: on-call-a, status: firing } # 2027-02-08
+      - { at: 42d1h, receiver: on-call-b, status: firing } # 2027-02-15
+      - { at: 49d1h, receiver: on-call-c, status: firing } # 2027-02-22
+      - { at: 56d1h, receiver: on-call-d, status: firing } # 2027-03-01
+      - { at: 63d1h, receiver: on-call-e, status: firing } # 2027-03-08
+      - { at: 70d1h, receiver: on-call-a, status: firing } # 2027-03-15
+      - { at: 77d1h, receiver: on-call-b, status: firing } # 2027-03-22
+      - { at: 84d, receiver: on-call-c, status: firing } # 2027-03-29, summer time
+      - { at: 91d, receiver: on-call-d, status: firing } # 2027-04-05
+      - { at: 98d, receiver: on-call-e, status: firing } # 2027-04-12
+      - { at: 105d, receiver: on-call-a, status: firing } # 2027-04-19
+      - { at: 112d, receiver: on-call-b, status: firing } # 2027-04-26
+      - { at: 119d, receiver: on-call-c, status: firing } # 2027-05-03
+      - { at: 126d, receiver: on-call-d, status: firing } # 2027-05-10
+      - { at: 133d, receiver: on-call-e, status: firing } # 2027-05-17
+      - { at: 140d, receiver: on-call-f, status: firing } # 2027-05-24, the first week of F
+      - { at: 147d, receiver: on-call-a, status: firing } # 2027-05-31
+      - { at: 154d, receiver: on-call-b, status: firing } # 2027-06-07
+      - { at: 161d, receiver: on-call-c, status: firing } # 2027-06-14
+      - { at: 168d, receiver: on-call-d, status: firing } # 2027-06-21
+      - { at: 175d, receiver: on-call-e, status: firing } # 2027-06-28
+      - { at: 182d, receiver: on-call-f, status: firing } # 2027-07-05
+      - { at: 189d, receiver: on-call-a, status: firing } # 2027-07-12
+      - { at: 196d, receiver: on-call-b, status: firing } # 2027-07-19
+      - { at: 203d, receiver: on-call-c, status: firing } # 2027-07-26
+      - { at: 210d, receiver: on-call-d, status: firing } # 2027-08-02
+      - { at: 217d, receiver: on-call-e, status: firing } # 2027-08-09
+      - { at: 224d, receiver: on-call-f, status: firing } # 2027-08-16
+      - { at: 231d, receiver: on-call-a, status: firing } # 2027-08-23
+      - { at: 238d, receiver: on-call-b, status: firing } # 2027-08-30
+      - { at: 245d, receiver: on-call-c, status: firing } # 2027-09-06, without B
+      - { at: 252d, receiver: on-call-d, status: firing } # 2027-09-13
+      - { at: 259d, receiver: on-call-e, status: firing } # 2027-09-20
+      - { at: 266d, receiver: on-call-f, status: firing } # 2027-09-27
+      - { at: 273d, receiver: on-call-a, status: firing } # 2027-10-04
+      - { at: 280d, receiver: on-call-c, status: firing } # 2027-10-11
+      - { at: 287d, receiver: on-call-d, status: firing } # 2027-10-18
+      - { at: 294d, receiver: on-call-e, status: firing } # 2027-10-25
+      - { at: 301d1h, receiver: on-call-f, status: firing } # 2027-11-01, winter time
+      - { at: 308d1h, receiver: on-call-a, status: firing } # 2027-11-08
+      - { at: 315d1h, receiver: on-call-c, status: firing } # 2027-11-15
+      - { at: 322d1h, receiver: on-call-d, status: firing } # 2027-11-22
+      - { at: 329d1h, receiver: on-call-e, status: firing } # 2027-11-29
+      - { at: 336d1h, receiver: on-call-f, status: firing } # 2027-12-06
+      - { at: 343d1h, receiver: on-call-a, status: firing } # 2027-12-13
+      - { at: 350d1h, receiver: on-call-c, status: firing } # 2027-12-20
+      - { at: 357d1h, receiver: on-call-d, status: firing } # 2027-12-27
+      - { at: 364d1h, receiver: on-call-e, status: firing } # 2028-01-03
+    expect_none: [{ receiver: secondary }, { receiver: lead }]

@@ -176,6 +176,8 @@ export interface GroupView {
   /** Identifies the group. It is the same object for as long as the group exists. */
   readonly identity: object
   readonly receiver: string
+  /** If the receiver is a rota: the member who is on call, and the group's key there. */
+  readonly onCall?: { readonly receiver: string; readonly groupKey: string } | undefined
   readonly labels: LabelSet
   readonly routeLabels: LabelSet
   /** The names of the time intervals that currently mute the group. */

@@ -9,6 +9,7 @@ import type { ApiDeps, ClusterView, GroupView } from '../api/api-deps.ts'
 import type { LastResults, NotificationResult } from '../api/read-model/last-results.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Membership } from '../cluster/membership.ts'
+import { rotaKey } from '../model/origin.ts'
 import type { Instant } from '../model/time/instant.ts'
 import type { Clock } from '../platform/event-loop/clock.ts'
 import type { TimeBudget } from '../platform/event-loop/time-budget.ts'
@@ -48,9 +49,12 @@ async function groupViews(coordinator: Coordinator, now: Instant, budget: TimeBu
   for (const group of [...generation.dispatcher.groups()]) {
     const routeLabels = generation.routeLabels(group, now)
     if (budget.countItem()) await budget.yield()
+    const { receiver } = group.route
+    const duty = coordinator.rotas.dutyAt(receiver, now)
     views.push({
       identity: group,
-      receiver: group.route.receiver,
+      receiver,
+      onCall: duty && { receiver: duty.receiver, groupKey: rotaKey(group.key, receiver) },
       labels: group.labels,
       routeLabels: routeLabels instanceof Promise ? await routeLabels : routeLabels,
       mutedBy: generation.mutedBy(group.route, now),

@@ -1,4 +1,4 @@
-// Finds the receivers that the alerts of a group have reached besides that of their route: escalation steps and fallbacks.
+// Finds the receivers that the alerts of a group have reached besides that of their route: escalation steps, fallbacks and the members of rotas.
 
 import type { Coordinator } from '../alerting/coordinator/coordinator.ts'
 import type { Group } from '../alerting/dispatch/group.ts'
@@ -6,7 +6,7 @@ import { firingMessage } from '../alerting/pipeline/delivery/receipts.ts'
 import type { GroupView } from '../api/api-deps.ts'
 import type { Instant } from '../model/time/instant.ts'
 
-/** Returns a function that names them for an alert of the group. Undefined if the group has neither steps nor a fallback. */
+/** Returns a function that names them for an alert of the group. Undefined if the group has no steps, no fallback and no rota. */
 export function furtherReceivers(
   group: Group,
   coordinator: Coordinator,
@@ -16,7 +16,7 @@ export function furtherReceivers(
   const { receiver } = group.route
   const escalating = escalator.of(group)
   const fallback = config.receivers.find(({ name }) => name === receiver)?.fallback?.receiver
-  if (escalating === undefined && fallback === undefined) return undefined
+  if (escalating === undefined && fallback === undefined && !config.rotas.has(receiver)) return undefined
   const targets = coordinator.recipientsAt(now)(group)
   const isStandingIn = fallback !== undefined && deliveries.stateOf(receiver).fallbackSince !== undefined
   return (alert) => {

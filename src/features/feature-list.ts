@@ -13,6 +13,7 @@ import { kubernetesFeature } from './kubernetes/kubernetes-feature.ts'
 import { receiverTestFeature } from './receiver-test/receiver-test-feature.ts'
 import { refreshTokensFeature } from './refresh-tokens/refresh-tokens-feature.ts'
 import { reportFeature } from './report/report-feature.ts'
+import { rotasFeature } from './rotas/rotas-feature.ts'
 import type { SchedulePorts } from './schedules/schedules-feature.ts'
 import { schedulesFeature } from './schedules/schedules-feature.ts'
 import { silenceUpkeepFeature } from './silence-upkeep/silence-upkeep-feature.ts'
@@ -30,6 +31,7 @@ export const features = [
   deadLettersFeature,
   acknowledgementsFeature,
   escalationFeature,
+  rotasFeature,
   refreshTokensFeature,
   receiverTestFeature,
   silenceUpkeepFeature,

@@ -23,6 +23,8 @@ export interface DeliveryPolicy {
 
 /** The current effects of a receiver's policy. */
 export interface DeliveryState {
+  /** For a rota: the member who is on call. */
+  readonly onCall?: string | undefined
   /** Since when the fallback stands in. Undefined if it does not. */
   readonly fallbackSince?: Instant | undefined
   /** The number of alerts that wait for a digest, and when the first digest is due. */

@@ -36,6 +36,11 @@ export function firingIn({ alerts, now }: Notification): ReadonlySet<string> {
   return new Set(alerts.flatMap((alert) => (isResolvedAt(alert, now) ? [] : alert.labels.fingerprint)))
 }
 
+/** Returns the receiver that the route or the step names, also if the notification is on its way to the member of a rota or to a fallback. */
+export function namedReceiver({ rota, fallbackFor, receiver }: Notification): string {
+  return rota ?? fallbackFor ?? receiver
+}
+
 /** Returns the notification with the latest of its own renotification and these. */
 export function withRenotification(
   notification: Notification,
@@ -80,13 +85,17 @@ export function joinProblems(problems: readonly DeliveryProblem[] = []): Deliver
 
 /** The alerts of a group at one flush. Immutable: a pipeline stage that removes alerts returns a copy. */
 export interface Notification {
-  /** The route's key and the group's labels, such as `{}/{team="db"}:{alertname="X"}`. Steps and fallbacks add to it. */
+  /** The route's key and the group's labels, such as `{}/{team="db"}:{alertname="X"}`. Steps, rotas and fallbacks add to it. */
   readonly groupKey: string
   readonly groupLabels: LabelSet
   readonly routeId: string
   readonly routeLabels: LabelSet
   readonly receiver: string
   readonly origin: Origin
+  /** If the receiver of the group or of the step is a rota, and the notification is on its way to a member: the name of the rota. */
+  readonly rota?: string
+  /** True if that member is no longer on call. It is sent only the notification in which all its alerts have resolved. */
+  readonly isOffCall?: boolean
   /** If `receiver` is a fallback: the receiver for which the notification was meant. */
   readonly fallbackFor?: string
   /** If `receiver` is a fallback: all receivers that have not accepted the notification, beginning with `fallbackFor`. */

@@ -47,6 +47,11 @@ export function stepKey(groupKey: string, { from, id }: { readonly from: string;
   return `${groupKey}:{tocsin_escalated_from=${JSON.stringify(from)}, tocsin_step=${JSON.stringify(id)}}`
 }
 
+/** Returns a key at the members of a rota. It differs, because a route or a second rota may send a member a group with the same key. */
+export function rotaKey(groupKey: string, rota: string): string {
+  return `${groupKey}:{tocsin_rota=${goQuote(rota)}}`
+}
+
 /** Returns a key at the fallback of `receiver`. It differs, because a route or a second receiver may send the fallback a group with the same key. */
 export function fallbackKey({ groupKey, receiver }: { readonly groupKey: string; readonly receiver: string }): string {
   return `${groupKey}:{fallback_for=${goQuote(receiver)}}`
@@ -55,10 +60,12 @@ export function fallbackKey({ groupKey, receiver }: { readonly groupKey: string;
 /** What a stored key says about its origin. */
 export interface StoredOrigin {
   readonly kind: 'group' | 'step' | 'notice' | 'digest'
-  /** The key without what steps and fallbacks have added. */
+  /** The key without what steps, rotas and fallbacks have added. */
   readonly groupKey: string
   /** For a step: the receiver of the group. */
   readonly from: string | undefined
+  /** If the receiver of the group or of the step is a rota: its name. */
+  readonly rota: string | undefined
   /** The receivers that have not accepted the notification, in order. Empty unless the key is that of a fallback. */
   readonly failed: readonly string[]
 }
@@ -66,19 +73,20 @@ export interface StoredOrigin {
 const quoted = String.raw`("(?:[^"\\]|\\.)*")`
 const fallbackPart = new RegExp(String.raw`:\{fallback_for=${quoted}\}`, 'g')
 const addedParts = new RegExp(
-  String.raw`(?::\{tocsin_escalated_from=${quoted}, tocsin_step=${quoted}\})?((?:${fallbackPart.source})*)$`,
+  String.raw`(?::\{tocsin_escalated_from=${quoted}, tocsin_step=${quoted}\})?(?::\{tocsin_rota=${quoted}\})?((?:${fallbackPart.source})*)$`,
 )
 
 /** Reads the origin from a key of the notification log or the history. Notifications have it as a value. */
 export function originOfKey(key = ''): StoredOrigin {
-  const start = key.search(/:\{(?:tocsin_escalated_from|fallback_for)="/)
+  const start = key.search(/:\{(?:tocsin_escalated_from|tocsin_rota|fallback_for)="/)
   const added = start < 0 ? null : addedParts.exec(key.slice(start))
-  const [, from, , fallbacks = ''] = added ?? []
+  const [, from, , rota, fallbacks = ''] = added ?? []
   const outbox = key.startsWith('notice:{digest=') ? 'digest' : key.startsWith('notice:{id=') ? 'notice' : undefined
   return {
     kind: outbox ?? (from === undefined ? 'group' : 'step'),
     groupKey: added === null ? key : key.slice(0, start + added.index),
     from: from && goUnquote(from),
+    rota: rota && goUnquote(rota),
     failed:
       fallbacks === '' ? [] : Array.from(fallbacks.matchAll(fallbackPart), ([, name = '']) => goUnquote(name) ?? ''),
   }

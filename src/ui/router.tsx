@@ -125,6 +125,12 @@ const report = createRoute({
   component: lazyPage(async () => (await withRegexps(import('./pages/report/report-page.tsx'))).ReportPage),
 })
 
+const onCall = createRoute({
+  getParentRoute: () => root,
+  path: '/on-call',
+  component: lazyPage(async () => (await import('./pages/on-call/on-call-page.tsx')).OnCallPage),
+})
+
 const routes = createRoute({
   getParentRoute: () => root,
   path: '/routes',
@@ -172,6 +178,7 @@ export function createPageRouter() {
       editSchedule,
       history,
       report,
+      onCall,
       routes,
       simulation,
       status,

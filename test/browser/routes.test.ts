@@ -211,7 +211,7 @@ test('hostile labels stay text', async () => {
 })
 
 test('the page and the command line show who is on call, and until when', async () => {
-  const example = new URL('../../config/examples/on-call.yml', import.meta.url)
+  const example = new URL('../support/rota-of-routes/config.yml', import.meta.url)
   await using rota = await pageFixture({ configuration: readFileSync(example, 'utf8') })
   await using opened = await rota.open('/routes?filter={team="db"}&at=2027-03-23T12:00:00.000Z')
   const { page } = opened

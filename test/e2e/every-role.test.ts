@@ -38,13 +38,13 @@ const routes = await (async () => {
 })()
 
 const readable =
-  /^\/(?:groups|identity|receivers|routes|operation|views|history.*|report|escalations.*|explain|live|openapi\.json)$/
+  /^\/(?:groups|identity|receivers|routes|operation|views|history.*|report|escalations.*|explain|shifts|live|openapi\.json)$/
 
 /** Says who may send a request, independently of the server's own table. */
 function allowedUsers(method: string, { path, known }: (typeof routes)[number]): readonly string[] | 'anyone' {
   const withRole = users.slice(1)
   if (!known.includes(method) || path === '/-/logout') return withRole
-  if (path === `${tocsinRoot}/acknowledgements` || path === `${tocsinRoot}/escalations`)
+  if (['acknowledgements', 'escalations', 'overrides'].some((name) => path === `${tocsinRoot}/${name}`))
     return method === 'GET' ? withRole : ['silencer', 'admin']
   if (path === `${tocsinRoot}/dead-letters` && method === 'GET') return withRole
   if (path in loginPaths) return 'anyone'

@@ -91,6 +91,7 @@ test('an acknowledgement is not confirmed while the disk is full', async () => {
     records,
     settling: () => undefined,
     groupsOf: () => [],
+    routesOf: () => ({ all: [], escalating: [] }),
     isMuted: () => false,
   })
   const api = createServer(deps, {

@@ -146,7 +146,7 @@ test('of two shifts of one receiver, the one on duty escalates', async () => {
   ])
 })
 
-test('in a rota, each shift is sent what fires when it begins, and its incident is closed', async () => {
+test('in a rota of routes, each shift is sent an acknowledged alert once, and its incident is closed', async () => {
   const recurrence = { rrule: 'FREQ=HOURLY;INTERVAL=2', start: '2026-01-05T12:00', duration: '1h' }
   const time_intervals = [{ name: 'even', time_intervals: [{ location: 'UTC', recurrence }] }]
   const routes = [
@@ -155,8 +155,7 @@ test('in a rota, each shift is sent what fires when it begins, and its incident 
   ]
   expect(await night(team({ routes }, { time_intervals }), { '2m': ack('A'), '2h10m': end('A') }, '4h')).toEqual([
     first,
-    '1h30s /c first notification: A',
-    '2h30s /a shift began: A',
+    '1h /c first notification: A',
     '2h10m30s /a all alerts resolved: -A',
     '2h10m30s /c all alerts resolved: -A',
   ])
@@ -263,7 +262,6 @@ describe('with a second line and a lead', () => {
     expect(await night(team({ escalate: steps }), { '17m': ack('A'), '25m': escalateNow('A') })).toEqual([
       first,
       second,
-      '25m /a acknowledgement ended: A',
       '25m /c first notification: A',
     ])
   })
@@ -296,10 +294,7 @@ describe('with a second line and a lead', () => {
   test('a second step with the same receiver is not passed over', async () => {
     const yaml = inShifts([{ after: '5m', receiver: 'b' }, ...steps])
     const lines = await night(yaml, { '7m': ack('A'), '8m': escalateNow('A') }, '10m')
-    expect(lines.filter((line) => line.startsWith('8m'))).toEqual([
-      '8m /a acknowledgement ended: A',
-      '8m /b first notification: A',
-    ])
+    expect(lines.filter((line) => line.startsWith('8m'))).toEqual(['8m /b first notification: A'])
   })
 
   test('an answer to another alert does not undo a request', async () => {

@@ -17,6 +17,8 @@ export interface Installation extends AsyncDisposable {
   readonly hasAdditions: boolean
   /** Whether time intervals can recur, which a rota needs. */
   readonly hasRota: boolean
+  /** Whether a receiver can be a rota, and so overrides and acknowledgements of groups exist. */
+  readonly hasOverrides: boolean
   /** The requests that the receivers got. */
   readonly received: readonly { readonly path: string; readonly headers: object; readonly body: unknown }[]
   /** Sends a request such as `GET /metrics`, and parses the response if it is JSON. A text is sent as YAML, and any other body as JSON. */
@@ -43,8 +45,9 @@ export async function install(
   const schema = readFileSync(join(checkout.directory, 'config/alertmanager.schema.json'), 'utf8')
   const hasAdditions = schema.includes('"fallback_after"')
   const hasRota = schema.includes('"recurrence"')
+  const hasOverrides = schema.includes('"next_in"')
   const origin = `http://127.0.0.1:${(receivers.address() as AddressInfo).port}`
-  writeConfiguration(folder, { origin, hasAdditions, hasRota, escalates: schema.includes('"escalate"') })
+  writeConfiguration(folder, { origin, hasAdditions, hasRota, hasOverrides, escalates: schema.includes('"escalate"') })
 
   const address = `127.0.0.1:${await freePort()}`
   const process = opened.use(
@@ -76,7 +79,16 @@ export async function install(
     return (await send('GET /-/healthy').catch(() => undefined)) !== undefined
   })
   const resources = opened.move()
-  return { url, process, hasAdditions, hasRota, received, send, [Symbol.asyncDispose]: () => resources.disposeAsync() }
+  return {
+    url,
+    process,
+    hasAdditions,
+    hasRota,
+    hasOverrides,
+    received,
+    send,
+    [Symbol.asyncDispose]: () => resources.disposeAsync(),
+  }
 }
 
 function writeConfiguration(
@@ -85,8 +97,9 @@ function writeConfiguration(
     origin,
     hasAdditions,
     hasRota,
+    hasOverrides,
     escalates,
-  }: { origin: string } & Record<'hasAdditions' | 'hasRota' | 'escalates', boolean>,
+  }: { origin: string } & Record<'hasAdditions' | 'hasRota' | 'hasOverrides' | 'escalates', boolean>,
 ): void {
   const receiver = (name: string, options = {}) => ({
     name,
@@ -100,6 +113,7 @@ function writeConfiguration(
     const start = new Date(Date.now() + (2 + (index - 1) * 7 * 24) * 3_600_000).toISOString().slice(0, 16)
     return { name, time_intervals: [{ recurrence: { rrule: 'FREQ=DAILY;INTERVAL=14', start, duration: '7d' } }] }
   }
+  const rotations = [{ from: '2026-01-05 09:00', every: '7d', receivers: ['chat', 'patient'] }]
   const config = {
     route: {
       ...{ receiver: 'chat', group_by: ['alertname'], group_wait: '0s', group_interval: '1h', repeat_interval: '100h' },
@@ -118,6 +132,7 @@ function writeConfiguration(
       receiver('down', { fallback: 'fallback', fallback_after: '1s' }),
       receiver('limited', { rate_limit: { notifications: 1, per: '24h' } }),
       { name: 'discard' },
+      ...(hasOverrides ? [{ name: 'primary', rota: { rotations } }] : []),
     ],
     ...(hasAdditions && {
       include: 'conf.d/*.yml',
@@ -135,7 +150,7 @@ function writeConfiguration(
  * `Undelivered`, which were not accepted, with a rate limit, a digest with `Held`, and with a rota, `OnCall` for the next shift.
  */
 export async function use(installation: Installation, folder: string): Promise<void> {
-  const { received, hasAdditions, hasRota } = installation
+  const { received, hasAdditions, hasRota, hasOverrides } = installation
   const send = async (line: string, body?: unknown) => {
     const response = await installation.send(line, body)
     if (response.status !== 200) throw new Error(`${line}: ${response.status} ${JSON.stringify(response.body)}`)
@@ -186,6 +201,16 @@ export async function use(installation: Installation, folder: string): Promise<v
   await until('there is a dead letter', async () => ((await send('GET /api/tocsin/v1/dead-letters')) as []).length > 0)
   const [{ fingerprint }] = (await send('GET /api/v2/alerts?filter=alertname=Notified')) as [{ fingerprint: string }]
   await send('POST /api/tocsin/v1/acknowledgements', { fingerprints: [fingerprint], ...author })
+  if (hasOverrides) {
+    const { createdBy } = author
+    await send('POST /api/tocsin/v1/overrides', { receiver: 'chat', by: 'patient', endsAt: inDays(30), createdBy })
+    await send('POST /api/tocsin/v1/acknowledgements', {
+      fingerprints: [fingerprint],
+      endsAt: inDays(30),
+      group: true,
+      ...author,
+    })
+  }
   const recurrence = { cron: '0 2 * * 0', timeZone: 'Europe/Berlin', duration: '2h' }
   const schedule = await send('POST /api/tocsin/v1/schedules', {
     matchers: matchers('Backup'),

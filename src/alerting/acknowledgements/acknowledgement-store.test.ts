@@ -25,6 +25,7 @@ function openMember(clock: ManualClock, settling: () => Promise<void> | undefine
     alerts,
     settling,
     groupsOf: () => [],
+    routesOf: () => ({ all: [], escalating: [] }),
     isMuted: () => false,
   })
   return { records, alerts, store }

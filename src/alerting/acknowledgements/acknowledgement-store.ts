@@ -1,18 +1,23 @@
 // Keeps the acknowledgements by the fingerprints of their alerts, and ends them when a flush finds these resolved. Until then, no receiver knows
-// of the end, so an alert that fires again is still the problem that its acknowledgement is about.
+// of the end, so an alert that fires again is still the problem that its acknowledgement is about. standing-acknowledgements.ts has what outlasts that.
 
-import { isJsonObject } from '../../formats/go/json-object.ts'
 import { type Acknowledgement, appliesTo, isSameEpisode } from '../../model/acknowledgement.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
+import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
 import { day, type Instant, isInstant } from '../../model/time/instant.ts'
-import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { RecordCollection, RecordWrite } from '../../platform/records/record-collection.ts'
-import type { RecordStore } from '../../platform/records/record-store.ts'
+import type { WriteOptions } from '../../platform/records/record-row.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
 import type { Group } from '../dispatch/group.ts'
+import {
+  type Answer,
+  decodeAnswer,
+  StandingAcknowledgements,
+  type StandingSources,
+} from './standing-acknowledgements.ts'
 
 /** How long a deletion is remembered if the episode has ended. A member that brings the acknowledgement back later finds no alert for it. */
 const tombstoneAge = day
@@ -20,10 +25,14 @@ const tombstoneAge = day
 /** What a person says when acknowledging. */
 export type AcknowledgementInput = Pick<Acknowledgement, 'createdBy' | 'comment' | 'endsAt'>
 
-interface AcknowledgementStoreOptions {
-  readonly clock: Clock
+/** Makes an acknowledgement cover the alerts that join its groups. */
+export interface GroupCover {
+  /** The names of the labels in the bounds of its author. */
+  readonly boundLabels: readonly string[]
+}
+
+interface AcknowledgementStoreOptions extends StandingSources {
   readonly bus: EventBus
-  readonly records: RecordStore
   readonly alerts: Pick<AlertStore, 'get' | 'find'>
   /** Returns the open groups of an alert. */
   readonly groupsOf: (alert: Alert) => readonly Group[]
@@ -36,12 +45,18 @@ interface AcknowledgementStoreOptions {
 export class AcknowledgementStore {
   readonly #options: AcknowledgementStoreOptions
   readonly #records: RecordCollection<Acknowledgement>
+  readonly #standing: StandingAcknowledgements
+  /** The alerts whose last acknowledgement "Escalate now" has ended. */
+  readonly #passedOn: RecordCollection<true>
 
   constructor(options: AcknowledgementStoreOptions) {
     this.#options = options
     const { bus, records } = options
     this.#records = records.collection({ name: 'acknowledgements', decode })
+    this.#standing = new StandingAcknowledgements(options)
+    this.#passedOn = records.collection({ name: 'passed on', tombstoneAge, decode: () => true as const })
     this.#records.subscribe(({ key: fingerprint, value, previous, isReplicated }) => {
+      if (value !== undefined && !isReplicated) void this.#passedOn.delete(fingerprint)
       const isCarriedOver =
         value && value.createdAt === previous?.createdAt && value.alertStartsAt !== previous.alertStartsAt
       const isBroughtBack = value && value.createdAt < options.clock.now() - tombstoneAge && !this.find(fingerprint)
@@ -51,8 +66,11 @@ export class AcknowledgementStore {
         bus.emit({ type: 'acknowledgement ended', fingerprint, acknowledgement: previous })
     })
     bus.listen({
-      'alert changed': ({ alert, now }) => {
-        if (!this.#records.isEmpty && !isResolvedAt(alert, now)) this.#fires(alert)
+      'alert changed': ({ alert, previous, now }) => {
+        const wasFiring = previous !== undefined && !isResolvedAt(previous, now)
+        if (isResolvedAt(alert, now)) return wasFiring ? this.#keepDuringGap(alert, now) : undefined
+        if (!this.#records.isEmpty) this.#fires(alert)
+        if (!wasFiring) void this.#applyStanding(alert)
       },
       'group flushed': ({ notification }) => {
         if (!this.#records.isEmpty) this.#flushed(notification)
@@ -93,18 +111,66 @@ export class AcknowledgementStore {
     return firing.length > 0 && firing.every(({ labels }) => this.find(labels.fingerprint, now) !== undefined)
   }
 
-  /** Acknowledges firing alerts, or replaces their acknowledgements. */
-  async acknowledge(alerts: readonly Alert[], input: AcknowledgementInput): RecordWrite {
-    const createdAt = this.#options.clock.now()
-    const writes = alerts.map(({ labels, startsAt }) => {
-      const acknowledgement = { ...input, createdAt, alertStartsAt: startsAt.at }
-      return this.#records.set(labels.fingerprint, acknowledgement, { expiresAt: input.endsAt })
-    })
+  /** Whether the alerts that join the groups of this alert are acknowledged too. */
+  coversGroupsOf(labels: LabelSet): boolean {
+    return this.#standing.coversGroupsOf(labels)
+  }
+
+  /**
+   * Acknowledges firing alerts, or replaces their acknowledgements.
+   * @param group also covers the other alerts of their groups, and those that join later. It has no effect without an end.
+   */
+  async acknowledge(alerts: readonly Alert[], input: AcknowledgementInput, group?: GroupCover): RecordWrite {
+    const { clock, groupsOf } = this.#options
+    const { endsAt } = input
+    const answer = { ...input, createdAt: clock.now() }
+    const labelSets = alerts.map(({ labels }) => labels)
+    const isForGroups = group !== undefined && endsAt !== undefined
+    // A change of an acknowledgement also replaces what it covers.
+    const changed = labelSets.filter(({ fingerprint }) => !isForGroups && this.find(fingerprint))
+    const writes = changed.flatMap((labels) => this.#standing.end(labels))
+    writes.push(...alerts.map((alert) => this.#set(alert, answer)))
+    if (isForGroups) {
+      writes.push(...this.#standing.coverGroups(labelSets, { ...answer, endsAt }, group.boundLabels))
+      for (const { alerts: all } of new Set(alerts.flatMap(groupsOf)))
+        for (const alert of all) if (!isResolvedAt(alert, clock.now())) writes.push(this.#applyStanding(alert))
+    }
     return (await Promise.all(writes)).find(Boolean)
   }
 
-  /** Ends the acknowledgement of an alert, if it has one. @param author the authenticated user who asks for it */
+  /** Ends the acknowledgement of an alert at someone's request, and whatever would acknowledge it again. @param author the authenticated user */
   async end(fingerprint: Fingerprint, author?: string): RecordWrite {
+    const alert = this.#options.alerts.find(fingerprint)
+    const writes = [...(alert ? this.#standing.end(alert.labels) : []), this.#delete(fingerprint, author)]
+    return (await Promise.all(writes)).find(Boolean)
+  }
+
+  /** Like `end`, for a person who escalates the alert. */
+  passOn(fingerprint: Fingerprint, author: string): RecordWrite {
+    const expiresAt = this.#options.clock.now() + tombstoneAge
+    // The mark is written first, so that no other member sees the end of the acknowledgement without it.
+    if (this.find(fingerprint)) void this.#passedOn.set(fingerprint, true, { expiresAt })
+    return this.end(fingerprint, author)
+  }
+
+  /** Whether `passOn` has ended the last acknowledgement of an alert. */
+  wasPassedOn(fingerprint: Fingerprint): boolean {
+    return this.#passedOn.get(fingerprint) === true
+  }
+
+  /** Ends the acknowledgements of alerts that no longer exist, which a crash can leave behind. */
+  gc(): void {
+    if (this.#options.settling() !== undefined) return
+    for (const [fingerprint] of this.#records.entries())
+      if (this.#options.alerts.find(fingerprint) === undefined) void this.#delete(fingerprint)
+  }
+
+  #set({ labels, startsAt }: Alert, answer: Answer, options?: WriteOptions): RecordWrite {
+    const acknowledgement = { ...answer, alertStartsAt: startsAt.at }
+    return this.#records.set(labels.fingerprint, acknowledgement, { ...options, expiresAt: answer.endsAt })
+  }
+
+  async #delete(fingerprint: Fingerprint, author?: string): RecordWrite {
     const acknowledgement = this.#records.get(fingerprint)
     if (acknowledgement === undefined) return undefined
     const written = this.#records.delete(fingerprint, this.find(fingerprint) ? undefined : tombstoneAge)
@@ -112,11 +178,16 @@ export class AcknowledgementStore {
     return written
   }
 
-  /** Ends the acknowledgements of alerts that no longer exist, which a crash can leave behind. */
-  gc(): void {
-    if (this.#options.settling() !== undefined) return
-    for (const [fingerprint] of this.#records.entries())
-      if (this.#options.alerts.find(fingerprint) === undefined) void this.end(fingerprint)
+  /** Acknowledges a firing alert if an earlier answer covers it. */
+  async #applyStanding(alert: Alert): RecordWrite {
+    const answer = this.#standing.find(alert.labels)
+    return answer && !this.find(alert.labels.fingerprint) ? this.#set(alert, answer, { isDerived: true }) : undefined
+  }
+
+  #keepDuringGap(alert: Alert, since: Instant): void {
+    const acknowledgement = this.#records.isEmpty ? undefined : this.#records.get(alert.labels.fingerprint)
+    if (acknowledgement && isSameEpisode(acknowledgement, alert))
+      this.#standing.keepDuringGap(alert.labels, acknowledgement, since)
   }
 
   /** Carries an acknowledgement over to the next episode of its alert. The groups still have the version before. */
@@ -130,8 +201,7 @@ export class AcknowledgementStore {
       const maxGap = Math.max(group.route.groupWait, group.route.groupInterval)
       return before && isSameEpisode(acknowledgement, before) && alert.startsAt.at - before.endsAt.at <= maxGap
     })
-    const carried = { ...acknowledgement, alertStartsAt: alert.startsAt.at }
-    if (isDip) void this.#records.set(fingerprint, carried, { expiresAt: carried.endsAt, isDerived: true })
+    if (isDip) void this.#set(alert, acknowledgement, { isDerived: true })
     else this.#endIfOutdated(fingerprint)
   }
 
@@ -140,9 +210,11 @@ export class AcknowledgementStore {
     for (const alert of alerts) {
       const { fingerprint } = alert.labels
       if (!isResolvedAt(alert, now) || this.#records.get(fingerprint) === undefined) continue
+      // An alert that has expired has caused no event.
+      this.#keepDuringGap(alert, alert.endsAt.at)
       // The flush of a shift that is off duty reports nothing to the one that has acknowledged.
       const onDuty = groupsOf(alert).filter((group) => group.has(fingerprint) && !isMuted(group))
-      if (onDuty.length === 0 || onDuty.some(({ route }) => route.id === routeId)) void this.end(fingerprint)
+      if (onDuty.length === 0 || onDuty.some(({ route }) => route.id === routeId)) void this.#delete(fingerprint)
     }
   }
 
@@ -150,15 +222,13 @@ export class AcknowledgementStore {
     if (this.#records.get(fingerprint) === undefined || this.find(fingerprint) !== undefined) return
     // A member that still catches up may take the alert for a new episode, and would end the acknowledgement for the whole cluster.
     const settling = this.#options.settling()
-    if (settling === undefined) void this.end(fingerprint)
+    if (settling === undefined) void this.#delete(fingerprint)
     else void settling.then(() => this.#endIfOutdated(fingerprint))
   }
 }
 
 function decode(json: unknown): Acknowledgement | undefined {
-  if (!isJsonObject(json)) return undefined
-  const { createdBy, comment, createdAt, endsAt, alertStartsAt } = json
-  if (typeof createdBy !== 'string' || typeof comment !== 'string') return undefined
-  if (!isInstant(createdAt) || !isInstant(alertStartsAt)) return undefined
-  return { createdBy, comment, createdAt, alertStartsAt, endsAt: isInstant(endsAt) ? endsAt : undefined }
+  const answer = decodeAnswer(json)
+  const { alertStartsAt } = json as Partial<Acknowledgement> // checked below
+  return answer && isInstant(alertStartsAt) ? { ...answer, alertStartsAt } : undefined
 }

@@ -119,12 +119,12 @@ function* decodeRules<T>(
   return { decoded, context, emptyReceivers: emptyReceiversOf(root) }
 }
 
-/** Finds the receivers that list no integrations. It looks at the YAML, because receivers cannot be decoded without their secrets. */
+/** Finds the receivers that list no integrations, and are no rotas. It looks at the YAML, because receivers cannot be decoded without their secrets. */
 function emptyReceiversOf(root: YamlNode): readonly string[] {
   const receivers = valueAt(root, 'receivers')
   if (receivers?.kind !== 'sequence') return []
   const mayAddIntegrations = (key: YamlNode): boolean =>
-    key.kind !== 'scalar' || key.text.endsWith('_configs') || isMergeKey(key)
+    key.kind !== 'scalar' || key.text.endsWith('_configs') || key.text === 'rota' || isMergeKey(key)
   return receivers.items.flatMap((receiver) => {
     const name = valueAt(receiver, 'name')
     const isEmpty = receiver.kind === 'mapping' && !receiver.entries.some(({ key }) => mayAddIntegrations(key))

@@ -4,9 +4,10 @@
 import { nearestName } from '../../model/nearest-name.ts'
 import type { DecodeContext } from '../../platform/schema/decode-context.ts'
 import type { RouteConfig } from '../routing/route-schema.ts'
+import { checkRotas } from './check-rotas.ts'
 import { receiverReferences } from './receiver-references.ts'
 import type { ConfigFile } from './schema/config-schema.ts'
-import { hasIntegrations } from './schema/receiver-schema.ts'
+import { canNotify } from './schema/receiver-schema.ts'
 
 interface KnownNames {
   readonly receivers: ReadonlySet<string>
@@ -30,9 +31,10 @@ export function checkReferences(file: ConfigFile, context: DecodeContext): void 
   // receivers would only distract from it.
   if (known.receivers.size === 0 && context.faultyKeysOf(file).size > 0) return
   checkReceiverNames(file, known, context)
+  checkRotas(file.receivers, context, (name) => suggestion(name, known.receivers, 'receivers'))
   checkFallbackCycles(file, context)
   checkRoute(file.route, known, context)
-  const silent = file.receivers.filter((each) => !hasIntegrations(each) && context.faultyKeysOf(each).size === 0)
+  const silent = file.receivers.filter((each) => !canNotify(each) && context.faultyKeysOf(each).size === 0)
   checkEscalations(file.route, { inherited: '', silent: new Set(silent.map(({ name }) => name)) }, context)
 }
 

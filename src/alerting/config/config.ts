@@ -2,6 +2,7 @@
 
 import { dirname } from 'node:path'
 import type { MatcherMode } from '../../model/matchers/matcher-parser.ts'
+import type { Rota } from '../../model/rota.ts'
 import { type Chunked, runSync } from '../../platform/event-loop/chunked.ts'
 import { ConfigError, type Problem } from '../../platform/schema/config-error.ts'
 import { DecodeContext, type Substitute } from '../../platform/schema/decode-context.ts'
@@ -27,6 +28,7 @@ import type { EventRecorderConfig } from './schema/event-recorder-schema.ts'
 import { defaultGlobalConfig, type GlobalConfig } from './schema/global-schema.ts'
 import type { HeartbeatConfig, OutboundHeartbeatConfig } from './schema/heartbeat-schema.ts'
 import { inheritGlobals, normalizeGlobals, type ReceiverConfig, receiverConfigOf } from './schema/receiver-schema.ts'
+import { rotasAmong } from './schema/rota-schema.ts'
 import type { TracingConfig } from './schema/tracing-schema.ts'
 import type { UpkeepConfig } from './schema/upkeep-schema.ts'
 import { defaultTemplateSet } from './template-files.ts'
@@ -56,6 +58,8 @@ export interface Config extends AlertRules, UpkeepConfig {
   /** The default templates. loadConfig adds the templates in the files that match `templates`. */
   readonly templateSet: TemplateSet
   readonly receivers: readonly ReceiverConfig[]
+  /** The receivers that are rotas, by name. */
+  readonly rotas: ReadonlyMap<string, Rota>
   /** The names of the receivers that can be notified. The others are ignored, as in Alertmanager (app/reloader.go). */
   readonly receiversInUse: ReadonlySet<string>
   readonly heartbeats: readonly HeartbeatConfig[]
@@ -165,6 +169,7 @@ export function* decodeConfig(text: string, options: ParseOptions): Chunked<Deco
     templates: complete.templates,
     ...alertRulesOf(complete, { route, lineOf: (value) => context.lineOf(value) }),
     receivers: complete.receivers.map(receiverConfigOf),
+    rotas: rotasAmong(complete.receivers),
     receiversInUse: receiversInUse(complete),
     heartbeats: complete.heartbeats,
     outboundHeartbeat: outbound && { ...outbound, httpConfig: outbound.httpConfig ?? global.httpConfig },

@@ -10,7 +10,7 @@ export interface ReceiverReference {
   readonly key: string
 }
 
-/** Returns all references to receivers, except for fallbacks. */
+/** Returns all references to receivers, except for fallbacks and the members of rotas. */
 export function* receiverReferences(file: ConfigFile): Generator<ReceiverReference> {
   if (file.route !== undefined) yield* referencesOfRoute(file.route)
   for (const owner of file.silenceEvents) yield { name: owner.receiver, owner, key: 'receiver' }
@@ -22,14 +22,19 @@ function* referencesOfRoute(route: RouteConfig): Generator<ReceiverReference> {
   for (const child of route.routes) yield* referencesOfRoute(child)
 }
 
-/** Returns the names of the receivers that something refers to, and of their fallbacks. */
+/** Returns the names of the receivers that something refers to, and of their fallbacks and members. */
 export function receiversInUse(file: ConfigFile): ReadonlySet<string> {
   // A part may begin to use any receiver of the main file, so all of them have to work.
   if (file.include.length > 0) return new Set(file.receivers.map(({ name }) => name))
-  const fallbacks = new Map(file.receivers.map(({ name, fallback }) => [name, fallback]))
+  const further = new Map(
+    file.receivers.map(({ name, fallback, rota }) => [
+      name,
+      [fallback, rota?.nextIn ?? '', ...(rota?.rotations.flatMap(({ receivers }) => receivers) ?? [])],
+    ]),
+  )
   const names = new Set(Array.from(receiverReferences(file), ({ name }) => name))
   // The loop also visits the names that it adds.
-  for (const name of names) names.add(fallbacks.get(name) ?? '')
+  for (const name of names) for (const other of further.get(name) ?? []) names.add(other)
   names.delete('')
   return names
 }

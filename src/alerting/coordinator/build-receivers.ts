@@ -3,6 +3,7 @@
 import { MessageComposer, type RunComposeJob } from '../../integrations/composing/message-composer.ts'
 import type { Integration, IntegrationConfig, IntegrationContext } from '../../integrations/integration.ts'
 import { rendererFactory } from '../../integrations/rendering/renderers.ts'
+import { membersOf } from '../../model/rota.ts'
 import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import type { Config } from '../config/config.ts'
 import { withAcknowledgements } from './with-acknowledgements.ts'
@@ -45,7 +46,11 @@ export function buildReceivers(
   }
   const owed = new Set(options.owedReceivers)
   // The loop also visits the names that it adds.
-  for (const name of owed) owed.add(config.receivers.find((each) => each.name === name)?.fallback?.receiver ?? name)
+  for (const name of owed) {
+    const rota = config.rotas.get(name)
+    for (const member of rota ? membersOf(rota) : []) owed.add(member)
+    owed.add(config.receivers.find((each) => each.name === name)?.fallback?.receiver ?? name)
+  }
   const receivers = config.receivers
     .filter(({ name }) => config.receiversInUse.has(name) || owed.has(name))
     .map(({ name, integrations, acknowledgeLinks }) => {

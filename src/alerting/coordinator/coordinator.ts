@@ -17,13 +17,17 @@ import type { LoadScope } from '../config/load-config.ts'
 import { newlyRefused, statusOf } from '../config/parts/part-snapshots.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
 import { Escalator, type EscalatorOptions } from '../escalation/escalator.ts'
+import { stepsOf } from '../escalation/steps.ts'
 import type { Recipient } from '../pipeline/delivery/delivery-loops.ts'
+import { RotaStore } from '../rotas/rota-store.ts'
+import { matchRoutes } from '../routing/route.ts'
 import { EndedSilences } from '../silences/ended-silences.ts'
 import type { DeliveryChainOptions } from './delivery-chain.ts'
 import { DeliveryChain } from './delivery-chain.ts'
 import type { DowntimeRecord } from './downtime-record.ts'
 import type { GenerationOptions } from './generation.ts'
 import { Generation } from './generation.ts'
+import { Handovers } from './handovers.ts'
 import { isStillNeeded } from './needed-entries.ts'
 import { resendWait } from './resend-wait.ts'
 import { alertsInGroupOf } from './review-alerts.ts'
@@ -33,7 +37,7 @@ const inhibitorGcInterval: Duration = 15 * minute
 
 export interface CoordinatorOptions
   extends GenerationOptions,
-    Omit<DeliveryChainOptions, 'present' | 'startAt' | 'isAcknowledged'>,
+    Omit<DeliveryChainOptions, 'present' | 'startAt' | 'isAcknowledged' | 'rotas'>,
     Pick<EscalatorOptions, 'scheduler' | 'isAlone' | 'peerTimeout'> {
   /** See `PresentState.isOutdated`. */
   readonly isNoticeOutdated?: (alert: Alert) => boolean
@@ -53,6 +57,8 @@ export class Coordinator {
   readonly deliveries: DeliveryChain
   readonly acknowledgements: AcknowledgementStore
   readonly escalator: Escalator
+  readonly rotas: RotaStore
+  readonly #handovers: Handovers
   readonly #options: CoordinatorOptions
   readonly #unsubscribe: () => void
   readonly #gcTimer: Timer
@@ -68,8 +74,11 @@ export class Coordinator {
     this.#endedSilences = new EndedSilences(options)
     this.#startAt = options.startAt
     const startAt = (): Instant => this.#startAt
+    const rotas = new RotaStore(options)
+    this.rotas = rotas
     this.deliveries = new DeliveryChain({
       ...options,
+      rotas,
       startAt,
       isAcknowledged: (notification) => this.acknowledgements.covers(notification),
       present: {
@@ -85,6 +94,10 @@ export class Coordinator {
       ...options,
       settling: () => options.turns.settling?.(),
       groupsOf: ({ labels }) => this.#current?.dispatcher.groupsOf(labels) ?? [],
+      routesOf: (labels) => {
+        const all = this.#current ? matchRoutes(this.config.route, labels) : []
+        return { all, escalating: all.filter((route) => stepsOf(route, this.current).length > 0) }
+      },
       isMuted: ({ route }) => this.current.mutedBy(route, options.clock.now()).length > 0,
     })
     const { deliveries, acknowledgements } = this
@@ -92,8 +105,16 @@ export class Coordinator {
       ...options,
       ...deliveries,
       acknowledgements,
+      rotas,
       startAt,
       current: () => this.current,
+    })
+    this.#handovers = new Handovers({
+      ...options,
+      rotas,
+      config: () => this.config,
+      groups: () => this.current.dispatcher.groups(),
+      onChange: () => deliveries.resolveFallbacks(),
     })
     options.notificationLog.retainWhile((entry) => !!this.#current && isStillNeeded(entry, this, options.clock.now()))
     options.alerts.setReferenceSource(() => this.#alertsInGroups())
@@ -140,14 +161,14 @@ export class Coordinator {
   }
 
   /**
-   * Returns a function that lists the integrations that a group may have notified: those of its receiver, of its steps, and of their fallbacks.
+   * Returns a function that lists the integrations that a group may have notified: those of its receiver, of its steps, and of their members and fallbacks.
    * It reads each group once, so it is for the alerts of one request.
    */
   recipientsAt(now: Instant): (group: Group) => readonly Recipient[] {
     const known = new Map<Group, readonly Recipient[]>()
     return (group) => {
       const recipients = known.get(group) ?? [
-        ...this.deliveries.fallbacks.addressesOf(snapshotOf(group, now)).flatMap(({ targets }) => targets),
+        ...this.deliveries.delivery.recipientsOf(snapshotOf(group, now)),
         ...(this.escalator.of(group)?.recipients() ?? []),
       ]
       known.set(group, recipients)
@@ -168,6 +189,7 @@ export class Coordinator {
     for (const group of this.#current.dispatcher.groups())
       group.clockStepped(by, (fingerprint) => alerts.find(fingerprint))
     this.escalator.clockStepped(by)
+    this.#handovers.review()
   }
 
   /** Deletes the acknowledgements and escalations of alerts that no longer exist, which a crash or a reload can leave behind. */
@@ -181,6 +203,7 @@ export class Coordinator {
     this.#unsubscribe()
     this.#gcTimer.cancel()
     this.#endedSilences[Symbol.dispose]()
+    this.#handovers.stop()
     this.deliveries.stop()
     this.#current?.dispatcher.stop()
   }
@@ -259,6 +282,8 @@ export class Coordinator {
         deliveries,
         acknowledgements,
         escalator,
+        rotas: this.rotas,
+        handovers: this.#handovers,
         endedSilences: this.#endedSilences,
         startAt: () => this.#startAt,
       }
@@ -281,11 +306,13 @@ export class Coordinator {
     for (const alert of alerts.all()) next.inhibitor.alertChanged(alert, now)
     this.#endedSilences.setDefault(next.config.silenceDefaults?.renotify ?? false)
     this.#current = next
+    this.rotas.configure(next.config.rotas)
     this.deliveries.configure(next.config.receivers, next.receivers)
     this.escalator.regroup(() =>
       next.dispatcher.adoptGroups(replaced?.dispatcher, alerts.includingPendingResolves(), now),
     )
     if (replaced === undefined) this.#awaitResends()
+    this.#handovers.review()
   }
 
   /** Postpones the first flushes: see resend-wait.ts. Other members may have accepted the resends, so this waits for their state. */

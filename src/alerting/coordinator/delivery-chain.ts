@@ -1,4 +1,4 @@
-// The way from the end of the pipeline to the integrations: fallbacks, rate limits, the outbox and the delivery loops. It outlives a reload, so
+// The way from the end of the pipeline to the integrations: rotas, fallbacks, rate limits, the outbox and the delivery loops. It outlives a reload, so
 // that a notification that is being retried is neither lost nor sent twice.
 
 import type { Integration } from '../../integrations/integration.ts'
@@ -17,12 +17,15 @@ import { Fallbacks } from '../pipeline/fallbacks/fallbacks.ts'
 import { Outbox } from '../pipeline/outbox/outbox.ts'
 import { type QueuedNotice, QueuedNotices } from '../pipeline/outbox/queued-notices.ts'
 import type { PresentState } from '../pipeline/present-state.ts'
+import { RotaDelivery } from '../pipeline/rotas/rota-delivery.ts'
+import type { RotaStore } from '../rotas/rota-store.ts'
 
 export type DeliveryChainOptions = DeliverySources &
-  Omit<DeliveryOptions, 'hold' | 'prepare' | 'refresh' | 'receiptsOf'>
+  Omit<DeliveryOptions, 'hold' | 'prepare' | 'refresh' | 'receiptsOf'> & { readonly rotas: RotaStore }
 
 export class DeliveryChain {
   /** Where the pipeline hands its notifications over. */
+  readonly delivery: RotaDelivery
   readonly fallbacks: Fallbacks
   readonly loops: DeliveryLoops
   readonly rateLimits: RateLimits
@@ -31,9 +34,12 @@ export class DeliveryChain {
   readonly #queue: QueuedNotices
   readonly #outbox: Outbox
   readonly #openDigests: OpenDigests
+  readonly #options: DeliveryChainOptions
+  #policies: readonly DeliveryPolicy[] = []
 
   constructor(options: DeliveryChainOptions) {
     const { present, clock } = options
+    this.#options = options
     this.present = present
     this.loops = new DeliveryLoops({
       ...options,
@@ -55,10 +61,12 @@ export class DeliveryChain {
     })
     const parts = { ...options, queue: this.#queue, loops: this.loops, receipts: this.receipts }
     this.fallbacks = new Fallbacks(parts)
+    this.delivery = new RotaDelivery({ ...options, fallbacks: this.fallbacks })
     this.#openDigests = new OpenDigests(parts)
     this.rateLimits = new RateLimits({ ...parts, dueAtOf })
     this.#outbox = new Outbox({
       ...parts,
+      delivery: this.delivery,
       fallbacks: this.fallbacks,
       windowEnd: (...when) => this.rateLimits.windowEnd(...when),
     })
@@ -67,16 +75,30 @@ export class DeliveryChain {
   /** Applies a configuration to all further attempts. */
   configure(policies: readonly DeliveryPolicy[], receivers: ReadonlyMap<string, readonly Integration[]>): void {
     this.loops.replaceIntegrations(receivers)
-    this.fallbacks.configure(policies)
+    this.#policies = policies
+    this.delivery.configure()
+    this.resolveFallbacks()
     this.rateLimits.configure(policies)
     this.#outbox.start(new Set(receivers.keys()))
     this.#openDigests.start()
   }
 
-  /** The fallbacks that have open alerts, and the receivers of digests. They are owed resolutions, whatever a new configuration says. */
+  /** Gives each fallback that is a rota the member that is on call now. To `Fallbacks`, a handover is like a reload that names another fallback. */
+  resolveFallbacks(): void {
+    const { rotas, clock } = this.#options
+    this.fallbacks.configure(
+      this.#policies.map(({ name, fallback }) => ({
+        name,
+        fallback: fallback && { ...fallback, receiver: rotas.resolve(fallback.receiver, clock.now()) },
+      })),
+    )
+  }
+
+  /** The fallbacks and members that have open alerts, and the receivers of digests. They are owed resolutions, whatever a new configuration says. */
   owedReceivers(): readonly string[] {
     return [
       ...this.fallbacks.used().map(({ fallback }) => fallback),
+      ...this.delivery.used(),
       ...this.#queue.receiversOfDigests(),
       ...this.#openDigests.receivers(),
     ]
@@ -87,9 +109,14 @@ export class DeliveryChain {
     return this.#outbox.send(notice)
   }
 
-  /** The current effects of a receiver's fallback and rate limit. */
+  /** The current effects of a receiver's rota, fallback and rate limit. */
   stateOf(receiver: string): DeliveryState {
-    return { fallbackSince: this.fallbacks.standsInSince(receiver), digest: this.rateLimits.digestOf(receiver) }
+    const { rotas, clock } = this.#options
+    return {
+      onCall: rotas.dutyAt(receiver, clock.now())?.receiver,
+      fallbackSince: this.fallbacks.standsInSince(receiver),
+      digest: this.rateLimits.digestOf(receiver),
+    }
   }
 
   /** Makes one attempt with the present state of an earlier notification. Resolves with the reason if nothing was sent. */

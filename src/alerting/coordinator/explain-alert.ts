@@ -18,6 +18,7 @@ import type { GroupHandle, Target } from '../pipeline/delivery/delivery-loops.ts
 import type { Receipt } from '../pipeline/delivery/receipts.ts'
 import type { Suppression } from '../pipeline/pipeline.ts'
 import { endOfMuting } from '../pipeline/time-intervals.ts'
+import type { RotaStore } from '../rotas/rota-store.ts'
 import { groupLabelsFor, matchRoutes, type Route } from '../routing/route.ts'
 import { type RouteTrace, traceRoutes } from '../routing/trace-routes.ts'
 import type { DeliveryChain } from './delivery-chain.ts'
@@ -44,7 +45,7 @@ export interface ExplainedGroup {
   readonly wasFlushed: boolean
   /** Everything that suppresses the alert. */
   readonly suppressions: readonly ExplainedSuppression[]
-  /** The receiver of the route, followed by its fallbacks. */
+  /** The receiver of the route, or the member of its rota, followed by that receiver's fallbacks. */
   readonly addresses: readonly ExplainedAddress[]
   /** The steps that the alert has reached, and those for which it waits. */
   readonly steps: readonly ExplainedAddress[]
@@ -85,6 +86,7 @@ export interface ExplanationSources extends ForecastSources {
   readonly deliveries: DeliveryChain
   readonly escalator: Pick<Escalator, 'of'>
   readonly acknowledgements: AcknowledgementStore
+  readonly rotas: Pick<RotaStore, 'dutyAt'>
   readonly flushesOf: (group: Group) => Flushes
   readonly now: Instant
   /** The time to explain: now, or a later one. */
@@ -146,11 +148,17 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
     suppressions: pipeline
       .suppressionsOf(snapshotOf({ route, key, labels, alerts: [subject] }, now), at)
       .map((suppression) => locateSuppression(suppression, { ...sources, labels: alert.labels, route })),
-    addresses: explain({ snapshot, handle: group, flushes }),
+    addresses: explain({
+      snapshot,
+      handle: group,
+      flushes,
+      startsAt: group?.timer.flushes === 0 ? flushes?.first : undefined,
+    }),
     steps: steps.flatMap(({ snapshot, handle, dueAt }) =>
       explain({
         snapshot,
         handle,
+        startsAt: dueAt,
         flushes:
           flushes && keysInForce.has(snapshot.groupKey) ? { ...flushes, first: dueAt ?? flushes.first } : undefined,
       })
@@ -165,18 +173,23 @@ interface Subject {
   readonly snapshot: Notification
   readonly handle: GroupHandle | undefined
   readonly flushes: Flushes | undefined
+  /** When its first notification is due, if that is still to come. */
+  readonly startsAt: Instant | undefined
 }
 
 function explainAddresses(
-  { snapshot, handle, flushes }: Subject,
+  { snapshot, handle, flushes, startsAt }: Subject,
   about: LabelSet,
   sources: ExplanationSources,
 ): readonly ExplainedAddress[] {
-  const { deliveries, pipeline, acknowledgements, at } = sources
+  const { deliveries, pipeline, acknowledgements, rotas, at } = sources
   const { notification: passed } = pipeline.preview(snapshot, at)
-  const forecaster = flushes && new Forecaster(snapshot, flushes, sources)
-  return deliveries.fallbacks
-    .addressesOf(snapshot, handle)
+  // Of a rota, the member counts that is on call at the explained time, or when it is first notified.
+  const addressedAt = Math.max(at, startsAt ?? at)
+  const duty = rotas.dutyAt(snapshot.receiver, addressedAt)
+  const forecaster = flushes && new Forecaster(snapshot, { ...flushes, duty }, sources)
+  return deliveries.delivery
+    .addressesOf(duty ? { ...snapshot, now: addressedAt } : snapshot, handle)
     .map(({ notification: { receiver, groupKey }, dueAt, targets }, index) => ({
       receiver,
       groupKey,

@@ -4,7 +4,9 @@
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { type Notification, type NotificationReason, withRenotification } from '../../model/notification.ts'
+import type { Period } from '../../model/rota.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
+import type { TimeSpan } from '../../model/time/zoned-time.ts'
 import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import type { GroupWaits } from '../escalation/group-waits.ts'
 import { type Outlook, PlayedWaits } from '../escalation/played-waits.ts'
@@ -33,6 +35,10 @@ export interface Flushes {
   /** The later ones follow this time, at multiples of the interval. */
   readonly phase: Instant
   readonly interval: Duration
+  /** Returns the first handover within a span, at which there is a further flush. */
+  readonly handoverIn: (span: TimeSpan) => Instant | undefined
+  /** For the member of a rota: when it is on call. Only the flushes in this time notify it. */
+  readonly duty?: Period | undefined
   /** On a route with steps, there is a further flush when the wait of an alert begins again, but not before `from`. */
   readonly escalation?:
     | { readonly waits: GroupWaits; readonly nextStepAt: Instant | undefined; readonly from: Instant }
@@ -67,8 +73,10 @@ const maxFlushes = 120
 const never = Number.POSITIVE_INFINITY
 
 /** Returns the first flush at `time` or later. */
-export function firstFlushFrom(time: Instant, { first, phase, interval }: Flushes): Instant {
-  return time <= first ? first : phase + Math.ceil((time - phase) / interval) * interval
+export function firstFlushFrom(time: Instant, { first, phase, interval, handoverIn }: Flushes): Instant {
+  if (time <= first) return first
+  const regular = phase + Math.ceil((time - phase) / interval) * interval
+  return (regular < never ? handoverIn({ first: time, last: regular }) : undefined) ?? regular
 }
 
 export class Forecaster {
@@ -99,7 +107,7 @@ export class Forecaster {
       // A later flush may be too urgent to be held. Its message then comes before the digest.
       if (forecast.by !== 'digest' || forecast.at > digestAt) break
     }
-    return waiting.sort((one, other) => one.at - other.at)[0]
+    return waiting.filter(({ at }) => at < this.#dutyEndsAt).sort((one, other) => one.at - other.at)[0]
   }
 
   /** Yields the messages that the coming flushes cause. @param about only messages with this alert count */
@@ -112,11 +120,18 @@ export class Forecaster {
     // A step gets an acknowledged alert only along with others, so their waits count.
     const isAcknowledged = about && this.#sources.acknowledgements.find(about.fingerprint)
     const waits = this.#playWaits(isStep && !isAcknowledged ? about : undefined)
-    let [scheduled, last, hasResolved] = [this.#flushes.first, target.last, true]
+    const dutyStartsAt = this.#flushes.duty?.startsAt ?? 0
+    // An earlier flush has reported the resolved alerts to another member.
+    let [scheduled, last, hasResolved] = [
+      firstFlushFrom(dutyStartsAt, this.#flushes),
+      target.last,
+      dutyStartsAt <= this.#flushes.first,
+    ]
     for (let count = 0; count < maxFlushes; count++) {
       const { at, reasons } = waits?.nextNewWait(scheduled) ?? { at: scheduled, reasons: [] }
       // Whether a step is reached again depends on people.
-      if (at === never || (isStep && reasons.length > 0)) return
+      if (at >= this.#dutyEndsAt || (isStep && reasons.length > 0)) return
+      if (at < dutyStartsAt) continue
       if (last !== undefined && at >= dropAt) {
         last = last.without(dropped.map(({ labels, isNew }) => ({ labels, status: isNew ? 'nothing' : undefined })))
         dropAt = never
@@ -138,6 +153,10 @@ export class Forecaster {
         this.#flushes,
       )
     }
+  }
+
+  get #dutyEndsAt(): Instant {
+    return this.#flushes.duty?.endsAt ?? never
   }
 
   /** Returns undefined on a route without steps. @param only leaves out the other alerts */

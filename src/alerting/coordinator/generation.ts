@@ -11,8 +11,9 @@ import type { EventBus } from '../../model/events/event-bus.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
 import type { MatcherIndex } from '../../model/matchers/matcher-index.ts'
-import { type Notification, withRenotification } from '../../model/notification.ts'
+import { type Notification, namedReceiver, withRenotification } from '../../model/notification.ts'
 import { type Duration, hour, type Instant } from '../../model/time/instant.ts'
+import type { TimeSpan } from '../../model/time/zoned-time.ts'
 import type { SlowMatches } from '../../platform/event-loop/slow-matches.ts'
 import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
@@ -28,6 +29,7 @@ import { Pipeline } from '../pipeline/pipeline.ts'
 import type { ReviewedAlert, Way } from '../pipeline/present-state.ts'
 import { isShift, startOfShift } from '../pipeline/shifts.ts'
 import { mutedByTimes } from '../pipeline/time-intervals.ts'
+import type { RotaStore } from '../rotas/rota-store.ts'
 import type { Route } from '../routing/route.ts'
 import type { EndedSilences } from '../silences/ended-silences.ts'
 import type { SilenceStore } from '../silences/silence-store.ts'
@@ -37,6 +39,7 @@ import type { DeliveryChain } from './delivery-chain.ts'
 import type { AlertExplanation } from './explain-alert.ts'
 import { explainAlert, hypotheticalAlert } from './explain-alert.ts'
 import { type Flushes, Forecaster, type ForecastSources } from './forecast.ts'
+import type { Handovers } from './handovers.ts'
 import { matcherListsOf } from './matcher-lists.ts'
 import { reviewAlerts } from './review-alerts.ts'
 
@@ -58,6 +61,8 @@ interface LastingParts {
   readonly deliveries: DeliveryChain
   readonly acknowledgements: AcknowledgementStore
   readonly escalator: Escalator
+  readonly rotas: RotaStore
+  readonly handovers: Pick<Handovers, 'firstIn'>
   readonly endedSilences: EndedSilences
   /** No group is flushed before this time. */
   readonly startAt: () => Instant
@@ -100,7 +105,7 @@ export class Generation {
       amend: (notification) => this.amend(notification),
       timeIntervals: config.timeIntervals,
       traceStage: options.traceStage,
-      fallbacks: deliveries.fallbacks,
+      delivery: deliveries.delivery,
     })
     this.#forecastSources = { ...options, pipeline: this.pipeline, timeIntervals: config.timeIntervals }
     this.dispatcher = new Dispatcher({
@@ -111,12 +116,12 @@ export class Generation {
       settling: () => options.turns.settling?.(),
       timers: options.groupTimers,
       hasNotified: (key, { route, labels, alert }) =>
-        deliveries.fallbacks.openAlerts(snapshotOf({ route, key, labels, alerts: [alert] }, clock.now())).size > 0,
+        deliveries.delivery.openAlerts(snapshotOf({ route, key, labels, alerts: [alert] }, clock.now())).size > 0,
       retention: options.retention,
       notify: (notification, group) =>
         escalator.flush(notification, group, () => traceFlush(notification, () => this.notify(notification, group))),
       onGroupStop: (group) => {
-        deliveries.fallbacks.release(group)
+        deliveries.delivery.release(group)
         escalator.stopped(group)
       },
     })
@@ -164,15 +169,18 @@ export class Generation {
 
   /** When a group is flushed from now on. */
   flushesOf(group: Group): Flushes {
-    const { clock, startAt, escalator } = this.#options
+    const { clock, startAt, escalator, handovers } = this.#options
     const { nextFlush: phase, route } = group
     const from = Math.max(clock.now(), startAt())
     const { waits, steps = [], nextStepAt, flushBeforeStep = phase } = escalator.viewOf(group) ?? {}
-    const first = Math.max(Math.min(phase, flushBeforeStep), from)
+    const handoverIn = (span: TimeSpan): Instant | undefined => handovers.firstIn(route, span)
+    const handover = group.timer.flushes > 0 ? handoverIn({ first: clock.now() + 1, last: phase }) : undefined
+    const first = Math.max(Math.min(handover ?? phase, flushBeforeStep), from)
     return {
       first,
       phase,
       interval: route.groupInterval,
+      handoverIn,
       // A new group is first reviewed at its flush.
       escalation:
         waits && steps.length > 0 ? { waits, nextStepAt, from: escalator.of(group) ? from : first } : undefined,
@@ -183,19 +191,26 @@ export class Generation {
   nextNotification(group: Group, now: Instant): Instant | undefined {
     if (group.size > maxForecastAlerts) return undefined
     const snapshot = snapshotOf(group, now)
-    const forecaster = new Forecaster(snapshot, this.flushesOf(group), this.#forecastSources)
-    const [own] = this.#options.deliveries.fallbacks.addressesOf(snapshot, group)
-    const times = own?.targets.flatMap((target) => forecaster.next(target)?.at ?? []) ?? []
-    return times.length === 0 ? undefined : Math.min(...times)
+    const { deliveries, rotas } = this.#options
+    const firstMessageAt = (at: Instant): Instant | undefined => {
+      const duty = rotas.dutyAt(snapshot.receiver, at)
+      const forecaster = new Forecaster(snapshot, { ...this.flushesOf(group), duty }, this.#forecastSources)
+      const [own] = deliveries.delivery.addressesOf({ ...snapshot, now: at }, group)
+      const times = own?.targets.flatMap((target) => forecaster.next(target)?.at ?? []) ?? []
+      return times.length === 0 ? undefined : Math.min(...times)
+    }
+    const handover = rotas.dutyAt(snapshot.receiver, now)?.endsAt
+    return firstMessageAt(now) ?? (handover && Number.isFinite(handover) ? firstMessageAt(handover) : undefined)
   }
 
   /** See `PresentState.review`. */
   review(copies: readonly Alert[], wayOf: (alert: Alert) => Way): readonly ReviewedAlert[] {
-    const { alerts, escalator, clock } = this.#options
+    const { alerts, escalator, rotas, clock } = this.#options
     return reviewAlerts(copies, wayOf, {
       root: this.config.route,
       alerts,
       escalator,
+      rotas,
       pipeline: this.pipeline,
       dispatcher: this.dispatcher,
       now: clock.now(),
@@ -205,7 +220,7 @@ export class Generation {
   /** See `PresentState.amend`. */
   amend(notification: Notification): Notification {
     const { escalator, deliveries } = this.#options
-    return escalator.amend(deliveries.fallbacks.amend(this.#withRenotification(notification)))
+    return escalator.amend(deliveries.delivery.amend(this.#withRenotification(notification)))
   }
 
   /** The names of the time intervals that mute a route at `now`. */
@@ -250,9 +265,10 @@ export class Generation {
   /** Adds the end of a silence with `renotify`, and the beginning of a shift. */
   #withRenotification(notification: Notification): Notification {
     const { timeIntervals } = this.config
-    const { now, origin, repeatInterval, alerts, receiver, fallbackFor = receiver } = notification
+    const { now, origin, repeatInterval, alerts } = notification
     if (origin.kind !== 'group' || alerts.length === 0) return notification
-    const silenceEnd = this.#options.endedSilences.lastEnd(notification, this.#receiverLabels.get(fallbackFor))
+    const labels = this.#receiverLabels.get(namedReceiver(notification))
+    const silenceEnd = this.#options.endedSilences.lastEnd(notification, labels)
     // An earlier start is followed by a repeat anyway.
     const within = Math.min(Math.max(repeatInterval, hour), this.#options.retention)
     const shiftStart = isShift(notification, timeIntervals)

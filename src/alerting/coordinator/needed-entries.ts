@@ -15,7 +15,7 @@ interface Sources {
 
 /** Whether an entry must last because its group still fires. An acknowledged alert is not repeated either, and would seem new without its entry. */
 export function isStillNeeded(entry: LogEntry, { current, acknowledgements }: Sources, now: Instant): boolean {
-  const { kind, groupKey, failed } = new LastNotification(entry).origin
+  const { kind, groupKey, failed, rota } = new LastNotification(entry).origin
   const hasLinks = current.receivers.get(entry.receiver)?.some((integration) => integration.hasLinks) === true
   return current.dispatcher.groupsWithKey(groupKey).some(({ route, alerts }) => {
     // An alert counts until the flush that reports its resolution. One that resolved earlier is left over from a downtime.
@@ -23,7 +23,7 @@ export function isStillNeeded(entry: LogEntry, { current, acknowledgements }: So
     const isForAll = outlastsRepeats({
       kind,
       hasLinks,
-      isFallback: failed.length > 0,
+      isRedirected: failed.length > 0 || rota !== undefined,
       notifyResolvedWhenMuted: route.notifyResolvedWhenMuted,
     })
     return firing.some(({ labels }) => isForAll || acknowledgements.find(labels.fingerprint))

@@ -5,6 +5,7 @@ import { fallbackAnnotation } from '../../model/delivery-policy.ts'
 import { escalationAnnotations } from '../../model/escalation.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
+import { namedReceiver } from '../../model/notification.ts'
 import { type Instant, second, zeroTimestamp } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
@@ -13,6 +14,7 @@ import { snapshotOf } from '../dispatch/group.ts'
 import type { Escalator } from '../escalation/escalator.ts'
 import type { Pipeline } from '../pipeline/pipeline.ts'
 import type { ReviewedAlert, Way } from '../pipeline/present-state.ts'
+import type { RotaStore } from '../rotas/rota-store.ts'
 import { matchRoutes, type Route } from '../routing/route.ts'
 
 interface ReviewSources {
@@ -21,6 +23,7 @@ interface ReviewSources {
   readonly pipeline: Pick<Pipeline, 'unsuppressed'>
   readonly escalator: Pick<Escalator, 'isDue'>
   readonly dispatcher: Pick<Dispatcher, 'findGroup'>
+  readonly rotas: Pick<RotaStore, 'leadsTo'>
   readonly now: Instant
 }
 
@@ -64,12 +67,13 @@ export function reviewAlerts(
 }
 
 /** See `PresentState.groupOf`. */
-export function alertsInGroupOf(
-  { alerts: [first], origin, receiver, fallbackFor = receiver }: Notification,
-  dispatcher: Pick<Dispatcher, 'groupsOf'>,
-): Iterable<Alert> {
+export function alertsInGroupOf(notification: Notification, dispatcher: Pick<Dispatcher, 'groupsOf'>): Iterable<Alert> {
+  const {
+    alerts: [first],
+    origin,
+  } = notification
   if (first === undefined || !('groupKey' in origin)) return []
-  const from = origin.kind === 'step' ? origin.from : fallbackFor
+  const from = origin.kind === 'step' ? origin.from : namedReceiver(notification)
   const groups = dispatcher.groupsOf(first.labels)
   return groups.find(({ key, route }) => route.receiver === from && key === origin.groupKey)?.alerts ?? []
 }
@@ -77,9 +81,9 @@ export function alertsInGroupOf(
 function routesOf(
   { labels }: Alert,
   { receiver, from = receiver, groupKey }: Way,
-  { root, dispatcher }: ReviewSources,
+  { root, dispatcher, rotas, now }: ReviewSources,
 ): readonly Route[] {
-  const routes = matchRoutes(root, labels).filter((route) => route.receiver === from)
+  const routes = matchRoutes(root, labels).filter((route) => rotas.leadsTo(route.receiver, from, now))
   if (groupKey === undefined || routes.length < 2) return routes
   const own = routes.filter((route) => dispatcher.findGroup(route, labels)?.key === groupKey)
   return own.length > 0 ? own : routes

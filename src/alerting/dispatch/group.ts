@@ -221,6 +221,11 @@ export class Group {
     void this.#notify({ ...this.#takeSnapshot(this.#clock.now()), untilNextFlush: this.#route.groupInterval })
   }
 
+  /** Like `flushNow`, but from a timer. Timers share a time budget, so this may be called for thousands of groups at once. */
+  flushSoon(): void {
+    this.#runAt(this.#clock.now(), () => this.flushNow())
+  }
+
   /**
    * Adjusts the group after the wall clock was changed by `by` milliseconds. The alert store has already adjusted the
    * alerts, and `find` returns their new versions.

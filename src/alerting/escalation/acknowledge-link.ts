@@ -33,10 +33,10 @@ export function isLinkedGroup({ labels, key, route }: Group, link: string): bool
 }
 
 /**
- * Identifies the group or the digest from which a message comes, even if the message goes to a step or a fallback. Do not change how the id is computed,
+ * Identifies the group or the digest from which a message comes, even if the message goes to a step, a member or a fallback. Do not change how the id is computed,
  * or links in messages that were already sent stop working.
  */
 function sourceId(message: Message): string {
-  const { groupKey, from, failed } = originOfKey(message.groupKey)
-  return groupId(groupKey, from ?? failed[0] ?? message.receiver)
+  const { groupKey, from, rota, failed } = originOfKey(message.groupKey)
+  return groupId(groupKey, from ?? rota ?? failed[0] ?? message.receiver)
 }

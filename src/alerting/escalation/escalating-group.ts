@@ -360,17 +360,10 @@ export class EscalatingGroup {
     // The key of a step's fallback begins with the key of the step, so `startsWith` matches both.
     const own = steps.find((step) => notification.groupKey.startsWith(stepKey(group.key, step)))
     if (own === undefined) return notification
-    const { requests = [], requestedAt } = waits.wait
+    const { requests = [] } = waits.wait
     const isRequested = ({ id }: Step): boolean => requests.some(({ step }) => step === id)
     const requested = steps.findLast(isRequested)?.after ?? 0
-    // "Escalate now" removes the acknowledgement, which would normally notify every step again. Leave out that reason for the steps before the requested
-    // step, so that they are not paged again.
-    const isGivenUp = (each: Renotification | undefined): boolean =>
-      requested > own.after && !isRequested(own) && each?.reason === 'acknowledgement ended' && each.at <= requestedAt
-    const amended = withRenotification(
-      notification,
-      reasons.filter((each) => !isGivenUp(each)),
-    )
+    const amended = withRenotification(notification, reasons)
     // No rate limit may hold the notification of a requested step or of an earlier step. A `nextStep` that is already due ensures that.
     if (requested >= own.after) return { ...amended, nextStep: { at: since, after: own.after } }
     const next = steps.find(({ after }) => after > own.after)

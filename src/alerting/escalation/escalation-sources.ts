@@ -9,10 +9,11 @@ import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-s
 import type { Dispatcher } from '../dispatch/dispatcher.ts'
 import type { Group } from '../dispatch/group.ts'
 import type { Inhibitor } from '../inhibition/inhibitor.ts'
-import type { Fallbacks } from '../pipeline/fallbacks/fallbacks.ts'
 import type { Pipeline } from '../pipeline/pipeline.ts'
 import type { PresentState } from '../pipeline/present-state.ts'
+import type { RotaDelivery } from '../pipeline/rotas/rota-delivery.ts'
 import type { TimeIntervals } from '../pipeline/time-intervals.ts'
+import type { RotaStore } from '../rotas/rota-store.ts'
 import type { Route } from '../routing/route.ts'
 
 /** The parts of `Generation` (the configuration in force, and the objects built from it) that escalations use. */
@@ -21,6 +22,7 @@ export interface InForce {
     readonly route: Route
     readonly inhibitRules: readonly unknown[]
     readonly timeIntervals: TimeIntervals
+    readonly rotas: ReadonlyMap<string, unknown>
   }
   readonly receivers: ReadonlyMap<string, readonly Integration[]>
   readonly inhibitor: Inhibitor
@@ -32,8 +34,9 @@ export interface InForce {
 export interface EscalationSources {
   readonly clock: Clock
   readonly bus: EventBus
-  readonly acknowledgements: Pick<AcknowledgementStore, 'find' | 'endOf' | 'end'>
-  readonly fallbacks: Pick<Fallbacks, 'addressesOf' | 'drop' | 'release'>
+  readonly acknowledgements: Pick<AcknowledgementStore, 'find' | 'endOf' | 'passOn' | 'wasPassedOn'>
+  readonly delivery: Pick<RotaDelivery, 'addressesOf' | 'recipientsOf' | 'drop' | 'release'>
+  readonly rotas: Pick<RotaStore, 'leadsTo'>
   readonly present: Pick<PresentState, 'prepare'>
   /** No step is sent before this time. */
   readonly startAt: () => Instant

@@ -111,7 +111,7 @@ export class Escalator {
 
   /**
    * Pages the next step of each group of these alerts. The later steps are brought forward by the same amount of time. Removes the acknowledgements of the
-   * escalated alerts, because a person who asks for help is no longer handling them. Returns one request for each group that had a step left.
+   * escalated alerts, because a person who asks for help is no longer handling them. Unlike another removal, this does not page the first line again. Returns one request for each group that had a step left.
    * @param author the user who asks for the escalation
    */
   async escalateNow(alerts: readonly Alert[], author: string): Promise<readonly StepRequest[]> {
@@ -133,7 +133,7 @@ export class Escalator {
       if (budget.isExhausted) await budget.yield()
     }
     for (const fingerprint of requests.values().flatMap(({ fingerprints }) => fingerprints)) {
-      removals.push(acknowledgements.end(fingerprint, author))
+      removals.push(acknowledgements.passOn(fingerprint, author))
       if (budget.isExhausted) await budget.yield()
     }
     await Promise.all([
@@ -185,7 +185,10 @@ export class Escalator {
   isDue(alert: Alert, route: Route, receiver: string): boolean {
     const escalating = this.groupsOf(alert.labels).find(({ group }) => group.route === route)
     const progress = escalating?.waits.progressOf(escalating.group.get(alert.labels.fingerprint) ?? alert)
-    const isReached = escalating?.steps.some((step) => step.receiver === receiver && isDueAt(progress, step.id))
+    const { rotas, clock } = this.#options
+    const isReached = escalating?.steps.some(
+      (step) => rotas.leadsTo(step.receiver, receiver, clock.now()) && isDueAt(progress, step.id),
+    )
     return isReached === true && !this.#options.acknowledgements.find(alert.labels.fingerprint)
   }
 

@@ -120,9 +120,9 @@ export class FirstLine {
   }
 
   #targets(): readonly Recipient[] {
-    const { fallbacks, clock } = this.#sources
+    const { delivery, clock } = this.#sources
     const { route, key, labels } = this.#group
-    const [own] = fallbacks.addressesOf(snapshotOf({ route, key, labels, alerts: [] }, clock.now()), this.#group)
+    const [own] = delivery.addressesOf(snapshotOf({ route, key, labels, alerts: [] }, clock.now()), this.#group)
     return own?.targets ?? []
   }
 }

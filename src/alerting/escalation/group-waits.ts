@@ -229,6 +229,7 @@ export class GroupWaits {
         isSuppressed: !passing.has(alert),
         isInhibited: () => inhibitor.findInhibition(alert.labels, now) !== undefined,
         answer: answerOf(acknowledgements.find(fingerprint), silenced.has(fingerprint)),
+        wasPassedOn: known?.answer !== undefined && acknowledgements.wasPassedOn(fingerprint),
         flushedAt: this.#group.isUnprocessed(fingerprint) ? undefined : flushed?.now,
       }
     })

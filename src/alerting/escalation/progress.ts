@@ -29,6 +29,8 @@ export interface Observation {
   readonly alert: Alert
   readonly isSuppressed: boolean
   readonly answer: Answer | undefined
+  /** Whether "Escalate now" has ended the alert's last acknowledgement. */
+  readonly wasPassedOn?: boolean
   /** The time of the flush, if the alert is observed because a flush has included it. */
   readonly flushedAt: Instant | undefined
   /** Whether another route has the same matchers and receiver. That route may have notified the receiver in place of this route. */
@@ -58,7 +60,9 @@ export function advance(known: Progress | undefined, seen: Observation): Progres
   }
   if (progress.answer !== undefined) {
     if (isSuppressed) return suppressedAfterAnswer(progress, seen)
-    return begunAgain(progress, { at: progress.pausedAt ?? now, reason: `${progress.answer} ended` }, now)
+    const again = begunAgain(progress, { at: progress.pausedAt ?? now, reason: `${progress.answer} ended` }, now)
+    // Whoever passes an alert on knows that it still fires, so only those who do not have it yet are paged.
+    return progress.answer === 'acknowledgement' && seen.wasPassedOn ? { ...again, renotify: progress.renotify } : again
   }
   if (isSuppressed) return paused(progress, now)
   if (runningSince(progress) !== undefined) return progress

@@ -85,7 +85,7 @@ export class StepDelivery {
     const notification = { ...this.snapshot(step), ...(!mayRepeat && { repeatInterval: noRepeats }) }
     this.#undelivered = new Set(notification.alerts.map(({ labels }) => labels.fingerprint))
     if (notification.alerts.length === 0) {
-      this.#sources.fallbacks.drop(this)
+      this.#sources.delivery.drop(this)
       return true
     }
     const isDelivered = await this.#sources.current().notify(notification, this)
@@ -93,9 +93,9 @@ export class StepDelivery {
     return isDelivered
   }
 
-  /** Returns the integrations of the step's receiver and of its fallbacks. */
+  /** Returns the integrations of the step's receiver or of its members, and of their fallbacks. */
   recipients(step: Step): readonly Recipient[] {
-    return this.#sources.fallbacks.addressesOf(this.#addressedTo(step, [])).flatMap(({ targets }) => targets)
+    return this.#sources.delivery.recipientsOf(this.#addressedTo(step, []))
   }
 
   /**
@@ -130,9 +130,9 @@ export class StepDelivery {
 
   /** Stops all retries. */
   release(): void {
-    const { fallbacks, bus } = this.#sources
+    const { delivery, bus } = this.#sources
     this.#flushes++
-    fallbacks.release(this)
+    delivery.release(this)
     bus.emit({ type: 'deliveries ended', groupKey: this.#groupKey })
   }
 

@@ -7,6 +7,7 @@ const escalate = ['lead', 'second', 'lead'].map((receiver, index) => ({ receiver
 const idsWith = (integrations: unknown[]) =>
   stepsOf({ receiver: 'team', escalate } as unknown as Route, {
     receivers: new Map([['team', integrations as never[]]]),
+    config: { rotas: new Map() },
   }).map(({ id }) => id)
 
 test('a receiver that is in several steps is numbered', () => {

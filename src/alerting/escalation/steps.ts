@@ -25,9 +25,9 @@ export interface StepRequest {
 /** Returns the steps of a route. A route whose receiver has no integrations is meant to discard alerts, so it has no steps, even if it inherits some. */
 export function stepsOf(
   { escalate, receiver: from }: Route,
-  { receivers }: Pick<InForce, 'receivers'>,
+  { receivers, config }: Pick<InForce, 'receivers'> & { readonly config: Pick<InForce['config'], 'rotas'> },
 ): readonly Step[] {
-  if (escalate.length === 0 || !receivers.get(from)?.length) return []
+  if (escalate.length === 0 || !(receivers.get(from)?.length || config.rotas.has(from))) return []
   return escalate.map(({ after, receiver }, index) => {
     const earlier = escalate.slice(0, index).filter((step) => step.receiver === receiver).length
     return { after, receiver, from, id: earlier === 0 ? receiver : `${receiver}#${earlier + 1}` }

@@ -6,11 +6,11 @@ test.each([
   ['a plain group', {}, false],
   ['a step', { kind: 'step' }, true],
   ['a digest', { kind: 'digest' }, true],
-  ['a group at a fallback', { isFallback: true }, true],
+  ['a group at a fallback', { isRedirected: true }, true],
   ['a receiver with links', { hasLinks: true }, true],
   ['a route that notifies of muted resolutions', { notifyResolvedWhenMuted: true }, true],
 ] as const)('whether the entry of %s outlasts repeats', (_, use, expected) => {
-  const plain = { kind: 'group', isFallback: false, hasLinks: false, notifyResolvedWhenMuted: false } as const
+  const plain = { kind: 'group', isRedirected: false, hasLinks: false, notifyResolvedWhenMuted: false } as const
   expect(outlastsRepeats({ ...plain, ...use })).toBe(expected)
 })
 

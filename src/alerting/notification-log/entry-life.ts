@@ -9,15 +9,16 @@ import type { Duration, Instant } from '../../model/time/instant.ts'
 /** What an entry is used for. */
 export interface EntryUse {
   readonly kind: Origin['kind']
-  readonly isFallback: boolean
+  /** Whether its receiver is a fallback or the member of a rota. Such a receiver gets no repeats once it is out of turn. */
+  readonly isRedirected: boolean
   /** Whether its receiver has `acknowledge_links`. The page of a link reads the entry. */
   readonly hasLinks: boolean
   readonly notifyResolvedWhenMuted: boolean
 }
 
 /** Whether an entry may be needed long after the last repeat: to send a resolved notification, or to show the page of a link. */
-export function outlastsRepeats({ kind, isFallback, hasLinks, notifyResolvedWhenMuted }: EntryUse): boolean {
-  return kind !== 'group' || isFallback || hasLinks || notifyResolvedWhenMuted
+export function outlastsRepeats({ kind, isRedirected, hasLinks, notifyResolvedWhenMuted }: EntryUse): boolean {
+  return kind !== 'group' || isRedirected || hasLinks || notifyResolvedWhenMuted
 }
 
 /** A new entry. */

@@ -53,7 +53,7 @@ function setUp(results: SendResult[], { sendResolved = true } = {}) {
     receiverLabels: () => undefined,
     timeIntervals: new Map(),
     amend: (notification) => notification,
-    fallbacks: {
+    delivery: {
       notify: (...flush) => deliveries.notify(...flush),
       drop: (group) => deliveries.drop(group),
       openAlerts: () => new Set(),

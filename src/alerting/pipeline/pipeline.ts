@@ -8,8 +8,8 @@ import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { Notification } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { GroupHandle } from './delivery/delivery-loops.ts'
-import type { Fallbacks } from './fallbacks/fallbacks.ts'
 import { addResolved } from './resolved-when-muted.ts'
+import type { RotaDelivery } from './rotas/rota-delivery.ts'
 import { runStages, type Stage, type StageObservers } from './stage.ts'
 import { createStages, type StageSources } from './stages.ts'
 
@@ -17,7 +17,7 @@ export interface PipelineOptions extends StageSources, Pick<StageObservers, 'tra
   readonly bus: EventBus
   /** Adds `renotify` and `nextStep` to a notification after the stages have removed its suppressed alerts. */
   readonly amend: (notification: Notification) => Notification
-  readonly fallbacks: Pick<Fallbacks, 'notify' | 'drop' | 'openAlerts'>
+  readonly delivery: Pick<RotaDelivery, 'notify' | 'drop' | 'openAlerts'>
 }
 
 /** Something that suppresses an alert. `by` contains ids of silences, fingerprints of source alerts, or names of time intervals. */
@@ -57,10 +57,10 @@ export class Pipeline {
    * `notify_resolved_when_muted` has postponed a resolution.
    */
   run(flushed: Notification, group: GroupHandle): Promise<boolean> {
-    const { fallbacks } = this.#options
+    const { delivery } = this.#options
     const { notification, isPostponed } = this.#passage(flushed, runStages(this.#stages, flushed, this.#observers))
-    if (notification.alerts.length > 0) return fallbacks.notify(notification, group)
-    fallbacks.drop(group)
+    if (notification.alerts.length > 0) return delivery.notify(notification, group)
+    delivery.drop(group)
     return Promise.resolve(!isPostponed)
   }
 
@@ -104,9 +104,9 @@ export class Pipeline {
 
   /** Completes the result of the stages: adds the resolutions for `notify_resolved_when_muted`, and then `renotify` and `nextStep`. */
   #passage(flushed: Notification, passed: Notification): Passage {
-    const { fallbacks, amend } = this.#options
+    const { delivery, amend } = this.#options
     const { alerts, isPostponed } = flushed.notifyResolvedWhenMuted
-      ? addResolved(flushed, { passed: passed.alerts, open: fallbacks.openAlerts(flushed) })
+      ? addResolved(flushed, { passed: passed.alerts, open: delivery.openAlerts(flushed) })
       : { alerts: passed.alerts, isPostponed: false }
     const notification = alerts === passed.alerts ? passed : { ...passed, alerts }
     return { notification: amend(notification), isPostponed }

@@ -13,7 +13,7 @@ export interface ReviewedAlert {
   readonly lacksRoute?: boolean
 }
 
-/** How an alert has come to a receiver. For an alert at a fallback, `receiver` is the receiver for which the fallback stands in. */
+/** How an alert has come to a receiver. For an alert at a fallback, `receiver` is the one for which the fallback stands in. It may be a rota, or its member. */
 export interface Way {
   readonly receiver: string
   /** Set if `receiver` belongs to an escalation step: the route's own receiver (the first line). */

@@ -14,7 +14,7 @@ export interface Resolution {
  * Returns the alerts that the stages let pass, plus the suppressed alerts that have resolved. If the stages let no alert pass and a suppressed
  * alert is still firing, returns no alerts yet: a notification with only resolved alerts would close the incident too early.
  *
- * @param open the alerts whose resolution is owed to an integration (`Fallbacks.openAlerts`). All other suppressed alerts are ignored.
+ * @param open the alerts whose resolution is owed to an integration (`RotaDelivery.openAlerts`). All other suppressed alerts are ignored.
  */
 export function addResolved(
   { alerts, now }: Notification,

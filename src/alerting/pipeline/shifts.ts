@@ -2,6 +2,7 @@
 // route from a plain Alertmanager configuration is never a shift.
 
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
+import type { TimeSpan } from '../../model/time/zoned-time.ts'
 import { boundaries, intervalsOf, isActiveAt, type TimedRoute, type TimeIntervals } from './time-intervals.ts'
 
 /** Whether a route is a shift of a rota. */
@@ -16,6 +17,15 @@ export function startOfShift(
   intervals: TimeIntervals,
   { now, within }: { readonly now: Instant; readonly within: Duration },
 ): Instant | undefined {
-  const [, ...changes] = boundaries(intervalsOf([route], intervals), { first: now - within, last: now })
-  return changes.findLast((at) => isActiveAt(route, intervals, at) && !isActiveAt(route, intervals, at - minute))
+  return startsOfShifts(route, intervals, { first: now - within + 1, last: now }).at(-1)
+}
+
+/** Returns the times within a span at which the route becomes active. */
+export function startsOfShifts(
+  route: TimedRoute,
+  intervals: TimeIntervals,
+  { first, last }: TimeSpan,
+): readonly Instant[] {
+  const [, ...changes] = boundaries(intervalsOf([route], intervals), { first: first - 1, last })
+  return changes.filter((at) => isActiveAt(route, intervals, at) && !isActiveAt(route, intervals, at - minute))
 }

@@ -9,7 +9,7 @@ export function timingOf({ activeTimeIntervals: active, muteTimeIntervals: mute 
 }
 
 /** Returns each set of child routes that have the same matchers, but different time intervals. */
-export function rotasOf({ routes }: Route): readonly (readonly Route[])[] {
+export function rotasOf({ routes }: Pick<Route, 'routes'>): readonly (readonly Route[])[] {
   const timed = routes.filter((route) => timingOf(route) !== '')
   const alike = Map.groupBy(timed, ({ matchers }) => formatMatchers(matchers))
   return [...alike.values()].filter((rota) => new Set(rota.map(timingOf)).size > 1)

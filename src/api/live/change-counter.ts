@@ -17,6 +17,8 @@ export const liveEvents = [
   'acknowledgement ended',
   'escalations changed',
   'dead letters changed',
+  'override changed',
+  'shift began',
   'schedule changed',
   'schedule failed',
   'silence set',
@@ -45,7 +47,7 @@ type AlertChange = 'fired' | 'resolved' | 'changed'
 
 export class ChangeCounter {
   #alerts = { fired: 0, resolved: 0, changed: 0 }
-  #actions: Pick<WireChange, 'acknowledgements' | 'escalations' | 'deadLetters'> = {}
+  #actions: Pick<WireChange, 'acknowledgements' | 'escalations' | 'deadLetters' | 'rotas'> = {}
   #silenceIds = new Set<string>()
   #schedules = 0
   #groups = 0
@@ -73,6 +75,10 @@ export class ChangeCounter {
         return true
       case 'dead letters changed':
         this.#actions = { ...this.#actions, deadLetters: true }
+        return true
+      case 'override changed':
+      case 'shift began':
+        this.#actions = { ...this.#actions, rotas: true }
         return true
       case 'alert removed':
         this.#alerts.resolved++

@@ -185,8 +185,9 @@ function integrationsByReceiver(deps: ApiDeps): (group: GroupView) => readonly W
         fallback && deps.deliveryState(name).fallbackSince !== undefined && { fallback: fallback.receiver },
       ]),
   )
-  return ({ groupKey, receiver }) =>
-    (receivers.get(receiver) ?? []).map(({ name, index }) => {
+  return ({ onCall, ...group }) => {
+    const { groupKey, receiver } = onCall ?? group
+    return (receivers.get(receiver) ?? []).map(({ name, index }) => {
       const last = deps.lastResult(groupKey, { receiver, name, index })
       const awaits = deps.awaitedMember(groupKey, { receiver, name, index })
       const standIn = last?.result !== 'sent' && standIns.get(receiver)
@@ -198,6 +199,7 @@ function integrationsByReceiver(deps: ApiDeps): (group: GroupView) => readonly W
         ...(awaits !== undefined && { awaits }),
       }
     })
+  }
 }
 
 function wireGroup(
@@ -209,12 +211,13 @@ function wireGroup(
     readonly integrations: readonly WireIntegrationResult[]
   },
 ): WireGroup {
-  const { groupKey, routeId, receiver, labels, routeLabels, mutedBy, nextFlush } = group
+  const { groupKey, routeId, receiver, labels, routeLabels, mutedBy, nextFlush, onCall } = group
   return {
     id: groupId(group),
     groupKey,
     routeId,
     receiver,
+    ...(onCall && { onCall: onCall.receiver }),
     labels: labels.toJSON(),
     routeLabels: routeLabels.toJSON(),
     mutedBy,

@@ -35,10 +35,11 @@ export function receiverRecords(
 
 function wirePolicy(
   { fallback, rateLimit }: DeliveryPolicy,
-  { fallbackSince, digest }: DeliveryState,
-): Pick<WireReceiverRecord, 'fallback' | 'rateLimit' | 'digest'> {
+  { onCall, fallbackSince, digest }: DeliveryState,
+): Pick<WireReceiverRecord, 'onCall' | 'fallback' | 'rateLimit' | 'digest'> {
   const activity = fallbackSince !== undefined && { activeSince: isoTime(fallbackSince) }
   return {
+    ...(onCall !== undefined && { onCall }),
     ...(fallback && { fallback: { ...fallback, ...activity } }),
     ...(rateLimit && { rateLimit }),
     ...(digest && { digest: { ...digest, dueAt: isoTime(digest.dueAt) } }),

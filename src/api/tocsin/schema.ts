@@ -67,6 +67,7 @@ export const WireGroup = w.component('Group', 'An alert group with at least one 
   groupKey: w.about(w.text, "The group's key in notifications. Groups of two routes with the same matchers can have the same key."),
   routeId: w.about(w.text, "The `id` of the group's route in GET /api/tocsin/v1/routes."),
   receiver: w.text,
+  onCall: w.optional(w.text, 'If the receiver is a rota: the member who is on call. `integrations` are those of this member.'),
   labels: w.map(w.text),
   routeLabels: w.map(w.text),
   mutedBy: w.about(w.list(w.text), 'The names of the time intervals that currently mute the group.'),
@@ -107,6 +108,7 @@ export const WireReceiverRecord = w.component(
   'A receiver of GET /api/tocsin/v1/receivers, with the last success and the last failure of each integration since the server started.',
   {
     name: w.text,
+    onCall: w.optional(w.text, 'Present for a rota: the member who is on call.'),
     fallback: w.optional(
       w.object({ receiver: w.text, after: w.number, activeSince: w.optional(w.text) }),
       '`after` is in milliseconds. `activeSince` is present while the fallback stands in.',
@@ -202,6 +204,7 @@ export const WireChange = w.component(
   {
     now: w.about(w.time, "The server's time."),
     alerts: w.optional(WireAlertChanges),
+    rotas: w.optional(w.boolean, 'Present if an override has changed, or another member of a rota is on call.'),
     schedules: w.optional(w.number, 'How many changes of schedules there were.'),
     silences: w.optional(
       w.object({

@@ -12,8 +12,10 @@ import { deadLetter } from './commands/dead-letter.ts'
 import { escalate } from './commands/escalate.ts'
 import { explain } from './commands/explain.ts'
 import { history } from './commands/history.ts'
+import { override } from './commands/override.ts'
 import { receiver } from './commands/receiver.ts'
 import { report } from './commands/report.ts'
+import { rota } from './commands/rota.ts'
 import { silenceAdd } from './commands/silence-add.ts'
 import { silenceExpire } from './commands/silence-expire.ts'
 import { silenceImport } from './commands/silence-import.ts'
@@ -37,6 +39,8 @@ export const commandTree: readonly Command[] = [
   history,
   ack,
   escalate,
+  rota,
+  override,
   deadLetter,
   receiver,
   checkConfig,

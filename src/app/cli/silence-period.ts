@@ -22,7 +22,8 @@ export function endOfSilence(period: {
   return endsAt
 }
 
-function afterStart({ startsAt, duration }: { readonly startsAt: string; readonly duration: string }): string {
+/** Returns the end of a period in RFC 3339 format. @param period.duration the value of --duration */
+export function afterStart({ startsAt, duration }: { readonly startsAt: string; readonly duration: string }): string {
   const length = readTypedDuration(duration) ?? 0
   if (length > 0) return wireTime(Date.parse(startsAt) + length)
   throw new CommandLineError(`--duration: "${duration}" is not a duration above zero, such as 30m, 1h30m or 2d`)

@@ -46,7 +46,7 @@ export function acknowledgementRoutes(
       handle: () =>
         listResponse(
           store.list(),
-          ({ alert, acknowledgement }) => wireAcknowledgement(alert.labels, acknowledgement),
+          ({ alert, acknowledgement }) => wireAcknowledgement(alert.labels, acknowledgement, store),
           scheduler.startJob(),
         ),
     }),
@@ -72,11 +72,13 @@ export function acknowledgementRoutes(
           const before = store.find(labels.fingerprint)
           return before?.createdBy !== createdBy || (comment !== '' && comment !== before.comment)
         })
-        const [error] = await Promise.all([store.acknowledge(firing, input.value), announce(taken, input.value)])
+        const boundLabels = [...new Set(caller?.grant.bounds?.flat().map(({ name }) => name))]
+        const cover = body.group ? { boundLabels } : undefined
+        const [error] = await Promise.all([store.acknowledge(firing, input.value, cover), announce(taken, input.value)])
         if (error !== undefined) return notOnDisk(error)
         const made = firing.flatMap(({ labels }) => {
           const acknowledgement = store.find(labels.fingerprint)
-          return acknowledgement === undefined ? [] : wireAcknowledgement(labels, acknowledgement)
+          return acknowledgement === undefined ? [] : wireAcknowledgement(labels, acknowledgement, store)
         })
         return { json: made }
       },
@@ -101,7 +103,11 @@ export function acknowledgementRoutes(
 }
 
 /** Returns the acknowledgement of the alert with these labels in the format of the API. */
-export function wireAcknowledgement(labels: LabelSet, acknowledgement: Acknowledgement): WireAcknowledgement {
+export function wireAcknowledgement(
+  labels: LabelSet,
+  acknowledgement: Acknowledgement,
+  store: Pick<AcknowledgementStore, 'coversGroupsOf'>,
+): WireAcknowledgement {
   const { createdBy, comment, createdAt, endsAt } = acknowledgement
   return {
     fingerprint: labels.fingerprint,
@@ -110,5 +116,6 @@ export function wireAcknowledgement(labels: LabelSet, acknowledgement: Acknowled
     comment,
     createdAt: isoTime(createdAt),
     ...(endsAt !== undefined && { endsAt: isoTime(endsAt) }),
+    ...(store.coversGroupsOf(labels) && { group: true }),
   }
 }

@@ -41,7 +41,7 @@ export function acknowledgementsFeature(needs: Needs): Contribution {
       explain(labels, at) {
         const found = store.find(labels.fingerprint, at)
         if (found === undefined) return { sentences: [] }
-        const acknowledgement = wireAcknowledgement(labels, found)
+        const acknowledgement = wireAcknowledgement(labels, found, store)
         return { fields: { acknowledgement }, sentences: [acknowledgedText(acknowledgement)] }
       },
     },

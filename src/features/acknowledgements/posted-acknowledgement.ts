@@ -19,12 +19,14 @@ interface Circumstances {
 
 /** Returns who acknowledges, why and for how long. */
 export function parseAcknowledgement(
-  { createdBy: claimed, comment = '', endsAt }: v.InferOutput<typeof WirePostableAcknowledgement>,
+  { createdBy: claimed, comment = '', endsAt, group }: v.InferOutput<typeof WirePostableAcknowledgement>,
   { caller, now }: Circumstances,
 ): Parsed<AcknowledgementInput> {
   const createdBy = caller?.identity?.name ?? claimed
   if (!isUserName(createdBy)) return invalid('createdBy must be a name of 1 to 256 characters')
   if (endsAt !== undefined && endsAt <= now) return invalid(badEnd)
+  if (group && endsAt === undefined)
+    return invalid('the acknowledgement of a group needs endsAt, because new alerts may join for ever')
   return applyPolicy({ createdBy, comment, endsAt }, { caller, now })
 }
 

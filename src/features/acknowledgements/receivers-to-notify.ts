@@ -12,16 +12,19 @@ export function receiversToNotify({
   clock,
   coordinator,
 }: Pick<Services, 'clock' | 'coordinator'>): (labels: LabelSet) => readonly string[] {
-  const { current, escalator } = coordinator
+  const { current, escalator, rotas } = coordinator
   const now = clock.now()
   const interested = current.config.receivers.filter(({ sendAcknowledged }) => sendAcknowledged)
   const recipientsOf = coordinator.recipientsAt(now)
   return (labels) => {
     if (interested.length === 0) return []
     const groups = current.dispatcher.groupsOf(labels).filter(({ route }) => current.mutedBy(route, now).length === 0)
-    const routed = [...groups.map(({ route }) => route.receiver), ...escalator.pagedReceivers(labels)]
+    const routed = [...groups.map(({ route }) => route.receiver), ...escalator.pagedReceivers(labels)].map((name) =>
+      rotas.resolve(name, now),
+    )
     const paged = groups
       .flatMap(recipientsOf)
+      .filter(({ isOffCall }) => !isOffCall)
       .flatMap(({ receiptOf, integration }) => (firingMessage(receiptOf(labels)) ? integration.receiver : []))
     const concerned = interested.filter(({ name }) => routed.includes(name) || paged.includes(name))
     // The notice to a receiver that fails reaches its fallback anyway.

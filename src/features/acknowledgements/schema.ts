@@ -12,6 +12,7 @@ export const WireAcknowledgement = w.component('Acknowledgement', 'Says that som
   comment: w.text,
   createdAt: w.text,
   endsAt: w.optional(w.time, 'Absent if it lasts until the alert resolves.'),
+  group: w.optional(w.boolean, 'Present if the alerts that join its group are acknowledged too.'),
 })
 export type WireAcknowledgement = w.Json<typeof WireAcknowledgement>
 
@@ -26,6 +27,7 @@ export const WirePostableAcknowledgement = w.component('PostableAcknowledgement'
     w.parsed((text) => parseTimestamp(text)?.at, badEnd),
     'When repeats resume, even if the alert is still firing.',
   ),
+  group: w.optional(w.boolean, 'Whether it also covers the other alerts of their groups, and those that join until `endsAt`, unless they are more severe. Needs `endsAt`.'),
 })
 export type WirePostableAcknowledgement = w.Json<typeof WirePostableAcknowledgement>
 

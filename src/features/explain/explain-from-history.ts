@@ -80,12 +80,12 @@ function wireGap({ cause, from, to }: Gap): WireGap {
 }
 
 function onlyWhatWasSent(row: Outcome): Outcome {
-  const { receiver, integration, routeId, fallbackFor, escalatedFrom, notifiedAt, sender } = row
+  const { receiver, integration, routeId, rota, fallbackFor, escalatedFrom, notifiedAt, sender } = row
   if (row.state === 'end notified') return row
   return {
     receiver,
     state: 'notified',
-    ...defined({ integration, routeId, fallbackFor, escalatedFrom, at: notifiedAt, notifiedAt, sender }),
+    ...defined({ integration, routeId, rota, fallbackFor, escalatedFrom, at: notifiedAt, notifiedAt, sender }),
   }
 }
 

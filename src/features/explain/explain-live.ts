@@ -60,7 +60,7 @@ async function firingOutcomes(
   if (isLater) {
     const limited = new Set(deps.config().receivers.flatMap(({ name, rateLimit }) => (rateLimit ? name : [])))
     const outcomes = groups.flatMap((group) =>
-      laterOutcomes(context, group, { at, hasRateLimit: limited.has(group.route.receiver) }),
+      laterOutcomes(context, group, { at, hasRateLimit: limited.has(group.addresses[0]?.receiver ?? '') }),
     )
     return { facts: { state: 'firing', assumes: 'keeps firing' }, outcomes }
   }

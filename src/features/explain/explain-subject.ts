@@ -61,7 +61,8 @@ export async function explainSubject(
       ...group,
       summary: textOf(
         rows.filter(
-          (row) => row.routeId === group.routeId || (row.fallbackFor ?? row.escalatedFrom) === group.receiver,
+          (row) =>
+            row.routeId === group.routeId || [row.fallbackFor, row.escalatedFrom, row.rota].includes(group.receiver),
         ),
       ).join(' '),
     })),

@@ -59,7 +59,8 @@ export function outcomeText(outcome: Outcome, file: string | undefined): string 
 export function outcomeCells(outcome: Outcome, file: string | undefined): OutcomeCells {
   const { receiver, integration, fallbackFor, escalatedFrom, state, cause, suppression, error, notifiedAt, sender } =
     outcome
-  const name = targetLabel(receiver, integration)
+  const own = targetLabel(receiver, integration)
+  const name = outcome.rota === undefined || fallbackFor !== undefined ? own : `${own} for ${outcome.rota}`
   const target = escalatedFrom === undefined ? name : `${name}, escalation from ${escalatedFrom}`
   const details = [
     suppression && suppressionText(suppression, file),

@@ -7,6 +7,7 @@ import type { Accepted } from '../../alerting/pipeline/delivery/receipts.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
+import { originOfKey } from '../../model/origin.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import { defined, type Outcome, type Progress } from './outcome.ts'
 import { type ExplanationContext, wireSuppression } from './wire-explanation.ts'
@@ -66,13 +67,14 @@ function rowsOf(
       targets.flatMap((target) => {
         const { receiver, name, index } = target.integration
         const progress = progressOf({ ...target, groupKey, dueAt, group })
-        return progress === undefined ? [] : { receiver, integration: { name, index }, ...way, ...progress }
+        const rota = defined({ rota: originOfKey(groupKey).rota })
+        return progress === undefined ? [] : { receiver, integration: { name, index }, ...rota, ...way, ...progress }
       }),
     )
   const own = rows(group.addresses.slice(0, 1), describe.own, { routeId })
   return [
     ...(own.length > 0 ? own : [{ receiver, routeId, state: 'no integrations' } as const]),
-    ...rows(group.addresses.slice(1), describe.fallback, { fallbackFor: receiver }),
+    ...rows(group.addresses.slice(1), describe.fallback, { fallbackFor: group.addresses[0]?.receiver ?? receiver }),
     ...rows(group.steps, describe.step, { escalatedFrom: receiver }),
   ]
 }

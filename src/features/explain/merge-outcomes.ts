@@ -9,7 +9,9 @@ export function mergeFiring(live: readonly Outcome[], recorded: readonly Outcome
   const others = recorded.filter((row) => hasHeard(row) && !live.some((each) => isSameTarget(each, row)))
   return [
     ...live.map((row) => withRecorded(row, recorded)),
-    ...others.map((row) => ((row.fallbackFor ?? row.escalatedFrom) === undefined ? asRerouted(row) : settled(row))),
+    ...others.map((row) =>
+      (row.fallbackFor ?? row.escalatedFrom ?? row.rota) === undefined ? asRerouted(row) : settled(row),
+    ),
   ]
 }
 

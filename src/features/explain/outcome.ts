@@ -5,7 +5,7 @@ import type { WireExplanation, WireOutcome } from './schema.ts'
 export type Outcome = Omit<WireOutcome, 'text'>
 
 /** A row without what it is about. */
-export type Progress = Omit<Outcome, 'receiver' | 'integration' | 'routeId' | 'fallbackFor' | 'escalatedFrom'>
+export type Progress = Omit<Outcome, 'receiver' | 'integration' | 'routeId' | 'rota' | 'fallbackFor' | 'escalatedFrom'>
 
 /** What an explanation says about the alert as a whole. */
 export type AlertFacts = Pick<WireExplanation, 'state' | 'receivedAt' | 'endedAt' | 'assumes' | 'gaps'>

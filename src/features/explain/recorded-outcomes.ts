@@ -19,7 +19,7 @@ export interface RoutedGroup {
 export type RecordedOutcome = Outcome & RecordedProgress
 
 /** How an alert has reached a receiver to which no route leads it. Empty for a route's own receiver. */
-type Detour = Pick<Outcome, 'fallbackFor' | 'escalatedFrom'>
+type Detour = Pick<Outcome, 'rota' | 'fallbackFor' | 'escalatedFrom'>
 
 interface Circumstances {
   readonly episode: Episode
@@ -44,8 +44,8 @@ export function recordedOutcomes(
       originOfKey(groupKey).kind === 'digest' && !groups?.some((group) => group.receiver === receiver)
     const held =
       isHeldFromDetour && entries.findLast((each) => each.kind === 'notification held' && each.receiver === receiver)
-    const { from, failed } = originOfKey((held || entry).groupKey)
-    return failed[0] === undefined ? defined({ escalatedFrom: from }) : { fallbackFor: failed[0] }
+    const { from, rota, failed } = originOfKey((held || entry).groupKey)
+    return defined(failed[0] === undefined ? { rota, escalatedFrom: from } : { rota, fallbackFor: failed[0] })
   }
   const byDetour = Map.groupBy(entries, (entry) => JSON.stringify(detourOf(entry)))
   const own = byDetour.get('{}') ?? []
@@ -57,14 +57,26 @@ export function recordedOutcomes(
       each.receiver !== receiver || each.groupKey === group.groupKey ? [] : each.groupKey,
     )
     const ofGroup = own.filter((entry) => entry.receiver === receiver && !otherKeys?.includes(entry.groupKey ?? ''))
-    return rowsOf(receiver, ofGroup, circumstances).map((row) => ({ ...row, routeId }))
+    const ofMembers = (byDetour.get(JSON.stringify({ rota: receiver })) ?? []).filter(
+      (entry) => !otherKeys?.includes(originOfKey(entry.groupKey).groupKey),
+    )
+    if (ofMembers.length === 0) return rowsOf(receiver, ofGroup, circumstances).map((row) => ({ ...row, routeId }))
+    // What has happened to the group of a rota, such as a silence, concerns the member who was the last to come on call.
+    const members = [...Map.groupBy(ofMembers, ({ receiver = '' }) => receiver)]
+    const last = ofMembers.findLast(({ kind, isEnd }) => kind !== 'notification unnecessary' && !isEnd)?.receiver
+    return members.flatMap(([member, some]) => {
+      const concerning = new Set(member === (last ?? member) ? [...some, ...ofGroup] : some)
+      const inTime = entries.filter((entry) => concerning.has(entry))
+      return rowsOf(member, inTime, circumstances).map((row) => ({ ...row, routeId, rota: receiver }))
+    })
   })
   const rowsOfAll = (some: readonly StoredEntry[]): readonly RecordedOutcome[] =>
     [...Map.groupBy(some, ({ receiver = '' }) => receiver)].flatMap(([receiver, ofReceiver]) =>
       rowsOf(receiver, ofReceiver, circumstances),
     )
+  const routedWays = new Set(['{}', ...(groups ?? []).map(({ receiver }) => JSON.stringify({ rota: receiver }))])
   const detours = [...byDetour].flatMap(([detour, some]) =>
-    some === own ? [] : rowsOfAll(some).map((row) => ({ ...row, ...(JSON.parse(detour) as Detour) })),
+    routedWays.has(detour) ? [] : rowsOfAll(some).map((row) => ({ ...row, ...(JSON.parse(detour) as Detour) })),
   )
   const others = rowsOfAll(
     own.filter((entry) => !groups?.some((each) => each.receiver === entry.receiver && each.hasIntegrations)),

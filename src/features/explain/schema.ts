@@ -91,6 +91,7 @@ export const WireOutcome = w.component('Outcome', 'What became of an alert at on
   receiver: w.text,
   integration: w.optional(w.object({ name: w.text, index: w.number }), 'Absent if the outcome is that of the whole receiver.'),
   routeId: w.optional(w.text, 'Absent for a receiver to which no route leads the alert.'),
+  rota: w.optional(w.text, 'The rota whose member has been or will be notified.'),
   fallbackFor: w.optional(w.text, 'The receiver for which this one stands in.'),
   escalatedFrom: w.optional(w.text, 'If the receiver is that of an escalation step: the receiver of the route.'),
   state: w.about(

@@ -34,6 +34,12 @@ export function historyText({ kind, receiver = '', integration, times, groupKey,
         : `${author} removed the acknowledgement by ${createdBy}.`
     case 'escalation requested':
       return `${someone} escalated to ${receiver}.`
+    case 'override created':
+      return `${createdBy} let ${details.replacedBy} replace ${receiver} from ${startsAt} until ${details.endsAt}.`
+    case 'override removed':
+      return `${someone} removed the override in which ${details.replacedBy} replaces ${receiver}.`
+    case 'shift began':
+      return `${receiver} came on call in the rota ${details.rota}.`
     case 'dead letter resent':
       return `${someone} asked to send a dead letter to ${target} again.`
     case 'dead letter discarded':

@@ -1,4 +1,4 @@
-// The entries of the history about acknowledgements, requests to escalate, dead letters and tests of receivers.
+// The entries of the history about acknowledgements, requests to escalate, rotas, dead letters and tests of receivers.
 
 import type { Listeners } from '../../model/events/event-bus.ts'
 import { integrationFields } from '../../model/integration-name.ts'
@@ -16,6 +16,14 @@ export function recordInterventions(record: (kind: HistoryKind, fields: EntryFie
       record(type, { alerts: [{ fingerprint }], details: { createdBy, ...(author && { author }) } }),
     'escalation requested': ({ type, receiver, fingerprints, author }) =>
       record(type, { receiver, alerts: fingerprints.map((fingerprint) => ({ fingerprint })), details: { author } }),
+    'override changed': ({ change, author, override: { receiver, by: replacedBy, createdBy, startsAt, endsAt } }) => {
+      const period = { startsAt: timestampOf(startsAt).text, endsAt: timestampOf(endsAt).text }
+      record(`override ${change}`, {
+        receiver,
+        details: { replacedBy, createdBy, ...period, ...(author && { author }) },
+      })
+    },
+    'shift began': ({ type, rota, receiver }) => record(type, { receiver, details: { rota } }),
     'dead letter handled': ({ action, integration, groupKey, fingerprints, author }) => {
       const alerts = fingerprints.map((fingerprint) => ({ fingerprint }))
       record(`dead letter ${action}`, {

@@ -16,6 +16,10 @@ export const historyKinds = [
   /** An acknowledgement was removed, or its alert has resolved. */
   'acknowledgement ended',
   'escalation requested',
+  'override created',
+  'override removed',
+  /** Another member of a rota is on call. `receiver` is that member. */
+  'shift began',
   'group opened',
   'group closed',
   /** A silence, an inhibition rule or a time interval has suppressed alerts of a notification. */
@@ -62,7 +66,7 @@ export const historyKinds = [
 
 /** What an entry says besides the fields that all entries have. It is stored in this form. */
 const details = w.object({
-  startsAt: w.optional(w.time, 'Of an alert: when it started firing, and when it ended. Of a silence: when it starts and ends.'),
+  startsAt: w.optional(w.time, 'Of an alert: when it started firing, and when it ended. Of a silence or an override: when it starts and ends.'),
   endsAt: w.optional(w.time),
   annotations: w.optional(w.map(w.text)),
   reason: w.optional(w.text, 'Why alerts were suppressed, or why a notification was sent or has failed.'),
@@ -82,6 +86,8 @@ const details = w.object({
   fallback: w.optional(w.text, 'The fallback that has begun or ceased to stand in.'),
   escalatedFrom: w.optional(w.text, 'Of a notification by an escalation step: the receiver of the route.'),
   fallbackFor: w.optional(w.text, 'Of a notification to a fallback: the receiver for which it was meant.'),
+  rota: w.optional(w.text, 'The rota in which a shift has begun.'),
+  replacedBy: w.optional(w.text, 'Of an override: the member who replaces `receiver`.'),
   silence: w.optional(w.text, 'The id of a silence.'),
   matchers: w.optional(w.list(w.text)),
   createdBy: w.optional(w.text),

@@ -52,7 +52,7 @@ function testRoute(needs: Needs): TocsinRoute {
       409: problem('The receiver is being tested'),
     },
     async handle({ body, caller }) {
-      const { receiver } = body
+      const receiver = needs.coordinator.rotas.resolve(body.receiver, needs.clock.now())
       const integrations = needs.coordinator.config.receivers.find(({ name }) => name === receiver)?.integrations
       if (integrations === undefined)
         return errorResponse(400, `the configuration has no receiver ${JSON.stringify(receiver)}`)
@@ -60,7 +60,7 @@ function testRoute(needs: Needs): TocsinRoute {
         return errorResponse(400, `${receiver} has no integrations, so there is nothing to test`)
       if (running.has(receiver)) return problemResponse(409, `${receiver} is being tested: try again in a moment`)
       running.add(receiver)
-      const attempts = await runTest(body, needs).finally(() => running.delete(receiver))
+      const attempts = await runTest({ ...body, receiver }, needs).finally(() => running.delete(receiver))
       const names = integrations.map(integrationName).join(', ')
       if (attempts.length === 0)
         return errorResponse(400, `${receiver} has no integration ${body.integration}, only ${names}`)

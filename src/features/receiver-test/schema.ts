@@ -22,7 +22,7 @@ const pairs = w.textMap((map) =>
 )
 
 export const WireReceiverTest = w.component('ReceiverTest', 'The body of POST /api/tocsin/v1/receivers/test.', {
-  receiver: v.string('must be the name of a receiver'),
+  receiver: w.about(v.string('must be the name of a receiver'), 'Of a rota, the member who is on call is tested.'),
   integration: w.optional(v.string('must be a text such as slack[0]'), 'The only integration to test, such as `slack[0]`. By default, all are tested.'),
   labels: w.optional(pairs, 'Added to those of the sample alert, or in their place.'),
   annotations: w.optional(pairs),

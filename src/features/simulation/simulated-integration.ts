@@ -21,6 +21,8 @@ import { Secret, secretStandIn } from '../../platform/schema/secret.ts'
 export interface SimulatedAttempt {
   readonly at: Instant
   readonly receiver: string
+  /** The rota for which the receiver is notified as a member. */
+  readonly rota?: string | undefined
   readonly integration: IntegrationConfig
   readonly delivery: Delivery
   /** The bodies of its requests, or the parts of its mail. They may contain secrets. */
@@ -39,7 +41,7 @@ export interface SimulatedAttempt {
 /** The services behind all integrations. */
 export interface SimulatedServices {
   /** Returns the HTTP status with which a service refuses requests at a time. Undefined if the service works. */
-  readonly outage?: (attempt: Pick<SimulatedAttempt, 'at' | 'receiver' | 'integration'>) => number | undefined
+  readonly outage?: (attempt: Pick<SimulatedAttempt, 'at' | 'receiver' | 'rota' | 'integration'>) => number | undefined
   readonly onAttempt: (attempt: SimulatedAttempt) => void
 }
 
@@ -77,7 +79,13 @@ export function simulatedIntegration(
     index,
     sendResolved,
     async send(delivery, signal) {
-      const attempt = { at: context.clock.now(), receiver: delivery.notification.receiver, integration }
+      const { receiver, rota, fallbackFor } = delivery.notification
+      const attempt = {
+        at: context.clock.now(),
+        receiver,
+        rota: fallbackFor === undefined ? rota : undefined,
+        integration,
+      }
       const status = outage?.(attempt)
       const bodies: (string | Uint8Array)[] = []
       const secrets: string[] = []

@@ -25,6 +25,7 @@ import { RecordStore } from '../../platform/records/record-store.ts'
 import { explainEscalation } from '../escalation/explain-escalation.ts'
 import { outcomeText } from '../explain/explanation-text.ts'
 import { type LiveContext, presentOutcomes } from '../explain/live-outcomes.ts'
+import { explainRotas } from '../rotas/explain-rotas.ts'
 import { discardingStorage } from './discarding-storage.ts'
 import { ManualClock } from './manual-clock.ts'
 import { type SimulatedServices, simulatedIntegration } from './simulated-integration.ts'
@@ -133,16 +134,24 @@ export class SimulatedServer {
     await this.#silences.merge([silenceRow({ annotations: LabelSet.empty, ...fields, ...times }, this.#retention)])
   }
 
-  /** Acknowledges an alert until a time, which may be `never`. Does nothing if there is no such alert. */
-  async acknowledge(labels: LabelSet, until: Instant, { createdBy = '', comment = '' } = {}): Promise<void> {
+  /** Acknowledges an alert, and with `group` its groups, until a time, which may be `never`. Does nothing if there is no such alert. */
+  async acknowledge(
+    labels: LabelSet,
+    until: Instant,
+    { createdBy = '', comment = '', group = false } = {},
+  ): Promise<void> {
     const alert = this.#alerts.get(labels.fingerprint)
     const endsAt = until < never ? until : undefined
     if (alert !== undefined)
-      await this.coordinator.acknowledgements.acknowledge([alert], {
-        createdBy: createdBy || 'someone',
-        comment,
-        endsAt,
-      })
+      await this.coordinator.acknowledgements.acknowledge(
+        [alert],
+        {
+          createdBy: createdBy || 'someone',
+          comment,
+          endsAt,
+        },
+        group ? { boundLabels: [] } : undefined,
+      )
   }
 
   async endAcknowledgement(labels: LabelSet): Promise<void> {
@@ -183,7 +192,11 @@ export class SimulatedServer {
     )
     const rows = groups.flatMap((group) => presentOutcomes(context, group))
     const notes = explainEscalation(labels, { alerts: this.#alerts, coordinator: this.coordinator, clock: this.clock })
-    return [...rows.map((outcome) => outcomeText(outcome, this.#config.file)), ...notes].join(' ')
+    return [
+      ...rows.map((outcome) => outcomeText(outcome, this.#config.file)),
+      ...notes,
+      ...explainRotas(labels, now, this.coordinator),
+    ].join(' ')
   }
 }
 

@@ -1,8 +1,9 @@
-// The events about what people do with alerts and receivers: acknowledgements, escalations, dead letters and tests.
+// The events about what people do with alerts and receivers: acknowledgements, escalations, overrides, dead letters and tests.
 
 import type { Acknowledgement } from '../acknowledgement.ts'
 import type { IntegrationRef } from '../integration-name.ts'
 import type { Fingerprint } from '../labels/fingerprint.ts'
+import type { Override } from '../rota.ts'
 
 /** `author` is the authenticated user who has asked for it at this instance. */
 export type InterventionEvent = { readonly author?: string | undefined } & (
@@ -35,6 +36,10 @@ export type InterventionEvent = { readonly author?: string | undefined } & (
     }
   /** Emitted when the next step of any alert has changed, at any member of the cluster. */
   | { readonly type: 'escalations changed' }
+  /** Emitted at every member of the cluster. `author` has removed the override. */
+  | { readonly type: 'override changed'; readonly change: 'created' | 'removed'; readonly override: Override }
+  /** Emitted when another member of a rota is on call: by the clock, an override or a reload. */
+  | { readonly type: 'shift began'; readonly rota: string; readonly receiver: string }
   /** Emitted when any member of the cluster has added, replaced or removed a dead letter. */
   | { readonly type: 'dead letters changed' }
   /** Emitted when this instance has made a dead letter for a group and an integration that had none. */

@@ -71,6 +71,15 @@ export function instantOf(local: number, zone: Location): Instant {
   return [before, after].find((at) => at + offsetAt(at, zone) === local) ?? before
 }
 
+/** Returns the first instant at which `latestLocalTime` has reached a local time. For a time that the clocks skip, that is the instant of the change. */
+export function firstInstantOf(local: number, zone: Location): Instant {
+  let at = instantOf(local, zone)
+  if (localTimeOf(at, zone) === local) return at
+  at = Math.floor(at / quarterHour) * quarterHour
+  while (localTimeOf(at - 1, zone) >= local) at -= quarterHour
+  return at
+}
+
 function offsetAt(at: Instant, zone: Location): number {
   return zone.offsetAt(Math.floor(at / second)) * second
 }

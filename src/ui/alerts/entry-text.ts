@@ -27,7 +27,7 @@ export function entryText(entry: Omit<WireHistoryEntry, 'id' | 'at' | 'alerts' |
   const own = escalatedFrom === undefined ? name : t`${name}, by escalation from ${escalatedFrom},`
   const target = fallbackFor === undefined ? own : t`${name}, the fallback for ${fallbackFor},`
   const error = entry.error === undefined ? '' : `: ${entry.error}`
-  const { schedule, startsAt = '', idleFor } = entry
+  const { schedule, startsAt = '', endsAt = '', idleFor, replacedBy = '', rota = '' } = entry
   const override = overrideReason === undefined ? '' : t`, overriding the silence policy (${overrideReason})`
   switch (entry.kind) {
     case 'alert firing':
@@ -46,6 +46,12 @@ export function entryText(entry: Omit<WireHistoryEntry, 'id' | 'at' | 'alerts' |
         : t`${author} removed the acknowledgement by ${createdBy}.`
     case 'escalation requested':
       return t`${someone} escalated to ${receiver}.`
+    case 'override created':
+      return t`${createdBy} let ${replacedBy} replace ${receiver} from ${startsAt} until ${endsAt}.`
+    case 'override removed':
+      return t`${someone} removed the override in which ${replacedBy} replaces ${receiver}.`
+    case 'shift began':
+      return t`${receiver} came on call in the rota ${rota}.`
     case 'dead letter resent':
       return t`${someone} asked to send a dead letter to ${target} again.`
     case 'dead letter discarded':

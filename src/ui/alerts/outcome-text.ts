@@ -47,7 +47,9 @@ const causes: Readonly<Record<NonNullable<Outcome['cause']>, string>> = {
 export function outcomeCells(outcome: Outcome, file: string | undefined): OutcomeCells {
   const { receiver, integration, fallbackFor, escalatedFrom, state, cause, suppression, error, notifiedAt, sender } =
     outcome
-  const name = targetLabel(receiver, integration)
+  const { rota } = outcome
+  const own = targetLabel(receiver, integration)
+  const name = rota === undefined || fallbackFor !== undefined ? own : t`${own} for ${rota}`
   const target = escalatedFrom === undefined ? name : t`${name}, escalation from ${escalatedFrom}`
   const member = memberText(sender || undefined)
   const details = [

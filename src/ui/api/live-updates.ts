@@ -147,6 +147,9 @@ export class LiveUpdates {
     if (change.acknowledgements) outdated.push('acknowledgements', 'groups', 'explanations', 'latest-history')
     if (change.escalations ?? change.config) outdated.push('escalations', 'explanations')
     if (change.escalations ?? change.acknowledgements) outdated.push('linked-group')
+    if (change.rotas ?? change.config) outdated.push('rotas')
+    if (change.rotas)
+      outdated.push('groups', 'explanations', 'latest-history', 'linked-group', 'receiver-records', 'operation')
     if (change.deadLetters) outdated.push('dead-letters')
     this.#invalidate(outdated)
   }

@@ -10,6 +10,7 @@ import type { WireDeadLetter } from '../../features/dead-letters/schema.ts'
 import type { WireExplanation } from '../../features/explain/schema.ts'
 import type { WireHeartbeats } from '../../features/heartbeats/schema.ts'
 import type { WireHistorySummary } from '../../features/history/schema.ts'
+import type { WireRotas } from '../../features/rotas/schema.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { formatMatchers, Matcher } from '../../model/matchers/matcher.ts'
 import { type Duration, minute, second } from '../../model/time/instant.ts'
@@ -195,7 +196,7 @@ export function useRoutes() {
 
 /** The state of the server's configuration and storage. */
 export function useOperation() {
-  return useResource<WireOperation & WireHeartbeats>('operation', 'api/tocsin/v1/operation')
+  return useResource<WireOperation & WireHeartbeats & WireRotas>('operation', 'api/tocsin/v1/operation')
 }
 
 /** The views of the Alerts page that everyone sees. */
@@ -209,7 +210,7 @@ const heartbeatPollInterval: Duration = 10 * second
 export function useHeartbeats() {
   const { data } = useOperation()
   const hasHeartbeats = data?.heartbeats !== undefined || data?.outboundHeartbeat !== undefined
-  return useResource<WireOperation & WireHeartbeats>(
+  return useResource<WireOperation & WireHeartbeats & WireRotas>(
     'operation',
     'api/tocsin/v1/operation',
     hasHeartbeats && heartbeatPollInterval,

@@ -8,6 +8,7 @@ export const queryNames = [
   'linked-group',
   'dead-letters',
   'latest-history',
+  'rotas',
   'schedules',
   'silences',
   'status',

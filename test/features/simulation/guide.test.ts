@@ -29,6 +29,11 @@ test('the failure in the guide is real', async () => {
   expect(await outputWith(config.replace('team="db"', 'team="database"'))).toBe(failure)
 })
 
+test('a rota of routes keeps to its shifts for a year', async () => {
+  const { output } = await runInFolder(project, ['test', join(project, 'test/support/rota-of-routes/tests.yml')])
+  expect(output).toMatch(/passed\n$/)
+})
+
 test.each(readdirSync(join(project, 'config/examples')))('the example %s has a test that passes', async (name) => {
   const { output } = await runInFolder(project, ['test', join(project, 'config/example-tests', name)])
   expect(output).toMatch(/passed\n$/)

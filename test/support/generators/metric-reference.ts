@@ -13,6 +13,7 @@ const idleGauges: Readonly<Record<string, readonly string[]>> = {
   tocsin_kubernetes_up: [],
   tocsin_schedules: ['state'],
   tocsin_fallback_active: ['receiver'],
+  tocsin_on_call: ['rota', 'receiver'],
 }
 
 /** Metrics about work that only Alertmanager does. They exist for its dashboards. */

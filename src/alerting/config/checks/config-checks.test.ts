@@ -387,9 +387,14 @@ test('a check on another machine does not expect the folders of this one', async
 })
 
 describe('on call', () => {
-  const example = readFileSync(new URL('../../../../config/examples/on-call.yml', import.meta.url), 'utf8')
-  const check = async (text: string): Promise<string> => {
-    const options = { mode: 'fallback', clock: new ManualClock(Date.UTC(2026, 5, 15)), purpose: 'check' } as const
+  const example = readFileSync(new URL('../../../../test/support/rota-of-routes/config.yml', import.meta.url), 'utf8')
+  const check = async (text: string, hasHints = false): Promise<string> => {
+    const options = {
+      mode: 'fallback',
+      clock: new ManualClock(Date.UTC(2026, 5, 15)),
+      purpose: 'check',
+      hasHints,
+    } as const
     const { warnings, parts } = await loadConfig(await scratch.write('am.yml', text), options)
     const all = new Set([...warnings, ...parts.flatMap(({ part }) => part?.warnings ?? [])])
     return [...all].map(({ message }) => message).join('\n')
@@ -402,7 +407,7 @@ describe('on call', () => {
 
   // biome-ignore format: a table
   test.each<[string, string | RegExp, string, string]>([
-    ['the example', '', '', ''],
+    ['a rota of routes', '', '', ''],
     ['a shift that is too short', '7d', '6d23h', gap('2026-06-29 08:00 to 2026-06-29 09:00')],
     ['a day that no one takes', 'week-b, b-for-a', 'week-b', gap('2027-01-20 09:00 to 2027-01-21 09:00')],
     ['a rota that ends', /INTERVAL=3/g, '$&;UNTIL=20270501', gap('2027-05-03 09:00 on')],
@@ -414,6 +419,14 @@ describe('on call', () => {
     ['a heartbeat with a safe route', '', expecting('alertname=Watchdog'), ''],
   ])('%s', async (_, from, to, expected) => {
     expect(await check(example.replace(from, to))).toBe(expected)
+  })
+
+  // biome-ignore format: a table
+  test.each<[string, RegExp, string, string]>([
+    ['one remaining shift', /^.*receiver: on-call-[bc], active.*\n/gm, '', 'this is the only shift here, and it is not active from 2026-06-15'],
+    ['time intervals on the parent of the shifts', /(?<=escalate: \[\] \}\n)(?:.*\n){4}/, '    - { mute_time_intervals: [b-for-a], routes: [{ matchers: [a=b] }] }\n', 'the child routes do not inherit these mute_time_intervals'],
+  ])('a hint about %s', async (_, from, to, expected) => {
+    expect(await check(example.replace(from, to), true)).toContain(expected)
   })
 
   test.each([

@@ -14,7 +14,7 @@ import { checkJsonBodies } from './json-bodies.ts'
 import { checkMatcherSlips } from './matcher-slips.ts'
 import { checkReceiversInUse } from './receivers-in-use.ts'
 import { checkRetiredServices } from './retired-services.ts'
-import { checkRotaGaps } from './rota-gaps.ts'
+import { checkIgnoredIntervals, checkLoneShifts, checkRotaGaps } from './rota-gaps.ts'
 import { checkRoutes } from './routes.ts'
 import { checkEmptyResolved, checkTemplates } from './templates.ts'
 import { checkUnusableHeaders, checkUnusableValues } from './unusable-values.ts'
@@ -45,7 +45,13 @@ export const checksOfText: readonly ConfigCheck[] = [
 const allChecks: readonly ConfigCheck[] = [...checksOfText, checkFiles, checkTemplatePatterns]
 
 /** The findings of these are guesses, and fail no `--strict`. */
-const hintChecks: readonly ConfigCheck[] = [checkCommonValues, checkEmptyResolved, checkMatcherSlips]
+const hintChecks: readonly ConfigCheck[] = [
+  checkCommonValues,
+  checkEmptyResolved,
+  checkMatcherSlips,
+  checkLoneShifts,
+  checkIgnoredIntervals,
+]
 
 /** The time of these grows much faster than the number of matchers. For bounded parts, only check-config runs them. */
 const slowChecks: readonly ConfigCheck[] = [checkRoutes, checkEscalations, checkEscalatedHeartbeats, checkInhibitRules]

@@ -70,5 +70,5 @@ export function* checkEscalatedHeartbeats(checked: CheckedConfig): Generator<Fin
 /** A route whose receiver has no integrations never escalates. */
 function escalatesIn({ config }: CheckedConfig): (route: Route) => boolean {
   const notifying = new Set(config.receivers.flatMap(({ name, integrations }) => (integrations.length > 0 ? name : [])))
-  return ({ receiver, escalate }) => escalate.length > 0 && notifying.has(receiver)
+  return ({ receiver, escalate }) => escalate.length > 0 && (notifying.has(receiver) || config.rotas.has(receiver))
 }

@@ -1,7 +1,7 @@
 // Finds fallbacks that notify no one.
 
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
-import { receiverConfigOf } from '../schema/receiver-schema.ts'
+import { canNotify } from '../schema/receiver-schema.ts'
 import type { CheckedConfig } from './config-check.ts'
 
 /** A receiver without integrations never fails, so a fallback of its own does not help either. */
@@ -10,7 +10,7 @@ export function* checkFallbacks({ decoded, complete, context }: CheckedConfig): 
   const visible = new Map([...complete.receivers, ...decoded.receivers].map((receiver) => [receiver.name, receiver]))
   for (const receiver of decoded.receivers) {
     const fallback = receiver.fallback === '' ? undefined : visible.get(receiver.fallback)
-    if (fallback === undefined || receiverConfigOf(fallback).integrations.length > 0) continue
+    if (fallback === undefined || canNotify(fallback)) continue
     yield {
       range: context.positionOf(receiver, 'fallback').range,
       message: `the fallback "${fallback.name}" has no integrations`,

@@ -39,6 +39,8 @@ export function mergeOverlay(main: YamlNode, overlay: YamlNode, diagnostics: Dia
     const receiver = items[index] && contentOf(items[index])
     if (receiver?.kind === 'mapping')
       items[index] = mergeMapping(receiver, entry, extensions.receiver, { diagnostics, receiver: name.text })
+    // A main file cannot define a rota, so it need not have the name of one either.
+    else if (entryAt(entry, 'rota') !== undefined) items.push(entry)
     else reportUnused({ ...unknownReceiver(name.text, names), range: name.range }, name.text, diagnostics)
   }
   return withEntry(merged, { key: receivers.key, value: { ...list, items } })

@@ -29,7 +29,10 @@ export const extensions: Readonly<Record<'file' | 'receiver' | 'route', Members>
 
 const receiverEntry = object(
   'a receiver of the overlay',
-  { name: member(text, 'The name of a receiver in the main file.'), ...extensions.receiver },
+  {
+    name: member(text, 'The name of a receiver in the main file. A `rota` may have a new name.'),
+    ...extensions.receiver,
+  },
   {
     finish(value, report) {
       if (value.name === '') report('name', 'this entry names no receiver', 'Add name.')

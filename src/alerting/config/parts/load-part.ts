@@ -11,6 +11,7 @@ import type { DecodedConfig } from '../config.ts'
 import { receiversInUse } from '../receiver-references.ts'
 import { configFile } from '../schema/config-schema.ts'
 import { receiverConfigOf } from '../schema/receiver-schema.ts'
+import { rotasAmong } from '../schema/rota-schema.ts'
 import { type DecodedPart, decodePart, maxProblems } from './decode-part.ts'
 import { type Part, type PartOutcome, type PartSource, type PartVersion, problemIn } from './part.ts'
 import { mergeTemplates, readTemplates, withTemplates } from './part-templates.ts'
@@ -78,6 +79,7 @@ function asConfig({ part, decoded, context }: DecodedPart, main: DecodedConfig):
     route: buildRoute(root, () => 0),
     timeIntervals: new Map([...main.config.timeIntervals, ...timeIntervalsOf(file)]),
     receivers: part.receivers.map(receiverConfigOf),
+    rotas: rotasAmong([...main.complete.receivers, ...part.receivers]),
     receiversInUse: receiversInUse(file),
     templates: decoded.templates,
     templateSet: mergeTemplates(main.config.templateSet, [part]),

@@ -5,6 +5,7 @@ import { type Config, type DecodedConfig, once, printConfig } from '../config.ts
 import { configHash } from '../config-hash.ts'
 import { receiversInUse } from '../receiver-references.ts'
 import { type ReceiverConfig, receiverConfigOf } from '../schema/receiver-schema.ts'
+import { rotasAmong } from '../schema/rota-schema.ts'
 import type { Part, PartOutcome } from './part.ts'
 import { mergeRules } from './part-rules.ts'
 import { mergeTemplates } from './part-templates.ts'
@@ -28,6 +29,7 @@ export function mergeParts(
     expandedValues: [...config.expandedValues, ...parts.flatMap((part) => part.variables?.secrets ?? [])],
     templateSet: mergeTemplates(config.templateSet, parts),
     receivers: [...config.receivers, ...parts.flatMap(receiversOf)],
+    rotas: rotasAmong(receivers),
     receiversInUse: receiversInUse(merged),
     warnings: [...config.warnings, ...parts.flatMap(({ warnings }) => warnings)],
     parts: outcomes,

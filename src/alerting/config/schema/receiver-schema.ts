@@ -23,6 +23,7 @@ import {
 } from './delivery-policy-schema.ts'
 import type { GlobalConfig } from './global-schema.ts'
 import { type DecodedMessageStyle, messageStyleMembers, messageStyleOf } from './message-style-schema.ts'
+import { type DecodedRota, rotaField } from './rota-schema.ts'
 
 /** A receiver whose integrations are ready to be built. */
 export interface ReceiverConfig extends DeliveryPolicy {
@@ -57,6 +58,11 @@ function sectionMembers(): Record<string, Member<readonly unknown[]>> {
 export const receiverMembers = {
   name: member(text, 'The name that routes use. Required.', { always: true }),
   labels: member(mapOf(text), 'Labels, by which API clients can select receivers. `name` is always added.'),
+  rota: member(
+    optional(rotaField),
+    'Makes this receiver stand for whichever of its members is on call. It then has no integrations and no options of its own.',
+    { isExtension: true },
+  ),
   ...deliveryPolicyMembers,
   send_acknowledged: member(boolean, 'Whether to notify when someone acknowledges alerts of this receiver.', {
     isExtension: true,
@@ -76,6 +82,7 @@ export const receiverMembers = {
 export interface DecodedReceiver extends DecodedDeliveryPolicy, DecodedMessageStyle, Readonly<Record<string, unknown>> {
   readonly name: string
   readonly labels: ReadonlyMap<string, string>
+  readonly rota: DecodedRota | undefined
   /** Set by `inheritGlobals`. */
   readonly style?: MessageStyle | undefined
 }
@@ -86,6 +93,13 @@ export const receiverField: Field<DecodedReceiver> = object<typeof receiverMembe
   {
     finish(value, report, context) {
       checkFallbackAfter(value, report)
+      for (const key of value.rota === undefined ? [] : keysBesideRota(value as unknown as DecodedReceiver))
+        context.reportAt(
+          value,
+          key,
+          `a rota cannot have ${key}`,
+          'Each member is notified by its own integrations and options, so move this key to the members.',
+        )
       const given = value.labels.get('name')
       if (value.name === '') report('name', 'this receiver has no name', 'Add name.')
       else if (given !== undefined && given !== value.name) {
@@ -111,12 +125,25 @@ export const receiverField: Field<DecodedReceiver> = object<typeof receiverMembe
   },
 )
 
+/** Returns the keys with integrations or options that a receiver has set. */
+function keysBesideRota(receiver: DecodedReceiver): readonly string[] {
+  const { name: _name, labels: _labels, rota: _rota, ...options } = receiverMembers
+  return [
+    ...Object.keys(options).filter((key) => Boolean(receiver[camelCase(key)])),
+    ...definitions.keys().filter((key) => sectionOf(receiver, key).length > 0),
+  ]
+}
+
 /** Returns the entries of a receiver under a key such as `webhook_configs`. */
 export function sectionOf(receiver: DecodedReceiver, key: string): readonly unknown[] {
   return (receiver[camelCase(key)] as readonly unknown[] | undefined) ?? []
 }
 
-/** Whether a receiver can notify anyone. */
+/** Whether a receiver can notify anyone. The members of a valid rota have integrations. */
+export function canNotify(receiver: DecodedReceiver): boolean {
+  return receiver.rota !== undefined || hasIntegrations(receiver)
+}
+
 export function hasIntegrations(receiver: DecodedReceiver): boolean {
   return definitions.keys().some((key) => sectionOf(receiver, key).length > 0)
 }

@@ -30,8 +30,8 @@ export interface Target {
   readonly activity: LoopActivity | undefined
 }
 
-/** A `Target`, with the integration's receipt for each alert. */
-export type Recipient = Target & { readonly receiptOf: ReceiptOf }
+/** A `Target`, with the integration's receipt for each alert. `isOffCall` marks a former member of a rota, and its fallbacks. */
+export type Recipient = Target & { readonly receiptOf: ReceiptOf; readonly isOffCall?: boolean }
 
 export type DeliveryOptions = DeliveryLoopOptions & OutgoingSources
 

@@ -57,10 +57,9 @@ export function findUpdate(notification: Notification, context: UpdateContext): 
     last,
     firing,
     resolved,
-    // `renotify` is ignored if no alert needs attention. The exception is a new shift, which must also learn of acknowledged alerts.
-    renotify: isQuiet && renotify?.reason !== 'shift began' ? undefined : renotify,
+    renotify: isQuiet ? undefined : renotify,
     repeatInterval: isQuiet ? Number.POSITIVE_INFINITY : notification.repeatInterval,
-    sendResolved,
+    sendResolved: sendResolved && !awaitsLastResolution(notification, context),
     now,
   })
   const sent = sendResolved ? resolved : []
@@ -82,6 +81,17 @@ export function findUpdate(notification: Notification, context: UpdateContext): 
     lastNotified: last?.at,
     ...identitiesOf(groupKey, firing, logged),
   }
+}
+
+/**
+ * Whether resolutions wait until no alert fires any more. A message about some of them would list the others as firing, and so page someone who has
+ * nothing to do: a former member of a rota, or a step while all alerts are acknowledged.
+ */
+export function awaitsLastResolution(
+  { origin, isOffCall }: Notification,
+  { isAcknowledged }: Pick<UpdateContext, 'isAcknowledged'>,
+): boolean {
+  return isOffCall === true || (origin.kind === 'step' && isAcknowledged === true)
 }
 
 /**

@@ -11,7 +11,13 @@ import { LastNotification, withResolutions } from '../../notification-log/last-n
 import { entryKey } from '../../notification-log/log-entry.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
 import type { TraceStage } from '../stage.ts'
-import { alertsFor, findUpdate, isOutdatedBy, type NotificationUpdate } from './notification-update.ts'
+import {
+  alertsFor,
+  awaitsLastResolution,
+  findUpdate,
+  isOutdatedBy,
+  type NotificationUpdate,
+} from './notification-update.ts'
 import { firingMessage, isOpen, type ReceiptOf } from './receipts.ts'
 import type { Sender } from './sender.ts'
 
@@ -47,6 +53,8 @@ export interface Comparison {
   readonly isAcknowledged: boolean
   /** Whether another member has notified of all these alerts since the flush. If so, nothing is sent, because that member may have sent newer states. */
   readonly isOutdated: boolean
+  /** Whether resolutions are left for a later message (`awaitsLastResolution`). */
+  readonly isPostponed: boolean
 }
 
 export class Outgoing {
@@ -116,14 +124,20 @@ export class Outgoing {
     const isOutdated = found !== undefined && isOutdatedBy(last, notification)
     const update = isOutdated ? undefined : found
     endSpan?.(update === undefined ? notification.alerts.length : 0)
-    return { update, last, isAcknowledged, isOutdated }
+    const isPostponed =
+      sendResolved &&
+      awaitsLastResolution(notification, { isAcknowledged }) &&
+      notification.alerts.some(
+        (alert) => isResolvedAt(alert, notification.now) && last?.statusOf(alert.labels) === 'firing',
+      )
+    return { update, last, isAcknowledged, isOutdated, isPostponed }
   }
 
   /**
    * Call this if the comparison has found nothing to send. Returns whether the notification counts as delivered. It does not if another member has
-   * notified since the flush, because the next flush must then compare again.
+   * notified since the flush, or if resolutions are postponed, because the next flush must then compare again.
    */
-  finishUnsent({ last, isAcknowledged, isOutdated }: Comparison): boolean {
+  finishUnsent({ last, isAcknowledged, isOutdated, isPostponed }: Comparison): boolean {
     const { bus, notificationLog } = this.#sources
     const { notification, integration } = this
     const { now, repeatInterval } = notification
@@ -141,7 +155,7 @@ export class Outgoing {
       isUnsent: notification.alerts.every((alert) => isResolvedAt(alert, now) && !last?.statusOf(alert.labels)),
       ...(last?.sender ?? { isSentByOther: false }),
     })
-    return !isOutdated
+    return !isOutdated && !isPostponed
   }
 
   /** Applies the receiver's rate limit. Returns undefined if the update may be sent now, and a promise if it is held (`HoldUpdate`). */
@@ -168,9 +182,15 @@ export class Outgoing {
       notifyResolvedWhenMuted,
       origin,
       fallbackFor,
+      rota,
       repeatInterval,
     } = this.#notification
-    const use = { kind: origin.kind, isFallback: fallbackFor !== undefined, hasLinks, notifyResolvedWhenMuted }
+    const use = {
+      kind: origin.kind,
+      isRedirected: (fallbackFor ?? rota) !== undefined,
+      hasLinks,
+      notifyResolvedWhenMuted,
+    }
     const reported = resolved.length === 0 ? [] : alerts.filter((alert) => isResolvedAt(alert, flushedAt))
     const endSpan = traceStage?.('record', this.#notification)
     const written = notificationLog.record({

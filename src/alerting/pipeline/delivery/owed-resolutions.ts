@@ -1,4 +1,4 @@
-// A receiver can stop getting a group's notifications, for example a fallback that no longer stands in, or a removed escalation step. The receiver is
+// A receiver can stop getting a group's notifications, such as a fallback that no longer stands in, a former member of a rota, or a removed step. The receiver is
 // still owed the resolutions of the alerts that it knows as firing. Without them, its incident would stay open.
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'

@@ -3,6 +3,7 @@
 import { compareAlerts, isResolvedAt, withAnnotations } from '../../../model/alert.ts'
 import { escalationAnnotations } from '../../../model/escalation.ts'
 import type { Notification } from '../../../model/notification.ts'
+import { namedReceiver } from '../../../model/notification.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import { withListedAlerts } from '../digests/digest-summary.ts'
 import { listedIn, type ReviewedHeldAlert, reviewHeld } from '../digests/held-alert.ts'
@@ -83,9 +84,10 @@ function withAlerts(
 }
 
 /** Returns how the alerts of a group or a step have come to the notification's receiver. */
-export function wayOf({ origin, receiver, fallbackFor = receiver }: Notification): Way {
+export function wayOf(notification: Notification): Way {
+  const { origin } = notification
   return {
-    receiver: fallbackFor,
+    receiver: namedReceiver(notification),
     from: origin.kind === 'step' ? origin.from : undefined,
     groupKey: 'groupKey' in origin ? origin.groupKey : undefined,
   }

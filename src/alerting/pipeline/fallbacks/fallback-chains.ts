@@ -1,5 +1,5 @@
 // Tracks the fallbacks of each receiver. The current fallback is the one in the configuration. A "former" fallback comes from an earlier
-// configuration, and may still have alerts as firing. A former fallback is sent only resolutions.
+// configuration or an earlier shift, and may still have alerts as firing. A former fallback is sent only resolutions.
 
 import type { DeliveryPolicy, Fallback } from '../../../model/delivery-policy.ts'
 import type { Notification } from '../../../model/notification.ts'
@@ -60,9 +60,15 @@ export class FallbackChains {
     return this.#former.get(receiver)?.filter((name) => !failed?.includes(name)) ?? []
   }
 
+  /** Returns the current fallback of a notification's receiver. A fallback that is a rota can lead back to a receiver that has failed, which is skipped. */
+  currentOf({ receiver, failed }: Notification): Fallback | undefined {
+    const fallback = this.#current.get(receiver)
+    return fallback && fallback.receiver !== receiver && !failed?.includes(fallback.receiver) ? fallback : undefined
+  }
+
   /** Returns the current fallback of a notification's receiver, followed by the receiver's former fallbacks. */
   allOf(notification: Notification): readonly string[] {
-    const current = this.#current.get(notification.receiver)
+    const current = this.currentOf(notification)
     return [...(current ? [current.receiver] : []), ...this.formerOf(notification)]
   }
 

@@ -2,15 +2,15 @@
 // matter whether an integration fails, refuses or hangs, or which member of the cluster has made the attempts. The receiver itself is retried as
 // usual, so it takes over again as soon as it works.
 
-import { type Alert, isResolvedAt } from '../../../model/alert.ts'
+import { isResolvedAt } from '../../../model/alert.ts'
 import type { DeliveryPolicy, Fallback } from '../../../model/delivery-policy.ts'
 import { firingIn, type Notification } from '../../../model/notification.ts'
-import { fallbackKey } from '../../../model/origin.ts'
+import { fallbackKey, rotaKey } from '../../../model/origin.ts'
 import { type Duration, hour, type Instant, second } from '../../../model/time/instant.ts'
 import type { Timer } from '../../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
 import type { DeliveryLoops, GroupHandle, Recipient } from '../delivery/delivery-loops.ts'
-import { isOwedResolution, sendResolutions } from '../delivery/owed-resolutions.ts'
+import { sendResolutions } from '../delivery/owed-resolutions.ts'
 import { prepareWithGroup, presentNotification } from '../delivery/present-notification.ts'
 import type { Receipts } from '../delivery/receipts.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
@@ -96,13 +96,16 @@ export class Fallbacks {
     ]
   }
 
-  /** Replaces the fallbacks with those of a new configuration. The fallbacks must not form a cycle. */
+  /** Replaces the fallbacks with those of a new configuration. In place of a rota, they name the member that is on call. */
   configure(policies: readonly DeliveryPolicy[]): void {
     const previous = this.#chains.current
     this.#chains.configure(policies, this.used())
     for (const [group, { notification, since }] of [...this.#undelivered]) {
-      const fallback = this.#chains.current.get(notification.receiver)
-      if (fallback?.receiver === previous.get(notification.receiver)?.receiver || !this.#undelivered.has(group))
+      const fallback = this.#chains.currentOf(notification)
+      if (
+        this.#chains.current.get(notification.receiver)?.receiver === previous.get(notification.receiver)?.receiver ||
+        !this.#undelivered.has(group)
+      )
         continue
       this.#releaseFallback(group)
       if (fallback !== undefined) this.#watch(notification, group, fallback).since = since
@@ -110,7 +113,7 @@ export class Fallbacks {
   }
 
   notify(notification: Notification, group: GroupHandle): Promise<boolean> {
-    const fallback = this.#chains.current.get(notification.receiver)
+    const fallback = this.#chains.currentOf(notification)
     const former = this.#chains.formerOf(notification)
     const accepted = this.#options.loops.notify(notification, group)
     const redirected = this.#redirected.get(group)
@@ -144,7 +147,7 @@ export class Fallbacks {
       return { ...target, receiptOf: before ? receipts.atFallback(own, target.integration, before) : own }
     })
     const address = { notification, targets, dueAt: undefined }
-    const fallback = this.#chains.current.get(receiver)
+    const fallback = this.#chains.currentOf(notification)
     const isStandingIn = group && this.#outages.get(receiver)?.groups.has(group)
     const undelivered = group && !isStandingIn ? this.#undelivered.get(group) : undefined
     const others = this.#chains.allOf(notification).flatMap((name) => {
@@ -164,11 +167,11 @@ export class Fallbacks {
    * own notification is changed: `Escalator.amend` does the same for steps.
    */
   amend(notification: Notification): Notification {
-    const { origin, receiver, fallbackFor } = notification
+    const { origin, receiver, fallbackFor, rota } = notification
     if (origin.kind !== 'group') return notification
     if (fallbackFor !== undefined) {
       const failed = this.#options.loops.targetsOf(
-        { ...notification, receiver: fallbackFor, groupKey: origin.groupKey },
+        { ...notification, receiver: fallbackFor, groupKey: rota ? rotaKey(origin.groupKey, rota) : origin.groupKey },
         undefined,
       )
       return withNewEpisodes(
@@ -187,11 +190,12 @@ export class Fallbacks {
       .flatMap(({ targets }) => targets)
   }
 
-  /** Returns the alerts of a notification whose resolution is owed to an integration of its receiver, or of a fallback. */
-  openAlerts(notification: Notification): ReadonlySet<Alert> {
-    const targets = this.addressesOf(notification).flatMap((address) => address.targets)
-    const { alerts, now } = notification
-    return new Set(alerts.filter((alert) => targets.some((target) => isOwedResolution(target, alert, now))))
+  /** Sends a receiver that no longer gets a group, and its fallbacks, the resolutions that they are owed. Nothing is left if all results are true. */
+  sendResolutions(notification: Notification, group: GroupHandle): readonly (boolean | Promise<boolean>)[] {
+    return [
+      ...sendResolutions(notification, group, this.#options),
+      this.#sendResolved(notification, group, this.#chains.allOf(notification)),
+    ]
   }
 
   drop(group: GroupHandle): void {
@@ -258,7 +262,7 @@ export class Fallbacks {
   #check(undelivered: Undelivered, group: GroupHandle): void {
     const { clock } = this.#options
     const { notification, since } = undelivered
-    const fallback = this.#chains.current.get(notification.receiver)
+    const fallback = this.#chains.currentOf(notification)
     undelivered.timer = undefined
     if (fallback === undefined) return
     // The notification may have been delivered meanwhile: by another member, or by a person who sent its dead letter again.
@@ -321,7 +325,7 @@ export class Fallbacks {
   /** Called when the receiver needs nothing more of a notification. Sends the fallback its resolutions, and resolves with true if none is left to send. */
   async #delivered(notification: Notification, group: GroupHandle): Promise<boolean> {
     const undelivered = this.#undelivered.get(group)
-    const fallback = [this.#chains.current.get(notification.receiver)?.receiver ?? []].flat()
+    const fallback = [this.#chains.currentOf(notification)?.receiver ?? []].flat()
     if (undelivered !== undefined) this.#updateFailingSince(notification, undelivered)
     if (undelivered?.notification === notification) this.drop(group)
     // The accepted notification is not the latest, so the receiver is slow but not failing. `fallback_after` counts from now again.
@@ -359,9 +363,7 @@ export class Fallbacks {
     if (flushed.notifyResolvedWhenMuted && notification.alerts.length === 0) return false
     const results = fallbacks.flatMap((fallback) => {
       const next = redirect(notification, fallback)
-      const redirected = this.#handleFor(next, group)
-      const sent = sendResolutions(next, redirected, this.#options)
-      return [...sent, this.#sendResolved(next, redirected, this.#chains.allOf(next))]
+      return this.sendResolutions(next, this.#handleFor(next, group))
     })
     return (await Promise.all(results)).every(Boolean)
   }

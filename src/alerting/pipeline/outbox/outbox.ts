@@ -15,6 +15,7 @@ import { type DigestReview, reviewDigest } from '../digests/digest-review.ts'
 import { withListedAlerts } from '../digests/digest-summary.ts'
 import { listedIn } from '../digests/held-alert.ts'
 import type { Fallbacks } from '../fallbacks/fallbacks.ts'
+import type { RotaDelivery } from '../rotas/rota-delivery.ts'
 import { digestEnvelope, digestNotification, noticeEntry, noticeNotification, retryInterval } from './outbox-entry.ts'
 import type { QueuedEntry, QueuedNotice, QueuedNotices } from './queued-notices.ts'
 
@@ -22,7 +23,8 @@ export interface OutboxOptions extends DeliverySources {
   readonly queue: QueuedNotices
   readonly receipts: Receipts
   readonly loops: Pick<DeliveryLoops, 'activityOf' | 'drop' | 'sendsResolved'>
-  readonly fallbacks: Pick<Fallbacks, 'notify' | 'release' | 'drop' | 'addressesOf' | 'standInsFor'>
+  readonly delivery: Pick<RotaDelivery, 'notify' | 'release' | 'drop' | 'addressesOf'>
+  readonly fallbacks: Pick<Fallbacks, 'standInsFor'>
   /** Returns the end of the receiver's window that contains `at`. Undefined if the receiver has no rate limit. */
   readonly windowEnd: (receiver: string, at: Instant) => Instant | undefined
 }
@@ -61,10 +63,10 @@ export class Outbox {
 
   /** Queues a notice, unless it is already queued or sent. Resolves when the notice is on disk. If the write fails, the notice is still sent. */
   async send(notice: Notice): Promise<void> {
-    const { clock, bus, fallbacks, externalURL } = this.#options
+    const { clock, bus, delivery, externalURL } = this.#options
     const now = clock.now()
     const { envelope, alert } = noticeEntry(notice, { now, externalURL: externalURL() })
-    const [own] = fallbacks.addressesOf(noticeNotification(envelope, alert, { now, flush: 0 }))
+    const [own] = delivery.addressesOf(noticeNotification(envelope, alert, { now, flush: 0 }))
     if (this.#options.queue.get(envelope.groupKey) || own?.targets.some(({ last }) => last !== undefined)) return
     bus.emit({ type: 'notice queued', groupKey: envelope.groupKey, receiver: envelope.receiver, alert })
     await this.#options.queue.add([{ envelope, alert }])
@@ -89,7 +91,7 @@ export class Outbox {
     const { groupKey, receiver, dueAt, digestOf } = notice.envelope
     if (notice.entries.size === 0) {
       // Without `drop`, a digest that is waiting for another attempt to finish would still be tried once.
-      this.#options.fallbacks.drop(notice)
+      this.#options.delivery.drop(notice)
       this.#release(notice)
       bus.emit({ type: 'notice ended', groupKey })
     } else if (this.#receivers !== undefined) {
@@ -104,7 +106,7 @@ export class Outbox {
   #release(notice: QueuedNotice): void {
     this.#schedules.get(notice)?.timer?.cancel()
     this.#schedules.delete(notice)
-    this.#options.fallbacks.release(notice)
+    this.#options.delivery.release(notice)
     this.#options.bus.emit({ type: 'deliveries ended', groupKey: notice.envelope.groupKey })
   }
 
@@ -121,7 +123,7 @@ export class Outbox {
   }
 
   async #flush(notice: QueuedNotice, schedule: Schedule): Promise<void> {
-    const { clock, bus, present, fallbacks, retention } = this.#options
+    const { clock, bus, present, delivery, retention } = this.#options
     const preparing = present.prepare([...notice.entries.values()].flat().map(({ alert }) => alert))
     if (preparing !== undefined) await preparing
     if (this.#schedules.get(notice) !== schedule) return
@@ -143,8 +145,8 @@ export class Outbox {
     const circumstances = { now, externalURL: this.#options.externalURL(), flush: schedule.flushes + 1 }
     const [first] = listed
     if (first === undefined || finished.length > 0) {
-      // If alerts remain, drop only the waiting attempt. `fallbacks.drop` would also reset the time until the fallback stands in.
-      if (first === undefined) fallbacks.drop(notice)
+      // If alerts remain, drop only the waiting attempt. `delivery.drop` would also reset the time until the fallback stands in.
+      if (first === undefined) delivery.drop(notice)
       else this.#options.loops.drop(notice)
       if (digestOf && lost.length > 0)
         this.#reportLost(digestNotification(notice.envelope, lost, circumstances), digestOf)
@@ -163,7 +165,7 @@ export class Outbox {
       if (digestOf) await correctLog(entries.map(unsent), { ...this.#options, integration: digestOf, now })
       return void this.#options.queue.remove(entries)
     }
-    if (!(await fallbacks.notify(notification, notice)) || this.#receivers === undefined) return
+    if (!(await delivery.notify(notification, notice)) || this.#receivers === undefined) return
     // Flush a digest once more. That flush finds the digest in the notification log, and removes the entries that were sent.
     if (digestOf !== undefined) this.#flushAt(notice, clock.now())
     else await this.#options.queue.remove(entries)

@@ -2,7 +2,8 @@
 
 import type { WireAcknowledgement } from '../../../features/acknowledgements/schema.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
-import { duration, text } from '../../../platform/command-line/flag-kinds.ts'
+import { CommandLineError } from '../../../platform/command-line/command-line.ts'
+import { duration, text, toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { SystemClock } from '../../../platform/event-loop/clock.ts'
 import { findFingerprints, readAlertSelection, selectsAlerts } from '../alert-selection.ts'
 import { connect } from '../client/api-client.ts'
@@ -37,14 +38,23 @@ const add = defineCommand({
       help: 'Duration, such as 30m or 4h. Until the alert resolves by default.',
     }),
     end: text({ placeholder: 'TIME', help: 'End, such as `2026-01-31T03:00:00Z`. Overrides --duration.' }),
+    group: toggle({
+      help: 'Also cover the alerts that join their groups, unless these are more severe. Needs an end.',
+    }),
   },
   run: async ({ flags, operands, io }) => {
     const selection = readAlertSelection(operands, { mode: matcherMode(flags), command: 'ack' })
     const endsAt =
       readTime('end', flags.end) ??
       (flags.duration === 0 ? undefined : wireTime(new SystemClock().now() + flags.duration))
+    if (flags.group && endsAt === undefined) throw new CommandLineError('--group needs --duration or --end')
     await using api = await connect({ flags, io })
-    const fields = { createdBy: flags.author || userName(), comment: flags.comment, endsAt }
+    const fields = {
+      createdBy: flags.author || userName(),
+      comment: flags.comment,
+      endsAt,
+      group: flags.group || undefined,
+    }
     const selected = await findFingerprints(api, selection)
     // A busy server refuses GET requests first. That must not keep anyone from acknowledging.
     const before = await api.get<readonly WireAcknowledgement[]>(path, 'list').catch(() => [])

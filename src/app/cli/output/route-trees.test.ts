@@ -25,7 +25,7 @@ test('an error in the configuration of a server does not show the password of it
 })
 
 test('the routes of a rota say which is active, and until when', () => {
-  const file = 'config/examples/on-call.yml'
+  const file = 'test/support/rota-of-routes/config.yml'
   const config = parseConfig(readFileSync(file, 'utf8'), { file, mode: 'fallback' })
   const activities = rotaActivities(config, Date.parse('2027-01-20T12:00Z'))
   expect(formatRoutes(config.route, activities, String).match(/(?<=receiver: ).*/g)).toEqual([

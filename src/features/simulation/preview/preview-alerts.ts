@@ -5,6 +5,7 @@ import { groupLabelsFor, matchRoutes, type Route, walkRoutes } from '../../../al
 import { type Alert, withAnnotations } from '../../../model/alert.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
 import { type Matcher, matchAll } from '../../../model/matchers/matcher.ts'
+import { membersOf } from '../../../model/rota.ts'
 import { day, type Instant, minute, zeroTimestamp } from '../../../model/time/instant.ts'
 import { parseTimestamp, timestampOf } from '../../../model/time/timestamp.ts'
 import type { CurrentItem } from '../api/simulation-workers.ts'
@@ -57,11 +58,15 @@ export async function previewAlerts(request: PreviewRequest): Promise<PreviewAle
   return { source: 'samples', real: [], ...mostVaried(samples(route, request).map((alert) => ({ alert, route }))) }
 }
 
-/** Whether a route sends to the receiver, also as a step or a fallback. */
+/** Whether a route sends to the receiver, also as a step, a member or a fallback. */
 function leadsTo(route: Route, { config, receiver }: PreviewRequest): boolean {
   const names = new Set([route, ...route.escalate].map((each) => each.receiver))
   // The loop also visits the names that it adds.
-  for (const name of names) names.add(config.receivers.find((each) => each.name === name)?.fallback?.receiver ?? name)
+  for (const name of names) {
+    const rota = config.rotas.get(name)
+    for (const member of rota ? membersOf(rota) : []) names.add(member)
+    names.add(config.receivers.find((each) => each.name === name)?.fallback?.receiver ?? name)
+  }
   return names.has(receiver)
 }
 

@@ -2,16 +2,25 @@
 // can never be met or can never fail.
 
 import type { Config } from '../../../alerting/config/config.ts'
+import { findCircle, findMismatch } from '../../../alerting/rotas/override-rules.ts'
 import { walkRoutes } from '../../../alerting/routing/route.ts'
 import { integrationName } from '../../../model/integration-name.ts'
 import { alertNameLabel, LabelSet } from '../../../model/labels/label-set.ts'
 import { matchAll } from '../../../model/matchers/matcher.ts'
 import { nearestName } from '../../../model/nearest-name.ts'
 import { digestName } from '../../../model/notice.ts'
+import { membersOf, type Override } from '../../../model/rota.ts'
 import { formatDuration } from '../../../model/time/duration.ts'
 import type { Duration } from '../../../model/time/instant.ts'
 import { covers, exclusionOf, hasExcludedAlerts } from './exclusion.ts'
-import { acknowledgedBy, alertsOf, type ConfigTest, type Expectation, type TestAlert } from './test-file-schema.ts'
+import {
+  acknowledgedBy,
+  alertsOf,
+  type ConfigTest,
+  type Expectation,
+  overrideOf,
+  type TestAlert,
+} from './test-file-schema.ts'
 
 /** The decoded object with the mistake, the key in it, what is wrong, and how to correct it. */
 export type Mistake = readonly [value: object, key: string | undefined, message: string, hint: string]
@@ -40,6 +49,7 @@ export function* checkEvents(test: ConfigTest, configs: readonly Config[]): Gene
       'this acknowledgement matches no alert that fires at its time',
       `Correct its matchers or its \`at\`. ${countsFromStart}`,
     ]
+  yield* checkOverrides(test, configs)
   yield* checkOrder(reloads, 'reload')
   const written = alerts.filter(({ labels }) => labels.size > 0)
   for (const same of Map.groupBy(written, ({ labels }) => LabelSet.fromEntries(labels).fingerprint).values())
@@ -79,13 +89,26 @@ export function* checkExpectations(test: ConfigTest, configs: readonly Config[])
     yield* checkOrder(same, 'notification to the same receiver')
 }
 
+/** The server refuses these overrides, too. */
+function* checkOverrides({ overrides, reloads }: ConfigTest, configs: readonly Config[]): Generator<Mistake> {
+  const earlier: Override[] = []
+  for (const each of overrides.toSorted((one, other) => one.at - other.at)) {
+    const { rotas = new Map() } = configs[reloads.filter(({ at }) => at <= each.at).length] ?? {}
+    const override = overrideOf(each, 0)
+    const problem = findMismatch(each, rotas) ?? (findCircle(override, earlier) && 'the overrides form a circle')
+    if (problem) yield [each, undefined, problem, 'Name two members of one rota in receiver and by.']
+    earlier.push(override)
+  }
+}
+
 function* checkReceiver(
   value: Pick<Expectation, 'receiver' | 'integration'>,
   configs: readonly Config[],
 ): Generator<Mistake> {
   const { receiver, integration } = value
   const all = configs.flatMap(({ receivers }) => receivers)
-  const selected = all.filter(({ name }) => receiver === '' || name === receiver)
+  const named = namesBehind(receiver, configs)
+  const selected = all.filter(({ name }) => receiver === '' || named.includes(name))
   if (selected.length === 0) {
     const names = all.map(({ name }) => name)
     yield [value, 'receiver', `there is no receiver ${JSON.stringify(receiver)}`, suggest(receiver, names)]
@@ -97,6 +120,11 @@ function* checkReceiver(
   if (integration === '' || known.includes(integration)) return
   const message = `${receiver || 'the configuration'} has no integration ${JSON.stringify(integration)}`
   yield [value, 'integration', message, suggest(integration, known)]
+}
+
+/** Returns a receiver's name, and for a rota those of its members. */
+function namesBehind(receiver: string, configs: readonly Config[]): readonly string[] {
+  return [receiver, ...configs.flatMap(({ rotas }) => rotas.get(receiver) ?? []).flatMap(membersOf)]
 }
 
 function* checkEscalation(expectation: Expectation, configs: readonly Config[]): Generator<Mistake> {
@@ -114,7 +142,9 @@ function* checkEscalation(expectation: Expectation, configs: readonly Config[]):
 }
 
 function* checkNotifiable(value: Pick<Expectation, 'receiver'>, configs: readonly Config[]): Generator<Mistake> {
-  const named = configs.flatMap(({ receivers }) => receivers).filter(({ name }) => name === value.receiver)
+  const named = configs
+    .flatMap(({ receivers }) => receivers)
+    .filter(({ name }) => namesBehind(value.receiver, configs).includes(name))
   if (named.length === 0 || named.some(({ integrations }) => integrations.length > 0)) return
   const message = `${value.receiver} has no integrations, so nothing is ever sent to it`
   yield [value, 'receiver', message, 'Name a receiver with integrations.']

@@ -6,6 +6,7 @@ import { mutedBy } from '../../../alerting/pipeline/time-intervals.ts'
 import { walkRoutes } from '../../../alerting/routing/route.ts'
 import { formatMatchers } from '../../../model/matchers/matcher.ts'
 import type { Notification } from '../../../model/notification.ts'
+import { originOfKey } from '../../../model/origin.ts'
 import type { SimulatedServer } from '../simulated-server.ts'
 
 export const partKinds = ['route', 'inhibition rule', 'time interval', 'receiver'] as const
@@ -68,9 +69,10 @@ export class Coverage {
   /** Counts what a server does from now on. */
   observe({ bus, coordinator }: SimulatedServer): void {
     bus.on('group flushed', ({ notification }) => this.#flushed(coordinator.current, notification))
-    bus.on('notification attempted', ({ integration }) =>
-      this.#count(coordinator.config, 'receiver', integration.receiver),
-    )
+    bus.on('notification attempted', ({ integration, groupKey }) => {
+      for (const name of [integration.receiver, originOfKey(groupKey).rota ?? ''])
+        this.#count(coordinator.config, 'receiver', name)
+    })
   }
 
   #flushed(generation: Generation, notification: Notification): void {

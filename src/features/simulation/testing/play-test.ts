@@ -7,7 +7,7 @@ import type { SimulatedAttempt } from '../simulated-integration.ts'
 import { never, SimulatedServer } from '../simulated-server.ts'
 import type { Coverage } from './coverage.ts'
 import { FlushLog, type WaitingAlert } from './flush-log.ts'
-import { acknowledgedBy, alertsOf, type ConfigTest } from './test-file-schema.ts'
+import { acknowledgedBy, alertsOf, type ConfigTest, overrideOf } from './test-file-schema.ts'
 import { isAddressed, TestNotification } from './test-notification.ts'
 
 /** A test is stopped after this many flushes or attempts. Tests with more than `usualEvents` may cause more, in proportion. */
@@ -115,5 +115,9 @@ function eventsOf(test: ConfigTest, server: SimulatedServer, { start, configs }:
       happen: () => server.acknowledge(labels, endsAt, each),
     }))
   })
-  return [...reloads, ...silences, ...alerts, ...acknowledgements].sort((a, b) => a.at - b.at)
+  const overrides = test.overrides.map((each) => ({
+    at: each.at,
+    happen: async () => void server.coordinator.rotas.addOverride(overrideOf(each, start)),
+  }))
+  return [...reloads, ...overrides, ...silences, ...alerts, ...acknowledgements].sort((a, b) => a.at - b.at)
 }

@@ -4,6 +4,7 @@ import { validateMatchers } from '../../../alerting/silences/silence-rules.ts'
 import { Location } from '../../../formats/go/time/location.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
 import { matchAll } from '../../../model/matchers/matcher.ts'
+import type { Override } from '../../../model/rota.ts'
 import { formatDuration } from '../../../model/time/duration.ts'
 import { type Duration, hour, type Instant } from '../../../model/time/instant.ts'
 import { parseTimestamp, timestampOf } from '../../../model/time/timestamp.ts'
@@ -95,19 +96,43 @@ const testSilence = object(
   },
 )
 
-const acknowledgement = object('an acknowledgement', {
-  at: member(
-    stated(duration),
-    'When someone acknowledges the alerts that fire then. By default, at the start of the test.',
-  ),
-  matchers: member(stated(matchers), 'Matchers for these alerts. By default, all are acknowledged.'),
-  for: member(span, 'How long it lasts. By default, until the alerts resolve.'),
-  created_by: member(text, 'Who acknowledges, as notifications say it. By default, `someone`.'),
-  comment: member(text, 'The note of that person.'),
+const acknowledgement = object(
+  'an acknowledgement',
+  {
+    at: member(
+      stated(duration),
+      'When someone acknowledges the alerts that fire then. By default, at the start of the test.',
+    ),
+    matchers: member(stated(matchers), 'Matchers for these alerts. By default, all are acknowledged.'),
+    for: member(span, 'How long it lasts. By default, until the alerts resolve.'),
+    created_by: member(text, 'Who acknowledges, as notifications say it. By default, `someone`.'),
+    comment: member(text, 'The note of that person.'),
+    group: member(
+      stated(boolean),
+      'Whether it also covers the alerts that join their groups, unless they are more severe. Needs `for`.',
+    ),
+  },
+  {
+    finish(value, report) {
+      if (value.group && value.for === 0)
+        report('group', 'the acknowledgement of a group needs an end', 'Add `for`, such as 1h.')
+      return value
+    },
+  },
+)
+
+const override = object('an override', {
+  at: member(stated(duration), 'When it begins. By default, at the start of the test.'),
+  for: member(span, 'How long it lasts. By default, until the test ends.'),
+  receiver: member(text, 'The member of a rota who is replaced.'),
+  by: member(text, 'The member who is on call instead.'),
 })
 
 const receiverMembers = {
-  receiver: member(nonEmpty(text), 'The name of the receiver.'),
+  receiver: member(
+    nonEmpty(text),
+    'The name of the receiver. That of a rota stands for whichever member is notified for it.',
+  ),
   integration: member(
     nonEmpty(text),
     'The name of the integration, such as `pagerduty`, or `webhook[1]` for the second webhook.',
@@ -196,6 +221,7 @@ const configTest = object(
     alerts: member(listOrEmpty(stated(testAlert)), 'The alerts that Prometheus sends.'),
     silences: member(listOrEmpty(stated(testSilence)), 'The silences that people create.'),
     acknowledgements: member(listOrEmpty(stated(acknowledgement)), 'The acknowledgements that people make.'),
+    overrides: member(listOrEmpty(stated(override)), 'Times in which one member of a rota replaces another.'),
     outages: member(listOrEmpty(stated(outage)), 'Times in which receivers fail.'),
     reloads: member(listOrEmpty(stated(reload)), 'Other configurations that are loaded during the test.'),
     expect: member(listOrEmpty(stated(expectation)), 'Notifications that are sent.'),
@@ -208,16 +234,16 @@ const configTest = object(
   },
   {
     finish(value, report, context) {
-      const { alerts, silences, acknowledgements, outages, reloads, expect, expectNone } = value
+      const { alerts, silences, acknowledgements, overrides, outages, reloads, expect, expectNone } = value
       if (alerts.length === 0) report('alerts', 'a test needs alerts', 'Add alerts.')
       const expectations = [...expect, ...expectNone]
       const last = latest([
-        ...[...alerts, ...silences, ...acknowledgements, ...outages, ...reloads].map(({ at }) => at),
+        ...[...alerts, ...silences, ...acknowledgements, ...overrides, ...outages, ...reloads].map(({ at }) => at),
         ...expectations.map(({ at, after }) => at ?? after),
       ])
       const lastEnd = latest([
         ...alerts.map(({ until }) => until),
-        ...[...silences, ...acknowledgements, ...outages].map((period) => period.at + period.for),
+        ...[...silences, ...acknowledgements, ...overrides, ...outages].map((period) => period.at + period.for),
         ...expectations.map(({ before }) => before),
       ])
       const { until = Math.max(last, lastEnd) + hour } = value
@@ -246,6 +272,12 @@ export function alertsOf({ alerts }: ConfigTest): readonly TestAlert[] {
     }
     return (file.length > 0 ? file : [own]).map((content) => ({ ...content, at, until }))
   })
+}
+
+/** Returns an override of a test, with times that count from `start`. */
+export function overrideOf({ at, for: span, receiver, by }: ConfigTest['overrides'][number], start: Instant): Override {
+  const period = { startsAt: start + at, endsAt: span === 0 ? Date.UTC(9000, 0) : start + at + span }
+  return { id: '', receiver, by, ...period, createdBy: 'test', createdAt: period.startsAt }
 }
 
 /** Returns the alerts that an acknowledgement of a test applies to. */

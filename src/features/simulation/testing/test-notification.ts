@@ -112,10 +112,10 @@ export class TestNotification {
 /** Whether an attempt goes to the receiver and the integration that a test names. An empty name stands for all. */
 export function isAddressed(
   { receiver, integration }: Pick<Expectation, 'receiver' | 'integration'>,
-  attempt: Pick<SimulatedAttempt, 'receiver' | 'integration'>,
+  attempt: Pick<SimulatedAttempt, 'receiver' | 'rota' | 'integration'>,
 ): boolean {
   return (
-    ['', attempt.receiver].includes(receiver) &&
+    ['', attempt.receiver, attempt.rota].includes(receiver) &&
     ['', attempt.integration.name, integrationName(attempt.integration)].includes(integration)
   )
 }

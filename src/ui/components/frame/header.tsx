@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import { Link } from '@tanstack/react-router'
-import { useGroups } from '../../api/queries.ts'
+import { useGroups, useOperation } from '../../api/queries.ts'
 import { formatNumber } from '../../i18n/formats.ts'
 import { AccountMenu } from '../../identity/account-menu.tsx'
 import { useObservable } from '../../observable.ts'
@@ -34,6 +34,7 @@ export function Header({ isPainted, onHelp }: HeaderProps) {
           <Link to="/silences" activeOptions={pathWithChildren}>
             {t`Silences`} <SilenceCount />
           </Link>
+          {isPainted && <OnCallLink />}
           <Link to="/history" activeOptions={pathWithChildren}>{t`History`}</Link>
           <Link to="/routes" activeOptions={exactPath}>{t`Routes`}</Link>
           <Link to="/status" activeOptions={exactPath}>
@@ -65,6 +66,11 @@ function Logo() {
       <circle cx="9" cy="9" r="2.5" fill="currentColor" />
     </svg>
   )
+}
+
+function OnCallLink() {
+  if (useOperation().data?.rotas === undefined) return null
+  return <Link to="/on-call" activeOptions={exactPath}>{t`On call`}</Link>
 }
 
 function AlertCount() {

@@ -14,6 +14,7 @@ import { TextField } from '../../components/field/text-field.tsx'
 import { useIdentity, useMaySilence } from '../../identity/use-identity.ts'
 import { useServices } from '../../services.tsx'
 import { durationChoices, endAfter } from '../alerts/acknowledge/durations.ts'
+import { GroupChoice, useExtent } from '../alerts/acknowledge/group-choice.tsx'
 import { useAcknowledgementChanges } from '../alerts/acknowledge/use-acknowledgements.ts'
 import { EscalateButton } from '../alerts/acknowledge/use-escalate.tsx'
 import classes from './acknowledge-page.module.css'
@@ -26,7 +27,8 @@ export function AcknowledgeForm({ unacknowledged: fingerprints, onRequest }: Wir
   const identityName = useIdentity()?.name
   const [name, setName] = useState(settings.creator.value)
   const [comment, setComment] = useState('')
-  const [duration, setDuration] = useState('resolved')
+  const extent = useExtent({ duration: 'resolved', group: false })
+  const { duration, setDuration, group } = extent
   const { mutate, error, isPending } = useMutation({ mutationFn: useAcknowledgementChanges().save })
   if (!useMaySilence()) return <p>{t`Viewers cannot acknowledge alerts. Ask an admin for the role silencer.`}</p>
   const unnamed = receiver && t`someone at ${receiver}`
@@ -52,7 +54,13 @@ export function AcknowledgeForm({ unacknowledged: fingerprints, onRequest }: Wir
           if (createdBy === '') return event.currentTarget.querySelector('input')?.focus()
           if (identityName === undefined) settings.creator.set(name.trim())
           const endsAt = endAfter(duration, clock.now())
-          mutate({ fingerprints, createdBy, comment: comment.trim(), ...(endsAt && { endsAt }) })
+          mutate({
+            fingerprints,
+            createdBy,
+            comment: comment.trim(),
+            ...(endsAt && { endsAt }),
+            ...(group && { group }),
+          })
         }}
       >
         {identityName === undefined && <TextField label={t`Your name`} value={name} onChange={setName} />}
@@ -66,6 +74,7 @@ export function AcknowledgeForm({ unacknowledged: fingerprints, onRequest }: Wir
           onChange={setDuration}
           choices={durationChoices([1, 4])}
         />
+        <GroupChoice {...extent} />
         <div className={classes.buttons}>
           <Button type="submit" form={formId} variant="primary" disabled={isPending}>
             {plural(fingerprints.length, { one: 'Acknowledge # alert', other: 'Acknowledge # alerts' })}

@@ -2,6 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
+import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import type { WireOperation } from '../../../api/tocsin/operation-schema.ts'
 import { useOperation } from '../../api/queries.ts'
@@ -37,6 +38,12 @@ export function Problems() {
         </Problem>
       )}
       <PartProblems config={config} />
+      {data.ignoredOverrides?.map(({ id, receiver, by, problem = '' }) => (
+        <Problem key={id} severity="warning" title={t`${by} does not replace ${receiver}`}>
+          <p>{t`Since a reload, this override has no effect, so ${receiver} is paged: ${problem}.`}</p>
+          <Link to="/on-call">{t`Overrides`}</Link>
+        </Problem>
+      ))}
       {storage.problem !== undefined && (
         <Problem severity="critical" title={t`Storage is not writable`}>
           <p>

@@ -14,14 +14,16 @@ export interface ReceiverRow {
   readonly receiver: string
   /** Undefined for a receiver without integrations. */
   readonly integration: Integration | undefined
+  /** For a rota: the member who is on call. */
+  readonly onCall?: string
   readonly state: (typeof states)[number]
 }
 
 /** Returns the rows sorted by state. Rows with the same state stay in the order of the configuration. */
 export function receiverRows(records: readonly WireReceiverRecord[]): readonly ReceiverRow[] {
-  const rows = records.flatMap(({ name: receiver, integrations }): readonly ReceiverRow[] =>
+  const rows = records.flatMap(({ name: receiver, integrations, onCall }): readonly ReceiverRow[] =>
     integrations.length === 0
-      ? [{ receiver, integration: undefined, state: 'empty' }]
+      ? [{ receiver, integration: undefined, ...(onCall && { onCall }), state: 'empty' }]
       : integrations.map((integration) => ({ receiver, integration, state: stateOf(integration) })),
   )
   return rows.toSorted((a, b) => states.indexOf(a.state) - states.indexOf(b.state))

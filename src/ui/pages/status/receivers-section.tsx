@@ -47,7 +47,7 @@ export function ReceiversSection() {
   )
 }
 
-function Row({ row: { receiver, integration, state } }: { readonly row: ReceiverRow }) {
+function Row({ row: { receiver, integration, onCall, state } }: { readonly row: ReceiverRow }) {
   return (
     <tr data-state={state}>
       <th scope="row">
@@ -56,7 +56,9 @@ function Row({ row: { receiver, integration, state } }: { readonly row: Receiver
         </Link>
       </th>
       {integration === undefined ? (
-        <td colSpan={3} className="quiet">{t`no integrations`}</td>
+        <td colSpan={3} className="quiet">
+          {onCall === undefined ? t`no integrations` : t`a rota: ${onCall} is on call`}
+        </td>
       ) : (
         <>
           <td>

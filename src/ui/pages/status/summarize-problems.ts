@@ -8,11 +8,12 @@ import { receiverRows } from './receiver-rows.ts'
 interface ProblemSources {
   readonly receivers: readonly WireReceiverRecord[]
   readonly deadLetters: number
+  readonly ignoredOverrides?: number
   readonly config: Pick<WireOperation['config'], 'refused' | 'parts'>
 }
 
 /** Returns the number of problems, and a text such as `1 failing receiver, 2 dead letters`. */
-export function summarizeProblems({ receivers, deadLetters, config }: ProblemSources): {
+export function summarizeProblems({ receivers, deadLetters, config, ignoredOverrides = 0 }: ProblemSources): {
   readonly count: number
   readonly text: string
 } {
@@ -27,6 +28,10 @@ export function summarizeProblems({ receivers, deadLetters, config }: ProblemSou
     { count: deadLetters, text: plural(deadLetters, { one: '# dead letter', other: '# dead letters' }) },
     { count: config.refused === undefined ? 0 : 1, text: t`configuration rejected` },
     { count: parts, text: plural(parts, { one: '# rejected part', other: '# rejected parts' }) },
+    {
+      count: ignoredOverrides,
+      text: plural(ignoredOverrides, { one: '# override without effect', other: '# overrides without effect' }),
+    },
   ].filter(({ count }) => count > 0)
   return {
     count: problems.reduce((sum, { count }) => sum + count, 0),

@@ -5,9 +5,11 @@ import { summarizeProblems } from './summarize-problems.ts'
 
 /** Returns their number and a short text. There are none until the server has responded. */
 export function useProblems(): ReturnType<typeof summarizeProblems> {
+  const { config = {}, ignoredOverrides = [] } = useOperation().data ?? {}
   return summarizeProblems({
     receivers: useReceiverRecords().data ?? [],
     deadLetters: useDeadLetters().data?.length ?? 0,
-    config: useOperation().data?.config ?? {},
+    config,
+    ignoredOverrides: ignoredOverrides.length,
   })
 }

@@ -12,6 +12,7 @@ import { TextField } from '../../../components/field/text-field.tsx'
 import { useIdentity } from '../../../identity/use-identity.ts'
 import { useServices } from '../../../services.tsx'
 import { durationChoices, endAfter } from './durations.ts'
+import { GroupChoice, useExtent } from './group-choice.tsx'
 import { useAcknowledgementChanges, useAcknowledgements } from './use-acknowledgements.ts'
 
 interface AcknowledgeDialogProps {
@@ -27,13 +28,17 @@ export function AcknowledgeDialog({ fingerprints, refusal, onClose }: Acknowledg
   const existing = useAcknowledgements()?.get(fingerprints[0] ?? '')
   const [name, setName] = useState(settings.creator.value)
   const [comment, setComment] = useState(existing?.comment ?? '')
-  const [duration, setDuration] = useState(existing?.endsAt === undefined ? 'resolved' : 'unchanged')
+  const extent = useExtent({
+    duration: existing?.endsAt === undefined ? 'resolved' : 'unchanged',
+    group: existing?.group === true,
+  })
+  const { duration, setDuration, group } = extent
   const { mutate, error, isPending } = useMutation({ mutationFn: useAcknowledgementChanges().save, onSuccess: onClose })
   const createdBy = identityName ?? name.trim()
   const submit = (): void => {
     const endsAt = duration === 'unchanged' ? existing?.endsAt : endAfter(duration, clock.now())
     settings.creator.set(createdBy)
-    mutate({ fingerprints, createdBy, comment: comment.trim(), ...(endsAt && { endsAt }) })
+    mutate({ fingerprints, createdBy, comment: comment.trim(), ...(endsAt && { endsAt }), ...(group && { group }) })
   }
   const choices = [
     ...(existing?.endsAt === undefined ? [] : [{ value: 'unchanged', text: t`As before` }]),
@@ -54,6 +59,7 @@ export function AcknowledgeDialog({ fingerprints, refusal, onClose }: Acknowledg
       )}
       <TextField label={t`Note`} value={comment} onChange={setComment} autoFocus={createdBy !== ''} />
       <ChoiceGroup label={t`Duration`} value={duration} onChange={setDuration} choices={choices} />
+      <GroupChoice {...extent} />
       <FieldError text={error === null ? refusal : failureText(error)} />
     </DialogForm>
   )

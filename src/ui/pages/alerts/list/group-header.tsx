@@ -114,7 +114,7 @@ function Delivery({
 }) {
   return (
     <div className={classes.delivery}>
-      <Receivers names={[group.receiver]}>
+      <Receivers names={[group.onCall === undefined ? group.receiver : `${group.receiver}: ${group.onCall}`]}>
         <span className={`quiet ${classes.detail}`}>
           {` (${integrationsText(group.integrations)}) · `}
           {/* A plain link renders faster than the router's, which matters while the list scrolls. */}

@@ -61,7 +61,15 @@ const kindsOfTopic: Readonly<Record<Exclude<HistoryTopic, 'everything'>, readonl
     'schedule restored',
     'schedule failed',
   ],
-  configuration: ['config loaded', 'config refused', 'server started', 'server stopped'],
+  configuration: [
+    'override created',
+    'override removed',
+    'shift began',
+    'config loaded',
+    'config refused',
+    'server started',
+    'server stopped',
+  ],
 }
 
 /** The server's own list would bring its schemas into the page. A test keeps the two equal. */

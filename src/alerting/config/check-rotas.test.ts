@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest'
+import { parseConfig } from './config.ts'
+
+const weekly = "{ from: '2027-01-04 09:00', every: 7d, receivers: [a, b] }"
+const valid = `route: { receiver: primary }
+receivers:
+  - { name: primary, rota: { location: Europe/Berlin, rotations: [${weekly}] } }
+  - { name: secondary, rota: { next_in: primary } }
+  - { name: a, webhook_configs: [{ url: 'http://a' }] }
+  - { name: b, webhook_configs: [{ url: 'http://b' }] }
+  - { name: nothing }
+`
+const parse = (text: string) => parseConfig(text, { file: 'am.yml', mode: 'fallback' })
+
+test('the members of a rota that a route names are in use', () => {
+  const { rotas, receiversInUse } = parse(valid)
+  expect([...receiversInUse]).toEqual(['primary', 'a', 'b'])
+  expect(rotas.get('secondary')).toEqual({ ...rotas.get('primary'), position: 1 })
+})
+
+// biome-ignore format: a table
+test.each([
+  ['[a, b]', '[a, bb]', /am.yml:3:\d+.*there is no receiver "bb"/],
+  ['[a, b]', '[a, secondary]', '"secondary" is a rota'],
+  ['[a, b]', '[a, nothing]', 'no one would be notified during its turn'],
+  ['[a, b]', '[]', 'a rotation needs 1 to 100 names'],
+  ["'2027-01-04 09:00'", 'Monday', 'needs the time at which it begins'],
+  ['every: 7d, ', '', 'the length of a turn'],
+  [weekly, `${weekly}, ${weekly}`, 'another rotation begins at this time'],
+  [weekly, '', 'a rota needs rotations or next_in'],
+  ['next_in: primary', 'next_in: a', '"a" is not a rota'],
+  ['next_in: primary', 'next_in: secondary', 'next_in forms a cycle'],
+  ['next_in: primary', 'next_in: primary, location: UTC', 'follows the other rota'],
+  ['name: secondary,', 'name: secondary, acknowledge_links: true,', 'a rota cannot have acknowledge_links'],
+  ['name: secondary,', "name: secondary, webhook_configs: [{ url: 'http://s' }],", 'a rota cannot have webhook_configs'],
+])('%s replaced by %s is refused', (from, to, message) => {
+  expect(() => parse(valid.replace(from, to))).toThrow(message)
+})

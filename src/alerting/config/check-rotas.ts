@@ -1,0 +1,49 @@
+// Checks that the members of each rota are ordinary receivers, and that `next_in` leads to a rota with rotations.
+
+import type { DecodeContext } from '../../platform/schema/decode-context.ts'
+import { type DecodedReceiver, hasIntegrations } from './schema/receiver-schema.ts'
+
+/** @param suggest returns the hint for a name that no receiver has */
+export function checkRotas(
+  receivers: readonly DecodedReceiver[],
+  context: DecodeContext,
+  suggest: (name: string) => string,
+): void {
+  const byName = new Map(receivers.map((receiver) => [receiver.name, receiver]))
+  for (const { name, rota } of receivers) {
+    if (rota === undefined) continue
+    for (const rotation of rota.rotations) {
+      for (const [index, member] of rotation.receivers.entries()) {
+        const problem = member === '' ? undefined : problemOfMember(member)
+        if (problem) context.diagnostics.report(context.positionOfItem(rotation, 'receivers', index), ...problem)
+      }
+    }
+    const problem = rota.nextIn === '' ? undefined : problemOfNextIn([name, rota.nextIn])
+    if (problem) context.reportAt(rota, 'next_in', ...problem)
+  }
+
+  function problemOfMember(name: string): readonly [message: string, hint: string] | undefined {
+    const member = byName.get(name)
+    if (member === undefined) return [`there is no receiver "${name}"`, suggest(name)]
+    if (member.rota !== undefined)
+      return [`"${name}" is a rota, and so cannot be a member`, 'List its members instead.']
+    if (hasIntegrations(member) || context.faultyKeysOf(member).size > 0) return undefined
+    return [
+      `the receiver "${name}" has no integrations, so no one would be notified during its turn`,
+      'Add an integration to it. For times without anyone on call, give the route time intervals.',
+    ]
+  }
+
+  function problemOfNextIn(path: readonly string[]): readonly [message: string, hint: string] | undefined {
+    const name = path.at(-1) ?? ''
+    const other = byName.get(name)
+    if (path.indexOf(name) < path.length - 1)
+      return [`next_in forms a cycle: ${path.join(' → ')}`, 'Give one of these rotas rotations instead.']
+    if (other?.rota !== undefined) return other.rota.nextIn ? problemOfNextIn([...path, other.rota.nextIn]) : undefined
+    // A later link is reported at the rota that has it.
+    if (path.length > 2) return undefined
+    return other === undefined
+      ? [`there is no receiver "${name}"`, suggest(name)]
+      : [`"${name}" is not a rota`, 'Name a receiver that has the key rota.']
+  }
+}

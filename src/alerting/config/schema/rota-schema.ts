@@ -1,0 +1,89 @@
+// The schema of a receiver's `rota`.
+
+import { Location } from '../../../formats/go/time/location.ts'
+import type { Rota, Rotation } from '../../../model/rota.ts'
+import { day, second } from '../../../model/time/instant.ts'
+import { parseLocalTime } from '../../../model/time/zoned-time.ts'
+import { member } from '../../../platform/schema/field.ts'
+import { listOrEmpty } from '../../../platform/schema/fields/collection-fields.ts'
+import { listOfEntries } from '../../../platform/schema/fields/list-of-entries.ts'
+import { type Decoded, object } from '../../../platform/schema/fields/object.ts'
+import { duration, text } from '../../../platform/schema/fields/text-fields.ts'
+import { location } from './time-interval-schema.ts'
+
+/** Finding who is on call takes time for each rotation and each member. */
+const maxEntries = 100
+
+const rotationMembers = {
+  from: member(text, "When the first member's turn begins, in the rota's `location`, such as `2027-01-04 09:00`."),
+  every: member(duration, 'How long each turn lasts by the local clock, such as `7d` or `12h`.'),
+  receivers: member(listOrEmpty(text), 'The members, in the order of their turns. A name may be repeated.', {
+    flow: true,
+  }),
+}
+
+const rotation = object('a rotation', rotationMembers, {
+  finish(value, report) {
+    if (parseLocalTime(value.from, Location.utc) === undefined)
+      report('from', 'a rotation needs the time at which it begins', "Write it like '2027-01-04 09:00'.")
+    if (value.every < second || value.every > 365 * day)
+      report('every', 'the length of a turn must be from 1s to 1y', 'Set every, such as 7d.')
+    if (value.receivers.length === 0 || value.receivers.length > maxEntries || value.receivers.includes(''))
+      report('receivers', `a rotation needs 1 to ${maxEntries} names`, 'List the receivers that take turns.')
+    return value
+  },
+})
+
+const rotaMembers = {
+  location: member(location, 'Time zone of the rotations, such as `Europe/Berlin`. Defaults to UTC.'),
+  rotations: member(
+    listOfEntries(rotation),
+    'Who takes turns. The latest rotation that has begun applies, so add one when someone joins or leaves.',
+  ),
+  next_in: member(
+    text,
+    'Instead of `rotations`: another rota. This one pages its next member who is not on call there.',
+  ),
+}
+
+export type DecodedRota = Decoded<typeof rotaMembers>
+
+export const rotaField = object('a rota', rotaMembers, {
+  finish(value, report, context) {
+    const { rotations, nextIn, location = Location.utc } = value
+    if (nextIn !== '' && (rotations.length > 0 || value.location !== undefined))
+      report('next_in', 'a rota with next_in follows the other rota', 'Remove rotations and location, or next_in.')
+    if (nextIn === '' && rotations.length === 0 && context.faultyKeysOf(value).size === 0)
+      report('rotations', 'a rota needs rotations or next_in', 'Add a rotation with from, every and receivers.')
+    if (rotations.length > maxEntries)
+      report('rotations', `a rota can have at most ${maxEntries} rotations`, 'Remove those that are over.')
+    const starts = rotations.map(({ from }) => parseLocalTime(from, location)?.first)
+    for (const [index, each] of rotations.entries())
+      if (starts[index] !== undefined && starts.indexOf(starts[index]) < index)
+        context.reportAt(
+          each,
+          'from',
+          'another rotation begins at this time',
+          'Only one rotation applies at a time. For a second line, add a second rota.',
+        )
+    return value
+  },
+})
+
+/** Returns the rotas among valid receivers, by name. */
+export function rotasAmong(
+  receivers: readonly { readonly name: string; readonly rota?: DecodedRota | undefined }[],
+): ReadonlyMap<string, Rota> {
+  const decoded = new Map(receivers.flatMap(({ name, rota }) => (rota ? [[name, rota]] : [])))
+  const build = ({ nextIn, rotations, location = Location.utc }: DecodedRota): Rota => {
+    const other = decoded.get(nextIn)
+    if (other !== undefined) {
+      const followed = build(other)
+      return { ...followed, position: followed.position + 1 }
+    }
+    const parsed = rotations.map((each) => ({ ...each, from: parseLocalTime(each.from, location)?.first ?? 0 }))
+    // The schema has ensured that there is a rotation.
+    return { location, position: 0, rotations: parsed.sort((a, b) => a.from - b.from) as [Rotation, ...Rotation[]] }
+  }
+  return new Map(Array.from(decoded, ([name, rota]) => [name, build(rota)]))
+}

@@ -1,0 +1,93 @@
+// Flushes groups at a handover, so that whoever comes on call is sent what fires at once. A handover is a change of the member that is on call in a
+// rota, or the beginning of a shift that is written as a route.
+
+import type { EventBus } from '../../model/events/event-bus.ts'
+import { day, type Instant } from '../../model/time/instant.ts'
+import type { TimeSpan } from '../../model/time/zoned-time.ts'
+import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
+import type { AlertRules } from '../config/alert-rules.ts'
+import type { Group } from '../dispatch/group.ts'
+import { isShift, startsOfShifts } from '../pipeline/shifts.ts'
+import { boundaries, intervalsOf } from '../pipeline/time-intervals.ts'
+import type { RotaStore } from '../rotas/rota-store.ts'
+import { type Route, walkRoutes } from '../routing/route.ts'
+
+interface HandoversOptions {
+  readonly clock: Clock
+  readonly bus: EventBus
+  readonly rotas: RotaStore
+  readonly config: () => AlertRules
+  readonly groups: () => Iterable<Group>
+  /** Called when someone else is on call in a rota, before any group is flushed. */
+  readonly onChange: () => void
+}
+
+export class Handovers {
+  readonly #options: HandoversOptions
+  /** What the last review has found. Undefined until the first configuration is in force, and after `stop`. */
+  #last: { readonly at: Instant; readonly onCall: ReadonlyMap<string, string> } | undefined
+  #timer: Timer | undefined
+
+  constructor(options: HandoversOptions) {
+    this.#options = options
+    options.bus.on('override changed', () => this.#last && this.review())
+  }
+
+  /** Call this after each load of the configuration, and after a step of the clock. */
+  review(): void {
+    const { clock, rotas, config, bus, onChange } = this.#options
+    const { route: root, timeIntervals } = config()
+    const now = clock.now()
+    const last = this.#last
+    const onCall = new Map(rotas.all.keys().map((name) => [name, rotas.resolve(name, now)]))
+    const changed = [...onCall].filter(([name, member]) => last && last.onCall.get(name) !== member)
+    this.#last = { at: now, onCall }
+    for (const [rota, receiver] of changed) bus.emit({ type: 'shift began', rota, receiver })
+    if (changed.length > 0) onChange()
+
+    const shifts = [...walkRoutes(root).filter((route) => isShift(route, timeIntervals))]
+    const begun = new Set(
+      shifts.filter((route) => last && this.#startOfShift(route, { first: last.at + 1, last: now })),
+    )
+    const hasHandover = ({ route, nextFlush }: Group): boolean =>
+      last === undefined
+        ? // The process was not running, so compare with the group's last regular flush.
+          this.firstIn(route, { first: nextFlush - route.groupInterval + 1, last: now }) !== undefined
+        : begun.has(route) || changed.some(([name]) => receiversOf(route).includes(name))
+    const isNeeded = last === undefined ? onCall.size + shifts.length > 0 : changed.length + begun.size > 0
+    // A group that still waits for its first flush keeps its group_wait.
+    for (const group of isNeeded ? this.#options.groups() : [])
+      if (group.timer.flushes > 0 && hasHandover(group)) group.flushSoon()
+
+    const [, boundary = now + day] = boundaries(intervalsOf(shifts, timeIntervals), { first: now, last: now + day })
+    const next = Math.min(rotas.nextChange(now), shifts.length > 0 ? boundary : Number.POSITIVE_INFINITY)
+    this.#timer?.cancel()
+    this.#timer = Number.isFinite(next) ? clock.at(next, () => this.review()) : undefined
+  }
+
+  /** Returns the first handover that flushes the groups of a route within a span, if there is one. */
+  firstIn(route: Route, span: TimeSpan): Instant | undefined {
+    const { rotas } = this.#options
+    const ends =
+      rotas.all.size === 0 ? [] : receiversOf(route).map((name) => rotas.dutyAt(name, span.first - 1)?.endsAt)
+    const times = [...ends, this.#startOfShift(route, span)].filter((at) => at !== undefined && at <= span.last)
+    return times.length === 0 ? undefined : Math.min(...(times as Instant[]))
+  }
+
+  stop(): void {
+    this.#last = undefined
+    this.#timer?.cancel()
+  }
+
+  #startOfShift(route: Route, span: TimeSpan): Instant | undefined {
+    const { timeIntervals } = this.#options.config()
+    // After a long step of the clock, a shift that began earlier has been followed by a regular flush.
+    const first = Math.max(span.first, span.last - route.groupInterval - day)
+    return isShift(route, timeIntervals) ? startsOfShifts(route, timeIntervals, { ...span, first })[0] : undefined
+  }
+}
+
+/** The receiver of a route, and those of its steps. */
+function receiversOf({ receiver, escalate }: Route): readonly string[] {
+  return [receiver, ...escalate.map((step) => step.receiver)]
+}

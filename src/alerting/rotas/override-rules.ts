@@ -1,0 +1,41 @@
+// Which overrides are possible. The functions are pure.
+
+import { nearestName } from '../../model/nearest-name.ts'
+import { isDuring, membersOf, type Override, type Rota, replacementsOf } from '../../model/rota.ts'
+import { timestampOf } from '../../model/time/timestamp.ts'
+
+type Rotas = ReadonlyMap<string, Rota>
+
+/** Returns why a configuration does not let `by` replace `receiver`. Undefined if it does. The members of a rota always have integrations. */
+export function findMismatch({ receiver, by }: Pick<Override, 'receiver' | 'by'>, rotas: Rotas): string | undefined {
+  const lists = Array.from(rotas.values(), membersOf)
+  const colleagues = new Set(lists.filter((members) => members.includes(receiver)).flat())
+  if (colleagues.size === 0) {
+    const what = rotas.has(receiver) ? 'is a rota, and not one of its members' : 'is not a member of any rota'
+    return `${JSON.stringify(receiver)} ${what}${choices(receiver, new Set(lists.flat()))}`
+  }
+  if (by === receiver) return `${receiver} cannot replace itself`
+  colleagues.delete(receiver)
+  return colleagues.has(by)
+    ? undefined
+    : `${JSON.stringify(by)} shares no rota with ${receiver}${choices(by, colleagues)}`
+}
+
+/** Returns why a new override would lead back to the member that it replaces. Undefined if it never does. */
+export function findCircle(added: Override, others: readonly Override[]): string | undefined {
+  const edges = others.flatMap(({ startsAt, endsAt }) => [startsAt, endsAt]).filter((at) => isDuring(added, at))
+  for (const at of [added.startsAt, ...edges.sort((a, b) => a - b)]) {
+    const active = others.filter((other) => isDuring(other, at))
+    const chain = [added.by, ...replacementsOf(added.by, active)]
+    if (!chain.includes(added.receiver)) continue
+    const circle = [added.receiver, ...chain.slice(0, chain.indexOf(added.receiver) + 1)].join(' → ')
+    return `the overrides would form a circle at ${timestampOf(at).text}: ${circle}. Remove the earlier override instead`
+  }
+  return undefined
+}
+
+function choices(name: string, known: ReadonlySet<string>): string {
+  if (known.size === 0) return ''
+  const nearest = nearestName(name, [...known])
+  return nearest === undefined ? `; use one of: ${[...known].slice(0, 10).join(', ')}` : `; did you mean ${nearest}?`
+}

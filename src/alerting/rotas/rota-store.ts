@@ -1,0 +1,165 @@
+// The rotas of the configuration together with the overrides, which are records that all members of a cluster share. Everything that needs to know who
+// is on call asks here.
+
+import { randomUUID } from 'node:crypto'
+import { isJsonObject } from '../../formats/go/json-object.ts'
+import type { EventBus } from '../../model/events/event-bus.ts'
+import { dutyAt, isDuring, type Override, periodAt, type Rota, type Shift, shiftsFrom } from '../../model/rota.ts'
+import { type Duration, day, type Instant, isInstant } from '../../model/time/instant.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
+import type { RecordCollection, RecordWrite } from '../../platform/records/record-collection.ts'
+import type { RecordStore } from '../../platform/records/record-store.ts'
+import { findCircle, findMismatch } from './override-rules.ts'
+
+/** How long an override is kept after its end. It marks the time at which the replaced member came back, and past shifts show it. */
+const retention: Duration = 31 * day
+/** Finding who is on call takes time for each override. */
+const maxOverrides = 500
+/** Forecasts ask about the next few shifts, and flushes about the present one. */
+const maxCachedDuties = 8
+
+export type OverrideInput = Omit<Override, 'id' | 'createdAt'>
+
+/** An override as it is stored. The names of the fields must not change. */
+interface StoredOverride extends Override {
+  /** Present once someone has removed the override, and '' if that person is not known. `endsAt` is then the time of the removal, or `startsAt`. */
+  readonly removedBy?: string
+}
+
+interface RotaStoreOptions {
+  readonly clock: Clock
+  readonly bus: EventBus
+  readonly records: RecordStore
+  /** Whether this instance has no other cluster members. */
+  readonly isAlone: () => boolean
+}
+
+export class RotaStore {
+  readonly #options: RotaStoreOptions
+  readonly #records: RecordCollection<StoredOverride>
+  #rotas: ReadonlyMap<string, Rota> = new Map()
+  /** The overrides that the configuration allows. */
+  #inForce: readonly Override[] = []
+  readonly #duties = new Map<string, readonly Shift[]>()
+  /** When a reload has last put someone else on call, by rota. */
+  readonly #reloadedAt = new Map<string, Instant>()
+
+  constructor(options: RotaStoreOptions) {
+    this.#options = options
+    this.#records = options.records.collection({ name: 'overrides', decode })
+    this.#records.subscribe(({ value: override, previous }) => {
+      this.#update()
+      if (override === undefined) return
+      const { removedBy } = override
+      if (previous === undefined) options.bus.emit({ type: 'override changed', change: 'created', override })
+      if (removedBy !== undefined && previous?.removedBy === undefined)
+        options.bus.emit({ type: 'override changed', change: 'removed', override, author: removedBy || undefined })
+    })
+  }
+
+  /** The rotas of the configuration, by name. */
+  get all(): ReadonlyMap<string, Rota> {
+    return this.#rotas
+  }
+
+  /** Replaces the rotas with those of a new configuration. */
+  configure(rotas: ReadonlyMap<string, Rota>): void {
+    const now = this.#options.clock.now()
+    const before = new Map(this.#rotas.keys().map((name) => [name, this.resolve(name, now)]))
+    this.#rotas = rotas
+    this.#update()
+    // The members of a cluster reload one after the other. Each of them would take its own reload for a new shift, and page again.
+    for (const [name, member] of this.#options.isAlone() ? before : [])
+      if (member !== this.resolve(name, now)) this.#reloadedAt.set(name, now)
+    this.#duties.clear()
+  }
+
+  /** Returns the member of a rota that is on call at a time. Any other receiver stands for itself. */
+  resolve(receiver: string, at: Instant): string {
+    return this.dutyAt(receiver, at)?.receiver ?? receiver
+  }
+
+  /** Whether the notifications for `named` go to `receiver`: both are the same, or `named` is a rota in which `receiver` is on call. */
+  leadsTo(named: string, receiver: string, at: Instant): boolean {
+    return named === receiver || this.resolve(named, at) === receiver
+  }
+
+  /** Returns who is on call at a time, and since and until when. Undefined if the receiver is not a rota. */
+  dutyAt(name: string, at: Instant): Shift | undefined {
+    const rota = this.#rotas.get(name)
+    if (rota === undefined) return undefined
+    const known = this.#duties.get(name) ?? []
+    const cached = known.find((each) => isDuring(each, at))
+    if (cached !== undefined) return cached
+    const found = dutyAt(rota, this.#inForce, at)
+    const reloadedAt = this.#reloadedAt.get(name) ?? found.startsAt
+    const duty = reloadedAt <= at ? { ...found, startsAt: Math.max(found.startsAt, reloadedAt) } : found
+    // An infinite end only means that no change was in sight at `at`.
+    if (Number.isFinite(duty.endsAt)) this.#duties.set(name, [duty, ...known.slice(0, maxCachedDuties - 1)])
+    return duty
+  }
+
+  /** Yields the shifts of a rota from a time on, which may have no end. Yields nothing for another receiver. */
+  *shifts(name: string, from: Instant): Generator<Shift> {
+    const rota = this.#rotas.get(name)
+    if (rota !== undefined) yield* shiftsFrom(rota, this.#inForce, from)
+  }
+
+  /** Returns the next time after `at` at which a turn or an override begins or ends. Infinite if there are no rotas. */
+  nextChange(at: Instant): Instant {
+    return Math.min(...this.#rotas.values().map((rota) => periodAt(rota, this.#inForce, at).endsAt))
+  }
+
+  /** Returns the overrides that have not ended, by their starts. `problem` says why the configuration does not let one apply. */
+  overrides(): readonly (Override & { readonly problem: string | undefined })[] {
+    const now = this.#options.clock.now()
+    return this.#records
+      .values()
+      .filter(({ endsAt, removedBy }) => endsAt > now && removedBy === undefined)
+      .sort((one, other) => one.startsAt - other.startsAt || one.createdAt - other.createdAt)
+      .map((override) => ({ ...override, problem: findMismatch(override, this.#rotas) }))
+  }
+
+  /** Adds an override, or returns why that is not possible. A start in the past counts as now. */
+  addOverride(input: OverrideInput): { readonly refusal: string } | { override: Override; written: RecordWrite } {
+    const now = this.#options.clock.now()
+    const others = this.overrides()
+    // Of two overrides of one member, the later one must count, even within a millisecond.
+    const createdAt = Math.max(now, ...others.map((other) => other.createdAt + 1))
+    const override = { ...input, startsAt: Math.max(input.startsAt, now), id: randomUUID(), createdAt }
+    const refusal =
+      findMismatch(override, this.#rotas) ??
+      (override.endsAt <= override.startsAt ? 'an override must end after its start, and in the future' : undefined) ??
+      (others.length >= maxOverrides ? `there are ${maxOverrides} overrides already: remove some` : undefined) ??
+      findCircle(override, this.#inForce)
+    return refusal === undefined ? { override, written: this.#write(override) } : { refusal }
+  }
+
+  /** Ends an override now. Returns undefined if there is no such override, or if it has ended. */
+  removeOverride(id: string, author = ''): RecordWrite | undefined {
+    const override = this.#records.get(id)
+    const now = this.#options.clock.now()
+    if (override === undefined || override.endsAt <= now || override.removedBy !== undefined) return undefined
+    return this.#write({ ...override, endsAt: Math.max(now, override.startsAt), removedBy: author })
+  }
+
+  #write(override: StoredOverride): RecordWrite {
+    return this.#records.set(override.id, override, { expiresAt: override.endsAt + retention })
+  }
+
+  #update(): void {
+    this.#inForce = this.#records
+      .values()
+      .filter((override) => override.startsAt < override.endsAt && findMismatch(override, this.#rotas) === undefined)
+    this.#duties.clear()
+  }
+}
+
+function decode(json: unknown): StoredOverride | undefined {
+  if (!isJsonObject(json)) return undefined
+  const { id, receiver, by, createdBy, removedBy = '', startsAt, endsAt, createdAt } = json
+  const isValid =
+    [id, receiver, by, createdBy, removedBy].every((text) => typeof text === 'string') &&
+    [startsAt, endsAt, createdAt].every(isInstant)
+  return isValid ? (json as unknown as StoredOverride) : undefined
+}

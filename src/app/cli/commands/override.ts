@@ -1,0 +1,97 @@
+// `override`: lets one member of a rota replace another for a time.
+
+import type { WireOverride, WirePostableOverride } from '../../../features/rotas/schema.ts'
+import { CommandLineError } from '../../../platform/command-line/command-line.ts'
+import { text, toggle } from '../../../platform/command-line/flag-kinds.ts'
+import { SystemClock } from '../../../platform/event-loop/clock.ts'
+import { connect } from '../client/api-client.ts'
+import { defineCommand, defineGroup, type Invocation } from '../command.ts'
+import { formatTable } from '../output/align-columns.ts'
+import { jsonLine, localTimes } from '../output/output-format.ts'
+import { printList } from '../output/terminal.ts'
+import { readTime, userName, wireTime } from '../read-arguments.ts'
+import { afterStart } from '../silence-period.ts'
+import { singleLine } from './single-line.ts'
+
+const path = 'api/tocsin/v1/overrides'
+const example = 'tocsin override add on-call-a --by=on-call-c --duration=15h'
+
+const add = defineCommand({
+  name: 'add',
+  summary: 'Replace a member in every rota for a time.',
+  details: `  ${example}`,
+  operandName: 'member',
+  maxOperands: 1,
+  flags: {
+    by: text({ placeholder: 'MEMBER', help: 'Who is on call instead.' }),
+    start: text({ placeholder: 'TIME', help: "Start, such as '2027-01-31 18:00'. Now by default." }),
+    duration: text({ short: 'd', placeholder: 'DURATION', help: 'Duration, such as 15h or 7d.' }),
+    end: text({ placeholder: 'TIME', help: "End, such as '2027-02-01 09:00'. Overrides --duration." }),
+    author: text({ short: 'a', placeholder: 'AUTHOR', help: 'Who creates the override. Your user name by default.' }),
+  },
+  run: async ({ flags, operands: [receiver], io }) => {
+    const { by, duration, end } = flags
+    if (receiver === undefined || by === '' || duration + end === '')
+      throw new CommandLineError(`expected a member, --by, and --duration or --end, as in: ${example}`)
+    const start = readTime('start', flags.start)
+    const startsAt = start ?? wireTime(new SystemClock().now())
+    const endsAt = readTime('end', end, { after: Date.parse(startsAt) }) ?? afterStart({ startsAt, duration })
+    // Without --start, the server's clock says when it begins.
+    const body: WirePostableOverride = {
+      receiver,
+      by,
+      ...(start && { startsAt: start }),
+      endsAt,
+      createdBy: flags.author || userName(),
+    }
+    await using api = await connect({ flags, io })
+    const added = await api.post<WireOverride>(path, body, { key: 'id' })
+    if (flags.output === 'json') io.stdout(jsonLine(added))
+    else print([added], { flags, io })
+    return 0
+  },
+})
+
+const query = defineCommand({
+  name: 'query',
+  isDefault: true,
+  summary: 'List the overrides that have not ended.',
+  flags: { quiet: toggle({ short: 'q', help: 'Print only the ids.' }) },
+  run: async ({ flags, io }) => {
+    await using api = await connect({ flags, io })
+    const overrides = await api.get<readonly WireOverride[]>(path, 'list')
+    if (flags.quiet) io.stdout(overrides.map(({ id }) => `${id}\n`).join(''))
+    else print(overrides, { flags, io })
+    return 0
+  },
+})
+
+const remove = defineCommand({
+  name: 'remove',
+  summary: 'End overrides now, or cancel them.',
+  operandName: 'ids',
+  maxOperands: Number.POSITIVE_INFINITY,
+  flags: {},
+  run: async ({ flags, operands, io }) => {
+    if (operands.length === 0)
+      throw new CommandLineError('expected ids of overrides, which `tocsin override query` lists')
+    await using api = await connect({ flags, io })
+    for (const id of operands) await api.delete(`${path}?${new URLSearchParams({ id })}`)
+    return 0
+  },
+})
+
+export const override = defineGroup({
+  name: 'override',
+  summary: 'Let one member of a rota replace another.',
+  commands: [add, query, remove],
+})
+
+function print(overrides: readonly WireOverride[], { flags, io }: Pick<Invocation, 'flags' | 'io'>): void {
+  const time = localTimes(flags)
+  const rows = overrides.map(({ id, receiver, by, startsAt, endsAt, createdBy, problem }) =>
+    [id, receiver, by, time(startsAt), time(endsAt), createdBy, problem ? `no effect: ${problem}` : ''].map(singleLine),
+  )
+  const header = ['ID', 'Member', 'Replaced By', 'Starts At', 'Ends At', 'Created By', 'Note']
+  printList(flags.output === 'json' ? jsonLine(overrides) : formatTable(header, rows), { flags, io })
+}

@@ -1,0 +1,47 @@
+// `rota`: prints who is on call, now and in the coming weeks.
+
+import type { WireShift } from '../../../features/rotas/schema.ts'
+import { day } from '../../../model/time/instant.ts'
+import { text } from '../../../platform/command-line/flag-kinds.ts'
+import { SystemClock } from '../../../platform/event-loop/clock.ts'
+import { connect } from '../client/api-client.ts'
+import { defineCommand } from '../command.ts'
+import { formatTable } from '../output/align-columns.ts'
+import { jsonLine, localTimes } from '../output/output-format.ts'
+import { printList } from '../output/terminal.ts'
+import { readTime, wireTime } from '../read-arguments.ts'
+import { singleLine } from './single-line.ts'
+
+export const rota = defineCommand({
+  name: 'rota',
+  summary: 'Print who is on call, now and in the coming weeks.',
+  details: `The operand is a rota, or a member for its own shifts. Without it, all rotas are printed.
+
+  tocsin rota primary --from=2027-03-01 --to=2027-04-01`,
+  operandName: 'receiver',
+  maxOperands: 1,
+  flags: {
+    from: text({ placeholder: 'TIME', help: 'Begin with the shift at this time. Now by default.' }),
+    to: text({ placeholder: 'TIME', help: 'End at this time. Four weeks later by default.' }),
+  },
+  run: async ({ flags, operands: [receiver], io }) => {
+    const now = new SystemClock().now()
+    const from = readTime('from', flags.from)
+    const after = from === undefined ? now : Date.parse(from)
+    const to = readTime('to', flags.to, { after }) ?? wireTime(after + 28 * day)
+    await using api = await connect({ flags, io })
+    const query = new URLSearchParams({ ...(receiver && { receiver }), ...(from && { from }), to })
+    const shifts = await api.get<readonly WireShift[]>(`api/tocsin/v1/shifts?${query}`, 'list')
+    const time = localTimes(flags)
+    const rows = shifts.map(({ rota, receiver, insteadOf, startsAt, endsAt }) => {
+      const notes = [
+        ...(Date.parse(startsAt) <= now && now < Date.parse(endsAt) ? ['now'] : []),
+        ...(insteadOf === undefined ? [] : [`instead of ${insteadOf}`]),
+      ]
+      return [rota, receiver, time(startsAt), time(endsAt), notes.join(', ')].map(singleLine)
+    })
+    const header = ['Rota', 'On Call', 'From', 'Until', 'Note']
+    printList(flags.output === 'json' ? jsonLine(shifts) : formatTable(header, rows), { flags, io })
+    return 0
+  },
+})

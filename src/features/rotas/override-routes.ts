@@ -1,0 +1,76 @@
+// GET, POST and DELETE /api/tocsin/v1/overrides.
+
+import type { RotaStore } from '../../alerting/rotas/rota-store.ts'
+import { invalidRequest, refusal } from '../../api/api-route.ts'
+import type { Caller } from '../../api/identity/caller.ts'
+import { isUserName } from '../../api/identity/identity.ts'
+import { type ApiResponse, emptyResponse, errorResponse } from '../../api/response/api-response.ts'
+import { notOnDisk, unwrittenChange } from '../../api/response/record-responses.ts'
+import { isoTime } from '../../api/tocsin/iso-time.ts'
+import { defineRoute, type TocsinRoute } from '../../api/tocsin/tocsin-route.ts'
+import * as w from '../../api/wire.ts'
+import type { Override } from '../../model/rota.ts'
+import { WireOverride, WirePostableOverride } from './schema.ts'
+
+const refusals = { 400: invalidRequest, 403: refusal('The role has bounds'), 500: unwrittenChange }
+
+export function overrideRoutes(rotas: RotaStore): readonly TocsinRoute[] {
+  return [
+    defineRoute({
+      method: 'GET',
+      path: '/overrides',
+      permission: 'read',
+      summary: 'List the overrides',
+      responses: { 200: { description: 'Those that have not ended, by their starts', schema: w.list(WireOverride) } },
+      handle: () => ({ json: rotas.overrides().map(wireOverride) }),
+    }),
+    defineRoute({
+      method: 'POST',
+      path: '/overrides',
+      permission: 'silence',
+      summary: 'Replace a member in every rota for a time',
+      body: WirePostableOverride,
+      responses: { 200: { description: 'The new override', schema: WireOverride }, ...refusals },
+      async handle({ body: { receiver, by, startsAt = 0, endsAt, createdBy: claimed }, caller }) {
+        const bounded = refuseBounds(caller)
+        if (bounded !== undefined) return bounded
+        const createdBy = caller?.identity?.name ?? claimed
+        if (!isUserName(createdBy)) return errorResponse(400, 'createdBy must be a name of 1 to 256 characters')
+        const added = rotas.addOverride({ receiver, by, startsAt, endsAt, createdBy })
+        if ('refusal' in added) return errorResponse(400, added.refusal)
+        const error = await added.written
+        return error === undefined ? { json: wireOverride(added.override) } : notOnDisk(error)
+      },
+    }),
+    defineRoute({
+      method: 'DELETE',
+      path: '/overrides',
+      permission: 'silence',
+      summary: 'End an override now, or cancel one that has not begun',
+      query: { id: w.about(w.text, 'The id of the override.') },
+      responses: { 200: { description: 'It has ended' }, 404: refusal('There is no such override'), ...refusals },
+      async handle({ query: { id }, caller }) {
+        const bounded = refuseBounds(caller)
+        if (bounded !== undefined) return bounded
+        const written = rotas.removeOverride(id, caller?.identity?.name)
+        if (written === undefined) return errorResponse(404, 'there is no such override, or it has ended')
+        const error = await written
+        return error === undefined ? emptyResponse : notOnDisk(error)
+      },
+    }),
+  ]
+}
+
+export function wireOverride(override: Override & { readonly problem?: string | undefined }): WireOverride {
+  const { id, receiver, by, startsAt, endsAt, createdBy, problem } = override
+  const period = { startsAt: isoTime(startsAt), endsAt: isoTime(endsAt) }
+  return { id, receiver, by, ...period, createdBy, ...(problem !== undefined && { problem }) }
+}
+
+function refuseBounds(caller: Caller | undefined): ApiResponse | undefined {
+  if (caller?.grant.bounds === undefined) return undefined
+  return errorResponse(
+    403,
+    'an override redirects the pages of all alerts, so it needs the role silencer without bounds',
+  )
+}

@@ -1,0 +1,47 @@
+// The API, the explanations and the log lines of rotas and overrides. src/alerting/rotas says who is on call.
+
+import { membersOf } from '../../model/rota.ts'
+import { timestampOf } from '../../model/time/timestamp.ts'
+import { gauge } from '../../platform/telemetry/instruments.ts'
+import type { Contribution, Services } from '../feature.ts'
+import { explainRotas } from './explain-rotas.ts'
+import { overrideRoutes, wireOverride } from './override-routes.ts'
+import { WireRotas } from './schema.ts'
+import { shiftsRoute } from './shifts-route.ts'
+
+export function rotasFeature(needs: Pick<Services, 'clock' | 'logger' | 'scheduler' | 'coordinator'>): Contribution {
+  const { clock, logger, coordinator } = needs
+  const { rotas } = coordinator
+  const ignoredOverrides = () => rotas.overrides().filter(({ problem }) => problem !== undefined)
+  const onCall = gauge({
+    name: 'tocsin_on_call',
+    help: 'Has a series with the value 1 for the member of each rota that is on call.',
+    read: () =>
+      Array.from(rotas.all.keys(), (rota) => ({
+        labels: { rota, receiver: rotas.resolve(rota, clock.now()) },
+        value: 1,
+      })),
+  })
+  return {
+    routes: [shiftsRoute(needs), ...overrideRoutes(rotas)],
+    metrics: [onCall],
+    explanation: { explain: (labels, at) => ({ sentences: explainRotas(labels, at, coordinator) }) },
+    operation: {
+      fields: WireRotas.entries,
+      read(): WireRotas {
+        const all = Array.from(rotas.all, ([name, rota]) => ({ name, members: membersOf(rota) }))
+        const ignored = ignoredOverrides().map(wireOverride)
+        return { ...(all.length > 0 && { rotas: all }), ...(ignored.length > 0 && { ignoredOverrides: ignored }) }
+      },
+    },
+    logLines: {
+      'shift began': ({ rota, receiver }) => logger.info('Another member is on call', { rota, receiver }),
+      'override changed': ({ change, author, override: { id, receiver, by, createdBy, endsAt } }) =>
+        logger.info(`Override ${change}`, { id, receiver, by, createdBy, author, endsAt: timestampOf(endsAt).text }),
+      'config loaded': () => {
+        for (const { id, receiver, problem } of ignoredOverrides())
+          logger.warn('An override has no effect, so the replaced member is paged', { id, receiver, err: problem })
+      },
+    },
+  }
+}

@@ -1,0 +1,43 @@
+// The JSON of /api/tocsin/v1/shifts and /api/tocsin/v1/overrides.
+
+import * as v from 'valibot'
+import * as w from '../../api/wire.ts'
+import { parseTimestamp } from '../../model/time/timestamp.ts'
+
+export const WireShift = w.component('Shift', 'A time in which one member of a rota is on call.', {
+  rota: w.text,
+  receiver: w.about(w.text, 'The member who is on call.'),
+  insteadOf: w.optional(w.text, 'The member whose turn it is, if an override has replaced that member.'),
+  startsAt: w.time,
+  endsAt: w.about(w.time, 'Not included. If no one else is ever on call, the shift is cut to the requested time.'),
+})
+export type WireShift = w.Json<typeof WireShift>
+
+export const WireOverride = w.component('Override', 'Replaces a member in every rota for a time.', {
+  id: w.text,
+  receiver: w.about(w.text, 'The member who is replaced.'),
+  by: w.about(w.text, 'The member who is on call instead.'),
+  startsAt: w.time,
+  endsAt: w.time,
+  createdBy: w.text,
+  problem: w.optional(w.text, 'Present if the override has no effect since a reload: why.'),
+})
+export type WireOverride = w.Json<typeof WireOverride>
+
+const time = w.parsed((text) => parseTimestamp(text)?.at, 'must be a time such as 2026-01-31T12:00:00Z')
+
+export const WirePostableOverride = w.component('PostableOverride', 'The body of POST /api/tocsin/v1/overrides.', {
+  receiver: w.about(w.text, 'The member to replace.'),
+  by: w.about(w.text, 'Another member of one of its rotas.'),
+  startsAt: w.optional(time, 'By default, and if it is in the past: now.'),
+  endsAt: time,
+  createdBy: w.optional(v.fallback(w.text, ''), 'Required unless the client is authenticated. Then its name is used instead.'),
+})
+export type WirePostableOverride = w.Json<typeof WirePostableOverride>
+
+/** What rotas add to GET /api/tocsin/v1/operation. */
+export const WireRotas = w.object({
+  rotas: w.optional(w.list(w.object({ name: w.text, members: w.list(w.text) })), 'Absent if no receiver is a rota.'),
+  ignoredOverrides: w.optional(w.list(WireOverride), 'The overrides that have no effect since a reload. Absent if there are none.'),
+})
+export type WireRotas = w.Json<typeof WireRotas>

@@ -1,0 +1,146 @@
+// A rota is a receiver that stands for whichever of its members is on call. `onCallAt` says who that is, for delivery, explanations, tests and the
+// web page. The functions are pure.
+
+import type { Location } from '../formats/go/time/location.ts'
+import type { Duration, Instant } from './time/instant.ts'
+import { firstInstantOf, latestLocalTime } from './time/zoned-time.ts'
+
+/** Members who take turns, from a time on. */
+export interface Rotation {
+  /** When the first member begins: a local time, read as if it were in UTC. */
+  readonly from: number
+  /** The length of a turn by the local clock. */
+  readonly every: Duration
+  readonly receivers: readonly string[]
+}
+
+export interface Rota {
+  readonly location: Location
+  /** Sorted by `from`. */
+  readonly rotations: readonly [Rotation, ...Rotation[]]
+  /** How many members are ahead of the one that this rota pages: 0 for a rota with `rotations`, and one more for each `next_in`. */
+  readonly position: number
+}
+
+/** Replaces the member `receiver` by the member `by` in every rota, from `startsAt` until before `endsAt`. */
+export interface Override {
+  readonly id: string
+  readonly receiver: string
+  readonly by: string
+  readonly startsAt: Instant
+  readonly endsAt: Instant
+  readonly createdBy: string
+  readonly createdAt: Instant
+}
+
+export interface OnCall {
+  readonly receiver: string
+  /** The member whose turn it is, if an override has replaced that member. */
+  readonly insteadOf: string | undefined
+}
+
+/** The end is not included. A time is infinite if no change is in sight. */
+export interface Period {
+  readonly startsAt: Instant
+  readonly endsAt: Instant
+}
+
+export type Shift = OnCall & Period
+
+/** How many turns in a row are searched for the start or the end of a shift. */
+const maxTurns = 200
+
+/** Returns who is on call at a time. */
+export function onCallAt(rota: Rota, overrides: readonly Override[], at: Instant): OnCall {
+  const { receivers, index } = turnAt(rota, at)
+  const active = overrides.filter((override) => isDuring(override, at))
+  // Each person stands in line once, also if they replace someone who is ahead of them.
+  const line: OnCall[] = []
+  for (const own of [...receivers.slice(index), ...receivers.slice(0, index)]) {
+    const receiver = replacementsOf(own, active).at(-1) ?? own
+    if (!line.some((each) => each.receiver === receiver))
+      line.push({ receiver, insteadOf: receiver === own ? undefined : own })
+  }
+  return line[Math.min(rota.position, line.length - 1)] as OnCall // A rotation has members.
+}
+
+/** Returns the whole time around `at` in which one member is on call, for whomever. */
+export function dutyAt(rota: Rota, overrides: readonly Override[], at: Instant): Shift {
+  return extend({ rota, overrides, at }, (one, other) => one.receiver === other.receiver)
+}
+
+/** Yields the shift at `from`, and all later ones. Unlike in `dutyAt`, replacing someone is a shift of its own. */
+export function* shiftsFrom(rota: Rota, overrides: readonly Override[], from: Instant): Generator<Shift> {
+  const isSame = (one: OnCall, other: OnCall) => one.receiver === other.receiver && one.insteadOf === other.insteadOf
+  for (let at = from; Number.isFinite(at); ) {
+    const shift = extend({ rota, overrides, at }, isSame)
+    yield shift
+    at = shift.endsAt
+  }
+}
+
+/** Returns the period around `at` in which no turn and no override begins or ends. */
+export function periodAt(rota: Rota, overrides: readonly Override[], at: Instant): Period {
+  let { startsAt, endsAt } = turnAt(rota, at)
+  for (const edge of overrides.flatMap((override) => [override.startsAt, override.endsAt])) {
+    if (edge <= at) startsAt = Math.max(startsAt, edge)
+    else endsAt = Math.min(endsAt, edge)
+  }
+  return { startsAt, endsAt }
+}
+
+/** Returns the members of all rotations, in the order of their first mention. */
+export function membersOf({ rotations }: Rota): readonly string[] {
+  return [...new Set(rotations.flatMap(({ receivers }) => receivers))]
+}
+
+/**
+ * Returns who replaces a member, who replaces that one, and so on. Of several overrides of one member, the latest counts. The list ends before it
+ * would name someone twice.
+ */
+export function replacementsOf(member: string, active: readonly Override[]): readonly string[] {
+  const chain = [member]
+  for (;;) {
+    const own = active.filter(({ receiver }) => receiver === chain.at(-1))
+    const [latest] = own.sort((one, other) => other.createdAt - one.createdAt || (one.id < other.id ? 1 : -1))
+    if (latest === undefined || chain.includes(latest.by)) return chain.slice(1)
+    chain.push(latest.by)
+  }
+}
+
+export function isDuring({ startsAt, endsAt }: Period, at: Instant): boolean {
+  return startsAt <= at && at < endsAt
+}
+
+/** The latest rotation that has begun applies. Before the first, the first one counts backwards. */
+function turnAt({ location, rotations }: Rota, at: Instant): Period & { receivers: readonly string[]; index: number } {
+  const local = latestLocalTime(at, location)
+  const current = rotations.findLast(({ from }) => from <= local) ?? rotations[0]
+  const { from, every, receivers } = current
+  const turn = Math.floor((local - from) / every)
+  const next = rotations[rotations.indexOf(current) + 1]?.from ?? Number.POSITIVE_INFINITY
+  return {
+    receivers,
+    index: ((turn % receivers.length) + receivers.length) % receivers.length,
+    startsAt: firstInstantOf(from + turn * every, location),
+    endsAt: firstInstantOf(Math.min(from + (turn + 1) * every, next), location),
+  }
+}
+
+/** Joins the periods before and after `at` for as long as the same person is on call. */
+function extend(
+  { rota, overrides, at }: { readonly rota: Rota; readonly overrides: readonly Override[]; readonly at: Instant },
+  isSame: (one: OnCall, other: OnCall) => boolean,
+): Shift {
+  const onCall = onCallAt(rota, overrides, at)
+  const findEdge = (edge: keyof Period): Instant => {
+    let time = at
+    for (let turns = 0; turns < maxTurns + 2 * overrides.length; turns++) {
+      const found = periodAt(rota, overrides, time)[edge]
+      time = edge === 'startsAt' ? found - 1 : found
+      if (!isSame(onCallAt(rota, overrides, time), onCall)) return found
+    }
+    return edge === 'startsAt' ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY
+  }
+  return { ...onCall, startsAt: findEdge('startsAt'), endsAt: findEdge('endsAt') }
+}

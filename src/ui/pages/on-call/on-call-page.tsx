@@ -1,0 +1,150 @@
+// Who is on call now and in the coming weeks, and the overrides. It is made for a phone.
+
+import { t } from '@lingui/core/macro'
+import { Trans } from '@lingui/react/macro'
+import { useState } from 'react'
+import type { WireOverride, WireShift } from '../../../features/rotas/schema.ts'
+import { failureText } from '../../api/failure-text.ts'
+import { useOperation } from '../../api/queries.ts'
+import { Button } from '../../components/button/button.tsx'
+import { CopyButton } from '../../components/button/copy-button.tsx'
+import { FieldError } from '../../components/field/field-error.tsx'
+import { PageTitle } from '../../components/frame/page-title.tsx'
+import { formatDate } from '../../components/time/format-time.ts'
+import { ShortTime, useNow } from '../../components/time/times.tsx'
+import { useMayOverride } from '../../identity/use-identity.ts'
+import { useObservable } from '../../observable.ts'
+import { useServices } from '../../services.tsx'
+import { dayAfter } from '../calendar/calendar-days.ts'
+import classes from './on-call-page.module.css'
+import { ShiftChart } from './shift-chart.tsx'
+import { TakeOverDialog } from './take-over-dialog.tsx'
+import { useOverrideChanges, useOverrides, useShifts } from './use-shifts.ts'
+
+const weeksShown = 6
+/** How many later shifts of a rota are listed. */
+const maxListed = 30
+
+export function OnCallPage() {
+  const zone = useObservable(useServices().settings.timeZone)
+  const today = formatDate(useNow(), zone)
+  const weeks = Array.from({ length: weeksShown }, (_, week) => dayAfter(today, week * 7, zone))
+  const period = { from: dayAfter(today, 0, zone).start, to: dayAfter(today, weeksShown * 7, zone).start }
+  const { data: operation } = useOperation()
+  const { data: shifts, error } = useShifts(period.from, period.to)
+  return (
+    <>
+      <PageTitle>{t`On call`}</PageTitle>
+      <FieldError text={error === null ? undefined : failureText(error)} />
+      {operation !== undefined && operation.rotas === undefined && (
+        <p className="quiet">{t`No receiver is a rota. Give one the key rota to see here who is on call.`}</p>
+      )}
+      <div className={classes.rotas}>
+        {operation?.rotas?.map(({ name, members }) => {
+          const own = shifts?.filter(({ rota }) => rota === name) ?? []
+          return (
+            <Rota key={name} name={name} members={members} shifts={own}>
+              <ShiftChart shifts={own} members={members} weeks={weeks} {...period} />
+            </Rota>
+          )
+        })}
+      </div>
+      <Overrides />
+    </>
+  )
+}
+
+interface RotaProps {
+  readonly name: string
+  readonly members: readonly string[]
+  readonly shifts: readonly WireShift[]
+  readonly children: React.ReactNode
+}
+
+function Rota({ name, members, shifts, children: chart }: RotaProps) {
+  const { client } = useServices()
+  const now = useNow()
+  const mayOverride = useMayOverride() && members.length > 1
+  const [chosen, choose] = useState<WireShift>()
+  // `now` is rounded down, and an override begins within the second.
+  const [current, ...later] = shifts.filter(({ endsAt }) => Date.parse(endsAt) >= now + 1000)
+  if (current === undefined) return null
+  const calendar = `api/tocsin/v1/shifts?${new URLSearchParams({ receiver: name, format: 'ics' })}`
+  return (
+    <section className={classes.rota} aria-label={name}>
+      <h2>{name}</h2>
+      <div className={classes.current}>
+        <p>
+          <strong>{current.receiver}</strong> <Replacing {...current} />
+          <br />
+          <Trans>
+            until <ShortTime at={current.endsAt} />
+          </Trans>
+          {later[0] && <span className="quiet"> · {t`then ${later[0].receiver}`}</span>}
+        </p>
+        {mayOverride && <Button variant="primary" onClick={() => choose(current)}>{t`Take over`}</Button>}
+      </div>
+      {chart}
+      <details>
+        <summary>{t`Later shifts`}</summary>
+        <ul className={classes.list}>
+          {later.slice(0, maxListed).map((shift) => (
+            <li key={shift.startsAt}>
+              <span>
+                <strong>{shift.receiver}</strong> <Replacing {...shift} /> <Period {...shift} />
+              </span>
+              {mayOverride && <Button variant="text" onClick={() => choose(shift)}>{t`Swap`}</Button>}
+            </li>
+          ))}
+        </ul>
+        <CopyButton text={() => String(client.urlOf(calendar))}>{t`Copy the link to its calendar`}</CopyButton>
+      </details>
+      {chosen && <TakeOverDialog shift={chosen} members={members} onClose={() => choose(undefined)} />}
+    </section>
+  )
+}
+
+function Replacing({ insteadOf }: WireShift) {
+  return insteadOf === undefined ? null : <span className="quiet">{t`instead of ${insteadOf}`}</span>
+}
+
+function Period({ startsAt, endsAt }: Pick<WireShift, 'startsAt' | 'endsAt'>) {
+  return (
+    <span className={classes.period}>
+      <ShortTime at={startsAt} /> – <ShortTime at={endsAt} />
+    </span>
+  )
+}
+
+function Overrides() {
+  const { toasts } = useServices()
+  const { data: overrides = [] } = useOverrides()
+  const { remove } = useOverrideChanges()
+  const mayOverride = useMayOverride()
+  if (overrides.length === 0) return null
+  const end = ({ id }: WireOverride): void =>
+    void remove(id).then(
+      () => toasts.done(t`Removed the override.`),
+      (error) => toasts.failed(failureText(error)),
+    )
+  return (
+    <section className={classes.rota} aria-label={t`Overrides`}>
+      <h2>{t`Overrides`}</h2>
+      <ul className={classes.list}>
+        {overrides.map((override) => {
+          const { id, by, receiver, createdBy, problem } = override
+          return (
+            <li key={id}>
+              <span>
+                <strong>{by}</strong> {t`instead of ${receiver}`} <span className="quiet">{t`by ${createdBy}`}</span>
+                <Period {...override} />
+                {problem !== undefined && <strong className={classes.problem}>{t`No effect: ${problem}`}</strong>}
+              </span>
+              {mayOverride && <Button variant="text" onClick={() => end(override)}>{t`Remove`}</Button>}
+            </li>
+          )
+        })}
+      </ul>
+    </section>
+  )
+}

@@ -1,0 +1,86 @@
+/// <reference lib="dom" />
+// The example's rotas on a real server: the tab On call on a phone, the commands, and the calendar.
+
+import { readFileSync } from 'node:fs'
+import ICAL from 'ical.js'
+import { afterAll, expect, test } from 'vitest'
+import type { WireShift } from '../../src/features/rotas/schema.ts'
+import { accessibilityFaults, pageFixture } from '../support/page-fixture.ts'
+import { runCommand } from '../support/run-command.ts'
+
+const configuration = readFileSync(new URL('../../config/examples/on-call.yml', import.meta.url), 'utf8')
+const fixture = await pageFixture({ configuration })
+afterAll(() => fixture[Symbol.asyncDispose]())
+
+const { url } = fixture.router
+const run = (line: string) => runCommand([...line.split(' '), `--alertmanager.url=${url}`])
+const shifts = (query: string) => fetch(`${url}/api/tocsin/v1/shifts?${query}`)
+const onCall = async (rota: string) =>
+  ((await (await shifts(`receiver=${rota}`)).json()) as WireShift[])[0]?.receiver ?? ''
+
+test('three taps on a phone take over a shift, and one more gives it back', async () => {
+  const [first, next] = [await onCall('primary'), await onCall('secondary')]
+  await using opened = await fixture.open('/alerts', {
+    viewport: { width: 360, height: 640 },
+    isMobile: true,
+    hasTouch: true,
+  })
+  const { page } = opened
+  await page.getByRole('link', { name: 'On call' }).tap()
+  const primary = page.getByRole('region', { name: 'primary' })
+  await primary.getByRole('button', { name: 'Take over' }).tap()
+  const dialog = page.getByRole('dialog')
+  await dialog.getByText(next, { exact: true }).tap()
+  expect(await accessibilityFaults(page)).toEqual([])
+  await dialog.getByRole('button', { name: 'Take over' }).tap()
+
+  await primary.getByText(`instead of ${first}`).first().waitFor()
+  expect(await onCall('primary')).toBe(next)
+  expect([first, next]).not.toContain(await onCall('secondary'))
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360)
+  expect(await accessibilityFaults(page)).toEqual([])
+
+  await page.getByRole('region', { name: 'Overrides' }).getByRole('button', { name: 'Remove' }).tap()
+  await expect.poll(() => onCall('primary')).toBe(first)
+  expect(opened.complaints).toEqual([])
+})
+
+test('the commands add, list and remove an override, which the history shows', async () => {
+  const [first, next] = [await onCall('primary'), await onCall('secondary')]
+  expect(await run(`override add ${first} --by=lead --duration=15h`)).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('shares no rota'),
+  })
+  expect(await run(`override add ${first} --by=${next} --duration=15h --author=${next}`)).toMatchObject({ code: 0 })
+  expect((await run(`override add ${next} --by=${first} --duration=1h`)).stderr).toContain('circle')
+  expect((await run('rota primary')).stdout).toMatch(new RegExp(`primary +${next} .* now, instead of ${first}`))
+  expect(await run(`override remove ${(await run('override query -q')).stdout.trim()}`)).toMatchObject({ code: 0 })
+  expect(await onCall('primary')).toBe(first)
+  await expect
+    .poll(async () => (await run('history')).stdout, { timeout: 10_000 })
+    .toContain(`${next} let ${next} replace ${first}`)
+})
+
+test('an independent parser reads the same year of shifts from the calendar', async () => {
+  const query = 'receiver=primary&from=2027-01-04T08:00:00Z&to=2028-01-04T08:00:00Z'
+  const listed = (await (await shifts(query)).json()) as WireShift[]
+  const calendar = new ICAL.Component(ICAL.parse(await (await shifts(`${query}&format=ics`)).text()))
+  const events = calendar.getAllSubcomponents('vevent').map((each) => new ICAL.Event(each))
+  expect(
+    events.map(({ summary, startDate, endDate }) => [
+      summary,
+      startDate.toJSDate().toISOString(),
+      endDate.toJSDate().toISOString(),
+    ]),
+  ).toEqual(
+    listed.map(({ receiver, insteadOf, startsAt, endsAt }) => [
+      `primary: ${receiver}${insteadOf ? ` instead of ${insteadOf}` : ''}`,
+      startsAt,
+      endsAt,
+    ]),
+  )
+  expect(listed.length).toBeGreaterThanOrEqual(53)
+  expect(listed).toContainEqual(
+    expect.objectContaining({ receiver: 'on-call-c', startsAt: '2027-03-29T07:00:00.000Z' }),
+  )
+})

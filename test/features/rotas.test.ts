@@ -1,0 +1,288 @@
+// Timelines of rotas. `a`, `b` and `c` take turns for an hour each, and `a` is on call from noon, when the timelines begin.
+
+import { describe, expect, test } from 'vitest'
+import type { Action } from '../support/timeline/timeline-case.ts'
+import {
+  alert,
+  type ConfigParts,
+  config,
+  crash,
+  defaultTimings,
+  post,
+  receiver,
+  reload,
+  resolved,
+  restart,
+  silence,
+  webhook,
+  type YamlObject,
+} from '../support/timeline/timeline-words.ts'
+import { ack, escalateNow, fire, type Steps, timelineOf } from './intervention-words.ts'
+
+const rota = (members = 'abc', every = '1h'): YamlObject => ({
+  name: 'primary',
+  rota: { rotations: [{ from: '2026-01-05 12:00', every, receivers: [...members] }] },
+})
+const escalate = [
+  { after: '10m', receiver: 'secondary' },
+  { after: '25m', receiver: 'lead' },
+]
+
+/** A receiver in `receivers` replaces the usual one with its name. */
+function team(route: YamlObject = {}, { receivers = [], ...rest }: ConfigParts = {}): string {
+  const usual = [
+    rota(),
+    { name: 'secondary', rota: { next_in: 'primary' } },
+    ...['a', 'b', 'c', 'lead'].map((name) => webhook(name)),
+  ]
+  const byName = new Map([...usual, ...receivers].map((each) => [each.name, each]))
+  return config({
+    route: { ...defaultTimings, receiver: 'primary', ...route },
+    receivers: [...byName.values()],
+    ...rest,
+  })
+}
+
+const clock = (time: string) => `2026-01-05T${time}:00Z`
+const override = (receiver: string, by: string, until: string): Action => ({
+  call: {
+    method: 'POST',
+    path: '/api/tocsin/v1/overrides',
+    body: { receiver, by, endsAt: clock(until), createdBy: by },
+  },
+})
+const end = (...names: string[]) => post(...names.map((name) => resolved(name)))
+const sent = (yaml: string, steps: Steps, until = '1h30m') => timelineOf(yaml, steps).until(until).accepted()
+const firing = (at: string, to: string, alerts = 'A') => `${at} /${to} first notification: ${alerts}`
+const closed = (at: string, to: string, alerts = '-A') => `${at} /${to} all alerts resolved: ${alerts}`
+
+describe('at a handover', () => {
+  test.each<[string, Steps]>([
+    ['the new members are sent what fires, and the timer runs on', {}],
+    ['that is also so after a kill', { '59m': crash(), '59m10s': fire('A') }],
+  ])('%s', async (_, more) => {
+    const resent = { '59m10s': post(alert('A', { startsAt: 'now-23m10s', endsAt: '+60d' })) }
+    const steps = { '36m': fire('A'), '1h10m': end('A'), ...more, ...('59m' in more && resent) }
+    expect((await sent(team({ escalate }), steps)).toSorted()).toEqual(
+      [
+        firing('36m30s', 'a'),
+        firing('46m30s', 'b'),
+        firing('1h', 'b'),
+        firing('1h', 'c'),
+        firing('1h1m30s', 'lead'),
+        ...['a', 'b', 'b', 'c', 'lead'].map((to) => closed('1h11m30s', to)),
+      ].toSorted(),
+    )
+  })
+
+  test('the new member is sent an acknowledged alert, but the new member of a step is not', async () => {
+    expect(await sent(team({ escalate }), { '36m': fire('A'), '50m': ack('A') })).toEqual([
+      firing('36m30s', 'a'),
+      firing('46m30s', 'b'),
+      firing('1h', 'b'),
+    ])
+  })
+
+  test('a new group keeps its group_wait', async () => {
+    expect(await sent(team(), { '59m50s': fire('A') })).toEqual([firing('1h20s', 'b')])
+  })
+
+  test('a silenced alert is not sent', async () => {
+    expect(await sent(team(), { '50m': fire('A'), '55m': silence('s', 'alertname="A"') })).toEqual([
+      firing('50m30s', 'a'),
+    ])
+  })
+
+  test('the retries to the former member end', async () => {
+    const outage = { '0s': receiver('/a', { answers: 503 }), '1h1m': receiver('/a', { answers: 200 }) }
+    expect(await sent(team(), { ...outage, '58m': fire('A') })).toEqual([firing('1h', 'b')])
+  })
+
+  test('that was missed during a stop, the new member is sent what fires after the start', async () => {
+    const lines = await sent(team({ group_interval: '30m' }), { '50m': fire('A'), '59m': restart(), '1h2m': crash() })
+    expect(lines.map((line) => line.split(' ')[1])).toEqual(['/a', '/b'])
+  })
+})
+
+describe('a former member', () => {
+  test('gets no repeats, no new alerts, and only the last resolution', async () => {
+    const steps = { '50m': fire('A', 'B'), '1h2m': fire('C'), '1h12m': end('A'), '1h22m': end('B'), '1h32m': end('C') }
+    const lines = await sent(team({ repeat_interval: '15m' }), steps, '1h50m')
+    expect(lines.filter((line) => line.includes('/a'))).toEqual([
+      firing('50m30s', 'a', 'A B'),
+      closed('1h25m30s', 'a', '-A -B'),
+    ])
+  })
+
+  test('who comes back is sent what still fires', async () => {
+    expect(await sent(team({}, { receivers: [rota('ab')] }), { '50m': fire('A') }, '2h10m')).toEqual([
+      firing('50m30s', 'a'),
+      firing('1h', 'b'),
+      '2h /a shift began: A',
+    ])
+  })
+
+  test('who has left the rota gets the resolution', async () => {
+    const without = team({}, { receivers: [rota('cb')] })
+    expect(await sent(team(), { '1m': fire('A'), '10m': reload(without), '15m': crash(), '20m': end('A') })).toEqual([
+      firing('1m30s', 'a'),
+      firing('10m', 'c'),
+      closed('21m30s', 'a'),
+      closed('21m30s', 'c'),
+    ])
+  })
+})
+
+describe('an override', () => {
+  test('moves the pages at once, and back at its end', async () => {
+    expect(await sent(team(), { '1m': fire('A'), '10m': override('a', 'c', '12:30'), '40m': end('A') })).toEqual([
+      firing('1m30s', 'a'),
+      firing('10m', 'c'),
+      '30m /a shift began: A',
+      closed('41m30s', 'a'),
+      closed('41m30s', 'c'),
+    ])
+  })
+
+  test.each([
+    ['replaces a member as a step too', override('b', 'c', '13:00'), ['a', 'c', 'lead']],
+    ['does not make one person both lines', override('a', 'b', '13:00'), ['b', 'c', 'lead']],
+  ])('%s', async (_, action, expected) => {
+    const lines = await sent(team({ escalate }), { '0s': action, '10s': crash(), '5m': fire('A') }, '50m')
+    expect(lines.map((line) => line.split(/ \/?/)[1])).toEqual(expected)
+  })
+
+  test('has no effect once its replacement has left', async () => {
+    const steps = {
+      '0s': override('a', 'c', '13:00'),
+      '1m': reload(team({}, { receivers: [rota('ab')] })),
+      '2m': fire('A'),
+    }
+    expect(await sent(team(), steps, '50m')).toEqual([firing('2m30s', 'a')])
+  })
+})
+
+describe('the options of a member apply:', () => {
+  test('its fallback', async () => {
+    const receivers = [{ ...webhook('a'), fallback: 'lead', fallback_after: '2m' }]
+    const steps = { '0s': receiver('/a', { answers: 503 }), '50m': fire('A'), '1h10m': end('A') }
+    expect(await sent(team({}, { receivers }), steps)).toEqual([
+      firing('52m30s', 'lead'),
+      firing('1h', 'b'),
+      closed('1h10m30s', 'b'),
+      closed('1h10m30s', 'lead'),
+    ])
+  })
+
+  test('its rate limit, while the new member is sent the held alerts', async () => {
+    const receivers = [{ ...webhook('a'), rate_limit: { notifications: 1, per: '2h' } }]
+    const lines = await sent(
+      team({ group_by: ['alertname'] }, { receivers }),
+      { '50m': fire('A'), '51m': fire('B') },
+      '2h30m',
+    )
+    expect(lines).toEqual([
+      firing('50m30s', 'a'),
+      firing('1h', 'b'),
+      firing('1h', 'b', 'B'),
+      firing('2h', 'c'),
+      firing('2h', 'c', 'B'),
+    ])
+  })
+})
+
+test('as a fallback, a rota pages whoever is on call', async () => {
+  const receivers = [{ ...webhook('lead'), fallback: 'primary', fallback_after: '2m' }]
+  const steps = { '0s': receiver('/lead', { answers: 503 }), '50m': fire('A'), '1h10m': end('A') }
+  expect((await sent(team({ receiver: 'lead' }, { receivers }), steps)).toSorted()).toEqual(
+    [firing('52m30s', 'a'), firing('1h10s', 'b'), closed('1h10m30s', 'a'), closed('1h10m38s', 'b')].toSorted(),
+  )
+})
+
+test('time intervals on the route of a rota are office hours', async () => {
+  const time_intervals = [{ name: 'office', time_intervals: [{ times: [{ start_time: '13:20', end_time: '17:00' }] }] }]
+  const routes = [{ active_time_intervals: ['office'] }]
+  expect(await sent(team({ routes }, { time_intervals }), { '50m': fire('A') })).toEqual([firing('1h20m30s', 'b')])
+})
+
+test('an explanation names the former and the present member', async () => {
+  const { outcomes, summary } = await timelineOf(team({ escalate }), { '55m': fire('A') })
+    .until('1h1m')
+    .explains('labels=alertname="A"')
+  expect(outcomes.map(({ receiver, rota, state }) => [receiver, rota, state])).toEqual([
+    ['b', 'primary', 'notified'],
+    ['c', 'secondary', 'waiting'],
+    ['lead', undefined, 'waiting'],
+    ['a', 'primary', 'notified'],
+  ])
+  expect(summary).toContain('In the rota primary, b is on call until 2026-01-05T14:00:00.000Z, and then c.')
+})
+
+describe('an answer covers the problem:', () => {
+  const steady = (route: YamlObject = {}) => team({ escalate, ...route }, { receivers: [rota('abc', '7d')] })
+  const toSteps = async (steps: Steps, yaml = steady()) =>
+    (await sent(yaml, steps, '59m')).filter((line) => !line.includes('/a'))
+  const forGroup = { endsAt: clock('13:00'), group: true }
+  const severe = (name: string, severity: string) => post(alert(name, { labels: { severity }, endsAt: '+60d' }))
+
+  test('an alert that comes and goes stays acknowledged', async () => {
+    const flaps = Array.from({ length: 19 }, (_, index) => [
+      [`${3 * index}m`, fire('A')],
+      [`${3 * index + 2}m`, end('A')],
+    ]).flat()
+    expect(await toSteps({ ...Object.fromEntries(flaps), '1m': ack('A', { endsAt: clock('13:00') }) })).toEqual([])
+  })
+
+  test('after a gap of group_interval, it is a new problem', async () => {
+    expect(
+      await toSteps({ '0s': fire('A'), '1m': ack('A'), '2m': end('A'), '8m': fire('A'), '20m': ack('A') }),
+    ).toEqual([firing('18m30s', 'b')])
+  })
+
+  test('the acknowledgement of a group covers alerts that join, which the first line is still sent', async () => {
+    const steps = { '0s': fire('A'), '2m': ack('A', forGroup), '7m': fire('B'), '8m': crash(), '12m': fire('C') }
+    expect(await sent(steady(), steps, '59m')).toEqual([
+      firing('30s', 'a'),
+      '10m30s /a new alerts added: A B',
+      '15m30s /a new alerts added: A B C',
+    ])
+  })
+
+  test.each<[string, Action, YamlObject]>([
+    ['a more severe alert', severe('B', 'critical'), {}],
+    ['another group', fire('B'), { group_by: ['alertname'] }],
+  ])('it does not cover %s', async (_, action, route) => {
+    const lines = await toSteps({ '0s': fire('A'), '2m': ack('A', forGroup), '7m': action }, steady(route))
+    expect(lines.map((line) => line.split(' ')[1])).toEqual(['/b', '/lead'])
+  })
+
+  test('while all is acknowledged, a step gets only the last resolution', async () => {
+    const steps = { '0s': fire('A', 'B', 'C'), '12m': ack('A B C'), '20m': end('A'), '30m': end('B'), '40m': end('C') }
+    expect(await toSteps(steps)).toEqual([firing('10m30s', 'b', 'A B C'), closed('40m30s', 'b', '-A -B -C')])
+  })
+
+  test('whoever acknowledges and then escalates is not paged again', async () => {
+    expect(await sent(steady(), { '0s': fire('A'), '2m': ack('A'), '4m': escalateNow('A') }, '15m')).toEqual([
+      firing('30s', 'a'),
+      firing('4m', 'b'),
+    ])
+  })
+})
+
+describe('a rota of routes', () => {
+  const recurrence = { rrule: 'FREQ=HOURLY;INTERVAL=2', start: '2026-01-05T12:00', duration: '1h' }
+  const time_intervals = [{ name: 'even', time_intervals: [{ location: 'UTC', recurrence }] }]
+  const routes = [
+    { receiver: 'a', active_time_intervals: ['even'], continue: true },
+    { receiver: 'b', mute_time_intervals: ['even'] },
+  ]
+
+  test('notifies each shift when it begins', async () => {
+    const yaml = team({ routes, group_interval: '30m' }, { time_intervals })
+    expect(await sent(yaml, { '55m': fire('A') }, '2h10m')).toEqual([
+      firing('55m30s', 'a'),
+      firing('1h', 'b'),
+      '2h /a shift began: A',
+    ])
+  })
+})

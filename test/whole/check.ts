@@ -63,6 +63,7 @@ const simplifications: readonly ((scenario: Scenario) => Scenario)[] = [
     'maxAlerts',
     'hasLinks',
     'hasRota',
+    'rota',
     'renotifies',
     'startDelay',
     'notifyResolvedWhenMuted',

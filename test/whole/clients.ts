@@ -14,7 +14,7 @@ import {
 } from './api.ts'
 import type { Member } from './member.ts'
 import type { Receivers } from './receivers.ts'
-import { type Scenario, type Step, scheduleOf, teams } from './scenario.ts'
+import { originalName, type Scenario, type Step, scheduleOf, teams } from './scenario.ts'
 import type { Fact, TraceEvent } from './trace.ts'
 import type { World } from './world.ts'
 
@@ -55,6 +55,8 @@ export class Clients {
     if (step.do === 'edit schedule' && this.#schedule && mayChangeSchedule)
       await this.#saveSchedule(member, this.#schedule.alert)
     if (step.do === 'resend') await this.#resend(member)
+    if (step.do === 'override') await this.#override(member, step)
+    if (step.do === 'remove override') await this.#removeOverride(member)
   }
 
   get #now(): number {
@@ -174,6 +176,24 @@ export class Clients {
     this.#confirm([member], { kind: 'schedule', id: '', alert, until: Number.POSITIVE_INFINITY })
   }
 
+  async #override(member: Member, step: { receiver: string; by: string; for: number }): Promise<void> {
+    const rota = member.setup?.receivers.find(({ name, rota }) => rota && originalName(name) === step.receiver)?.name
+    if (rota === undefined) return
+    const [shift] =
+      (await member.call<{ receiver: string }[]>(`GET ${own}/shifts?receiver=${rota}&to=${iso(this.#now + 1000)}`)) ??
+      []
+    const until = this.#now + step.for * 1000
+    const body = { receiver: shift?.receiver, by: `${rota}-${step.by}`, endsAt: iso(until), createdBy: 'on-call' }
+    const made = await member.call<WireOverride>(`POST ${own}/overrides`, body)
+    if (made !== undefined) this.#confirm([member], { ...overrideFact(made), until })
+  }
+
+  async #removeOverride(member: Member): Promise<void> {
+    const [first] = (await member.call<WireOverride[]>(`GET ${own}/overrides`)) ?? []
+    if (first && (await member.call(`DELETE ${own}/overrides?id=${first.id}`)) !== undefined)
+      this.#confirm([member], { ...overrideFact(first), until: this.#now })
+  }
+
   async #resend(member: Member): Promise<void> {
     for (const { id } of await deadLetters(member)) {
       this.#options.events.push({ at: this.#now, type: 'resent' })
@@ -181,6 +201,12 @@ export class Clients {
       await member.call(`POST ${own}/dead-letters/resend`, { id }, 1000)
     }
   }
+}
+
+type WireOverride = Readonly<Record<'id' | 'receiver' | 'by', string>>
+
+function overrideFact({ id, receiver, by }: WireOverride): Omit<Fact, 'until'> {
+  return { kind: 'override', id, alert: `${receiver} ${by}` }
 }
 
 function silenceFor(alert: string): object {

@@ -1,6 +1,6 @@
 // How many of Tocsin's own features and how many faults a scenario has. A duplicate that needs many of them is not worth a branch in the source.
 
-import { type Scenario, type Step, setupsIn } from './scenario.ts'
+import { hasRotas, type Scenario, type Step, setupsIn } from './scenario.ts'
 
 export const features = ['escalation', 'rota', 'rate limit', 'fallback', 'resend', 'notice'] as const
 export type Feature = (typeof features)[number]
@@ -19,7 +19,7 @@ function featuresOf(scenario: Scenario): readonly Feature[] {
   const receivers = setups.flatMap((setup) => setup.receivers)
   const isUsed: Record<Feature, boolean> = {
     escalation: setups.some((setup) => [setup, ...(setup.routes ?? [])].some(({ escalate }) => escalate?.length)),
-    rota: setups.some(({ hasRota }) => hasRota),
+    rota: setups.some(({ hasRota }) => hasRota) || hasRotas(scenario),
     'rate limit': receivers.some(({ limit }) => limit),
     fallback: receivers.some(({ fallback }) => fallback),
     resend: scenario.steps.some((step) => step.do === 'resend'),

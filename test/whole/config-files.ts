@@ -1,16 +1,30 @@
 // Writes the configuration of a scenario as the files that Tocsin reads.
 
-import { type Integration, quietTimes, type Receiver, type Route, type Scenario, type Setup } from './scenario.ts'
+import {
+  type Integration,
+  people,
+  quietTimes,
+  type Receiver,
+  type Route,
+  type Scenario,
+  type Setup,
+} from './scenario.ts'
 
 /** Returns the text of the main file, and that of the part if there is one. JSON is YAML. */
 export function configFiles(setup: Setup, { lifetime }: Scenario): { main: string; part: string | undefined } {
   const { routes = [], receivers, heartbeat, remindBefore } = setup
   const inPart = routes.filter(({ isPart }) => isPart)
   const isInPart = ({ name }: Receiver) => inPart.some(({ receiver }) => receiver === name)
-  const linked = (receiver: Receiver) => ({
-    ...receiverOf(receiver),
-    ...(setup.hasLinks && { acknowledge_links: true }),
-  })
+  const linked = (receiver: Receiver): readonly object[] => {
+    const { name, rota } = receiver
+    if (rota === undefined) return [{ ...receiverOf(receiver), ...(setup.hasLinks && { acknowledge_links: true }) }]
+    const receivers = rota.members.map((person) => `${name}-${person}`)
+    const { rota: _, ...options } = receiver
+    return [
+      { name, rota: { rotations: [{ from: '1970-01-01 00:00', every: `${rota.every}s`, receivers }] } },
+      ...people.flatMap((person) => linked({ ...options, name: `${name}-${person}` })),
+    ]
+  }
   const main = {
     global: { resolve_timeout: `${lifetime}s` },
     include: 'conf.d/*.yml',
@@ -28,7 +42,7 @@ export function configFiles(setup: Setup, { lifetime }: Scenario): { main: strin
       ],
     },
     receivers: [
-      ...receivers.filter((receiver) => !isInPart(receiver)).map(linked),
+      ...receivers.filter((receiver) => !isInPart(receiver)).flatMap(linked),
       { name: 'discard' },
       ...(remindBefore
         ? [receiverOf({ name: 'notices', integrations: [{ kind: 'webhook', sendResolved: true }] })]
@@ -50,7 +64,7 @@ export function configFiles(setup: Setup, { lifetime }: Scenario): { main: strin
       silence_events: [{ receiver: 'notices', events: ['expiring'], remind_before: `${remindBefore}s` }],
     }),
   }
-  const part = { routes: inPart.map(routeOf), receivers: receivers.filter(isInPart).map(linked) }
+  const part = { routes: inPart.map(routeOf), receivers: receivers.filter(isInPart).flatMap(linked) }
   return { main: JSON.stringify(main), part: inPart.length === 0 ? undefined : JSON.stringify(part) }
 }
 

@@ -1,9 +1,11 @@
 // Makes a scenario from a seed. An even seed is what people really run. An odd one leaves out only about half of the features and faults,
-// so that the others meet often.
+// so that the others meet often. Three seeds in twenty have rotas.
 
 import { randomNumbers } from '../support/random.ts'
+import type { Tempo } from './dice.ts'
 import { Dice, hour, minute, tempos } from './dice.ts'
 import { chooseFeatures, defaultTimers, withOneFault, withOnly } from './generate-ordinary.ts'
+import { withRotas } from './generate-rotas.ts'
 import { SetupGenerator } from './generate-setup.ts'
 import { generateSteps, inOrder } from './generate-steps.ts'
 import { postedAlerts, type Scenario, type Step } from './scenario.ts'
@@ -13,7 +15,15 @@ export function generateScenario(seed: number, isRealTime = false): Scenario {
   const dice = new Dice(randomNumbers(seed))
   const members = isRealTime || seed % 7 === 0 ? dice.pick([2, 2, 2, 3]) : 1
   const tempo = isRealTime ? tempos.minutes : members > 1 ? tempos.peers : seed % 20 === 5 ? tempos.days : tempos.hours
-  if (seed % 2 === 0 && !isRealTime) return ordinaryScenario(dice, members)
+  const hasRotas = [4, 13, 14].includes(seed % 20) && !isRealTime
+  const isOrdinary = seed % 2 === 0 && !isRealTime
+  const scenario = isOrdinary
+    ? ordinaryScenario(dice, members, hasRotas ? 1 : 2)
+    : crowdedScenario(dice, members, tempo)
+  return hasRotas ? withRotas(scenario, seed, tempo) : scenario
+}
+
+function crowdedScenario(dice: Dice, members: number, tempo: Tempo): Scenario {
   const setups = new SetupGenerator(dice, tempo, dice.pick(['alertname', 'team']))
   const setup = setups.first(dice.oneIn(members > 1 ? 2 : 3))
   return {
@@ -23,9 +33,9 @@ export function generateScenario(seed: number, isRealTime = false): Scenario {
   }
 }
 
-function ordinaryScenario(dice: Dice, members: number): Scenario {
+function ordinaryScenario(dice: Dice, members: number, features: number): Scenario {
   const tempo = { ...(members > 1 ? tempos.peers : dice.oneIn(4) ? tempos.days : tempos.hours), ...defaultTimers }
-  const chosen = chooseFeatures(dice)
+  const chosen = chooseFeatures(dice).slice(0, features)
   const setups = new SetupGenerator(dice, tempo, dice.pick(['alertname', 'team']))
   const setup = withOnly(chosen, setups.first(chosen.includes('escalation')))
   const steps = withOneFault(chosen, generateSteps({ dice, tempo, members, setup, setups }), dice)

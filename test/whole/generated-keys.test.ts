@@ -29,6 +29,8 @@ const excused: Readonly<Record<string, readonly string[]>> = {
   'decides only which alerts or times match, which is compared with Alertmanager': [
     'inhibit_rules.equal',
     'receivers.labels',
+    'receivers.rota.location',
+    'receivers.rota.next_in',
     'silence_events.matchers',
     ...['weekdays', 'days_of_month', 'months', 'years', 'location'].map(
       (key) => `time_intervals.time_intervals.${key}`,

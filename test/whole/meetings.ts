@@ -45,6 +45,8 @@ function featureTimes({ messages, events, scenario }: Trace): Record<string, rea
     acknowledgement: confirmed('acknowledgement'),
     silence: confirmed('silence'),
     schedule: confirmed('schedule'),
+    rota: sent(({ person }) => person),
+    override: confirmed('override'),
   }
 }
 

@@ -77,7 +77,7 @@ export class Readers {
     return pages.map((page) =>
       (page?.entries ?? []).map(({ at, kind, receiver, integration, alerts, isSentByOther = false, text }) => ({
         ...{ at: Date.parse(at), kind, isSentByOther, text },
-        endpoint: `${receiver}/${integration.replace('[0]', '').replace('[1]', '2')}`,
+        endpoint: `${rotaOf(receiver)}/${integration.replace('[0]', '').replace('[1]', '2')}`,
         alerts: alerts.map(nameOf),
       })),
     )
@@ -100,8 +100,8 @@ export class Readers {
       const page = await linkPage(member, link)
       if (page === undefined) continue
       const notified = [
-        ...page.notified.map(({ receiver, at }) => ({ receiver, at: Date.parse(at) })),
-        ...page.notifiedEarlier.map((receiver) => ({ receiver })),
+        ...page.notified.map(({ receiver, at }) => ({ receiver: rotaOf(receiver), at: Date.parse(at) })),
+        ...page.notifiedEarlier.map((receiver) => ({ receiver: rotaOf(receiver) })),
       ]
       this.pages.push({ ...asked, message, alerts: page.alerts.map(nameOf), notified })
     }
@@ -119,6 +119,11 @@ export class Readers {
     const others = ['groups', 'operation', 'dead-letters', 'acknowledgements'].map((path) => `${own}/${path}`)
     for (const path of [explain, ...others, '/api/v2/alerts/groups', '/metrics']) await member.call(`GET ${path}`)
   }
+}
+
+/** Returns the rota of a member, and any other receiver as it is. */
+function rotaOf(receiver: string): string {
+  return receiver.replace(/-\w$/, '')
 }
 
 function explainPath(alert: string, at: number): string {

@@ -6,6 +6,7 @@ import { answerFor } from './oracle/answers.ts'
 import { readMessage } from './read-message.ts'
 import { retryAfter } from './scenario.ts'
 import type { AnswerRule, Message } from './trace.ts'
+import { splitAddress } from './trace.ts'
 
 const slowness = 6000
 
@@ -21,15 +22,19 @@ export class Receivers {
   /** Returns the connections of one process. */
   portsOf(member: number, clock: Clock, isAlive: () => boolean): Pick<Ports, 'network' | 'mail'> {
     /** Resolves with the status, or with undefined if the sender gives up first. */
-    const receive = (endpoint: string, text: string, signal: AbortSignal) =>
+    const receive = (address: string, text: string, signal: AbortSignal) =>
       new Promise<number | undefined>((resolve) => {
         if (!isAlive()) return
+        const { endpoint, person } = splitAddress(address)
         const answer = answerFor(this.rules, endpoint, member)
-        const message: Message = { at: clock.now(), member, endpoint, answer, ...readMessage(endpoint, text) }
+        const content = readMessage(endpoint, text)
+        // Each person has incidents of their own.
+        const own = person && { person, key: content.key && `${person} ${content.key}` }
+        const message: Message = { at: clock.now(), member, endpoint, answer, ...content, ...own }
         this.messages.push(message)
         // The id and the boundary of a mail are random.
         this.#onOutput?.(
-          `${message.at} member ${member} ${endpoint} ${answer} ${text.replace(/^Message-Id: .*|[\da-f]{60}/gm, '')}`,
+          `${message.at} member ${member} ${address} ${answer} ${text.replace(/^Message-Id: .*|[\da-f]{60}/gm, '')}`,
         )
         const respond = (status: number): void => {
           if (status === 200 && !signal.aborted) message.confirmedAt = clock.now()

@@ -27,7 +27,7 @@ export interface Setup {
   /** The steps of the root route. */
   readonly escalate?: readonly EscalationStep[]
   readonly notifyResolvedWhenMuted?: boolean
-  /** Whether `quietTimes` are written as recurrences, which makes the routes that use them the shifts of a rota. */
+  /** Whether `quietTimes` are written as recurrences, which makes the routes that use them shifts. */
   readonly hasRota?: boolean
   /** The value of `silence_defaults.renotify`. It does not apply to the silences of the schedule. */
   readonly renotifies?: boolean
@@ -68,7 +68,18 @@ export interface Receiver {
   readonly fallback?: { readonly receiver: string; readonly after: number }
   readonly limit?: { readonly notifications: number; readonly per: number }
   readonly sendAcknowledged?: boolean
+  /** Makes it a rota. Each of `people` is then a receiver with the options above, such as `chat-a`. */
+  readonly rota?: Rota
 }
+
+/** The members take turns since 1970, in UTC. */
+export interface Rota {
+  readonly every: number
+  /** Some of `people`. */
+  readonly members: readonly string[]
+}
+
+export const people: readonly string[] = ['a', 'b', 'c', 'd']
 
 /** All have their default templates. A receiver has each kind once at most; `webhook2` is its second webhook. */
 export interface Integration {
@@ -96,6 +107,9 @@ export type Step = {
   | { readonly do: 'remove acknowledgement' | 'escalate now'; readonly alert: string }
   /** `resend` sends all dead letters again. `glance` reads the countdowns of all groups, and the pages of all links. */
   | { readonly do: 'edit schedule' | 'resend' | 'stop' | 'kill' | 'isolate' | 'heal' | 'look' | 'glance' }
+  /** `by` replaces whoever is on call in the rota. */
+  | { readonly do: 'override'; readonly receiver: string; readonly by: string; readonly for: number }
+  | { readonly do: 'remove override' }
   | { readonly do: 'start'; readonly without?: 'disk' | 'parts' }
   /** With `member`, the others keep their configurations for now. */
   | { readonly do: 'reload'; readonly setup: Setup }
@@ -151,4 +165,9 @@ export function setupsIn({ setup, steps }: Scenario): readonly Setup[] {
 /** Returns the name that a receiver had at first. */
 export function originalName(receiver: string): string {
   return receiver.replace(/\d+$/, '')
+}
+
+/** Whether a receiver is a rota in any configuration. */
+export function hasRotas(scenario: Scenario): boolean {
+  return setupsIn(scenario).some(({ receivers }) => receivers.some(({ rota }) => rota))
 }

@@ -41,8 +41,9 @@ export type TraceEvent = { readonly at: number } & (
 
 /** Something that members have confirmed to a client. It replaces an earlier fact of the same kind with the same id. */
 export interface Fact {
-  readonly kind: 'alert' | 'silence' | 'acknowledgement' | 'schedule' | 'expired occurrence'
+  readonly kind: 'alert' | 'silence' | 'acknowledgement' | 'schedule' | 'expired occurrence' | 'override'
   readonly id: string
+  /** For an override: the two members, as `chat-a chat-b`. */
   readonly alert: string
   readonly until: number
 }
@@ -60,6 +61,8 @@ export interface Message {
   readonly member: number
   /** The receiver and the kind of its integration: `pager/webhook`. */
   readonly endpoint: string
+  /** If that receiver is a rota: the one of `people` to whom the message has gone. */
+  readonly person?: string
   /** What the service takes for the identity of the incident. */
   readonly key: string
   /** Whether the service takes the message as a whole for firing. */
@@ -153,7 +156,12 @@ export interface Outcome {
 
 /** Returns how the oracle names an integration of the API. */
 export function endpointOf({ receiver, integration }: Pick<Outcome, 'receiver' | 'integration'>): string {
-  return `${receiver}/${integration?.name}${integration?.index === 1 ? '2' : ''}`
+  return splitAddress(`${receiver}/${integration?.name}${integration?.index === 1 ? '2' : ''}`).endpoint
+}
+
+/** To most checks, all members of a rota are one receiver: `chat-a/webhook` is the person `a` at the endpoint `chat/webhook`. */
+export function splitAddress(address: string): { readonly endpoint: string; readonly person: string | undefined } {
+  return { endpoint: address.replace(/-\w\//, '/'), person: /-(\w)\//.exec(address)?.[1] }
 }
 
 export function isAccepted({ answer }: Message): boolean {
@@ -168,7 +176,7 @@ export function describeMessage(message: Message, { start }: Pick<Trace, 'start'
   const { at, endpoint, firing, resolved, isDigest, isFallback, isFiring, answer } = message
   const kind = `${message.escalatedFrom ? ` from ${message.escalatedFrom}` : ''}${isFallback ? ' fallback' : ''}${isDigest ? ` digest${isFiring ? '' : ' resolved'}` : ''}`
   const names = [...firing, ...resolved.map((name) => `${name} resolved`)].join(', ')
-  return `${describeTime(at - start)} ${endpoint}${kind}${names && `: ${names}`}${answer === 200 ? '' : ` (${answer})`}`
+  return `${describeTime(at - start)} ${endpoint}${message.person ? ` (${message.person})` : ''}${kind}${names && `: ${names}`}${answer === 200 ? '' : ` (${answer})`}`
 }
 
 export function describeTime(milliseconds: number): string {

@@ -9,10 +9,17 @@ import { isSuppressedOn, sendsMutedEnds, stretches, type View } from './knowledg
 export function* whatWasOpenedIsClosed(evidence: Evidence): Generator<string> {
   for (const message of evidence.accepted) {
     if (message.confirmedAt === undefined || evidence.mayCut(message.endpoint)) continue
-    const later = evidence.accepted.filter(({ endpoint, at }) => endpoint === message.endpoint && at >= message.at)
+    const later = evidence.accepted.filter(
+      ({ endpoint, person, at }) => endpoint === message.endpoint && person === message.person && at >= message.at,
+    )
+    const setup = evidence.setupAt(message.at, message.member)
+    const groupOf = (some: readonly string[]) =>
+      evidence.alerts.filter((other) => some.some((alert) => areGrouped(setup, alert, other)))
     for (const alert of message.firing.filter((name) => name in teams)) {
       if (later.some(({ firing, at }) => at > message.at && firing.includes(alert))) continue
-      const deadline = deadlineFor(evidence, message, [alert])
+      const own = deadlineFor(evidence, message, [alert])
+      const deadline =
+        own && awaitsLastEnd(evidence, message, own) ? deadlineFor(evidence, message, groupOf([alert])) : own
       // The title of the chat message that closes a digest has its alerts, but not in a list of ends.
       const isEnd = ({ resolved, isDigest, isFiring, endpoint }: Message) =>
         resolved.includes(alert) || (message.isFallback && isDigest && !isFiring && endpoint.endsWith('slack'))
@@ -29,10 +36,7 @@ export function* whatWasOpenedIsClosed(evidence: Evidence): Generator<string> {
       )
     )
       continue
-    const setup = evidence.setupAt(message.at, message.member)
-    const alerts = message.isDigest
-      ? message.firing
-      : evidence.alerts.filter((other) => message.firing.some((alert) => areGrouped(setup, alert, other)))
+    const alerts = message.isDigest ? message.firing : groupOf(message.firing)
     const deadline =
       alerts.length > 0 && alerts.every((name) => name in teams) && deadlineFor(evidence, message, alerts)
     const isClosed = (time: number) =>
@@ -40,6 +44,17 @@ export function* whatWasOpenedIsClosed(evidence: Evidence): Generator<string> {
     if (deadline && deadline + noticeInterval < evidence.trace.end && !isClosed(deadline + noticeInterval))
       yield `the incident of ${evidence.describe(message)} is still open at ${evidence.time(deadline + noticeInterval)}`
   }
+}
+
+/** A former member of a rota gets only the notification in which all has resolved. So does a step, while all that fires is acknowledged. */
+function awaitsLastEnd(evidence: Evidence, message: Message, deadline: number): boolean {
+  const { at, endpoint, firing } = message
+  const isAnswered = (view: View): boolean => {
+    const answered = [...view.mayFire.intersection(view.mayBeAcknowledged)]
+    return answered.some((other) => firing.some((alert) => areGrouped(view.setup, alert, other)))
+  }
+  const isStep = stepReceivers.includes(receiverOf(endpoint)) || message.escalatedFrom !== undefined
+  return evidence.isEverOffCall(message, at, deadline) || (isStep && evidence.allDuring(at, deadline).some(isAnswered))
 }
 
 /**

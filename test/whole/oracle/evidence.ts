@@ -10,7 +10,7 @@ import {
   type Trace,
   type TraceEvent,
 } from '../trace.ts'
-import { answerFor, integrationOf, waysTo } from './answers.ts'
+import { answerFor, integrationOf, receiverOf, waysTo } from './answers.ts'
 import { during, type View, viewsOf } from './knowledge.ts'
 
 /** The longest pause between two attempts, with its jitter. */
@@ -34,7 +34,7 @@ export class Evidence {
   readonly troubled: readonly Message[]
   /** How long members may wait for each other's turns, and for each other's changes. */
   readonly lag: number
-  /** When a single server is first stopped or reloaded. 0 for a cluster. */
+  /** When a single server is first stopped or reloaded, or has its first handover in a rota. 0 for a cluster. */
   readonly undisturbedUntil: number
 
   constructor(trace: Trace) {
@@ -46,7 +46,19 @@ export class Evidence {
     this.setups = setupsIn(trace.scenario)
     this.lag = trace.scenario.members === 1 ? 1000 : 50_000
     const disturbance = trace.events.find(({ type }) => type === 'stopped' || type === 'reloaded')
-    this.undisturbedUntil = trace.scenario.members > 1 ? 0 : (disturbance?.at ?? trace.end)
+    const [first, ...later] = this.views[0] ?? []
+    const handover = later.find(({ onCall }) =>
+      [...onCall].some(([rota, person]) => person !== first?.onCall.get(rota)),
+    )
+    this.undisturbedUntil =
+      trace.scenario.members > 1 ? 0 : Math.min(disturbance?.at ?? trace.end, handover?.from ?? trace.end)
+  }
+
+  /** Whether the person to whom a message has gone is not on call at some time in a period, at any member. */
+  isEverOffCall({ endpoint, person }: Message, from: number, to: number): boolean {
+    return (
+      person !== undefined && this.allDuring(from, to).some(({ onCall }) => onCall.get(receiverOf(endpoint)) !== person)
+    )
   }
 
   viewsDuring(member: number, from: number, to: number): readonly View[] {

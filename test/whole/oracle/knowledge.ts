@@ -30,6 +30,8 @@ export interface View {
   readonly episodes: ReadonlyMap<string, number>
   /** The ends of the active silences that clients have created, by their ids. */
   readonly silenceEnds: ReadonlyMap<string, number>
+  /** The person who is on call, by the name of each rota. */
+  readonly onCall: ReadonlyMap<string, string>
 }
 
 /** `sinceDips` is `since` if short gaps do not count. `order` also orders the facts of one millisecond. */
@@ -240,7 +242,27 @@ function viewOf(
     ),
     episodes: new Map(ofKind('alert').map(({ alert, since }) => [alert, since])),
     silenceEnds: new Map(ofKind('silence').map(({ id, until }) => [id, until])),
+    onCall: onCallIn(setup, from, ofKind('override')),
   }
+}
+
+/** The latest override of a member applies, and so does one of the replacement. Both must be members. */
+function onCallIn({ receivers }: Setup, at: number, overrides: readonly KnownFact[]): ReadonlyMap<string, string> {
+  const latestFirst = overrides.toSorted((one, other) => other.order - one.order)
+  const entries = receivers.flatMap(({ name, rota }) => {
+    if (rota === undefined) return []
+    const { every, members } = rota
+    const chain = [members[Math.floor(at / (every * 1000)) % members.length] as string]
+    // The loop also visits the people that it adds.
+    for (const person of chain) {
+      const [by] = latestFirst.flatMap(({ alert }) =>
+        members.filter((by) => alert === `${name}-${person} ${name}-${by}`),
+      )
+      if (by !== undefined && !chain.includes(by)) chain.push(by)
+    }
+    return [[name, chain.at(-1) as string] as const]
+  })
+  return new Map(entries)
 }
 
 /** Returns all times at which a view may change. */
@@ -257,6 +279,8 @@ function changeTimes({ scenario, events, start, end }: Trace): readonly number[]
   const { every, duration } = scheduleOf(scenario)
   if (events.some((event) => event.type === 'accepted' && event.kind === 'schedule'))
     for (let at = start - (start % (every * 1000)); at < end; at += every * 1000) times.push(at, at + duration * 1000)
+  for (const every of new Set(scenario.setup.receivers.flatMap(({ rota }) => (rota ? rota.every * 1000 : []))))
+    for (let at = start - (start % every); at < end; at += every) times.push(at)
   for (let midnight = start - (start % 86_400_000); midnight < end; midnight += 86_400_000)
     times.push(...quietTimes.flat().map((minutes) => midnight + minutes * 60_000))
   return [...new Set(times)].filter((time) => start <= time && time <= end).sort((one, other) => one - other)

@@ -15,6 +15,8 @@ interface Debt {
   readonly endpoint: string
   /** Which of the alert's routes to the receiver, from 0. */
   readonly way: number
+  /** In a rota: the one whose time on call counts. */
+  readonly person?: string | undefined
 }
 
 export function* noLostPage(evidence: Evidence): Generator<string> {
@@ -26,7 +28,8 @@ export function* noLostPage(evidence: Evidence): Generator<string> {
         for (const way of [0, 1]) {
           const debt = { member, views, alert, endpoint, way }
           if (!setups.some((setup) => routeOf(setup, debt))) continue
-          yield* namedInTime(evidence, debt)
+          const persons = new Set(views.map(({ onCall }) => onCall.get(receiverOf(endpoint))))
+          for (const person of persons) yield* namedInTime(evidence, { ...debt, person })
           yield* namedOrDeadLetter(evidence, debt)
         }
       }
@@ -63,6 +66,7 @@ function passes(view: View, debt: Debt): boolean {
 /** While the integration or all integrations of one of its fallbacks work, the alert is named as firing in time. */
 function* namedInTime(evidence: Evidence, debt: Debt): Generator<string> {
   const { member, views, alert, endpoint } = debt
+  const isOnCall = ({ onCall }: View) => onCall.get(receiverOf(endpoint)) === debt.person
   for (const depth of [0, 1, 2]) {
     const works = (view: View): boolean => {
       const receiver = chainOf(view.setup, receiverOf(endpoint))[depth]
@@ -72,7 +76,7 @@ function* namedInTime(evidence: Evidence, debt: Debt): Generator<string> {
     }
     for (const { from, to, setup } of stretches(
       views,
-      (view) => view.firing.has(alert) && passes(view, debt) && works(view),
+      (view) => view.firing.has(alert) && passes(view, debt) && works(view) && isOnCall(view),
     )) {
       const chain = chainOf(setup, receiverOf(endpoint)).slice(0, depth + 1)
       const wait = (receiver: Receiver, index: number) =>
@@ -139,7 +143,9 @@ function isExcused(evidence: Evidence, debt: Debt, { from, to }: Stretch): boole
  */
 function inEpisode(evidence: Evidence, debt: Debt, before: number): readonly Message[] {
   const { member, views, alert, endpoint } = debt
-  const toChain = evidence.accepted.filter((message) => message.endpoint === endpoint || message.isFallback)
+  const isOwn = (message: Message) =>
+    message.endpoint === endpoint && (debt.person ?? message.person) === message.person
+  const toChain = evidence.accepted.filter((message) => isOwn(message) || message.isFallback)
   if (evidence.hasLostDisk(0, before) || evidence.hasSeveralWays(alert, receiverOf(endpoint))) return toChain
   const isKnown = ({ at }: Message) =>
     evidence.viewsDuring(member, at - evidence.lag, before).some((view) => view.isUp && !view.firing.has(alert))

@@ -67,7 +67,8 @@ function isEndAgain(evidence: Evidence, alert: string, { message, previous }: Re
 function repeatedByDigest(evidence: Evidence, digest: Message, earlier: readonly Message[]): Message | undefined {
   const { endpoint, firing, at, member } = digest
   const alerts = alertsOf(digest)
-  const last = (alert: string) => earlier.findLast((each) => each.endpoint === endpoint && names(each, alert))
+  const last = (alert: string) =>
+    earlier.findLast((each) => each.endpoint === endpoint && each.person === digest.person && names(each, alert))
   const isKnown = (alert: string): boolean => {
     const previous = last(alert)
     if (previous?.confirmedAt === undefined || !previous.firing.includes(alert) || previous.key === digest.key)
@@ -204,7 +205,9 @@ function isNewsAgain(
   const views = evidence
     .allDuring(previous.at - evidence.lag - 1, message.at)
     .filter((view) => view.isUp || evidence.views[message.member]?.includes(view))
-  const isHandover = views.some(({ setup }) => setup.hasRota) && new Set(views.map(({ isQuiet }) => isQuiet)).size > 1
+  const isHandover =
+    (views.some(({ setup }) => setup.hasRota) && new Set(views.map(({ isQuiet }) => isQuiet)).size > 1) ||
+    evidence.isEverOffCall(message, previous.at - evidence.lag, message.at)
   const hasSteps = views.some(({ setup }) => routesOf(setup, alert).some((route) => stepsOf(setup, route).length > 0))
   const wasAtRest = (view: View) =>
     view.mayBeAcknowledged.has(alert) ||

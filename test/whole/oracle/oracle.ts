@@ -9,6 +9,7 @@ import { noFalsePage } from './no-false-page.ts'
 import { noLostPage } from './no-lost-page.ts'
 import { nothingTwice } from './nothing-twice.ts'
 import { promptRecovery } from './prompt-recovery.ts'
+import { onlyOnCall, promptHandovers } from './rotas.ts'
 import { stepsInOrder } from './steps-in-order.ts'
 import { stepsOnTime } from './steps-on-time.ts'
 import { trueExplanations } from './true-explanations.ts'
@@ -34,10 +35,12 @@ const graveChecks: Checks = {
   'the state is whole, and nothing comes back': wholeState,
   'a receiver that is back gets what has waited': promptRecovery,
   'an unanswered problem reaches each step on time': stepsOnTime,
+  'whoever comes on call is sent what fires': promptHandovers,
 }
 
 const harmlessChecks: Checks = {
   'nothing twice': nothingTwice,
+  'only the one on call is paged': onlyOnCall,
   'an explanation is true': trueExplanations,
   'what the page and the history say is true': trueStatements,
   'no one is woken out of order or needlessly, and an answer counts': stepsInOrder,

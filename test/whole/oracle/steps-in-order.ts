@@ -28,7 +28,9 @@ export function* stepMessages(evidence: Evidence): Generator<StepMessage> {
   for (const [index, message] of messages.entries()) {
     if (!isEscalation(evidence, message) || message.isCut) continue
     const earlier = messages.slice(0, index)
-    const own = earlier.filter((each) => each.endpoint === message.endpoint && isAccepted(each))
+    const own = earlier.filter(
+      (each) => each.endpoint === message.endpoint && each.person === message.person && isAccepted(each),
+    )
     const previous = own.findLast(({ key }) => key === message.key)
     const firing = message.firing.filter((alert) => alert in teams)
     const isKnown = (alert: string) =>

@@ -1,6 +1,7 @@
 // Invariant 8. Each statement of an explanation is compared with what the clients have done and the receivers have seen. Only "not known" needs
 // no evidence.
 
+import { hasRotas } from '../scenario.ts'
 import {
   type Explanation,
   endpointOf,
@@ -15,6 +16,8 @@ import { accepts, type Evidence, longestBackoff, maxHeadStart, names, noticeInte
 import { isMuted, isSuppressedOn, stretches, type View } from './knowledge.ts'
 
 export function* trueExplanations(evidence: Evidence): Generator<string> {
+  // The rows of a rota are about its members, which this check does not know.
+  if (hasRotas(evidence.trace.scenario)) return
   for (const explanation of evidence.trace.explanations) {
     const { alert, member, askedAt, at, answer } = explanation
     const fault = new Judge(evidence, explanation).findFault()

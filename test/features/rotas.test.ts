@@ -261,6 +261,11 @@ describe('an answer covers the problem:', () => {
     expect(await toSteps(steps)).toEqual([firing('10m30s', 'b', 'A B C'), closed('40m30s', 'b', '-A -B -C')])
   })
 
+  test('when the acknowledgement ends, the postponed resolution does not wake a step early', async () => {
+    const steps = { '0s': fire('A', 'B'), '12m': ack('A B', { endsAt: clock('12:32') }), '20m': end('A') }
+    expect((await toSteps(steps)).slice(1, 2)).toEqual(['42m /b acknowledgement ended: -A B'])
+  })
+
   test('whoever acknowledges and then escalates is not paged again', async () => {
     expect(await sent(steady(), { '0s': fire('A'), '2m': ack('A'), '4m': escalateNow('A') }, '15m')).toEqual([
       firing('30s', 'a'),

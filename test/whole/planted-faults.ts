@@ -91,6 +91,18 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     right: 'hasNewWait && steps.length > 0',
     wrong: 'false',
   },
+  'a handover waits for the next flush': {
+    seed: 4,
+    file: 'alerting/coordinator/handovers.ts',
+    right: 'group.flushSoon()',
+    wrong: 'void group',
+  },
+  'a former member of a rota gets no resolution': {
+    seed: 4,
+    file: 'alerting/pipeline/rotas/rota-delivery.ts',
+    right: 'hasResolved ? this.#toFormer',
+    wrong: 'false ? this.#toFormer',
+  },
   'a digest is never closed': {
     seed: 5,
     file: 'alerting/pipeline/digests/open-digests.ts',

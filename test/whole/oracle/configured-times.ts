@@ -66,7 +66,11 @@ function missingFallback(evidence: Evidence, failed: Message): string | undefine
     evidence.isResent(failed)
   )
     return undefined
-  const dueAt = failed.at + (receiver?.fallback?.after ?? 0) * 1000 + 11_000
+  // A retry repeats what the last flush has found, so after a dip only the next flush counts.
+  const isOld = (alert: string) =>
+    isUnansweredDuring(evidence, alert, failed.at - setup.groupInterval * 1000, failed.at)
+  const flush = evidence.isRetry(failed) && !failed.firing.every(isOld) ? setup.groupInterval : 0
+  const dueAt = failed.at + Math.max(flush, receiver?.fallback?.after ?? 0) * 1000 + 11_000
   const { messages } = evidence.trace
   const isMadeUpFor = evidence.accepted.some(
     ({ endpoint, at }) => endpoint === failed.endpoint && at >= failed.at && at <= dueAt,

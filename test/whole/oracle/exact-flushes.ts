@@ -6,7 +6,7 @@ import { missingHeartbeat, type Receiver, type Route, type Setup } from '../scen
 import type { Message } from '../trace.ts'
 import { areGrouped, chainOf, routesOf, stepsOf } from './answers.ts'
 import { type Evidence, longestBackoff, names, noticeInterval } from './evidence.ts'
-import { isSuppressedOn, sendsMutedEnds, type View } from './knowledge.ts'
+import { isMuted, isSuppressedOn, sendsMutedEnds, type View } from './knowledge.ts'
 
 /** After this time, no attempt that has failed has any effect. */
 const aftermath = noticeInterval + longestBackoff + 15_000
@@ -27,6 +27,8 @@ interface Flush {
   readonly firing: readonly string[]
   /** Those that have resolved, and have not been suppressed since. */
   readonly resolved: readonly string[]
+  /** Whether one of these is certainly still in the group. After a failure, an earlier flush may have removed it. */
+  readonly hasResolved: boolean
   readonly isAcknowledged: boolean
   /** False if something has changed in the same millisecond. */
   readonly isCertain: boolean
@@ -141,6 +143,12 @@ function closedAfter(way: Way, time: number): number {
   return at
 }
 
+/** A route that is a shift has a further flush when it begins. */
+function startsShift({ evidence, setup, route }: Way, at: number): boolean {
+  const [before, after] = evidence.viewsDuring(0, at - 1, at)
+  return setup.hasRota === true && !!before && !!after && isMuted(before, route) && !isMuted(after, route)
+}
+
 function hasTrouble({ evidence, alerts }: Way, at: number): boolean {
   return evidence.troubled.some(
     (each) =>
@@ -148,7 +156,11 @@ function hasTrouble({ evidence, alerts }: Way, at: number): boolean {
   )
 }
 
-function flushOf({ evidence, route }: Way, at: number, members: readonly { alert: string; until: number }[]): Flush {
+function flushOf(
+  { evidence, route, setup }: Way,
+  at: number,
+  members: readonly { alert: string; until: number }[],
+): Flush {
   const views = evidence.viewsDuring(0, at - 1, at)
   const isSuppressed = (view: View, alert: string) => isSuppressedOn(view, alert, route)
   const firing = members.filter(({ alert, until }) => until > at && !views.some((view) => isSuppressed(view, alert)))
@@ -160,6 +172,7 @@ function flushOf({ evidence, route }: Way, at: number, members: readonly { alert
     at,
     firing: firing.map(({ alert }) => alert),
     resolved: resolved.map(({ alert }) => alert),
+    hasResolved: resolved.some(({ until }) => until > at - setup.groupInterval * 1000),
     isAcknowledged: firing.every(({ alert }) => views.some(({ mayBeAcknowledged }) => mayBeAcknowledged.has(alert))),
     isCertain: members.every(({ alert }) => new Set(views.map((view) => isSuppressed(view, alert))).size === 1),
   }
@@ -240,6 +253,8 @@ class Recipient {
       this.#mayHave = this.#mayHave.union(new Set(listed))
       for (const alert of isCut ? this.#way.alerts : resolved) this.#has.delete(alert)
       this.#isInDoubt = true
+      // The digest is the repeat of a group that it names.
+      if (listed.some((alert) => this.#way.alerts.includes(alert))) this.#notifiedAt = Math.max(this.#notifiedAt, at)
     } else if (confirmedAt !== undefined) {
       this.#mayHave = new Set(listed)
       this.#has = new Set(firing)
@@ -248,7 +263,7 @@ class Recipient {
     } else if (at > this.#notifiedAt) this.#isInDoubt = true
   }
 
-  #passWithoutMessage({ at, firing, resolved, isCertain }: Flush, { isHeld }: { isHeld: boolean }): void {
+  #passWithoutMessage({ at, firing, hasResolved, isCertain }: Flush, { isHeld }: { isHeld: boolean }): void {
     if (isHeld || !isCertain) {
       if (firing.length > 0 || !isCertain) this.#heldUntil = this.#windowEnd(at)
       this.#mayHave = this.#mayHave.union(new Set(isCertain ? firing : this.#way.alerts))
@@ -256,7 +271,7 @@ class Recipient {
       this.#notifiedAt = this.#mayHave.size > 0 && isHeld ? at : this.#notifiedAt
     } else if (
       firing.length === 0 &&
-      resolved.length > 0 &&
+      hasResolved &&
       !this.#sendResolved &&
       !this.#isBusy(at) &&
       !this.#mayAwaitDigest(at)
@@ -286,6 +301,7 @@ class Recipient {
     const { evidence, setup, route } = this.#way
     const { at, isDigest } = message
     if (isDigest || at <= from || at > to || flushes.some((flush) => flush.at === at)) return false
+    if (startsShift(this.#way, at)) return false
     return stepsOf(setup, route).length === 0 && !hasTrouble(this.#way, at) && !evidence.isResent(message)
   }
 

@@ -148,6 +148,8 @@ function whyOutOfOrder(
     answer !== undefined &&
     hadSteps(answer) &&
     answer.to <= at &&
+    // Whoever escalates an alert is not paged for that.
+    !evidence.hasEvent(['escalated'], answer.from, answer.to + evidence.lag) &&
     !evidence.hasLostDisk(
       answer.to,
       evidence.viewsDuring(member, answer.to, at).find(({ isUp }) => isUp)?.from ?? at,

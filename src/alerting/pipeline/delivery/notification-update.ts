@@ -85,13 +85,16 @@ export function findUpdate(notification: Notification, context: UpdateContext): 
 
 /**
  * Whether resolutions wait until no alert fires any more. A message about some of them would list the others as firing, and so page someone who has
- * nothing to do: a former member of a rota, or a step while all alerts are acknowledged.
+ * nothing to do: a former member of a rota, or a step for which all alerts are acknowledged, or wait again after that.
  */
 export function awaitsLastResolution(
-  { origin, isOffCall }: Notification,
+  { origin, isOffCall, renotify, alerts, now }: Notification,
   { isAcknowledged }: Pick<UpdateContext, 'isAcknowledged'>,
 ): boolean {
-  return isOffCall === true || (origin.kind === 'step' && isAcknowledged === true)
+  if (isOffCall || origin.kind !== 'step') return isOffCall === true
+  if (isAcknowledged || renotify?.reason !== 'acknowledgement ended') return isAcknowledged === true
+  const notDue = new Set(origin.notDue)
+  return alerts.every((alert) => isResolvedAt(alert, now) || notDue.has(alert.labels.fingerprint))
 }
 
 /**

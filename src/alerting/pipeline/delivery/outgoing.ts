@@ -127,6 +127,7 @@ export class Outgoing {
     const isPostponed =
       sendResolved &&
       awaitsLastResolution(notification, { isAcknowledged }) &&
+      firingIn(notification).size > 0 &&
       notification.alerts.some(
         (alert) => isResolvedAt(alert, notification.now) && last?.statusOf(alert.labels) === 'firing',
       )

@@ -46,15 +46,20 @@ export function* whatWasOpenedIsClosed(evidence: Evidence): Generator<string> {
   }
 }
 
-/** A former member of a rota gets only the notification in which all has resolved. So does a step, while all that fires is acknowledged. */
+/** A former member of a rota gets only the notification in which all has resolved. So does a step at which nothing is due: after an answer, a suppression or a reload. */
 function awaitsLastEnd(evidence: Evidence, message: Message, deadline: number): boolean {
-  const { at, endpoint, firing } = message
-  const isAnswered = (view: View): boolean => {
-    const answered = [...view.mayFire.intersection(view.mayBeAcknowledged)]
-    return answered.some((other) => firing.some((alert) => areGrouped(view.setup, alert, other)))
+  const { at, endpoint, firing, member } = message
+  const mayRest = (view: View): boolean => {
+    const resting = [...view.mayFire].filter(
+      (alert) => view.mayBeAcknowledged.has(alert) || isEverSuppressed(view, alert),
+    )
+    return (
+      view.setup !== evidence.setupAt(at, member) ||
+      resting.some((other) => firing.some((alert) => areGrouped(view.setup, alert, other)))
+    )
   }
   const isStep = stepReceivers.includes(receiverOf(endpoint)) || message.escalatedFrom !== undefined
-  return evidence.isEverOffCall(message, at, deadline) || (isStep && evidence.allDuring(at, deadline).some(isAnswered))
+  return evidence.isEverOffCall(message, at, deadline) || (isStep && evidence.allDuring(at, deadline).some(mayRest))
 }
 
 /**

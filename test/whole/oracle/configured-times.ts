@@ -82,7 +82,10 @@ function missingFallback(evidence: Evidence, failed: Message): string | undefine
   const unanswered = failed.firing.filter(
     (each) => each in teams && isUnansweredDuring(evidence, each, failed.at, dueAt),
   )
-  for (const alert of unanswered.length < failed.firing.length ? unanswered.filter(isNews) : unanswered) {
+  const isBack = evidence
+    .viewsDuring(0, failed.at, dueAt)
+    .some(({ mayFire }) => failed.resolved.some((alert) => mayFire.has(alert)))
+  for (const alert of isBack || unanswered.length < failed.firing.length ? unanswered.filter(isNews) : unanswered) {
     const lacking = endpointsOf(fallback).find((endpoint) => {
       const last = messages.findLast(
         (each) => each.endpoint === endpoint && each.at <= dueAt && (names(each, alert) || each.isCut),

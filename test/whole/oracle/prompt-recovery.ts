@@ -6,7 +6,7 @@ import { type Evidence, longestBackoff } from './evidence.ts'
 export function* promptRecovery(evidence: Evidence): Generator<string> {
   // Members take turns, and the outbox and the fallbacks have times of their own.
   if (evidence.views.length > 1) return
-  for (const messages of Map.groupBy(evidence.trace.messages, ({ endpoint }) => endpoint).values()) {
+  for (const messages of Map.groupBy(evidence.trace.messages, ({ endpoint, person }) => endpoint + person).values()) {
     const lastFailure = messages.findLastIndex(({ answer }) => answer === 503)
     const [success, ...later] = messages.slice(lastFailure + 1)
     if (lastFailure < 0 || success?.answer !== 200) continue

@@ -149,7 +149,7 @@ function whyOutOfOrder(
     hadSteps(answer) &&
     answer.to <= at &&
     // Whoever escalates an alert is not paged for that.
-    !evidence.hasEvent(['escalated'], answer.from, answer.to + evidence.lag) &&
+    !evidence.hasEvent(['escalated'], answer.from, at) &&
     !evidence.hasLostDisk(
       answer.to,
       evidence.viewsDuring(member, answer.to, at).find(({ isUp }) => isUp)?.from ?? at,

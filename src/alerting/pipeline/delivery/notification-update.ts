@@ -85,16 +85,15 @@ export function findUpdate(notification: Notification, context: UpdateContext): 
 
 /**
  * Whether resolutions wait until no alert fires any more. A message about some of them would list the others as firing, and so page someone who has
- * nothing to do: a former member of a rota, or a step for which all alerts are acknowledged, or wait again after that.
+ * nothing to do: a former member of a rota, or a step at which no alert is due, for example because all are acknowledged.
  */
 export function awaitsLastResolution(
-  { origin, isOffCall, renotify, alerts, now }: Notification,
+  { origin, isOffCall, alerts, now }: Notification,
   { isAcknowledged }: Pick<UpdateContext, 'isAcknowledged'>,
 ): boolean {
   if (isOffCall || origin.kind !== 'step') return isOffCall === true
-  if (isAcknowledged || renotify?.reason !== 'acknowledgement ended') return isAcknowledged === true
   const notDue = new Set(origin.notDue)
-  return alerts.every((alert) => isResolvedAt(alert, now) || notDue.has(alert.labels.fingerprint))
+  return isAcknowledged || alerts.every((alert) => isResolvedAt(alert, now) || notDue.has(alert.labels.fingerprint))
 }
 
 /**

@@ -30,7 +30,7 @@ export function writePage(result: BenchResult): void {
   if (form !== 'full' || scenarios.length !== wanted.length || circumstances.alertmanager === '')
     throw new Error('--write needs a run of all scenarios or of all storms, in full size, with both servers')
   const file = join(docs, 'performance.md')
-  const withStorms = (page: string) => page.replace(/^## A storm\n[^]*?(?=\n\n## )/m, () => stormSection(result))
+  const withStorms = (page: string) => page.replace(/^## A storm\n.*?(?=\n\n## )/ms, () => stormSection(result))
   writeFileSync(file, wanted === allScenarios ? wholePage(result) : withStorms(readFileSync(file, 'utf8')))
 }
 

@@ -166,7 +166,7 @@ describe('under another configuration', async () => {
     const { code, output } = await simulate(history, dropping('DiskFull', { route: { repeat_interval: '2h' } }))
     expect(code).toBe(0)
     expect(
-      readFileSync(join(import.meta.dirname, '../../../docs/guides/simulating-configurations.md'), 'utf8'),
+      readFileSync(join(import.meta.dirname, '../../../docs/guides/testing-configurations.md'), 'utf8'),
     ).toContain(output)
   })
 

@@ -1,4 +1,4 @@
-// Judges a trace by the promises of docs/guides/guarantees.md. This folder imports nothing from src.
+// Judges a trace by the promises of docs/reference/guarantees.md. This folder imports nothing from src.
 
 import { describeMessage, type Trace } from '../trace.ts'
 import { whatWasOpenedIsClosed } from './closed.ts'

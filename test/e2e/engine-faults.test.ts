@@ -12,8 +12,8 @@ import { engines, type RedisServer, startRedisServer } from '../support/processe
 import { scratchDirectory } from '../support/scratch-directory.ts'
 import { createCertificate } from '../support/servers/certificates.ts'
 
-const guide = await readFile(new URL('../../docs/guides/cluster-engine.md', import.meta.url), 'utf8')
-const addUser = (/^ACL SETUSER .*$/m.exec(guide)?.[0] ?? '').replace('PASSWORD', 'secret').split(' ')
+const reference = await readFile(new URL('../../docs/reference/cluster.md', import.meta.url), 'utf8')
+const addUser = (/^ACL SETUSER .*$/m.exec(reference)?.[0] ?? '').replace('PASSWORD', 'secret').split(' ')
 
 interface Fault {
   readonly name: string

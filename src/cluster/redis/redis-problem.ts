@@ -7,7 +7,7 @@ const explanations: readonly (readonly [RegExp, string])[] = [
   [/WRONGPASS|NOAUTH/, 'it rejects the username or the password'],
   [
     /NOPERM|ACL failure|user executing the script/,
-    'the user lacks a right; docs/guides/cluster-engine.md lists all that are needed',
+    'the user lacks a right; docs/reference/cluster.md lists all that are needed',
   ],
   [/READONLY/, 'the server is a replica; use the address of the primary, or redis+sentinel:'],
   [/\bOOM\b/, 'its memory is full; raise maxmemory'],

@@ -8,8 +8,8 @@ local now = time[1] * 1000 + math.floor(time[2] / 1000)
 `
 
 /**
- * Runs all commands that Tocsin uses, so that missing rights are noticed before a notification needs them. The guide lists these commands
- * (docs/guides/cluster-engine.md). Keys: two keys that are not in use.
+ * Runs all commands that Tocsin uses, so that missing rights are noticed before a notification needs them. The manual lists these commands
+ * (docs/reference/cluster.md). Keys: two keys that are not in use.
  */
 export const checkRights = `${now}
 redis.call('HSET', KEYS[1], 'field', 'value')

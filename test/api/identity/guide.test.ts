@@ -1,4 +1,4 @@
-// A server starts with each example of the guide.
+// A server starts with each example of the security guide and of its reference.
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
@@ -7,12 +7,14 @@ import { securedServer } from '../../support/identity/secured-server.ts'
 import { sessionSecret } from '../../support/identity/token-issuer.ts'
 import { protocols } from '../../support/servers/status-clients.ts'
 
-const guide = readFileSync(new URL('../../../docs/guides/identity.md', import.meta.url), 'utf8')
-const examples = codeBlocks(guide)
-  .filter(({ language }) => language === 'yaml')
-  .map(({ text, line }) => ({ text, heading: guide.split('\n', line).findLast((each) => each.startsWith('##')) }))
+const examples = ['guides/security.md', 'reference/access.md'].flatMap((path) => {
+  const page = readFileSync(new URL(`../../../docs/${path}`, import.meta.url), 'utf8')
+  return codeBlocks(page)
+    .filter(({ language }) => language === 'yaml')
+    .map(({ text, line }) => ({ text, heading: page.split('\n', line).findLast((each) => each.startsWith('##')) }))
+})
 
-test('the guide has an example for each way to log in', () => {
+test('the manual has an example for each way to log in', () => {
   const headings = examples.map(({ heading }) => heading).join()
   expect(headings).toMatch(
     /Passwords.*Tokens.*Keycloak.*Dex.*Google.*Entra ID.*Okta.*AD FS.*oauth2-proxy.*Kubernetes.*certificates/,

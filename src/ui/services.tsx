@@ -1,6 +1,5 @@
 // The objects that the whole page shares. main.tsx creates them once, and components read them with useServices(). A service exposes
-// its state as an Observable, so a change renders only the components that read this state. docs/architecture/web-page.md explains
-// why there is a single context.
+// its state as an Observable, so a change renders only the components that read this state. See docs/architecture/web-page.md.
 
 import { QueryClient } from '@tanstack/react-query'
 import { createContext, type ReactNode, useContext } from 'react'

@@ -96,6 +96,7 @@ describe('features', () => {
       'simulation → escalation',
       'simulation → explain',
       'simulation → history',
+      'simulation → rotas',
     ])
   })
 })

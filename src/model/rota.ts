@@ -90,8 +90,14 @@ export function periodAt(rota: Rota, overrides: readonly Override[], at: Instant
 }
 
 /** Returns the members of all rotations, in the order of their first mention. */
-export function membersOf({ rotations }: Rota): readonly string[] {
+export function membersOf({ rotations }: { readonly rotations: readonly Rotation[] }): readonly string[] {
   return [...new Set(rotations.flatMap(({ receivers }) => receivers))]
+}
+
+/** Returns the members of the rotation that applies at a time, and of all later ones. Whoever is only in earlier rotations has left. */
+export function membersFrom(rota: Rota, at: Instant): readonly string[] {
+  const index = rota.rotations.findLastIndex(({ from }) => firstInstantOf(from, rota.location) <= at)
+  return membersOf({ rotations: rota.rotations.slice(Math.max(index, 0)) })
 }
 
 /**

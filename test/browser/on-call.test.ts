@@ -61,6 +61,18 @@ test('the commands add, list and remove an override, which the history shows', a
     .toContain(`${next} let ${next} replace ${first}`)
 })
 
+test('`rota` prints the shifts of one member in a period', async () => {
+  const { stdout } = await run('rota on-call-f --from=2027-01-01 --to=2027-05-28 -o json')
+  expect(JSON.parse(stdout).map(({ rota, startsAt }: WireShift) => `${rota} ${startsAt}`)).toEqual([
+    'primary 2027-05-24T07:00:00.000Z',
+    'secondary 2027-05-17T07:00:00.000Z',
+  ])
+  expect(await run('rota lead')).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('neither a rota nor a member'),
+  })
+})
+
 test('an independent parser reads the same year of shifts from the calendar', async () => {
   const query = 'receiver=primary&from=2027-01-04T08:00:00Z&to=2028-01-04T08:00:00Z'
   const listed = (await (await shifts(query)).json()) as WireShift[]

@@ -16,12 +16,21 @@ const rotas = new Map([
 test.each([
   ['db-day', 'db-night', undefined],
   ['db-day', 'db-day', 'db-day cannot replace itself'],
-  ['db-day', 'db-nigth', '"db-nigth" shares no rota with db-day; did you mean db-night?'],
+  ['db-day', 'db-nigth', '"db-nigth" shares no rota with db-day at that time; did you mean db-night?'],
   ['db-day', 'web-day', expect.stringContaining('shares no rota')],
   ['db', 'db-day', expect.stringContaining('is a rota, and not one of its members')],
   ['lead', 'db-day', expect.stringContaining('is not a member of any rota')],
 ])('whether %s can be replaced by %s', (receiver, by, expected) => {
-  expect(findMismatch({ receiver, by }, rotas)).toEqual(expected)
+  expect(findMismatch({ receiver, by, startsAt: 0 }, rotas)).toEqual(expected)
+})
+
+test.each([
+  [4999, undefined],
+  [5000, expect.stringContaining('"a" shares no rota with b at that time')],
+])('whether someone who leaves at 5000 can replace a member from %i', (startsAt, expected) => {
+  const [first] = rotaOf('a', 'b').rotations
+  const rota: Rota = { ...rotaOf(), rotations: [first, { from: 5000, every: 1000, receivers: ['b', 'c'] }] }
+  expect(findMismatch({ receiver: 'b', by: 'a', startsAt }, new Map([['db', rota]]))).toEqual(expected)
 })
 
 const override = (receiver: string, by: string, startsAt: number, endsAt: number) => ({

@@ -1,24 +1,29 @@
 // Which overrides are possible. The functions are pure.
 
 import { nearestName } from '../../model/nearest-name.ts'
-import { isDuring, membersOf, type Override, type Rota, replacementsOf } from '../../model/rota.ts'
+import { isDuring, membersFrom, type Override, type Rota, replacementsOf } from '../../model/rota.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 
 type Rotas = ReadonlyMap<string, Rota>
 
 /** Returns why a configuration does not let `by` replace `receiver`. Undefined if it does. The members of a rota always have integrations. */
-export function findMismatch({ receiver, by }: Pick<Override, 'receiver' | 'by'>, rotas: Rotas): string | undefined {
-  const lists = Array.from(rotas.values(), membersOf)
+export function findMismatch(
+  { receiver, by, startsAt }: Pick<Override, 'receiver' | 'by' | 'startsAt'>,
+  rotas: Rotas,
+): string | undefined {
+  const lists = Array.from(rotas.values(), (rota) => membersFrom(rota, startsAt))
   const colleagues = new Set(lists.filter((members) => members.includes(receiver)).flat())
   if (colleagues.size === 0) {
-    const what = rotas.has(receiver) ? 'is a rota, and not one of its members' : 'is not a member of any rota'
+    const what = rotas.has(receiver)
+      ? 'is a rota, and not one of its members'
+      : 'is not a member of any rota at that time'
     return `${JSON.stringify(receiver)} ${what}${choices(receiver, new Set(lists.flat()))}`
   }
   if (by === receiver) return `${receiver} cannot replace itself`
   colleagues.delete(receiver)
   return colleagues.has(by)
     ? undefined
-    : `${JSON.stringify(by)} shares no rota with ${receiver}${choices(by, colleagues)}`
+    : `${JSON.stringify(by)} shares no rota with ${receiver} at that time${choices(by, colleagues)}`
 }
 
 /** Returns why a new override would lead back to the member that it replaces. Undefined if it never does. */

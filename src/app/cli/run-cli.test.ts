@@ -35,7 +35,7 @@ test.each<[argv: string[], code: number, stdout: RegExp, stderr: string]>([
     ['help', 'nosuch'],
     1,
     /^$/,
-    'expected command but got "nosuch" (the commands are alert, silence, schedule, explain, history, ack, escalate, dead-letter, receiver, check-config, test, simulate, report, config, cluster, template)',
+    'expected command but got "nosuch" (the commands are alert, silence, schedule, explain, history, ack, escalate, rota, override, dead-letter, receiver, check-config, test, simulate, report, config, cluster, template)',
   ],
   [['chek-config', 'x'], 1, /^$/, 'expected command but got "chek-config" (did you mean "check-config"?)'],
   [['serve', 'foo'], 1, /^$/, 'unexpected foo, try --help'],

@@ -61,7 +61,8 @@ function* nextStep(alerts: readonly Alert[], { coordinator }: Visit) {
     }
     yield
   }
-  if (next !== undefined) return { next: { ...next, at: isoTime(next.at) } }
+  const onCall = next && coordinator.rotas.dutyAt(next.receiver, next.at)?.receiver
+  if (next !== undefined) return { next: { ...next, ...(onCall && { onCall }), at: isoTime(next.at) } }
   return offDutyAt === undefined ? {} : { offDutyAt: isoTime(offDutyAt) }
 }
 

@@ -12,6 +12,7 @@ export const linkedGroup = v.pipe(v.string(badGroup), v.regex(/^[0-9a-f]{32}$/, 
 
 const WireNextStep = w.component('NextStep', 'The escalation step for which an alert waits.', {
   receiver: w.text,
+  onCall: w.optional(w.text, 'For the link of a group, if the receiver is a rota: the member who is on call at `at`.'),
   at: w.optional(w.time, 'Absent while the alert is acknowledged or suppressed, and if its route goes off duty before.'),
 })
 

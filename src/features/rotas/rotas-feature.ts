@@ -1,6 +1,6 @@
 // The API, the explanations and the log lines of rotas and overrides. src/alerting/rotas says who is on call.
 
-import { membersOf } from '../../model/rota.ts'
+import { membersFrom } from '../../model/rota.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import { gauge } from '../../platform/telemetry/instruments.ts'
 import type { Contribution, Services } from '../feature.ts'
@@ -29,7 +29,11 @@ export function rotasFeature(needs: Pick<Services, 'clock' | 'logger' | 'schedul
     operation: {
       fields: WireRotas.entries,
       read(): WireRotas {
-        const all = Array.from(rotas.all, ([name, rota]) => ({ name, members: membersOf(rota) }))
+        const all = Array.from(rotas.all, ([name, rota]) => ({
+          name,
+          members: membersFrom(rota, clock.now()),
+          onCall: rotas.resolve(name, clock.now()),
+        }))
         const ignored = ignoredOverrides().map(wireOverride)
         return { ...(all.length > 0 && { rotas: all }), ...(ignored.length > 0 && { ignoredOverrides: ignored }) }
       },

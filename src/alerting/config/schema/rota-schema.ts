@@ -56,7 +56,7 @@ export const rotaField = object('a rota', rotaMembers, {
     if (nextIn === '' && rotations.length === 0 && context.faultyKeysOf(value).size === 0)
       report('rotations', 'a rota needs rotations or next_in', 'Add a rotation with from, every and receivers.')
     if (rotations.length > maxEntries)
-      report('rotations', `a rota can have at most ${maxEntries} rotations`, 'Remove those that are over.')
+      report('rotations', `a rota can have at most ${maxEntries} rotations`, 'Remove past rotations.')
     const starts = rotations.map(({ from }) => parseLocalTime(from, location)?.first)
     for (const [index, each] of rotations.entries())
       if (starts[index] !== undefined && starts.indexOf(starts[index]) < index)

@@ -74,7 +74,7 @@ async function awaitDelivery(
     )
     const outcomes = explanations.flatMap((each) => each.outcomes)
     const missed = steps.flatMap(({ from, receiver }) => {
-      const own = outcomes.filter((each) => each.receiver === receiver && each.escalatedFrom === from)
+      const own = outcomes.filter((each) => (each.rota ?? each.receiver) === receiver && each.escalatedFrom === from)
       return own.some(({ state }) => state === 'notified') ? [] : own.filter(({ state }) => undelivered.includes(state))
     })
     if (missed.length === 0 || clock.now() >= deadline) return missed

@@ -21,17 +21,17 @@ export const rota = defineCommand({
   operandName: 'receiver',
   maxOperands: 1,
   flags: {
-    from: text({ placeholder: 'TIME', help: 'Begin with the shift at this time. Now by default.' }),
+    from: text({ placeholder: 'TIME', help: 'Begin with the shift at this time or day. Now by default.' }),
     to: text({ placeholder: 'TIME', help: 'End at this time. Four weeks later by default.' }),
   },
   run: async ({ flags, operands: [receiver], io }) => {
     const now = new SystemClock().now()
-    const from = readTime('from', flags.from)
+    const from = readTime('from', withMidnight(flags.from))
     const after = from === undefined ? now : Date.parse(from)
-    const to = readTime('to', flags.to, { after }) ?? wireTime(after + 28 * day)
+    const to = readTime('to', withMidnight(flags.to), { after }) ?? wireTime(after + 28 * day)
     await using api = await connect({ flags, io })
-    const query = new URLSearchParams({ ...(receiver && { receiver }), ...(from && { from }), to })
-    const shifts = await api.get<readonly WireShift[]>(`api/tocsin/v1/shifts?${query}`, 'list')
+    const query = Object.entries({ ...(receiver && { receiver }), ...(from && { from }), to })
+    const shifts = await api.get<readonly WireShift[]>('api/tocsin/v1/shifts', 'list', query)
     const time = localTimes(flags)
     const rows = shifts.map(({ rota, receiver, insteadOf, startsAt, endsAt }) => {
       const notes = [
@@ -45,3 +45,7 @@ export const rota = defineCommand({
     return 0
   },
 })
+
+function withMidnight(time: string): string {
+  return /^\d{4}-\d\d-\d\d$/.test(time) ? `${time} 00:00` : time
+}

@@ -7,6 +7,7 @@ import { isHeartbeatName } from '../../../model/heartbeat-name.ts'
 import type { LabelSet } from '../../../model/labels/label-set.ts'
 import { formatMatchers, matchAll } from '../../../model/matchers/matcher.ts'
 import { originOfKey } from '../../../model/origin.ts'
+import { membersOf } from '../../../model/rota.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { WireHistoryDetails } from '../../history/schema.ts'
 import type { ReportQuery } from '../report-source.ts'
@@ -113,6 +114,11 @@ export class Tally implements ActivityListener {
   /** Returns what no alert has reached or matched. */
   unused(): WireReport['unused'] {
     const reached = new Set([...this.#accepted.keys(), ...this.reach.routes.values().map(({ receiver }) => receiver)])
+    // The members of a rota take turns, so they count together.
+    for (const [name, rota] of this.#options.config.rotas) {
+      const all = [name, ...membersOf(rota)]
+      if (all.some((each) => reached.has(each))) for (const each of all) reached.add(each)
+    }
     return {
       routes: this.reach
         .unusedRoutes()

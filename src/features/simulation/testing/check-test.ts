@@ -4,14 +4,14 @@
 import type { Config } from '../../../alerting/config/config.ts'
 import { findCircle, findMismatch } from '../../../alerting/rotas/override-rules.ts'
 import { walkRoutes } from '../../../alerting/routing/route.ts'
-import { integrationName } from '../../../model/integration-name.ts'
+import { integrationLabel, integrationName } from '../../../model/integration-name.ts'
 import { alertNameLabel, LabelSet } from '../../../model/labels/label-set.ts'
 import { matchAll } from '../../../model/matchers/matcher.ts'
 import { nearestName } from '../../../model/nearest-name.ts'
 import { digestName } from '../../../model/notice.ts'
 import { membersOf, type Override } from '../../../model/rota.ts'
 import { formatDuration } from '../../../model/time/duration.ts'
-import type { Duration } from '../../../model/time/instant.ts'
+import type { Duration, Instant } from '../../../model/time/instant.ts'
 import { covers, exclusionOf, hasExcludedAlerts } from './exclusion.ts'
 import {
   acknowledgedBy,
@@ -31,7 +31,7 @@ const countsFromStart = 'All times count from the start of the test.'
  * Checks what happens in a test.
  * @param configs all configurations that the test loads
  */
-export function* checkEvents(test: ConfigTest, configs: readonly Config[]): Generator<Mistake> {
+export function* checkEvents(test: ConfigTest, configs: readonly Config[], start: Instant): Generator<Mistake> {
   const { alerts, silences, outages, reloads } = test
   const first = alerts.reduce((earliest, { at }) => Math.min(earliest, at), Number.POSITIVE_INFINITY)
   for (const outage of outages) {
@@ -49,7 +49,7 @@ export function* checkEvents(test: ConfigTest, configs: readonly Config[]): Gene
       'this acknowledgement matches no alert that fires at its time',
       `Correct its matchers or its \`at\`. ${countsFromStart}`,
     ]
-  yield* checkOverrides(test, configs)
+  yield* checkOverrides(test, configs, start)
   yield* checkOrder(reloads, 'reload')
   const written = alerts.filter(({ labels }) => labels.size > 0)
   for (const same of Map.groupBy(written, ({ labels }) => LabelSet.fromEntries(labels).fingerprint).values())
@@ -90,12 +90,16 @@ export function* checkExpectations(test: ConfigTest, configs: readonly Config[])
 }
 
 /** The server refuses these overrides, too. */
-function* checkOverrides({ overrides, reloads }: ConfigTest, configs: readonly Config[]): Generator<Mistake> {
+function* checkOverrides(
+  { overrides, reloads }: ConfigTest,
+  configs: readonly Config[],
+  start: Instant,
+): Generator<Mistake> {
   const earlier: Override[] = []
   for (const each of overrides.toSorted((one, other) => one.at - other.at)) {
     const { rotas = new Map() } = configs[reloads.filter(({ at }) => at <= each.at).length] ?? {}
-    const override = overrideOf(each, 0)
-    const problem = findMismatch(each, rotas) ?? (findCircle(override, earlier) && 'the overrides form a circle')
+    const override = overrideOf(each, start)
+    const problem = findMismatch(override, rotas) ?? (findCircle(override, earlier) && 'the overrides form a circle')
     if (problem) yield [each, undefined, problem, 'Name two members of one rota in receiver and by.']
     earlier.push(override)
   }
@@ -116,7 +120,7 @@ function* checkReceiver(
   }
   const known = selected
     .flatMap(({ integrations }) => integrations)
-    .map((entry) => (integration.includes('[') ? integrationName(entry) : entry.name))
+    .map((entry) => (integration.includes('[') ? integrationName(entry) : integrationLabel(entry)))
   if (integration === '' || known.includes(integration)) return
   const message = `${receiver || 'the configuration'} has no integration ${JSON.stringify(integration)}`
   yield [value, 'integration', message, suggest(integration, known)]

@@ -71,7 +71,7 @@ export class TestRunner {
     for (const test of value.tests) {
       const configs: [Config, ...Config[]] = [await this.#load(value.configFile, value.overlayFile)]
       for (const { configFile } of test.reloads) configs.push(await this.#load(configFile, value.overlayFile))
-      for (const mistake of checkEvents(test, configs)) context.reportAt(...mistake)
+      for (const mistake of checkEvents(test, configs, value.start)) context.reportAt(...mistake)
       const mistakes =
         purpose === 'verify' ? [...checkExpectations(test, configs), ...checkSpelling(test, configs)] : []
       for (const mistake of mistakes) context.reportAt(...mistake)

@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import type { WireLinkedGroup } from '../../../features/escalation/schema.ts'
 import type { WireOutcome } from '../../../features/explain/schema.ts'
+import { rotaLabel } from '../../alerts/rota-label.ts'
 import { useExplanation } from '../../api/queries.ts'
 import { ShortTime } from '../../components/time/times.tsx'
 import classes from './acknowledge-page.module.css'
@@ -69,7 +70,7 @@ interface NextStepProps {
 }
 
 function NextStep({ next, offDutyAt, isPending, isAnswered }: NextStepProps) {
-  if (next?.at !== undefined) return <ReceiverAt receiver={next.receiver} at={next.at} />
+  if (next?.at !== undefined) return <ReceiverAt receiver={rotaLabel(next.receiver, next.onCall)} at={next.at} />
   if (isPending) return '…'
   if (isAnswered) return t`none, because the alerts are acknowledged`
   if (offDutyAt === undefined) return t`none`

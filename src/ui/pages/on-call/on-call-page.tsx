@@ -93,7 +93,7 @@ function Rota({ name, members, shifts, children: chart }: RotaProps) {
               <span>
                 <strong>{shift.receiver}</strong> <Replacing {...shift} /> <Period {...shift} />
               </span>
-              {mayOverride && <Button variant="text" onClick={() => choose(shift)}>{t`Swap`}</Button>}
+              {mayOverride && <Button variant="text" onClick={() => choose(shift)}>{t`Replace`}</Button>}
             </li>
           ))}
         </ul>
@@ -136,7 +136,8 @@ function Overrides() {
           return (
             <li key={id}>
               <span>
-                <strong>{by}</strong> {t`instead of ${receiver}`} <span className="quiet">{t`by ${createdBy}`}</span>
+                <strong>{by}</strong> {t`instead of ${receiver}`}{' '}
+                <span className="quiet">{t`entered by ${createdBy}`}</span>
                 <Period {...override} />
                 {problem !== undefined && <strong className={classes.problem}>{t`No effect: ${problem}`}</strong>}
               </span>

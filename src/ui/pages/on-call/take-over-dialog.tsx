@@ -42,11 +42,11 @@ export function TakeOverDialog({ shift, members, onClose }: TakeOverDialogProps)
   const others = members.filter((member) => member !== onCall && member !== receiver)
   return (
     <DialogForm
-      title={t`Take over from ${onCall}`}
+      title={t`Take over the shift of ${receiver}`}
       description={t`In this time, the chosen member replaces ${receiver} in every rota, and is sent what fires.`}
       submit={<Button type="submit" variant="primary" disabled={isPending || by === null}>{t`Take over`}</Button>}
       onSubmit={() =>
-        by !== null && mutate({ receiver, by, startsAt, endsAt, createdBy: settings.creator.value || by })
+        by !== null && mutate({ receiver, by, startsAt, endsAt, createdBy: settings.creator.value || 'Someone' })
       }
       onClose={onClose}
     >

@@ -4,8 +4,10 @@ import { t } from '@lingui/core/macro'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { WirePostableEscalation, WireRequestedStep } from '../../../../features/escalation/schema.ts'
+import { rotaLabel } from '../../../alerts/rota-label.ts'
 import { ApiError } from '../../../api/client.ts'
 import { failureText } from '../../../api/failure-text.ts'
+import { useOperation } from '../../../api/queries.ts'
 import type { QueryName } from '../../../api/query-names.ts'
 import { Button } from '../../../components/button/button.tsx'
 import { DialogForm } from '../../../components/dialog/dialog-form.tsx'
@@ -56,7 +58,8 @@ export function EscalateDialog({
         void queries.invalidateQueries({ queryKey: [query] })
     },
   })
-  const receivers = listed(onRequest)
+  const rotas = useOperation().data?.rotas
+  const receivers = listed(onRequest.map((each) => rotaLabel(each, rotas?.find(({ name }) => name === each)?.onCall)))
   const isOutdated = error instanceof ApiError && error.status === 409
   const failure = isOutdated
     ? t`The next step has changed, so you have paged no one. Close this dialog to see who has been notified.`

@@ -7,6 +7,7 @@ import type { WireGroup, WireIntegrationResult } from '../../../../api/tocsin/sc
 import { integrationLabel } from '../../../../model/integration-name.ts'
 import { LabelButtons } from '../../../alerts/label-buttons.tsx'
 import type { LabelStyles } from '../../../alerts/label-styles.ts'
+import { rotaLabel } from '../../../alerts/rota-label.ts'
 import { severities } from '../../../alerts/severity.ts'
 import { WebhookHint } from '../../../alerts/webhook-hint.tsx'
 import { Button, buttonClass } from '../../../components/button/button.tsx'
@@ -114,7 +115,7 @@ function Delivery({
 }) {
   return (
     <div className={classes.delivery}>
-      <Receivers names={[group.onCall === undefined ? group.receiver : `${group.receiver}: ${group.onCall}`]}>
+      <Receivers names={[rotaLabel(group.receiver, group.onCall)]}>
         <span className={`quiet ${classes.detail}`}>
           {` (${integrationsText(group.integrations)}) · `}
           {/* A plain link renders faster than the router's, which matters while the list scrolls. */}

@@ -25,10 +25,10 @@ export function integrationLabel({ name, index }: { readonly name: string; reado
   return index === 0 ? name : `${name} ${index + 1}`
 }
 
-/** The inverse of `integrationName`. */
+/** The inverse of `integrationName` and of `integrationLabel`. */
 export function parseIntegrationName(text: string): { readonly name: string; readonly index: number } {
-  const [, name = text, index = 0] = /^(.*)\[(\d+)\]$/.exec(text) ?? []
-  return { name, index: Number(index) }
+  const [, name = text, index, position = 1] = /^(.*?)(?:\[(\d+)\]| ([1-9]\d*))$/.exec(text) ?? []
+  return { name, index: index === undefined ? Number(position) - 1 : Number(index) }
 }
 
 /**

@@ -5,7 +5,12 @@ import { errorResponse, problemResponse } from '../../api/response/api-response.
 import type { TocsinRoute } from '../../api/tocsin/tocsin-route.ts'
 import { defineRoute } from '../../api/tocsin/tocsin-route.ts'
 import * as w from '../../api/wire.ts'
-import { integrationFields, integrationName } from '../../model/integration-name.ts'
+import {
+  integrationFields,
+  integrationLabel,
+  integrationName,
+  parseIntegrationName,
+} from '../../model/integration-name.ts'
 import { Counter } from '../../platform/telemetry/instruments.ts'
 import type { Contribution, Services } from '../feature.ts'
 import { WireReceiverTest, WireTestAttempt } from './schema.ts'
@@ -61,9 +66,12 @@ function testRoute(needs: Needs): TocsinRoute {
       if (running.has(receiver)) return problemResponse(409, `${receiver} is being tested: try again in a moment`)
       running.add(receiver)
       const attempts = await runTest({ ...body, receiver }, needs).finally(() => running.delete(receiver))
-      const names = integrations.map(integrationName).join(', ')
+      const names = integrations.map(integrationLabel).join(', ')
       if (attempts.length === 0)
-        return errorResponse(400, `${receiver} has no integration ${body.integration}, only ${names}`)
+        return errorResponse(
+          400,
+          `${receiver} has no integration ${integrationLabel(parseIntegrationName(body.integration ?? ''))}, only ${names}`,
+        )
       const lastAttempts = new Map(attempts.map((attempt) => [integrationName(attempt), attempt]))
       for (const { name, index, error } of lastAttempts.values()) {
         needs.bus.emit({

@@ -185,10 +185,13 @@ export class Diagnostics {
       .map(({ problem }) => problem)
   }
 
-  /** Reports a node of the wrong kind. `expected` names the right kind, such as `a list` or `a mapping`. */
-  reportKind(at: ContentNode, expected: string): void {
+  /**
+   * Reports a node of the wrong kind. `expected` names the right kind, such as `a list` or `a mapping`.
+   * @param isHarmless whether the node is known to be no secret
+   */
+  reportKind(at: ContentNode, expected: string, isHarmless = false): void {
     // The content may be a secret in the wrong place, such as `password:hunter2` without a blank.
-    this.mask(at)
+    if (!isHarmless) this.mask(at)
     const found = at.kind === 'scalar' ? 'a single value' : at.kind === 'mapping' ? 'a mapping' : 'a list'
     if (expected === 'a list' && at.kind === 'mapping') {
       this.report(at, 'expected a list, found a mapping', 'Begin each item of the list with a dash and a blank.')

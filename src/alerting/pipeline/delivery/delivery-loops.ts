@@ -167,7 +167,7 @@ export class DeliveryLoops {
     if (!isDelivered) return 'its alerts are silenced, inhibited or muted, or go to another receiver now'
     return sendResolved || owed().length === 0
       ? 'the integration knows the present state of its alerts: discard it'
-      : 'only resolved alerts are left to send, and the integration has no send_resolved'
+      : 'its alerts have resolved or are suppressed, and the integration has no send_resolved'
   }
 
   /** How many notifications wait to be sent, or are being sent. */

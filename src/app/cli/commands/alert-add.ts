@@ -2,10 +2,11 @@
 
 import type { WirePostableAlert } from '../../../api/v2/schema.ts'
 import { text, texts } from '../../../platform/command-line/flag-kinds.ts'
+import { SystemClock } from '../../../platform/event-loop/clock.ts'
 import { connect } from '../client/api-client.ts'
 import { defineCommand } from '../command.ts'
 import { jsonLine } from '../output/output-format.ts'
-import { matcherMode, readPairs, readPastTime, readTime, withAlertName } from '../read-arguments.ts'
+import { matcherMode, readPairs, readPastTime, readTime, wireTime, withAlertName } from '../read-arguments.ts'
 
 export const alertAdd = defineCommand({
   name: 'add',
@@ -17,7 +18,7 @@ export const alertAdd = defineCommand({
     'generator-url': text({ placeholder: 'URL', help: 'URL of the source of the alert.' }),
     start: text({
       placeholder: 'TIME',
-      help: 'Start, such as `2026-01-31T03:00:00Z` or `-5m`. By default, the end if there is one, or else now.',
+      help: 'Start, such as `2026-01-31T03:00:00Z` or `-5m`. By default now, or the end if that is earlier.',
     }),
     end: text({
       placeholder: 'TIME',
@@ -27,7 +28,10 @@ export const alertAdd = defineCommand({
   },
   run: async ({ flags, operands, io, asksForJson }) => {
     const mode = matcherMode(flags)
-    const [startsAt, endsAt] = [readPastTime('start', flags.start), readTime('end', flags.end)]
+    const now = new SystemClock().now()
+    const endsAt = readTime('end', flags.end)
+    // The server takes the end for a missing start, even if the end is in the future.
+    const startsAt = readPastTime('start', flags.start) ?? (Date.parse(endsAt ?? '') > now ? wireTime(now) : undefined)
     const alert: WirePostableAlert = {
       labels: readPairs(withAlertName(operands, mode), { what: 'labels', mode }),
       annotations: readPairs(flags.annotation, { what: 'annotations', mode }),

@@ -2,7 +2,7 @@
 // `receiver preview`: prints what a receiver would be sent.
 
 import type { WireReceiverTest, WireTestAttempt } from '../../../features/receiver-test/schema.ts'
-import { integrationLabel, integrationName } from '../../../model/integration-name.ts'
+import { integrationLabel, integrationName, parseIntegrationName } from '../../../model/integration-name.ts'
 import { CommandLineError } from '../../../platform/command-line/command-line.ts'
 import { text, texts, toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { serverFlags } from '../../options/flag-table.ts'
@@ -33,7 +33,7 @@ The notifications are real, and may page someone. --output=extended also prints 
     const mode = matcherMode(flags)
     const body: WireReceiverTest = {
       receiver: name,
-      integration: readIntegration(flags.integration),
+      integration: flags.integration && integrationName(parseIntegrationName(flags.integration)),
       labels: readPairs(flags.label, { what: 'labels', mode }),
       annotations: readPairs(flags.annotation, { what: 'annotations', mode }),
     }
@@ -98,12 +98,6 @@ export const receiver = defineGroup({
   summary: 'Test receivers, and preview their messages.',
   commands: [test, preview],
 })
-
-/** Converts `slack 2`, as commands print it, to `slack[1]`, as the API takes it. Other texts stay as they are. */
-function readIntegration(text: string): string {
-  const [, name, position = 1] = /^(\w+)(?: ([1-9]\d*))?$/.exec(text) ?? []
-  return name === undefined ? text : integrationName({ name, index: Number(position) - 1 })
-}
 
 /** Returns the lines that show the outcome of an attempt. */
 export function report(attempt: WireTestAttempt, hasPayload: boolean): string {

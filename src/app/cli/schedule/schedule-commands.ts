@@ -86,11 +86,14 @@ const preview = defineCommand({
 const skip = defineCommand({
   name: 'skip',
   summary: 'Skip one occurrence of a schedule.',
-  details: '  tocsin schedule skip ID --at=2026-12-26',
+  details: '  tocsin schedule skip ID',
   operandName: 'id',
   maxOperands: 1,
   flags: {
-    at: text({ placeholder: 'DATE', help: 'Day or time at which it begins. By default, the current or next one.' }),
+    at: text({
+      placeholder: 'DATE',
+      help: 'Day (YYYY-MM-DD) or time at which it begins. By default, the current or next one.',
+    }),
     undo: toggle({ help: 'Restore the occurrence instead.' }),
   },
   run: async ({ flags, operands: [id], io }) => {

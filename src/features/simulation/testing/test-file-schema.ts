@@ -135,7 +135,7 @@ const receiverMembers = {
   ),
   integration: member(
     nonEmpty(text),
-    'The name of the integration, such as `pagerduty`, or `webhook[1]` for the second webhook.',
+    'The name of the integration, such as `pagerduty`, or `webhook 2` for only the second webhook.',
   ),
 } as const
 

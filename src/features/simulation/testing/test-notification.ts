@@ -1,7 +1,7 @@
 // The notifications of a test, and whether they are the expected ones.
 
 import { isResolvedAt } from '../../../model/alert.ts'
-import { integrationName } from '../../../model/integration-name.ts'
+import { integrationLabel, integrationName } from '../../../model/integration-name.ts'
 import { alertNameLabel } from '../../../model/labels/label-set.ts'
 import { formatDuration } from '../../../model/time/duration.ts'
 import { type Duration, type Instant, second } from '../../../model/time/instant.ts'
@@ -79,7 +79,7 @@ export class TestNotification {
   /** Describes the notification in a line: `at 30s, to pager, by pagerduty, firing, DiskFull (first notification)`. */
   toString(): string {
     const { receiver, integration, delivery, configError, error = configError } = this.attempt
-    const by = integration.index === 0 ? integration.name : integrationName(integration)
+    const by = integrationLabel(integration)
     const names = [...Map.groupBy(this.names, String)].map(([name, { length }]) =>
       length === 1 ? name : `${length}×${name}`,
     )
@@ -116,6 +116,11 @@ export function isAddressed(
 ): boolean {
   return (
     ['', attempt.receiver, attempt.rota].includes(receiver) &&
-    ['', attempt.integration.name, integrationName(attempt.integration)].includes(integration)
+    [
+      '',
+      attempt.integration.name,
+      integrationName(attempt.integration),
+      integrationLabel(attempt.integration),
+    ].includes(integration)
   )
 }

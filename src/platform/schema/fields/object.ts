@@ -181,8 +181,9 @@ class ObjectField<M extends Members, T> implements Field<T> {
   }
 
   #reportUnknownKey(key: string, entry: MappingEntry, { diagnostics, keyHint }: DecodeContext): void {
-    // An unknown key may be a misspelled `password`, so its value may be secret.
-    diagnostics.mask(entry.value)
+    // An unknown key may be a misspelled `password`, so its value may be secret, unless it is a duration or a switch.
+    if (entry.value.kind !== 'scalar' || !/^(?:true|false|(?:\d{1,3}[smhdw])+)$/.test(entry.value.text))
+      diagnostics.mask(entry.value)
     const keys = [...this.#properties.keys()]
     const hint = keyHint(key, this.#name, keys)
     if (nearestName(key, keys) !== undefined || isKey(key, entry.value)) {

@@ -5,5 +5,5 @@ tests:
     outages: [{ integration: 'webhook[1]', for: 1m, status: 400 }]
     expect:
       - { at: 30s, integration: 'webhook[0]' }
-      - { at: 5m30s, integration: 'webhook[1]' }
+      - { at: 5m30s, integration: webhook 2 }
     expect_nothing_else: true

@@ -23,6 +23,9 @@ const long = { ...realTime, testTimeout: 420_000, hookTimeout: 420_000 }
 /** Their network namespaces have fixed names and addresses, so they take turns. */
 const inNamespaces = 'test/long/{cluster-in-kubernetes,systemd}.test.ts'
 
+/** It waits for four minutes in real time. Other tests have a real Redis too. */
+const beforeRelease = 'test/long/whole-with-engine.test.ts'
+
 /** Vite compiles the page's JSX and translations, and replaces modules. */
 const needVite = ['src/ui/**/*.test.ts', 'test/contracts/planted-integration.test.ts']
 
@@ -90,7 +93,7 @@ export default defineConfig({
         test: {
           name: 'long',
           include: ['test/long/**/*.test.ts'],
-          exclude: [inNamespaces],
+          exclude: [inNamespaces, ...(process.env.BEFORE_RELEASE === '1' ? [] : [beforeRelease])],
           ...long,
           sequence: { groupOrder: 3 },
         },

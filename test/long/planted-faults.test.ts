@@ -1,6 +1,7 @@
-// The simulation of the whole must notice each of these faults by itself.
+// The simulation of the whole must notice each of these faults by itself. Without BEFORE_RELEASE=1, every fourth fault is planted.
 
 import { spawnSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { plantedFaults } from '../whole/planted-faults.ts'
@@ -16,7 +17,16 @@ function search(fault: string, from: number, seeds: number) {
   })
 }
 
-test.each(Object.entries(plantedFaults))('the simulation notices it if %s', (name, { seed }) => {
+const all = Object.entries(plantedFaults)
+const planted = all.filter((_, index) => index % 4 === 0 || process.env.BEFORE_RELEASE === '1')
+
+test('each fault has its place in the source', () => {
+  const isGone = ({ file, right }: (typeof plantedFaults)[string]) =>
+    !readFileSync(join(folder, '../../src', file), 'utf8').includes(right)
+  expect(all.filter(([, fault]) => isGone(fault))).toEqual([])
+})
+
+test.each(planted)('the simulation notices it if %s', (name, { seed }) => {
   const { stdout, stderr } = search(name, seed, 2000)
   const [, failed, tolerated] = /^Seed (\d+)(, tolerated)?: (?!no error)/m.exec(stdout) ?? []
   expect(failed, stdout + stderr).toBeDefined()

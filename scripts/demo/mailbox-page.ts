@@ -13,6 +13,12 @@ export function mailboxPage(mails: readonly ReceivedMail[]): Responder {
   }
 }
 
+function hintFor(mails: readonly ReceivedMail[]): string {
+  if (mails.length === 0) return 'No mail has arrived yet.'
+  const name = 'KubePersistentVolumeFillingUp'
+  return `Open a mail${mails.some(({ subject }) => subject.includes(name)) ? ` about ${name}` : ''}, and press Acknowledge in it.`
+}
+
 function listOf(mails: readonly ReceivedMail[]): string {
   const rows = mails.map(
     ({ at, to, subject }, index) =>
@@ -29,6 +35,6 @@ function listOf(mails: readonly ReceivedMail[]): string {
   td:not(:last-child) { white-space: nowrap }
 </style>
 <h1>Mailbox of the Tocsin demo</h1>
-<p>${mails.length === 0 ? 'The first mails arrive within half a minute.' : 'Open a mail about KubePersistentVolumeFillingUp, and press Acknowledge in it.'} This list updates itself.
+<p>${hintFor(mails)} This list updates itself.
 <table><tr><th>Time<th>To<th>Subject${rows.reverse().join('\n')}</table>`
 }

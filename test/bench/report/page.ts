@@ -66,7 +66,7 @@ The other rows are the first work after a start, when V8 has not compiled the co
 
 ${table(ordinary)}
 
-Node.js itself accounts for much of the memory and of the start. With a memory limit, Tocsin [needs less](guides/operating.md#memory).
+Node.js itself accounts for much of the memory and of the start. With a memory limit, Tocsin [needs less](reference/operation.md#memory).
 
 ## Under load
 

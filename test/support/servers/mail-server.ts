@@ -18,8 +18,8 @@ export interface MailServer extends AsyncDisposable {
   readonly mails: readonly ReceivedMail[]
 }
 
-/** Listens on a free port. */
-export async function mailServer(): Promise<MailServer> {
+/** @param wanted the port, or 0 for a free one */
+export async function mailServer(wanted = 0): Promise<MailServer> {
   const mails: ReceivedMail[] = []
   const smtp = new SMTPServer({
     authOptional: true,
@@ -32,8 +32,8 @@ export async function mailServer(): Promise<MailServer> {
       done()
     },
   })
-  // A client that is killed resets its connection, which is reported as an error.
-  await new Promise<void>((resolve) => smtp.on('error', () => {}).listen(0, '127.0.0.1', resolve))
+  // A client that is killed resets its connection, which is reported as an error. Once the server listens, `reject` ignores that.
+  await new Promise<void>((resolve, reject) => smtp.on('error', reject).listen(wanted, '127.0.0.1', resolve))
   const { port } = smtp.server.address() as AddressInfo // a string only for Unix sockets
   return {
     smarthost: `127.0.0.1:${port}`,

@@ -24,7 +24,7 @@ const parameters = {
     w.parsed(readLength, 'must be a duration such as 7d, up to 1y'),
     'The length of the period, which ends now. `7d` by default.',
   ),
-  receiver: w.optional(w.text, 'Counts only the notifications of this receiver.'),
+  receiver: w.optional(w.text, 'Counts only the notifications of this receiver, or of the members of this rota.'),
   filter: alertParameters.filter,
   time_zone: w.optional(
     w.parsed(readZone, 'must be a time zone such as Europe/Berlin'),

@@ -11,7 +11,7 @@ export function cliReference(): string {
 # Commands
 
 \`tocsin\` has all commands of amtool, with the same flags, output formats and exit codes. They work with Tocsin and with Alertmanager.
-Tocsin's own commands are \`schedule\`, \`explain\`, \`history\`, \`ack\`, \`escalate\`, \`report\`, \`dead-letter\`, \`receiver\`, \`test\` and \`simulate\`. A link to \`tocsin\` with the name \`amtool\` is amtool; the image has one.
+Tocsin's own commands are \`schedule\`, \`explain\`, \`history\`, \`ack\`, \`escalate\`, \`rota\`, \`override\`, \`report\`, \`dead-letter\`, \`receiver\`, \`test\` and \`simulate\`. A link to \`tocsin\` with the name \`amtool\` is amtool; the image has one.
 
 \`\`\`sh
 tocsin alert query --alertmanager.url=http://localhost:9093

@@ -93,8 +93,8 @@ function livesOf(way: Way): readonly Life[] {
   for (let post = posts.shift(); post !== undefined; post = posts.shift()) {
     if (post.at <= closedAt || post.until <= post.at) {
       // A resolved alert opens a group, too, at a time that depends on what the store still has.
-      const isIdle = post.at > closedAt && !hasTrouble(way, post.at)
       const waited = Math.max(post.until, post.at, activeFrom) + setup.groupWait * 1000 + 1
+      const isIdle = post.at > closedAt && !hasTrouble(way, post.at) && !hasTrouble(way, waited)
       closedAt = isIdle ? waited : Math.max(closedAt, closedAfter(way, waited))
       continue
     }

@@ -136,7 +136,9 @@ export class Tally implements ActivityListener {
   }
 
   #isSelected({ receiver }: { readonly receiver: string }): boolean {
-    return receiver === (this.#options.receiver ?? receiver)
+    const { config, receiver: wanted = receiver } = this.#options
+    const rota = config.rotas.get(wanted)
+    return receiver === wanted || (rota !== undefined && membersOf(rota).includes(receiver))
   }
 
   #alert(name: string): AlertRow {

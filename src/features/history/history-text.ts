@@ -17,6 +17,7 @@ export function historyText({ kind, receiver = '', integration, times, groupKey,
   const role = fallbackFor === undefined ? from && `by escalation from ${from}` : `the fallback for ${fallbackFor}`
   const target = role === undefined ? name : `${name}, ${role},`
   const why = error === undefined ? '' : `: ${error}`
+  const { endsAt = '', replacedBy = '', rota = '' } = details
   switch (kind) {
     case 'alert firing':
       return 'The alert started firing.'
@@ -35,11 +36,11 @@ export function historyText({ kind, receiver = '', integration, times, groupKey,
     case 'escalation requested':
       return `${someone} escalated to ${receiver}.`
     case 'override created':
-      return `${createdBy} let ${details.replacedBy} replace ${receiver} from ${startsAt} until ${details.endsAt}.`
+      return `${createdBy} let ${replacedBy} replace ${receiver} from ${startsAt} until ${endsAt}.`
     case 'override removed':
-      return `${someone} removed the override in which ${details.replacedBy} replaces ${receiver}.`
+      return `${someone} removed the override in which ${replacedBy} replaces ${receiver}.`
     case 'shift began':
-      return `${receiver} came on call in the rota ${details.rota}.`
+      return `${receiver} came on call in the rota ${rota}.`
     case 'dead letter resent':
       return `${someone} asked to send a dead letter to ${target} again.`
     case 'dead letter discarded':

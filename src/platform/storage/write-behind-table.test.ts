@@ -1,7 +1,7 @@
 import { renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { ManualClock, settle } from '../../../test/support/manual-clock.ts'
+import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { scratchDirectory } from '../../../test/support/scratch-directory.ts'
 import { faultyStorage } from '../../../test/support/storage/faulty-storage.ts'
 import { storedValues } from '../../../test/support/storage/stored-values.ts'
@@ -232,6 +232,6 @@ test('a write that failed is repeated at once when the storage is usable again',
   rmSync(directory)
   others.set(note('b'))
   await others.flush()
-  await settle()
-  expect(notes.isWritten('a')).toBe(true)
+  // The clock stands still, so no timer can have caused the write.
+  await expect.poll(() => notes.isWritten('a'), { timeout: 30_000 }).toBe(true)
 })

@@ -14,6 +14,8 @@ const full = {
   insteadOf: 'c',
   author: 'jo',
   overrideReason: 'why',
+  replacedBy: 'd',
+  rota: 'primary',
 }
 
 test.each(historyKinds)("in English, the sentence for %s is the server's", (kind) => {

@@ -204,7 +204,7 @@ receivers:
   expect(alertOf('Ping', found)?.findings).toMatchObject([{ objection: 'one incident' }])
   expect(alertOf('Quiet', found)).toMatchObject({ caused: 2, notifications: 82 })
   expect(formatReport(found, String)).toMatch(
-    /Failed deliveries to pager webhook.0.: 2 failed, 0 accepted.*403: no.*\nAlert /s,
+    /Failed deliveries to pager \(webhook\): 2 failed, 0 accepted.*403: no.*\nAlert /s,
   )
 })
 

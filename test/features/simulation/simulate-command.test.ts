@@ -165,9 +165,9 @@ describe('under another configuration', async () => {
   test('the report is the one in the guide', async () => {
     const { code, output } = await simulate(history, dropping('DiskFull', { route: { repeat_interval: '2h' } }))
     expect(code).toBe(0)
-    expect(
-      readFileSync(join(import.meta.dirname, '../../../docs/guides/testing-configurations.md'), 'utf8'),
-    ).toContain(output)
+    expect(readFileSync(join(import.meta.dirname, '../../../docs/guides/testing-configurations.md'), 'utf8')).toContain(
+      output,
+    )
   })
 
   test('notifications that come earlier are neither added nor removed', async () => {

@@ -10,6 +10,7 @@ import type {
   WireRouteEdit,
 } from '../../../features/report/schema.ts'
 import { formatOrigin } from '../../../model/config-origin.ts'
+import { targetLabel } from '../../../model/integration-name.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
 import { formatDuration } from '../../../model/time/duration.ts'
 import { type Duration, day, hour, minute, second } from '../../../model/time/instant.ts'
@@ -60,7 +61,7 @@ export function formatReport(report: WireReport, localTime: LocalTime): string {
       ),
     ],
     report.failures.flatMap(({ receiver, integration, attempts, accepted, lastAt, lastError }) => [
-      `Failed deliveries to ${receiver} ${integration}: ${attempts} failed, ${accepted} accepted.`,
+      `Failed deliveries to ${targetLabel(receiver, integration)}: ${attempts} failed, ${accepted} accepted.`,
       `  The last, at ${localTime(lastAt)}: ${lastError}`,
     ]),
     table(['Alert', 'Caused', ...countHeader, 'Finding', 'Advice', 'Would have meant'], alerts.flatMap(alertRows)),

@@ -2,6 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import type { WireReport } from '../../../features/report/schema.ts'
+import { targetLabel } from '../../../model/integration-name.ts'
 import { ShortTime } from '../../components/time/times.tsx'
 import { HistoryLink } from './history-link.tsx'
 
@@ -14,7 +15,7 @@ export function FailureList({ report }: { readonly report: WireReport }) {
         {report.failures.map(({ receiver, integration, attempts, accepted, lastAt, lastError }) => (
           <li key={`${receiver} ${integration}`}>
             <HistoryLink period={report} view={{ receiver, topic: 'failures' }}>
-              {receiver} {integration}
+              {targetLabel(receiver, integration)}
             </HistoryLink>{' '}
             <mark>{t`Failed attempts: ${attempts}. Accepted notifications: ${accepted}.`}</mark>
             <p className="quiet">

@@ -36,6 +36,8 @@ const statuses: Readonly<Record<string, readonly number[]>> = {
   '/api/tocsin/v1/escalations': [200, 405, 415, 405, 405, 405, 200],
   '/api/tocsin/v1/escalations/group': [400, 405, 405, 405, 405, 405, 200],
   '/api/tocsin/v1/escalations/resolved': [400, 405, 405, 405, 405, 405, 200],
+  '/api/tocsin/v1/shifts': [200, 405, 405, 405, 405, 405, 200],
+  '/api/tocsin/v1/overrides': [200, 405, 415, 400, 405, 405, 200],
   '/api/tocsin/v1/dead-letters': [200, 405, 405, 404, 405, 405, 200],
   '/api/tocsin/v1/dead-letters/resend': [405, 405, 415, 405, 405, 405, 200],
   '/api/tocsin/v1/routes': [200, 405, 405, 405, 405, 405, 200],

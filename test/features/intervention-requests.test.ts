@@ -60,6 +60,7 @@ test.each([
   [{ endsAt: '2999-01-01T00:00:00Z' }, 400, 'longer than 4h'],
   [{ endsAt: '2001-01-01T00:00:00Z' }, 400, 'in the future'],
   [{ endsAt: 5 }, 400, 'in the future'],
+  [{ group: true }, 400, 'needs endsAt'],
 ])('the invalid acknowledgement %# is refused', async (fields, status, message) => {
   expect(await server.send(`POST ${path}`, as('dba'), { ...valid, ...fields })).toMatchObject({
     status,
@@ -76,6 +77,17 @@ test('a silencer cannot escalate outside its bounds', async () => {
     (await server.send('POST /api/tocsin/v1/escalations', as('dba'), { fingerprints: [own, foreign] })).status,
   ).toBe(403)
 })
+
+test.each(['POST /api/tocsin/v1/overrides', 'DELETE /api/tocsin/v1/overrides?id=1'])(
+  'a silencer with bounds may not %s',
+  async (line) => {
+    const body = line.startsWith('POST') ? { receiver: 'a', by: 'b', endsAt: '2999-01-01T00:00:00Z' } : undefined
+    expect(await server.send(line, as('dba'), body)).toMatchObject({
+      status: 403,
+      text: expect.stringContaining('without bounds'),
+    })
+  },
+)
 
 test('a form on another site cannot acknowledge', async () => {
   expect((await server.send(`POST ${path}`, { ...as('dba'), 'content-type': 'text/plain' }, valid)).status).toBe(415)

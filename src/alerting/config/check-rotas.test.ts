@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest'
+import { ManualClock } from '../../../test/support/manual-clock.ts'
+import { scratchDirectory } from '../../../test/support/scratch-directory.ts'
 import { parseConfig } from './config.ts'
+import { loadConfig } from './load-config.ts'
 
 const weekly = "{ from: '2027-01-04 09:00', every: 7d, receivers: [a, b] }"
 const valid = `route: { receiver: primary }
@@ -16,6 +19,30 @@ test('the members of a rota that a route names are in use', () => {
   const { rotas, receiversInUse } = parse(valid)
   expect([...receiversInUse]).toEqual(['primary', 'a', 'b'])
   expect(rotas.get('secondary')).toEqual({ ...rotas.get('primary'), position: 1 })
+})
+
+test('a part and the overlay can define rotas of the main file', async () => {
+  await using scratch = await scratchDirectory()
+  const rota = `rota: { rotations: [${weekly}] }`
+  await scratch.write('part.yml', `routes: [{ receiver: db, matchers: [team=db] }]\nreceivers: [{ name: db, ${rota} }]`)
+  const overlayFile = await scratch.write(
+    'overlay.yml',
+    `receivers: [{ name: nothing, ${rota} }, { name: third, rota: { next_in: secondary } }]`,
+  )
+  const file = await scratch.write('am.yml', `${valid}include: part.yml`)
+  const { rotas } = await loadConfig(file, {
+    mode: 'fallback',
+    clock: new ManualClock(),
+    purpose: 'check',
+    overlayFile,
+  })
+  expect(Array.from(rotas, ([name, { position }]) => `${name} ${position}`)).toEqual([
+    'primary 0',
+    'secondary 1',
+    'nothing 0',
+    'third 2',
+    'db 0',
+  ])
 })
 
 // biome-ignore format: a table

@@ -187,11 +187,11 @@ export class Diagnostics {
 
   /**
    * Reports a node of the wrong kind. `expected` names the right kind, such as `a list` or `a mapping`.
-   * @param isHarmless whether the node is known to be no secret
+   * @param options.holdsNames true for a list of texts that are no secrets. A name without its brackets, as in `group_by: alertname`, is then quoted.
    */
-  reportKind(at: ContentNode, expected: string, isHarmless = false): void {
+  reportKind(at: ContentNode, expected: string, { holdsNames = false } = {}): void {
     // The content may be a secret in the wrong place, such as `password:hunter2` without a blank.
-    if (!isHarmless) this.mask(at)
+    if (!(holdsNames && at.kind === 'scalar' && /^[\w., -]+$/.test(at.text))) this.mask(at)
     const found = at.kind === 'scalar' ? 'a single value' : at.kind === 'mapping' ? 'a mapping' : 'a list'
     if (expected === 'a list' && at.kind === 'mapping') {
       this.report(at, 'expected a list, found a mapping', 'Begin each item of the list with a dash and a blank.')

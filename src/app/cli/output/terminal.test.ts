@@ -45,6 +45,11 @@ test.each([
   expect(JSON.parse((await run(`${line} -o json`, { terminals })).stdout)).toMatchObject(expected)
 })
 
+test('an alert with an end in the future starts now', async () => {
+  const { startsAt, endsAt } = JSON.parse((await run('alert add Soon --end=+10m -o json')).stdout)
+  expect((Date.parse(endsAt) - Date.parse(startsAt)) / 60_000).toBeCloseTo(10, 0)
+})
+
 test('scripts for amtool still get a bare id', async () => {
   await using home = await scratchDirectory()
   await mkdir(`${home.path}/.config/amtool`, { recursive: true })

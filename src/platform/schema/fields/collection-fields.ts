@@ -12,9 +12,7 @@ export function list<T>(item: Field<T>): Field<readonly T[] | undefined> {
     zero: undefined,
     decode(node, context) {
       if (node.kind === 'sequence') return node.items.map((child) => context.decode(item, child))
-      // A name without its brackets, as in `group_by: alertname`, is as harmless as it would be inside them.
-      const isName = node.kind === 'scalar' && /^[\w., -]+$/.test(node.text)
-      context.diagnostics.reportKind(node, 'a list', isName && item.shape.type === 'text' && !item.shape.secret)
+      context.diagnostics.reportKind(node, 'a list', { holdsNames: item.shape.type === 'text' && !item.shape.secret })
       return undefined
     },
     encode: (value) => yamlList((value ?? []).map((element) => item.encode(element))),

@@ -225,7 +225,7 @@ export function labelNamesExcept(special: string | undefined): Field<readonly st
     zero: undefined,
     decode(node, context) {
       if (node.kind !== 'sequence') {
-        context.diagnostics.reportKind(node, 'a list')
+        context.diagnostics.reportKind(node, 'a list', { holdsNames: true })
         return undefined
       }
       return node.items.map((item) => {

@@ -2,10 +2,14 @@
 
 import type { OutgoingSources } from '../../src/alerting/pipeline/delivery/outgoing.ts'
 
-export const plainDelivery: Pick<OutgoingSources, 'hold' | 'isAcknowledged' | 'receiptsOf' | 'prepare' | 'refresh'> = {
+export const plainDelivery: Pick<
+  OutgoingSources,
+  'hold' | 'isAcknowledged' | 'receiptsOf' | 'prepare' | 'refresh' | 'suppressed'
+> = {
   hold: () => undefined,
   isAcknowledged: () => false,
   receiptsOf: () => () => ({ state: 'none' }),
   refresh: (waiting) => waiting,
+  suppressed: () => new Set(),
   prepare: () => undefined,
 }

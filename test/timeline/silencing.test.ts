@@ -1,6 +1,6 @@
 // Timelines of silences, from a minute to a month long.
 
-import { describe, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { bulk } from '../support/bulk.ts'
 import { timeline } from '../support/timeline/timeline.ts'
 import {
@@ -9,6 +9,7 @@ import {
   defaultTimings,
   expire,
   post,
+  receiver,
   resolved,
   restart,
   silence,
@@ -133,3 +134,15 @@ describe('a silence', () => {
 function down(instance: string) {
   return alert('Down', { labels: { instance }, startsAt: 'now', endsAt: '+1d' })
 }
+
+test('a silence stops the notifications that queue for a slow service', async () => {
+  const busy = Array.from({ length: 64 }, (_, index) => alert(`Busy${index}`, lasting))
+  const hosts = (name: string) => ['db', 'web'].map((host) => alert(name, { ...lasting, labels: { host } }))
+  const requests = await timeline(config({ route: { ...defaultTimings, group_by: ['alertname'] } }))
+    .at('0s', receiver('/a', { answers: 200, after: 9, times: 64 }), post(...busy))
+    .at('1s', post(alert('Whole', { ...lasting, labels: { host: 'db' } }), ...hosts('Half')))
+    .at('35s', silence('s', 'host="db"'))
+    .until('20m')
+    .accepted()
+  expect(requests.filter((line) => !line.includes('Busy'))).toEqual(['39s /a first notification: Half'])
+})

@@ -317,6 +317,8 @@ export class DeliveryLoop {
   async #sendWithPermit(permit: Promise<void>, sender: Sender): Promise<void> {
     this.#enter({ name: 'waiting' })
     await permit
+    const checking = this.#latest?.outgoing.leaveQueue()
+    if (checking !== undefined) await checking
     const update = this.#latest && !this.#ties.rivalOf(this.#latest.outgoing) ? this.#compare(this.#latest) : undefined
     // The permit belongs to `sender`. If a reload has replaced the sender in the meantime, the permit is not valid for
     // the new sender.

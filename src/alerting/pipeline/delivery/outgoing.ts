@@ -6,6 +6,7 @@ import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
 import { type DeliveryData, firingIn, type Notification } from '../../../model/notification.ts'
 import { isFromOutbox } from '../../../model/origin.ts'
+import { type Duration, second } from '../../../model/time/instant.ts'
 import { outlastsRepeats } from '../../notification-log/entry-life.ts'
 import { LastNotification, withResolutions } from '../../notification-log/last-notification.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
@@ -20,6 +21,9 @@ import {
 } from './notification-update.ts'
 import { firingMessage, isOpen, type ReceiptOf } from './receipts.ts'
 import type { Sender } from './sender.ts'
+
+/** A notification that has queued for less time is sent as it is. Checking it again costs as much as its flush. */
+const maxUncheckedAge: Duration = second
 
 /**
  * Returns undefined if the update may be sent now. Otherwise, adds its alerts to a digest and returns a promise. Once the alerts are on disk, the
@@ -41,7 +45,9 @@ export interface OutgoingSources extends Pick<DeliverySources, 'clock' | 'bus' |
   readonly receiptsOf: (groupKey: string, integration: IntegrationRef) => ReceiptOf
   /** Returns a notification with the present state of its alerts. */
   readonly refresh: (waiting: Notification) => Notification
-  /** Returns a promise to await before calling `refresh`, or undefined if `refresh` can answer quickly and completely now. */
+  /** Returns the alerts of a notification that fired at its flush, and are suppressed now. */
+  readonly suppressed: (waiting: Notification) => ReadonlySet<Alert>
+  /** Returns a promise to await before calling `refresh` or `suppressed`, or undefined if they can answer quickly and completely now. */
   readonly prepare: (waiting: Notification) => Promise<unknown> | undefined
 }
 
@@ -98,6 +104,15 @@ export class Outgoing {
   refresh(): boolean {
     if (this.#followsAlerts) this.#notification = this.#sources.refresh(this.#notification)
     return this.#notification.alerts.length > 0
+  }
+
+  /**
+   * Call this when the notification has queued for its service. Leaves out the alerts that have been suppressed since the flush: in a storm, the silence
+   * or the inhibiting alert often comes while thousands of notifications queue. Returns a promise if there is anything to check.
+   */
+  leaveQueue(): Promise<void> | undefined {
+    const isRecent = this.#sources.clock.now() - this.#notification.now <= maxUncheckedAge
+    return isRecent || this.#followsAlerts ? undefined : this.#dropSuppressed()
   }
 
   /**
@@ -210,6 +225,16 @@ export class Outgoing {
   /** For the resend of a dead letter: the fingerprints of the alerts that the message must name. Undefined for any other notification. */
   protected owed(): readonly string[] | undefined {
     return undefined
+  }
+
+  async #dropSuppressed(): Promise<void> {
+    const { prepare, suppressed } = this.#sources
+    await prepare(this.#notification)
+    const dropped = suppressed(this.#notification)
+    if (dropped.size === 0) return
+    const rest = { ...this.#notification, alerts: this.#notification.alerts.filter((alert) => !dropped.has(alert)) }
+    // Resolutions alone would close the incident. Whether that is right is for the next flush to decide.
+    this.#notification = firingIn(rest).size > 0 ? rest : { ...rest, alerts: [] }
   }
 
   #isEscalatingRetry(isFailing: boolean): boolean {

@@ -1,6 +1,6 @@
 // Updates a waiting notification with the present state of its alerts.
 
-import { compareAlerts, isResolvedAt, withAnnotations } from '../../../model/alert.ts'
+import { type Alert, compareAlerts, isResolvedAt, withAnnotations } from '../../../model/alert.ts'
 import { escalationAnnotations } from '../../../model/escalation.ts'
 import type { Notification } from '../../../model/notification.ts'
 import { namedReceiver } from '../../../model/notification.ts'
@@ -56,6 +56,13 @@ export function presentNotification(waiting: Notification, present: PresentState
     default:
       return origin satisfies never
   }
+}
+
+/** Returns the alerts of a notification that fired at its flush, and are suppressed now. Await `prepareWithGroup` first. */
+export function suppressedSince(waiting: Notification, present: PresentState): ReadonlySet<Alert> {
+  const firing = waiting.alerts.filter((alert) => !isResolvedAt(alert, waiting.now))
+  const reviews = present.review(firing, () => wayOf(waiting))
+  return new Set(firing.filter((_, index) => reviews[index]?.verdict === 'suppressed'))
 }
 
 /** Reviews the alerts of a notification and those of its group. An alert that has moved to another group is left out: that group notifies of it. */

@@ -32,6 +32,23 @@ describe('reloads', () => {
       .sends('30s /a first notification: A')
   })
 
+  test.each([
+    ['has started again since', [post(resolved('A'))], ['12m30s /a new alerts added: A']],
+    ['has fired all the time', [], []],
+  ])('that bring a route back send an alert only if it is news: it %s', async (_, meanwhile, later) => {
+    const elsewhere = config({ route: { ...defaultTimings, receiver: 'b' } })
+    const requests = await timeline(usual)
+      .at('0s', post(alert('A', lasting)))
+      .at('1m', reload(elsewhere))
+      .at('2m', ...meanwhile)
+      .at('10m', reload(usual))
+      .at('11m', reload(usual))
+      .at('12m', post(alert('A', lasting)))
+      .until('1h')
+      .accepted()
+    expect(requests.filter((line) => line.includes('/a'))).toEqual(['30s /a first notification: A', ...later])
+  })
+
   test('every 20 seconds do not delay a notification', async () => {
     const requests = await timeline(usual)
       .at('0s', post(alert('A', lasting)))

@@ -35,6 +35,8 @@ export interface DispatcherOptions extends Pick<GroupOwner, 'settling' | 'startA
 export class Dispatcher {
   readonly #options: DispatcherOptions
   readonly #routeIdentities: ReadonlyMap<Route, string>
+  /** When reloads have added routes, by the identities of these routes. */
+  readonly #addedAt = new Map<string | undefined, Instant>()
   readonly #groups = new GroupIndex()
   readonly #owner: GroupOwner
 
@@ -83,6 +85,7 @@ export class Dispatcher {
   adoptGroups(predecessor: Dispatcher | undefined, alerts: Iterable<Alert>, now: Instant): void {
     const { timers, hasNotified = () => false } = this.#options
     const assignments = [...this.#assign(alerts)]
+    if (predecessor !== undefined) this.#noteAddedRoutes(predecessor, now)
     if (predecessor === undefined)
       for (const moved of movedTimers(assignments, timers.all(), hasNotified)) timers.save(...moved)
     const groups = new Map([...(predecessor?.groups() ?? [])].map((group) => [group.name, group]))
@@ -140,6 +143,14 @@ export class Dispatcher {
   /** Stops all groups except those that another dispatcher has adopted. */
   stop(): void {
     for (const group of this.#groups) if (group.owner === this.#owner) group.stop()
+  }
+
+  #noteAddedRoutes(predecessor: Dispatcher, now: Instant): void {
+    const known = new Set(predecessor.#routeIdentities.values())
+    for (const identity of this.#routeIdentities.values()) {
+      const addedAt = known.has(identity) ? predecessor.#addedAt.get(identity) : now
+      if (addedAt !== undefined) this.#addedAt.set(identity, addedAt)
+    }
   }
 
   *#assign(alerts: Iterable<Alert>): Generator<GroupAssignment> {
@@ -219,6 +230,7 @@ export class Dispatcher {
       clock,
       owner: this.#owner,
       ...instants,
+      routeAddedAt: this.#addedAt.get(this.#routeIdentities.get(route)),
       retention,
       ...(timer && { timer }),
     })

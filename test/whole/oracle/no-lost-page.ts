@@ -166,8 +166,7 @@ function inEpisode(evidence: Evidence, debt: Debt, before: number): readonly Mes
   )
   // Exception 14. Members that group alerts differently have different incidents, and a flush of only one of them may see a dip.
   const isForAll = ({ at }: Message) =>
-    new Set(evidence.allDuring(at, at).map(({ setup }) => wayOf(setup, true))).size === 1 &&
-    !evidence.allDuring(0, at).some(({ isRolling }) => isRolling)
+    new Set(evidence.allDuring(at, at).map(({ setup }) => wayOf(setup, true))).size === 1
   const since = Math.max(
     ends.findLast((end) => end.endpoint === endpoint && isForAll(end))?.at ?? 0,
     recorded.at(-1)?.from ?? 0,

@@ -163,6 +163,8 @@ function mayRepeat(evidence: Evidence, message: Message, previous: Message): boo
   const isEdited = evidence.setups.some(({ routes = [] }) => routes.some(({ spelling }) => spelling))
   const hasEnded = between.some((view) => view.from > previous.at && firing.some((alert) => !view.firing.has(alert)))
   if (endpoint.endsWith('slack') && isEdited && hasEnded) return true
+  // A route that a reload has added sends an alert that has started again, because the end may have gone another way.
+  if (hasEnded && new Set(setups.map((setup) => wayOf(setup, true))).size > 1) return true
   // An end that is not sent, and what goes into a digest, changes the log without a message under this key.
   const hasSilentChanges = setups.some(
     (setup) => !integrationOf(setup, endpoint)?.sendResolved || chainOf(setup, receiverOf(endpoint))[0]?.limit,

@@ -19,7 +19,8 @@ export function* promptRecovery(evidence: Evidence): Generator<string> {
     const isRetryOf = (failed: Message, message: Message) =>
       failed.key === message.key &&
       `${failed.firing} ${failed.resolved}` === `${message.firing} ${message.resolved}` &&
-      message.at - failed.at <= longestBackoff
+      message.at - failed.at <= longestBackoff &&
+      !hasWaitedForFirstLine(evidence, failed, message)
     const late = later.find(
       (message, index) =>
         message.key !== '' &&
@@ -31,4 +32,16 @@ export function* promptRecovery(evidence: Evidence): Generator<string> {
     )
     if (late) yield `${evidence.describe(late)} has waited although ${evidence.describe(success)} was accepted`
   }
+}
+
+/** A repeat to a step is withdrawn while the first line's own repeat waits for a digest. What follows that digest is a new repeat, and no retry. */
+function hasWaitedForFirstLine({ trace }: Evidence, failed: Message, { at: sentAt, escalatedFrom }: Message): boolean {
+  return trace.messages.some(
+    ({ at, endpoint, isDigest, firing }) =>
+      isDigest &&
+      failed.at < at &&
+      at <= sentAt &&
+      endpoint.startsWith(`${escalatedFrom}/`) &&
+      firing.some((alert) => failed.firing.includes(alert)),
+  )
 }

@@ -2,6 +2,7 @@
 
 import type { RouteConfig } from '../routing/route-schema.ts'
 import type { ConfigFile } from './schema/config-schema.ts'
+import { passesTo, type ReceiverConfig } from './schema/receiver-schema.ts'
 
 /** The name of a receiver, as the value of `key` in the decoded object `owner`. An empty name refers to no receiver. */
 export interface ReceiverReference {
@@ -26,15 +27,20 @@ function* referencesOfRoute(route: RouteConfig): Generator<ReceiverReference> {
 export function receiversInUse(file: ConfigFile): ReadonlySet<string> {
   // A part may begin to use any receiver of the main file, so all of them have to work.
   if (file.include.length > 0) return new Set(file.receivers.map(({ name }) => name))
-  const further = new Map(
-    file.receivers.map(({ name, fallback, rota }) => [
-      name,
-      [fallback, rota?.nextIn ?? '', ...(rota?.rotations.flatMap(({ receivers }) => receivers) ?? [])],
-    ]),
+  return receiversReachedBy(
+    Array.from(receiverReferences(file), ({ name }) => name).filter((name) => name !== ''),
+    file.receivers.map((receiver) => ({ name: receiver.name, passesTo: passesTo(receiver) })),
   )
-  const names = new Set(Array.from(receiverReferences(file), ({ name }) => name))
+}
+
+/** Returns these names, and those of all receivers to which their notifications may be passed on. */
+export function receiversReachedBy(
+  names: Iterable<string>,
+  receivers: readonly Pick<ReceiverConfig, 'name' | 'passesTo'>[],
+): ReadonlySet<string> {
+  const byName = new Map(receivers.map((receiver) => [receiver.name, receiver]))
+  const reached = new Set(names)
   // The loop also visits the names that it adds.
-  for (const name of names) for (const other of further.get(name) ?? []) names.add(other)
-  names.delete('')
-  return names
+  for (const name of reached) for (const other of byName.get(name)?.passesTo ?? []) reached.add(other)
+  return reached
 }

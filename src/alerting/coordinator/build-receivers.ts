@@ -3,9 +3,9 @@
 import { MessageComposer, type RunComposeJob } from '../../integrations/composing/message-composer.ts'
 import type { Integration, IntegrationConfig, IntegrationContext } from '../../integrations/integration.ts'
 import { rendererFactory } from '../../integrations/rendering/renderers.ts'
-import { membersOf } from '../../model/rota.ts'
 import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import type { Config } from '../config/config.ts'
+import { receiversReachedBy } from '../config/receiver-references.ts'
 import { withAcknowledgements } from './with-acknowledgements.ts'
 
 export interface ReceiverOptions extends Pick<IntegrationContext, 'clock' | 'traceAttempt'> {
@@ -44,13 +44,7 @@ export function buildReceivers(
       return externalURL()
     },
   }
-  const owed = new Set(options.owedReceivers)
-  // The loop also visits the names that it adds.
-  for (const name of owed) {
-    const rota = config.rotas.get(name)
-    for (const member of rota ? membersOf(rota) : []) owed.add(member)
-    owed.add(config.receivers.find((each) => each.name === name)?.fallback?.receiver ?? name)
-  }
+  const owed = receiversReachedBy(options.owedReceivers, config.receivers)
   const receivers = config.receivers
     .filter(({ name }) => config.receiversInUse.has(name) || owed.has(name))
     .map(({ name, integrations, acknowledgeLinks }) => {

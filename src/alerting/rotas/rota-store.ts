@@ -1,4 +1,4 @@
-// The rotas of the configuration together with the overrides, which are records that all members of a cluster share. Everything that needs to know who
+// The rotas of the configuration together with the overrides, which are records that all instances of a cluster share. Everything that needs to know who
 // is on call asks here.
 
 import { randomUUID } from 'node:crypto'
@@ -30,7 +30,7 @@ interface RotaStoreOptions {
   readonly clock: Clock
   readonly bus: EventBus
   readonly records: RecordStore
-  /** Whether this instance has no other cluster members. */
+  /** Whether this instance is the only one of its cluster. */
   readonly isAlone: () => boolean
 }
 
@@ -68,7 +68,7 @@ export class RotaStore {
     const before = new Map(this.#rotas.keys().map((name) => [name, this.resolve(name, now)]))
     this.#rotas = rotas
     this.#update()
-    // The members of a cluster reload one after the other. Each of them would take its own reload for a new shift, and page again.
+    // The instances of a cluster reload one after the other. Each of them would take its own reload for a new shift, and page again.
     for (const [name, member] of this.#options.isAlone() ? before : [])
       if (member !== this.resolve(name, now)) this.#reloadedAt.set(name, now)
     this.#duties.clear()

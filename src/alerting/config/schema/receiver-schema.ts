@@ -30,6 +30,8 @@ export interface ReceiverConfig extends DeliveryPolicy {
   /** Always includes the label `name`. */
   readonly labels: LabelSet
   readonly integrations: readonly IntegrationConfig[]
+  /** The receivers that may get its notifications instead: its fallback, the members of its rota, or the rota of its `next_in`. */
+  readonly passesTo: readonly string[]
   /** Whether the receiver gets a notice when its alerts are acknowledged. */
   readonly sendAcknowledged: boolean
   /** Whether its messages link to the page on which their alerts can be acknowledged. */
@@ -139,6 +141,12 @@ export function sectionOf(receiver: DecodedReceiver, key: string): readonly unkn
   return (receiver[camelCase(key)] as readonly unknown[] | undefined) ?? []
 }
 
+/** See `ReceiverConfig.passesTo`. */
+export function passesTo({ fallback, rota }: DecodedReceiver): readonly string[] {
+  const members = rota?.rotations.flatMap(({ receivers }) => receivers) ?? []
+  return [fallback, rota?.nextIn ?? '', ...members].filter((name) => name !== '')
+}
+
 /** Whether a receiver can notify anyone. The members of a valid rota have integrations. */
 export function canNotify(receiver: DecodedReceiver): boolean {
   return receiver.rota !== undefined || hasIntegrations(receiver)
@@ -234,6 +242,7 @@ export function receiverConfigOf(receiver: DecodedReceiver): ReceiverConfig {
     labels: LabelSet.fromEntries(receiver.labels),
     integrations: found,
     ...deliveryPolicyOf(receiver),
+    passesTo: passesTo(receiver),
     sendAcknowledged: receiver.sendAcknowledged === true,
     acknowledgeLinks: receiver.acknowledgeLinks === true,
   }

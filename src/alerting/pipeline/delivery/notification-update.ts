@@ -50,9 +50,8 @@ export function findUpdate(notification: Notification, context: UpdateContext): 
   const resolved = allResolved.filter(isNews)
   if (firing.length + resolved.length === 0) return undefined
 
-  const notDue = origin.kind === 'step' ? new Set(origin.notDue) : undefined
-  const paging = notDue ? firing.filter(({ labels }) => !notDue.has(labels.fingerprint)) : firing
-  const isQuiet = isAcknowledged || (notDue !== undefined && paging.length === 0)
+  const paging = dueAlerts(notification)
+  const isQuiet = isAcknowledged || paging.length === 0
   const news = notificationReason({
     last,
     firing,
@@ -88,12 +87,17 @@ export function findUpdate(notification: Notification, context: UpdateContext): 
  * nothing to do: a former member of a rota, or a step at which no alert is due, for example because all are acknowledged.
  */
 export function awaitsLastResolution(
-  { origin, isOffCall, alerts, now }: Notification,
+  notification: Notification,
   { isAcknowledged }: Pick<UpdateContext, 'isAcknowledged'>,
 ): boolean {
-  if (isOffCall || origin.kind !== 'step') return isOffCall === true
-  const notDue = new Set(origin.notDue)
-  return isAcknowledged || alerts.every((alert) => isResolvedAt(alert, now) || notDue.has(alert.labels.fingerprint))
+  const { origin, isOffCall = false } = notification
+  return isOffCall || (origin.kind === 'step' && (isAcknowledged || dueAlerts(notification).length === 0))
+}
+
+/** Returns the firing alerts of a notification. At an escalation step, returns only those that are due. */
+function dueAlerts({ origin, alerts, now }: Notification): readonly Alert[] {
+  const notDue = new Set(origin.kind === 'step' ? origin.notDue : [])
+  return alerts.filter((alert) => !isResolvedAt(alert, now) && !notDue.has(alert.labels.fingerprint))
 }
 
 /**

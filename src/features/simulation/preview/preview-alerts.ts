@@ -1,11 +1,11 @@
 // Chooses the alerts of a preview: a real group of the receiver if there is one, and one that is likely to break a template.
 
 import type { Config } from '../../../alerting/config/config.ts'
+import { receiversReachedBy } from '../../../alerting/config/receiver-references.ts'
 import { groupLabelsFor, matchRoutes, type Route, walkRoutes } from '../../../alerting/routing/route.ts'
 import { type Alert, withAnnotations } from '../../../model/alert.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
 import { type Matcher, matchAll } from '../../../model/matchers/matcher.ts'
-import { membersOf } from '../../../model/rota.ts'
 import { day, type Instant, minute, zeroTimestamp } from '../../../model/time/instant.ts'
 import { parseTimestamp, timestampOf } from '../../../model/time/timestamp.ts'
 import type { CurrentItem } from '../api/simulation-workers.ts'
@@ -60,14 +60,8 @@ export async function previewAlerts(request: PreviewRequest): Promise<PreviewAle
 
 /** Whether a route sends to the receiver, also as a step, a member or a fallback. */
 function leadsTo(route: Route, { config, receiver }: PreviewRequest): boolean {
-  const names = new Set([route, ...route.escalate].map((each) => each.receiver))
-  // The loop also visits the names that it adds.
-  for (const name of names) {
-    const rota = config.rotas.get(name)
-    for (const member of rota ? membersOf(rota) : []) names.add(member)
-    names.add(config.receivers.find((each) => each.name === name)?.fallback?.receiver ?? name)
-  }
-  return names.has(receiver)
+  const names = [route, ...route.escalate].map((each) => each.receiver)
+  return receiversReachedBy(names, config.receivers).has(receiver)
 }
 
 async function matching(

@@ -63,7 +63,7 @@ export async function countHistory(source: ReportSource, query: ReportQuery): Pr
     to: isoTime(to),
     timeZone,
     total: tally.total.toWire(hasPrevious),
-    failures: await readFailures(source, query, (receiver, integration) => tally.acceptedBy(receiver, integration)),
+    failures: await readFailures(source, query, tally),
     heartbeats: Array.from(tally.heartbeats, ([alertname, notifications]) => ({ alertname, notifications })),
     alertCount: rows.length,
     alerts,

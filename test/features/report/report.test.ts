@@ -192,13 +192,16 @@ test('failures come first, heartbeats apart, and an alert before the one that on
   group_by: [instance]
   routes:
     - { matchers: ['alertname=~"Watchdog|Ping"'], group_by: [alertname], repeat_interval: 30m }
-    - { matchers: [severity=critical], receiver: pager }
+    - { matchers: [severity=critical], receiver: duty }
 receivers:
   - { name: chat, webhook_configs: [{ url: 'http://receiver.example' }] }
+  - { name: duty, rota: { rotations: [{ from: '2026-01-05 09:00', every: 7d, receivers: [pager] }] } }
   - { name: pager, webhook_configs: [{ url: 'http://receiver.example/broken' }] }
 `,
   )
   const found = await report('replays=0')
+  expect((await report('replays=0&receiver=duty')).failures).toEqual(found.failures)
+  expect((await report('replays=0&receiver=chat')).failures).toEqual([])
   expect(found.heartbeats).toEqual([{ alertname: 'Watchdog', notifications: 42 }])
   expect(found.alerts.map(({ alertname }) => alertname)).toEqual(['Link', 'Ping', 'Quiet', 'Lost'])
   expect(alertOf('Ping', found)?.findings).toMatchObject([{ objection: 'one incident' }])

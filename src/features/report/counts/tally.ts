@@ -61,11 +61,11 @@ export class Tally implements ActivityListener {
     const silences = this.#silences.markMatching(firing)
     this.reach.add(labels)
     if (!matchAll(matchers, labels) || this.#isHeartbeat(labels)) return
-    const targets = firing.targets.filter((target) => target.sent > 0 && this.#isSelected(target))
+    const targets = firing.targets.filter((target) => target.sent > 0 && this.isSelected(target))
     if (
       receiver !== undefined &&
       targets.length === 0 &&
-      !matchRoutes(config.route, labels).some((route) => this.#isSelected(route))
+      !matchRoutes(config.route, labels).some((route) => this.isSelected(route))
     )
       return
     const { counts, symptoms } = this.#alert(labels.get('alertname'))
@@ -81,7 +81,7 @@ export class Tally implements ActivityListener {
       const counts = this.#accepted.get(receiver) ?? new Map<string, number>()
       this.#accepted.set(receiver, counts.set(integration, (counts.get(integration) ?? 0) + 1))
     }
-    if (at < from - (to - from) || !this.#isSelected(notification)) return
+    if (at < from - (to - from) || !this.isSelected(notification)) return
     const { heartbeats = [], alerts = [] } = Object.groupBy(
       notification.alerts.filter((labels) => matchAll(matchers, labels)),
       (labels) => (this.#isHeartbeat(labels) ? 'heartbeats' : 'alerts'),
@@ -135,7 +135,8 @@ export class Tally implements ActivityListener {
     return isHeartbeatName(labels.get('alertname')) || heartbeats.some(({ matchers }) => matchAll(matchers, labels))
   }
 
-  #isSelected({ receiver }: { readonly receiver: string }): boolean {
+  /** Whether the report counts a receiver: the one that was asked for, or a member of that rota. */
+  isSelected({ receiver }: { readonly receiver: string }): boolean {
     const { config, receiver: wanted = receiver } = this.#options
     const rota = config.rotas.get(wanted)
     return receiver === wanted || (rota !== undefined && membersOf(rota).includes(receiver))

@@ -30,6 +30,7 @@ export interface Override {
   readonly startsAt: Instant
   readonly endsAt: Instant
   readonly createdBy: string
+  readonly comment?: string
   readonly createdAt: Instant
 }
 
@@ -112,6 +113,15 @@ export function replacementsOf(member: string, active: readonly Override[]): rea
     if (latest === undefined || chain.includes(latest.by)) return chain.slice(1)
     chain.push(latest.by)
   }
+}
+
+/** Returns the overrides that can affect a rota: those of its members, those of their replacements, and so on. */
+export function overridesOf(rota: Rota, all: readonly Override[]): readonly Override[] {
+  const byMember = Map.groupBy(all, ({ receiver }) => receiver)
+  const names = new Set(membersOf(rota))
+  // The loop also visits the names that it adds.
+  for (const name of names) for (const { by } of byMember.get(name) ?? []) names.add(by)
+  return all.filter(({ receiver }) => names.has(receiver))
 }
 
 export function isDuring({ startsAt, endsAt }: Period, at: Instant): boolean {

@@ -3,7 +3,7 @@
 
 import { readFileSync } from 'node:fs'
 import ICAL from 'ical.js'
-import { afterAll, expect, test } from 'vitest'
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
 import type { WireShift } from '../../src/features/rotas/schema.ts'
 import { accessibilityFaults, pageFixture } from '../support/page-fixture.ts'
 import { runCommand } from '../support/run-command.ts'
@@ -45,20 +45,42 @@ test('three taps on a phone take over a shift, and one more gives it back', asyn
   expect(opened.complaints).toEqual([])
 })
 
+test('a swap gives the next shift in return, and can be undone as a whole', async () => {
+  const coming = async () => ((await (await shifts('receiver=primary')).json()) as WireShift[]).slice(0, 3)
+  const names = async () => (await coming()).map(({ receiver }) => receiver)
+  const [first = '', second = '', third] = await names()
+  await using opened = await fixture.open('/on-call', { viewport: { width: 360, height: 640 } })
+  const { page } = opened
+  await page.getByRole('region', { name: 'primary' }).getByRole('button', { name: 'Take over' }).click()
+  const dialog = page.getByRole('dialog')
+  await dialog.getByText(second, { exact: true }).click()
+  await dialog.getByRole('checkbox', { name: `Swap: ${first} takes the next shift of ${second}` }).check()
+  await dialog.getByLabel('Note').fill('Conference')
+  await dialog.getByRole('button', { name: 'Take over' }).click()
+  await expect.poll(() => page.getByText('Conference').count()).toBe(2)
+  expect(await names()).toEqual([second, first, third])
+
+  await page.getByRole('button', { name: 'Undo' }).click()
+  await expect.poll(names).toEqual([first, second, third])
+  expect(opened.complaints).toEqual([])
+})
+
 test('the commands add, list and remove an override, which the history shows', async () => {
   const [first, next] = [await onCall('primary'), await onCall('secondary')]
   expect(await run(`override add ${first} --by=lead --duration=15h`)).toMatchObject({
     code: 1,
     stderr: expect.stringContaining('shares no rota'),
   })
-  expect(await run(`override add ${first} --by=${next} --duration=15h --author=${next}`)).toMatchObject({ code: 0 })
+  expect(await run(`override add ${first} --by=${next} --duration=15h --author=${next} -c Flu`)).toMatchObject({
+    code: 0,
+  })
   expect((await run(`override add ${next} --by=${first} --duration=1h`)).stderr).toContain('circle')
   expect((await run('rota primary')).stdout).toMatch(new RegExp(`primary +${next} .* now, instead of ${first}`))
   expect(await run(`override remove ${(await run('override query -q')).stdout.trim()}`)).toMatchObject({ code: 0 })
   expect(await onCall('primary')).toBe(first)
   await expect
-    .poll(async () => (await run('history')).stdout, { timeout: 10_000 })
-    .toContain(`${next} let ${next} replace ${first}`)
+    .poll(async () => (await run('history --search=flu')).stdout, { timeout: 10_000 })
+    .toMatch(new RegExp(`${next} let ${next} replace ${first} .*: Flu`))
 })
 
 test('`rota` prints the shifts of one member in a period', async () => {
@@ -71,6 +93,22 @@ test('`rota` prints the shifts of one member in a period', async () => {
     code: 1,
     stderr: expect.stringContaining('neither a rota nor a member'),
   })
+})
+
+test('`rota --hours` counts the parts of shifts within the period, by real hours', async () => {
+  const { stdout } = await run('rota primary --hours --from=2027-03-21T08:00:00Z --to=2027-03-30T07:00:00Z -o json')
+  expect(JSON.parse(stdout).map(({ receiver, hours }: Record<string, unknown>) => `${receiver} ${hours}`)).toEqual([
+    'on-call-a 24',
+    'on-call-b 167',
+    'on-call-c 24',
+  ])
+})
+
+test('an override of seven days ends at the same local time, also if the clocks change', async () => {
+  vi.stubEnv('TZ', 'Europe/Berlin')
+  onTestFinished(() => void vi.unstubAllEnvs())
+  const { stdout } = await run('override add on-call-c --by=on-call-d --start=2099-03-23T09:00 --duration=7d -o json')
+  expect(JSON.parse(stdout)).toMatchObject({ startsAt: '2099-03-23T08:00:00.000Z', endsAt: '2099-03-30T07:00:00.000Z' })
 })
 
 test('an independent parser reads the same year of shifts from the calendar', async () => {

@@ -107,7 +107,12 @@ test('an acknowledgement is not confirmed while the disk is full', async () => {
     isMuted: () => false,
   })
   const api = createServer(deps, {
-    routes: acknowledgementRoutes(acknowledgements, { ...deps, alerts: store, announce: async () => {} }),
+    routes: acknowledgementRoutes(acknowledgements, {
+      ...deps,
+      alerts: store,
+      defaultDuration: () => undefined,
+      announce: async () => {},
+    }),
   })
   await api.inject({ method: 'POST', url: '/api/v2/alerts', payload: alerts })
   disk.isFull = true

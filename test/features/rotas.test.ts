@@ -199,6 +199,12 @@ test('as a fallback, a rota pages whoever is on call', async () => {
   )
 })
 
+test('the test of a rota goes to whoever is on call', async () => {
+  const call = { method: 'POST', path: '/api/tocsin/v1/receivers/test', body: { receiver: 'primary' } } as const
+  const lines = await sent(team(), { '1h10m': { call } })
+  expect(new Set(lines.map((line) => line.split(' ')[1]))).toEqual(new Set(['/b']))
+})
+
 test('time intervals on the route of a rota are office hours', async () => {
   const time_intervals = [{ name: 'office', time_intervals: [{ times: [{ start_time: '13:20', end_time: '17:00' }] }] }]
   const routes = [{ active_time_intervals: ['office'] }]
@@ -218,12 +224,62 @@ test('an explanation names the former and the present member', async () => {
   expect(summary).toContain('In the rota primary, b is on call until 2026-01-05T14:00:00.000Z, and then c.')
 })
 
+describe('the notices of a rota', () => {
+  const noticed = (notices: readonly YamlObject[], steps: Steps = {}, until = '1h30m', every = '1h') => {
+    const primary = { name: 'primary', rota: { ...(rota('abc', every).rota as YamlObject), notices } }
+    const yaml = team({}, { receivers: [primary] })
+    return sent(yaml, { '40m': reload(yaml), '1h5m': crash(), ...steps }, until)
+  }
+
+  test('go to the member and to the team, once, also after a reload and a kill', async () => {
+    expect((await noticed([{}, { receiver: 'lead' }])).toSorted()).toEqual(
+      [
+        ...['a', 'lead'].map((to) => firing('0s', to, 'ShiftBegan')),
+        ...['b', 'lead'].map((to) => firing('1h', to, 'ShiftBegan')),
+      ].toSorted(),
+    )
+  })
+
+  test('remind a member in advance, and whoever takes that shift over', async () => {
+    expect(await noticed([{ before: '30m' }], { '45m': override('a', 'c', '13:00') })).toEqual([
+      firing('0s', 'a', 'ShiftBeginning'),
+      firing('30m', 'b', 'ShiftBeginning'),
+      firing('45m', 'c', 'ShiftBeginning'),
+      firing('1h30m', 'c', 'ShiftBeginning'),
+    ])
+  })
+
+  test('do not repeat a reminder that is days old', async () => {
+    const lines = await noticed([{ before: '4d' }, {}], { '6d23h': restart() }, '7d1h', '7d')
+    expect(lines).toEqual([
+      firing('0s', 'a', 'ShiftBegan'),
+      firing('3d', 'b', 'ShiftBeginning'),
+      firing('7d', 'b', 'ShiftBegan'),
+    ])
+  })
+
+  test('are not sent about a shift that has ended during an outage', async () => {
+    const outage = { '30m': receiver('/lead', { answers: 503 }), '2h10m': receiver('/lead', { answers: 200 }) }
+    expect(await noticed([{ receiver: 'lead' }], outage, '2h30m')).toHaveLength(2)
+  })
+})
+
 describe('an answer covers the problem:', () => {
   const steady = (route: YamlObject = {}) => team({ escalate, ...route }, { receivers: [rota('abc', '7d')] })
   const toSteps = async (steps: Steps, yaml = steady()) =>
     (await sent(yaml, steps, '59m')).filter((line) => !line.includes('/a'))
   const forGroup = { endsAt: clock('13:00'), group: true }
   const severe = (name: string, severity: string) => post(alert(name, { labels: { severity }, endsAt: '+60d' }))
+
+  test('a forgotten acknowledgement ends after the default duration, and the alert escalates again', async () => {
+    const yaml = team({ escalate }, { receivers: [rota('abc', '7d')], acknowledgement_defaults: { duration: '20m' } })
+    expect(await sent(yaml, { '0s': fire('A'), '2m': ack('A') }, '40m')).toEqual([
+      firing('30s', 'a'),
+      '22m /a acknowledgement ended: A',
+      firing('32m', 'b'),
+    ])
+    expect(await toSteps({ '0s': fire('A'), '2m': ack('A', { endsAt: clock('13:00') }) }, yaml)).toEqual([])
+  })
 
   test('an alert that comes and goes stays acknowledged', async () => {
     const flaps = Array.from({ length: 19 }, (_, index) => [

@@ -19,6 +19,8 @@ const excused: Readonly<Record<string, readonly string[]>> = {
   ],
   'decides only whether a part is accepted': ['include'],
   'ends a silence, as the step `expire silence` does': ['silence_defaults.expire_when_idle'],
+  'sets the end of an acknowledgement, as the step `acknowledge` does': ['acknowledgement_defaults'],
+  'queues a notice, as `silence_events` does': ['receivers.rota.notices'],
   'sends nothing to a receiver': ['tracing', 'event_recorder', 'outbound_heartbeat', 'inhibit_rules.name'],
   'an older spelling of a key that is generated': [
     'route.match',

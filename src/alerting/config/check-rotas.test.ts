@@ -55,6 +55,8 @@ test.each([
   ['every: 7d, ', '', 'the length of a turn'],
   [weekly, `${weekly}, ${weekly}`, 'another rotation begins at this time'],
   [weekly, '', 'a rota needs rotations or next_in'],
+  ['next_in: primary', 'next_in: primary, notices: [{ receiver: chat }]', 'there is no receiver "chat"'],
+  ['next_in: primary', 'next_in: primary, notices: [{ before: 7d }]', 'at most 4d before'],
   ['next_in: primary', 'next_in: a', '"a" is not a rota'],
   ['next_in: primary', 'next_in: secondary', 'next_in forms a cycle'],
   ['next_in: primary', 'next_in: primary, location: UTC', 'follows the other rota'],

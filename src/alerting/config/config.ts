@@ -3,6 +3,7 @@
 import { dirname } from 'node:path'
 import type { MatcherMode } from '../../model/matchers/matcher-parser.ts'
 import type { Rota } from '../../model/rota.ts'
+import type { Duration } from '../../model/time/instant.ts'
 import { type Chunked, runSync } from '../../platform/event-loop/chunked.ts'
 import { ConfigError, type Problem } from '../../platform/schema/config-error.ts'
 import { DecodeContext, type Substitute } from '../../platform/schema/decode-context.ts'
@@ -62,6 +63,8 @@ export interface Config extends AlertRules, UpkeepConfig {
   readonly rotas: ReadonlyMap<string, Rota>
   /** The names of the receivers that can be notified. The others are ignored, as in Alertmanager (app/reloader.go). */
   readonly receiversInUse: ReadonlySet<string>
+  /** How long an acknowledgement lasts if its author chooses no end. Undefined means until the alert resolves. */
+  readonly acknowledgementDuration: Duration | undefined
   readonly heartbeats: readonly HeartbeatConfig[]
   readonly outboundHeartbeat: OutboundHeartbeatConfig | undefined
   readonly tracing: TracingConfig
@@ -171,6 +174,7 @@ export function* decodeConfig(text: string, options: ParseOptions): Chunked<Deco
     receivers: complete.receivers.map(receiverConfigOf),
     rotas: rotasAmong(complete.receivers),
     receiversInUse: receiversInUse(complete),
+    acknowledgementDuration: complete.acknowledgementDefaults?.duration || undefined,
     heartbeats: complete.heartbeats,
     outboundHeartbeat: outbound && { ...outbound, httpConfig: outbound.httpConfig ?? global.httpConfig },
     silenceDefaults: complete.silenceDefaults,

@@ -15,6 +15,8 @@ export interface ReceiverReference {
 export function* receiverReferences(file: ConfigFile): Generator<ReceiverReference> {
   if (file.route !== undefined) yield* referencesOfRoute(file.route)
   for (const owner of file.silenceEvents) yield { name: owner.receiver, owner, key: 'receiver' }
+  for (const { name, rota } of file.receivers)
+    for (const owner of rota?.notices ?? []) yield { name: owner.receiver || name, owner, key: 'receiver' }
 }
 
 function* referencesOfRoute(route: RouteConfig): Generator<ReceiverReference> {

@@ -4,15 +4,25 @@
 import { randomUUID } from 'node:crypto'
 import { isJsonObject } from '../../formats/go/json-object.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
-import { dutyAt, isDuring, type Override, periodAt, type Rota, type Shift, shiftsFrom } from '../../model/rota.ts'
+import {
+  dutyAt,
+  isDuring,
+  type Override,
+  overridesOf,
+  type Period,
+  periodAt,
+  type Rota,
+  type Shift,
+  shiftsFrom,
+} from '../../model/rota.ts'
 import { type Duration, day, type Instant, isInstant } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { RecordCollection, RecordWrite } from '../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
 import { findCircle, findMismatch } from './override-rules.ts'
 
-/** How long an override is kept after its end. It marks the time at which the replaced member came back, and past shifts show it. */
-const retention: Duration = 31 * day
+/** How long an override is kept after its end, so that a team can look up who was on call in the last year. */
+const retention: Duration = 400 * day
 /** Finding who is on call takes time for each override. */
 const maxOverrides = 500
 /** Forecasts ask about the next few shifts, and flushes about the present one. */
@@ -34,13 +44,22 @@ interface RotaStoreOptions {
   readonly isAlone: () => boolean
 }
 
+/** A rota with the overrides that can affect it. */
+interface RotaView {
+  readonly rota: Rota
+  readonly overrides: readonly Override[]
+  /** Recent results of `dutyAt`, each with the period for which it is right. */
+  readonly duties: (Period & { readonly duty: Shift })[]
+}
+
 export class RotaStore {
   readonly #options: RotaStoreOptions
   readonly #records: RecordCollection<StoredOverride>
   #rotas: ReadonlyMap<string, Rota> = new Map()
-  /** The overrides that the configuration allows. */
-  #inForce: readonly Override[] = []
-  readonly #duties = new Map<string, readonly Shift[]>()
+  /** For each override that has been looked at: why the configuration does not allow it. */
+  #mismatches = new WeakMap<Override, string | undefined>()
+  /** By the names of the rotas. Cleared at each change. */
+  readonly #views = new Map<string, RotaView>()
   /** When a reload has last put someone else on call, by rota. */
   readonly #reloadedAt = new Map<string, Instant>()
 
@@ -48,7 +67,7 @@ export class RotaStore {
     this.#options = options
     this.#records = options.records.collection({ name: 'overrides', decode })
     this.#records.subscribe(({ value: override, previous }) => {
-      this.#update()
+      this.#views.clear()
       if (override === undefined) return
       const { removedBy } = override
       if (previous === undefined) options.bus.emit({ type: 'override changed', change: 'created', override })
@@ -67,11 +86,12 @@ export class RotaStore {
     const now = this.#options.clock.now()
     const before = new Map(this.#rotas.keys().map((name) => [name, this.resolve(name, now)]))
     this.#rotas = rotas
-    this.#update()
+    this.#mismatches = new WeakMap()
+    this.#views.clear()
     // The instances of a cluster reload one after the other. Each of them would take its own reload for a new shift, and page again.
     for (const [name, member] of this.#options.isAlone() ? before : [])
       if (member !== this.resolve(name, now)) this.#reloadedAt.set(name, now)
-    this.#duties.clear()
+    this.#views.clear()
   }
 
   /** Returns the member of a rota that is on call at a time. Any other receiver stands for itself. */
@@ -86,28 +106,31 @@ export class RotaStore {
 
   /** Returns who is on call at a time, and since and until when. Undefined if the receiver is not a rota. */
   dutyAt(name: string, at: Instant): Shift | undefined {
-    const rota = this.#rotas.get(name)
-    if (rota === undefined) return undefined
-    const known = this.#duties.get(name) ?? []
-    const cached = known.find((each) => isDuring(each, at))
-    if (cached !== undefined) return cached
-    const found = dutyAt(rota, this.#inForce, at)
+    const view = this.#viewOf(name)
+    if (view === undefined) return undefined
+    const { rota, overrides, duties } = view
+    const cached = duties.find((each) => isDuring(each, at))
+    if (cached !== undefined) return cached.duty
+    const found = dutyAt(rota, overrides, at)
     const reloadedAt = this.#reloadedAt.get(name) ?? found.startsAt
     const duty = reloadedAt <= at ? { ...found, startsAt: Math.max(found.startsAt, reloadedAt) } : found
-    // An infinite end only means that no change was in sight at `at`.
-    if (Number.isFinite(duty.endsAt)) this.#duties.set(name, [duty, ...known.slice(0, maxCachedDuties - 1)])
+    // An infinite time only means that no change was in sight at `at`.
+    const { startsAt, endsAt } = Number.isFinite(duty.endsAt - duty.startsAt) ? duty : periodAt(rota, overrides, at)
+    duties.unshift({ startsAt, endsAt, duty })
+    duties.splice(maxCachedDuties)
     return duty
   }
 
   /** Yields the shifts of a rota from a time on, which may have no end. Yields nothing for another receiver. */
   *shifts(name: string, from: Instant): Generator<Shift> {
-    const rota = this.#rotas.get(name)
-    if (rota !== undefined) yield* shiftsFrom(rota, this.#inForce, from)
+    const view = this.#viewOf(name)
+    if (view !== undefined) yield* shiftsFrom(view.rota, view.overrides, from)
   }
 
   /** Returns the next time after `at` at which a turn or an override begins or ends. Infinite if there are no rotas. */
   nextChange(at: Instant): Instant {
-    return Math.min(...this.#rotas.values().map((rota) => periodAt(rota, this.#inForce, at).endsAt))
+    const views = [...this.#rotas.keys()].flatMap((name) => this.#viewOf(name) ?? [])
+    return Math.min(...views.map(({ rota, overrides }) => periodAt(rota, overrides, at).endsAt))
   }
 
   /** Returns the overrides that have not ended, by their starts. `problem` says why the configuration does not let one apply. */
@@ -117,7 +140,7 @@ export class RotaStore {
       .values()
       .filter(({ endsAt, removedBy }) => endsAt > now && removedBy === undefined)
       .sort((one, other) => one.startsAt - other.startsAt || one.createdAt - other.createdAt)
-      .map((override) => ({ ...override, problem: findMismatch(override, this.#rotas) }))
+      .map((override) => ({ ...override, problem: this.#mismatchOf(override) }))
   }
 
   /** Adds an override, or returns why that is not possible. A start in the past counts as now. */
@@ -131,7 +154,10 @@ export class RotaStore {
       findMismatch(override, this.#rotas) ??
       (override.endsAt <= override.startsAt ? 'an override must end after its start, and in the future' : undefined) ??
       (others.length >= maxOverrides ? `there are ${maxOverrides} overrides already: remove some` : undefined) ??
-      findCircle(override, this.#inForce)
+      findCircle(
+        override,
+        others.filter(({ problem }) => problem === undefined),
+      )
     return refusal === undefined ? { override, written: this.#write(override) } : { refusal }
   }
 
@@ -147,19 +173,28 @@ export class RotaStore {
     return this.#records.set(override.id, override, { expiresAt: override.endsAt + retention })
   }
 
-  #update(): void {
-    this.#inForce = this.#records
-      .values()
-      .filter((override) => override.startsAt < override.endsAt && findMismatch(override, this.#rotas) === undefined)
-    this.#duties.clear()
+  #viewOf(name: string): RotaView | undefined {
+    const rota = this.#rotas.get(name)
+    if (rota === undefined || this.#views.has(name)) return this.#views.get(name)
+    const overrides = overridesOf(rota, this.#records.values()).filter(
+      (override) => override.startsAt < override.endsAt && this.#mismatchOf(override) === undefined,
+    )
+    const view = { rota, overrides, duties: [] }
+    this.#views.set(name, view)
+    return view
+  }
+
+  #mismatchOf(override: Override): string | undefined {
+    if (!this.#mismatches.has(override)) this.#mismatches.set(override, findMismatch(override, this.#rotas))
+    return this.#mismatches.get(override)
   }
 }
 
 function decode(json: unknown): StoredOverride | undefined {
   if (!isJsonObject(json)) return undefined
-  const { id, receiver, by, createdBy, removedBy = '', startsAt, endsAt, createdAt } = json
+  const { id, receiver, by, createdBy, comment = '', removedBy = '', startsAt, endsAt, createdAt } = json
   const isValid =
-    [id, receiver, by, createdBy, removedBy].every((text) => typeof text === 'string') &&
+    [id, receiver, by, createdBy, comment, removedBy].every((text) => typeof text === 'string') &&
     [startsAt, endsAt, createdAt].every(isInstant)
   return isValid ? (json as unknown as StoredOverride) : undefined
 }

@@ -16,18 +16,21 @@ import * as w from '../../api/wire.ts'
 import type { Acknowledgement } from '../../model/acknowledgement.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
+import type { Duration } from '../../model/time/instant.ts'
 import type { Services } from '../feature.ts'
 import { parseAcknowledgement } from './posted-acknowledgement.ts'
 import { WireAcknowledgement, WirePostableAcknowledgement } from './schema.ts'
 
 interface Needs extends Pick<Services, 'clock' | 'scheduler' | 'alerts'> {
+  /** See `Config.acknowledgementDuration`. */
+  defaultDuration(): Duration | undefined
   /** Notifies receivers that alerts were acknowledged. Never rejects. */
   announce(alerts: readonly Alert[], input: AcknowledgementInput): Promise<unknown>
 }
 
 export function acknowledgementRoutes(
   store: AcknowledgementStore,
-  { clock, scheduler, alerts, announce }: Needs,
+  { clock, scheduler, alerts, defaultDuration, announce }: Needs,
 ): readonly TocsinRoute[] {
   const refusals = {
     400: invalidRequest,
@@ -59,7 +62,11 @@ export function acknowledgementRoutes(
       responses: { 200: { description: 'The new acknowledgements', schema: w.list(WireAcknowledgement) }, ...refusals },
       async handle({ body, caller }) {
         const now = clock.now()
-        const input = parseAcknowledgement(body, { caller, now })
+        const input = parseAcknowledgement(body, {
+          caller,
+          now,
+          defaultDuration: defaultDuration(),
+        })
         if (!input.ok) return input.response
         const firing = known(body.fingerprints).filter((alert) => !isResolvedAt(alert, now))
         if (firing.length === 0)

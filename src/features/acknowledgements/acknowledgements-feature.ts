@@ -1,18 +1,20 @@
 // The API, the notices and the metrics of acknowledgements. src/alerting/acknowledgements keeps them.
 
+import { second } from '../../model/time/instant.ts'
 import { gauge } from '../../platform/telemetry/instruments.ts'
 import type { Contribution, Services } from '../feature.ts'
 import { acknowledgedText } from '../history/history-text.ts'
 import { acknowledgementNotices } from './acknowledgement-notices.ts'
 import { acknowledgementRoutes, wireAcknowledgement } from './acknowledgement-routes.ts'
 import { receiversToNotify } from './receivers-to-notify.ts'
-import { WireExplainedAcknowledgement } from './schema.ts'
+import { WireAcknowledgementDefaults, WireExplainedAcknowledgement } from './schema.ts'
 
 type Needs = Pick<Services, 'clock' | 'logger' | 'scheduler' | 'alerts' | 'coordinator'>
 
 export function acknowledgementsFeature(needs: Needs): Contribution {
   const { logger, coordinator } = needs
   const store = coordinator.acknowledgements
+  const defaultDuration = () => coordinator.config.acknowledgementDuration
   const acknowledged = gauge({
     name: 'tocsin_alerts_acknowledged',
     help: 'How many firing alerts are acknowledged.',
@@ -21,6 +23,7 @@ export function acknowledgementsFeature(needs: Needs): Contribution {
   return {
     routes: acknowledgementRoutes(store, {
       ...needs,
+      defaultDuration,
       announce(alerts, input) {
         const notices = acknowledgementNotices(alerts, {
           ...input,
@@ -30,6 +33,13 @@ export function acknowledgementsFeature(needs: Needs): Contribution {
       },
     }),
     metrics: [acknowledged],
+    operation: {
+      fields: WireAcknowledgementDefaults.entries,
+      read(): WireAcknowledgementDefaults {
+        const duration = defaultDuration()
+        return duration === undefined ? {} : { acknowledgementSeconds: duration / second }
+      },
+    },
     logLines: {
       'alert acknowledged': ({ fingerprint, acknowledgement: { createdBy } }) =>
         logger.info('Alert acknowledged', { fingerprint, createdBy }),

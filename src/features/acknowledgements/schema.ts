@@ -25,11 +25,17 @@ export const WirePostableAcknowledgement = w.component('PostableAcknowledgement'
   comment: w.optional(v.pipe(v.string(badComment), v.maxLength(1024, badComment)), 'A note.'),
   endsAt: w.optional(
     w.parsed((text) => parseTimestamp(text)?.at, badEnd),
-    'When repeats resume, even if the alert is still firing.',
+    'When repeats resume, even if the alert is still firing. By default, after `acknowledgement_defaults.duration`, or never.',
   ),
   group: w.optional(w.boolean, 'Whether it also covers the other alerts of their groups, and those that join until `endsAt`, unless they are more severe. Needs `endsAt`.'),
 })
 export type WirePostableAcknowledgement = w.Json<typeof WirePostableAcknowledgement>
+
+/** What acknowledgements add to GET /api/tocsin/v1/operation. */
+export const WireAcknowledgementDefaults = w.object({
+  acknowledgementSeconds: w.optional(w.number, 'How long an acknowledgement without `endsAt` lasts. Absent if it lasts until the alert resolves.'),
+})
+export type WireAcknowledgementDefaults = w.Json<typeof WireAcknowledgementDefaults>
 
 export const WireExplainedAcknowledgement = w.object({
   acknowledgement: w.optional(WireAcknowledgement, 'Present if the alert is acknowledged. For a time in the past, `history` has this.'),

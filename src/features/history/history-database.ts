@@ -386,7 +386,8 @@ function wordsOf({ names, values }: TextPairs): string {
 function searchableText(receiver: string | undefined, details: WireHistoryDetails = {}): string {
   const { annotations = {}, error, comment, createdBy, author, matchers = [], silence, schedule, by = [] } = details
   const texts = [receiver, ...Object.values(annotations), error, comment, createdBy, ...matchers, silence, ...by]
-  return [...texts, author, schedule, details.replaces].filter((text) => text !== undefined && text !== '').join('\n')
+  const more = [author, schedule, details.replaces, details.replacedBy, details.rota]
+  return [...texts, ...more].filter((text) => text !== undefined && text !== '').join('\n')
 }
 
 function prepareStatements(database: Database.Database) {

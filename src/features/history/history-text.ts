@@ -36,7 +36,7 @@ export function historyText({ kind, receiver = '', integration, times, groupKey,
     case 'escalation requested':
       return `${someone} escalated to ${receiver}.`
     case 'override created':
-      return `${createdBy} let ${replacedBy} replace ${receiver} from ${startsAt} until ${endsAt}.`
+      return `${createdBy} let ${replacedBy} replace ${receiver} from ${startsAt} until ${endsAt}${comment ? `: ${comment}` : '.'}`
     case 'override removed':
       return `${someone} removed the override in which ${replacedBy} replaces ${receiver}.`
     case 'shift began':

@@ -16,11 +16,15 @@ export function recordInterventions(record: (kind: HistoryKind, fields: EntryFie
       record(type, { alerts: [{ fingerprint }], details: { createdBy, ...(author && { author }) } }),
     'escalation requested': ({ type, receiver, fingerprints, author }) =>
       record(type, { receiver, alerts: fingerprints.map((fingerprint) => ({ fingerprint })), details: { author } }),
-    'override changed': ({ change, author, override: { receiver, by: replacedBy, createdBy, startsAt, endsAt } }) => {
+    'override changed': ({
+      change,
+      author,
+      override: { receiver, by: replacedBy, createdBy, comment, startsAt, endsAt },
+    }) => {
       const period = { startsAt: timestampOf(startsAt).text, endsAt: timestampOf(endsAt).text }
       record(`override ${change}`, {
         receiver,
-        details: { replacedBy, createdBy, ...period, ...(author && { author }) },
+        details: { replacedBy, createdBy, ...(comment && { comment }), ...period, ...(author && { author }) },
       })
     },
     'shift began': ({ type, rota, receiver }) => record(type, { receiver, details: { rota } }),

@@ -31,12 +31,12 @@ export function overrideRoutes(rotas: RotaStore): readonly TocsinRoute[] {
       summary: 'Replace a member in every rota for a time',
       body: WirePostableOverride,
       responses: { 200: { description: 'The new override', schema: WireOverride }, ...refusals },
-      async handle({ body: { receiver, by, startsAt = 0, endsAt, createdBy: claimed }, caller }) {
+      async handle({ body: { receiver, by, startsAt = 0, endsAt, createdBy: claimed, comment }, caller }) {
         const bounded = refuseBounds(caller)
         if (bounded !== undefined) return bounded
         const createdBy = caller?.identity?.name ?? claimed
         if (!isUserName(createdBy)) return errorResponse(400, 'createdBy must be a name of 1 to 256 characters')
-        const added = rotas.addOverride({ receiver, by, startsAt, endsAt, createdBy })
+        const added = rotas.addOverride({ receiver, by, startsAt, endsAt, createdBy, ...(comment && { comment }) })
         if ('refusal' in added) return errorResponse(400, added.refusal)
         const error = await added.written
         return error === undefined ? { json: wireOverride(added.override) } : notOnDisk(error)
@@ -62,9 +62,17 @@ export function overrideRoutes(rotas: RotaStore): readonly TocsinRoute[] {
 }
 
 export function wireOverride(override: Override & { readonly problem?: string | undefined }): WireOverride {
-  const { id, receiver, by, startsAt, endsAt, createdBy, problem } = override
+  const { id, receiver, by, startsAt, endsAt, createdBy, comment, problem } = override
   const period = { startsAt: isoTime(startsAt), endsAt: isoTime(endsAt) }
-  return { id, receiver, by, ...period, createdBy, ...(problem !== undefined && { problem }) }
+  return {
+    id,
+    receiver,
+    by,
+    ...period,
+    createdBy,
+    ...(comment && { comment }),
+    ...(problem !== undefined && { problem }),
+  }
 }
 
 function refuseBounds(caller: Caller | undefined): ApiResponse | undefined {

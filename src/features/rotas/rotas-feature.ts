@@ -1,4 +1,4 @@
-// The API, the explanations and the log lines of rotas and overrides. src/alerting/rotas says who is on call.
+// The API, the explanations, the notices and the log lines of rotas and overrides. src/alerting/rotas says who is on call.
 
 import { membersFrom } from '../../model/rota.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
@@ -7,11 +7,15 @@ import type { Contribution, Services } from '../feature.ts'
 import { explainRotas } from './explain-rotas.ts'
 import { overrideRoutes, wireOverride } from './override-routes.ts'
 import { WireRotas } from './schema.ts'
+import { isOutdatedShift, ShiftNotices } from './shift-notices.ts'
 import { shiftsRoute } from './shifts-route.ts'
 
-export function rotasFeature(needs: Pick<Services, 'clock' | 'logger' | 'scheduler' | 'coordinator'>): Contribution {
+type Needs = Pick<Services, 'clock' | 'bus' | 'logger' | 'scheduler' | 'coordinator' | 'membership'>
+
+export function rotasFeature(needs: Needs): Contribution {
   const { clock, logger, coordinator } = needs
   const { rotas } = coordinator
+  let notices: ShiftNotices | undefined
   const ignoredOverrides = () => rotas.overrides().filter(({ problem }) => problem !== undefined)
   const onCall = gauge({
     name: 'tocsin_on_call',
@@ -38,6 +42,11 @@ export function rotasFeature(needs: Pick<Services, 'clock' | 'logger' | 'schedul
         return { ...(all.length > 0 && { rotas: all }), ...(ignored.length > 0 && { ignoredOverrides: ignored }) }
       },
     },
+    start() {
+      notices = new ShiftNotices(needs)
+    },
+    isNoticeOutdated: (alert) => isOutdatedShift(alert, rotas, clock.now()),
+    dispose: () => notices?.[Symbol.dispose](),
     logLines: {
       'shift began': ({ rota, receiver }) => logger.info('Another member is on call', { rota, receiver }),
       'override changed': ({ change, author, override: { id, receiver, by, createdBy, endsAt } }) =>

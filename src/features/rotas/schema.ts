@@ -20,10 +20,12 @@ export const WireOverride = w.component('Override', 'Replaces a member in every 
   startsAt: w.time,
   endsAt: w.time,
   createdBy: w.text,
+  comment: w.optional(w.text),
   problem: w.optional(w.text, 'Present if the override has no effect since a reload: why.'),
 })
 export type WireOverride = w.Json<typeof WireOverride>
 
+const badComment = 'must be a text of at most 1024 characters'
 const time = w.parsed((text) => parseTimestamp(text)?.at, 'must be a time such as 2026-01-31T12:00:00Z')
 
 export const WirePostableOverride = w.component('PostableOverride', 'The body of POST /api/tocsin/v1/overrides.', {
@@ -32,6 +34,7 @@ export const WirePostableOverride = w.component('PostableOverride', 'The body of
   startsAt: w.optional(time, 'By default, and if it is in the past: now.'),
   endsAt: time,
   createdBy: w.optional(v.fallback(w.text, ''), 'Required unless the client is authenticated. Then its name is used instead.'),
+  comment: w.optional(v.pipe(v.string(badComment), v.maxLength(1024, badComment)), 'The reason, such as a holiday.'),
 })
 export type WirePostableOverride = w.Json<typeof WirePostableOverride>
 

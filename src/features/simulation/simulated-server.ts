@@ -134,14 +134,15 @@ export class SimulatedServer {
     await this.#silences.merge([silenceRow({ annotations: LabelSet.empty, ...fields, ...times }, this.#retention)])
   }
 
-  /** Acknowledges an alert, and with `group` its groups, until a time, which may be `never`. Does nothing if there is no such alert. */
+  /** Acknowledges an alert, and with `group` its groups, until a time, which is `never` for the default. Does nothing if there is no such alert. */
   async acknowledge(
     labels: LabelSet,
     until: Instant,
     { createdBy = '', comment = '', group = false } = {},
   ): Promise<void> {
     const alert = this.#alerts.get(labels.fingerprint)
-    const endsAt = until < never ? until : undefined
+    const duration = this.coordinator.config.acknowledgementDuration
+    const endsAt = until < never ? until : duration && this.clock.now() + duration
     if (alert !== undefined)
       await this.coordinator.acknowledgements.acknowledge(
         [alert],

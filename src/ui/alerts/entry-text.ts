@@ -47,7 +47,9 @@ export function entryText(entry: Omit<WireHistoryEntry, 'id' | 'at' | 'alerts' |
     case 'escalation requested':
       return t`${someone} escalated to ${receiver}.`
     case 'override created':
-      return t`${createdBy} let ${replacedBy} replace ${receiver} from ${startsAt} until ${endsAt}.`
+      return comment
+        ? t`${createdBy} let ${replacedBy} replace ${receiver} from ${startsAt} until ${endsAt}: ${comment}`
+        : t`${createdBy} let ${replacedBy} replace ${receiver} from ${startsAt} until ${endsAt}.`
     case 'override removed':
       return t`${someone} removed the override in which ${replacedBy} replaces ${receiver}.`
     case 'shift began':

@@ -6,6 +6,7 @@ import type { WireOperation } from '../../api/tocsin/operation-schema.ts'
 import type { WireGroups, WireReceiverRecord, WireRoutes } from '../../api/tocsin/schema.ts'
 import type { WireViews } from '../../api/tocsin/views-schema.ts'
 import type { WireSilence, WireStatus } from '../../api/v2/schema.ts'
+import type { WireAcknowledgementDefaults } from '../../features/acknowledgements/schema.ts'
 import type { WireDeadLetter } from '../../features/dead-letters/schema.ts'
 import type { WireExplanation } from '../../features/explain/schema.ts'
 import type { WireHeartbeats } from '../../features/heartbeats/schema.ts'
@@ -194,9 +195,11 @@ export function useRoutes() {
   return useResource<WireRoutes>('routes', 'api/tocsin/v1/routes')
 }
 
+type Operation = WireOperation & WireHeartbeats & WireRotas & WireAcknowledgementDefaults
+
 /** The state of the server's configuration and storage. */
 export function useOperation() {
-  return useResource<WireOperation & WireHeartbeats & WireRotas>('operation', 'api/tocsin/v1/operation')
+  return useResource<Operation>('operation', 'api/tocsin/v1/operation')
 }
 
 /** The views of the Alerts page that everyone sees. */
@@ -210,11 +213,7 @@ const heartbeatPollInterval: Duration = 10 * second
 export function useHeartbeats() {
   const { data } = useOperation()
   const hasHeartbeats = data?.heartbeats !== undefined || data?.outboundHeartbeat !== undefined
-  return useResource<WireOperation & WireHeartbeats & WireRotas>(
-    'operation',
-    'api/tocsin/v1/operation',
-    hasHeartbeats && heartbeatPollInterval,
-  )
+  return useResource<Operation>('operation', 'api/tocsin/v1/operation', hasHeartbeats && heartbeatPollInterval)
 }
 
 function useResource<T>(name: QueryName, path: string, refetchInterval: Duration | false = false) {

@@ -110,6 +110,7 @@ export function config({ route = {}, receivers = [], ...rest }: ConfigParts = {}
 }
 
 export interface ConfigParts {
+  readonly acknowledgement_defaults?: YamlObject
   readonly route?: YamlObject
   readonly receivers?: readonly YamlObject[]
   readonly heartbeats?: readonly YamlObject[]

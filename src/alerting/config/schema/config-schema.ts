@@ -7,6 +7,7 @@ import { object } from '../../../platform/schema/fields/object.ts'
 import { relativePath } from '../../../platform/schema/fields/text-fields.ts'
 import { inhibitRuleConfig } from '../../inhibition/rule-schema.ts'
 import { routeConfig } from '../../routing/route-schema.ts'
+import { acknowledgementDefaults } from './acknowledgement-schema.ts'
 import { eventRecorderConfig } from './event-recorder-schema.ts'
 import { globalConfig } from './global-schema.ts'
 import { heartbeatConfig, outboundHeartbeatConfig } from './heartbeat-schema.ts'
@@ -64,6 +65,9 @@ export const configFile = object('the configuration', {
     'Receivers that are notified of what happens to silences.',
     { isExtension: true },
   ),
+  acknowledgement_defaults: member(optional(acknowledgementDefaults), 'Default options of acknowledgements.', {
+    isExtension: true,
+  }),
   tracing: member(tracingConfig, 'Sends traces to an OpenTelemetry collector.'),
   event_recorder: member(
     eventRecorderConfig,

@@ -23,7 +23,7 @@ import {
 } from './delivery-policy-schema.ts'
 import type { GlobalConfig } from './global-schema.ts'
 import { type DecodedMessageStyle, messageStyleMembers, messageStyleOf } from './message-style-schema.ts'
-import { type DecodedRota, rotaField } from './rota-schema.ts'
+import { type DecodedRota, rotaField, type ShiftSubscription } from './rota-schema.ts'
 
 /** A receiver whose integrations are ready to be built. */
 export interface ReceiverConfig extends DeliveryPolicy {
@@ -32,6 +32,8 @@ export interface ReceiverConfig extends DeliveryPolicy {
   readonly integrations: readonly IntegrationConfig[]
   /** The receivers that may get its notifications instead: its fallback, the members of its rota, or the rota of its `next_in`. */
   readonly passesTo: readonly string[]
+  /** The `notices` of its rota. */
+  readonly shiftNotices: readonly ShiftSubscription[]
   /** Whether the receiver gets a notice when its alerts are acknowledged. */
   readonly sendAcknowledged: boolean
   /** Whether its messages link to the page on which their alerts can be acknowledged. */
@@ -243,6 +245,7 @@ export function receiverConfigOf(receiver: DecodedReceiver): ReceiverConfig {
     integrations: found,
     ...deliveryPolicyOf(receiver),
     passesTo: passesTo(receiver),
+    shiftNotices: receiver.rota?.notices ?? [],
     sendAcknowledged: receiver.sendAcknowledged === true,
     acknowledgeLinks: receiver.acknowledgeLinks === true,
   }

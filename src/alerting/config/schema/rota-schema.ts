@@ -2,7 +2,7 @@
 
 import { Location } from '../../../formats/go/time/location.ts'
 import type { Rota, Rotation } from '../../../model/rota.ts'
-import { day, second } from '../../../model/time/instant.ts'
+import { type Duration, day, second } from '../../../model/time/instant.ts'
 import { parseLocalTime } from '../../../model/time/zoned-time.ts'
 import { member } from '../../../platform/schema/field.ts'
 import { listOrEmpty } from '../../../platform/schema/fields/collection-fields.ts'
@@ -13,6 +13,7 @@ import { location } from './time-interval-schema.ts'
 
 /** Finding who is on call takes time for each rotation and each member. */
 const maxEntries = 100
+const maxNotices = 10
 
 const rotationMembers = {
   from: member(text, "When the first member's turn begins, in the rota's `location`, such as `2027-01-04 09:00`."),
@@ -34,6 +35,32 @@ const rotation = object('a rotation', rotationMembers, {
   },
 })
 
+/** The notification log must still know a reminder when its shift begins, or a reload would send it again. */
+const maxLead: Duration = 4 * day
+
+const noticeMembers = {
+  receiver: member(text, "Who is notified, such as the team's chat. Defaults to the member whose shift it is."),
+  before: member(
+    duration,
+    'How long before the shift, up to `4d`. By default, the notice is sent when the shift begins.',
+  ),
+}
+
+/** An entry of a rota's `notices`. `receiver` is '' for the member whose shift it is. */
+export type ShiftSubscription = Decoded<typeof noticeMembers>
+
+const notice = object('a notice of a rota', noticeMembers, {
+  finish(value, report) {
+    if (value.before > maxLead)
+      report(
+        'before',
+        'a notice can be at most 4d before its shift',
+        'To plan further ahead, subscribe to the calendar.',
+      )
+    return value
+  },
+})
+
 const rotaMembers = {
   location: member(location, 'Time zone of the rotations, such as `Europe/Berlin`. Defaults to UTC.'),
   rotations: member(
@@ -44,6 +71,7 @@ const rotaMembers = {
     text,
     'Instead of `rotations`: another rota. This one pages its next member who is not on call there.',
   ),
+  notices: member(listOfEntries(notice), 'Who is notified that a shift begins, also because of an override.'),
 }
 
 export type DecodedRota = Decoded<typeof rotaMembers>
@@ -57,6 +85,8 @@ export const rotaField = object('a rota', rotaMembers, {
       report('rotations', 'a rota needs rotations or next_in', 'Add a rotation with from, every and receivers.')
     if (rotations.length > maxEntries)
       report('rotations', `a rota can have at most ${maxEntries} rotations`, 'Remove past rotations.')
+    if (value.notices.length > maxNotices)
+      report('notices', `a rota can have at most ${maxNotices} notices`, 'Remove some.')
     const starts = rotations.map(({ from }) => parseLocalTime(from, location)?.first)
     for (const [index, each] of rotations.entries())
       if (starts[index] !== undefined && starts.indexOf(starts[index]) < index)

@@ -1,6 +1,9 @@
 // `override`: lets one member of a rota replace another for a time.
 
 import type { WireOverride, WirePostableOverride } from '../../../features/rotas/schema.ts'
+import { Location } from '../../../formats/go/time/location.ts'
+import { day } from '../../../model/time/instant.ts'
+import { firstInstantOf, localTimeOf } from '../../../model/time/zoned-time.ts'
 import { CommandLineError } from '../../../platform/command-line/command-line.ts'
 import { text, toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { SystemClock } from '../../../platform/event-loop/clock.ts'
@@ -25,8 +28,13 @@ const add = defineCommand({
   flags: {
     by: text({ placeholder: 'MEMBER', help: 'Who is on call instead.' }),
     start: text({ placeholder: 'TIME', help: "Start, such as '2027-01-31 18:00'. Now by default." }),
-    duration: text({ short: 'd', placeholder: 'DURATION', help: 'Duration, such as 15h or 7d.' }),
+    duration: text({
+      short: 'd',
+      placeholder: 'DURATION',
+      help: 'Duration, such as 15h or 7d. Whole days follow the local clock, as shifts do.',
+    }),
     end: text({ placeholder: 'TIME', help: "End, such as '2027-02-01 09:00'. Overrides --duration." }),
+    comment: text({ short: 'c', placeholder: 'COMMENT', help: 'The reason, such as a holiday.' }),
     author: text({ short: 'a', placeholder: 'AUTHOR', help: 'Who creates the override. Your user name by default.' }),
   },
   run: async ({ flags, operands: [receiver], io }) => {
@@ -35,7 +43,7 @@ const add = defineCommand({
       throw new CommandLineError(`expected a member, --by, and --duration or --end, as in: ${example}`)
     const start = readTime('start', flags.start)
     const startsAt = start ?? wireTime(new SystemClock().now())
-    const endsAt = readTime('end', end, { after: Date.parse(startsAt) }) ?? afterStart({ startsAt, duration })
+    const endsAt = readTime('end', end, { after: Date.parse(startsAt) }) ?? endAfter(startsAt, duration)
     // Without --start, the server's clock says when it begins.
     const body: WirePostableOverride = {
       receiver,
@@ -43,6 +51,7 @@ const add = defineCommand({
       ...(start && { startsAt: start }),
       endsAt,
       createdBy: flags.author || userName(),
+      ...(flags.comment && { comment: flags.comment }),
     }
     await using api = await connect({ flags, io })
     const added = await api.post<WireOverride>(path, body, { key: 'id' })
@@ -87,10 +96,21 @@ export const override = defineGroup({
   commands: [add, query, remove],
 })
 
+/** Seven days from Monday 09:00 end on Monday 09:00, also if the clocks change. Otherwise, the replaced member would be on call for an hour. */
+function endAfter(startsAt: string, duration: string): string {
+  const end = afterStart({ startsAt, duration })
+  const length = Date.parse(end) - Date.parse(startsAt)
+  if (length % day !== 0) return end
+  const zone = Location.parse('Local')
+  return wireTime(firstInstantOf(localTimeOf(Date.parse(startsAt), zone) + length, zone))
+}
+
 function print(overrides: readonly WireOverride[], { flags, io }: Pick<Invocation, 'flags' | 'io'>): void {
   const time = localTimes(flags)
-  const rows = overrides.map(({ id, receiver, by, startsAt, endsAt, createdBy, problem }) =>
-    [id, receiver, by, time(startsAt), time(endsAt), createdBy, problem ? `no effect: ${problem}` : ''].map(singleLine),
+  const rows = overrides.map(({ id, receiver, by, startsAt, endsAt, createdBy, comment = '', problem }) =>
+    [id, receiver, by, time(startsAt), time(endsAt), createdBy, problem ? `no effect: ${problem}` : comment].map(
+      singleLine,
+    ),
   )
   const header = ['ID', 'Member', 'Replaced By', 'Starts At', 'Ends At', 'Created By', 'Note']
   printList(flags.output === 'json' ? jsonLine(overrides) : formatTable(header, rows), { flags, io })

@@ -66,6 +66,11 @@ export function formatShortTime(at: Instant, now: Instant, zone: TimeZone): stri
   return `${isToday ? '' : `${dateText(date)} `}${time}${suffixOf(zone)}`
 }
 
+/** Formats the day of the week as `Mon`. */
+export function formatWeekday(at: Instant, zone: TimeZone): string {
+  return new Date(formatDate(at, zone)).toLocaleDateString(language, { weekday: 'short', timeZone: 'UTC' })
+}
+
 /** Formats the time of day as `14:03:21`. */
 export function formatTimeOfDay(at: Instant, zone: TimeZone): string {
   const { time, seconds } = partsOf(at, zone)

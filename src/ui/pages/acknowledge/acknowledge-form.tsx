@@ -13,7 +13,7 @@ import { FieldError } from '../../components/field/field-error.tsx'
 import { TextField } from '../../components/field/text-field.tsx'
 import { useIdentity, useMaySilence } from '../../identity/use-identity.ts'
 import { useServices } from '../../services.tsx'
-import { durationChoices, endAfter } from '../alerts/acknowledge/durations.ts'
+import { endAfter, useDurationChoices } from '../alerts/acknowledge/durations.ts'
 import { GroupChoice, useExtent } from '../alerts/acknowledge/group-choice.tsx'
 import { useAcknowledgementChanges } from '../alerts/acknowledge/use-acknowledgements.ts'
 import { EscalateButton } from '../alerts/acknowledge/use-escalate.tsx'
@@ -29,6 +29,7 @@ export function AcknowledgeForm({ unacknowledged: fingerprints, onRequest }: Wir
   const [comment, setComment] = useState('')
   const extent = useExtent({ duration: 'resolved', group: false })
   const { duration, setDuration, group } = extent
+  const choices = useDurationChoices([1, 4])
   const { mutate, error, isPending } = useMutation({ mutationFn: useAcknowledgementChanges().save })
   if (!useMaySilence()) return <p>{t`Viewers cannot acknowledge alerts. Ask an admin for the role silencer.`}</p>
   const unnamed = receiver && t`someone at ${receiver}`
@@ -67,13 +68,7 @@ export function AcknowledgeForm({ unacknowledged: fingerprints, onRequest }: Wir
         <TextField label={t`Note`} value={comment} onChange={setComment} />
       </form>
       <div className={classes.submit} data-submit-bar="two rows">
-        <ChoiceGroup
-          label={t`Duration`}
-          isLabelHidden
-          value={duration}
-          onChange={setDuration}
-          choices={durationChoices([1, 4])}
-        />
+        <ChoiceGroup label={t`Duration`} isLabelHidden value={duration} onChange={setDuration} choices={choices} />
         <GroupChoice {...extent} />
         <div className={classes.buttons}>
           <Button type="submit" form={formId} variant="primary" disabled={isPending}>

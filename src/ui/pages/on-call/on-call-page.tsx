@@ -11,27 +11,31 @@ import { CopyButton } from '../../components/button/copy-button.tsx'
 import { FieldError } from '../../components/field/field-error.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import { formatDate } from '../../components/time/format-time.ts'
-import { ShortTime, useNow } from '../../components/time/times.tsx'
+import { useNow } from '../../components/time/times.tsx'
 import { useMayOverride } from '../../identity/use-identity.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
-import { dayAfter } from '../calendar/calendar-days.ts'
+import { type CalendarDay, dayAfter } from '../calendar/calendar-days.ts'
 import classes from './on-call-page.module.css'
 import { ShiftChart } from './shift-chart.tsx'
+import { Period, ShiftTime } from './shift-times.tsx'
 import { TakeOverDialog } from './take-over-dialog.tsx'
 import { useOverrideChanges, useOverrides, useShifts } from './use-shifts.ts'
 
 const weeksShown = 6
-/** How many later shifts of a rota are listed. */
-const maxListed = 30
+/** The list of later shifts reaches further than the picture, because holidays are planned early. */
+const weeksListed = 27
+const maxListed = 60
 
 export function OnCallPage() {
   const zone = useObservable(useServices().settings.timeZone)
   const today = formatDate(useNow(), zone)
-  const weeks = Array.from({ length: weeksShown }, (_, week) => dayAfter(today, week * 7, zone))
-  const period = { from: dayAfter(today, 0, zone).start, to: dayAfter(today, weeksShown * 7, zone).start }
+  const sinceMonday = (new Date(today).getUTCDay() + 6) % 7
+  const mondayOf = (week: number): CalendarDay => dayAfter(today, week * 7 - sinceMonday, zone)
+  const weeks = Array.from({ length: weeksShown }, (_, week) => mondayOf(week))
+  const period = { from: mondayOf(0).start, to: mondayOf(weeksShown).start }
+  const { data: shifts, error } = useShifts(period.from, mondayOf(weeksListed).start)
   const { data: operation } = useOperation()
-  const { data: shifts, error } = useShifts(period.from, period.to)
   return (
     <>
       <PageTitle>{t`On call`}</PageTitle>
@@ -44,7 +48,12 @@ export function OnCallPage() {
           const own = shifts?.filter(({ rota }) => rota === name) ?? []
           return (
             <Rota key={name} name={name} members={members} shifts={own}>
-              <ShiftChart shifts={own} members={members} weeks={weeks} {...period} />
+              <ShiftChart
+                shifts={own.filter(({ startsAt }) => Date.parse(startsAt) < period.to)}
+                members={members}
+                weeks={weeks}
+                {...period}
+              />
             </Rota>
           )
         })}
@@ -78,7 +87,7 @@ function Rota({ name, members, shifts, children: chart }: RotaProps) {
           <strong>{current.receiver}</strong> <Replacing {...current} />
           <br />
           <Trans>
-            until <ShortTime at={current.endsAt} />
+            until <ShiftTime at={current.endsAt} />
           </Trans>
           {later[0] && <span className="quiet"> · {t`then ${later[0].receiver}`}</span>}
         </p>
@@ -99,21 +108,13 @@ function Rota({ name, members, shifts, children: chart }: RotaProps) {
         </ul>
         <CopyButton text={() => String(client.urlOf(calendar))}>{t`Copy the link to its calendar`}</CopyButton>
       </details>
-      {chosen && <TakeOverDialog shift={chosen} members={members} onClose={() => choose(undefined)} />}
+      {chosen && <TakeOverDialog shift={chosen} later={later} members={members} onClose={() => choose(undefined)} />}
     </section>
   )
 }
 
 function Replacing({ insteadOf }: WireShift) {
   return insteadOf === undefined ? null : <span className="quiet">{t`instead of ${insteadOf}`}</span>
-}
-
-function Period({ startsAt, endsAt }: Pick<WireShift, 'startsAt' | 'endsAt'>) {
-  return (
-    <span className={classes.period}>
-      <ShortTime at={startsAt} /> – <ShortTime at={endsAt} />
-    </span>
-  )
 }
 
 function Overrides() {
@@ -132,12 +133,15 @@ function Overrides() {
       <h2>{t`Overrides`}</h2>
       <ul className={classes.list}>
         {overrides.map((override) => {
-          const { id, by, receiver, createdBy, problem } = override
+          const { id, by, receiver, createdBy, comment, problem } = override
           return (
             <li key={id}>
               <span>
                 <strong>{by}</strong> {t`instead of ${receiver}`}{' '}
-                <span className="quiet">{t`entered by ${createdBy}`}</span>
+                <span className="quiet">
+                  {t`entered by ${createdBy}`}
+                  {comment && `: ${comment}`}
+                </span>
                 <Period {...override} />
                 {problem !== undefined && <strong className={classes.problem}>{t`No effect: ${problem}`}</strong>}
               </span>

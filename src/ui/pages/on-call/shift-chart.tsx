@@ -42,6 +42,7 @@ export function ShiftChart({ shifts, members, weeks, from, to }: ShiftChartProps
                 const state = receiver !== member ? 'replaced' : start <= now && now < end ? 'now' : 'on call'
                 return <span key={startsAt} className={classes.bar} data-state={state} style={style} />
               })}
+            <span className={classes.now} style={{ left: `${share(now)}%` }} />
           </div>
         </div>
       ))}

@@ -1,27 +1,32 @@
 // Asks who takes over a shift. By default, the override lasts for the rest of the shift, so that choosing a member is enough.
+// A swap is a second override, for that member's next shift.
 
 import { t } from '@lingui/core/macro'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { WireShift } from '../../../features/rotas/schema.ts'
+import type { WireOverride, WireShift } from '../../../features/rotas/schema.ts'
 import { failureText } from '../../api/failure-text.ts'
 import { Button } from '../../components/button/button.tsx'
 import { DialogForm } from '../../components/dialog/dialog-form.tsx'
 import { ChoiceGroup } from '../../components/field/choice-group.tsx'
 import { FieldError } from '../../components/field/field-error.tsx'
+import { TextField } from '../../components/field/text-field.tsx'
 import { DateTimeField } from '../../components/time/date-time-field.tsx'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import classes from './on-call-page.module.css'
+import { Period } from './shift-times.tsx'
 import { useOverrideChanges } from './use-shifts.ts'
 
 interface TakeOverDialogProps {
   readonly shift: WireShift
+  /** The shifts of the rota that have not begun. */
+  readonly later: readonly WireShift[]
   readonly members: readonly string[]
   readonly onClose: () => void
 }
 
-export function TakeOverDialog({ shift, members, onClose }: TakeOverDialogProps) {
+export function TakeOverDialog({ shift, later, members, onClose }: TakeOverDialogProps) {
   const { clock, settings, toasts } = useServices()
   const zone = useObservable(settings.timeZone)
   const { add, remove } = useOverrideChanges()
@@ -30,11 +35,30 @@ export function TakeOverDialog({ shift, members, onClose }: TakeOverDialogProps)
   // A start in the past counts as now, by the server's clock.
   const [startsAt, setStart] = useState(shift.startsAt)
   const [endsAt, setEnd] = useState(shift.endsAt)
+  const [comment, setComment] = useState('')
+  const [isSwap, setIsSwap] = useState(false)
+  const isWholeShift = startsAt === shift.startsAt && endsAt === shift.endsAt
+  const inReturn = later.find((each) => isWholeShift && each.receiver === by && each.insteadOf === undefined)
   const { mutate, error, isPending } = useMutation({
-    mutationFn: add,
-    onSuccess({ id, by }) {
-      const undo = () => void remove(id).catch((error) => toasts.failed(failureText(error)))
-      toasts.done(t`${by} takes over from ${onCall}.`, { label: t`Undo`, run: undo })
+    async mutationFn(by: string): Promise<readonly WireOverride[]> {
+      const about = { createdBy: settings.creator.value || 'Someone', comment: comment.trim() }
+      const first = await add({ receiver, by, startsAt, endsAt, ...about })
+      if (!isSwap || inReturn === undefined) return [first]
+      try {
+        return [
+          first,
+          await add({ receiver: by, by: onCall, startsAt: inReturn.startsAt, endsAt: inReturn.endsAt, ...about }),
+        ]
+      } catch (error) {
+        await remove(first.id)
+        throw error
+      }
+    },
+    onSuccess(added, by) {
+      const undo = () =>
+        void Promise.all(added.map(({ id }) => remove(id))).catch((error) => toasts.failed(failureText(error)))
+      const text = added.length > 1 ? t`${by} and ${onCall} swap their shifts.` : t`${by} takes over from ${onCall}.`
+      toasts.done(text, { label: t`Undo`, run: undo })
       onClose()
     },
   })
@@ -45,9 +69,7 @@ export function TakeOverDialog({ shift, members, onClose }: TakeOverDialogProps)
       title={t`Take over the shift of ${receiver}`}
       description={t`In this time, the chosen member replaces ${receiver} in every rota, and is sent what fires.`}
       submit={<Button type="submit" variant="primary" disabled={isPending || by === null}>{t`Take over`}</Button>}
-      onSubmit={() =>
-        by !== null && mutate({ receiver, by, startsAt, endsAt, createdBy: settings.creator.value || 'Someone' })
-      }
+      onSubmit={() => by !== null && mutate(by)}
       onClose={onClose}
     >
       <ChoiceGroup
@@ -62,6 +84,15 @@ export function TakeOverDialog({ shift, members, onClose }: TakeOverDialogProps)
         <span aria-hidden>{t`End`}</span>
         <DateTimeField label={t`End`} at={shift.endsAt} zone={zone} onChange={setEnd} />
       </div>
+      {by !== null && inReturn && (
+        <label className={classes.swap}>
+          <input type="checkbox" checked={isSwap} onChange={(event) => setIsSwap(event.currentTarget.checked)} />
+          <span>
+            {t`Swap: ${onCall} takes the next shift of ${by}`} <Period {...inReturn} />
+          </span>
+        </label>
+      )}
+      <TextField label={t`Note`} value={comment} onChange={setComment} />
       <FieldError text={error === null ? undefined : failureText(error)} />
     </DialogForm>
   )

@@ -11,7 +11,7 @@ import { FieldError } from '../../../components/field/field-error.tsx'
 import { TextField } from '../../../components/field/text-field.tsx'
 import { useIdentity } from '../../../identity/use-identity.ts'
 import { useServices } from '../../../services.tsx'
-import { durationChoices, endAfter } from './durations.ts'
+import { endAfter, useDurationChoices } from './durations.ts'
 import { GroupChoice, useExtent } from './group-choice.tsx'
 import { useAcknowledgementChanges, useAcknowledgements } from './use-acknowledgements.ts'
 
@@ -42,7 +42,7 @@ export function AcknowledgeDialog({ fingerprints, refusal, onClose }: Acknowledg
   }
   const choices = [
     ...(existing?.endsAt === undefined ? [] : [{ value: 'unchanged', text: t`As before` }]),
-    ...durationChoices([1, 4, 12, 24]),
+    ...useDurationChoices([1, 4, 12, 24]),
   ]
   return (
     <DialogForm

@@ -1,0 +1,12 @@
+// The schema of `acknowledgement_defaults` in the configuration file, which Alertmanager does not have.
+
+import { member } from '../../../platform/schema/field.ts'
+import { object } from '../../../platform/schema/fields/object.ts'
+import { duration } from '../../../platform/schema/fields/text-fields.ts'
+
+export const acknowledgementDefaults = object('acknowledgement_defaults', {
+  duration: member(
+    duration,
+    'How long an acknowledgement lasts if its author chooses no end. By default, it lasts until the alert resolves.',
+  ),
+})

@@ -20,9 +20,8 @@ export function ShiftChart({ shifts, members, weeks, from, to }: ShiftChartProps
   const now = useNow()
   const share = (at: Instant): number => (100 * (Math.min(Math.max(at, from), to) - from)) / (to - from)
   // A member of only earlier or later rotations has no row, and one from another rota has one while it replaces someone.
-  const rows = new Set([...members, ...shifts.map(({ receiver }) => receiver)]).intersection(
-    new Set(shifts.flatMap(({ receiver, insteadOf = receiver }) => [receiver, insteadOf])),
-  )
+  const named = new Set(shifts.flatMap(({ receiver, insteadOf = receiver }) => [receiver, insteadOf]))
+  const rows = new Set([...members.filter((member) => named.has(member)), ...named])
   return (
     <div className={classes.chart} role="img" aria-label={t`The shifts of the coming weeks`}>
       <div className={classes.weeks}>

@@ -126,8 +126,16 @@ function whyOutOfOrder(
           ? each.at >= since && (each.isCut || each.firing.includes(alert))
           : each.at >= since - noticeInterval - longestBackoff),
     )
-  if (!isTried(isDigest ? 0 : lastLongGap(evidence, { alert, from: escalatedFrom, at })))
-    return `comes before the first line has been tried for ${alert}`
+  const gapEnd = isDigest ? 0 : lastLongGap(evidence, { alert, from: escalatedFrom, at })
+  // Whoever has acknowledged an alert and then escalates it is not paged, also if it was suppressed in between.
+  const isPassedOn = evidence.trace.events.some(
+    (event) =>
+      event.type === 'escalated' &&
+      gapEnd <= event.at &&
+      event.at <= at &&
+      evidence.allDuring(event.at - 1, event.at - 1).some(({ acknowledged }) => acknowledged.has(alert)),
+  )
+  if (!isTried(isPassedOn ? 0 : gapEnd)) return `comes before the first line has been tried for ${alert}`
   const views = evidence.viewsDuring(member, 0, at - evidence.lag)
   const changes = evidence.trace.events.flatMap((event) =>
     event.type === 'accepted' && event.kind === 'acknowledgement' && event.alert === alert ? event : [],

@@ -81,7 +81,9 @@ export class Tally implements ActivityListener {
       const counts = this.#accepted.get(receiver) ?? new Map<string, number>()
       this.#accepted.set(receiver, counts.set(integration, (counts.get(integration) ?? 0) + 1))
     }
-    if (at < from - (to - from) || !this.isSelected(notification)) return
+    const { kind } = originOfKey(groupKey)
+    // A notice, such as the reminder of a shift, is no alert that could be noise.
+    if (at < from - (to - from) || kind === 'notice' || !this.isSelected(notification)) return
     const { heartbeats = [], alerts = [] } = Object.groupBy(
       notification.alerts.filter((labels) => matchAll(matchers, labels)),
       (labels) => (this.#isHeartbeat(labels) ? 'heartbeats' : 'alerts'),
@@ -89,7 +91,6 @@ export class Tally implements ActivityListener {
     for (const name of at >= from ? namesOf(heartbeats) : [])
       this.heartbeats.set(name, (this.heartbeats.get(name) ?? 0) + 1)
     if (alerts.length === 0 && matchers.length + heartbeats.length > 0) return
-    const { kind } = originOfKey(groupKey)
     const counted = { at, hour: this.calendar.hourOf(at), isEscalation: isFiring && kind === 'step' }
     this.calendar.add(at)
     this.total.addNotification(counted)

@@ -48,7 +48,7 @@ export interface Period {
 
 export type Shift = OnCall & Period
 
-/** How many turns in a row are searched for the start or the end of a shift. */
+/** How many turns in a row are searched for the start or the end of a shift, or for the effect of an override. */
 const maxTurns = 200
 
 /** Returns who is on call at a time. */
@@ -122,6 +122,18 @@ export function overridesOf(rota: Rota, all: readonly Override[]): readonly Over
   // The loop also visits the names that it adds.
   for (const name of names) for (const { by } of byMember.get(name) ?? []) names.add(by)
   return all.filter(({ receiver }) => names.has(receiver))
+}
+
+/** Whether an override puts someone else on call in a rota at any time. After `maxTurns` without a change, the answer is yes. */
+export function changesRota(override: Override, rota: Rota, all: readonly Override[]): boolean {
+  const others = all.filter(({ id }) => id !== override.id)
+  if (others.length === all.length) return false
+  let at = override.startsAt
+  for (let turns = 0; turns < maxTurns && at < override.endsAt; turns++) {
+    if (onCallAt(rota, all, at).receiver !== onCallAt(rota, others, at).receiver) return true
+    at = periodAt(rota, all, at).endsAt
+  }
+  return at < override.endsAt
 }
 
 export function isDuring({ startsAt, endsAt }: Period, at: Instant): boolean {

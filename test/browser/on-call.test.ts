@@ -59,10 +59,38 @@ test('a swap gives the next shift in return, and can be undone as a whole', asyn
   await dialog.getByRole('button', { name: 'Take over' }).click()
   await expect.poll(() => page.getByText('Conference').count()).toBe(2)
   expect(await names()).toEqual([second, first, third])
+  await page.getByText(`${third} moves up in secondary.`).waitFor()
 
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect.poll(names).toEqual([first, second, third])
   expect(opened.complaints).toEqual([])
+})
+
+test('replacing a replacement takes that member off every rota', async () => {
+  const [first, next] = [await onCall('primary'), await onCall('secondary')]
+  await run(`override add ${first} --by=${next} --duration=1h`)
+  onTestFinished(
+    async () => void (await run(`override remove ${(await run('override -q')).stdout.trim().replaceAll('\n', ' ')}`)),
+  )
+  const third = await onCall('secondary')
+  await using opened = await fixture.open('/on-call')
+  const { page } = opened
+  await page.getByRole('region', { name: 'primary' }).getByRole('button', { name: 'Take over' }).click()
+  await page.getByRole('dialog').getByText(third, { exact: true }).click()
+  await page.getByRole('dialog').getByRole('button', { name: 'Take over' }).click()
+  await expect.poll(() => onCall('primary')).toBe(third)
+  expect([first, next, third]).not.toContain(await onCall('secondary'))
+})
+
+test('an override says which rotas it changes', async () => {
+  const add = async (member: string) =>
+    (await run(`override add ${member} --by=on-call-f --start=2098-01-07T12:00:00Z --duration=1h`)).stdout
+  const listed = (await (await shifts('from=2098-01-07T12:00:00Z&to=2098-01-07T13:00:00Z')).json()) as WireShift[]
+  const busy = listed.map(({ receiver }) => receiver)
+  const free = ['on-call-a', 'on-call-c', 'on-call-d'].find((name) => !busy.includes(name)) ?? ''
+  expect(await add(free)).toContain(`no effect: ${free} has no shift in this time`)
+  expect(await add(busy.find((name) => name !== 'on-call-f') ?? '')).toMatch(/ (primary|secondary)/)
+  await run(`override remove ${(await run('override -q')).stdout.trim().replaceAll('\n', ' ')}`)
 })
 
 test('the commands add, list and remove an override, which the history shows', async () => {

@@ -249,6 +249,17 @@ describe('the notices of a rota', () => {
     ])
   })
 
+  test("have the times of the rota's zone", async () => {
+    const primary = {
+      name: 'primary',
+      rota: { ...(rota().rota as YamlObject), location: 'Europe/Berlin', notices: [{}] },
+    }
+    const [request] = await timelineOf(team({}, { receivers: [primary] }), {})
+      .until('1m')
+      .play()
+    expect(JSON.stringify(request)).toContain('b is on call for primary until 2026-01-05T14:00:00+01:00')
+  })
+
   test('do not repeat a reminder that is days old', async () => {
     const lines = await noticed([{ before: '4d' }, {}], { '6d23h': restart() }, '7d1h', '7d')
     expect(lines).toEqual([

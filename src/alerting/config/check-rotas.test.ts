@@ -65,3 +65,19 @@ test.each([
 ])('%s replaced by %s is refused', (from, to, message) => {
   expect(() => parse(valid.replace(from, to))).toThrow(message)
 })
+
+test.each([
+  ['b', ['this step pages "b" even while an override replaces that member']],
+  ['secondary', []],
+])('a step that names %s has the hints %j', async (name, expected) => {
+  await using scratch = await scratchDirectory()
+  const text = valid.replace('receiver: primary', `receiver: primary, escalate: [{ after: 5m, receiver: ${name} }]`)
+  const file = await scratch.write('am.yml', text)
+  const { warnings } = await loadConfig(file, {
+    mode: 'fallback',
+    clock: new ManualClock(),
+    purpose: 'check',
+    hasHints: true,
+  })
+  expect(warnings.filter(({ severity }) => severity === 'hint').map(({ message }) => message)).toEqual(expected)
+})

@@ -5,6 +5,7 @@ import { randomUUID } from 'node:crypto'
 import { isJsonObject } from '../../formats/go/json-object.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import {
+  changesRota,
   dutyAt,
   isDuring,
   type Override,
@@ -141,6 +142,14 @@ export class RotaStore {
       .filter(({ endsAt, removedBy }) => endsAt > now && removedBy === undefined)
       .sort((one, other) => one.startsAt - other.startsAt || one.createdAt - other.createdAt)
       .map((override) => ({ ...override, problem: this.#mismatchOf(override) }))
+  }
+
+  /** Returns the names of the rotas in which an override puts someone else on call. There are none if its member has no shift in that time. */
+  rotasChangedBy(override: Override): readonly string[] {
+    return [...this.#rotas.keys()].filter((name) => {
+      const view = this.#viewOf(name)
+      return view !== undefined && changesRota(override, view.rota, view.overrides)
+    })
   }
 
   /** Adds an override, or returns why that is not possible. A start in the past counts as now. */

@@ -10,11 +10,13 @@ import { isoTime } from '../../api/tocsin/iso-time.ts'
 import { defineRoute, type TocsinRoute } from '../../api/tocsin/tocsin-route.ts'
 import * as w from '../../api/wire.ts'
 import type { Override } from '../../model/rota.ts'
+import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
+import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import { WireOverride, WirePostableOverride } from './schema.ts'
 
 const refusals = { 400: invalidRequest, 403: refusal('The role has bounds'), 500: unwrittenChange }
 
-export function overrideRoutes(rotas: RotaStore): readonly TocsinRoute[] {
+export function overrideRoutes(rotas: RotaStore, scheduler: FairScheduler): readonly TocsinRoute[] {
   return [
     defineRoute({
       method: 'GET',
@@ -22,7 +24,7 @@ export function overrideRoutes(rotas: RotaStore): readonly TocsinRoute[] {
       permission: 'read',
       summary: 'List the overrides',
       responses: { 200: { description: 'Those that have not ended, by their starts', schema: w.list(WireOverride) } },
-      handle: () => ({ json: rotas.overrides().map(wireOverride) }),
+      handle: async () => ({ json: await runWithinBudget(listOverrides(rotas), scheduler.startJob()) }),
     }),
     defineRoute({
       method: 'POST',
@@ -39,7 +41,7 @@ export function overrideRoutes(rotas: RotaStore): readonly TocsinRoute[] {
         const added = rotas.addOverride({ receiver, by, startsAt, endsAt, createdBy, ...(comment && { comment }) })
         if ('refusal' in added) return errorResponse(400, added.refusal)
         const error = await added.written
-        return error === undefined ? { json: wireOverride(added.override) } : notOnDisk(error)
+        return error === undefined ? { json: wireOverride(added.override, rotas) } : notOnDisk(error)
       },
     }),
     defineRoute({
@@ -61,18 +63,24 @@ export function overrideRoutes(rotas: RotaStore): readonly TocsinRoute[] {
   ]
 }
 
-export function wireOverride(override: Override & { readonly problem?: string | undefined }): WireOverride {
+/** Lists the overrides that have not ended. Yields after each. */
+export function* listOverrides(rotas: RotaStore): Generator<void, readonly WireOverride[], void> {
+  const listed: WireOverride[] = []
+  for (const override of rotas.overrides()) {
+    listed.push(wireOverride(override, rotas))
+    yield
+  }
+  return listed
+}
+
+export function wireOverride(
+  override: Override & { readonly problem?: string | undefined },
+  rotas: RotaStore,
+): WireOverride {
   const { id, receiver, by, startsAt, endsAt, createdBy, comment, problem } = override
   const period = { startsAt: isoTime(startsAt), endsAt: isoTime(endsAt) }
-  return {
-    id,
-    receiver,
-    by,
-    ...period,
-    createdBy,
-    ...(comment && { comment }),
-    ...(problem !== undefined && { problem }),
-  }
+  const effect = problem === undefined ? { rotas: rotas.rotasChangedBy(override) } : { problem }
+  return { id, receiver, by, ...period, createdBy, ...(comment && { comment }), ...effect }
 }
 
 function refuseBounds(caller: Caller | undefined): ApiResponse | undefined {

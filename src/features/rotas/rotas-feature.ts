@@ -2,10 +2,11 @@
 
 import { membersFrom } from '../../model/rota.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
+import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
 import { gauge } from '../../platform/telemetry/instruments.ts'
 import type { Contribution, Services } from '../feature.ts'
 import { explainRotas } from './explain-rotas.ts'
-import { overrideRoutes, wireOverride } from './override-routes.ts'
+import { listOverrides, overrideRoutes, wireOverride } from './override-routes.ts'
 import { WireRotas } from './schema.ts'
 import { isOutdatedShift, ShiftNotices } from './shift-notices.ts'
 import { shiftsRoute } from './shifts-route.ts'
@@ -13,7 +14,7 @@ import { shiftsRoute } from './shifts-route.ts'
 type Needs = Pick<Services, 'clock' | 'bus' | 'logger' | 'scheduler' | 'coordinator' | 'membership'>
 
 export function rotasFeature(needs: Needs): Contribution {
-  const { clock, logger, coordinator } = needs
+  const { clock, logger, scheduler, coordinator } = needs
   const { rotas } = coordinator
   let notices: ShiftNotices | undefined
   const ignoredOverrides = () => rotas.overrides().filter(({ problem }) => problem !== undefined)
@@ -26,8 +27,19 @@ export function rotasFeature(needs: Needs): Contribution {
         value: 1,
       })),
   })
+  async function warnOfOverrides(): Promise<void> {
+    for (const { id, receiver, problem, ...rest } of await runWithinBudget(
+      listOverrides(rotas),
+      scheduler.startJob(),
+    )) {
+      if (problem !== undefined)
+        logger.warn('An override has no effect, so the replaced member is paged', { id, receiver, err: problem })
+      else if (rest.rotas?.length === 0)
+        logger.warn('An override has no effect, because its member has no shift in that time', { id, receiver })
+    }
+  }
   return {
-    routes: [shiftsRoute(needs), ...overrideRoutes(rotas)],
+    routes: [shiftsRoute(needs), ...overrideRoutes(rotas, scheduler)],
     metrics: [onCall],
     explanation: { explain: (labels, at) => ({ sentences: explainRotas(labels, at, coordinator) }) },
     operation: {
@@ -38,7 +50,7 @@ export function rotasFeature(needs: Needs): Contribution {
           members: membersFrom(rota, clock.now()),
           onCall: rotas.resolve(name, clock.now()),
         }))
-        const ignored = ignoredOverrides().map(wireOverride)
+        const ignored = ignoredOverrides().map((each) => wireOverride(each, rotas))
         return { ...(all.length > 0 && { rotas: all }), ...(ignored.length > 0 && { ignoredOverrides: ignored }) }
       },
     },
@@ -51,10 +63,7 @@ export function rotasFeature(needs: Needs): Contribution {
       'shift began': ({ rota, receiver }) => logger.info('Another member is on call', { rota, receiver }),
       'override changed': ({ change, author, override: { id, receiver, by, createdBy, endsAt } }) =>
         logger.info(`Override ${change}`, { id, receiver, by, createdBy, author, endsAt: timestampOf(endsAt).text }),
-      'config loaded': () => {
-        for (const { id, receiver, problem } of ignoredOverrides())
-          logger.warn('An override has no effect, so the replaced member is paged', { id, receiver, err: problem })
-      },
+      'config loaded': () => void warnOfOverrides(),
     },
   }
 }

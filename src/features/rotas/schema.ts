@@ -21,6 +21,7 @@ export const WireOverride = w.component('Override', 'Replaces a member in every 
   endsAt: w.time,
   createdBy: w.text,
   comment: w.optional(w.text),
+  rotas: w.optional(w.list(w.text), 'The rotas in which it puts someone else on call. Empty if the member has no shift in that time. Absent with `problem`.'),
   problem: w.optional(w.text, 'Present if the override has no effect since a reload: why.'),
 })
 export type WireOverride = w.Json<typeof WireOverride>

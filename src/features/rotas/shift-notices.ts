@@ -2,11 +2,15 @@
 
 import type { ShiftSubscription } from '../../alerting/config/schema/rota-schema.ts'
 import type { RotaStore } from '../../alerting/rotas/rota-store.ts'
+import { formatTime } from '../../formats/go/time/format-time.ts'
+import { GoTime } from '../../formats/go/time/go-time.ts'
+import { Location } from '../../formats/go/time/location.ts'
+import { Zone } from '../../formats/go/time/zone.ts'
 import type { Alert } from '../../model/alert.ts'
 import { alertNameLabel } from '../../model/labels/label-set.ts'
 import type { Notice } from '../../model/notice.ts'
 import type { Shift } from '../../model/rota.ts'
-import { type Duration, hour, type Instant } from '../../model/time/instant.ts'
+import { type Duration, hour, type Instant, second } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import type { Timer } from '../../platform/event-loop/clock.ts'
 import { shareNextRun } from '../../platform/event-loop/share-next-run.ts'
@@ -55,6 +59,7 @@ export class ShiftNotices implements Disposable {
     const now = clock.now()
     let next = rotas.nextChange(now)
     for (const { name: rota, shiftNotices } of subscribed) {
+      const zone = rotas.all.get(rota)?.location ?? Location.utc
       for (const shift of dutiesFrom(rotas, rota, now).take(maxShifts)) {
         for (const { receiver, before } of shiftNotices) {
           const dueAt = shift.startsAt - before
@@ -62,7 +67,7 @@ export class ShiftNotices implements Disposable {
           const isNeedless = before > 0 && shiftNotices.some((each) => each.receiver === receiver && each.before === 0)
           if (now < dueAt) next = Math.min(next, dueAt)
           else if (now < shift.startsAt + (isNeedless ? 0 : maxAge))
-            void deliveries.sendNotice(noticeOf(shift, { rota, receiver, before }))
+            void deliveries.sendNotice(noticeOf(shift, { rota, receiver, before, zone }))
         }
       }
     }
@@ -86,19 +91,28 @@ function* dutiesFrom(rotas: RotaStore, rota: string, from: Instant): Generator<S
 
 function noticeOf(
   { receiver: member, insteadOf, startsAt, endsAt }: Shift,
-  { rota, receiver, before }: { readonly rota: string } & ShiftSubscription,
+  { rota, zone, receiver, before }: { readonly rota: string; readonly zone: Location } & ShiftSubscription,
 ): Notice {
-  const start = timestampOf(startsAt).text
+  const start = withOffset(startsAt, zone)
   const replacing = insteadOf === undefined ? '' : ` instead of ${insteadOf}`
   const period = [
     before > 0 ? ` from ${start}` : '',
-    Number.isFinite(endsAt) ? ` until ${timestampOf(endsAt).text}` : '',
+    Number.isFinite(endsAt) ? ` until ${withOffset(endsAt, zone)}` : '',
   ]
   return {
     id: `shift/${rota}/${member}/${startsAt}/${before}`,
     receiver: receiver || member,
     labels: { alertname: before > 0 ? alertNames.beginning : alertNames.began, rota, on_call: member },
-    annotations: { summary: `${member} is on call for ${rota}${replacing}${period.join('')}`, starts_at: start },
+    annotations: {
+      summary: `${member} is on call for ${rota}${replacing}${period.join('')}`,
+      starts_at: timestampOf(startsAt).text,
+    },
     path: '/#/on-call',
   }
+}
+
+/** Formats a time as the rota's clocks show it, in RFC 3339 format: `2027-01-04T09:00:00+01:00`. */
+function withOffset(at: Instant, zone: Location): string {
+  const offset = Zone.fixed(zone.offsetAt(Math.floor(at / second)))
+  return formatTime(GoTime.at(BigInt(at) * 1_000_000n, offset), '2006-01-02T15:04:05Z07:00')
 }

@@ -4,7 +4,7 @@ import type { Problem } from '../../../platform/schema/config-error.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
 import { checkCommonValues } from './common-values.ts'
 import type { CheckedConfig, ConfigCheck } from './config-check.ts'
-import { checkEscalatedHeartbeats, checkEscalations } from './escalations.ts'
+import { checkEscalatedHeartbeats, checkEscalations, checkMembersAsSteps } from './escalations.ts'
 import { checkFallbacks } from './fallbacks.ts'
 import { checkFiles, checkTemplatePatterns } from './files.ts'
 import { checkCopies, checkHeaderTemplates } from './headers.ts'
@@ -51,6 +51,7 @@ const hintChecks: readonly ConfigCheck[] = [
   checkMatcherSlips,
   checkLoneShifts,
   checkIgnoredIntervals,
+  checkMembersAsSteps,
 ]
 
 /** The time of these grows much faster than the number of matchers. For bounded parts, only check-config runs them. */

@@ -3,6 +3,7 @@
 import { heartbeatNames } from '../../../model/heartbeat-name.ts'
 import { formatMatchers, Matcher, matchAll } from '../../../model/matchers/matcher.ts'
 import { contradictoryLabel, exampleOf, onlyValuesOf } from '../../../model/matchers/matcher-sets.ts'
+import { membersOf } from '../../../model/rota.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
 import { timingOf } from '../../routing/rotas.ts'
 import { matchRoutes, type Route } from '../../routing/route.ts'
@@ -65,6 +66,18 @@ export function* checkEscalatedHeartbeats(checked: CheckedConfig): Generator<Fin
       hint: 'Give the heartbeat a route of its own before the others, with escalate: [] and without continue.',
     }
   }
+}
+
+/** Finds steps that name a member of a rota. An override does not apply there, so the member is paged while someone else replaces them. */
+export function* checkMembersAsSteps(checked: CheckedConfig): Generator<Finding> {
+  const members = new Set(checked.config.rotas.values().flatMap(membersOf))
+  for (const { written } of members.size === 0 ? [] : writtenRoutes(checked).values())
+    for (const step of written?.escalate?.filter(({ receiver }) => members.has(receiver)) ?? [])
+      yield {
+        range: checked.context.positionOf(step, 'receiver').range,
+        message: `this step pages "${step.receiver}" even while an override replaces that member`,
+        hint: 'Let the step name a rota that has only this member.',
+      }
 }
 
 /** A route whose receiver has no integrations never escalates. */

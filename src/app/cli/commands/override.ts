@@ -107,11 +107,10 @@ function endAfter(startsAt: string, duration: string): string {
 
 function print(overrides: readonly WireOverride[], { flags, io }: Pick<Invocation, 'flags' | 'io'>): void {
   const time = localTimes(flags)
-  const rows = overrides.map(({ id, receiver, by, startsAt, endsAt, createdBy, comment = '', problem }) =>
-    [id, receiver, by, time(startsAt), time(endsAt), createdBy, problem ? `no effect: ${problem}` : comment].map(
-      singleLine,
-    ),
-  )
-  const header = ['ID', 'Member', 'Replaced By', 'Starts At', 'Ends At', 'Created By', 'Note']
+  const rows = overrides.map(({ id, receiver, by, startsAt, endsAt, createdBy, comment = '', rotas = [], problem }) => {
+    const effect = rotas.join(', ') || `no effect: ${problem ?? `${receiver} has no shift in this time`}`
+    return [id, receiver, by, time(startsAt), time(endsAt), createdBy, effect, comment].map(singleLine)
+  })
+  const header = ['ID', 'Member', 'Replaced By', 'Starts At', 'Ends At', 'Created By', 'Rotas', 'Note']
   printList(flags.output === 'json' ? jsonLine(overrides) : formatTable(header, rows), { flags, io })
 }

@@ -133,7 +133,7 @@ function Overrides() {
       <h2>{t`Overrides`}</h2>
       <ul className={classes.list}>
         {overrides.map((override) => {
-          const { id, by, receiver, createdBy, comment, problem } = override
+          const { id, by, receiver, createdBy, comment, rotas, problem } = override
           return (
             <li key={id}>
               <span>
@@ -143,6 +143,9 @@ function Overrides() {
                   {comment && `: ${comment}`}
                 </span>
                 <Period {...override} />
+                {rotas?.length === 0 && (
+                  <strong className={classes.problem}>{t`${receiver} has no shift in this time.`}</strong>
+                )}
                 {problem !== undefined && <strong className={classes.problem}>{t`No effect: ${problem}`}</strong>}
               </span>
               {mayOverride && <Button variant="text" onClick={() => end(override)}>{t`Remove`}</Button>}

@@ -1,10 +1,8 @@
 // Asks who takes over a shift. By default, the override lasts for the rest of the shift, so that choosing a member is enough.
-// A swap is a second override, for that member's next shift.
 
 import { t } from '@lingui/core/macro'
-import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { WireOverride, WireShift } from '../../../features/rotas/schema.ts'
+import type { WireShift } from '../../../features/rotas/schema.ts'
 import { failureText } from '../../api/failure-text.ts'
 import { Button } from '../../components/button/button.tsx'
 import { DialogForm } from '../../components/dialog/dialog-form.tsx'
@@ -16,7 +14,7 @@ import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import classes from './on-call-page.module.css'
 import { Period } from './shift-times.tsx'
-import { useOverrideChanges } from './use-shifts.ts'
+import { useTakeOver } from './use-take-over.ts'
 
 interface TakeOverDialogProps {
   readonly shift: WireShift
@@ -27,10 +25,9 @@ interface TakeOverDialogProps {
 }
 
 export function TakeOverDialog({ shift, later, members, onClose }: TakeOverDialogProps) {
-  const { clock, settings, toasts } = useServices()
+  const { clock, settings } = useServices()
   const zone = useObservable(settings.timeZone)
-  const { add, remove } = useOverrideChanges()
-  const { receiver: onCall, insteadOf: receiver = onCall } = shift
+  const { receiver, insteadOf } = shift
   const [by, setBy] = useState<string | null>(null)
   // A start in the past counts as now, by the server's clock.
   const [startsAt, setStart] = useState(shift.startsAt)
@@ -38,38 +35,24 @@ export function TakeOverDialog({ shift, later, members, onClose }: TakeOverDialo
   const [comment, setComment] = useState('')
   const [isSwap, setIsSwap] = useState(false)
   const isWholeShift = startsAt === shift.startsAt && endsAt === shift.endsAt
-  const inReturn = later.find((each) => isWholeShift && each.receiver === by && each.insteadOf === undefined)
-  const { mutate, error, isPending } = useMutation({
-    async mutationFn(by: string): Promise<readonly WireOverride[]> {
-      const about = { createdBy: settings.creator.value || 'Someone', comment: comment.trim() }
-      const first = await add({ receiver, by, startsAt, endsAt, ...about })
-      if (!isSwap || inReturn === undefined) return [first]
-      try {
-        return [
-          first,
-          await add({ receiver: by, by: onCall, startsAt: inReturn.startsAt, endsAt: inReturn.endsAt, ...about }),
-        ]
-      } catch (error) {
-        await remove(first.id)
-        throw error
-      }
-    },
-    onSuccess(added, by) {
-      const undo = () =>
-        void Promise.all(added.map(({ id }) => remove(id))).catch((error) => toasts.failed(failureText(error)))
-      const text = added.length > 1 ? t`${by} and ${onCall} swap their shifts.` : t`${by} takes over from ${onCall}.`
-      toasts.done(text, { label: t`Undo`, run: undo })
-      onClose()
-    },
-  })
+  const inReturn = later.find(
+    (each) => isWholeShift && each.receiver === by && each.insteadOf === undefined && each.startsAt >= endsAt,
+  )
+  const { mutate, error, isPending } = useTakeOver(onClose)
+  const submit = (by: string): void => {
+    const about = { createdBy: settings.creator.value || 'Someone', comment: comment.trim() }
+    const back = isSwap &&
+      inReturn && { receiver: by, by: receiver, startsAt: inReturn.startsAt, endsAt: inReturn.endsAt }
+    mutate([{ receiver, by, startsAt, endsAt, ...about }, ...(back ? [{ ...back, ...about }] : [])])
+  }
   const shownStart = new Date(Math.max(Date.parse(shift.startsAt), clock.now())).toISOString()
-  const others = members.filter((member) => member !== onCall && member !== receiver)
+  const others = members.filter((member) => member !== receiver && member !== insteadOf)
   return (
     <DialogForm
       title={t`Take over the shift of ${receiver}`}
       description={t`In this time, the chosen member replaces ${receiver} in every rota, and is sent what fires.`}
       submit={<Button type="submit" variant="primary" disabled={isPending || by === null}>{t`Take over`}</Button>}
-      onSubmit={() => by !== null && mutate(by)}
+      onSubmit={() => by !== null && submit(by)}
       onClose={onClose}
     >
       <ChoiceGroup
@@ -88,7 +71,7 @@ export function TakeOverDialog({ shift, later, members, onClose }: TakeOverDialo
         <label className={classes.swap}>
           <input type="checkbox" checked={isSwap} onChange={(event) => setIsSwap(event.currentTarget.checked)} />
           <span>
-            {t`Swap: ${onCall} takes the next shift of ${by}`} <Period {...inReturn} />
+            {t`Swap: ${receiver} takes the next shift of ${by}`} <Period {...inReturn} />
           </span>
         </label>
       )}

@@ -9,10 +9,15 @@ import { useServices } from '../../services.tsx'
 
 const overridesPath = 'api/tocsin/v1/overrides'
 
+/** Returns the path at which the API lists the shifts of all rotas in a period. */
+export function shiftsPath(from: Instant, to: Instant): string {
+  const period = new URLSearchParams({ from: new Date(from).toISOString(), to: new Date(to).toISOString() })
+  return `api/tocsin/v1/shifts?${period}`
+}
+
 /** The shifts of all rotas in a period. */
 export function useShifts(from: Instant, to: Instant) {
-  const period = new URLSearchParams({ from: new Date(from).toISOString(), to: new Date(to).toISOString() })
-  return useRotaResource<readonly WireShift[]>(`api/tocsin/v1/shifts?${period}`)
+  return useRotaResource<readonly WireShift[]>(shiftsPath(from, to))
 }
 
 /** The overrides that have not ended. */

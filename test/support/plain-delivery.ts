@@ -4,12 +4,12 @@ import type { OutgoingSources } from '../../src/alerting/pipeline/delivery/outgo
 
 export const plainDelivery: Pick<
   OutgoingSources,
-  'hold' | 'isAcknowledged' | 'receiptsOf' | 'prepare' | 'refresh' | 'suppressed'
+  'hold' | 'isAcknowledged' | 'receiptsOf' | 'prepare' | 'refresh' | 'withoutSuppressed'
 > = {
   hold: () => undefined,
   isAcknowledged: () => false,
   receiptsOf: () => () => ({ state: 'none' }),
   refresh: (waiting) => waiting,
-  suppressed: () => new Set(),
+  withoutSuppressed: (waiting) => waiting,
   prepare: () => undefined,
 }

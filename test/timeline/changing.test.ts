@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { bulk } from '../support/bulk.ts'
 import { timeline } from '../support/timeline/timeline.ts'
-import { spanOf } from '../support/timeline/timeline-case.ts'
+import { type Action, spanOf } from '../support/timeline/timeline-case.ts'
 import { describeRequest } from '../support/timeline/timeline-comparison.ts'
 import {
   alert,
@@ -17,6 +17,7 @@ import {
   restart,
   setClock,
   silence,
+  webhook,
   type YamlObject,
 } from '../support/timeline/timeline-words.ts'
 
@@ -47,6 +48,25 @@ describe('reloads', () => {
       .until('1h')
       .accepted()
     expect(requests.filter((line) => line.includes('/a'))).toEqual(['30s /a first notification: A', ...later])
+  })
+
+  test('that bring a route back let its fallback stand in, and send nothing for a silenced alert', async () => {
+    const receivers = [{ ...webhook('a'), fallback: 'c', fallback_after: '2m' }, webhook('c')]
+    const routed = (to: string) => config({ route: { ...defaultTimings, receiver: to }, receivers })
+    const rolledBack = (...meanwhile: Action[]) =>
+      timeline(routed('a'))
+        .at('0s', post(alert('A', lasting)))
+        .at('1m', reload(routed('b')))
+        .at('2m', ...meanwhile)
+        .at('10m', reload(routed('a')))
+        .until('30m')
+    const failing = rolledBack(post(resolved('A')), receiver('/a', { answers: 503 })).at(
+      '12m',
+      post(alert('A', lasting)),
+    )
+    expect(await failing.accepted()).toContain('14m30s /c first notification: A')
+    const silenced = rolledBack(silence('s', 'alertname="B"')).at('12m', post(alert('B', lasting)))
+    expect((await silenced.accepted()).filter((line) => line.includes('/a'))).toEqual(['30s /a first notification: A'])
   })
 
   test('every 20 seconds do not delay a notification', async () => {

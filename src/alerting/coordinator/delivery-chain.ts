@@ -6,7 +6,7 @@ import type { DeliveryPolicy, DeliveryState } from '../../model/delivery-policy.
 import type { Notice } from '../../model/notice.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import { DeliveryLoops, type DeliveryOptions } from '../pipeline/delivery/delivery-loops.ts'
-import { prepareWithGroup, presentNotification, suppressedSince } from '../pipeline/delivery/present-notification.ts'
+import { prepareWithGroup, presentNotification, withoutSuppressed } from '../pipeline/delivery/present-notification.ts'
 import { Receipts } from '../pipeline/delivery/receipts.ts'
 import type { Redelivery } from '../pipeline/delivery/resend.ts'
 import type { DeliverySources } from '../pipeline/delivery-sources.ts'
@@ -21,7 +21,9 @@ import { RotaDelivery } from '../pipeline/rotas/rota-delivery.ts'
 import type { RotaStore } from '../rotas/rota-store.ts'
 
 export type DeliveryChainOptions = DeliverySources &
-  Omit<DeliveryOptions, 'hold' | 'prepare' | 'refresh' | 'suppressed' | 'receiptsOf'> & { readonly rotas: RotaStore }
+  Omit<DeliveryOptions, 'hold' | 'prepare' | 'refresh' | 'withoutSuppressed' | 'receiptsOf'> & {
+    readonly rotas: RotaStore
+  }
 
 export class DeliveryChain {
   /** Where the pipeline hands its notifications over. */
@@ -46,7 +48,7 @@ export class DeliveryChain {
       hold: (...update) => this.rateLimits.hold(...update),
       receiptsOf: (...target) => this.receipts.of(...target),
       prepare: (waiting) => prepareWithGroup(waiting, present),
-      suppressed: (waiting) => suppressedSince(waiting, present),
+      withoutSuppressed: (waiting) => withoutSuppressed(waiting, present),
       refresh: (waiting) => {
         const notification = presentNotification(this.#queue.stillQueued(waiting), present, clock.now())
         return isNeedlessDigest(notification, parts) ? { ...notification, alerts: [] } : notification

@@ -6,7 +6,7 @@ import type { Integration } from '../../integrations/integration.ts'
 import type { RenderedRouteLabels, UnrenderedNotification } from '../../integrations/rendering/render-route-labels.ts'
 import { hasTemplates, renderRouteLabels } from '../../integrations/rendering/render-route-labels.ts'
 import { budgetFor } from '../../integrations/rendering/renderers.ts'
-import type { Alert } from '../../model/alert.ts'
+import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
@@ -22,6 +22,7 @@ import { Dispatcher } from '../dispatch/dispatcher.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
 import type { GroupTimers } from '../dispatch/group-timers.ts'
 import type { Escalator } from '../escalation/escalator.ts'
+import { renotifyOfNew } from '../escalation/progress.ts'
 import { Inhibitor } from '../inhibition/inhibitor.ts'
 import type { InhibitRuleConfig } from '../inhibition/rule-schema.ts'
 import type { DeliveryOptions } from '../pipeline/delivery/delivery-loops.ts'
@@ -262,7 +263,7 @@ export class Generation {
     return (duplicates.find(isOnDuty) ?? duplicates.find(({ route }) => route.notifyResolvedWhenMuted) ?? own) !== own
   }
 
-  /** Adds the end of a silence with `renotify`, and the beginning of a shift. */
+  /** Adds the end of a silence with `renotify`, the beginning of a shift, and new alerts on a restored route. */
   #withRenotification(notification: Notification): Notification {
     const { timeIntervals } = this.config
     const { now, origin, repeatInterval, alerts } = notification
@@ -274,11 +275,26 @@ export class Generation {
     const shiftStart = isShift(notification, timeIntervals)
       ? startOfShift(notification, timeIntervals, { now, within })
       : undefined
-    if ((silenceEnd ?? shiftStart) === undefined) return notification
+    const newAlertAt = this.#newAlertOnAddedRoute(notification, origin.groupKey)
+    if ((silenceEnd ?? shiftStart ?? newAlertAt) === undefined) return notification
     return withRenotification(notification, [
       { at: silenceEnd ?? 0, reason: 'silence ended' },
       { at: shiftStart ?? 0, reason: 'shift began' },
+      { at: newAlertAt ?? 0, reason: 'new alerts added' },
     ])
+  }
+
+  /**
+   * The notification log may list an alert as firing from a time before a reload added the route, for example in a rollback. The alert may have resolved
+   * unnoticed since then. Returns the time before which such an entry is outdated, or undefined if no reload has added the route.
+   */
+  #newAlertOnAddedRoute({ routeId, alerts, now }: Notification, groupKey: string): Instant | undefined {
+    const addedAt = this.dispatcher.groupsWithKey(groupKey).find(({ route }) => route.id === routeId)?.routeAddedAt
+    if (addedAt === undefined) return undefined
+    let lastStart = 0
+    for (const alert of alerts)
+      if (!isResolvedAt(alert, now)) lastStart = Math.max(lastStart, renotifyOfNew(alert, now).at)
+    return Math.min(lastStart, addedAt)
   }
 
   /** Returns a promise only if rendering the labels takes long. */

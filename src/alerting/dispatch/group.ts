@@ -13,7 +13,7 @@
 import { type Alert, compareAlerts, isResolvedAt } from '../../model/alert.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
-import type { Notification, Renotification } from '../../model/notification.ts'
+import type { Notification } from '../../model/notification.ts'
 import { type Duration, type Instant, zeroTimestamp } from '../../model/time/instant.ts'
 import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
 import type { Route } from '../routing/route.ts'
@@ -351,12 +351,11 @@ export class Group {
 }
 
 /** The properties of a group that `snapshotOf` uses. Callers can also describe a group that is not open. */
-export type GroupState = Pick<Group, 'route' | 'key' | 'labels' | 'alerts'> &
-  Partial<Pick<Group, 'nextFlush' | 'routeAddedAt'>>
+export type GroupState = Pick<Group, 'route' | 'key' | 'labels' | 'alerts'> & { readonly nextFlush?: Instant }
 
 /** Returns the notification of a group at `now`. @param flush the number of the flush, or 0 if the snapshot is not taken for a flush */
 export function snapshotOf(group: GroupState, now: Instant, flush = 0): Notification {
-  const { route, key: groupKey, labels: groupLabels, alerts, nextFlush = now, routeAddedAt } = group
+  const { route, key: groupKey, labels: groupLabels, alerts, nextFlush = now } = group
   const snapshot: Alert[] = []
   for (const alert of alerts) {
     // An alert that is firing at `now` is sent as firing, even if it resolves before the notification is delivered.
@@ -378,19 +377,7 @@ export function snapshotOf(group: GroupState, now: Instant, flush = 0): Notifica
     muteTimeIntervals: route.muteTimeIntervals,
     activeTimeIntervals: route.activeTimeIntervals,
     alerts: snapshot,
-    ...(routeAddedAt !== undefined && { renotify: renotifyOfAdded(snapshot, routeAddedAt) }),
   }
-}
-
-/**
- * The notification log may list an alert as firing from a time before the route was added, for example if a reload has been rolled back. The alert has
- * then resolved unnoticed, so it is news if it has started again since that entry.
- */
-function renotifyOfAdded(snapshot: readonly Alert[], routeAddedAt: Instant): Renotification {
-  let lastStart = 0
-  for (const { startsAt, endsAt } of snapshot)
-    if (endsAt === zeroTimestamp) lastStart = Math.max(lastStart, startsAt.at)
-  return { at: Math.min(lastStart, routeAddedAt), reason: 'new alerts added' }
 }
 
 /**

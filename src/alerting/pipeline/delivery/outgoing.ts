@@ -45,9 +45,9 @@ export interface OutgoingSources extends Pick<DeliverySources, 'clock' | 'bus' |
   readonly receiptsOf: (groupKey: string, integration: IntegrationRef) => ReceiptOf
   /** Returns a notification with the present state of its alerts. */
   readonly refresh: (waiting: Notification) => Notification
-  /** Returns the alerts of a notification that fired at its flush, and are suppressed now. */
-  readonly suppressed: (waiting: Notification) => ReadonlySet<Alert>
-  /** Returns a promise to await before calling `refresh` or `suppressed`, or undefined if they can answer quickly and completely now. */
+  /** Returns a notification without the alerts that have been suppressed since its flush. */
+  readonly withoutSuppressed: (waiting: Notification) => Notification
+  /** Returns a promise to await before calling `refresh` or `withoutSuppressed`, or undefined if they can answer quickly and completely now. */
   readonly prepare: (waiting: Notification) => Promise<unknown> | undefined
 }
 
@@ -228,13 +228,8 @@ export class Outgoing {
   }
 
   async #dropSuppressed(): Promise<void> {
-    const { prepare, suppressed } = this.#sources
-    await prepare(this.#notification)
-    const dropped = suppressed(this.#notification)
-    if (dropped.size === 0) return
-    const rest = { ...this.#notification, alerts: this.#notification.alerts.filter((alert) => !dropped.has(alert)) }
-    // Resolutions alone would close the incident. Whether that is right is for the next flush to decide.
-    this.#notification = firingIn(rest).size > 0 ? rest : { ...rest, alerts: [] }
+    await this.#sources.prepare(this.#notification)
+    this.#notification = this.#sources.withoutSuppressed(this.#notification)
   }
 
   #isEscalatingRetry(isFailing: boolean): boolean {

@@ -1,6 +1,6 @@
 // Updates a waiting notification with the present state of its alerts.
 
-import { type Alert, compareAlerts, isResolvedAt, withAnnotations } from '../../../model/alert.ts'
+import { compareAlerts, isResolvedAt, withAnnotations } from '../../../model/alert.ts'
 import { escalationAnnotations } from '../../../model/escalation.ts'
 import type { Notification } from '../../../model/notification.ts'
 import { namedReceiver } from '../../../model/notification.ts'
@@ -58,11 +58,16 @@ export function presentNotification(waiting: Notification, present: PresentState
   }
 }
 
-/** Returns the alerts of a notification that fired at its flush, and are suppressed now. Await `prepareWithGroup` first. */
-export function suppressedSince(waiting: Notification, present: PresentState): ReadonlySet<Alert> {
+/** Returns the notification without the alerts that fired at its flush and are suppressed now. Await `prepareWithGroup` first. */
+export function withoutSuppressed(waiting: Notification, present: PresentState): Notification {
   const firing = waiting.alerts.filter((alert) => !isResolvedAt(alert, waiting.now))
   const reviews = present.review(firing, () => wayOf(waiting))
-  return new Set(firing.filter((_, index) => reviews[index]?.verdict === 'suppressed'))
+  const suppressed = new Set(firing.filter((_, index) => reviews[index]?.verdict === 'suppressed'))
+  if (suppressed.size === 0) return waiting
+  // Resolutions alone would close the incident. Whether that is right is for the next flush to decide.
+  if (suppressed.size === firing.length) return { ...waiting, alerts: [] }
+  const rest = waiting.alerts.flatMap((alert) => (suppressed.has(alert) ? [] : { alert }))
+  return withAlerts(waiting, rest, present)
 }
 
 /** Reviews the alerts of a notification and those of its group. An alert that has moved to another group is left out: that group notifies of it. */
@@ -83,7 +88,7 @@ function reviewWithGroup(waiting: Notification, present: PresentState, now: Inst
 /** Replaces the alerts. Computes `renotify` again, because the alert that caused the renotification may have resolved or been answered. */
 function withAlerts(
   { renotify, ...waiting }: Notification,
-  reviewed: readonly ReviewedAlert[],
+  reviewed: readonly Pick<ReviewedAlert, 'alert'>[],
   present: PresentState,
 ): Notification {
   const notification = { ...waiting, alerts: reviewed.map(({ alert }) => alert).sort(compareAlerts) }

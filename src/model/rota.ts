@@ -115,23 +115,32 @@ export function replacementsOf(member: string, active: readonly Override[]): rea
   }
 }
 
-/** Returns the overrides that can affect a rota: those of its members, those of their replacements, and so on. */
+/** Returns the overrides that can affect a rota: those of its members, those of their replacements in the same time, and so on. */
 export function overridesOf(rota: Rota, all: readonly Override[]): readonly Override[] {
   const byMember = Map.groupBy(all, ({ receiver }) => receiver)
-  const names = new Set(membersOf(rota))
-  // The loop also visits the names that it adds.
-  for (const name of names) for (const { by } of byMember.get(name) ?? []) names.add(by)
-  return all.filter(({ receiver }) => names.has(receiver))
+  const members = membersOf(rota)
+  const found = new Set(members.flatMap((member) => byMember.get(member) ?? []))
+  // The loop also visits the overrides that it adds.
+  for (const { by, startsAt, endsAt } of found)
+    for (const next of members.includes(by) ? [] : (byMember.get(by) ?? []))
+      if (next.startsAt < endsAt && startsAt < next.endsAt) found.add(next)
+  return [...found]
 }
 
-/** Whether an override puts someone else on call in a rota at any time. After `maxTurns` without a change, the answer is yes. */
+/**
+ * Whether an override puts someone else on call in a rota at any time, or would without later overrides of the same member. After `maxTurns` without
+ * a change, the answer is yes.
+ */
 export function changesRota(override: Override, rota: Rota, all: readonly Override[]): boolean {
-  const others = all.filter(({ id }) => id !== override.id)
-  if (others.length === all.length) return false
+  if (!all.some(({ id }) => id === override.id)) return false
+  const others = all.filter(
+    ({ receiver, createdAt }) => receiver !== override.receiver || createdAt < override.createdAt,
+  )
+  const withIt = [...others, override]
   let at = override.startsAt
   for (let turns = 0; turns < maxTurns && at < override.endsAt; turns++) {
-    if (onCallAt(rota, all, at).receiver !== onCallAt(rota, others, at).receiver) return true
-    at = periodAt(rota, all, at).endsAt
+    if (onCallAt(rota, withIt, at).receiver !== onCallAt(rota, others, at).receiver) return true
+    at = periodAt(rota, withIt, at).endsAt
   }
   return at < override.endsAt
 }
@@ -162,11 +171,12 @@ function extend(
 ): Shift {
   const onCall = onCallAt(rota, overrides, at)
   const findEdge = (edge: keyof Period): Instant => {
+    const ahead = overrides.filter(({ startsAt, endsAt }) => (edge === 'startsAt' ? startsAt <= at : endsAt > at))
     let time = at
-    for (let turns = 0; turns < maxTurns + 2 * overrides.length; turns++) {
-      const found = periodAt(rota, overrides, time)[edge]
+    for (let turns = 0; turns < maxTurns + 2 * ahead.length; turns++) {
+      const found = periodAt(rota, ahead, time)[edge]
       time = edge === 'startsAt' ? found - 1 : found
-      if (!isSame(onCallAt(rota, overrides, time), onCall)) return found
+      if (!isSame(onCallAt(rota, ahead, time), onCall)) return found
     }
     return edge === 'startsAt' ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY
   }

@@ -152,6 +152,15 @@ describe('an override', () => {
     expect(lines.map((line) => line.split(/ \/?/)[1])).toEqual(expected)
   })
 
+  test('reaches a member of a rota that no route names, and closes that incident', async () => {
+    const receivers = [{ ...rota('az'), name: 'spare' }, webhook('z')]
+    const steps = { '0s': override('a', 'z', '12:10'), '1m': fire('A'), '20m': end('A') }
+    expect((await sent(team({}, { receivers }), steps)).filter((line) => line.includes('/z'))).toEqual([
+      firing('1m30s', 'z'),
+      closed('21m30s', 'z'),
+    ])
+  })
+
   test('has no effect once its replacement has left', async () => {
     const steps = {
       '0s': override('a', 'c', '13:00'),
@@ -246,6 +255,23 @@ describe('the notices of a rota', () => {
       firing('30m', 'b', 'ShiftBeginning'),
       firing('45m', 'c', 'ShiftBeginning'),
       firing('1h30m', 'c', 'ShiftBeginning'),
+    ])
+  })
+
+  test('come once if an override makes several due', async () => {
+    const lines = await noticed([{ before: '20m' }, { before: '10m' }], { '20m': override('a', 'c', '13:00') }, '1h10m')
+    expect(lines.map((line) => line.split(' ', 2).join(' '))).toEqual(['0s /a', '20m /c', '40m /b', '50m /b'])
+  })
+
+  test('announce once whom a reload puts on call', async () => {
+    const yaml = (members: string) =>
+      team(
+        {},
+        { receivers: [{ name: 'primary', rota: { ...(rota(members, '7d').rota as YamlObject), notices: [{}] } }] },
+      )
+    expect(await sent(yaml('abc'), { '2h': reload(yaml('bc')), '2h10m': restart() }, '3h')).toEqual([
+      firing('0s', 'a', 'ShiftBegan'),
+      firing('2h', 'b', 'ShiftBegan'),
     ])
   })
 

@@ -25,12 +25,15 @@ function* referencesOfRoute(route: RouteConfig): Generator<ReceiverReference> {
   for (const child of route.routes) yield* referencesOfRoute(child)
 }
 
-/** Returns the names of the receivers that something refers to, and of their fallbacks and members. */
+/** Returns the names of the receivers that something refers to, of the members of all rotas, and of their fallbacks. */
 export function receiversInUse(file: ConfigFile): ReadonlySet<string> {
   // A part may begin to use any receiver of the main file, so all of them have to work.
   if (file.include.length > 0) return new Set(file.receivers.map(({ name }) => name))
+  const named = Array.from(receiverReferences(file), ({ name }) => name)
+  // An override can put the member of one rota on call in another.
+  const members = file.receivers.flatMap(({ rota }) => rota?.rotations.flatMap(({ receivers }) => receivers) ?? [])
   return receiversReachedBy(
-    Array.from(receiverReferences(file), ({ name }) => name).filter((name) => name !== ''),
+    [...named, ...members].filter((name) => name !== ''),
     file.receivers.map((receiver) => ({ name: receiver.name, passesTo: passesTo(receiver) })),
   )
 }

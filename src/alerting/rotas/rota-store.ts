@@ -49,6 +49,7 @@ interface RotaStoreOptions {
 interface RotaView {
   readonly rota: Rota
   readonly overrides: readonly Override[]
+  readonly replacements: readonly string[]
   /** Recent results of `dutyAt`, each with the period for which it is right. */
   readonly duties: (Period & { readonly duty: Shift })[]
 }
@@ -109,17 +110,22 @@ export class RotaStore {
   dutyAt(name: string, at: Instant): Shift | undefined {
     const view = this.#viewOf(name)
     if (view === undefined) return undefined
-    const { rota, overrides, duties } = view
-    const cached = duties.find((each) => isDuring(each, at))
-    if (cached !== undefined) return cached.duty
-    const found = dutyAt(rota, overrides, at)
-    const reloadedAt = this.#reloadedAt.get(name) ?? found.startsAt
-    const duty = reloadedAt <= at ? { ...found, startsAt: Math.max(found.startsAt, reloadedAt) } : found
-    // An infinite time only means that no change was in sight at `at`.
-    const { startsAt, endsAt } = Number.isFinite(duty.endsAt - duty.startsAt) ? duty : periodAt(rota, overrides, at)
-    duties.unshift({ startsAt, endsAt, duty })
-    duties.splice(maxCachedDuties)
-    return duty
+    const duty = view.duties.find((each) => isDuring(each, at))?.duty ?? computeDuty(view, at)
+    const reloadedAt = this.#reloadedAt.get(name)
+    return reloadedAt !== undefined && duty.startsAt < reloadedAt && reloadedAt <= at
+      ? { ...duty, startsAt: reloadedAt }
+      : duty
+  }
+
+  /** Returns whoever replaces or has replaced someone in a rota. They may be members of another rota. */
+  replacementsIn(name: string): readonly string[] {
+    return this.#viewOf(name)?.replacements ?? []
+  }
+
+  /** Returns how many overrides of a member, which were to begin within a period, have been removed. */
+  cancellations(member: string, period: Period): number {
+    const removed = this.#records.values().filter(({ removedBy }) => removedBy !== undefined)
+    return removed.filter(({ receiver, startsAt }) => receiver === member && isDuring(period, startsAt)).length
   }
 
   /** Yields the shifts of a rota from a time on, which may have no end. Yields nothing for another receiver. */
@@ -188,7 +194,7 @@ export class RotaStore {
     const overrides = overridesOf(rota, this.#records.values()).filter(
       (override) => override.startsAt < override.endsAt && this.#mismatchOf(override) === undefined,
     )
-    const view = { rota, overrides, duties: [] }
+    const view = { rota, overrides, replacements: [...new Set(overrides.map(({ by }) => by))], duties: [] }
     this.#views.set(name, view)
     return view
   }
@@ -197,6 +203,17 @@ export class RotaStore {
     if (!this.#mismatches.has(override)) this.#mismatches.set(override, findMismatch(override, this.#rotas))
     return this.#mismatches.get(override)
   }
+}
+
+/** Finds the duty at a time, and caches it. */
+function computeDuty({ rota, overrides, duties }: RotaView, at: Instant): Shift {
+  const duty = dutyAt(rota, overrides, at)
+  // An infinite time only means that no change was in sight at `at`.
+  const isBounded = Number.isFinite(duty.startsAt) && Number.isFinite(duty.endsAt)
+  const { startsAt, endsAt } = isBounded ? duty : periodAt(rota, overrides, at)
+  duties.unshift({ startsAt, endsAt, duty })
+  duties.splice(maxCachedDuties)
+  return duty
 }
 
 function decode(json: unknown): StoredOverride | undefined {

@@ -1,10 +1,11 @@
 // Sends the `notices` of rotas. Every instance of a cluster queues each notice, because a notice with the same id is sent only once.
 
+import type { ReceiverConfig } from '../../alerting/config/schema/receiver-schema.ts'
 import type { ShiftSubscription } from '../../alerting/config/schema/rota-schema.ts'
 import type { RotaStore } from '../../alerting/rotas/rota-store.ts'
 import { formatTime } from '../../formats/go/time/format-time.ts'
 import { GoTime } from '../../formats/go/time/go-time.ts'
-import { Location } from '../../formats/go/time/location.ts'
+import type { Location } from '../../formats/go/time/location.ts'
 import { Zone } from '../../formats/go/time/zone.ts'
 import type { Alert } from '../../model/alert.ts'
 import { alertNameLabel } from '../../model/labels/label-set.ts'
@@ -21,8 +22,8 @@ const alertNames = { began: 'ShiftBegan', beginning: 'ShiftBeginning' } as const
 /** A shift that began longer ago, for example during a downtime, is not announced any more. */
 const maxAge: Duration = hour
 
-/** How many shifts of a rota are looked at, beginning with the present one. A reminder of a later shift waits until that shift is among them. */
-const maxShifts = 7
+/** How many shifts of a rota are looked at. A reminder of a later shift waits until that shift is among them. */
+const maxShifts = 100
 
 type Needs = Pick<Services, 'clock' | 'bus' | 'coordinator' | 'membership'>
 
@@ -31,13 +32,19 @@ export class ShiftNotices implements Disposable {
   readonly #needs: Needs
   readonly #unsubscribe: readonly (() => void)[]
   readonly #review = shareNextRun(() => this.#sendDue())
+  /** The rotas in which someone has just come on call. After a reload, that person's shift may have begun long ago. */
+  readonly #handedOver = new Set<string>()
   #timer: Timer | undefined
   #isClosed = false
 
   constructor(needs: Needs) {
     this.#needs = needs
     const review = (): void => void this.#review()
-    this.#unsubscribe = [needs.bus.on('config loaded', review), needs.bus.on('override changed', review)]
+    this.#unsubscribe = [
+      needs.bus.on('config loaded', review),
+      needs.bus.on('override changed', review),
+      needs.bus.on('shift began', ({ rota }) => this.#handedOver.add(rota)),
+    ]
     needs.clock.onStep(review)
     review()
   }
@@ -53,25 +60,35 @@ export class ShiftNotices implements Disposable {
     // Another instance may know an override that this one lacks.
     await membership.turns.settling?.()
     this.#timer?.cancel()
-    const subscribed = coordinator.config.receivers.filter(({ shiftNotices }) => shiftNotices.length > 0)
-    if (this.#isClosed || subscribed.length === 0) return
-    const { rotas, deliveries } = coordinator
-    const now = clock.now()
+    if (this.#isClosed) return
+    const next = Math.min(...coordinator.config.receivers.map((receiver) => this.#sendFor(receiver, clock.now())))
+    this.#handedOver.clear()
+    if (Number.isFinite(next)) this.#timer = clock.at(next, () => void this.#review())
+  }
+
+  /** Sends the notices of one rota that are due. Returns when the next one is due. */
+  #sendFor({ name: rota, shiftNotices }: ReceiverConfig, now: Instant): Instant {
+    const { rotas, deliveries } = this.#needs.coordinator
+    const zone = rotas.all.get(rota)?.location
+    if (zone === undefined || shiftNotices.length === 0) return Number.POSITIVE_INFINITY
+    const longest = Math.max(...shiftNotices.map(({ before }) => before))
     let next = rotas.nextChange(now)
-    for (const { name: rota, shiftNotices } of subscribed) {
-      const zone = rotas.all.get(rota)?.location ?? Location.utc
-      for (const shift of dutiesFrom(rotas, rota, now).take(maxShifts)) {
-        for (const { receiver, before } of shiftNotices) {
-          const dueAt = shift.startsAt - before
-          // An override may begin at once. Its reminder is then sent late, unless the receiver is notified of the beginning anyway.
-          const isNeedless = before > 0 && shiftNotices.some((each) => each.receiver === receiver && each.before === 0)
-          if (now < dueAt) next = Math.min(next, dueAt)
-          else if (now < shift.startsAt + (isNeedless ? 0 : maxAge))
-            void deliveries.sendNotice(noticeOf(shift, { rota, receiver, before, zone }))
-        }
+    for (const shift of rotas.shifts(rota, now).take(maxShifts)) {
+      const { startsAt } = shift
+      const { due = [], later = [] } = Object.groupBy(shiftNotices, ({ before }) =>
+        startsAt - before <= now ? 'due' : 'later',
+      )
+      next = Math.min(next, ...later.map(({ before }) => startsAt - before))
+      if (startsAt - longest > now) break
+      if (!Number.isFinite(startsAt) || (startsAt + maxAge <= now && !this.#handedOver.has(rota))) continue
+      const about = { rota, zone, cancellations: rotas.cancellations(shift.receiver, shift) }
+      // An override may make several notices for one receiver due at once. Only the last of them is sent.
+      for (const [receiver, own] of Map.groupBy(due, ({ receiver }) => receiver)) {
+        const before = Math.min(...own.map((each) => each.before))
+        void deliveries.sendNotice(noticeOf(shift, { receiver, before }, about))
       }
     }
-    this.#timer = clock.at(next, () => void this.#review())
+    return next
   }
 }
 
@@ -82,16 +99,11 @@ export function isOutdatedShift({ labels, annotations }: Alert, rotas: RotaStore
   return rotas.resolve(labels.get('rota'), at) !== labels.get('on_call')
 }
 
-function* dutiesFrom(rotas: RotaStore, rota: string, from: Instant): Generator<Shift> {
-  for (let duty = rotas.dutyAt(rota, from); duty !== undefined; duty = rotas.dutyAt(rota, duty.endsAt)) {
-    yield duty
-    if (!Number.isFinite(duty.endsAt)) return
-  }
-}
-
+/** @param about.cancellations makes the id a new one, so that a member whose replacement has withdrawn is notified again */
 function noticeOf(
   { receiver: member, insteadOf, startsAt, endsAt }: Shift,
-  { rota, zone, receiver, before }: { readonly rota: string; readonly zone: Location } & ShiftSubscription,
+  { receiver, before }: ShiftSubscription,
+  { rota, zone, cancellations }: { readonly rota: string; readonly zone: Location; readonly cancellations: number },
 ): Notice {
   const start = withOffset(startsAt, zone)
   const replacing = insteadOf === undefined ? '' : ` instead of ${insteadOf}`
@@ -100,7 +112,7 @@ function noticeOf(
     Number.isFinite(endsAt) ? ` until ${withOffset(endsAt, zone)}` : '',
   ]
   return {
-    id: `shift/${rota}/${member}/${startsAt}/${before}`,
+    id: `shift/${rota}/${member}/${startsAt}/${before}/${cancellations}`,
     receiver: receiver || member,
     labels: { alertname: before > 0 ? alertNames.beginning : alertNames.began, rota, on_call: member },
     annotations: {

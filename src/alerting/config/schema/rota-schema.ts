@@ -42,7 +42,7 @@ const noticeMembers = {
   receiver: member(text, "Who is notified, such as the team's chat. Defaults to the member whose shift it is."),
   before: member(
     duration,
-    'How long before the shift, up to `4d`. By default, the notice is sent when the shift begins.',
+    'How long before the shift, up to `4d` and less than --data.retention. By default, the notice is sent when the shift begins.',
   ),
 }
 

@@ -13,7 +13,7 @@ import type { DeliverySources } from '../delivery-sources.ts'
 import type { Address, Fallbacks } from '../fallbacks/fallbacks.ts'
 
 export interface RotaDeliveryOptions extends Pick<DeliverySources, 'bus' | 'notificationLog'> {
-  readonly rotas: Pick<RotaStore, 'all' | 'dutyAt' | 'resolve'>
+  readonly rotas: Pick<RotaStore, 'all' | 'dutyAt' | 'resolve' | 'replacementsIn'>
   readonly fallbacks: Fallbacks
 }
 
@@ -121,9 +121,11 @@ export class RotaDelivery {
   /** Returns the notification as it goes to each member that is not on call. Most of them have nothing open, and are sent nothing. */
   #toFormer(notification: Notification): readonly Notification[] {
     const { receiver, now } = notification
-    const onCall = this.#options.rotas.resolve(receiver, now)
-    const members = this.#members.get(receiver) ?? []
-    return members.flatMap((member) =>
+    const { rotas } = this.#options
+    const known = this.#members.get(receiver)
+    if (known === undefined) return []
+    const onCall = rotas.resolve(receiver, now)
+    return [...new Set([...known, ...rotas.replacementsIn(receiver)])].flatMap((member) =>
       member === onCall ? [] : { ...toMember(notification, member), isOffCall: true },
     )
   }

@@ -35,7 +35,7 @@ const add = defineCommand({
     duration: duration({
       short: 'd',
       default: '0s',
-      help: 'Duration, such as 30m or 4h. Until the alert resolves by default.',
+      help: 'Duration, such as 30m or 4h. By default, as long as acknowledgement_defaults says, or until the alert resolves.',
     }),
     end: text({ placeholder: 'TIME', help: 'End, such as `2026-01-31T03:00:00Z`. Overrides --duration.' }),
     group: toggle({

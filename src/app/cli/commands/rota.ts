@@ -1,7 +1,7 @@
 // `rota`: prints who is on call, now and in the coming weeks.
 
 import type { WireShift } from '../../../features/rotas/schema.ts'
-import { day, hour, type Instant } from '../../../model/time/instant.ts'
+import { type Duration, day, hour, type Instant } from '../../../model/time/instant.ts'
 import { text, toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { SystemClock } from '../../../platform/event-loop/clock.ts'
 import { connect } from '../client/api-client.ts'
@@ -31,10 +31,12 @@ export const rota = defineCommand({
     const after = from === undefined ? now : Date.parse(from)
     const to = readTime('to', withMidnight(flags.to), { after }) ?? wireTime(after + 28 * day)
     await using api = await connect({ flags, io })
-    const query = Object.entries({ ...(receiver && { receiver }), ...(from && { from }), to })
-    const shifts = await api.get<readonly WireShift[]>('api/tocsin/v1/shifts', 'list', query)
+    const list = (period: { readonly from?: string | undefined; readonly to: string }) => {
+      const query = Object.entries({ receiver, ...period }).filter((pair): pair is [string, string] => !!pair[1])
+      return api.get<readonly WireShift[]>('api/tocsin/v1/shifts', 'list', query)
+    }
     if (flags.hours) {
-      const totals = hoursOnCall(shifts, { from: after, to: Date.parse(to) })
+      const totals = await hoursOnCall(list, { from: after, to: Date.parse(to) })
       const rows = totals.map(({ rota, receiver, hours }) => [rota, receiver, `${hours}`].map(singleLine))
       printList(flags.output === 'json' ? jsonLine(totals) : formatTable(['Rota', 'On Call', 'Hours'], rows), {
         flags,
@@ -42,6 +44,7 @@ export const rota = defineCommand({
       })
       return 0
     }
+    const shifts = await list({ from, to })
     const time = localTimes(flags)
     const rows = shifts.map(({ rota, receiver, insteadOf, startsAt, endsAt }) => {
       const notes = [
@@ -57,21 +60,22 @@ export const rota = defineCommand({
 })
 
 /** Sums up the parts of the shifts that lie within a period, for each member of each rota. */
-function hoursOnCall(
-  shifts: readonly WireShift[],
+async function hoursOnCall(
+  list: (period: Readonly<Record<'from' | 'to', string>>) => Promise<readonly WireShift[]>,
   { from, to }: Readonly<Record<'from' | 'to', Instant>>,
-): readonly (Pick<WireShift, 'rota' | 'receiver'> & { readonly hours: number })[] {
-  return [...Map.groupBy(shifts, ({ rota }) => rota)].flatMap(([rota, all]) =>
-    Array.from(
-      Map.groupBy(all, ({ receiver }) => receiver),
-      ([receiver, own]) => {
-        const lengths = own.map(
-          ({ startsAt, endsAt }) => Math.min(Date.parse(endsAt), to) - Math.max(Date.parse(startsAt), from),
-        )
-        return { rota, receiver, hours: Number((lengths.reduce((sum, length) => sum + length) / hour).toFixed(2)) }
-      },
-    ),
-  )
+): Promise<readonly { readonly rota: string; readonly receiver: string; readonly hours: number }[]> {
+  const totals = new Map<string, { rota: string; receiver: string; length: Duration }>()
+  // A response has a limited number of shifts, so each month has its own request.
+  for (let first = from; first === from || first < to; first += 30 * day) {
+    const last = Math.min(first + 30 * day, to)
+    for (const { rota, receiver, startsAt, endsAt } of await list({ from: wireTime(first), to: wireTime(last) })) {
+      const key = JSON.stringify([rota, receiver])
+      const length = Math.min(Date.parse(endsAt), last) - Math.max(Date.parse(startsAt), first)
+      totals.set(key, { rota, receiver, length: length + (totals.get(key)?.length ?? 0) })
+    }
+  }
+  const sorted = [...totals].sort(([one], [other]) => (one < other ? -1 : 1))
+  return sorted.map(([, { length, ...member }]) => ({ ...member, hours: Number((length / hour).toFixed(2)) }))
 }
 
 function withMidnight(time: string): string {

@@ -20,7 +20,7 @@ import classes from './on-call-page.module.css'
 import { ShiftChart } from './shift-chart.tsx'
 import { Period, ShiftTime } from './shift-times.tsx'
 import { TakeOverDialog } from './take-over-dialog.tsx'
-import { useOverrideChanges, useOverrides, useShifts } from './use-shifts.ts'
+import { useColleagues, useOverrideChanges, useOverrides, useShifts } from './use-shifts.ts'
 
 const weeksShown = 6
 /** The list of later shifts reaches further than the picture, because holidays are planned early. */
@@ -47,7 +47,7 @@ export function OnCallPage() {
         {operation?.rotas?.map(({ name, members }) => {
           const own = shifts?.filter(({ rota }) => rota === name) ?? []
           return (
-            <Rota key={name} name={name} members={members} shifts={own}>
+            <Rota key={name} name={name} shifts={own}>
               <ShiftChart
                 shifts={own.filter(({ startsAt }) => Date.parse(startsAt) < period.to)}
                 members={members}
@@ -65,15 +65,15 @@ export function OnCallPage() {
 
 interface RotaProps {
   readonly name: string
-  readonly members: readonly string[]
   readonly shifts: readonly WireShift[]
   readonly children: React.ReactNode
 }
 
-function Rota({ name, members, shifts, children: chart }: RotaProps) {
+function Rota({ name, shifts, children: chart }: RotaProps) {
   const { client } = useServices()
   const now = useNow()
-  const mayOverride = useMayOverride() && members.length > 1
+  const [mayOverride, colleaguesOf] = [useMayOverride(), useColleagues()]
+  const mayReplace = ({ receiver }: WireShift): boolean => mayOverride && colleaguesOf(receiver).length > 0
   const [chosen, choose] = useState<WireShift>()
   // `now` is rounded down, and an override begins within the second.
   const [current, ...later] = shifts.filter(({ endsAt }) => Date.parse(endsAt) >= now + 1000)
@@ -91,7 +91,7 @@ function Rota({ name, members, shifts, children: chart }: RotaProps) {
           </Trans>
           {later[0] && <span className="quiet"> · {t`then ${later[0].receiver}`}</span>}
         </p>
-        {mayOverride && <Button variant="primary" onClick={() => choose(current)}>{t`Take over`}</Button>}
+        {mayReplace(current) && <Button variant="primary" onClick={() => choose(current)}>{t`Take over`}</Button>}
       </div>
       {chart}
       <details>
@@ -102,13 +102,13 @@ function Rota({ name, members, shifts, children: chart }: RotaProps) {
               <span>
                 <strong>{shift.receiver}</strong> <Replacing {...shift} /> <Period {...shift} />
               </span>
-              {mayOverride && <Button variant="text" onClick={() => choose(shift)}>{t`Replace`}</Button>}
+              {mayReplace(shift) && <Button variant="text" onClick={() => choose(shift)}>{t`Replace`}</Button>}
             </li>
           ))}
         </ul>
         <CopyButton text={() => String(client.urlOf(calendar))}>{t`Copy the link to its calendar`}</CopyButton>
       </details>
-      {chosen && <TakeOverDialog shift={chosen} later={later} members={members} onClose={() => choose(undefined)} />}
+      {chosen && <TakeOverDialog shift={chosen} later={later} onClose={() => choose(undefined)} />}
     </section>
   )
 }

@@ -14,20 +14,21 @@ import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import classes from './on-call-page.module.css'
 import { Period } from './shift-times.tsx'
+import { useColleagues } from './use-shifts.ts'
 import { useTakeOver } from './use-take-over.ts'
 
 interface TakeOverDialogProps {
   readonly shift: WireShift
   /** The shifts of the rota that have not begun. */
   readonly later: readonly WireShift[]
-  readonly members: readonly string[]
   readonly onClose: () => void
 }
 
-export function TakeOverDialog({ shift, later, members, onClose }: TakeOverDialogProps) {
+export function TakeOverDialog({ shift, later, onClose }: TakeOverDialogProps) {
   const { clock, settings } = useServices()
   const zone = useObservable(settings.timeZone)
   const { receiver, insteadOf } = shift
+  const colleaguesOf = useColleagues()
   const [by, setBy] = useState<string | null>(null)
   // A start in the past counts as now, by the server's clock.
   const [startsAt, setStart] = useState(shift.startsAt)
@@ -46,7 +47,7 @@ export function TakeOverDialog({ shift, later, members, onClose }: TakeOverDialo
     mutate([{ receiver, by, startsAt, endsAt, ...about }, ...(back ? [{ ...back, ...about }] : [])])
   }
   const shownStart = new Date(Math.max(Date.parse(shift.startsAt), clock.now())).toISOString()
-  const others = members.filter((member) => member !== receiver && member !== insteadOf)
+  const others = colleaguesOf(receiver).filter((member) => member !== insteadOf)
   return (
     <DialogForm
       title={t`Take over the shift of ${receiver}`}

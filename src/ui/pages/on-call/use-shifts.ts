@@ -4,6 +4,7 @@ import { useQuery } from '@tanstack/react-query'
 import type { WireOverride, WirePostableOverride, WireShift } from '../../../features/rotas/schema.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { RequestOptions } from '../../api/client.ts'
+import { useOperation } from '../../api/queries.ts'
 import type { QueryName } from '../../api/query-names.ts'
 import { useServices } from '../../services.tsx'
 
@@ -23,6 +24,13 @@ export function useShifts(from: Instant, to: Instant) {
 /** The overrides that have not ended. */
 export function useOverrides() {
   return useRotaResource<readonly WireOverride[]>(overridesPath)
+}
+
+/** Returns a function that lists who may replace a member: the others in all of that member's rotas. */
+export function useColleagues(): (member: string) => readonly string[] {
+  const lists = useOperation().data?.rotas?.map(({ members }) => members) ?? []
+  return (member) =>
+    [...new Set(lists.filter((list) => list.includes(member)).flat())].filter((name) => name !== member)
 }
 
 /** Returns functions that change overrides. They reject with an ApiError. */

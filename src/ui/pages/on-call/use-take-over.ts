@@ -7,7 +7,7 @@ import { failureText } from '../../api/failure-text.ts'
 import { useServices } from '../../services.tsx'
 import { shiftsPath, useOverrideChanges } from './use-shifts.ts'
 
-/** The mutation adds one override, or both of a swap or neither. A toast then says what has changed, and can undo it. */
+/** The mutation adds the overrides, and removes the first of a swap if the second is refused. A toast then says what has changed, and can undo it. */
 export function useTakeOver(onDone: () => void) {
   const { client, toasts } = useServices()
   const { add, remove } = useOverrideChanges()
@@ -25,7 +25,8 @@ export function useTakeOver(onDone: () => void) {
       try {
         for (const override of overrides) added.push(await add(override))
       } catch (error) {
-        await removeAll(added)
+        // If this fails too, the list of overrides shows what is left.
+        await removeAll(added).catch(() => {})
         throw error
       }
       return { added, gained: gainedShifts(before, await shiftsDuring(overrides)) }

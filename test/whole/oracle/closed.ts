@@ -46,7 +46,7 @@ export function* whatWasOpenedIsClosed(evidence: Evidence): Generator<string> {
   }
 }
 
-/** A former member of a rota gets only the notification in which all has resolved. So does a step at which nothing is due: after an answer, a suppression or a reload. */
+/** A former member of a rota, and its fallbacks, get only the notification in which all has resolved. So does a step at which nothing is due: after an answer, a suppression or a reload. */
 function awaitsLastEnd(evidence: Evidence, message: Message, deadline: number): boolean {
   const { at, endpoint, firing, member } = message
   const mayRest = (view: View): boolean => {
@@ -59,7 +59,17 @@ function awaitsLastEnd(evidence: Evidence, message: Message, deadline: number): 
     )
   }
   const isStep = stepReceivers.includes(receiverOf(endpoint)) || message.escalatedFrom !== undefined
-  return evidence.isEverOffCall(message, at, deadline) || (isStep && evidence.allDuring(at, deadline).some(mayRest))
+  const views = evidence.allDuring(at, deadline)
+  const standsInForFormer = ({ setup, onCall }: View): boolean =>
+    [...onCall].some(
+      ([rota, person]) =>
+        person !== views[0]?.onCall.get(rota) && chainOf(setup, rota).some(({ name }) => name === receiverOf(endpoint)),
+    )
+  return (
+    evidence.isEverOffCall(message, at, deadline) ||
+    (message.isFallback && views.some(standsInForFormer)) ||
+    (isStep && views.some(mayRest))
+  )
 }
 
 /**

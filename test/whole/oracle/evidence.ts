@@ -147,7 +147,11 @@ export class Evidence {
       const earlier = own.slice(0, index).filter(({ key }) => key === message.key)
       const last = earlier.at(-1)
       const isRetry = last && !isAccepted(last) && last.at >= start && last.at < message.at
-      const closes = !message.isFiring && earlier.findLast((each) => each.at < message.at && each.confirmedAt)?.isFiring
+      // A message that is cut may have lost all its firing alerts.
+      const closes =
+        !message.isFiring &&
+        !message.isCut &&
+        earlier.findLast((each) => each.at < message.at && each.confirmedAt)?.isFiring
       return !isRetry && !closes
     })
     return counted.length >= limit.notifications

@@ -99,6 +99,10 @@ export function longestWait(evidence: Evidence, { alert, from, earliest, at }: Q
     for (const event of trace.events) {
       const wait = event.type === 'escalated' && event.at === start && own.get(event.alert)
       if (wait) wait.waited = group.waited = Number.POSITIVE_INFINITY
+      // An alert that fires and resolves in the same instant has no view, but it ends a gap.
+      const isFired = event.type === 'accepted' && event.kind === 'alert' && event.at === start && event.until > start
+      const fired = isFired && own.get(event.alert)
+      if (fired) fired.gap = group.gap = 0
     }
     for (const [each, wait] of own) pass(wait, mayWait(each))
     pass(group, own.keys().some(mayWait))

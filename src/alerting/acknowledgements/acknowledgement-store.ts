@@ -48,6 +48,8 @@ export class AcknowledgementStore {
   readonly #standing: StandingAcknowledgements
   /** The alerts whose last acknowledgement "Escalate now" has ended. */
   readonly #passedOn: RecordCollection<true>
+  /** For each alert, `createdAt` of the last acknowledgement that someone has removed. A member that was cut off may have kept it for the alert's return. */
+  readonly #withdrawn: RecordCollection<Instant>
 
   constructor(options: AcknowledgementStoreOptions) {
     this.#options = options
@@ -55,6 +57,11 @@ export class AcknowledgementStore {
     this.#records = records.collection({ name: 'acknowledgements', decode })
     this.#standing = new StandingAcknowledgements(options)
     this.#passedOn = records.collection({ name: 'passed on', tombstoneAge, decode: () => true as const })
+    this.#withdrawn = records.collection({
+      name: 'withdrawn acknowledgements',
+      tombstoneAge,
+      decode: (json) => (isInstant(json) ? json : undefined),
+    })
     this.#records.subscribe(({ key: fingerprint, value, previous, isReplicated }) => {
       if (value !== undefined && !isReplicated) void this.#passedOn.delete(fingerprint)
       const isCarriedOver =
@@ -141,6 +148,9 @@ export class AcknowledgementStore {
   /** Ends the acknowledgement of an alert at someone's request, and whatever would acknowledge it again. @param author the authenticated user */
   async end(fingerprint: Fingerprint, author?: string): RecordWrite {
     const alert = this.#options.alerts.find(fingerprint)
+    const { createdAt } = this.#records.get(fingerprint) ?? {}
+    if (createdAt !== undefined)
+      void this.#withdrawn.set(fingerprint, createdAt, { expiresAt: this.#options.clock.now() + tombstoneAge })
     const writes = [...(alert ? this.#standing.end(alert.labels) : []), this.#delete(fingerprint, author)]
     return (await Promise.all(writes)).find(Boolean)
   }
@@ -181,7 +191,10 @@ export class AcknowledgementStore {
   /** Acknowledges a firing alert if an earlier answer covers it. */
   async #applyStanding(alert: Alert): RecordWrite {
     const answer = this.#standing.find(alert.labels)
-    return answer && !this.find(alert.labels.fingerprint) ? this.#set(alert, answer, { isDerived: true }) : undefined
+    const { fingerprint } = alert.labels
+    if (answer === undefined || answer.createdAt === this.#withdrawn.get(fingerprint) || this.find(fingerprint))
+      return undefined
+    return this.#set(alert, answer, { isDerived: true })
   }
 
   #keepDuringGap(alert: Alert, since: Instant): void {

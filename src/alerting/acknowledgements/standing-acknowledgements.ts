@@ -117,12 +117,12 @@ export class StandingAcknowledgements {
   }
 }
 
-/** A severity that Tocsin does not know may be the worst, so only the same value covers it. */
+/** A value covers itself and the lower severities. One that Tocsin does not know may be the worst, and `critical` may be worse than `error`. */
 function covers({ severities: values = [], within = [] }: Standing, labels: LabelSet): boolean {
   const own = labels.get('severity')
   const rank = (value: string): number => severities.indexOf(severityFrom(value))
   const isCovered = (value: string): boolean =>
-    value === own || (severityFrom(own) !== 'other' && rank(value) <= rank(own))
+    value === own || (severityFrom(own) !== 'other' && rank(value) < rank(own))
   return (
     values.some(isCovered) &&
     within.some((set) => Object.entries(set).every(([name, value]) => labels.get(name) === value))

@@ -207,7 +207,8 @@ export class EscalatingGroup {
     const snapshot = snapshotOf({ route, key, labels, alerts: [alert] }, now)
     if (isResolvedAt(alert, now) || current().pipeline.unsuppressed(snapshot).length === 0) return undefined
     const awaited = this.stateOf(alert)?.awaited ?? this.steps
-    const step = awaited.find(({ id }) => !tried.includes(id)) ?? awaited[0]
+    // A step that pages the first line again is of no help to whoever asks.
+    const step = awaited.find(({ id, receiver }) => !tried.includes(id) && receiver !== route.receiver) ?? awaited[0]
     if (step === undefined) return undefined
     const waited = Math.max(step.after, now - (runningSince(this.waits.wait) ?? now))
     return { step, due: awaited.filter(({ after }) => after <= waited), fingerprints: [alert.labels.fingerprint] }

@@ -31,6 +31,8 @@ export interface Override {
   readonly endsAt: Instant
   readonly createdBy: string
   readonly comment?: string
+  /** The rotas in which it put someone else on call when it was made. A later rotation may move the member's shift away from it. */
+  readonly madeFor?: readonly string[]
   readonly createdAt: Instant
 }
 
@@ -130,10 +132,11 @@ export function overridesOf(rota: Rota, all: readonly Override[]): readonly Over
 /**
  * Whether an override puts someone else on call in a rota at any time, or would without later overrides of the same member. After `maxTurns` without
  * a change, the answer is yes.
+ * @param rest all other overrides
  */
-export function changesRota(override: Override, rota: Rota, all: readonly Override[]): boolean {
-  if (!all.some(({ id }) => id === override.id)) return false
-  const others = all.filter(
+export function changesRota(override: Override, rota: Rota, rest: readonly Override[]): boolean {
+  if (!overridesOf(rota, [...rest, override]).includes(override)) return false
+  const others = rest.filter(
     ({ receiver, createdAt }) => receiver !== override.receiver || createdAt < override.createdAt,
   )
   const withIt = [...others, override]

@@ -55,11 +55,11 @@ test('a swap gives the next shift in return, and can be undone as a whole', asyn
   const dialog = page.getByRole('dialog')
   await dialog.getByText(second, { exact: true }).click()
   await dialog.getByRole('checkbox', { name: `Swap: ${first} takes the next shift of ${second}` }).check()
+  await dialog.getByText(`This puts ${third} on call for secondary.`).waitFor()
   await dialog.getByLabel('Note').fill('Conference')
   await dialog.getByRole('button', { name: 'Take over' }).click()
   await expect.poll(() => page.getByText('Conference').count()).toBe(2)
   expect(await names()).toEqual([second, first, third])
-  await page.getByText(`${third} moves up in secondary.`).waitFor()
 
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect.poll(names).toEqual([first, second, third])

@@ -1,6 +1,9 @@
 // Timelines of rotas. `a`, `b` and `c` take turns for an hour each, and `a` is on call from noon, when the timelines begin.
 
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { LabelSet } from '../../src/model/labels/label-set.ts'
+import { ManualClock } from '../support/manual-clock.ts'
+import { scratchDirectory } from '../support/scratch-directory.ts'
 import type { Action } from '../support/timeline/timeline-case.ts'
 import {
   alert,
@@ -17,6 +20,7 @@ import {
   webhook,
   type YamlObject,
 } from '../support/timeline/timeline-words.ts'
+import { virtualApp } from '../support/virtual-app.ts'
 import { ack, escalateNow, fire, type Steps, timelineOf } from './intervention-words.ts'
 
 const rota = (members = 'abc', every = '1h'): YamlObject => ({
@@ -159,6 +163,26 @@ describe('an override', () => {
       firing('1m30s', 'z'),
       closed('21m30s', 'z'),
     ])
+  })
+
+  test('says so if a new rotation has moved the shift that it was made for', async () => {
+    await using scratch = await scratchDirectory()
+    const clock = new ManualClock(Date.parse('2026-01-05T12:00:00Z'))
+    const file = await scratch.write('am.yml', team())
+    const app = await virtualApp([`--config.file=${file}`], { clock })
+    onTestFinished(() => app.close())
+    const url = '/api/tocsin/v1/overrides'
+    const payload = {
+      receiver: 'b',
+      by: 'a',
+      startsAt: '2026-01-05T13:00:00Z',
+      endsAt: '2026-01-05T14:00:00Z',
+      createdBy: 'a',
+    }
+    expect((await app.server.inject({ method: 'POST', url, payload })).json()).toMatchObject({ rotas: ['primary'] })
+    await scratch.write('am.yml', team({}, { receivers: [rota('acb')] }))
+    await app.server.inject({ method: 'POST', url: '/-/reload' })
+    expect((await app.server.inject(url)).json()).toMatchObject([{ rotas: ['secondary'], formerRotas: ['primary'] }])
   })
 
   test('has no effect once its replacement has left', async () => {
@@ -357,6 +381,18 @@ describe('an answer covers the problem:', () => {
   test('when the acknowledgement ends, the postponed resolution does not wake a step early', async () => {
     const steps = { '0s': fire('A', 'B'), '12m': ack('A B', { endsAt: clock('12:32') }), '20m': end('A') }
     expect((await toSteps(steps)).slice(1, 2)).toEqual(['42m /b acknowledgement ended: -A B'])
+  })
+
+  test('the acknowledgement of a group with the severity error does not cover a critical alert', async () => {
+    const labels = LabelSet.fromRecord({ alertname: 'A', severity: 'error' })
+    const answer = ack('A', { ...forGroup, fingerprints: [labels.fingerprint] })
+    const lines = await toSteps({ '0s': severe('A', 'error'), '2m': answer, '3m': severe('B', 'critical') })
+    expect(lines.map((line) => line.split(' ')[1])).toEqual(['/b', '/lead'])
+  })
+
+  test('Escalate now goes beyond a step that pages the first line again', async () => {
+    const yaml = steady({ escalate: [{ after: '5m', receiver: 'primary' }, ...escalate] })
+    expect(await toSteps({ '0s': fire('A'), '2m': escalateNow('A') }, yaml)).toContain(firing('2m', 'b'))
   })
 
   test('whoever acknowledges and then escalates is not paged again', async () => {

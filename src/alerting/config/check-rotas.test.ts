@@ -66,18 +66,17 @@ test.each([
   expect(() => parse(valid.replace(from, to))).toThrow(message)
 })
 
+const withStep = (name: string) => `receiver: primary, escalate: [{ after: 5m, receiver: ${name} }]`
+
 test.each([
-  ['b', ['this step pages "b" even while an override replaces that member']],
-  ['secondary', []],
-])('a step that names %s has the hints %j', async (name, expected) => {
+  ['receiver: primary', withStep('b'), ['even while an override replaces that member']],
+  ['receiver: primary', withStep('secondary'), []],
+  [weekly, `${weekly}, ${weekly.replace('2027', '2026')}`, ['begins before the one above it']],
+  [weekly, `${weekly}, ${weekly.replace('2027', '2028')}`, []],
+])('%s replaced by %s has the hints %j', async (from, to, expected) => {
   await using scratch = await scratchDirectory()
-  const text = valid.replace('receiver: primary', `receiver: primary, escalate: [{ after: 5m, receiver: ${name} }]`)
-  const file = await scratch.write('am.yml', text)
-  const { warnings } = await loadConfig(file, {
-    mode: 'fallback',
-    clock: new ManualClock(),
-    purpose: 'check',
-    hasHints: true,
-  })
-  expect(warnings.filter(({ severity }) => severity === 'hint').map(({ message }) => message)).toEqual(expected)
+  const file = await scratch.write('am.yml', valid.replace(from, to))
+  const options = { mode: 'fallback', clock: new ManualClock(), purpose: 'check', hasHints: true } as const
+  const hints = (await loadConfig(file, options)).warnings.filter(({ severity }) => severity === 'hint')
+  expect(hints.map(({ message }) => message)).toEqual(expected.map((text) => expect.stringContaining(text)))
 })

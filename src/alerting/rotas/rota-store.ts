@@ -29,7 +29,7 @@ const maxOverrides = 500
 /** Forecasts ask about the next few shifts, and flushes about the present one. */
 const maxCachedDuties = 8
 
-export type OverrideInput = Omit<Override, 'id' | 'createdAt'>
+export type OverrideInput = Omit<Override, 'id' | 'createdAt' | 'madeFor'>
 
 /** An override as it is stored. The names of the fields must not change. */
 interface StoredOverride extends Override {
@@ -128,10 +128,16 @@ export class RotaStore {
     return removed.filter(({ receiver, startsAt }) => receiver === member && isDuring(period, startsAt)).length
   }
 
-  /** Yields the shifts of a rota from a time on, which may have no end. Yields nothing for another receiver. */
-  *shifts(name: string, from: Instant): Generator<Shift> {
+  /**
+   * Yields the shifts of a rota from a time on, which may have no end. Yields nothing for another receiver.
+   * @param assumed an override that counts as if it had just been added
+   */
+  *shifts(name: string, from: Instant, assumed?: Pick<Override, 'receiver' | 'by' | keyof Period>): Generator<Shift> {
     const view = this.#viewOf(name)
-    if (view !== undefined) yield* shiftsFrom(view.rota, view.overrides, from)
+    if (view === undefined) return
+    const added = assumed && { ...assumed, id: '', createdBy: '', createdAt: Number.MAX_SAFE_INTEGER }
+    const overrides = added ? overridesOf(view.rota, [...this.#inForce(), added]) : view.overrides
+    yield* shiftsFrom(view.rota, overrides, from)
   }
 
   /** Returns the next time after `at` at which a turn or an override begins or ends. Infinite if there are no rotas. */
@@ -152,10 +158,10 @@ export class RotaStore {
 
   /** Returns the names of the rotas in which an override puts someone else on call. There are none if its member has no shift in that time. */
   rotasChangedBy(override: Override): readonly string[] {
-    return [...this.#rotas.keys()].filter((name) => {
-      const view = this.#viewOf(name)
-      return view !== undefined && changesRota(override, view.rota, view.overrides)
-    })
+    const near = this.#inForce().filter(
+      ({ id, startsAt, endsAt }) => id !== override.id && startsAt < override.endsAt && override.startsAt < endsAt,
+    )
+    return Array.from(this.#rotas).flatMap(([name, rota]) => (changesRota(override, rota, near) ? name : []))
   }
 
   /** Adds an override, or returns why that is not possible. A start in the past counts as now. */
@@ -173,7 +179,8 @@ export class RotaStore {
         override,
         others.filter(({ problem }) => problem === undefined),
       )
-    return refusal === undefined ? { override, written: this.#write(override) } : { refusal }
+    if (refusal !== undefined) return { refusal }
+    return { override, written: this.#write({ ...override, madeFor: this.rotasChangedBy(override) }) }
   }
 
   /** Ends an override now. Returns undefined if there is no such override, or if it has ended. */
@@ -191,12 +198,15 @@ export class RotaStore {
   #viewOf(name: string): RotaView | undefined {
     const rota = this.#rotas.get(name)
     if (rota === undefined || this.#views.has(name)) return this.#views.get(name)
-    const overrides = overridesOf(rota, this.#records.values()).filter(
-      (override) => override.startsAt < override.endsAt && this.#mismatchOf(override) === undefined,
-    )
+    const overrides = overridesOf(rota, this.#inForce())
     const view = { rota, overrides, replacements: [...new Set(overrides.map(({ by }) => by))], duties: [] }
     this.#views.set(name, view)
     return view
+  }
+
+  /** Returns the overrides that the configuration allows, including those that have ended. */
+  #inForce(): readonly Override[] {
+    return this.#records.values().filter((each) => each.startsAt < each.endsAt && this.#mismatchOf(each) === undefined)
   }
 
   #mismatchOf(override: Override): string | undefined {
@@ -218,9 +228,10 @@ function computeDuty({ rota, overrides, duties }: RotaView, at: Instant): Shift 
 
 function decode(json: unknown): StoredOverride | undefined {
   if (!isJsonObject(json)) return undefined
-  const { id, receiver, by, createdBy, comment = '', removedBy = '', startsAt, endsAt, createdAt } = json
+  const { id, receiver, by, createdBy, comment = '', madeFor = [], removedBy = '', startsAt, endsAt, createdAt } = json
   const isValid =
     [id, receiver, by, createdBy, comment, removedBy].every((text) => typeof text === 'string') &&
-    [startsAt, endsAt, createdAt].every(isInstant)
+    [startsAt, endsAt, createdAt].every(isInstant) &&
+    Array.isArray(madeFor)
   return isValid ? (json as unknown as StoredOverride) : undefined
 }

@@ -79,8 +79,14 @@ export function wireOverride(
 ): WireOverride {
   const { id, receiver, by, startsAt, endsAt, createdBy, comment, problem } = override
   const period = { startsAt: isoTime(startsAt), endsAt: isoTime(endsAt) }
-  const effect = problem === undefined ? { rotas: rotas.rotasChangedBy(override) } : { problem }
+  const effect = problem === undefined ? effectOf(override, rotas) : { problem }
   return { id, receiver, by, ...period, createdBy, ...(comment && { comment }), ...effect }
+}
+
+function effectOf(override: Override, store: RotaStore): Pick<WireOverride, 'rotas' | 'formerRotas'> {
+  const rotas = store.rotasChangedBy(override)
+  const formerRotas = override.madeFor?.filter((name) => !rotas.includes(name)) ?? []
+  return { rotas, ...(formerRotas.length > 0 && { formerRotas }) }
 }
 
 function refuseBounds(caller: Caller | undefined): ApiResponse | undefined {

@@ -28,14 +28,16 @@ export function rotasFeature(needs: Needs): Contribution {
       })),
   })
   async function warnOfOverrides(): Promise<void> {
-    for (const { id, receiver, problem, ...rest } of await runWithinBudget(
-      listOverrides(rotas),
-      scheduler.startJob(),
-    )) {
+    const overrides = await runWithinBudget(listOverrides(rotas), scheduler.startJob())
+    for (const { id, receiver, problem, formerRotas } of overrides) {
       if (problem !== undefined)
         logger.warn('An override has no effect, so the replaced member is paged', { id, receiver, err: problem })
-      else if (rest.rotas?.length === 0)
-        logger.warn('An override has no effect, because its member has no shift in that time', { id, receiver })
+      if (formerRotas !== undefined)
+        logger.warn('An override no longer covers the shift that it was made for', {
+          id,
+          receiver,
+          rotas: formerRotas.join(),
+        })
     }
   }
   return {

@@ -2,13 +2,12 @@
 
 import { hash } from 'node:crypto'
 import * as v from 'valibot'
-import type { RotaStore } from '../../alerting/rotas/rota-store.ts'
 import { invalidRequest, refusal } from '../../api/api-route.ts'
 import { errorResponse } from '../../api/response/api-response.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import { defineRoute, type TocsinRoute, timeParameter } from '../../api/tocsin/tocsin-route.ts'
 import * as w from '../../api/wire.ts'
-import { membersOf, type Period } from '../../model/rota.ts'
+import { membersOf, type Period, type Shift } from '../../model/rota.ts'
 import { day, hour, type Instant, second } from '../../model/time/instant.ts'
 import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
 import type { Services } from '../feature.ts'
@@ -32,6 +31,11 @@ export function shiftsRoute({
       receiver: w.optional(w.text, 'A rota, or a member for its own shifts in all rotas. By default, all rotas.'),
       from: timeParameter('The list begins with the shift at this time. By default, now.'),
       to: timeParameter('The list ends with the last shift that begins earlier. By default, a year after `from`.'),
+      replace: w.optional(
+        w.text,
+        'With `by`: lists the shifts as if this member were replaced from `from` until `to`.',
+      ),
+      by: w.optional(w.text, 'The member who replaces `replace`.'),
       format: w.optional(
         v.picklist(['json', 'ics'], 'must be json or ics'),
         '`ics` is a calendar (RFC 5545) to subscribe to.',
@@ -42,8 +46,9 @@ export function shiftsRoute({
       400: invalidRequest,
       404: refusal('The receiver is neither a rota nor a member of one'),
     },
-    async handle({ query: { receiver, from = clock.now(), to = from + 366 * day, format } }) {
+    async handle({ query: { receiver, from = clock.now(), to = from + 366 * day, replace, by, format } }) {
       if (to <= from) return errorResponse(400, 'to must be later than from')
+      if (!replace !== !by) return errorResponse(400, 'replace and by need each other')
       const names = [...rotas.all].flatMap(([name, rota]) =>
         receiver === undefined || receiver === name || membersOf(rota).includes(receiver) ? name : [],
       )
@@ -52,7 +57,10 @@ export function shiftsRoute({
           rotas.all.size === 0 ? 'the configuration has no rota' : `the rotas are: ${[...rotas.all.keys()].join(', ')}`
         return errorResponse(404, `${JSON.stringify(receiver)} is neither a rota nor a member of one; ${known}`)
       }
-      const all = await runWithinBudget(listShifts(rotas, names, { startsAt: from, endsAt: to }), scheduler.startJob())
+      const period = { startsAt: from, endsAt: to }
+      const assumed = replace && by ? { receiver: replace, by, ...period } : undefined
+      const listing = listShifts(names, period, (rota) => rotas.shifts(rota, from, assumed))
+      const all = await runWithinBudget(listing, scheduler.startJob())
       const shifts = all.filter((shift) => [undefined, shift.rota, shift.receiver].includes(receiver))
       if (format !== 'ics') return { json: shifts }
       const body = await calendarOf(shifts, receiver === undefined ? 'On call' : `On call: ${receiver}`, clock.now())
@@ -62,10 +70,14 @@ export function shiftsRoute({
 }
 
 /** Yields after each shift. */
-function* listShifts(rotas: RotaStore, names: readonly string[], period: Period): Generator<void, WireShift[], void> {
+function* listShifts(
+  names: readonly string[],
+  period: Period,
+  shiftsOf: (rota: string) => Generator<Shift>,
+): Generator<void, WireShift[], void> {
   const shifts: WireShift[] = []
   for (const rota of names) {
-    for (const { receiver, insteadOf, startsAt, endsAt } of rotas.shifts(rota, period.startsAt).take(maxShifts)) {
+    for (const { receiver, insteadOf, startsAt, endsAt } of shiftsOf(rota).take(maxShifts)) {
       if (startsAt >= period.endsAt) break
       shifts.push({
         rota,

@@ -15,6 +15,7 @@ import { checkMatcherSlips } from './matcher-slips.ts'
 import { checkReceiversInUse } from './receivers-in-use.ts'
 import { checkRetiredServices } from './retired-services.ts'
 import { checkIgnoredIntervals, checkLoneShifts, checkRotaGaps } from './rota-gaps.ts'
+import { checkRotationOrder } from './rotation-order.ts'
 import { checkRoutes } from './routes.ts'
 import { checkEmptyResolved, checkTemplates } from './templates.ts'
 import { checkUnusableHeaders, checkUnusableValues } from './unusable-values.ts'
@@ -52,6 +53,7 @@ const hintChecks: readonly ConfigCheck[] = [
   checkLoneShifts,
   checkIgnoredIntervals,
   checkMembersAsSteps,
+  checkRotationOrder,
 ]
 
 /** The time of these grows much faster than the number of matchers. For bounded parts, only check-config runs them. */

@@ -27,7 +27,10 @@ const add = defineCommand({
   maxOperands: 1,
   flags: {
     by: text({ placeholder: 'MEMBER', help: 'Who is on call instead.' }),
-    start: text({ placeholder: 'TIME', help: "Start, such as '2027-01-31 18:00'. Now by default." }),
+    start: text({
+      placeholder: 'TIME',
+      help: "Start, such as '2027-01-31 18:00'. Now by default, and if it is in the past.",
+    }),
     duration: text({
       short: 'd',
       placeholder: 'DURATION',
@@ -107,10 +110,15 @@ function endAfter(startsAt: string, duration: string): string {
 
 function print(overrides: readonly WireOverride[], { flags, io }: Pick<Invocation, 'flags' | 'io'>): void {
   const time = localTimes(flags)
-  const rows = overrides.map(({ id, receiver, by, startsAt, endsAt, createdBy, comment = '', rotas = [], problem }) => {
-    const effect = rotas.join(', ') || `no effect: ${problem ?? `${receiver} has no shift in this time`}`
-    return [id, receiver, by, time(startsAt), time(endsAt), createdBy, effect, comment].map(singleLine)
+  const rows = overrides.map((override) => {
+    const { id, receiver, by, startsAt, endsAt, createdBy, comment = '' } = override
+    return [id, receiver, by, time(startsAt), time(endsAt), createdBy, effectOf(override), comment].map(singleLine)
   })
   const header = ['ID', 'Member', 'Replaced By', 'Starts At', 'Ends At', 'Created By', 'Rotas', 'Note']
   printList(flags.output === 'json' ? jsonLine(overrides) : formatTable(header, rows), { flags, io })
+}
+
+function effectOf({ receiver, rotas = [], formerRotas, problem }: WireOverride): string {
+  const lost = formerRotas === undefined ? '' : ` (made for ${formerRotas.join(', ')}, but that shift has moved)`
+  return (rotas.join(', ') || `no effect: ${problem ?? `${receiver} has no shift in this time`}`) + lost
 }

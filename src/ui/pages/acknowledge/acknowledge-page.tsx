@@ -66,6 +66,9 @@ function LinkedGroup({ group, hasResolved }: { readonly group: WireLinkedGroup; 
           ? t`Acknowledged`
           : plural(firing, { one: '# alert fires', other: '# alerts fire' })}
       </PageTitle>
+      {unacknowledged.length + outOfBounds === 0 && (
+        <p className="quiet">{t`Alerts that join or fire again are still sent. To stop that, silence them.`}</p>
+      )}
       <FiringAlerts alerts={alerts} />
       {firing > alerts.length && <p>{t`… and ${firing - alerts.length} more`}</p>}
       <DeliveryFacts {...group} />

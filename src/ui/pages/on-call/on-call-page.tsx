@@ -133,7 +133,7 @@ function Overrides() {
       <h2>{t`Overrides`}</h2>
       <ul className={classes.list}>
         {overrides.map((override) => {
-          const { id, by, receiver, createdBy, comment, rotas, problem } = override
+          const { id, by, receiver, createdBy, comment, rotas, formerRotas, problem } = override
           return (
             <li key={id}>
               <span>
@@ -146,6 +146,12 @@ function Overrides() {
                 {rotas?.length === 0 && (
                   <strong className={classes.problem}>{t`${receiver} has no shift in this time.`}</strong>
                 )}
+                {formerRotas?.map((rota) => (
+                  <strong
+                    key={rota}
+                    className={classes.problem}
+                  >{t`It was made for a shift in ${rota} that has moved.`}</strong>
+                ))}
                 {problem !== undefined && <strong className={classes.problem}>{t`No effect: ${problem}`}</strong>}
               </span>
               {mayOverride && <Button variant="text" onClick={() => end(override)}>{t`Remove`}</Button>}

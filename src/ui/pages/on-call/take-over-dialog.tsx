@@ -14,6 +14,7 @@ import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import classes from './on-call-page.module.css'
 import { Period } from './shift-times.tsx'
+import { SideEffects } from './side-effects.tsx'
 import { useColleagues } from './use-shifts.ts'
 import { useTakeOver } from './use-take-over.ts'
 
@@ -40,10 +41,12 @@ export function TakeOverDialog({ shift, later, onClose }: TakeOverDialogProps) {
     (each) => isWholeShift && each.receiver === by && each.insteadOf === undefined && each.startsAt >= endsAt,
   )
   const { mutate, error, isPending } = useTakeOver(onClose)
+  const back =
+    isSwap && inReturn
+      ? { startsAt: inReturn.startsAt, endsAt: inReturn.endsAt, receiver: inReturn.receiver, by: receiver }
+      : undefined
   const submit = (by: string): void => {
     const about = { createdBy: settings.creator.value || 'Someone', comment: comment.trim() }
-    const back = isSwap &&
-      inReturn && { receiver: by, by: receiver, startsAt: inReturn.startsAt, endsAt: inReturn.endsAt }
     mutate([{ receiver, by, startsAt, endsAt, ...about }, ...(back ? [{ ...back, ...about }] : [])])
   }
   const shownStart = new Date(Math.max(Date.parse(shift.startsAt), clock.now())).toISOString()
@@ -76,6 +79,8 @@ export function TakeOverDialog({ shift, later, onClose }: TakeOverDialogProps) {
           </span>
         </label>
       )}
+      {by !== null && <SideEffects {...{ receiver, by, startsAt, endsAt }} />}
+      {back && <SideEffects {...back} />}
       <TextField label={t`Note`} value={comment} onChange={setComment} />
       <FieldError text={error === null ? undefined : failureText(error)} />
     </DialogForm>

@@ -10,15 +10,10 @@ import { useServices } from '../../services.tsx'
 
 const overridesPath = 'api/tocsin/v1/overrides'
 
-/** Returns the path at which the API lists the shifts of all rotas in a period. */
-export function shiftsPath(from: Instant, to: Instant): string {
-  const period = new URLSearchParams({ from: new Date(from).toISOString(), to: new Date(to).toISOString() })
-  return `api/tocsin/v1/shifts?${period}`
-}
-
-/** The shifts of all rotas in a period. */
-export function useShifts(from: Instant, to: Instant) {
-  return useRotaResource<readonly WireShift[]>(shiftsPath(from, to))
+/** The shifts of all rotas in a period. @param assumed lists them as if one member replaced another in this period */
+export function useShifts(from: Instant, to: Instant, assumed?: Readonly<Record<'replace' | 'by', string>>) {
+  const query = new URLSearchParams({ from: new Date(from).toISOString(), to: new Date(to).toISOString(), ...assumed })
+  return useRotaResource<readonly WireShift[]>(`api/tocsin/v1/shifts?${query}`)
 }
 
 /** The overrides that have not ended. */

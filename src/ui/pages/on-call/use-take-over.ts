@@ -2,25 +2,18 @@
 
 import { t } from '@lingui/core/macro'
 import { useMutation } from '@tanstack/react-query'
-import type { WireOverride, WirePostableOverride, WireShift } from '../../../features/rotas/schema.ts'
+import type { WireOverride, WirePostableOverride } from '../../../features/rotas/schema.ts'
 import { failureText } from '../../api/failure-text.ts'
 import { useServices } from '../../services.tsx'
-import { shiftsPath, useOverrideChanges } from './use-shifts.ts'
+import { useOverrideChanges } from './use-shifts.ts'
 
-/** The mutation adds the overrides, and removes the first of a swap if the second is refused. A toast then says what has changed, and can undo it. */
+/** The mutation adds the overrides, and removes the first of a swap if the second is refused. A toast can undo them. */
 export function useTakeOver(onDone: () => void) {
-  const { client, toasts } = useServices()
+  const { toasts } = useServices()
   const { add, remove } = useOverrideChanges()
   const removeAll = (added: readonly WireOverride[]) => Promise.all(added.map(({ id }) => remove(id)))
-  const shiftsDuring = async (overrides: readonly WirePostableOverride[]): Promise<readonly WireShift[]> => {
-    const paths = overrides.map(({ startsAt = '', endsAt }) => shiftsPath(Date.parse(startsAt), Date.parse(endsAt)))
-    // Without these lists, the toast only says less.
-    const lists = paths.map((path) => client.request<readonly WireShift[]>(path).catch(() => []))
-    return (await Promise.all(lists)).flat()
-  }
   return useMutation({
     async mutationFn(overrides: readonly [WirePostableOverride, ...WirePostableOverride[]]) {
-      const before = await shiftsDuring(overrides)
       const added: WireOverride[] = []
       try {
         for (const override of overrides) added.push(await add(override))
@@ -29,24 +22,14 @@ export function useTakeOver(onDone: () => void) {
         await removeAll(added).catch(() => {})
         throw error
       }
-      return { added, gained: gainedShifts(before, await shiftsDuring(overrides)) }
+      return added
     },
-    onSuccess({ added, gained }, [{ receiver, by }]) {
-      const others = gained.filter((shift) => shift.receiver !== by && shift.receiver !== receiver)
-      const sentences = new Set([
-        added.length > 1 ? t`${by} and ${receiver} swap their shifts.` : t`${by} takes over from ${receiver}.`,
-        ...others.map(({ receiver, rota }) => t`${receiver} moves up in ${rota}.`),
-      ])
+    onSuccess(added, [{ receiver, by }]) {
+      const text =
+        added.length > 1 ? t`${by} and ${receiver} swap their shifts.` : t`${by} takes over from ${receiver}.`
       const undo = () => void removeAll(added).catch((error) => toasts.failed(failureText(error)))
-      toasts.done([...sentences].join(' '), { label: t`Undo`, run: undo })
+      toasts.done(text, { label: t`Undo`, run: undo })
       onDone()
     },
   })
-}
-
-/** Returns the shifts in which a member is now on call for longer than before. With `next_in`, an override also moves other members. */
-function gainedShifts(before: readonly WireShift[], after: readonly WireShift[]): readonly WireShift[] {
-  const covers = (old: WireShift, { rota, receiver, startsAt, endsAt }: WireShift): boolean =>
-    old.rota === rota && old.receiver === receiver && old.startsAt <= startsAt && endsAt <= old.endsAt
-  return before.length === 0 ? [] : after.filter((shift) => !before.some((old) => covers(old, shift)))
 }

@@ -61,8 +61,10 @@ export function advance(known: Progress | undefined, seen: Observation): Progres
   if (progress.answer !== undefined) {
     if (isSuppressed) return suppressedAfterAnswer(progress, seen)
     const again = begunAgain(progress, { at: progress.pausedAt ?? now, reason: `${progress.answer} ended` }, now)
-    // Whoever passes an alert on knows that it still fires, so only those who do not have it yet are paged.
-    return progress.answer === 'acknowledgement' && seen.wasPassedOn ? { ...again, renotify: progress.renotify } : again
+    // Whoever passes an alert on knows that it still fires, so only those who do not have it yet are paged. That does not hold for a route that
+    // was muted at the time.
+    const isPassedOn = progress.answer === 'acknowledgement' && seen.wasPassedOn && progress.pausedAt === undefined
+    return isPassedOn ? { ...again, renotify: progress.renotify } : again
   }
   if (isSuppressed) return paused(progress, now)
   if (runningSince(progress) !== undefined) return progress

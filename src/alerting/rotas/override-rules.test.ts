@@ -21,17 +21,28 @@ test.each([
   ['db', 'db-day', expect.stringContaining('is a rota, and not one of its members')],
   ['lead', 'db-day', expect.stringContaining('is not a member of any rota')],
 ])('whether %s can be replaced by %s', (receiver, by, expected) => {
-  expect(findMismatch({ receiver, by, startsAt: 0 }, rotas)).toEqual(expected)
+  expect(findMismatch({ receiver, by, startsAt: 0, endsAt: 1 }, rotas)?.problem).toEqual(expected)
 })
 
 test.each([
-  [4999, undefined],
-  [5000, expect.stringContaining('"a" shares no rota with b at that time')],
-])('whether someone who leaves at 5000 can replace a member from %i', (startsAt, expected) => {
-  const [first] = rotaOf('a', 'b').rotations
-  const rota: Rota = { ...rotaOf(), rotations: [first, { from: 5000, every: 1000, receivers: ['b', 'c'] }] }
-  expect(findMismatch({ receiver: 'b', by: 'a', startsAt }, new Map([['db', rota]]))).toEqual(expected)
-})
+  ['b', 'a', 0, 5000, undefined],
+  ['b', 'a', 5000, 9000, { from: 5000, problem: expect.stringMatching(/^"a" shares no rota with b at that time/) }],
+  [
+    'b',
+    'a',
+    4999,
+    9000,
+    { from: 5000, problem: expect.stringMatching(/^from 1970-01-01T00:00:05Z on, "a" shares no/) },
+  ],
+  ['a', 'b', 4999, 9000, undefined],
+])(
+  'if a leaves at 5000, whether %s can be replaced by %s from %i until %i',
+  (receiver, by, startsAt, endsAt, expected) => {
+    const [first] = rotaOf('a', 'b').rotations
+    const rota: Rota = { ...rotaOf(), rotations: [first, { from: 5000, every: 1000, receivers: ['b', 'c'] }] }
+    expect(findMismatch({ receiver, by, startsAt, endsAt }, new Map([['db', rota]]))).toEqual(expected)
+  },
+)
 
 const override = (receiver: string, by: string, startsAt: number, endsAt: number) => ({
   id: receiver,

@@ -1,13 +1,40 @@
 // Which overrides are possible. The functions are pure.
 
 import { nearestName } from '../../model/nearest-name.ts'
-import { isDuring, membersFrom, type Override, type Rota, replacementsOf } from '../../model/rota.ts'
+import { isDuring, membersFrom, type Override, type Period, type Rota, replacementsOf } from '../../model/rota.ts'
+import type { Instant } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
+import { firstInstantOf } from '../../model/time/zoned-time.ts'
 
 type Rotas = ReadonlyMap<string, Rota>
 
-/** Returns why a configuration does not let `by` replace `receiver`. Undefined if it does. The members of a rota always have integrations. */
+/** Why an override has no effect from a time on. */
+export interface Mismatch {
+  readonly from: Instant
+  readonly problem: string
+}
+
+/** Returns from when a configuration does not let `by` replace `receiver`, for example because `by` leaves. Undefined if it always does. */
 export function findMismatch(
+  override: Pick<Override, 'receiver' | 'by' | keyof Period>,
+  rotas: Rotas,
+): Mismatch | undefined {
+  const { receiver, startsAt } = override
+  const atStart = problemAt(override, rotas)
+  if (atStart !== undefined) return { from: startsAt, problem: atStart }
+  const all = [...rotas.values()]
+  const changes = all.flatMap(({ rotations, location }) => rotations.map(({ from }) => firstInstantOf(from, location)))
+  for (const from of new Set(changes.filter((at) => isDuring(override, at)).sort((a, b) => a - b))) {
+    // A member who has left needs no replacement.
+    if (!all.some((rota) => membersFrom(rota, from).includes(receiver))) break
+    const problem = problemAt({ ...override, startsAt: from }, rotas)
+    if (problem !== undefined) return { from, problem: `from ${timestampOf(from).text} on, ${problem}` }
+  }
+  return undefined
+}
+
+/** The members of a rota always have integrations. */
+function problemAt(
   { receiver, by, startsAt }: Pick<Override, 'receiver' | 'by' | 'startsAt'>,
   rotas: Rotas,
 ): string | undefined {

@@ -20,7 +20,7 @@ import { type Duration, day, type Instant, isInstant } from '../../model/time/in
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { RecordCollection, RecordWrite } from '../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
-import { findCircle, findMismatch } from './override-rules.ts'
+import { findCircle, findMismatch, type Mismatch } from './override-rules.ts'
 
 /** How long an override is kept after its end, so that a team can look up who was on call in the last year. */
 const retention: Duration = 400 * day
@@ -59,7 +59,7 @@ export class RotaStore {
   readonly #records: RecordCollection<StoredOverride>
   #rotas: ReadonlyMap<string, Rota> = new Map()
   /** For each override that has been looked at: why the configuration does not allow it. */
-  #mismatches = new WeakMap<Override, string | undefined>()
+  #mismatches = new WeakMap<Override, Mismatch | undefined>()
   /** By the names of the rotas. Cleared at each change. */
   readonly #views = new Map<string, RotaView>()
   /** When a reload has last put someone else on call, by rota. */
@@ -122,10 +122,10 @@ export class RotaStore {
     return this.#viewOf(name)?.replacements ?? []
   }
 
-  /** Returns how many overrides of a member, which were to begin within a period, have been removed. */
-  cancellations(member: string, period: Period): number {
+  /** Returns how many overrides that were to begin with a member's shift have been removed. */
+  cancellations(shift: Shift): number {
     const removed = this.#records.values().filter(({ removedBy }) => removedBy !== undefined)
-    return removed.filter(({ receiver, startsAt }) => receiver === member && isDuring(period, startsAt)).length
+    return removed.filter(({ receiver, startsAt }) => receiver === shift.receiver && startsAt === shift.startsAt).length
   }
 
   /**
@@ -153,14 +153,12 @@ export class RotaStore {
       .values()
       .filter(({ endsAt, removedBy }) => endsAt > now && removedBy === undefined)
       .sort((one, other) => one.startsAt - other.startsAt || one.createdAt - other.createdAt)
-      .map((override) => ({ ...override, problem: this.#mismatchOf(override) }))
+      .map((override) => ({ ...override, problem: this.#mismatchOf(override)?.problem }))
   }
 
   /** Returns the names of the rotas in which an override puts someone else on call. There are none if its member has no shift in that time. */
   rotasChangedBy(override: Override): readonly string[] {
-    const near = this.#inForce().filter(
-      ({ id, startsAt, endsAt }) => id !== override.id && startsAt < override.endsAt && override.startsAt < endsAt,
-    )
+    const near = this.#inForceDuring(override).filter(({ id }) => id !== override.id)
     return Array.from(this.#rotas).flatMap(([name, rota]) => (changesRota(override, rota, near) ? name : []))
   }
 
@@ -172,13 +170,10 @@ export class RotaStore {
     const createdAt = Math.max(now, ...others.map((other) => other.createdAt + 1))
     const override = { ...input, startsAt: Math.max(input.startsAt, now), id: randomUUID(), createdAt }
     const refusal =
-      findMismatch(override, this.#rotas) ??
+      findMismatch(override, this.#rotas)?.problem ??
       (override.endsAt <= override.startsAt ? 'an override must end after its start, and in the future' : undefined) ??
       (others.length >= maxOverrides ? `there are ${maxOverrides} overrides already: remove some` : undefined) ??
-      findCircle(
-        override,
-        others.filter(({ problem }) => problem === undefined),
-      )
+      findCircle(override, this.#inForceDuring(override))
     if (refusal !== undefined) return { refusal }
     return { override, written: this.#write({ ...override, madeFor: this.rotasChangedBy(override) }) }
   }
@@ -204,12 +199,19 @@ export class RotaStore {
     return view
   }
 
-  /** Returns the overrides that the configuration allows, including those that have ended. */
+  /** Returns the overrides for as long as the configuration allows them, including those that have ended. */
   #inForce(): readonly Override[] {
-    return this.#records.values().filter((each) => each.startsAt < each.endsAt && this.#mismatchOf(each) === undefined)
+    return this.#records.values().flatMap((override) => {
+      const endsAt = this.#mismatchOf(override)?.from ?? override.endsAt
+      return override.startsAt < endsAt ? { ...override, endsAt } : []
+    })
   }
 
-  #mismatchOf(override: Override): string | undefined {
+  #inForceDuring(period: Period): readonly Override[] {
+    return this.#inForce().filter(({ startsAt, endsAt }) => startsAt < period.endsAt && period.startsAt < endsAt)
+  }
+
+  #mismatchOf(override: Override): Mismatch | undefined {
     if (!this.#mismatches.has(override)) this.#mismatches.set(override, findMismatch(override, this.#rotas))
     return this.#mismatches.get(override)
   }

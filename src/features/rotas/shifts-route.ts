@@ -50,7 +50,11 @@ export function shiftsRoute({
       if (to <= from) return errorResponse(400, 'to must be later than from')
       if (!replace !== !by) return errorResponse(400, 'replace and by need each other')
       const names = [...rotas.all].flatMap(([name, rota]) =>
-        receiver === undefined || receiver === name || membersOf(rota).includes(receiver) ? name : [],
+        receiver === undefined ||
+        receiver === name ||
+        [...membersOf(rota), ...rotas.replacementsIn(name)].includes(receiver)
+          ? name
+          : [],
       )
       if (receiver !== undefined && names.length === 0) {
         const known =

@@ -99,7 +99,8 @@ function* checkOverrides(
   for (const each of overrides.toSorted((one, other) => one.at - other.at)) {
     const { rotas = new Map() } = configs[reloads.filter(({ at }) => at <= each.at).length] ?? {}
     const override = overrideOf(each, start)
-    const problem = findMismatch(override, rotas) ?? (findCircle(override, earlier) && 'the overrides form a circle')
+    const problem =
+      findMismatch(override, rotas)?.problem ?? (findCircle(override, earlier) && 'the overrides form a circle')
     if (problem) yield [each, undefined, problem, 'Name two members of one rota in receiver and by.']
     earlier.push(override)
   }

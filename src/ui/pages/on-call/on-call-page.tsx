@@ -85,11 +85,15 @@ function Rota({ name, shifts, children: chart }: RotaProps) {
       <div className={classes.current}>
         <p>
           <strong>{current.receiver}</strong> <Replacing {...current} />
-          <br />
-          <Trans>
-            until <ShiftTime at={current.endsAt} />
-          </Trans>
-          {later[0] && <span className="quiet"> · {t`then ${later[0].receiver}`}</span>}
+          {/* Without a later shift, the end is only that of the list. */}
+          {later[0] && (
+            <span className={classes.period}>
+              <Trans>
+                until <ShiftTime at={current.endsAt} />
+              </Trans>
+              <span className="quiet"> · {t`then ${later[0].receiver}`}</span>
+            </span>
+          )}
         </p>
         {mayReplace(current) && <Button variant="primary" onClick={() => choose(current)}>{t`Take over`}</Button>}
       </div>

@@ -8,12 +8,21 @@ export interface EscalationStep {
   readonly receiver: string
 }
 
+/** Who asks for the next step before its time. The names of the fields must not change, because they are stored. */
+export interface Requester {
+  readonly author: string
+  readonly comment?: string
+}
+
 /** The annotations with the receiver from which an alert was escalated, and with the `after` of the step. */
 export const escalatedFromAnnotation = 'tocsin_escalated_from'
 export const escalatedAfterAnnotation = 'tocsin_escalated_after'
 
 /** The annotation with the person who has asked for the step before its time. */
 export const escalatedByAnnotation = 'tocsin_escalated_by'
+
+/** The annotation with what that person has written for the step. */
+export const escalationNoteAnnotation = 'tocsin_escalation_note'
 
 /** The annotation with the receiver of the route, if it had accepted none of the unanswered alerts when the step was notified. */
 export const notReachedAnnotation = 'tocsin_not_reached'
@@ -22,5 +31,6 @@ export const escalationAnnotations: readonly string[] = [
   escalatedFromAnnotation,
   escalatedAfterAnnotation,
   escalatedByAnnotation,
+  escalationNoteAnnotation,
   notReachedAnnotation,
 ]

@@ -117,6 +117,14 @@ describe('the link', () => {
     expect((await openLink(linking(), steps)).unacknowledged).toEqual(names.map(fingerprintOf))
   })
 
+  test('marks an alert of its message that has been silenced since', async () => {
+    const { alerts } = await openLink(linking(), { '1m': silence('s', 'alertname="A"', { until: 'now+9h' }) })
+    expect(alerts.map(({ labels, isSuppressed }) => [labels.alertname, isSuppressed]).sort()).toEqual([
+      ['A', true],
+      ['B', undefined],
+    ])
+  })
+
   const fallback = 'b'
 
   test.each<[string, Steps]>([

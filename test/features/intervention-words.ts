@@ -20,8 +20,8 @@ export function ack(names: string, fields: object = {}): Action {
   return { call: { method: 'POST', path: `${root}/acknowledgements`, body } }
 }
 
-export function escalateNow(name: string): Action {
-  const body = { fingerprints: [fingerprintOf(name)], createdBy: 'on-call' }
+export function escalateNow(name: string, fields: object = {}): Action {
+  const body = { fingerprints: [fingerprintOf(name)], createdBy: 'on-call', ...fields }
   return { call: { method: 'POST', path: `${root}/escalations`, body } }
 }
 

@@ -185,6 +185,17 @@ describe('an override', () => {
     expect((await app.server.inject(url)).json()).toMatchObject([{ rotas: ['secondary'], formerRotas: ['primary'] }])
   })
 
+  test('ends when its replacement leaves', async () => {
+    const rotations = ['abc', 'ab'].map((members, index) => ({
+      from: `2026-01-05 12:${index * 3}0`,
+      every: '1h',
+      receivers: [...members],
+    }))
+    const leaving = team({}, { receivers: [{ name: 'primary', rota: { rotations } }] })
+    const steps = { '0s': override('a', 'c', '13:00'), '1m': reload(leaving), '2m': fire('A') }
+    expect(await sent(team(), steps, '50m')).toEqual([firing('2m30s', 'c'), firing('30m', 'a')])
+  })
+
   test('has no effect once its replacement has left', async () => {
     const steps = {
       '0s': override('a', 'c', '13:00'),
@@ -393,6 +404,15 @@ describe('an answer covers the problem:', () => {
   test('Escalate now goes beyond a step that pages the first line again', async () => {
     const yaml = steady({ escalate: [{ after: '5m', receiver: 'primary' }, ...escalate] })
     expect(await toSteps({ '0s': fire('A'), '2m': escalateNow('A') }, yaml)).toContain(firing('2m', 'b'))
+  })
+
+  test.each([
+    ['its own note', { comment: 'The replica is corrupt' }, 'The replica is corrupt'],
+    ['the note of the acknowledgement', {}, 'Do not restart'],
+  ])('Escalate now gives the step %s', async (_, fields, expected) => {
+    const steps = { '0s': fire('A'), '1m': ack('A', { comment: 'Do not restart' }), '2m': escalateNow('A', fields) }
+    const requests = await timelineOf(steady(), steps).until('3m').play()
+    expect(JSON.stringify(requests.at(-1)).replaceAll('\\', '')).toContain(`"tocsin_escalation_note":"${expected}"`)
   })
 
   test('whoever acknowledges and then escalates is not paged again', async () => {

@@ -2,6 +2,7 @@
 // next review. A review reads only the present state, so an extra review does no harm.
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import type { Requester } from '../../model/escalation.ts'
 import { type Notification, type Renotification, withRenotification } from '../../model/notification.ts'
 import { stepKey } from '../../model/origin.ts'
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
@@ -215,10 +216,10 @@ export class EscalatingGroup {
   }
 
   /** Pages a step at once, after the route's receiver. */
-  async escalateNow(request: StepRequest, author: string): Promise<void> {
+  async escalateNow(request: StepRequest, requester: Requester): Promise<void> {
     // Review the group first. Otherwise, a later review could find an earlier answer, restart the wait, and so undo the request.
     await this.#advanced()
-    this.waits.skipTo(request, author, this.#sources.clock.now())
+    this.waits.skipTo(request, requester, this.#sources.clock.now())
     this.group.flushNow()
     await this.#advanced()
   }

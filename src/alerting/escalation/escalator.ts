@@ -1,6 +1,7 @@
 // Keeps an `EscalatingGroup` for each group that has steps, and schedules its review when its alerts, answers, suppressions or records change.
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import type { Requester } from '../../model/escalation.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
@@ -112,9 +113,8 @@ export class Escalator {
   /**
    * Pages the next step of each group of these alerts. The later steps are brought forward by the same amount of time. Removes the acknowledgements of the
    * escalated alerts, because a person who asks for help is no longer handling them. Unlike another removal, this does not page the first line again. Returns one request for each group that had a step left.
-   * @param author the user who asks for the escalation
    */
-  async escalateNow(alerts: readonly Alert[], author: string): Promise<readonly StepRequest[]> {
+  async escalateNow(alerts: readonly Alert[], requester: Requester): Promise<readonly StepRequest[]> {
     const { present, acknowledgements, scheduler } = this.#options
     await present.prepare(alerts)
     const budget = scheduler.startJob()
@@ -133,12 +133,12 @@ export class Escalator {
       if (budget.isExhausted) await budget.yield()
     }
     for (const fingerprint of requests.values().flatMap(({ fingerprints }) => fingerprints)) {
-      removals.push(acknowledgements.passOn(fingerprint, author))
+      removals.push(acknowledgements.passOn(fingerprint, requester.author))
       if (budget.isExhausted) await budget.yield()
     }
     await Promise.all([
       ...removals,
-      ...Array.from(requests, ([escalating, request]) => escalating.escalateNow(request, author)),
+      ...Array.from(requests, ([escalating, request]) => escalating.escalateNow(request, requester)),
     ])
     return [...requests.values()]
   }

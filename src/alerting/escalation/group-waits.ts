@@ -4,6 +4,7 @@
 
 import { isSameEpisode } from '../../model/acknowledgement.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import type { Requester } from '../../model/escalation.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { Notification, Renotification } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
@@ -158,11 +159,11 @@ export class GroupWaits {
    * Makes the requested steps due now, by moving the start of the group's wait into the past. The waits of the requested alerts are moved too.
    * Otherwise, an answer to another alert would reset the group's wait to their shorter waits, and undo the request.
    */
-  skipTo({ step, due, fingerprints }: StepRequest, author: string, now: Instant): void {
+  skipTo({ step, due, fingerprints }: StepRequest, requester: Requester, now: Instant): void {
     const { wait } = this
     const since = Math.min(now - step.after, runningSince(wait) ?? now)
     const earlier = (wait.requests ?? []).filter((request) => !due.some(({ id }) => id === request.step))
-    const requests = [...earlier, ...due.map(({ id }) => ({ step: id, author }))]
+    const requests = [...earlier, ...due.map(({ id }) => ({ step: id, ...requester }))]
     this.#setWait({ since, changedAt: now, requestedAt: Math.max(now, wait.requestedAt + 1), requests })
     for (const fingerprint of fingerprints) {
       const known = this.#progress.get(fingerprint)

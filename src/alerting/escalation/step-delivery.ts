@@ -7,6 +7,7 @@ import {
   escalatedAfterAnnotation,
   escalatedByAnnotation,
   escalatedFromAnnotation,
+  escalationNoteAnnotation,
   notReachedAnnotation,
 } from '../../model/escalation.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
@@ -119,6 +120,7 @@ export class StepDelivery {
       [escalatedFromAnnotation, step.from],
       [escalatedAfterAnnotation, formatDuration(step.after)],
       ...(request ? [[escalatedByAnnotation, withoutMarkup(request.author)] as const] : []),
+      ...(request?.comment ? [[escalationNoteAnnotation, withoutMarkup(request.comment)] as const] : []),
       ...(isMissed ? [[notReachedAnnotation, step.from] as const] : []),
     ] as const
     return this.#addressedTo(

@@ -4,6 +4,7 @@
 //   ├─────── 10m ────────┤ ⋯⋯⋯⋯⋯⋯ paused ⋯⋯⋯⋯⋯⋯ ├── 5m ──┤ the step with `after: 15m`
 
 import { isJsonObject } from '../../formats/go/json-object.ts'
+import type { Requester } from '../../model/escalation.ts'
 import { type Duration, type Instant, isInstant } from '../../model/time/instant.ts'
 
 /** The names of the fields must not change, because they are stored. */
@@ -20,7 +21,7 @@ export interface GroupWait extends Wait {
   /** The time at which a person last used "Escalate now". 0 if no one has. */
   readonly requestedAt: Instant
   /** Who has asked for which steps during this wait. */
-  readonly requests?: readonly { readonly step: string; readonly author: string }[] | undefined
+  readonly requests?: readonly (Requester & { readonly step: string })[] | undefined
 }
 
 export const noWait: GroupWait = { since: undefined, changedAt: 0, requestedAt: 0 }
@@ -84,7 +85,7 @@ export function decodeWait({ since, pausedAt }: Readonly<Record<string, unknown>
 export function decodeGroupWait(json: unknown): GroupWait | undefined {
   if (!isJsonObject(json) || !isInstant(json.changedAt) || !isInstant(json.requestedAt)) return undefined
   const requests = Array.isArray(json.requests)
-    ? json.requests.filter((each) => typeof each?.author === 'string')
+    ? json.requests.filter((each) => typeof each?.author === 'string' && typeof (each.comment ?? '') === 'string')
     : undefined
   return { ...decodeWait(json), changedAt: json.changedAt, requestedAt: json.requestedAt, requests }
 }

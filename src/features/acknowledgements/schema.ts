@@ -1,6 +1,7 @@
 // The JSON of /api/tocsin/v1/acknowledgements.
 
 import * as v from 'valibot'
+import { comment } from '../../api/tocsin/comment.ts'
 import { fingerprints } from '../../api/tocsin/fingerprints.ts'
 import * as w from '../../api/wire.ts'
 import { parseTimestamp } from '../../model/time/timestamp.ts'
@@ -16,13 +17,12 @@ export const WireAcknowledgement = w.component('Acknowledgement', 'Says that som
 })
 export type WireAcknowledgement = w.Json<typeof WireAcknowledgement>
 
-const badComment = 'must be a text of at most 1024 characters'
 export const badEnd = 'endsAt must be a time in the future, written like 2026-01-31T12:00:00Z'
 
 export const WirePostableAcknowledgement = w.component('PostableAcknowledgement', 'The body of POST /api/tocsin/v1/acknowledgements.', {
   fingerprints: w.about(fingerprints, 'The fingerprints of alerts. Those that are not firing are left out.'),
   createdBy: w.optional(v.fallback(w.text, ''), 'Required unless the client is authenticated. Then its name is used instead.'),
-  comment: w.optional(v.pipe(v.string(badComment), v.maxLength(1024, badComment)), 'A note.'),
+  comment: w.optional(comment, 'A note.'),
   endsAt: w.optional(
     w.parsed((text) => parseTimestamp(text)?.at, badEnd),
     'When repeats resume, even if the alert is still firing. By default, after `acknowledgement_defaults.duration`, or never.',

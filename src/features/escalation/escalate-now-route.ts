@@ -9,6 +9,7 @@ import { errorResponse } from '../../api/response/api-response.ts'
 import { defineRoute, type TocsinRoute } from '../../api/tocsin/tocsin-route.ts'
 import * as w from '../../api/wire.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import type { Requester } from '../../model/escalation.ts'
 import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
 import type { Services } from '../feature.ts'
 import { findLinkedAlerts, type LinkSources, sortForCaller } from './linked-alerts.ts'
@@ -33,7 +34,7 @@ export function escalateNowRoute(needs: Needs): TocsinRoute {
       403: refusal('An alert is outside the bounds of the role'),
       409: refusal('`onRequest` has changed, for example because someone else has escalated'),
     },
-    async handle({ body: { fingerprints, link, onRequest, createdBy }, caller }) {
+    async handle({ body: { fingerprints, link, onRequest, createdBy, comment }, caller }) {
       const author = caller?.identity?.name ?? createdBy
       if (!isUserName(author)) return errorResponse(400, 'createdBy must be a name of 1 to 256 characters')
       if ((fingerprints === undefined) === (link === undefined))
@@ -51,11 +52,17 @@ export function escalateNowRoute(needs: Needs): TocsinRoute {
             409,
             `no one was paged: ${next.length > 0 ? `the next step is now ${next.join(', ')}` : whyNoStep(alerts, needs)}`,
           )
-        const steps = await escalate(alerts, { ...needs, author })
+        const steps = await escalate(alerts, { author, comment: comment || noteOf(alerts, needs) }, needs)
         return steps.length > 0 ? { json: steps } : errorResponse(400, `no one was paged: ${whyNoStep(alerts, needs)}`)
       })
     },
   })
+}
+
+/** Escalating ends the acknowledgements, but the next person needs what their note says. */
+function noteOf(alerts: readonly Alert[], { coordinator }: Needs): string {
+  const notes = alerts.values().map(({ labels }) => coordinator.acknowledgements.find(labels.fingerprint)?.comment)
+  return notes.find(Boolean) ?? ''
 }
 
 /** Names the reason of the first alert that fires. */
@@ -81,14 +88,15 @@ async function alertsOfLink(
 
 async function escalate(
   alerts: readonly Alert[],
-  { coordinator, bus, author }: Needs & { readonly author: string },
+  requester: Requester,
+  { coordinator, bus }: Needs,
 ): Promise<readonly WireRequestedStep[]> {
-  const requests = await coordinator.escalator.escalateNow(alerts, author)
+  const requests = await coordinator.escalator.escalateNow(alerts, requester)
   const byReceivers = Map.groupBy(requests, ({ step }) => JSON.stringify([step.from, step.receiver]))
   return Array.from(byReceivers, ([key, ofGroups]) => {
     const [from, receiver]: [string, string] = JSON.parse(key)
     const fingerprints = [...new Set(ofGroups.flatMap((each) => each.fingerprints))]
-    bus.emit({ type: 'escalation requested', from, receiver, author, fingerprints })
+    bus.emit({ type: 'escalation requested', from, receiver, ...requester, fingerprints })
     const alsoDue = new Set(ofGroups.flatMap(({ due }) => due.map((step) => step.receiver)))
     alsoDue.delete(receiver)
     return { from, receiver, ...(alsoDue.size > 0 && { alsoDue: [...alsoDue] }) }

@@ -17,6 +17,8 @@ export interface LinkedAlerts {
   readonly firing: readonly Alert[]
   /** How many alerts of the group are left out, because they are silenced or inhibited, and in none of these messages. */
   readonly suppressed: number
+  /** The fingerprints of all silenced and inhibited alerts of the group. */
+  readonly quiet: ReadonlySet<string>
   readonly messages: readonly LogEntry[]
 }
 
@@ -26,7 +28,8 @@ export async function findLinkedAlerts(link: string, sources: LinkSources): Prom
   const budget = scheduler.startJob()
   const { messages, paged } = await runWithinBudget(readLog(link, 'firing', sources), budget)
   const groups = [...coordinator.current.dispatcher.groups()].filter((group) => isLinkedGroup(group, link))
-  const all = [...paged, ...groups.flatMap(({ alerts }) => [...alerts])]
+  const grouped = groups.flatMap(({ alerts }) => [...alerts])
+  const all = [...paged, ...grouped]
   await coordinator.deliveries.present.prepare(all)
   const now = clock.now()
   const unsuppressed: (readonly Alert[])[] = []
@@ -42,7 +45,12 @@ export async function findLinkedAlerts(link: string, sources: LinkSources): Prom
       (alert): alert is Alert => alert !== undefined && !isResolvedAt(alert, now),
     )
   const firing = stillFiring([...unsuppressed.flat(), ...paged])
-  return { firing, suppressed: Math.max(0, stillFiring(all).length - firing.length), messages }
+  const quiet = fingerprintsOf(grouped).difference(fingerprintsOf(unsuppressed.flat()))
+  return { firing, suppressed: Math.max(0, stillFiring(all).length - firing.length), quiet, messages }
+}
+
+function fingerprintsOf(alerts: readonly Alert[]): ReadonlySet<string> {
+  return new Set(alerts.map(({ labels }) => labels.fingerprint))
 }
 
 /** Sorts the alerts of a link, and yields after each. `foreign` are outside the caller's bounds. Of the others, `taken` are acknowledged. */

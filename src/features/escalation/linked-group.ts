@@ -19,7 +19,7 @@ interface Visit {
 
 /** Yields between its steps. */
 export function* describeLink(linked: LinkedAlerts, visit: Visit): Generator<void, WireLinkedGroup, void> {
-  const { firing, suppressed } = linked
+  const { firing, suppressed, quiet } = linked
   const { acknowledgements } = visit.coordinator
   const { open, foreign, taken, toEscalate } = yield* sortForCaller(firing, visit)
   const next = yield* nextStep(firing, visit)
@@ -27,9 +27,10 @@ export function* describeLink(linked: LinkedAlerts, visit: Visit): Generator<voi
   return {
     firing: firing.length,
     suppressed,
-    alerts: [...open, ...taken, ...foreign]
-      .slice(0, maxListed)
-      .map((alert) => wireAlert(alert, acknowledgements.find(alert.labels.fingerprint))),
+    alerts: [...open, ...taken, ...foreign].slice(0, maxListed).map((alert) => ({
+      ...wireAlert(alert, acknowledgements.find(alert.labels.fingerprint)),
+      ...(quiet.has(alert.labels.fingerprint) && { isSuppressed: true }),
+    })),
     unacknowledged: open.map(({ labels }) => labels.fingerprint),
     outOfBounds: foreign.length,
     onRequest: yield* receiversOnRequest(toEscalate, visit),

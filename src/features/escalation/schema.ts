@@ -1,6 +1,7 @@
 // The JSON of /api/tocsin/v1/escalations.
 
 import * as v from 'valibot'
+import { comment } from '../../api/tocsin/comment.ts'
 import { fingerprints } from '../../api/tocsin/fingerprints.ts'
 import * as w from '../../api/wire.ts'
 
@@ -38,6 +39,7 @@ export const WireLinkedGroup = w.component('LinkedGroup', 'The alerts to which a
         annotations: w.about(w.map(w.text), 'Only its texts and its runbook.'),
         summary: w.text,
         startsAt: w.time,
+        isSuppressed: w.optional(w.boolean, 'Present if it has been silenced or inhibited since the message.'),
         acknowledgedBy: w.optional(w.text),
         note: w.optional(w.about(w.text, 'The comment of its acknowledgement.')),
         acknowledgedUntil: w.optional(w.time),
@@ -67,6 +69,7 @@ export const WirePostableEscalation = w.component('PostableEscalation', 'The bod
   link: w.optional(linkedGroup, 'The last part of the path of a link. It selects its alerts within the bounds of the caller: those that are not acknowledged, or else all.'),
   onRequest: w.optional(w.list(w.text), 'The `onRequest` that the client has read. If it has changed since, no one is paged.'),
   createdBy: w.optional(w.text, 'Required unless the client is authenticated. Then its name is used instead.'),
+  comment: w.optional(comment, 'A note for the step. By default, that of an acknowledgement that ends.'),
 })
 export type WirePostableEscalation = w.Json<typeof WirePostableEscalation>
 

@@ -34,7 +34,7 @@ export function historyText({ kind, receiver = '', integration, times, groupKey,
         ? `The acknowledgement by ${createdBy} ended.`
         : `${author} removed the acknowledgement by ${createdBy}.`
     case 'escalation requested':
-      return `${someone} escalated to ${receiver}.`
+      return `${someone} escalated to ${receiver}${comment ? `: ${comment}` : '.'}`
     case 'override created':
       return `${createdBy} let ${replacedBy} replace ${receiver} from ${startsAt} until ${endsAt}${comment ? `: ${comment}` : '.'}`
     case 'override removed':

@@ -14,8 +14,12 @@ export function recordInterventions(record: (kind: HistoryKind, fields: EntryFie
     },
     'acknowledgement ended': ({ type, fingerprint, acknowledgement: { createdBy }, author }) =>
       record(type, { alerts: [{ fingerprint }], details: { createdBy, ...(author && { author }) } }),
-    'escalation requested': ({ type, receiver, fingerprints, author }) =>
-      record(type, { receiver, alerts: fingerprints.map((fingerprint) => ({ fingerprint })), details: { author } }),
+    'escalation requested': ({ type, receiver, fingerprints, author, comment }) =>
+      record(type, {
+        receiver,
+        alerts: fingerprints.map((fingerprint) => ({ fingerprint })),
+        details: { author, ...(comment && { comment }) },
+      }),
     'override changed': ({
       change,
       author,

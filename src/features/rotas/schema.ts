@@ -1,6 +1,7 @@
 // The JSON of /api/tocsin/v1/shifts and /api/tocsin/v1/overrides.
 
 import * as v from 'valibot'
+import { comment } from '../../api/tocsin/comment.ts'
 import * as w from '../../api/wire.ts'
 import { parseTimestamp } from '../../model/time/timestamp.ts'
 
@@ -23,11 +24,10 @@ export const WireOverride = w.component('Override', 'Replaces a member in every 
   comment: w.optional(w.text),
   rotas: w.optional(w.list(w.text), 'The rotas in which it puts someone else on call. Empty if the member has no shift in that time. Absent with `problem`.'),
   formerRotas: w.optional(w.list(w.text), 'The rotas that it changed when it was made, and in which the member has no shift in that time any more. Absent if there are none.'),
-  problem: w.optional(w.text, 'Present if the override has no effect since a reload: why.'),
+  problem: w.optional(w.text, 'Present if the override has no effect since a reload, or from a later time on: why.'),
 })
 export type WireOverride = w.Json<typeof WireOverride>
 
-const badComment = 'must be a text of at most 1024 characters'
 const time = w.parsed((text) => parseTimestamp(text)?.at, 'must be a time such as 2026-01-31T12:00:00Z')
 
 export const WirePostableOverride = w.component('PostableOverride', 'The body of POST /api/tocsin/v1/overrides.', {
@@ -36,7 +36,7 @@ export const WirePostableOverride = w.component('PostableOverride', 'The body of
   startsAt: w.optional(time, 'By default, and if it is in the past: now.'),
   endsAt: time,
   createdBy: w.optional(v.fallback(w.text, ''), 'Required unless the client is authenticated. Then its name is used instead.'),
-  comment: w.optional(v.pipe(v.string(badComment), v.maxLength(1024, badComment)), 'The reason, such as a holiday.'),
+  comment: w.optional(comment, 'The reason, such as a holiday.'),
 })
 export type WirePostableOverride = w.Json<typeof WirePostableOverride>
 

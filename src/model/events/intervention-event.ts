@@ -30,6 +30,7 @@ export type InterventionEvent = { readonly author?: string | undefined } & (
   | {
       readonly type: 'escalation requested'
       readonly author: string
+      readonly comment?: string
       readonly from: string
       readonly receiver: string
       readonly fingerprints: readonly Fingerprint[]

@@ -7,6 +7,7 @@ import {
   escalatedAfterAnnotation,
   escalatedByAnnotation,
   escalatedFromAnnotation,
+  escalationNoteAnnotation,
   notReachedAnnotation,
 } from '../escalation.ts'
 import type { NotificationReason, Renotification } from '../notification.ts'
@@ -68,6 +69,8 @@ export function occasionsOf(circumstances: Circumstances): readonly Occasion[] {
   if (failed) occasions.push({ tag: 'FALLBACK', sentence: `You get this because ${failed} could not be reached.` })
   if (from && firing.length > 0)
     occasions.push({ tag: 'ESCALATED', sentence: `Escalated from ${from}: ${escalation}.` })
+  const note = firing.length > 0 && first?.annotations.get(escalationNoteAnnotation)
+  if (note) occasions.push({ sentence: `Escalated with the note: "${note}"` })
   if (origin === 'digest')
     occasions.push({ tag: 'DIGEST', sentence: 'A rate limit has held these alerts back, so they come together.' })
   if (origin === 'digest resolution') occasions.push({ tag: 'DIGEST', sentence: 'This is about an earlier digest.' })

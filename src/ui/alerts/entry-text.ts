@@ -45,7 +45,7 @@ export function entryText(entry: Omit<WireHistoryEntry, 'id' | 'at' | 'alerts' |
         ? t`The acknowledgement by ${createdBy} ended.`
         : t`${author} removed the acknowledgement by ${createdBy}.`
     case 'escalation requested':
-      return t`${someone} escalated to ${receiver}.`
+      return comment ? t`${someone} escalated to ${receiver}: ${comment}` : t`${someone} escalated to ${receiver}.`
     case 'override created':
       return comment
         ? t`${createdBy} let ${replacedBy} replace ${receiver} from ${startsAt} until ${endsAt}: ${comment}`

@@ -125,7 +125,7 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
     [
       'another file',
       'hello: world\n',
-      '1:1: unknown key "hello" in the configuration. Known keys: include, global, route, inhibit_rules, receivers, templates, mute_time_intervals, time_intervals, heartbeats, outbound_heartbeat, silence_defaults, silence_events, tracing, event_recorder.',
+      '1:1: unknown key "hello" in the configuration. Known keys: include, global, route, inhibit_rules, receivers, templates, mute_time_intervals, time_intervals, heartbeats, outbound_heartbeat, silence_defaults, silence_events, acknowledgement_defaults, tracing, event_recorder.',
       '1:1: there is no route. Add a route with a receiver.',
     ],
   ],

@@ -31,6 +31,7 @@ Waits up to ten seconds for the notification, and exits with 1 if the step has n
   ...selectsAlerts,
   flags: {
     author: text({ short: 'a', placeholder: 'AUTHOR', help: 'Who asks for it. Your user name by default.' }),
+    comment: text({ short: 'c', placeholder: 'COMMENT', help: 'A note for the step.' }),
     to: texts({
       placeholder: 'RECEIVER',
       help: 'Notify no one unless exactly these receivers are next. Someone else may have escalated already.',
@@ -44,6 +45,7 @@ Waits up to ten seconds for the notification, and exits with 1 if the step has n
     const body = {
       fingerprints,
       createdBy: flags.author || userName(),
+      ...(flags.comment && { comment: flags.comment }),
       ...(flags.to.length > 0 && { onRequest: flags.to }),
     }
     const steps = await api.post<readonly WireRequestedStep[]>('api/tocsin/v1/escalations', body, 'list')

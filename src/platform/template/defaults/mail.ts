@@ -2,7 +2,7 @@
 // phones and dark mode. The HTML renderer escapes all values. Most constants in this file are parts of the templates.
 
 import { acknowledgedByAnnotation } from '../../../model/acknowledgement.ts'
-import { escalationAnnotations, notReachedAnnotation } from '../../../model/escalation.ts'
+import { escalationAnnotations, escalationNoteAnnotation, notReachedAnnotation } from '../../../model/escalation.ts'
 import { acknowledgedBy, alias, call, define, defineText, escalated, withAcknowledgeLink } from './definition.ts'
 import { darkPills, hiddenPreview, severityColors, styleSheet, styles } from './mail-style.ts'
 
@@ -59,7 +59,7 @@ const summary = `{{ with .summary }}<p class="ink" style="${styles.summary}">${c
 
 /** Prints all annotations except `summary` and those of an escalation or an acknowledgement, with their names. */
 const annotations =
-  `{{ range (.Remove (stringSlice "summary" "${escalationAnnotations.join('" "')}" "${acknowledgedByAnnotation}")).SortedPairs }}{{ if trimSpace .Value }}` +
+  `{{ range (.Remove (stringSlice "summary" "${escalationAnnotations.filter((name) => name !== escalationNoteAnnotation).join('" "')}" "${acknowledgedByAnnotation}")).SortedPairs }}{{ if trimSpace .Value }}` +
   `<p class="ink" style="${styles.text}"><span class="quiet" style="${styles.quiet}">{{ .Name }}</span>&ensp;${call('__mail_text', '.Value')}</p>` +
   '{{ end }}{{ end }}'
 

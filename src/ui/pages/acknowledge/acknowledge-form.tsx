@@ -39,6 +39,7 @@ export function AcknowledgeForm({ unacknowledged: fingerprints, onRequest }: Wir
       alerts={{ link }}
       onRequest={onRequest}
       suggestedName={name.trim()}
+      suggestedNote={comment}
       unnamed={unnamed}
       variant={fingerprints.length === 0 ? 'text' : 'secondary'}
     />

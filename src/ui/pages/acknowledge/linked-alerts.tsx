@@ -67,6 +67,7 @@ export function FiringAlerts({ alerts }: Pick<WireLinkedGroup, 'alerts'>) {
               <SafeLink href={runbookHref(annotations) ?? ''}>{t`Runbook`}</SafeLink>
               <NewSilenceLink search={silenceSearch([alert])}>{t`Silence`}</NewSilenceLink>
             </div>
+            {alert.isSuppressed && <p className={classes.taken}>✓ {t`silenced or inhibited`}</p>}
             {createdBy !== undefined && (
               <p className={classes.taken}>
                 ✓{' '}

@@ -17,11 +17,12 @@ import { useIdentity } from '../../../identity/use-identity.ts'
 import { useServices } from '../../../services.tsx'
 
 export interface EscalationOffer {
-  readonly alerts: Omit<WirePostableEscalation, 'createdBy' | 'onRequest'>
+  readonly alerts: Omit<WirePostableEscalation, 'createdBy' | 'onRequest' | 'comment'>
   /** Who would be paged. */
   readonly onRequest: readonly string[]
   /** Without a login. By default, the last name used in this browser. */
   readonly suggestedName?: string
+  readonly suggestedNote?: string
   /** What stands for an empty name. Without it, a name is required. */
   readonly unnamed?: string
 }
@@ -32,12 +33,14 @@ export function EscalateDialog({
   alerts,
   onRequest: offered,
   suggestedName,
+  suggestedNote = '',
   unnamed = '',
   onClose,
 }: EscalationOffer & { readonly onClose: () => void }) {
   const { client, queries, settings, toasts } = useServices()
   const identityName = useIdentity()?.name
   const [name, setName] = useState(suggestedName ?? settings.creator.value)
+  const [comment, setComment] = useState(suggestedNote)
   // A live update must not change whom the button pages after the person has read it.
   const [onRequest] = useState(offered)
   const createdBy = identityName ?? (name.trim() || unnamed)
@@ -45,7 +48,7 @@ export function EscalateDialog({
     mutationFn: () =>
       client.request<readonly WireRequestedStep[]>('api/tocsin/v1/escalations', {
         method: 'POST',
-        body: { ...alerts, onRequest, createdBy },
+        body: { ...alerts, onRequest, createdBy, comment: comment.trim() },
       }),
     onSuccess(steps) {
       const receivers = listed(steps.flatMap(({ receiver, alsoDue = [] }) => [receiver, ...alsoDue]))
@@ -81,6 +84,7 @@ export function EscalateDialog({
       {identityName === undefined && (
         <TextField label={t`Your name`} value={name} onChange={setName} autoFocus={createdBy === ''} />
       )}
+      <TextField label={t`Note`} value={comment} onChange={setComment} />
       <FieldError text={failure ?? undefined} />
     </DialogForm>
   )

@@ -202,8 +202,8 @@ export async function use(installation: Installation, folder: string): Promise<v
   const [{ fingerprint }] = (await send('GET /api/v2/alerts?filter=alertname=Notified')) as [{ fingerprint: string }]
   await send('POST /api/tocsin/v1/acknowledgements', { fingerprints: [fingerprint], ...author })
   if (hasOverrides) {
-    const { createdBy } = author
-    await send('POST /api/tocsin/v1/overrides', { receiver: 'chat', by: 'patient', endsAt: inDays(30), createdBy })
+    await send('POST /api/tocsin/v1/overrides', { receiver: 'chat', by: 'patient', endsAt: inDays(30), ...author })
+    await send(`DELETE /api/tocsin/v1/acknowledgements?fingerprint=${fingerprint}`)
     await send('POST /api/tocsin/v1/acknowledgements', {
       fingerprints: [fingerprint],
       endsAt: inDays(30),

@@ -70,7 +70,8 @@ export class RotaStore {
     this.#records = options.records.collection({ name: 'overrides', decode })
     this.#records.subscribe(({ value: override, previous }) => {
       this.#views.clear()
-      if (override === undefined) return
+      // An instance that joins a cluster receives the overrides of a whole year, which are no news.
+      if (override === undefined || override.endsAt < options.clock.now() - day) return
       const { removedBy } = override
       if (previous === undefined) options.bus.emit({ type: 'override changed', change: 'created', override })
       if (removedBy !== undefined && previous?.removedBy === undefined)
@@ -93,7 +94,6 @@ export class RotaStore {
     // The instances of a cluster reload one after the other. Each of them would take its own reload for a new shift, and page again.
     for (const [name, member] of this.#options.isAlone() ? before : [])
       if (member !== this.resolve(name, now)) this.#reloadedAt.set(name, now)
-    this.#views.clear()
   }
 
   /** Returns the member of a rota that is on call at a time. Any other receiver stands for itself. */

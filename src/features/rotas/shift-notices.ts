@@ -43,7 +43,10 @@ export class ShiftNotices implements Disposable {
     this.#unsubscribe = [
       needs.bus.on('config loaded', review),
       needs.bus.on('override changed', review),
-      needs.bus.on('shift began', ({ rota }) => this.#handedOver.add(rota)),
+      needs.bus.on('shift began', ({ rota }) => {
+        this.#handedOver.add(rota)
+        review()
+      }),
     ]
     needs.clock.onStep(review)
     review()

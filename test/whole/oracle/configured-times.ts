@@ -86,6 +86,11 @@ function missingFallback(evidence: Evidence, failed: Message): string | undefine
     .viewsDuring(0, failed.at, dueAt)
     .some(({ mayFire }) => failed.resolved.some((alert) => mayFire.has(alert)))
   for (const alert of isBack || unanswered.length < failed.firing.length ? unanswered.filter(isNews) : unanswered) {
+    // A later flush may find the rate limit reached. The delays then add up, and the fallback waits for the digest to fail.
+    const heldUntil = receiver?.limit ? dueAt + receiver.limit.per * 1000 : 0
+    const isDigested = ({ endpoint, isDigest, at }: Message) =>
+      endpoint === failed.endpoint && isDigest && failed.at < at && at <= heldUntil
+    if (messages.some((each) => isDigested(each) && names(each, alert))) continue
     const lacking = endpointsOf(fallback).find((endpoint) => {
       const last = messages.findLast(
         (each) => each.endpoint === endpoint && each.at <= dueAt && (names(each, alert) || each.isCut),

@@ -126,7 +126,7 @@ function* findLate(evidence: Evidence, wait: Wait): Generator<string> {
       const dueAt = Math.min(start + after * 1000, ...withGroup)
       const mayBeHeld = (endpoint: string) =>
         dueAt + 2 * maxHeadStart >= evidence.undisturbedUntil ||
-        [dueAt - 1, dueAt + 2 * maxHeadStart].some((at) => evidence.isLimitReached(receiver, endpoint, at))
+        [dueAt - 1, dueAt, dueAt + 2 * maxHeadStart].some((at) => evidence.isLimitReached(receiver, endpoint, at))
       const isPlain =
         !(receiver.limit && endpointsOf(receiver).some(mayBeHeld)) &&
         !evidence.trace.messages.some(

@@ -137,10 +137,13 @@ export class Evidence {
     })
   }
 
-  /** Whether the window of an integration may be full at a time. Digests, retries and messages that close an incident take no place in it. */
-  isLimitReached({ limit }: Receiver, endpoint: string, at: number): boolean {
+  /** Whether the window of an integration may be full at a time. Digests, retries and messages that close an incident take no place in it. Each person has a window. */
+  isLimitReached({ limit }: Receiver, endpoint: string, at: number, person?: string): boolean {
     if (limit === undefined) return false
-    const own = this.trace.messages.filter((each) => each.endpoint === endpoint && each.at <= at && !each.isDigest)
+    const own = this.trace.messages.filter(
+      (each) =>
+        each.endpoint === endpoint && each.person === (person ?? each.person) && each.at <= at && !each.isDigest,
+    )
     const start = at - (at % (limit.per * 1000))
     const counted = own.filter((message, index) => {
       if (message.at < start || message.key === '') return message.at >= start

@@ -26,12 +26,15 @@ export function* promptHandovers(evidence: Evidence): Generator<string> {
     for (const [rota, person] of view.onCall) {
       const former = views[index - 1]?.onCall.get(rota)
       const [receiver] = chainOf(view.setup, rota)
-      if (former === undefined || former === person || receiver === undefined || receiver.limit) continue
+      if (former === undefined || former === person || receiver === undefined) continue
       const deadline = view.from + 2 * maxHeadStart
       for (const endpoint of endpointsOf(receiver)) {
         const own = evidence.trace.messages.filter((each) => each.endpoint === endpoint && each.at <= deadline)
         if (own.some(({ at, answer }) => answer !== 200 && at > view.from - noticeInterval - longestBackoff)) continue
-        const last = own.findLast((each) => each.person === former && each.confirmedAt && !each.isFallback)
+        if ([view.from, deadline].some((at) => evidence.isLimitReached(receiver, endpoint, at, person))) continue
+        const last = own.findLast(
+          (each) => each.person === former && each.confirmedAt && !each.isFallback && !each.isDigest,
+        )
         const isSent = (alert: string) =>
           own.some(
             (each) => each.person === person && each.at >= view.from && (each.isCut || each.firing.includes(alert)),

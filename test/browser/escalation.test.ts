@@ -198,7 +198,11 @@ test('a page from before a handover is escalated after it, and then acknowledged
   expect(await run('escalate instance=db-1 --author=third')).toMatch(/night +lead/)
   await paged().toEqual(['day', 'night', ...steps])
   const history = await run('history')
-  for (const text of ['day escalated to second.', 'second escalated to third.', 'third escalated to lead.'])
+  for (const text of [
+    'day escalated to second.',
+    'second escalated to third: do not restart',
+    'third escalated to lead.',
+  ])
     expect(history).toContain(text)
   expect(tab.complaints).toEqual([])
 })

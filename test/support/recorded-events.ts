@@ -54,6 +54,8 @@ export async function record(kind: RouterKind, kafkaOutputs: readonly object[] =
   const silence = { matchers, startsAt: new Date().toISOString(), endsAt: inAnHour(), createdBy: 'ana', comment: 'c' }
   await router.post('/api/v2/silences', silence)
   await fire({ alertname: 'Down', severity: 'critical', cluster: 'eu' })
+  // These alerts are old, so their groups flush at once. Alertmanager's inhibitor may not have seen the source by then.
+  await sink.waitFor(({ payload }) => payload.alerts.some(({ labels }) => labels.alertname === 'Down'))
   await fire({ alertname: 'Slow', severity: 'warning', cluster: 'eu' })
   await fire({ alertname: 'Silent' })
   await fire({ alertname: 'Disk', team: 'b' })

@@ -133,7 +133,7 @@ function whyOutOfOrder(
       event.type === 'escalated' &&
       gapEnd <= event.at &&
       event.at <= at &&
-      evidence.allDuring(event.at - 1, event.at - 1).some(({ acknowledged }) => acknowledged.has(alert)),
+      evidence.allDuring(event.at - 1, event.at - 1).some(({ mayBeAcknowledged }) => mayBeAcknowledged.has(alert)),
   )
   if (!isTried(isPassedOn ? 0 : gapEnd)) return `comes before the first line has been tried for ${alert}`
   const views = evidence.viewsDuring(member, 0, at - evidence.lag)

@@ -149,7 +149,8 @@ export class Evidence {
       if (message.at < start || message.key === '') return message.at >= start
       const earlier = own.slice(0, index).filter(({ key }) => key === message.key)
       const last = earlier.at(-1)
-      const isRetry = last && !isAccepted(last) && last.at >= start && last.at < message.at
+      const isRetry =
+        last && !isAccepted(last) && last.at >= start && last.at < message.at && last.isFiring === message.isFiring
       // A message that is cut may have lost all its firing alerts.
       const closes =
         !message.isFiring &&

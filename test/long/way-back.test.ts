@@ -40,7 +40,10 @@ test.for(recordedReleases().slice(process.env.BEFORE_RELEASE === '1' ? 0 : -1))(
     await use(server, scratch.path)
     await server.process.stop()
     const state = await stateOf(release.program)
-    expect(state).toMatchObject({ alerts: { length: server.hasRota ? 10 : 9 }, silences: expect.any(Array) })
+    expect(state).toMatchObject({
+      alerts: { length: server.hasOverrides ? 12 : server.hasRota ? 10 : 9 },
+      silences: expect.any(Array),
+    })
     expect(await stateOf(today.program)).toMatchObject(state)
     const back = await stateOf(release.program)
     if ('code' in back)

@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { type ChildProcess, startProcess } from '../support/processes/child-process.ts'
 import { freePort } from '../support/processes/free-port.ts'
+import { smtpPeer } from '../support/servers/smtp-peer.ts'
 import type { Checkout } from './release.ts'
 
 /** A running server with its receivers. Disposing of it kills the server. */
@@ -17,7 +18,7 @@ export interface Installation extends AsyncDisposable {
   readonly hasAdditions: boolean
   /** Whether time intervals can recur, which a rota needs. */
   readonly hasRota: boolean
-  /** Whether a receiver can be a rota, and so overrides and acknowledgements of groups exist. */
+  /** Whether a receiver can be a rota. Overrides, acknowledgements of groups and stored deferred mails came with the same release. */
   readonly hasOverrides: boolean
   /** The requests that the receivers got. */
   readonly received: readonly { readonly path: string; readonly headers: object; readonly body: unknown }[]
@@ -28,11 +29,17 @@ export interface Installation extends AsyncDisposable {
 /** How each receiver responds, unless it is with 200. */
 const statuses: Readonly<Record<string, number>> = { '/refusing': 400, '/down': 503 }
 
+interface InstallOptions {
+  readonly flags?: readonly string[]
+  /** The port of the mail server. By default, a free one. */
+  readonly mailPort?: number
+}
+
 /** Starts a server in a folder, which gets its configuration and its data directory `data`. All paths that the server sees are relative. */
 export async function install(
   checkout: Checkout,
   folder: string,
-  flags: readonly string[] = [],
+  { flags = [], mailPort = 0 }: InstallOptions = {},
 ): Promise<Installation> {
   await using opened = new AsyncDisposableStack()
   const received: Installation['received'][number][] = []
@@ -47,7 +54,10 @@ export async function install(
   const hasRota = schema.includes('"recurrence"')
   const hasOverrides = schema.includes('"next_in"')
   const origin = `http://127.0.0.1:${(receivers.address() as AddressInfo).port}`
-  writeConfiguration(folder, { origin, hasAdditions, hasRota, hasOverrides, escalates: schema.includes('"escalate"') })
+  const greylisting = { replies: { 'RCPT TO:<late@example.org>': ['451 greylisted'] } }
+  const mail = opened.use(await smtpPeer(greylisting, { port: mailPort }))
+  const abilities = { hasAdditions, hasRota, hasOverrides, escalates: schema.includes('"escalate"') }
+  writeConfiguration(folder, { origin, smarthost: `127.0.0.1:${mail.port}`, ...abilities })
 
   const address = `127.0.0.1:${await freePort()}`
   const process = opened.use(
@@ -95,11 +105,13 @@ function writeConfiguration(
   folder: string,
   {
     origin,
+    smarthost,
     hasAdditions,
     hasRota,
     hasOverrides,
     escalates,
-  }: { origin: string } & Record<'hasAdditions' | 'hasRota' | 'hasOverrides' | 'escalates', boolean>,
+  }: Record<'origin' | 'smarthost', string> &
+    Record<'hasAdditions' | 'hasRota' | 'hasOverrides' | 'escalates', boolean>,
 ): void {
   const receiver = (name: string, options = {}) => ({
     name,
@@ -113,13 +125,22 @@ function writeConfiguration(
     const start = new Date(Date.now() + (2 + (index - 1) * 7 * 24) * 3_600_000).toISOString().slice(0, 16)
     return { name, time_intervals: [{ recurrence: { rrule: 'FREQ=DAILY;INTERVAL=14', start, duration: '7d' } }] }
   }
-  const rotations = [{ from: '2026-01-05 09:00', every: '7d', receivers: ['chat', 'patient'] }]
+  const members = ['member-a', 'member-b']
+  const yesterday = new Date(Date.now() - 86_400_000).toISOString().slice(0, 10)
+  const rota = { rotations: [{ from: `${yesterday} 09:00`, every: '7d', receivers: members }] }
+  const mail = { smarthost, from: 'tocsin@example.org', to: 'prompt@example.org, late@example.org', require_tls: false }
+  const laterReceivers = [
+    { name: 'primary', rota },
+    ...members.map((name) => receiver(name)),
+    { name: 'mail', email_configs: [mail] },
+  ]
   const config = {
     route: {
       ...{ receiver: 'chat', group_by: ['alertname'], group_wait: '0s', group_interval: '1h', repeat_interval: '100h' },
       ...(escalates && { escalate: [{ after: '100h', receiver: 'fallback' }] }),
       routes: [
         ...['refusing', 'down', 'limited', 'discard'].map((team) => route(team)),
+        ...(hasOverrides ? [route('primary'), route('mail')] : []),
         route('patient', { group_wait: '20m' }),
         route('muted', { receiver: 'chat', mute_time_intervals: ['always'] }),
         ...shifts.map((name) => route('rota', { receiver: name, active_time_intervals: [name], continue: true })),
@@ -132,7 +153,7 @@ function writeConfiguration(
       receiver('down', { fallback: 'fallback', fallback_after: '1s' }),
       receiver('limited', { rate_limit: { notifications: 1, per: '24h' } }),
       { name: 'discard' },
-      ...(hasOverrides ? [{ name: 'primary', rota: { rotations } }] : []),
+      ...(hasOverrides ? laterReceivers : []),
     ],
     ...(hasAdditions && {
       include: 'conf.d/*.yml',
@@ -147,7 +168,8 @@ function writeConfiguration(
 
 /**
  * Uses a server. Afterwards, these notifications are still due: that `Recovered` has resolved, `Waiting` after its group_wait, `Refused` and
- * `Undelivered`, which were not accepted, with a rate limit, a digest with `Held`, and with a rota, `OnCall` for the next shift.
+ * `Undelivered`, which were not accepted, with a rate limit, a digest with `Held`, with shifts as routes, `OnCall` for the next shift, and with
+ * overrides, the mail about `Mailed` for its second recipient. `HandedOver` has an open incident at both members of a rota.
  */
 export async function use(installation: Installation, folder: string): Promise<void> {
   const { received, hasAdditions, hasRota, hasOverrides } = installation
@@ -202,7 +224,11 @@ export async function use(installation: Installation, folder: string): Promise<v
   const [{ fingerprint }] = (await send('GET /api/v2/alerts?filter=alertname=Notified')) as [{ fingerprint: string }]
   await send('POST /api/tocsin/v1/acknowledgements', { fingerprints: [fingerprint], ...author })
   if (hasOverrides) {
-    await send('POST /api/tocsin/v1/overrides', { receiver: 'chat', by: 'patient', endsAt: inDays(30), ...author })
+    await post('primary', ['HandedOver']).then(() => arrived('/member-a'))
+    await send('POST /api/tocsin/v1/overrides', { receiver: 'member-a', by: 'member-b', endsAt: inDays(30), ...author })
+    await arrived('/member-b')
+    await post('mail', ['Mailed'])
+    await installation.process.printed(/this recipient is retried/)
     await send(`DELETE /api/tocsin/v1/acknowledgements?fingerprint=${fingerprint}`)
     await send('POST /api/tocsin/v1/acknowledgements', {
       fingerprints: [fingerprint],

@@ -18,7 +18,7 @@ export async function observedSurface(checkout: Checkout): Promise<readonly stri
   // A damaged file, under the name that every version reads, makes the server report a quarantine.
   mkdirSync(join(scratch.path, 'data'))
   writeFileSync(join(scratch.path, 'data/promised.db'), 'garbage '.repeat(1000))
-  await using server = await install(checkout, scratch.path, ['--enable-feature=event-recorder'])
+  await using server = await install(checkout, scratch.path, { flags: ['--enable-feature=event-recorder'] })
   const events = await listenToEvents(server)
   await use(server, scratch.path)
   await server.send('POST /-/reload')
@@ -42,6 +42,7 @@ const requests = [
   ...['alerts', 'alerts/groups', 'receivers', 'silences', 'status'].map((path) => `GET /api/v2/${path}`),
   ...['groups', 'receivers', 'routes', 'operation', 'identity', 'views', 'history', 'history/summary']
     .concat('acknowledgements', 'dead-letters', 'schedules', 'schedules/occurrences', 'simulation/config')
+    .concat('overrides', 'shifts')
     .concat('schedules/preview?cron=@daily&timeZone=UTC&duration=1h')
     .concat('explain?labels=alertname=Silenced,team=chat,severity=critical')
     .concat('explain?labels=alertname=Inhibited,team=chat,severity=critical')
@@ -129,7 +130,7 @@ async function loginRoutes(checkout: Checkout): Promise<readonly string[]> {
   const oidc = { issuer: 'http://127.0.0.1:1', client_id: 'tocsin', session_secret: 's'.repeat(40) }
   const tocsin = { oidc, tokens: tokenEntries('root'), role_bindings: [{ role: 'admin', tokens: ['root'] }] }
   await scratch.write('web.yml', JSON.stringify({ tocsin }))
-  await using server = await install(checkout, scratch.path, ['--web.config.file=web.yml'])
+  await using server = await install(checkout, scratch.path, { flags: ['--web.config.file=web.yml'] })
   const lines: string[] = []
   for (const line of [
     ...['GET /-/login', 'GET /-/login/callback', 'POST /-/logout', 'GET /-/logout/done'],

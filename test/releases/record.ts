@@ -9,7 +9,7 @@ import { declaredSurface } from './declared-surface.ts'
 import { type Installation, install, use } from './installation.ts'
 import { observedSurface } from './observed-surface.ts'
 import { buildRelease, type Checkout, mustRun, recordings, today } from './release.ts'
-import { burstSize, readStoredState, type StateRecording, signals } from './stored-state.ts'
+import { burstSize, mailPort, readStoredState, type StateRecording, signals } from './stored-state.ts'
 
 const say = (text: string) => process.stderr.write(`${text}\n`)
 const commit = (await mustRun(['git', 'rev-parse', '--short=8', process.argv[2] ?? 'HEAD'], today.directory)).trim()
@@ -32,7 +32,7 @@ say(`recorded ${relative('', folder)}: commit it`)
 
 async function recordDataDirectory(checkout: Checkout, signal: NodeJS.Signals): Promise<void> {
   await using scratch = await scratchDirectory()
-  await using server = await install(checkout, scratch.path)
+  await using server = await install(checkout, scratch.path, { mailPort })
   await use(server, scratch.path)
   // A kill may lose what is written behind: see "What survives" in docs/architecture/storage-and-recovery.md.
   await setTimeout(1500)
@@ -45,7 +45,15 @@ async function recordDataDirectory(checkout: Checkout, signal: NodeJS.Signals): 
   await server.process.exited
   if (signal === 'SIGKILL') assertHistoryLog(join(scratch.path, 'data'))
 
-  const recording: StateRecording = { at: new Date().toISOString(), state, ...(page && { history: page.entries }) }
+  const incidents = server.received
+    .filter(({ path }) => path.startsWith('/member-'))
+    .map(({ path, body }) => [path, (body as { groupKey: string }).groupKey])
+  const recording: StateRecording = {
+    at: new Date().toISOString(),
+    state,
+    ...(page && { history: page.entries }),
+    ...(server.hasOverrides && { incidents: Object.fromEntries(incidents) }),
+  }
   writeFileSync(join(folder, `${signal}.json`), `${JSON.stringify(recording, undefined, 2)}\n`)
   await mustRun(['tar', '--numeric-owner', '-czf', join(folder, `${signal}.tar.gz`), '.'], scratch.path)
 }

@@ -7,12 +7,14 @@ import { describe, expect, test } from 'vitest'
 import { createApp } from '../../src/app/create-app.ts'
 import { parseOptions } from '../../src/app/options.ts'
 import { systemPorts } from '../../src/app/ports.ts'
-import { hour, minute } from '../../src/model/time/instant.ts'
+import { numberOf } from '../../src/features/history/entry-ids.ts'
+import { hour, minute, second } from '../../src/model/time/instant.ts'
 import { bulk, bulkIf } from '../support/bulk.ts'
 import { ManualClock } from '../support/manual-clock.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
+import { smtpPeer } from '../support/servers/smtp-peer.ts'
 import { mustRun, recordedReleases, recordings } from './release.ts'
-import { burstSize, readStoredState, type StateRecording, signals } from './stored-state.ts'
+import { burstSize, mailPort, readStoredState, type StateRecording, signals } from './stored-state.ts'
 
 async function start(folder: string, clock: ManualClock) {
   const parsed = parseOptions([
@@ -22,6 +24,7 @@ async function start(folder: string, clock: ManualClock) {
   if (!parsed.ok) throw new Error(parsed.message)
   const log: string[] = []
   const sent: string[] = []
+  const closed: Record<string, string> = {}
   const app = await createApp(parsed.options, {
     ...systemPorts({ clock, logSink: { write: (line) => void log.push(line) } }),
     processMetrics: false,
@@ -29,14 +32,16 @@ async function start(folder: string, clock: ManualClock) {
     composerThreads: 0,
     network: {
       async request({ url, body }) {
-        const { alerts } = JSON.parse(typeof body === 'string' ? body : new TextDecoder().decode(body))
-        for (const { labels, status } of alerts) sent.push(`${new URL(url).pathname} ${labels.alertname} ${status}`)
+        const { pathname } = new URL(url)
+        const message = JSON.parse(typeof body === 'string' ? body : new TextDecoder().decode(body))
+        for (const { labels, status } of message.alerts) sent.push(`${pathname} ${labels.alertname} ${status}`)
+        if (message.status === 'resolved') closed[pathname] = message.groupKey
         return { status: 200, headers: {}, body: '' }
       },
     },
   })
   const get = async (path: string) => (await app.server.inject(path)).json()
-  return { app, get, log, sent, [Symbol.asyncDispose]: () => app.close() }
+  return { app, get, log, sent, closed, [Symbol.asyncDispose]: () => app.close() }
 }
 
 const fingerprintOf = ({ fingerprint }: { fingerprint?: string }) => fingerprint
@@ -75,8 +80,11 @@ for (const release of recordedReleases())
           if (!hasAdditions) continue
           const history = async (query: string) =>
             (await server.get(`/api/tocsin/v1/history?limit=1000&${query}`)).entries
-          // An entry may have been extended after it was recorded, and its text is not stored.
-          const entries = recording.history?.map(({ text: _, times: __, until: ___, ...stored }) => stored) ?? []
+          // An entry may have been extended after it was recorded, and its text is not stored. Nor are the digits of its id that name the instance.
+          const entries = (recording.history ?? []).map(({ text: _, times: __, until: ___, id, ...stored }) => ({
+            ...stored,
+            id: numberOf(Number(id)),
+          }))
           expect((await history('')).slice(-entries.length)).toMatchObject(entries)
           expect(await history('filter=alertname=Burst&kind=alert firing')).toHaveLength(burstSize)
         }
@@ -104,6 +112,34 @@ for (const release of recordedReleases())
             ...(JSON.stringify(recording.state.alerts).includes('"OnCall"') ? ['/on-call-b OnCall firing'] : []),
           ].sort(),
         )
+      })
+
+      if (recording.incidents === undefined) return
+
+      test("closes a rota's incidents under their keys, and pages no member again", async () => {
+        await using folder = await unpack()
+        await using server = await start(folder.path, folder.clock)
+        await folder.clock.advance(2 * hour)
+        const [{ labels, startsAt }] = await server.get('/api/v2/alerts?filter=alertname=HandedOver')
+        const payload = [{ labels, startsAt, endsAt: new Date(folder.clock.now()).toISOString() }]
+        await server.app.server.inject({ method: 'POST', url: '/api/v2/alerts', payload })
+        await folder.clock.advance(2 * hour)
+        expect(server.sent.filter((line) => line.startsWith('/member-')).sort()).toEqual([
+          '/member-a HandedOver resolved',
+          '/member-b HandedOver resolved',
+        ])
+        expect(server.closed).toMatchObject({ ...recording.incidents })
+      })
+
+      test('delivers the deferred mail to the recipient that lacks it', async () => {
+        await using folder = await unpack()
+        await using relay = await smtpPeer({}, { port: mailPort })
+        await using _ = await start(folder.path, folder.clock)
+        await folder.clock.advance(second)
+        await relay.received()
+        const [{ lines, mails } = { lines: [], mails: [] }] = relay.sessions
+        expect(lines.filter((line) => line.startsWith('RCPT'))).toEqual(['RCPT TO:<late@example.org>'])
+        expect(mails).toEqual([expect.stringContaining('Mailed')])
       })
     })
   })

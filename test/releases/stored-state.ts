@@ -26,6 +26,7 @@ export async function readStoredState(get: Get): Promise<StoredState> {
     schedules: await get('/api/tocsin/v1/schedules'),
     acknowledgements: await get('/api/tocsin/v1/acknowledgements'),
     escalations: await get('/api/tocsin/v1/escalations'),
+    overrides: await get('/api/tocsin/v1/overrides'),
     deadLetters: await get('/api/tocsin/v1/dead-letters'),
     parts: config.parts?.map(({ inForce }) => inForce),
   }
@@ -37,6 +38,9 @@ export const signals = ['SIGTERM', 'SIGKILL'] as const
 /** How many alerts `Burst` a server gets at the end. Their entries are not yet indexed in its history. */
 export const burstSize = 120
 
+/** The port of the mail server in the recorded configurations. A stored mail names it. No system gives out this port as a free one. */
+export const mailPort = 20_025
+
 /** The file `SIGNAL.json` beside the archive `SIGNAL.tar.gz`, which has the configuration and the data directory. */
 export interface StateRecording {
   /** When the server ended. */
@@ -45,4 +49,6 @@ export interface StateRecording {
   readonly state: StoredState
   /** The entries of the history before the burst, newest first. Absent if the release has no history. */
   readonly history?: readonly Readonly<Record<string, unknown>>[]
+  /** The group keys of the open incidents of a rota, by the paths of its members' webhooks. Absent if the release has no rotas. */
+  readonly incidents?: Readonly<Record<string, string>>
 }

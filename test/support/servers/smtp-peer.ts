@@ -14,7 +14,7 @@ export interface SmtpScript {
   readonly extensions?: readonly string[]
   /** Listed in the reply to EHLO over TLS; `extensions` without STARTTLS unless set. */
   readonly secureExtensions?: readonly string[]
-  /** By verb (`.` for the end of a mail), the replies in turn. The last one is repeated. `hang up` closes the connection. */
+  /** By verb (`.` for the end of a mail) or by whole command, the replies in turn. The last one is repeated. `hang up` closes the connection. */
   readonly replies?: Readonly<Record<string, readonly string[]>>
   /** By verb, or `greeting`: how many milliseconds the server waits before it sends the reply. */
   readonly delays?: Readonly<Record<string, number>>
@@ -159,7 +159,7 @@ class Session implements SmtpRecord {
       this.#send(`334 ${Buffer.from(this.#challenges.shift() ?? '').toString('base64')}`)
     else {
       this.#challenges = []
-      const reply = this.#reply(verb === 'answer' ? 'AUTH' : verb)
+      const reply = this.#reply(this.#script.replies?.[line] ? line : verb === 'answer' ? 'AUTH' : verb)
       this.#send(reply, verb)
       if (verb === 'DATA' && reply.startsWith('354')) {
         this.#inMail = true

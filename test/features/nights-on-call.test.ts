@@ -114,6 +114,29 @@ describe('a page that a rate limit holds', () => {
   })
 })
 
+describe('B resolves while it is held for the second line, whose digest is overdue', () => {
+  const yaml = config({
+    route: { ...defaultTimings, group_interval: '1m', group_by: ['team'], escalate },
+    receivers: [{ ...webhook('b'), rate_limit: { notifications: 1, per: '20m' } }],
+  })
+  const ofOtherTeam = post(alert('X', { labels: { team: 'web' }, startsAt: 'now', endsAt: '+60d' }))
+  const held = { '0s': ofOtherTeam, '2m': fire('A', 'B'), '20m10s': end('B') }
+  const refused = { '19m': receiver('/b', { answers: 400, times: 1 }) }
+
+  test.each<[string, Steps, ...string[]]>([
+    ['it hears only of A', refused, '25m /b first notification: TocsinDigest A'],
+    ['a new page omits B too', { ...refused, '20m5s': fire('C') }, '20m30s /b new alerts added: A C'],
+    [
+      'it gets the resolution if the digest with B is on its way',
+      { '19m': receiver('/b', { answers: 200, after: 45, times: 1 }) },
+      '20m /b first notification: TocsinDigest A B',
+      '20m30s /b some alerts resolved: A -B',
+    ],
+  ])('%s', async (_, steps, ...expected) => {
+    expect(await secondLine(yaml, { ...held, ...steps })).toEqual(['15m30s /b first notification: X', ...expected])
+  })
+})
+
 test.each<[string, Steps, string]>([
   ['comes before the next step', {}, '30m /b first notification: TocsinDigest B'],
   ['is not held if a person has asked for it', { '17m': escalateNow('B') }, '17m /b first notification: B'],

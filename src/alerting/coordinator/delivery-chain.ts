@@ -61,6 +61,7 @@ export class DeliveryChain {
       queue: this.#queue,
       sendsResolved: (integration) => this.loops.sendsResolved(integration),
       dueAtOf,
+      isBeingSent: (digest) => this.loops.activityOf(digest)?.attempt !== undefined,
     })
     const parts = { ...options, queue: this.#queue, loops: this.loops, receipts: this.receipts }
     this.fallbacks = new Fallbacks(parts)

@@ -480,7 +480,8 @@ test('a group does not count as notified until its digest is on disk', async () 
   })
   const queue = new QueuedNotices({ ...shared, retention: day, onChange: () => {} })
   const parts = { ...shared, queue, dueAtOf: ({ envelope }: QueuedNotice) => envelope.dueAt }
-  const limits = new RateLimits({ ...parts, receipts: new Receipts({ ...parts, sendsResolved: () => true }) })
+  const receipts = new Receipts({ ...parts, sendsResolved: () => true, isBeingSent: () => false })
+  const limits = new RateLimits({ ...parts, receipts })
   limits.configure([{ name: 'team', rateLimit: { notifications: 0, per: hour } }])
   deliveries.replaceIntegrations(new Map([['team', [integration]]]))
   const flush = async () => [await deliveries.notify(notification(['1'], clock.now()), group), notificationLog.size]

@@ -19,7 +19,7 @@ import {
   isOutdatedBy,
   type NotificationUpdate,
 } from './notification-update.ts'
-import { firingMessage, isOpen, type ReceiptOf } from './receipts.ts'
+import { firingMessage, isOnlyHeld, isOpen, type ReceiptOf } from './receipts.ts'
 import type { Sender } from './sender.ts'
 
 /** A notification that has queued for less time is sent as it is. Checking it again costs as much as its flush. */
@@ -245,13 +245,12 @@ export class Outgoing {
     if (origin.kind !== 'step' || origin.notDue.length === 0) return this.#notification
     const notDue = new Set(origin.notDue)
     const receiptOf = this.#sources.receiptsOf(groupKey, this.integration)
-    // A resolved alert stays in the notification, so that the rate limit can drop its held copy. A resend bypasses the rate limit, so it omits the alert.
-    const isResend = !this.mayRetry
-    const isUnsent = (alert: Alert): boolean =>
-      notDue.has(alert.labels.fingerprint) &&
-      (isResend || !isResolvedAt(alert, now)) &&
-      !firingMessage(receiptOf(alert.labels))
-    return { ...this.#notification, alerts: alerts.filter((alert) => !isUnsent(alert)) }
+    const isUnsent = ({ labels }: Alert): boolean => notDue.has(labels.fingerprint) && !firingMessage(receiptOf(labels))
+    const hasFiring = alerts.some((alert) => !isResolvedAt(alert, now) && !isUnsent(alert))
+    // The last resolutions stay: they close the group's incident, or else the rate limit drops them (`admissionOf`). A resend bypasses the rate limit.
+    const staysResolved = (alert: Alert): boolean =>
+      this.mayRetry && isResolvedAt(alert, now) && !(hasFiring && isOnlyHeld(receiptOf(alert.labels)))
+    return { ...this.#notification, alerts: alerts.filter((alert) => !isUnsent(alert) || staysResolved(alert)) }
   }
 
   #reportUnsentResolutions(): void {

@@ -23,6 +23,8 @@ interface Held {
   readonly dueAt: Instant
   /** True if the digest is overdue, as after a failed attempt. `dueAt` is then the time of its next attempt. */
   readonly isRetried?: boolean
+  /** True while an attempt of the digest is under way. The integration may then have the alert already. */
+  readonly isBeingSent?: boolean
   readonly digestKey: string
   /** The earlier message that reported the alert to the integration as firing, if there was such a message. */
   readonly earlier: Accepted | undefined
@@ -55,6 +57,11 @@ export function isOpen(receipt: Receipt): boolean {
   return receipt.state !== 'none' && receipt.status === 'firing'
 }
 
+/** Whether the alert waits for a digest, and no message with it can have reached the integration. */
+export function isOnlyHeld(receipt: Receipt): boolean {
+  return receipt.state === 'held' && receipt.earlier === undefined && !receipt.isBeingSent
+}
+
 /**
  * Whether a firing alert is new to the integration, and waits for a digest that has not been tried.
  * @param since the alert still counts as new if the integration was last notified of it before this time
@@ -68,6 +75,8 @@ export interface ReceiptsOptions extends Pick<DeliverySources, 'clock' | 'notifi
   readonly queue: Pick<QueuedNotices, 'digestsOf'>
   /** Returns the time at which a digest is tried next. */
   readonly dueAtOf: (digest: QueuedNotice) => Instant
+  /** Whether an attempt of a digest is under way. */
+  readonly isBeingSent: (digest: QueuedNotice) => boolean
   /** Whether an integration has `send_resolved: true`. Undefined if the configuration does not use the integration. */
   readonly sendsResolved: (integration: IntegrationRef) => boolean | undefined
 }
@@ -88,6 +97,7 @@ export class Receipts {
     const waiting = queue.digestsOf(integration).map((digest) => ({
       ...digest,
       dueAt: this.#options.dueAtOf(digest),
+      isBeingSent: this.#options.isBeingSent(digest),
       sent: this.#inDigest(digest.envelope.groupKey, integration),
     }))
     if (hold === undefined && waiting.length === 0) return listed
@@ -101,7 +111,7 @@ export class Receipts {
       const receipt = listed(labels)
       // Another member has sent the alert in a message. Ignore the waiting digests: the alert's removal from them may not have arrived here yet.
       if (hold === undefined && last?.receivedAt !== undefined && receipt.state !== 'none') return receipt
-      for (const { envelope, entries, dueAt, sent } of newestFirst) {
+      for (const { envelope, entries, dueAt, isBeingSent, sent } of newestFirst) {
         const entry = entries.get(labels.fingerprint)?.find(({ source }) => source?.groupKey === groupKey)
         if (entry === undefined) continue
         const accepted = sent(labels)
@@ -121,6 +131,7 @@ export class Receipts {
           at: last?.at ?? clock.now(),
           dueAt,
           isRetried: envelope.dueAt <= clock.now() && dueAt > clock.now(),
+          isBeingSent,
           digestKey: envelope.groupKey,
           earlier: entry.source?.isNew || hasEnded ? undefined : { ...earlier, ...(!hasTime && { at: undefined }) },
         }

@@ -1,8 +1,9 @@
 # The image has the layout of Alertmanager's: /bin/alertmanager and /bin/amtool, the tools of BusyBox, the configuration in /etc/alertmanager,
 # and the state in /alertmanager. Arguments are flags of the server. It runs as user 1000, and writes only to /alertmanager.
 
-# Each release updates the digest: see docs/CONTRIBUTING.md.
-ARG NODE_IMAGE=node:26-bookworm-slim@sha256:bc0a2afd3b74ce12222fc8bab99271e66257f021078f5f4a5d687a77d280c1d9
+ARG NODE_IMAGE=default-node
+# Dependabot updates this version. It would not see one in the ARG.
+FROM node:26.13.1-bookworm-slim AS default-node
 
 FROM ${NODE_IMAGE} AS build
 WORKDIR /build

@@ -40,7 +40,7 @@ x-tocsin: &tocsin
 services:
   # The containers run as other users than the owner of the clone, whose umask may hide config/demo from them. `z` does the same for SELinux.
   permissions:
-    image: node:26-bookworm-slim
+    image: node:26.13.1-bookworm-slim
     command: [find, /demo, '!', -perm, -o=r, -exec, chmod, a+rX, '{}', +]
     volumes: ['./config/demo:/demo:z']
     cap_drop: [ALL]
@@ -51,10 +51,7 @@ services:
   tocsin:
     <<: *tocsin
     # Only here, because builds of one tag at the same time fail. The other two use this image.
-    build:
-      context: .
-      # The demo needs this image for another service anyway, and so downloads Node.js only once.
-      args: { NODE_IMAGE: 'node:26-bookworm-slim' }
+    build: .
     ports: ['127.0.0.1:${TOCSIN_PORT:-9093}:9093']
     volumes:
       # The folder, not the file: editors replace files, and a mounted file would stay the old one.
@@ -105,7 +102,7 @@ services:
 
   webhook:
     <<: *restricted
-    image: node:26-bookworm-slim
+    image: node:26.13.1-bookworm-slim
     command: [node, /demo/webhook-receiver.mjs]
     environment: { HOST: 0.0.0.0 }
     ports: ['127.0.0.1:${WEBHOOK_PORT:-5001}:5001']

@@ -13,7 +13,9 @@ updates:
     schedule: { interval: monthly }
   - package-ecosystem: docker
     directory: /
-    schedule: { interval: monthly }
+    schedule: { interval: weekly }
+    # The image keeps the major version of the Node.js in package.json.
+    ignore: [{ dependency-name: node, update-types: ['version-update:semver-major'] }]
   - package-ecosystem: docker-compose
     directory: /
     schedule: { interval: monthly }

@@ -3,6 +3,8 @@ name: CI
 on:
   push: { branches: [main] }
   pull_request:
+  # release.yml runs all of this before it builds.
+  workflow_call:
 
 permissions: { contents: read }
 

@@ -110,13 +110,16 @@ test('a connection without TLS is reported', async () => {
 test('a client that never begins its handshake does not delay the shutdown', async () => {
   const [a, b] = [await open('member'), await open('member')]
   await using _ = b.transport
-  const closed = once(openTcp(a.transport.address.port, '127.0.0.1').resume(), 'close')
+  const connectSilently = ({ address }: Transport) => openTcp(address.port, '127.0.0.1').resume()
+  const earlier = connectSilently(b.transport)
   // Connections are accepted in their order.
+  await connect(a.transport, b.transport.address)
+  const closed = once(connectSilently(a.transport), 'close')
   await connect(b.transport, a.transport.address)
-  const start = performance.now()
   await a.transport[Symbol.asyncDispose]()
   await closed
-  expect(performance.now() - start).toBeLessThan(5000)
+  // The time limit of a handshake would have ended the earlier connection first.
+  expect([earlier.closed, b.problems]).toEqual([false, []])
 })
 
 test.each([

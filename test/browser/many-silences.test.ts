@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-// The Silences page with 10,000 silences: it renders only the visible ones, and search stays fast.
+// The Silences page with 10,000 silences: it renders only the visible ones, and finds one among all. `npm run bench -- page` measures how fast.
 
 import { expect, test } from 'vitest'
 import { pageFixture } from '../support/page-fixture.ts'
@@ -31,20 +31,8 @@ test('10,000 silences', { timeout: 240_000 }, async () => {
   expect(await lines.count()).toBeLessThan(80)
   await page.getByText(`active ${many.toLocaleString('en')}`, { exact: true }).waitFor()
 
-  const duration = await page.evaluate(async () => {
-    const field = document.querySelector<HTMLInputElement>('input[type=search]')
-    if (field === null) throw new Error('there is no search field')
-    const setValue = Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value')?.set
-    const start = performance.now()
-    setValue?.call(field, 'Alert9999')
-    field.dispatchEvent(new Event('input', { bubbles: true }))
-    while (document.querySelectorAll('button[data-silence]').length !== 1) {
-      await new Promise((resolve) => requestAnimationFrame(resolve))
-    }
-    return performance.now() - start
-  })
-  // The goal is 100 ms, but a busy machine may take longer.
-  expect(duration).toBeLessThan(1000)
+  await page.getByRole('searchbox').fill('Alert9999')
+  await expect.poll(() => lines.count()).toBe(1)
 
   await page.getByRole('searchbox').fill('')
   await expect.poll(() => lines.count()).toBeGreaterThan(5)

@@ -40,8 +40,8 @@ ${dead.map((name) => `  - { name: ${name}, webhook_configs: [{ url: 'http://${na
   const post = (alertname: string, receiver: string): Promise<Response> =>
     router.post('/api/v2/alerts', [{ labels: { alertname, receiver } }])
   for (const name of dead) await post(name, name)
-  const posted = Date.now()
   await post('Alive', 'alive')
-  const { at } = await sink.waitFor(({ payload }) => payload.groupLabels.alertname === 'Alive', 20_000)
-  expect(at - posted).toBeLessThan(3000)
+  await sink.waitFor(({ payload }) => payload.groupLabels.alertname === 'Alive', 20_000)
+  // Behind the other lookups, this one would have had its turn only after some of them had failed.
+  expect(await router.metric('alertmanager_notification_requests_failed_total{integration="webhook"}')).toBe(0)
 })

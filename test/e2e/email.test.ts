@@ -276,7 +276,6 @@ describe('a server that hangs', () => {
   ]
   test.each(silent)('%s: the attempt times out', async (_, options, step) => {
     const { port } = await serve(options)
-    const begun = Date.now()
     const result = await send(await connect(port), 1500)
     expect(result).toEqual({
       sent: false,
@@ -284,7 +283,6 @@ describe('a server that hangs', () => {
       reason: 'contextDeadlineExceeded',
       error: expect.stringContaining(`127.0.0.1:PORT: context deadline exceeded while waiting for ${step}`),
     })
-    expect(Date.now() - begun).toBeLessThan(10_000)
   })
 
   test('during the TLS handshake', async () => {

@@ -1,4 +1,4 @@
-// The history of a process that is killed while it writes.
+// The history of a process that is killed while it writes. history-recorder.test.ts shows that an entry is written within a second.
 // @module-tag bulk
 
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -7,12 +7,11 @@ import type { WireHistory } from '../../src/features/history/schema.ts'
 import { startRouter } from '../support/processes/alert-router.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 
-test('after kill -9, the history lacks at most what happened in the last second', async () => {
+test('after kill -9, the history lacks only its last entries', async () => {
   await using scratch = await scratchDirectory()
   const configFile = await scratch.write('alertmanager.yml', 'route: { receiver: a }\nreceivers: [{ name: a }]\n')
   const start = () => startRouter('tocsin', { configFile, directory: scratch.path })
-  const posted: { readonly alertname: string; readonly at: number }[] = []
-  let killedAt = 0
+  const posted: string[] = []
   {
     await using router = await start()
     // The first write takes longer, because it starts the thread that writes.
@@ -22,10 +21,9 @@ test('after kill -9, the history lacks at most what happened in the last second'
       const alertname = `Alert${posted.length}`
       const alerts = Array.from({ length: 20 }, (_, i) => ({ labels: { alertname, i: String(i) } }))
       expect((await router.post('/api/v2/alerts', alerts)).status).toBe(200)
-      posted.push({ alertname, at: Date.now() })
+      posted.push(alertname)
       await sleep(10)
     }
-    killedAt = Date.now()
     router.process.signal('SIGKILL')
     await router.process.exited
   }
@@ -38,7 +36,5 @@ test('after kill -9, the history lacks at most what happened in the last second'
     cursor = page.next === undefined ? '' : `&cursor=${page.next}`
   } while (cursor !== '')
   expect(recorded.size).toBeGreaterThan(10)
-  const missing = posted.filter(({ alertname }) => !recorded.has(alertname))
-  // The history is written once a second. A busy machine needs a moment for that.
-  expect(killedAt - Math.min(killedAt, ...missing.map(({ at }) => at))).toBeLessThan(1500)
+  expect(recorded).toEqual(new Set(posted.slice(0, recorded.size)))
 })

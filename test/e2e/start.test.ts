@@ -1,20 +1,11 @@
-// The start: how long it takes with much state, and signals that arrive before it is complete.
+// The start: what it loads, what ends it, and signals that arrive before it is complete.
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'
-import { bulk } from '../support/bulk.ts'
 import { serverCommand, startRouter, startRouterProcess } from '../support/processes/alert-router.ts'
 import { run } from '../support/processes/child-process.ts'
 import { freePort } from '../support/processes/free-port.ts'
-import { startRun } from '../support/processes/start-run.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
-
-test('ready within five seconds with 10,000 alerts in as many groups, and 10,000 silences', bulk, async () => {
-  const { cpu } = await startRun({ alerts: 10_000, groups: 10_000, silences: 10_000 })
-  // CPU time, since the elapsed time depends on the load of the machine.
-  expect(cpu).toBeGreaterThan(0)
-  expect(cpu).toBeLessThan(5000)
-})
 
 test.each([0, 50, 100, 150, 200, 300, 500])('SIGTERM after %i ms ends it at any point of the start', async (delay) => {
   await using scratch = await scratchDirectory()

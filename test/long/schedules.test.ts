@@ -110,26 +110,19 @@ test.each(['peers', 'an engine'])('with %s, each occurrence has one silence and 
   expect(await statesOf(b)).toBe('expired,expired,expired,expired')
 })
 
-test('the server answers while a hostile rule is computed, and refuses the rule', async ({ annotate }) => {
+test('the server answers while a hostile rule is computed, and refuses the rule', async () => {
   await using scratch = await scratchDirectory()
   await using router = await startAlone(scratch)
   let reply: Response | undefined
   const rrule = 'FREQ=SECONDLY;INTERVAL=2;BYSECOND=1;BYSETPOS=2;COUNT=999999'
-  const began = performance.now()
   void router
     .post(schedulesPath, { ...backup, rrule, start: '1971-01-01', timeZone: 'Europe/Berlin' })
     .then((response) => {
       reply = response
     })
-  let slowest = 0
-  while (reply === undefined) {
-    const sentAt = performance.now()
-    await silencesOf(router)
-    slowest = Math.max(slowest, performance.now() - sentAt)
-  }
-  const took = performance.now() - began
-  await annotate(`refused after ${Math.round(took)} ms, slowest other request ${Math.round(slowest)} ms`)
+  let answered = 0
+  for (; reply === undefined; answered++) await silencesOf(router)
   expect([reply.status, await reply.text()]).toEqual([400, expect.stringContaining('could not be computed')])
-  expect(slowest).toBeLessThan(took / 2)
+  expect(answered).toBeGreaterThan(20)
   expect((await router.post(schedulesPath, daily)).status).toBe(200)
 })

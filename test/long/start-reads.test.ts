@@ -6,8 +6,8 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { joinedCalls } from '../crash/file-trace.ts'
 import { dataDirectory, serverCommand, startRouter } from '../support/processes/alert-router.ts'
-import { fillDirectory, startConfiguration } from '../support/processes/start-run.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
+import { fillDirectory, startConfiguration } from '../support/storage/filled-directory.ts'
 
 const mebibyte = 1024 * 1024
 

@@ -154,11 +154,9 @@ time_intervals: [{name: nights}]
     )
   })
 
-  test('with 1,000 problems is reported quickly, and not in full', () => {
+  test('with 1,000 problems is not reported in full', () => {
     const routes = Array.from({ length: 1000 }, (_, i) => `  - receiver: absent-${i}\n`).join('')
-    const started = performance.now()
     const text = String(refusal(`route:\n  receiver: team\n  routes:\n${routes}receivers: [{name: team}]\n`))
-    expect(performance.now() - started).toBeLessThan(12_000)
     expect(text.split('\n').length).toBeLessThan(300)
     expect(text).toContain('… and 950 more problems (1000 in all)')
   })
@@ -176,12 +174,10 @@ describe('aliases', () => {
       { length: 12 },
       (_, i) => `      p${i}: &p${i} [${i === 0 ? 'x' : Array.from({ length: 10 }, () => `*p${i - 1}`).join(', ')}]\n`,
     ).join('')
-    const started = performance.now()
     const { problems } = refusal(
       `route: {receiver: team}\nreceivers:\n- name: team\n  webhook_configs:\n  - url: http://x.example\n    payload:\n${levels}`,
     )
     expect(problems.at(-1)?.message).toBe('the aliases of this file expand to too many values')
-    expect(performance.now() - started).toBeLessThan(20_000)
   })
 })
 

@@ -83,14 +83,13 @@ test.each<[string, boolean, boolean]>([
   expect(isValidLabelName(name, 'fallback')).toBe(utf8)
 })
 
+// In quadratic time, this would take hours.
 test('a long text of blanks takes linear time', () => {
-  const blanks = ' '.repeat(200_000)
-  const startedAt = performance.now()
+  const blanks = ' '.repeat(5_000_000)
 
   expect(parseMatcher(`a=${blanks}b${blanks}`, 'classic-mode').value).toBe('b')
   expect(parseMatchers(`a=b,${blanks}`, 'fallback')).toHaveLength(1)
   expect(() => parseMatcher(`${blanks}!`, 'classic-mode')).toThrow('bad matcher format')
-  expect(performance.now() - startedAt).toBeLessThan(10_000)
 })
 
 function errorOf(parse: () => unknown): unknown {

@@ -42,6 +42,7 @@ test('results do not change when they are evicted from the cache', () => {
   }
 })
 
+// An engine with backtracking would never finish these.
 describe('takes linear time', () => {
   const long = 'a'.repeat(100_000)
 
@@ -54,12 +55,7 @@ describe('takes linear time', () => {
     ['(a?){50}a{50}', 'a'.repeat(50), true],
     ['([a-z]+ ?)*[0-9]', 'word '.repeat(20_000), false],
   ])('%s', (source, text, matches) => {
-    const regexp = new Regexp(source)
-    const startedAt = performance.now()
-
-    expect(regexp.matches(text)).toBe(matches)
-    // An engine with backtracking would practically never finish. RE2 takes about 10 ms.
-    expect(performance.now() - startedAt).toBeLessThan(10_000)
+    expect(new Regexp(source).matches(text)).toBe(matches)
   })
 })
 

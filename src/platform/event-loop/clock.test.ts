@@ -13,6 +13,7 @@ function settableClock() {
   return { clock, state }
 }
 
+// A timer that followed the wall clock would fire at once, or not before the test's time limit.
 test.each([hour, -hour])('a timer keeps its delay when the clock is set by %i ms', async (by) => {
   const { clock, state } = settableClock()
   const start = performance.now()
@@ -20,7 +21,6 @@ test.each([hour, -hour])('a timer keeps its delay when the clock is set by %i ms
   state.setBy = by
   await fired
   expect(performance.now() - start).toBeGreaterThanOrEqual(29)
-  expect(performance.now() - start).toBeLessThan(2000)
 })
 
 test('listeners learn of a step before anyone reads the new time', () => {

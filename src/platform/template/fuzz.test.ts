@@ -1,4 +1,4 @@
-// Random templates, formats and times. Each must result in a text or an error within its time limit.
+// Random templates, formats and times. Each must result in a text or an error, which for a rendering may be that it has used up its budget.
 // FUZZ_SECONDS is the duration (1 by default), FUZZ_SEED selects the texts.
 // @module-tag fuzz
 
@@ -14,9 +14,6 @@ import { TemplateSet } from './template-set.ts'
 
 const seconds = Number(process.env.FUZZ_SECONDS ?? 1)
 const seed = Number(process.env.FUZZ_SEED ?? 1)
-
-/** The limits of a rendering guarantee that no template takes longer. */
-const maxMilliseconds = 20_000
 
 /** However slow the machine is. */
 const minRuns = 200
@@ -134,15 +131,13 @@ function templateFrom(random: Random): string {
   }).join('')
 }
 
-/** Calls `run` repeatedly for a share of the duration, and returns the number of calls. Each call must end within the time limit. */
+/** Calls `run` repeatedly for a share of the duration, and returns the number of calls. */
 function fuzz(share: number, run: (random: Random) => void): number {
   const random = randomNumbers(seed)
   const end = performance.now() + seconds * 1000 * share
   let runs = 0
   while (runs < minRuns || performance.now() < end) {
-    const start = performance.now()
     run(random)
-    expect(performance.now() - start).toBeLessThan(maxMilliseconds)
     runs++
   }
   return runs
@@ -158,7 +153,7 @@ function onlyFails(kinds: readonly (new (...args: never[]) => Error)[], run: () 
   }
 }
 
-describe('nothing crashes or hangs', { timeout: 0 }, () => {
+describe('nothing crashes or hangs', { timeout: (seconds + 120) * 1000 }, () => {
   test('lexer and parser', () => {
     const runs = fuzz(0.25, (random) => {
       const text = textFrom(random, pieces, 20)

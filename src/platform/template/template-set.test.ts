@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Value } from '../../formats/go/value/value.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { zeroTimestamp } from '../../model/time/instant.ts'
+import { Budget } from './budget.ts'
 import { type NotificationData, templateData } from './data.ts'
 import { TemplateError } from './template-error.ts'
 import { TemplateSet } from './template-set.ts'
@@ -221,7 +222,7 @@ describe('an endless template', () => {
   })
 })
 
-test('the default text of a Slack message for 100 alerts takes about a millisecond', () => {
+test('the default text of a Slack message for 100 alerts takes at most 5,000 steps', () => {
   const set = new TemplateSet()
   set.parse(
     'default',
@@ -234,11 +235,5 @@ Source: {{ .GeneratorURL }}
   )
   const many = { ...notification, alerts: Array.from({ length: 100 }, () => notification.alerts[0] as never) }
   const text = '{{ template "title" . }}\n{{ template "list" .Alerts.Firing }}'
-  const run = (): string => set.renderText(text, templateData(many), now)
-  expect(run().split('\n').length).toBeGreaterThan(500)
-  for (let i = 0; i < 50; i++) run()
-  // The limit is high, so that the test passes on a busy machine.
-  const start = process.hrtime.bigint()
-  for (let i = 0; i < 20; i++) run()
-  expect(Number(process.hrtime.bigint() - start) / 20 / 1e6).toBeLessThan(20)
+  expect(set.renderText(text, templateData(many), now, Budget.ofWork(5000)).split('\n').length).toBeGreaterThan(500)
 })

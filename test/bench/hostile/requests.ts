@@ -1,5 +1,6 @@
-// Many or unusual requests, each of which Alertmanager accepts too.
+// Many or unusual requests, each of which Alertmanager takes too.
 
+import { writeFile } from 'node:fs/promises'
 import { connect } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Connection } from '../load/connection.ts'
@@ -32,6 +33,18 @@ export const requestAttacks: readonly Attack[] = [
     title: '300 reloads at the same time, with 5,000 alerts',
     prepare: postAlerts,
     run: (server) => atOnce(300, () => request(server, postRequest('/-/reload', ''))),
+  },
+  {
+    name: 'mistakes',
+    title: 'Reloads of a file with 1,000 unknown receivers, and of one with 20,000 syntax errors',
+    async run(server) {
+      const routes = Array.from({ length: 1000 }, (_, index) => ({ receiver: `absent-${index}` }))
+      const unknown = JSON.stringify({ route: { receiver: 'team', routes }, receivers: [{ name: 'team' }] })
+      for (const text of [unknown, `a:\n  b: [\n${'c,\n'.repeat(20_000)}`]) {
+        await writeFile(server.configFile, text)
+        await request(server, postRequest('/-/reload', ''))
+      }
+    },
   },
   {
     name: 'groups',

@@ -43,6 +43,21 @@ export async function enterUntil(page: Page, text: string): Promise<number> {
   return measurement.evaluate(({ time }) => time)
 }
 
+/** Types a text into the search field of the Silences page. Returns the milliseconds until the frame in which one silence is left. */
+export function searchForOne(page: Page, text: string): Promise<number> {
+  return page.getByRole('searchbox').evaluate(async (field, text) => {
+    const start = performance.now()
+    // React ignores a value that is assigned to the field itself.
+    Reflect.set(HTMLInputElement.prototype, 'value', text, field)
+    field.dispatchEvent(new Event('input', { bubbles: true }))
+    while (document.querySelectorAll('button[data-silence]').length !== 1) {
+      if ((await new Promise(requestAnimationFrame)) - start > 30_000)
+        throw new Error(`"${text}" finds no single silence`)
+    }
+    return performance.now() - start
+  }, text)
+}
+
 /** Scrolls by 2,000 pixels a second for three seconds, and back to the top. Returns the percentage of 60 frames a second that were dropped. */
 export function droppedFrames(page: Page): Promise<number> {
   return page.evaluate(async () => {

@@ -8,7 +8,7 @@ import { defineScenario, type Figures, type Measure, type Unit } from '../scenar
 import type { Stage } from '../stage/stage.ts'
 import { median } from '../statistics.ts'
 import { batchSize, type Crowd, type CrowdedServer, crowdedServer, crowds, inBatches } from './crowded-server.ts'
-import { droppedFrames, enterUntil, firstRow, longTasks } from './in-browser.ts'
+import { droppedFrames, enterUntil, firstRow, longTasks, searchForOne } from './in-browser.ts'
 
 const changesPerSecond = 5000
 
@@ -32,6 +32,7 @@ export const pageInBrowser = defineScenario<Crowd, CrowdedServer | undefined>({
     measure('filter', 'from a filter to the updated list', 'ms'),
     measure('frames', 'frames dropped while scrolling', '%'),
     measure('tasks', 'tasks above 50 ms while 5,000 alerts a second change', 'tasks'),
+    measure('search', 'from a search among the silences to the updated list', 'ms'),
   ],
   prepare: async (stage, crowd) => ((await hasPage(stage)) ? crowdedServer(stage, crowd) : undefined),
   run: async (crowded, crowd) => (crowded === undefined ? {} : visit(crowded, crowd)),
@@ -67,7 +68,14 @@ async function visit(crowded: CrowdedServer, crowd: Crowd): Promise<Figures> {
     filter: { value: await filterTime(page, crowded) },
     tasks: { value: await tasksInStorm(page, crowded, crowd) },
     heap: { value: await heapOf(page) },
+    search: { value: await searchTime(page, url, crowd) },
   }
+}
+
+async function searchTime(page: Page, url: string, { silences }: Crowd): Promise<number> {
+  await page.goto(`${url}/#/silences`)
+  await page.getByText(`active ${silences.toLocaleString('en')}`, { exact: true }).waitFor()
+  return searchForOne(page, `retired-backend-${silences - 1}`)
 }
 
 async function heapOf(page: Page): Promise<number> {

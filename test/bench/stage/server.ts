@@ -11,6 +11,7 @@ export interface Server extends AsyncDisposable {
   readonly kind: RouterKind
   readonly pid: number
   readonly port: number
+  readonly configFile: string
   /** CPU seconds so far, of the whole process tree. */
   cpu(): number
   memory(): MemoryFigures
@@ -42,6 +43,7 @@ export async function startServer(kind: RouterKind, { idleShare, ...options }: S
     kind,
     pid,
     port,
+    configFile: options.configFile,
     cpu: () => meter.seconds(),
     memory: () => memory(pid),
     get: (path) => get(path, false),

@@ -59,34 +59,27 @@ describe('HostResolver', () => {
     expect(await addressesOf(host)).toEqual(expected)
   })
 
-  test('one name without an answer delays no other name', async () => {
-    const { resolver, addressesOf } = await resolverWith({
-      'dead.example.org': 'silent',
-      'A live.example.org': ['192.0.2.1'],
-    })
-    const dead = Promise.all(
-      Array.from({ length: 50 }, () => resolver.resolve('dead.example.org').catch(({ code }) => code)),
+  test.each<[string, Answers]>([
+    ['names without an answer delay no other name', {}],
+    ['a family without an answer does not delay the other one', { 'AAAA live.example.org': 'silent' }],
+  ])('%s', async (_, more) => {
+    const { resolver, addressesOf } = await resolverWith(
+      { 'dead.example.org': 'silent', 'A live.example.org': ['192.0.2.1'], ...more },
+      { options: 'options timeout:30' },
     )
-    const started = performance.now()
-    expect(await addressesOf('live.example.org')).toEqual(['192.0.2.1'])
-    expect(performance.now() - started).toBeLessThan(900)
-    expect(new Set(await dead)).toEqual(new Set(['ETIMEDOUT']))
+    const dead = Array.from({ length: 50 }, () => resolver.resolve('dead.example.org').catch(({ code }) => code))
+    expect(await Promise.race([...dead, addressesOf('live.example.org')])).toEqual(['192.0.2.1'])
+  })
+
+  test('says so if the DNS server does not answer', async () => {
+    const { resolver } = await resolverWith({ 'dead.example.org': 'silent' })
+    await expect(resolver.resolve('dead.example.org')).rejects.toMatchObject({ code: 'ETIMEDOUT' })
   })
 
   test('simultaneous lookups of one name share a query', async () => {
     const { server, addressesOf } = await resolverWith({ 'A live.example.org': ['192.0.2.1'] })
     await Promise.all(Array.from({ length: 20 }, () => addressesOf('live.example.org')))
     expect(server.queries.toSorted()).toEqual(['A live.example.org', 'AAAA live.example.org'])
-  })
-
-  test('a family without an answer does not delay the other one', async () => {
-    const { addressesOf } = await resolverWith({
-      'A half.example.org': ['192.0.2.1'],
-      'AAAA half.example.org': 'silent',
-    })
-    const started = performance.now()
-    expect(await addressesOf('half.example.org')).toEqual(['192.0.2.1'])
-    expect(performance.now() - started).toBeLessThan(900)
   })
 
   test.each([

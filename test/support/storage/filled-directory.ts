@@ -1,6 +1,6 @@
-// Measures the start of the built server on the data directory of a killed one.
+// The data directory of a killed server with much state.
 
-import { cp, mkdir, readFile } from 'node:fs/promises'
+import { cp, mkdir } from 'node:fs/promises'
 import { AlertStore } from '../../../src/alerting/alerts/alert-store.ts'
 import { SilenceStore } from '../../../src/alerting/silences/silence-store.ts'
 import type { Alert } from '../../../src/model/alert.ts'
@@ -12,28 +12,12 @@ import { timestampOf } from '../../../src/model/time/timestamp.ts'
 import { openSqliteStorage } from '../../../src/platform/storage/sqlite/sqlite-storage.ts'
 import { ManualClock } from '../manual-clock.ts'
 import { scratchDirectory } from '../scratch-directory.ts'
-import { dataDirectory, type RouterKind, startRouterProcess } from './alert-router.ts'
-import { freePort } from './free-port.ts'
 
-export interface StartSetting {
+export interface Contents {
   readonly alerts: number
   /** The number of groups of these alerts. */
   readonly groups: number
   readonly silences: number
-}
-
-/** In milliseconds. */
-export interface StartTimes {
-  readonly wall: number
-  /** The CPU time of the process, in user and system mode. */
-  readonly cpu: number
-}
-
-/** Starts a server once with this much state. */
-export async function startRun(setting: StartSetting): Promise<StartTimes> {
-  await using scratch = await scratchDirectory()
-  await fillDirectory(dataDirectory('tocsin', scratch.path), setting)
-  return await measureStart('tocsin', scratch.path, await scratch.write('alertmanager.yml', startConfiguration))
 }
 
 /** No group of a filled directory flushes during a test. */
@@ -42,30 +26,8 @@ route: { receiver: none, group_by: [group], group_wait: 1h, group_interval: 1h, 
 receivers: [{ name: none }]
 `
 
-/** Starts a server, waits until it is ready, and kills it. */
-async function measureStart(kind: RouterKind, directory: string, configFile: string): Promise<StartTimes> {
-  const port = await freePort()
-  const begun = performance.now()
-  await using child = startRouterProcess(kind, { configFile, directory, port })
-  const isReady = (): Promise<boolean> =>
-    fetch(`http://127.0.0.1:${port}/-/ready`).then(
-      ({ status }) => status === 200,
-      () => false,
-    )
-  while (!(await isReady())) {
-    if (!child.running) throw new Error(child.output())
-    await new Promise((resolve) => setTimeout(resolve, 2))
-  }
-  const wall = performance.now() - begun
-  const [user = 0, system = 0] = (await readFile(`/proc/${child.pid}/stat`, 'utf8'))
-    .split(' ')
-    .slice(13, 15)
-    .map(Number)
-  return { wall, cpu: (user + system) * 10 }
-}
-
 /** Creates a data directory as after a SIGKILL, by copying it while it is in use. */
-export async function fillDirectory(directory: string, { alerts, groups, silences }: StartSetting): Promise<void> {
+export async function fillDirectory(directory: string, { alerts, groups, silences }: Contents): Promise<void> {
   await using work = await scratchDirectory()
   const clock = new ManualClock(Date.now())
   const bus = new EventBus()

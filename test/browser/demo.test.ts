@@ -1,4 +1,5 @@
 // `npm run demo` as a new user meets it: the three things that it suggests, with and without Prometheus, and what it leaves behind.
+// @module-tag bulk
 
 import { readdir, symlink } from 'node:fs/promises'
 import { dirname, join } from 'node:path'

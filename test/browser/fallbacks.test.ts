@@ -1,5 +1,6 @@
 /// <reference lib="dom" />
 // Fallbacks, digests and heartbeats on the pages Status, Alerts and History.
+// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { accessibilityFaults, pageFixture } from '../support/page-fixture.ts'

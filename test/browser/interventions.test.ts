@@ -1,5 +1,6 @@
 /// <reference lib="dom" />
 // Acknowledging alerts, dead letters and the test of a receiver, in Chromium.
+// @module-tag bulk
 
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { accessibilityFaults, type PageFixture, pageFixture } from '../support/page-fixture.ts'

@@ -1,5 +1,6 @@
 /// <reference lib="dom" />
 // Logins, roles and logouts in Chromium, against the built server below a route prefix and a real OpenID provider.
+// @module-tag bulk
 
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'

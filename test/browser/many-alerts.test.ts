@@ -1,5 +1,6 @@
 /// <reference lib="dom" />
 // The Alerts page with more alerts than the server sends at once.
+// @module-tag bulk
 
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { manyAlerts } from '../support/many-alerts.ts'

@@ -1,5 +1,6 @@
 /// <reference lib="dom" />
 // The Matrix page in Chromium, against the built server, with 500 rows and 50 columns.
+// @module-tag bulk
 
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'

@@ -1,5 +1,6 @@
 /// <reference lib="dom" />
 // The example's rotas on a real server: the tab On call on a phone, the commands, and the calendar.
+// @module-tag bulk
 
 import { readFileSync } from 'node:fs'
 import ICAL from 'ical.js'

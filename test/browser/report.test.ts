@@ -1,4 +1,5 @@
 // The report tab in Chromium: from a finding to the changed configuration, and from a figure to its entries.
+// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { teamConfiguration, writeNoisyHistory } from '../support/noisy-week.ts'

@@ -1,5 +1,6 @@
 /// <reference lib="dom" />
 // The Routes page: the same results as `amtool config routes test`, and the page itself in Chromium.
+// @module-tag bulk
 
 import { readFileSync } from 'node:fs'
 import type { Page } from 'playwright-core'

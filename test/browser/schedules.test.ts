@@ -1,5 +1,6 @@
 /// <reference lib="dom" />
 // The calendar, the form of a schedule, and the options of a silence, in Chromium against the built server.
+// @module-tag bulk
 
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { backup, schedulesPath } from '../features/schedules/schedule-timeline.ts'

@@ -1,5 +1,6 @@
 /// <reference lib="dom" />
 // Views with names on the Alerts page, in Chromium against the built server.
+// @module-tag bulk
 
 import { readFileSync } from 'node:fs'
 import type { Page } from 'playwright-core'

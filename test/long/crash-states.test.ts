@@ -1,4 +1,5 @@
 // Data directories as a crash leaves them, at instants of every kind. `node test/crash/simulate.ts --states 20000` tries more of them.
+// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { bordersOf, lastState, simulateCrashes } from '../crash/simulator.ts'

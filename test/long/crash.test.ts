@@ -1,4 +1,5 @@
 // Kills the process at random instants under load, and checks what it had acknowledged.
+// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { crashRun } from '../support/crash/crash-run.ts'

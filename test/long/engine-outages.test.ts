@@ -1,4 +1,5 @@
 // Three Tocsins notify while their engine, a real Redis or Valkey, is stopped, killed or emptied.
+// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { freePort } from '../support/processes/free-port.ts'

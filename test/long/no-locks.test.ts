@@ -1,4 +1,5 @@
 // A file system without locks, such as NFS without its lock service. A filter of system calls makes each lock fail as it does there.
+// @module-tag bulk
 
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'

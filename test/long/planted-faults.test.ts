@@ -1,4 +1,5 @@
 // The simulation of the whole must notice each of these faults by itself. Without BEFORE_RELEASE=1, every fourth fault is planted.
+// @module-tag bulk
 
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'

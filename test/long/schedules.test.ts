@@ -1,4 +1,5 @@
 // Schedules and notices about silences with real processes: the command line, other clients, kill -9, clusters, and hostile rules.
+// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import type { WireSilence } from '../../src/api/v2/schema.ts'

@@ -1,6 +1,7 @@
 // The wall display stays open for weeks, so its memory must not grow while alerts come and go. By default, the storm lasts half a minute:
 //
 //   WALL_MINUTES=60 npx vitest run test/long/wall-storm.test.ts --reporter=verbose
+// @module-tag bulk
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { CDPSession } from 'playwright-core'

@@ -1,5 +1,6 @@
 // The last release, built from its commit, and today's server take turns in one data directory. Each build takes over a minute, so the
 // earlier releases take part only with BEFORE_RELEASE=1. stored-data.test.ts opens the data of all releases.
+// @module-tag bulk
 
 import { expect, test } from 'vitest'
 import { install, use } from '../releases/installation.ts'

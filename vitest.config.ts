@@ -67,7 +67,7 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'server',
-          include: ['{src,test}/**/*.test.ts'],
+          include: ['{src,scripts,test}/**/*.test.ts'],
           exclude: [...needVite, 'test/{e2e,releases,browser,long}/**'],
           // Node.js runs the sources as they are, which is faster.
           experimental: { viteModuleRunner: false },

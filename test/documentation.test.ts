@@ -11,8 +11,8 @@ import { runCli } from '../src/app/cli/run-cli.ts'
 import { serverFlags } from '../src/app/options/flag-table.ts'
 import type { Flag } from '../src/platform/command-line/command-line.ts'
 import { summarizeProblem } from '../src/platform/schema/config-error.ts'
-import { anchors, codeBlocks, inlineCode, linkTargets } from './support/generators/markdown.ts'
 import { ManualClock } from './support/manual-clock.ts'
+import { anchors, codeBlocks, inlineCode, linkTargets } from './support/markdown.ts'
 
 const project = join(import.meta.dirname, '..')
 const documents = ['README.md', 'README.zh-CN.md', 'CHANGELOG.md', ...globSync('docs/**/*.md', { cwd: project }).sort()]

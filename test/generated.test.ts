@@ -3,27 +3,27 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { member } from '../src/platform/schema/field.ts'
-import { text } from '../src/platform/schema/fields/text-fields.ts'
-import { gauge } from '../src/platform/telemetry/instruments.ts'
-import { templateFunctions } from '../src/platform/template/functions/template-functions.ts'
-import { cliReference } from './support/generators/cli-reference.ts'
+import { cliReference } from '../scripts/generate/cli-reference.ts'
 import {
   configJsonSchema,
   overlayJsonSchema,
   partJsonSchema,
   testFileJsonSchema,
   viewsJsonSchema,
-} from './support/generators/config-json-schema.ts'
-import { configReference } from './support/generators/config-reference.ts'
-import { demoRules } from './support/generators/demo-rules.ts'
-import { flagReference } from './support/generators/flag-reference.ts'
-import { keyTable } from './support/generators/key-tables.ts'
-import { metricReference, metricRow } from './support/generators/metric-reference.ts'
-import { openApiDocument } from './support/generators/openapi.ts'
-import { receiverReference } from './support/generators/receiver-reference.ts'
-import { templateReference } from './support/generators/template-reference.ts'
-import { webConfigReference } from './support/generators/web-config-reference.ts'
+} from '../scripts/generate/config-json-schema.ts'
+import { configReference } from '../scripts/generate/config-reference.ts'
+import { demoRules } from '../scripts/generate/demo-rules.ts'
+import { flagReference } from '../scripts/generate/flag-reference.ts'
+import { keyTable } from '../scripts/generate/key-tables.ts'
+import { metricReference, metricRow } from '../scripts/generate/metric-reference.ts'
+import { openApiDocument } from '../scripts/generate/openapi.ts'
+import { receiverReference } from '../scripts/generate/receiver-reference.ts'
+import { templateReference } from '../scripts/generate/template-reference.ts'
+import { webConfigReference } from '../scripts/generate/web-config-reference.ts'
+import { member } from '../src/platform/schema/field.ts'
+import { text } from '../src/platform/schema/fields/text-fields.ts'
+import { gauge } from '../src/platform/telemetry/instruments.ts'
+import { templateFunctions } from '../src/platform/template/functions/template-functions.ts'
 
 const project = join(import.meta.dirname, '..')
 const read = (path: string): string => readFileSync(join(project, path), 'utf8')

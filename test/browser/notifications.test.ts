@@ -3,7 +3,7 @@
 // @module-tag bulk
 
 import { expect, test } from 'vitest'
-import { createSilences } from '../support/generators/night.ts'
+import { createSilences } from '../support/night.ts'
 import { pageFixture, seriousFaults } from '../support/page-fixture.ts'
 
 const configuration = `

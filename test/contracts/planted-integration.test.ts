@@ -14,9 +14,9 @@ vi.mock(import('../../src/integrations/registry.ts'), async (importOriginal) => 
 vi.resetModules()
 afterAll(() => vi.resetModules())
 const { parseConfig } = await import('../../src/alerting/config/config.ts')
-const { configJsonSchema } = await import('../support/generators/config-json-schema.ts')
-const { JsonSchemaValidator } = await import('../support/generators/json-schema-validator.ts')
-const { receiverReference } = await import('../support/generators/receiver-reference.ts')
+const { configJsonSchema } = await import('../../scripts/generate/config-json-schema.ts')
+const { JsonSchemaValidator } = await import('../support/json-schema-validator.ts')
+const { receiverReference } = await import('../../scripts/generate/receiver-reference.ts')
 
 const file = { file: 'alertmanager.yml', mode: 'fallback' } as const
 

@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { codeBlocks } from '../../support/generators/markdown.ts'
 import { securedServer } from '../../support/identity/secured-server.ts'
 import { sessionSecret } from '../../support/identity/token-issuer.ts'
+import { codeBlocks } from '../../support/markdown.ts'
 import { protocols } from '../../support/servers/status-clients.ts'
 
 const examples = ['guides/security.md', 'reference/access.md'].flatMap((path) => {

@@ -2,7 +2,7 @@
 
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { markdownTable } from '../../support/generators/markdown-table.ts'
+import { markdownTable } from '../../../scripts/generate/markdown-table.ts'
 import { retentionDays } from '../month/installation.ts'
 import { dailyMeasures, measuredDays } from '../month/month-scenario.ts'
 import { type BenchResult, type MeasureResult, ratioOf, type ScenarioResult } from '../result.ts'

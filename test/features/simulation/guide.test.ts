@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { codeBlocks } from '../../support/generators/markdown.ts'
+import { codeBlocks } from '../../support/markdown.ts'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
 import { runInFolder } from './run-in-folder.ts'
 

@@ -2,10 +2,10 @@
 
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { scriptedAlerts } from '../scripts/demo/scripted-alerts.ts'
-import { second } from '../src/model/time/instant.ts'
+import { second } from '../../src/model/time/instant.ts'
+import { scriptedAlerts } from './scripted-alerts.ts'
 
-const alertsAt = scriptedAlerts(join(import.meta.dirname, '../config/demo'))
+const alertsAt = scriptedAlerts(join(import.meta.dirname, '../../config/demo'))
 
 test.each([
   ['NodeDown', 10, [250]],

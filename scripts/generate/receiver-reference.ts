@@ -1,9 +1,9 @@
 // Generates docs/reference/receivers.md from the schemas of the integrations.
 
-import type { IntegrationDefinition } from '../../../src/integrations/contract.ts'
-import { integrations } from '../../../src/integrations/registry.ts'
-import type { Members } from '../../../src/platform/schema/field.ts'
-import { httpClient } from '../../../src/platform/schema/http-client/http-client.ts'
+import type { IntegrationDefinition } from '../../src/integrations/contract.ts'
+import { integrations } from '../../src/integrations/registry.ts'
+import type { Members } from '../../src/platform/schema/field.ts'
+import { httpClient } from '../../src/platform/schema/http-client/http-client.ts'
 import { keyTable, objectsIn, tablesOf } from './key-tables.ts'
 
 export function receiverReference(definitions: readonly IntegrationDefinition[] = integrations): string {

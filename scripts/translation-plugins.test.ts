@@ -1,7 +1,7 @@
 // The check with which the build refuses incomplete translations.
 
 import { expect, test } from 'vitest'
-import { translationProblems } from '../scripts/translation-plugins.ts'
+import { translationProblems } from './translation-plugins.ts'
 
 test.each([
   ['Close', '关闭', undefined],

@@ -10,12 +10,12 @@ import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { BrowserContextOptions, Page } from 'playwright-core'
-import { LabelSet } from '../../../src/model/labels/label-set.ts'
-import { clusterAlerts } from '../kubernetes/cluster-alerts.ts'
-import { clusterPage } from '../kubernetes/cluster-page.ts'
-import { writeNoisyHistory } from '../noisy-week.ts'
-import { pageFixture } from '../page-fixture.ts'
-import { mailServer } from '../servers/mail-server.ts'
+import { LabelSet } from '../../src/model/labels/label-set.ts'
+import { clusterAlerts } from '../../test/support/kubernetes/cluster-alerts.ts'
+import { clusterPage } from '../../test/support/kubernetes/cluster-page.ts'
+import { writeNoisyHistory } from '../../test/support/noisy-week.ts'
+import { pageFixture } from '../../test/support/page-fixture.ts'
+import { mailServer } from '../../test/support/servers/mail-server.ts'
 
 interface Picture {
   /** Of the file, before `-light`, `-dark` or `-phone`. */
@@ -132,7 +132,7 @@ for (const { name, url, prepare, variants = usualVariants } of pictures) {
     await page.waitForLoadState('networkidle')
     await page.evaluate(showUsualPaths)
     const file = `docs/images/${name}-${variant}.png`
-    await page.screenshot({ path: join(import.meta.dirname, '../../..', file), fullPage: url === undefined })
+    await page.screenshot({ path: join(import.meta.dirname, '../..', file), fullPage: url === undefined })
     process.stdout.write(`${file}\n`)
   }
 }

@@ -4,4 +4,4 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { openApiDocument } from './openapi.ts'
 
-writeFileSync(join(import.meta.dirname, '../../../docs/reference/openapi.gen.json'), await openApiDocument())
+writeFileSync(join(import.meta.dirname, '../../docs/reference/openapi.gen.json'), await openApiDocument())

@@ -1,13 +1,13 @@
 // Formats docs/reference/cli.md from the definitions of the commands.
 
-import { commandTree } from '../../../src/app/cli/command-tree.ts'
-import { sharedFlags } from '../../../src/app/cli/shared-flags.ts'
-import { describeOperands, listCommands, type NamedCommand } from '../../../src/app/cli/usage.ts'
+import { commandTree } from '../../src/app/cli/command-tree.ts'
+import { sharedFlags } from '../../src/app/cli/shared-flags.ts'
+import { describeOperands, listCommands, type NamedCommand } from '../../src/app/cli/usage.ts'
 import { flagTable } from './flag-reference.ts'
 
 /** The page, in Markdown. */
 export function cliReference(): string {
-  return `<!-- Written by \`npm run generate\` from src/app/cli. The text is in test/support/generators/cli-reference.ts. -->
+  return `<!-- Written by \`npm run generate\` from src/app/cli. The text is in scripts/generate/cli-reference.ts. -->
 # Commands
 
 \`tocsin\` has all commands of amtool, with the same flags, output formats and exit codes. They work with Tocsin and with Alertmanager.

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { cliReference } from './cli-reference.ts'
 import { flagReference } from './flag-reference.ts'
 
-const folder = join(import.meta.dirname, '../../../docs/reference')
+const folder = join(import.meta.dirname, '../../docs/reference')
 mkdirSync(folder, { recursive: true })
 writeFileSync(join(folder, 'flags.gen.md'), flagReference())
 writeFileSync(join(folder, 'cli.md'), cliReference())

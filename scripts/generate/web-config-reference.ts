@@ -1,7 +1,7 @@
 // Generates docs/reference/web-config.gen.md from the schema of the section `tocsin`.
 
-import { identityConfig } from '../../../src/api/identity/schema/identity-schema.ts'
-import { httpClient } from '../../../src/platform/schema/http-client/http-client.ts'
+import { identityConfig } from '../../src/api/identity/schema/identity-schema.ts'
+import { httpClient } from '../../src/platform/schema/http-client/http-client.ts'
 import { objectsIn, tablesOf } from './key-tables.ts'
 
 export function webConfigReference(): string {

@@ -1,10 +1,10 @@
 // Generates docs/reference/metrics.gen.md from the metrics that a server registers.
 
 import { ok } from 'node:assert/strict'
-import type { Metric } from '../../../src/platform/telemetry/exposition.ts'
-import { ManualClock } from '../manual-clock.ts'
-import { scratchDirectory } from '../scratch-directory.ts'
-import { virtualApp } from '../virtual-app.ts'
+import type { Metric } from '../../src/platform/telemetry/exposition.ts'
+import { ManualClock } from '../../test/support/manual-clock.ts'
+import { scratchDirectory } from '../../test/support/scratch-directory.ts'
+import { virtualApp } from '../../test/support/virtual-app.ts'
 import { markdownTable } from './markdown-table.ts'
 
 /** The labels of the gauges that have no series on an idle server. */

@@ -16,7 +16,7 @@ import { receiverReference } from './receiver-reference.ts'
 import { templateReference } from './template-reference.ts'
 import { webConfigReference } from './web-config-reference.ts'
 
-const project = join(import.meta.dirname, '../../..')
+const project = join(import.meta.dirname, '../..')
 mkdirSync(join(project, 'docs/reference'), { recursive: true })
 writeFileSync(join(project, 'docs/reference/receivers.md'), receiverReference())
 writeFileSync(join(project, 'docs/reference/web-config.gen.md'), webConfigReference())

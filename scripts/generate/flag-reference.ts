@@ -1,7 +1,7 @@
 // Formats docs/reference/flags.gen.md from the table of flags.
 
-import { serverFlags } from '../../../src/app/options/flag-table.ts'
-import type { Flag, FlagTable } from '../../../src/platform/command-line/command-line.ts'
+import { serverFlags } from '../../src/app/options/flag-table.ts'
+import type { Flag, FlagTable } from '../../src/platform/command-line/command-line.ts'
 
 /** The page, in Markdown. */
 export function flagReference(): string {

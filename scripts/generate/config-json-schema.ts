@@ -1,13 +1,13 @@
 // Generates the JSON schemas in config/, with which editors validate these files, from the fields that
 // decode them. It covers keys and types, but not the checks that involve several keys.
 
-import { intervalKeys, overlayFile } from '../../../src/alerting/config/overlay/overlay-schema.ts'
-import { partFile } from '../../../src/alerting/config/parts/part-schema.ts'
-import { configFile } from '../../../src/alerting/config/schema/config-schema.ts'
-import { viewsFile } from '../../../src/api/page/views-file.ts'
-import { testFile } from '../../../src/features/simulation/testing/test-file-schema.ts'
-import type { Field, Member, Members, Shape } from '../../../src/platform/schema/field.ts'
-import type { YamlValue } from '../../../src/platform/schema/yaml/yaml-value.ts'
+import { intervalKeys, overlayFile } from '../../src/alerting/config/overlay/overlay-schema.ts'
+import { partFile } from '../../src/alerting/config/parts/part-schema.ts'
+import { configFile } from '../../src/alerting/config/schema/config-schema.ts'
+import { viewsFile } from '../../src/api/page/views-file.ts'
+import { testFile } from '../../src/features/simulation/testing/test-file-schema.ts'
+import type { Field, Member, Members, Shape } from '../../src/platform/schema/field.ts'
+import type { YamlValue } from '../../src/platform/schema/yaml/yaml-value.ts'
 
 export type JsonSchema = Readonly<Record<string, unknown>>
 

@@ -1,6 +1,6 @@
 // The rules with which the demo's Prometheus fires the alerts of two Kubernetes clusters.
 
-import { clusterAlerts } from '../kubernetes/cluster-alerts.ts'
+import { clusterAlerts } from '../../test/support/kubernetes/cluster-alerts.ts'
 
 /** Returns the text of config/demo/kubernetes-rules.gen.yml. */
 export function demoRules(): string {

@@ -1,6 +1,6 @@
 // What the data and the functions of templates mean. template-reference.ts fails unless these are exactly the names that the code has.
 
-import type { GoType } from '../../../src/formats/go/value/value.ts'
+import type { GoType } from '../../src/formats/go/value/value.ts'
 import {
   alertsType,
   alertType,
@@ -9,7 +9,7 @@ import {
   pairsType,
   pairType,
   stringListType,
-} from '../../../src/platform/template/data-types.ts'
+} from '../../src/platform/template/data-types.ts'
 
 const own = (meaning: string): string => `${meaning} **Only in Tocsin.**`
 

@@ -1,6 +1,6 @@
 // A few alerts in every state, with their configuration, for tests that visit every page.
 
-import type { FiredAlert, PageFixture } from '../page-fixture.ts'
+import type { FiredAlert, PageFixture } from './page-fixture.ts'
 
 /** @param url of a webhook that accepts everything */
 export function nightConfiguration(url: string): string {

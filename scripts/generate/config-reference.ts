@@ -1,13 +1,13 @@
 // Generates docs/reference/configuration.gen.md from the schemas of the main file, of included files and of the overlay.
 
-import { overlayFile } from '../../../src/alerting/config/overlay/overlay-schema.ts'
-import { partFile } from '../../../src/alerting/config/parts/part-schema.ts'
-import { configFile } from '../../../src/alerting/config/schema/config-schema.ts'
-import { integrations } from '../../../src/integrations/registry.ts'
-import type { Members } from '../../../src/platform/schema/field.ts'
-import { httpClient } from '../../../src/platform/schema/http-client/http-client.ts'
+import { overlayFile } from '../../src/alerting/config/overlay/overlay-schema.ts'
+import { partFile } from '../../src/alerting/config/parts/part-schema.ts'
+import { configFile } from '../../src/alerting/config/schema/config-schema.ts'
+import { integrations } from '../../src/integrations/registry.ts'
+import type { Members } from '../../src/platform/schema/field.ts'
+import { httpClient } from '../../src/platform/schema/http-client/http-client.ts'
+import { anchorOf } from '../../test/support/markdown.ts'
 import { keyTable, objectsIn } from './key-tables.ts'
-import { anchorOf } from './markdown.ts'
 
 const introduction = `<!-- Written by \`npm run generate\` from the fields in src/alerting. -->
 # The configuration

@@ -1,6 +1,6 @@
 // Formats the keys of a schema as tables, for the references.
 
-import type { Field, Member, Members, Shape } from '../../../src/platform/schema/field.ts'
+import type { Field, Member, Members, Shape } from '../../src/platform/schema/field.ts'
 import { defaultOf, meaningOf } from './config-json-schema.ts'
 import { markdownTable } from './markdown-table.ts'
 

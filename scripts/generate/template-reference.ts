@@ -1,12 +1,12 @@
 // Generates docs/reference/templates.gen.md. The results of the examples are rendered.
 
 import { deepEqual, equal } from 'node:assert/strict'
-import { templateFunctions } from '../../../src/platform/template/functions/template-functions.ts'
-import { runCommand } from '../run-command.ts'
+import { templateFunctions } from '../../src/platform/template/functions/template-functions.ts'
+import { runCommand } from '../../test/support/run-command.ts'
 import { markdownTable } from './markdown-table.ts'
 import { dataMeanings, functionMeanings } from './template-meanings.ts'
 
-const introduction = `<!-- Written by \`npm run generate\`. The texts are in test/support/generators/template-meanings.ts. -->
+const introduction = `<!-- Written by \`npm run generate\`. The texts are in scripts/generate/template-meanings.ts. -->
 # Templates
 
 The data and the [functions](#functions) that the texts of a receiver can use. The language is that of [Go templates](https://pkg.go.dev/text/template), as in Alertmanager.

@@ -2,13 +2,13 @@
 
 import { toJsonSchema } from '@valibot/to-json-schema'
 import * as v from 'valibot'
-import type { ResponseDescription, RouteDescription } from '../../../src/api/api-route.ts'
-import { WireLogout } from '../../../src/api/tocsin/schema.ts'
-import type * as w from '../../../src/api/wire.ts'
-import { WireRecurrence } from '../../../src/features/schedules/schema.ts'
-import { deprecatedFields } from '../../../src/model/deprecated-names.ts'
-import { readBuildInfo } from '../../../src/platform/version.ts'
-import { securedServer } from '../identity/secured-server.ts'
+import type { ResponseDescription, RouteDescription } from '../../src/api/api-route.ts'
+import { WireLogout } from '../../src/api/tocsin/schema.ts'
+import type * as w from '../../src/api/wire.ts'
+import { WireRecurrence } from '../../src/features/schedules/schema.ts'
+import { deprecatedFields } from '../../src/model/deprecated-names.ts'
+import { readBuildInfo } from '../../src/platform/version.ts'
+import { securedServer } from '../../test/support/identity/secured-server.ts'
 
 type JsonSchema = ReturnType<typeof toJsonSchema>
 

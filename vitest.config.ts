@@ -21,13 +21,13 @@ const inBrowser = { retry: 1 }
 const long = { ...realTime, testTimeout: 420_000, hookTimeout: 420_000 }
 
 /** Their network namespaces have fixed names and addresses, so they take turns. */
-const inNamespaces = 'test/long/{cluster-in-kubernetes,systemd}.test.ts'
+const inNamespaces = 'test/system/{cluster-in-kubernetes,systemd}.test.ts'
 
 /** It waits for four minutes in real time. Other tests have a real Redis too. */
-const beforeRelease = 'test/long/whole-with-engine.test.ts'
+const beforeRelease = 'test/whole/whole-with-engine.test.ts'
 
 /** Vite compiles the page's JSX and translations, and replaces modules. */
-const needVite = ['src/ui/**/*.test.ts', 'test/contracts/planted-integration.test.ts']
+const needVite = ['src/ui/**/*.test.ts', 'test/virtual-time/integrations/planted-integration.test.ts']
 
 const mainPages = 'test/browser/{alerts,silences}.test.ts'
 
@@ -68,14 +68,14 @@ export default defineConfig({
         test: {
           name: 'server',
           include: ['{src,scripts,test}/**/*.test.ts'],
-          exclude: [...needVite, 'test/{e2e,releases,browser,long}/**'],
+          exclude: [...needVite, 'test/{real-time,releases,browser,system}/**', beforeRelease],
           // Node.js runs the sources as they are, which is faster.
           experimental: { viteModuleRunner: false },
           ...virtualTime,
         },
       },
       { extends: true, test: { name: 'transformed', include: needVite, ...virtualTime } },
-      { extends: true, test: { name: 'e2e', include: ['test/{e2e,releases}/**/*.test.ts'], ...mostlyWaiting } },
+      { extends: true, test: { name: 'e2e', include: ['test/{real-time,releases}/**/*.test.ts'], ...mostlyWaiting } },
       { extends: true, test: { name: 'main-pages', include: [mainPages], ...mostlyWaiting, ...inBrowser } },
       {
         extends: true,
@@ -92,7 +92,7 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'long',
-          include: ['test/long/**/*.test.ts'],
+          include: ['test/system/**/*.test.ts', beforeRelease],
           exclude: [inNamespaces, ...(process.env.BEFORE_RELEASE === '1' ? [] : [beforeRelease])],
           ...long,
           sequence: { groupOrder: 3 },

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs'
 /** The tests that may be skipped, each with the reason why CI cannot always provide what it needs. */
 const allowedSkips = [
   {
-    file: 'test/long/way-back.test.ts',
+    file: 'test/releases/way-back.test.ts',
     reason: 'it builds the releases from their commits, which a shallow clone does not have',
   },
 ]

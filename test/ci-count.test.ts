@@ -6,13 +6,13 @@ import { run } from './support/processes/child-process.ts'
 import { scratchDirectory } from './support/scratch-directory.ts'
 
 test.each([
-  ['test/e2e/dns.test.ts', ['passed'], 0, '0 skipped\n2 passed, 0 failed\n'],
-  ['test/e2e/dns.test.ts', ['skipped', 'passed'], 0, '0 skipped\n2 passed, 0 failed\n'],
-  ['test/e2e/dns.test.ts', ['failed', 'passed'], 1, '0 skipped\n1 passed, 1 failed\n'],
-  ['test/e2e/dns.test.ts', ['skipped', 'skipped'], 1, '1 skipped\n1 passed, 1 failed\n'],
-  ['test/e2e/dns.test.ts', ['todo'], 1, '1 skipped\n1 passed, 1 failed\n'],
-  ['test/e2e/dns.test.ts', ['passed', 'without a report'], 1, '0 skipped\n2 passed, 1 failed\n'],
-  ['test/long/way-back.test.ts', ['skipped'], 0, '1 skipped\n1 passed, 0 failed\n'],
+  ['test/system/dns.test.ts', ['passed'], 0, '0 skipped\n2 passed, 0 failed\n'],
+  ['test/system/dns.test.ts', ['skipped', 'passed'], 0, '0 skipped\n2 passed, 0 failed\n'],
+  ['test/system/dns.test.ts', ['failed', 'passed'], 1, '0 skipped\n1 passed, 1 failed\n'],
+  ['test/system/dns.test.ts', ['skipped', 'skipped'], 1, '1 skipped\n1 passed, 1 failed\n'],
+  ['test/system/dns.test.ts', ['todo'], 1, '1 skipped\n1 passed, 1 failed\n'],
+  ['test/system/dns.test.ts', ['passed', 'without a report'], 1, '0 skipped\n2 passed, 1 failed\n'],
+  ['test/releases/way-back.test.ts', ['skipped'], 0, '1 skipped\n1 passed, 0 failed\n'],
 ])('a test in %s whose runs end %j gives the exit code %i', async (file, statuses, code, end) => {
   await using scratch = await scratchDirectory()
   const reports = statuses.map((status, index) => {

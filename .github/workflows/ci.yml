@@ -26,7 +26,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with: { node-version: '${{ matrix.node }}' }
-      - run: node test/e2e/first-alert-check.mjs
+      - run: node test/system/first-alert-check.mjs
       - run: npm test
 
   all:
@@ -55,6 +55,6 @@ jobs:
       - uses: actions/setup-node@v5
         with: { node-version: 26 }
       - run: docker compose up --detach --build
-      - run: node test/e2e/compose-check.ts
+      - run: node test/system/compose-check.ts
       - if: failure()
         run: docker compose logs

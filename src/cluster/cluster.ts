@@ -1,7 +1,7 @@
 // The port between an instance and the other members of its cluster, with whom it notifies as if they were one. There is one implementation
 // for each way in which members can reach each other: `openGossipCluster` for peers that send each other messages, `openEngineCluster` for
 // members that use Redis or Valkey, and `clusterOfOne` for an
-// instance without others. All of them pass test/contracts/cluster.test.ts.
+// instance without others. All of them pass test/virtual-time/cluster/contract.test.ts.
 //
 // The truth is in the stores of each member. What members share may be lost at any time, and comes back from any other member. So a member
 // that reaches no other goes on alone: a notification may then be sent twice, but none is lost.

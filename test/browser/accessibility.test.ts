@@ -6,10 +6,10 @@
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { backup, schedulesPath } from '../features/schedules/schedule-timeline.ts'
 import { createSilences, nightAlerts, nightConfiguration } from '../support/night.ts'
 import { accessibilityFaults, type PageFixture, pageFixture } from '../support/page-fixture.ts'
 import { recordingServer } from '../support/servers/recording-server.ts'
+import { backup, schedulesPath } from '../support/timeline/schedule-timeline.ts'
 
 const resources = new AsyncDisposableStack()
 let fixture: PageFixture

@@ -3,8 +3,8 @@
 // @module-tag bulk
 
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { backup, schedulesPath } from '../features/schedules/schedule-timeline.ts'
 import { accessibilityFaults, type PageFixture, pageFixture } from '../support/page-fixture.ts'
+import { backup, schedulesPath } from '../support/timeline/schedule-timeline.ts'
 
 let fixture: PageFixture
 

@@ -1,4 +1,4 @@
-// Most of the behaviour is in test/features/acknowledging.test.ts.
+// Most of the behaviour is in test/virtual-time/escalation/acknowledging.test.ts.
 
 import { expect, test } from 'vitest'
 import { replicate } from '../../../test/support/cluster/replicate-records.ts'

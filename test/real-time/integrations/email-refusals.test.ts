@@ -1,0 +1,269 @@
+// Mail servers that refuse some recipients, too many mails at once, or a token.
+
+import type { AddressInfo } from 'node:net'
+import { SMTPServer, type SMTPServerOptions } from 'smtp-server'
+import { afterEach, describe, expect, test } from 'vitest'
+import { email } from '../../../src/integrations/email/email.ts'
+import { bindIntegration } from '../../../src/integrations/integration.ts'
+import { SmtpTransport } from '../../../src/integrations/smtp/smtp-transport.ts'
+import { minute } from '../../../src/model/time/instant.ts'
+import { attempt } from '../../support/delivery.ts'
+import { decodeEmail, emailDelivery, noNetwork } from '../../support/integrations/email-fixture.ts'
+import { ManualClock } from '../../support/manual-clock.ts'
+import { startRouter } from '../../support/processes/alert-router.ts'
+import { scratchDirectory } from '../../support/scratch-directory.ts'
+
+const opened: (() => unknown)[] = []
+afterEach(async () => {
+  for (const close of opened.splice(0).reverse()) await close()
+})
+
+function refusal(reply: string): Error {
+  return Object.assign(new Error(reply.slice(4)), { responseCode: Number(reply.slice(0, 3)) })
+}
+
+/** Returns the smarthost of a server, and the recipients of each mail that it has accepted. */
+async function serve(options: SMTPServerOptions) {
+  const mails: string[] = []
+  const server = new SMTPServer({
+    authOptional: true,
+    allowInsecureAuth: true,
+    disableReverseLookup: true,
+    closeTimeout: 100,
+    onData(stream, { envelope }, done) {
+      stream.resume().on('end', () => {
+        mails.push(envelope.rcptTo.map(({ address }) => address).join())
+        done()
+      })
+    },
+    ...options,
+  })
+  await new Promise<void>((resolve) => server.on('error', () => {}).listen(0, '127.0.0.1', resolve))
+  opened.push(() => new Promise<void>((resolve) => server.close(resolve)))
+  return { smarthost: `127.0.0.1:${(server.server.address() as AddressInfo).port}`, mails }
+}
+
+const entry = { to: 'a@x, b@x, c@x', from: 'from@x', html: '', require_tls: false }
+
+/** An integration whose `send` holds a permit, as the pipeline does. Each refused token is replaced by the next one. */
+function connect(options: object) {
+  const clock = new ManualClock()
+  const mail = new SmtpTransport({ clock })
+  opened.push(() => mail.close())
+  let tokens = 1
+  const accessToken = async (_: unknown, { refused }: { refused?: string | undefined }) =>
+    `token-${refused === undefined ? tokens : ++tokens}`
+  const integration = bindIntegration(
+    email,
+    { name: 'email', index: 0, sendResolved: false, config: decodeEmail(JSON.stringify({ ...entry, ...options })) },
+    { externalURL: '', clock, network: { ...noNetwork, accessToken }, mail },
+  )
+  const send = async (logKey = 'group') => {
+    await integration.permits?.acquire()
+    const result = await attempt(
+      integration,
+      { ...emailDelivery({ alertname: 'A' }), logKey },
+      AbortSignal.timeout(10_000),
+    )
+    integration.permits?.release()
+    return result
+  }
+  return { clock, mail, send }
+}
+
+/** Refuses each recipient with its replies in turn, and accepts it afterwards. */
+function refusing(replies: Readonly<Record<string, string[]>>): SMTPServerOptions {
+  return {
+    onRcptTo({ address }, _, done) {
+      const reply = replies[address]?.shift()
+      done(reply === undefined ? null : refusal(reply))
+    },
+  }
+}
+
+describe('refused recipients', () => {
+  test('the others get the mail once, and the log, the metrics, the history and the status name the address', async () => {
+    const { smarthost, mails } = await serve(refusing({ 'b@x': ['550 has left'], 'c@x': ['450 greylisted'] }))
+    await using scratch = await scratchDirectory()
+    const config = {
+      route: { receiver: 'r', group_wait: '0s', group_interval: '200ms' },
+      receivers: [{ name: 'r', email_configs: [{ ...entry, smarthost }] }],
+    }
+    const configFile = await scratch.write('alertmanager.yml', JSON.stringify(config, undefined, 1))
+    await using router = await startRouter('tocsin', { configFile, directory: scratch.path })
+    const get = async (path: string) => (await fetch(`${router.url}${path}`)).text()
+    await router.post('/api/v2/alerts', [{ labels: { a: 'b' } }])
+    await expect.poll(() => router.process.output(), { timeout: 10_000 }).toMatch(/A deferred mail was delivered.*c@x/)
+    expect(mails).toEqual(['a@x', 'c@x'])
+    const problem = 'RCPT for b@x was refused: 550 has left'
+    expect(router.process.output()).toContain(problem)
+    await expect.poll(() => get('/api/tocsin/v1/history')).toContain(problem)
+    expect(await get('/api/tocsin/v1/receivers')).toContain(problem)
+    expect(await get('/metrics')).toMatch(/integration="email",reason="clientError"} 1\n/)
+  })
+
+  test.each(['SIGTERM', 'SIGKILL'] as const)(
+    'one that is greylisted gets the mail after %s and a start',
+    async (signal) => {
+      const replies = { 'b@x': Array.from({ length: 100 }, () => '450 greylisted') }
+      const { smarthost, mails } = await serve(refusing(replies))
+      await using scratch = await scratchDirectory()
+      const config = {
+        route: { receiver: 'r', group_wait: '0s' },
+        receivers: [{ name: 'r', email_configs: [{ ...entry, smarthost }] }],
+      }
+      const options = {
+        configFile: await scratch.write('alertmanager.yml', JSON.stringify(config, undefined, 1)),
+        directory: scratch.path,
+      }
+      await using first = await startRouter('tocsin', options)
+      await first.post('/api/v2/alerts', [{ labels: { a: 'b' } }])
+      await expect.poll(() => replies['b@x'].length).toBeLessThan(99)
+      first.process.signal(signal)
+      await first.process.exited
+      replies['b@x'].length = 0
+      await using second = await startRouter('tocsin', options)
+      await expect.poll(() => second.process.output()).toMatch(/A deferred mail was delivered.*b@x/)
+      expect(mails).toEqual(['a@x,c@x', 'b@x'])
+    },
+  )
+
+  test.each(['450 greylisted', '452 4.5.3 too many recipients', '552 5.5.3 too many recipients'])(
+    'one with %s gets the mail later, alone',
+    async (reply) => {
+      const { smarthost, mails } = await serve(refusing({ 'b@x': [reply] }))
+      const { clock, send } = connect({ smarthost })
+      const error = `${smarthost}: RCPT for b@x was refused: ${reply}; this recipient is retried for up to an hour`
+      expect(await send()).toEqual({ sent: true, problems: [{ reason: 'other', error }] })
+      await clock.advance(1000)
+      await expect.poll(() => mails).toEqual(['a@x,c@x', 'b@x'])
+    },
+  )
+
+  test('one that is greylisted gets a later mail only after the earlier one', async () => {
+    const { smarthost, mails } = await serve(refusing({ 'b@x': ['450 greylisted'] }))
+    const { clock, send } = connect({ smarthost })
+    await send()
+    expect(await send()).toMatchObject({
+      sent: true,
+      problems: [{ error: expect.stringContaining('an earlier mail to b@x') }],
+    })
+    expect(mails).toEqual(['a@x,c@x', 'a@x,c@x'])
+    await clock.advance(1000)
+    await expect.poll(() => mails).toEqual(['a@x,c@x', 'a@x,c@x', 'b@x', 'b@x'])
+  })
+
+  test('retries keep the limit of five mails at once', async () => {
+    let [open, most, isGreylisting] = [0, 0, true]
+    const { smarthost, mails } = await serve({
+      onRcptTo({ address }, _, done) {
+        if (isGreylisting) return done(address === 'b@x' ? refusal('450 greylisted') : null)
+        most = Math.max(most, ++open)
+        setTimeout(() => done(void open--), 300)
+      },
+    })
+    const { clock, send } = connect({ smarthost })
+    await Promise.all(Array.from({ length: 12 }, (_, group) => send(`group ${group}`)))
+    isGreylisting = false
+    await clock.advance(1000)
+    await expect.poll(() => mails.length).toBe(24)
+    expect(most).toBeLessThanOrEqual(5)
+  })
+
+  test.each([
+    ['all, one of them for now', { 'a@x': ['550 no'], 'b@x': ['450 later'], 'c@x': ['550 no'] }],
+    ['one, by closing the session', { 'b@x': ['421 going down'] }],
+  ])('%s: no one gets the mail, and the notification is retried', async (_, replies) => {
+    const { smarthost, mails } = await serve(refusing(replies))
+    expect(await connect({ smarthost }).send()).toMatchObject({ sent: false, retry: true })
+    expect(mails).toEqual([])
+  })
+})
+
+describe('a server that limits the mails at once', () => {
+  /** Counts a mail from MAIL to its end, or a connection while it is open, and refuses those above `state.limit` at `step`. */
+  async function limited(step: 'greeting' | 'MAIL' | 'the end', limit: number) {
+    const state = { limit, refusals: 0, peak: 0, mails: 0 }
+    const counted = new Set<string>()
+    const admit = (id: string) => {
+      if (counted.size < state.limit) state.peak = Math.max(state.peak, counted.add(id).size)
+      else state.refusals++
+    }
+    const verdict = (id: string, reply = '432 4.3.2 Concurrent connections limit exceeded') =>
+      counted.has(id) ? null : refusal(reply)
+    const { smarthost } = await serve({
+      onConnect({ id }, done) {
+        if (step !== 'greeting') return done()
+        admit(id)
+        done(verdict(id, '421 4.7.0 Error: too many connections from you'))
+      },
+      onMailFrom(_, { id }, done) {
+        if (step !== 'greeting') admit(id)
+        done(step === 'MAIL' ? verdict(id) : null)
+      },
+      onData(stream, { id }, done) {
+        const end = () => {
+          const error = verdict(id)
+          if (error === null) state.mails++
+          if (step !== 'greeting') counted.delete(id)
+          done(error)
+        }
+        stream.resume().on('end', () => setTimeout(end, 30))
+      },
+    })
+    return { state, ...connect({ smarthost }) }
+  }
+
+  const burst = (send: () => Promise<unknown>, length = 30) => Promise.all(Array.from({ length }, send))
+
+  test.each([
+    ['MAIL', 3, 2],
+    ['the end', 3, 2],
+    ['greeting', 3, 2],
+    ['MAIL', 1, 4],
+  ] as const)('at %s, to %d: a burst has at most %d refusals, and no attempt fails', async (step, limit, refusals) => {
+    const { state, send } = await limited(step, limit)
+    expect(await burst(send)).toEqual(Array(30).fill({ sent: true }))
+    expect(state.mails).toBe(30)
+    expect(state.refusals).toBeGreaterThan(0)
+    expect(state.refusals).toBeLessThanOrEqual(refusals)
+  })
+
+  test('the limit is forgotten after ten minutes', async () => {
+    const { state, clock, send } = await limited('MAIL', 1)
+    await burst(send, 5)
+    state.limit = 9
+    await clock.advance(10 * minute)
+    await burst(send, 15)
+    expect(state.peak).toBeGreaterThan(3)
+  })
+
+  test('a mail that is refused alone fails, and is retried', async () => {
+    const { state, send } = await limited('MAIL', 0)
+    expect(await send()).toMatchObject({
+      sent: false,
+      retry: true,
+      error: expect.stringContaining('432 4.3.2 Concurrent'),
+    })
+    expect(state.refusals).toBe(1)
+  })
+})
+
+test.each([
+  ['501 5.5.127 the token ends soon', ['token-1', 'token-2']],
+  ['534 5.7.14 log in again', ['token-1', 'token-2']],
+  ['454 4.7.0 later', ['token-1']],
+])('XOAUTH2 that is refused with %s is tried with %j', async (reply, expected) => {
+  const offered: unknown[] = []
+  const { smarthost } = await serve({
+    authMethods: ['XOAUTH2'],
+    onAuth({ accessToken }, _, done) {
+      offered.push(accessToken)
+      if (accessToken === 'token-1') done(refusal(reply))
+      else done(null, { user: 'u' })
+    },
+  })
+  const { send } = connect({ smarthost, auth_username: 'u', auth_xoauth2: { client_id: 'c', token_url: 'http://t' } })
+  expect((await send()).sent).toBe(expected.length === 2)
+  expect(offered).toEqual(expected)
+})

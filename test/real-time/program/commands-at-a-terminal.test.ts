@@ -1,0 +1,42 @@
+// What the commands say to a person, against a real server with its real limits.
+
+import { afterAll, expect, test } from 'vitest'
+import { startRouter } from '../../support/processes/alert-router.ts'
+import { runCommand } from '../../support/run-command.ts'
+import { scratchDirectory } from '../../support/scratch-directory.ts'
+
+const opened = new AsyncDisposableStack()
+afterAll(() => opened.disposeAsync())
+const scratch = opened.use(await scratchDirectory())
+const configFile = await scratch.write('a.yml', '{ route: { receiver: none }, receivers: [{ name: none }] }')
+const router = opened.use(
+  await startRouter('tocsin', { configFile, directory: scratch.path, flags: ['--web.get-concurrency=2'] }),
+)
+await router.post(
+  '/api/v2/alerts',
+  Array.from({ length: 20 }, (_, node) => ({ labels: { alertname: 'NodeDown', node: `${node}` } })),
+)
+
+const run = (line: string, isTerminal = true) =>
+  runCommand([...line.split(' '), `--alertmanager.url=${router.url}`], undefined, { isTerminal })
+
+test('explain covers more alerts than the server answers requests at a time', async () => {
+  const { stdout, stderr } = await run('explain NodeDown -o json')
+  expect(stderr).toBe('')
+  expect(JSON.parse(stdout)).toHaveLength(20)
+})
+
+test.each([
+  ['silence add NodeDown node=~1|2 -c work', /^The silence matches 2 of/],
+  ['silence add NodeDwon -c work', /matches no alert.*NodeDown/s],
+  ['silence list nodedown', /^No silence has these matchers/],
+])('%s has a remark for a person, and none for a script', async (line, remark) => {
+  expect((await run(line)).stderr).toMatch(remark)
+  expect(await run(line, false)).toMatchObject({ code: 0, stderr: '' })
+})
+
+test('a silence that has not begun is marked, and its deletion is confirmed', async () => {
+  const id = (await run('silence add Later --start=+2h -c work')).stdout.trim()
+  expect((await run('silence list')).stderr).toMatch(new RegExp(`^${id} is not active yet: it starts at .*\n$`))
+  expect((await run(`silence delete ${id}`)).stderr).toBe(`${id} has ended.\n`)
+})

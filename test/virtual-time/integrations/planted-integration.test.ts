@@ -1,0 +1,54 @@
+// A new integration needs only one more line in the registry: configuration, documentation and JSON schema derive from it.
+
+import { afterAll, expect, test, vi } from 'vitest'
+import { plantedExample } from './planted/planted.ts'
+
+vi.mock(import('../../../src/integrations/registry.ts'), async (importOriginal) => {
+  const original = await importOriginal()
+  const { planted } = await import('./planted/planted.ts')
+  // The registry erases the types of its integrations in the same way.
+  return { ...original, integrations: [...original.integrations, planted as never] }
+})
+
+// Test files share their modules: what reads the registry is loaded again here, and once more for the files after this one.
+vi.resetModules()
+afterAll(() => vi.resetModules())
+const { parseConfig } = await import('../../../src/alerting/config/config.ts')
+const { configJsonSchema } = await import('../../../scripts/generate/config-json-schema.ts')
+const { JsonSchemaValidator } = await import('../../support/json-schema-validator.ts')
+const { receiverReference } = await import('../../../scripts/generate/receiver-reference.ts')
+
+const file = { file: 'alertmanager.yml', mode: 'fallback' } as const
+
+test('the configuration accepts its section, and its keys in global', () => {
+  const { receivers, original } = parseConfig(
+    `global: {planted_url: "http://global.example"}\n${plantedExample.replace('url: https://planted.example/, ', '')}`,
+    file,
+  )
+  expect(receivers[0]?.integrations).toMatchObject([
+    { name: 'planted', index: 0, sendResolved: false, config: { url: 'http://global.example' } },
+  ])
+  expect(original()).toContain('  planted_url: http://global.example\n')
+  expect(original()).toContain('  planted_configs:\n  - send_resolved: false\n')
+  expect(original()).toContain('    key: <secret>\n    text: \'{{ template "__subject" . }}\'\n')
+})
+
+test('the configuration rejects an unknown key in its section', () => {
+  expect(() => parseConfig(plantedExample.replace('key:', 'kay:'), file)).toThrow(
+    'alertmanager.yml:5:41: unknown key "kay" in a planted integration',
+  )
+})
+
+test('the reference documents it', () => {
+  const page = receiverReference()
+  expect(page).toContain('- [`planted_configs`](#planted_configs)\n')
+  expect(page).toContain('| `text` | template | `{{ template "__subject" . }}` | The text. |\n')
+  expect(page).toContain('| `planted_url` | URL |  | The URL of the planted service. |\n')
+})
+
+test('the JSON schema contains it', () => {
+  const schema = new JsonSchemaValidator(configJsonSchema())
+  const config = (key: string) => ({ receivers: [{ name: 'planted', planted_configs: [{ [key]: 'x' }] }] })
+  expect(schema.validate(config('key'))).toEqual([])
+  expect(schema.validate(config('kay'))).toEqual(['$.receivers[0].planted_configs[0]: kay is unknown'])
+})

@@ -1,0 +1,244 @@
+// With `message_style: readable`, each integration drops nothing while it has room, keeps its vendor's limits, and no text of an alert becomes markup.
+
+import { describe, expect, test } from 'vitest'
+import { integrations } from '../../../src/integrations/registry.ts'
+import { payloadOf } from '../../../src/integrations/rendering/payload.ts'
+import type { Alert } from '../../../src/model/alert.ts'
+import { LabelSet } from '../../../src/model/labels/label-set.ts'
+import { titleOf } from '../../../src/model/message/title.ts'
+import { bulkIf } from '../../support/bulk.ts'
+import { deliveredAlert, deliveryOf, resolvedAt } from '../../support/delivery.ts'
+import { readers } from '../../support/integrations/markup-readers.ts'
+import { sendWithExample } from '../../support/integrations/vendor-limits.ts'
+import { randomNumbers } from '../../support/random.ts'
+import { randomAlerts } from '../../support/random-alerts.ts'
+
+const hostile =
+  '磁盘已满 🔥 <!channel> @everyone <@U1> <b>x</b> <http://evil|x> [x](http://evil) [x|http://evil] *bold* _slanted_ `code` ~struck~ {code} \\ & \n# head'
+const acknowledgeURL = `http://am.example/#/acknowledge/${'0'.repeat(32)}`
+
+function delivery(count: number) {
+  const alerts = Array.from({ length: count }, (_, n) =>
+    deliveredAlert(
+      {
+        alertname: 'Disk',
+        cluster: '<b>*bold*',
+        instance: n === count - 1 ? '新主机' : `旧主机 <i>_${n}_ ${'x'.repeat(30)}`,
+      },
+      { annotations: { summary: hostile.repeat(9) + n, runbook_url: 'https://wiki.example/a b_(c)|"><b>' } },
+    ),
+  )
+  const added = new Set(alerts.slice(-1).map(({ labels }) => labels.fingerprint))
+  return {
+    ...deliveryOf(alerts),
+    reason: 'new alerts added' as const,
+    added,
+    acknowledgeURL,
+    style: { isReadable: true, zone: undefined },
+  }
+}
+
+function readable(alerts: readonly Alert[], groupLabels: Record<string, string> = {}) {
+  const { notification, ...rest } = deliveryOf(alerts)
+  const style = { isReadable: true, zone: undefined }
+  return {
+    ...rest,
+    notification: { ...notification, groupLabels: LabelSet.fromRecord(groupLabels) },
+    acknowledgeURL,
+    style,
+  }
+}
+
+type Sent = Awaited<ReturnType<typeof sendWithExample>>
+
+const sms = { topic_arn: '', phone_number: '+15005550009' }
+const attachment = ({ json }: Sent) => json.attachments[0].text
+const titleAndText = ({ json }: Sent) => `${json.title}\n${json.text}`
+const decodedMail = ({ body }: Sent) =>
+  Buffer.from(
+    body.replaceAll('=\r\n', '').replace(/=([\dA-F]{2})/g, (_, hex) => String.fromCharCode(Number.parseInt(hex, 16))),
+    'latin1',
+  ).toString()
+
+const { plain, html, commonMark, teams } = readers
+const mailHtml = (sent: Sent) => decodedMail(sent).replace(/.*<body|<\/?(?!b>|i>|http|!|@|nil)[^>]*>/gs, ' ')
+const jiraText = ({ json }: Sent) =>
+  json.fields.description.content.map(({ content }: { content: { text: string }[] }) => content[0]?.text).join('\n')
+
+/** The integration, its options, its text, and how the service reads that. */
+const media: readonly [string, object, (sent: Sent) => string, typeof plain][] = [
+  ['discord', {}, ({ json }) => `${json.embeds[0].title}\n${json.embeds[0].description}`, readers.discord],
+  ['email', {}, mailHtml, (text) => ({ ...html(text.replace(/^[^>]*>/, '')), links: [] })],
+  ['email', { html: '' }, decodedMail, plain],
+  ['incidentio', { max_alerts: 10 }, titleAndText, plain],
+  ['jira', {}, ({ json }) => json.fields.description, readers.jiraWiki],
+  ['jira', { api_url: 'https://jira.example/rest/api/3' }, jiraText, plain],
+  ['mattermost', {}, attachment, commonMark],
+  ['msteams', {}, ({ json }) => json.text, teams],
+  ['msteamsv2', {}, ({ json }) => json.attachments[0].content.body[1].text, teams],
+  ['opsgenie', {}, ({ json }) => json.description.replaceAll('&lt;', '<'), plain],
+  ['pagerduty', {}, ({ json }) => json.payload.custom_details.alerts, plain],
+  ['pushover', {}, ({ form }) => `${form.message}`, plain],
+  ['pushover', { html: true }, ({ form }) => `${form.message}`, html],
+  ['rocketchat', {}, attachment, readers.rocketchat],
+  ['slack', {}, attachment, readers.slack],
+  ['sns', {}, ({ form }) => `${form.Message}`, plain],
+  ['sns', sms, ({ form }) => `${form.Message}`, plain],
+  ['telegram', {}, ({ json }) => json.text, html],
+  ['telegram', { parse_mode: 'Markdown' }, ({ json }) => json.text, readers.telegramMarkdown],
+  ['telegram', { parse_mode: 'MarkdownV2' }, ({ json }) => json.text, readers.telegramMarkdownV2],
+  ['victorops', {}, ({ json }) => json.state_message, plain],
+  ['webex', {}, ({ json }) => json.markdown, commonMark],
+  ['webhook', {}, titleAndText, plain],
+  ['wechat', { message_type: 'text' }, ({ json }) => json.text.content, plain],
+  ['wechat', { message_type: 'markdown' }, ({ json }) => json.markdown.content.replaceAll('`', ''), plain],
+]
+
+test('every integration is among them', () => {
+  expect(new Set(media.map(([name]) => name))).toEqual(new Set(integrations.map(({ name }) => name)))
+})
+
+for (const count of [1, 3, 500])
+  describe(`of ${count} alerts`, bulkIf(count > 3), () => {
+    test.each(media)('%s %j', async (name, options, textOf, read) => {
+      const sent = await sendWithExample(name, delivery(count), options)
+      expect([sent.result.sent, sent.exceeded]).toEqual([true, []])
+      const { text, formats, links } = read(textOf(sent))
+      for (const part of ['新主机', '磁盘已满']) expect(text).toContain(part)
+      expect(name === 'email' ? decodedMail(sent) : textOf(sent).replaceAll('\\', '')).toContain(acknowledgeURL)
+      // Only Tocsin's own headings are bold.
+      expect(formats.filter((format) => !/^(?:bold|strong)/i.test(format))).toEqual([])
+      expect(formats.length).toBeLessThanOrEqual(6)
+      expect(links.filter((link) => link.url.includes('evil') && !link.text.includes('evil'))).toEqual([])
+      const counted = Number(/(\d+) more/.exec(text)?.[1] ?? 0)
+      expect(text.split('旧主机').length + counted).toBe(count)
+      if (['webhook', 'incidentio', 'wechat'].includes(name))
+        expect(text).not.toMatch(/@everyone|<[@!]|\]\(http:..evil|<http:..evil/)
+    })
+  })
+
+test.each(media.filter(([name, options]) => name !== 'pushover' && options !== sms))(
+  'with room, %s %j has every label and annotation, and a name for each alert',
+  async (name, options, textOf, read) => {
+    const random = randomNumbers(name.length)
+    for (let round = 0; round < 15; round++) {
+      const alerts = randomAlerts(random)
+      const sent = await sendWithExample(name, readable(alerts), options)
+      const { text, links } = read(textOf(sent))
+      // What the text lacks is in the title, which some services have in another field.
+      const title = titleOf(payloadOf({ delivery: readable(alerts), externalURL: '' }).outline())
+      const shown = [title, text, ...links.map(({ url }) => url), name === 'email' ? decodedMail(sent) : ''].join('\n')
+      const values = alerts.flatMap(({ labels, annotations }) => [...labels.values, ...annotations.values])
+      expect(
+        values.flatMap((value) => value.split('\n')).filter((line) => !shown.includes(line)),
+        text,
+      ).toEqual([])
+    }
+  },
+)
+
+test('Telegram gets few enough hidden links, and the runbooks before the sources', async () => {
+  const alerts = Array.from({ length: 12 }, (_, n) =>
+    deliveredAlert(
+      { alertname: `Rule${n % 3}`, namespace: 'orders', pod: `api-${n}` },
+      {
+        annotations: { runbook_url: `https://wiki.example/rule-${n % 3}` },
+        generatorURL: `https://prometheus.example/graph?g0.expr=${'x'.repeat(900)}`,
+      },
+    ),
+  )
+  const { links } = html((await sendWithExample('telegram', readable(alerts))).json.text)
+  expect(links.map(({ url }) => url).join('').length).toBeLessThan(9000)
+  expect(links.filter(({ text }) => text === 'Runbook')).toHaveLength(12)
+})
+
+test('Telegram is shown an address that it would not link', async () => {
+  const { json } = await sendWithExample('telegram', { ...delivery(1), acknowledgeURL: 'http://monitor:9093/#/a' })
+  expect(json.text).toContain('\nAcknowledge: http://monitor:9093/#/a\n')
+})
+
+test.each([
+  ['sns', sms, 'Message'],
+  ['webhook', { form: { To: '+15005550009', Body: '{{ template "tocsin.message" . }}' } }, 'Body'],
+])('an SMS through %s has three parts at most, and only signs of GSM-7', async (name, options, field) => {
+  const annotations = { summary: 'Less than 3 % is free (<nil>). '.repeat(9), description: 'See @ops. '.repeat(99) }
+  const alerts = [deliveredAlert({ alertname: 'DiskFull', instance: 'db-7' }, { annotations })]
+  expect((await sendWithExample(name, readable(alerts), options)).form[field]).toMatch(/^[\n -_a-z]{200,459}$/)
+})
+
+test('the text begins with the link to acknowledge', async () => {
+  expect(attachment(await sendWithExample('slack', delivery(3)))).toMatch(/^<[^>]+\|Acknowledge>\n/)
+})
+
+test('Teams has the title for a locked phone', async () => {
+  const alerts = [deliveredAlert({ alertname: 'Lag', topic: '__offsets' })]
+  expect((await sendWithExample('msteamsv2', readable(alerts))).json.summary).toBe('Lag on __offsets: 1 new')
+})
+
+test.each([
+  ['telegram', 400, '{"ok":false,"error_code":400,"description":"Bad Request: ENTITIES_TOO_LONG"}', 2],
+  ['discord', 400, '{"embeds":["0"]}', 2],
+  ['webex', 413, '', 2],
+  ['telegram', 400, '{"ok":false,"error_code":400,"description":"Bad Request: chat not found"}', 1],
+  ['slack', 404, 'no_service', 1],
+  ['slack', 500, '', 1],
+])('after %s has answered %i %s, it has had %i requests', async (name, status, body, count) => {
+  const sent = await sendWithExample(name, delivery(3), {}, [{ status, headers: {}, body }])
+  expect([sent.requests, sent.result.sent]).toEqual([count, count === 2])
+  if (count === 1) return
+  expect(sent.result).toMatchObject({ problems: [{ error: expect.stringContaining('a short message has replaced') }] })
+  expect(sent.body).toContain('新主机')
+  expect(sent.body).not.toMatch(/parse_mode|\*\*NEW|\[Acknowledge/)
+  expect(sent.body.length).toBeLessThan(1200)
+})
+
+test('with threading, the subject of a mail changes only in square brackets', async () => {
+  const alerts = ['Lag', 'Down'].map((alertname, n) =>
+    deliveredAlert({ alertname, namespace: 'orders', pod: `api-${n}` }),
+  )
+  const subjects = []
+  for (const some of [alerts.slice(0, 1), alerts]) {
+    const options = { threading: { enabled: true, thread_by_date: 'none' } }
+    const { body } = await sendWithExample('email', readable(some, { namespace: 'orders' }), options)
+    subjects.push(/^Subject: (.*)/m.exec(body)?.[1])
+  }
+  expect(subjects).toEqual(['[Lag on api-0: 1 new] Alert in orders', '[Lag, Down: 2 new] Alert in orders'])
+})
+
+test.each([
+  ['critical', 'danger'],
+  ['warning', 'warning'],
+  ['info', '#1a5fb4'],
+  ['', 'danger'],
+])('the severity "%s" has the colour %s', async (severity, color) => {
+  const { json } = await sendWithExample('slack', readable([deliveredAlert({ alertname: 'Lag', severity })]))
+  expect(json.attachments[0].color).toBe(color)
+})
+
+test('the alerts that a message only counts are reported as left out', async () => {
+  const { result, form } = await sendWithExample('pushover', delivery(500))
+  expect(form.message).toContain(`and ${result.leftOut?.length} more`)
+})
+
+test('a text that the user has set wins, and may have the outline in the markup of its option', async () => {
+  const { json } = await sendWithExample('slack', delivery(1), {
+    title: 'own',
+    text: '<!here> {{ template "tocsin.title" . }}',
+  })
+  expect(json.attachments[0]).toMatchObject({
+    title: 'own',
+    text: '<!here> Disk on 新主机 in `&lt;b&gt;*bold*:` 1 new',
+  })
+})
+
+test.each([
+  ['slack', '"warning"'],
+  ['mattermost', '"warning"'],
+  ['rocketchat', '"orange"'],
+  ['discord', '15105570'],
+  ['msteams', '"E67E22"'],
+  ['msteamsv2', '"Warning"'],
+])('an alert that has timed out is not green in %s', async (name, color) => {
+  const alerts = [deliveredAlert({ alertname: 'Down' }, { endsAt: resolvedAt })]
+  expect((await sendWithExample(name, { ...delivery(1), alerts })).body).toContain(`olor":${color}`)
+})

@@ -1,0 +1,92 @@
+// The wall clock is wrong for a while, or the process stands still: what the receivers are sent meanwhile and afterwards.
+
+import { describe, test } from 'vitest'
+import { timeline } from '../../support/timeline/timeline.ts'
+import {
+  alert,
+  config,
+  crashAndSetClock,
+  defaultTimings,
+  post,
+  resolved,
+  setClock,
+  silence,
+  suspend,
+} from '../../support/timeline/timeline-words.ts'
+
+const usual = config({ route: defaultTimings })
+
+describe.each([
+  ['an hour back', -3600],
+  ['a day ahead', 86_400],
+  ['ten days ahead', 864_000],
+])('a clock that is %s for a while', (_, seconds) => {
+  test('changes nothing for alerts that are resent', async () => {
+    await timeline(usual)
+      .every('1m', { to: '5h' }, post('A'))
+      .at('1h', setClock(seconds))
+      .at('1h20m', setClock(-seconds))
+      .until('5h')
+      .sends('30s /a first notification: A', '4h5m30s /a repeat interval elapsed: A')
+  })
+
+  test('does not lose silences, which end on time when it is right again', async () => {
+    await timeline(usual)
+      .at('0s', silence('s', 'alertname="A"', { until: '+3h' }))
+      .at('1h', setClock(seconds))
+      .at('2h', setClock(-seconds))
+      .every('1m', { from: '2h1m', to: '4h' }, post('A'))
+      .until('4h')
+      .sends('3h1m30s /a first notification: A')
+  })
+})
+
+describe('a clock that was set while the server was down', () => {
+  test('an hour back delays no notification about new or resolved alerts', async () => {
+    await timeline(usual)
+      .every('1m', { to: '5h' }, post('A'))
+      .every('1m', { to: '12m' }, post('B'))
+      .at('10m10s', crashAndSetClock(-3600))
+      .at('12m', post(resolved('B')))
+      .at('17m', post(alert('C', { startsAt: 'now', endsAt: 'now+5h' })))
+      .at('1h', setClock(3600))
+      .until('5h')
+      .sends(
+        '30s /a first notification: A B',
+        '15m10s /a some alerts resolved: A -B',
+        '20m10s /a new alerts added: A C',
+        '4h25m10s /a repeat interval elapsed: A C',
+      )
+  })
+
+  test('a day ahead looks like a day without the server', async () => {
+    await timeline(usual)
+      .every('1m', { to: '30m' }, post('A'))
+      .at('10m10s', crashAndSetClock(86_400))
+      .until('25m')
+      .sends('30s /a first notification: A', '12m10s /a repeat interval elapsed: A')
+  })
+})
+
+// Clients could not resend the alert, so it reaches its end. Alertmanager does the same.
+test('a process that is stopped for ten minutes sends what is due when it continues, and nothing twice', async () => {
+  await timeline(usual)
+    .every('1m', { to: '10m' }, post('A'))
+    .every('1m', { from: '20m', to: '5h' }, post('A'))
+    .at('10m', suspend(600))
+    .until('5h')
+    .sends(
+      '30s /a first notification: A',
+      '20m /a all alerts resolved: -A',
+      '20m30s /a first notification: A',
+      '4h25m30s /a repeat interval elapsed: A',
+    )
+})
+
+test('a leap second, which repeats a second, changes nothing', async () => {
+  await timeline(usual)
+    .every('1m', { to: '5h' }, post('A'))
+    .at('29.5s', setClock(-1))
+    .until('4h30m')
+    .sends('30s /a first notification: A', '4h5m30s /a repeat interval elapsed: A')
+})

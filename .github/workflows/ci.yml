@@ -39,7 +39,7 @@ jobs:
       options: --privileged --init
     steps:
       - uses: actions/checkout@v5
-        # Some tests build the earlier releases.
+        # Some tests run the earlier releases.
         with: { fetch-depth: 0 }
       - run: git config --system --add safe.directory '*'
       - uses: mamba-org/setup-micromamba@v2

@@ -161,12 +161,8 @@ async function screenshot(page: Page, name: string): Promise<void> {
   if (process.env.SCREENSHOTS) await page.screenshot({ path: join(process.env.SCREENSHOTS, `${name}.png`) })
 }
 
-/** The states with the most text. The others are checked in Chinese only with BEFORE_RELEASE=1. */
-const inAllLanguages = ['alerts', 'silence-form', 'schedule-form', 'history', 'status']
-
 describe.each(['en', 'zh-CN'])('in %s', (locale) => {
-  const hasAll = locale === 'en' || process.env.BEFORE_RELEASE === '1'
-  test.each(states.filter(({ name }) => hasAll || inAllLanguages.includes(name)))(
+  test.each(states)(
     '$name passes axe in both themes, fits 320 px, and does not move',
     async ({ name, url, clicks = [], act, shows }) => {
       await using opened = await fixture.open(url, { locale, reducedMotion: 'reduce' })

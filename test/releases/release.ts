@@ -1,6 +1,6 @@
 // The releases, and the folders in which their public surface and their data directories are recorded.
 
-import { existsSync, readdirSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { nodeExecutable } from '../support/processes/alert-router.ts'
 import { run } from '../support/processes/child-process.ts'
@@ -28,6 +28,14 @@ export function recordedReleases(): readonly string[] {
 /** Whether the clone has a commit. A shallow one may not. */
 export async function hasCommit(commit: string): Promise<boolean> {
   return (await run(['git', 'cat-file', '-e', `${commit}^{commit}`], { cwd: project })).code === 0
+}
+
+/** Unpacks a commit into .peers/sources. There its sources run as today's do: without a build, and with the packages of this clone. */
+export async function sourcesOf(commit: string): Promise<Checkout> {
+  const directory = join(project, '.peers/sources', commit)
+  mkdirSync(directory, { recursive: true })
+  await mustRun(['sh', '-c', 'git archive "$0" src config package.json | tar -x -C "$1"', commit, directory], project)
+  return { directory, program: [nodeExecutable, join(directory, 'src/main.ts')] }
 }
 
 /** Builds a commit in .peers/releases with its own packages, unless it is built already. */

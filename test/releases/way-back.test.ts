@@ -1,5 +1,4 @@
-// The last release, built from its commit, and today's server take turns in one data directory. Each build takes over a minute, so the
-// earlier releases take part only with BEFORE_RELEASE=1. stored-data.test.ts opens the data of all releases.
+// Each release and today's server take turns in one data directory.
 // @module-tag bulk
 
 import { expect, test } from 'vitest'
@@ -7,15 +6,15 @@ import { startProcess } from '../support/processes/child-process.ts'
 import { freePort } from '../support/processes/free-port.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
 import { install, use } from './installation.ts'
-import { buildRelease, hasCommit, recordedReleases, today } from './release.ts'
+import { hasCommit, recordedReleases, sourcesOf, today } from './release.ts'
 import { readStoredState } from './stored-state.ts'
 
-test.for(recordedReleases().slice(process.env.BEFORE_RELEASE === '1' ? 0 : -1))(
+test.for(recordedReleases())(
   '%s refuses a directory that today has migrated, or has all of it',
   async (name, { skip }) => {
     const commit = name.slice(name.lastIndexOf('-') + 1)
     skip(!(await hasCommit(commit)), 'the clone does not have the commit of the release')
-    const release = await buildRelease(commit)
+    const release = await sourcesOf(commit)
     await using scratch = await scratchDirectory()
     const flags = async () => [
       '--storage.path=data',

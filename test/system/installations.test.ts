@@ -84,6 +84,11 @@ test('the clone', () => takesAnAlert([...ofUser, join(project, 'bin/tocsin')]))
 
 describe('the tarball of npm', () => {
   const tarball = () => join(scratch.path, `tocsin-${version}.tgz`)
+  let installation: Promise<string> | undefined
+  const installed = (): Promise<string> => {
+    installation ??= install('local', tarball())
+    return installation
+  }
   beforeAll(() => succeed(['npm', 'pack', '--pack-destination', scratch.path]).then(() => {}))
 
   test('has the built program, its documentation and the examples, and nothing else', async () => {
@@ -98,7 +103,7 @@ describe('the tarball of npm', () => {
   })
 
   test('in an empty folder, it brings Node.js and at most 60 MB more', async () => {
-    const cwd = await install('local', tarball())
+    const cwd = await installed()
     const bin = join(cwd, 'node_modules/.bin/tocsin')
     expect(globSync('*', { cwd: join(cwd, 'node_modules') }).sort()).toEqual([
       expect.stringMatching(/^node-/),
@@ -116,7 +121,8 @@ describe('the tarball of npm', () => {
   })
 
   test("without the packaged Node.js, it runs on the system's", async () => {
-    const cwd = await install('omitted', tarball())
+    const cwd = folder('omitted')
+    await succeed(['cp', '--archive', '--link', join(await installed(), 'node_modules'), '.'], cwd)
     await succeed(['sh', '-c', 'rm -r node_modules/node-*'], cwd)
     await takesAnAlert([
       'env',
@@ -156,22 +162,20 @@ test("the README's first alert arrives in a fresh clone, for an ordinary user wi
   expect(await succeed([...asUser, ...command], clone)).toContain('the first alert has arrived')
 })
 
-// It builds the whole project twice more, which takes minutes.
-if (process.env.BEFORE_RELEASE === '1')
-  test('a git URL', async () => {
-    const global = await run([
-      ...ofUser,
-      'npm',
-      'install',
-      '--global',
-      '--prefix',
-      folder('refused'),
-      `git+file://${folder('repository')}`,
-    ])
-    expect(global).toMatchObject({ code: 1, stderr: expect.stringContaining('Run `npm pack URL`') })
-    const cwd = await install('from-git', `git+file://${folder('repository')}`)
-    await takesAnAlert([...withoutNode, join(cwd, 'node_modules/.bin/tocsin')])
-  })
+test('a git URL', async () => {
+  const global = await run([
+    ...ofUser,
+    'npm',
+    'install',
+    '--global',
+    '--prefix',
+    folder('refused'),
+    `git+file://${folder('repository')}`,
+  ])
+  expect(global).toMatchObject({ code: 1, stderr: expect.stringContaining('Run `npm pack URL`') })
+  const cwd = await install('from-git', `git+file://${folder('repository')}`)
+  await takesAnAlert([...withoutNode, join(cwd, 'node_modules/.bin/tocsin')])
+})
 
 describe('npm run release', () => {
   const released = (pattern: string): string => globSync(join(folder('release'), pattern))[0] ?? pattern

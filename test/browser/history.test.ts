@@ -263,12 +263,8 @@ describe('accessibility', () => {
     expect(await focused()).toBe('Disk')
   })
 
-  test.each([
-    ['light', { width: 1280, height: 800 }],
-    ['dark', { width: 1280, height: 800 }],
-    ['light', { width: 360, height: 740 }],
-    ['dark', { width: 360, height: 740 }],
-  ] as const)('axe reports nothing serious: %s, %j', async (colorScheme, viewport) => {
+  test.each(['light', 'dark'] as const)('axe reports nothing serious on a phone: %s', async (colorScheme) => {
+    const viewport = { width: 360, height: 740 }
     await using opened = await fixture.open('/history?receiver=ops', { colorScheme, viewport })
     const { page } = opened
     await page

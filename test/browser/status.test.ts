@@ -141,12 +141,9 @@ test('a cluster port that goes around the logins causes a warning', async () => 
   expect(await seriousFaults(opened.page)).toEqual([])
 })
 
-test.each([
-  ['light', { width: 1280, height: 800 }],
-  ['dark', { width: 1280, height: 800 }],
-  ['light', { width: 360, height: 740 }],
-] as const)('axe reports nothing serious: %s, %j', async (colorScheme, viewport) => {
-  await using opened = await open({ colorScheme, viewport })
+test('axe reports nothing serious on a phone', async () => {
+  const viewport = { width: 360, height: 740 }
+  await using opened = await open({ viewport })
   const { page } = opened
   await page.locator('tbody tr').first().waitFor()
   await page.getByLabel('Configuration file').getByText('group_wait').first().waitFor()

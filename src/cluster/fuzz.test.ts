@@ -2,7 +2,6 @@
 // FUZZ_SECONDS is the duration of each test (1 by default), FUZZ_SEED selects the damage. A million inputs of each kind:
 //
 //   FUZZ_INPUTS=1000000 npx vitest run src/cluster/fuzz.test.ts
-// @module-tag fuzz
 
 import { duplexPair } from 'node:stream'
 import { afterEach, expect, test } from 'vitest'

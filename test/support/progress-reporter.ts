@@ -30,14 +30,13 @@ export class ProgressReporter implements Reporter {
   onTestRunEnd(modules: readonly TestModule[]): void {
     clearInterval(this.#timer)
     const { logger, config } = this.#vitest
-    const skipped = modules.flatMap((module) => [...module.children.allTests('skipped')])
-    const { bulk = [], sample = [] } = Object.groupBy(skipped, ({ tags }) =>
-      tags.includes('bulk') ? 'bulk' : 'sample',
-    )
-    if (bulk.length > 0 && config.tagsFilter?.includes('!bulk'))
-      logger.log(`${bulk.length} tests are left to \`npm run test:all\`, which also has the long ones.`)
+    const skipped = modules
+      .flatMap((module) => [...module.children.allTests('skipped')])
+      .filter(({ tags }) => !tags.includes('bulk'))
+    if (config.tagsFilter?.includes('!bulk'))
+      logger.log('This was a sample. `npm run test:all` also runs the tests that are tagged as bulk.')
     for (const { name, description, skip } of config.tags) {
-      const tests = skip ? sample.filter(({ tags }) => tags.includes(name)) : []
+      const tests = skip ? skipped.filter(({ tags }) => tags.includes(name)) : []
       if (tests.length === 0) continue
       const files = new Set(tests.map(({ module }) => module.relativeModuleId))
       logger.log(`Skipped ${tests.length} of the tests for lack of ${description}\n    ${[...files].sort().join(', ')}`)

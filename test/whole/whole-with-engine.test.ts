@@ -12,8 +12,7 @@ import { play } from './play.ts'
 
 const first = Number(process.env.FIRST_SEED ?? 1)
 
-// No two runs are alike, and on a busy machine a step with a rate limit has been sent a needless end. A fault of the logic fails both runs.
-test('twelve scenarios keep the invariants', { timeout: 420_000, retry: 1 }, async () => {
+test('twelve scenarios keep the invariants', async () => {
   await using scratch = await scratchDirectory()
   await using redis = await startRedisServer(scratch)
   const traces = await Promise.all(

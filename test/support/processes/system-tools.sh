@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs what some of the long tests need, unless it is there already: strace, which records file operations; libfaketime, which changes
+# Installs what the tests in test/system need, unless it is there already: strace, which records file operations; libfaketime, which changes
 # the clock of a single process; kcat, which has a Kafka client and a mock of the brokers; iproute2 for network namespaces; lintian; SpamAssassin; and systemd's
 # lists of system calls with libseccomp, which make the filter of the systemd unit.
 set -euo pipefail

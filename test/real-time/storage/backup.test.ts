@@ -15,10 +15,11 @@ const [backUp = '', restore = ''] = guide.replaceAll('/var/lib/tocsin', 'data').
 async function stateOf(server: Installation) {
   await expect.poll(async () => (await server.send('GET /-/ready')).status).toBe(200)
   const get = async (path: string) => (await server.send(`GET ${path}`)).body
-  const { alerts, silences, schedules, acknowledgements, escalations, deadLetters } = await readStoredState(get)
+  const { alerts, silences, schedules, acknowledgements, escalations, overrides, deadLetters } =
+    await readStoredState(get)
   const { entries } = (await get('/api/tocsin/v1/history?kind=alert%20firing')) as { entries: unknown }
   const ids = (deadLetters as { id: string }[]).map(({ id }) => id)
-  return { alerts, silences, schedules, acknowledgements, escalations, deadLetters: ids, history: entries }
+  return { alerts, silences, schedules, acknowledgements, escalations, overrides, deadLetters: ids, history: entries }
 }
 
 test('a restored server has the state of the backup, and nothing of the time after it', bulk, async () => {
@@ -37,7 +38,7 @@ test('a restored server has the state of the backup, and nothing of the time aft
   await later[Symbol.asyncDispose]()
 
   await mustRun(['sh', '-c', restore], folder.path)
-  await using restored = await install(today, folder.path, ['--dispatch.start-delay=2m'])
+  await using restored = await install(today, folder.path, { flags: ['--dispatch.start-delay=2m'] })
   expect(await stateOf(restored)).toEqual(saved)
 })
 

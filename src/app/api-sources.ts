@@ -9,8 +9,8 @@ import type { ApiDeps, ClusterView, GroupView } from '../api/api-deps.ts'
 import type { LastResults, NotificationResult } from '../api/read-model/last-results.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Membership } from '../cluster/membership.ts'
-import { rotaKey } from '../model/origin.ts'
 import type { Instant } from '../model/time/instant.ts'
+import { directWay, keyOf } from '../model/way.ts'
 import type { Clock } from '../platform/event-loop/clock.ts'
 import type { TimeBudget } from '../platform/event-loop/time-budget.ts'
 import { furtherReceivers } from './further-receivers.ts'
@@ -54,7 +54,10 @@ async function groupViews(coordinator: Coordinator, now: Instant, budget: TimeBu
     views.push({
       identity: group,
       receiver,
-      onCall: duty && { receiver: duty.receiver, groupKey: rotaKey(group.key, receiver) },
+      onCall: duty && {
+        receiver: duty.receiver,
+        groupKey: keyOf({ ...directWay(group.key), rota: { name: receiver } }),
+      },
       labels: group.labels,
       routeLabels: routeLabels instanceof Promise ? await routeLabels : routeLabels,
       mutedBy: generation.mutedBy(group.route, now),

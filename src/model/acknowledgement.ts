@@ -3,9 +3,6 @@
 import { type Alert, isResolvedAt } from './alert.ts'
 import type { Instant } from './time/instant.ts'
 
-/** The annotation with which a message says who has acknowledged an alert. */
-export const acknowledgedByAnnotation = 'tocsin_acknowledged_by'
-
 /** The acknowledgement of one episode of one alert. */
 export interface Acknowledgement {
   readonly createdBy: string

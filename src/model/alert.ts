@@ -2,6 +2,7 @@
 
 import { compareUtf8 } from '../formats/go/text/compare-utf8.ts'
 import { LabelSet } from './labels/label-set.ts'
+import type { Marks } from './marks.ts'
 import { type Instant, second, type Timestamp, zeroTimestamp } from './time/instant.ts'
 
 /** An alert as the alert store keeps it. Immutable: an update creates a new object. */
@@ -22,6 +23,8 @@ export interface Alert {
   readonly updatedAt: Timestamp
   /** True if the client sent no end. In that case, endsAt is updatedAt + resolve_timeout. */
   readonly timeout: boolean
+  /** Only the copy in a message has them. */
+  readonly marks?: Marks | undefined
 }
 
 export type AlertStatus = 'firing' | 'resolved'

@@ -30,6 +30,3 @@ export interface DeliveryState {
   /** The number of alerts that wait for a digest, and when the first digest is due. */
   readonly digest?: { readonly alerts: number; readonly dueAt: Instant } | undefined
 }
-
-/** The annotation with the name of the receiver for which a fallback stands in. */
-export const fallbackAnnotation = 'tocsin_fallback_for'

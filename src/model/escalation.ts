@@ -13,24 +13,3 @@ export interface Requester {
   readonly author: string
   readonly comment?: string
 }
-
-/** The annotations with the receiver from which an alert was escalated, and with the `after` of the step. */
-export const escalatedFromAnnotation = 'tocsin_escalated_from'
-export const escalatedAfterAnnotation = 'tocsin_escalated_after'
-
-/** The annotation with the person who has asked for the step before its time. */
-export const escalatedByAnnotation = 'tocsin_escalated_by'
-
-/** The annotation with what that person has written for the step. */
-export const escalationNoteAnnotation = 'tocsin_escalation_note'
-
-/** The annotation with the receiver of the route, if it had accepted none of the unanswered alerts when the step was notified. */
-export const notReachedAnnotation = 'tocsin_not_reached'
-
-export const escalationAnnotations: readonly string[] = [
-  escalatedFromAnnotation,
-  escalatedAfterAnnotation,
-  escalatedByAnnotation,
-  escalationNoteAnnotation,
-  notReachedAnnotation,
-]

@@ -1,10 +1,11 @@
 // A notification: the alerts of a group at one flush, and why they are sent.
 
 import { type Alert, isResolvedAt } from './alert.ts'
+import type { IntegrationRef } from './integration-name.ts'
 import type { LabelSet } from './labels/label-set.ts'
 import type { MessageStyle } from './message/message-style.ts'
-import type { Origin } from './origin.ts'
 import type { Duration, Instant } from './time/instant.ts'
+import { fallbackFor, keyOf, type Way } from './way.ts'
 
 /**
  * Why a notification is sent. These texts are part of the payload, and are those of Alertmanager's notify/notify.go
@@ -37,8 +38,16 @@ export function firingIn({ alerts, now }: Notification): ReadonlySet<string> {
 }
 
 /** Returns the receiver that the route or the step names, also if the notification is on its way to the member of a rota or to a fallback. */
-export function namedReceiver({ rota, fallbackFor, receiver }: Notification): string {
-  return rota ?? fallbackFor ?? receiver
+export function namedReceiver({ way, receiver }: Pick<Notification, 'way' | 'receiver'>): string {
+  return way.rota?.name ?? fallbackFor(way) ?? receiver
+}
+
+/** Returns the notification as it goes to a receiver on a way. */
+export function addressedTo(
+  notification: Notification,
+  { way, receiver }: Pick<Notification, 'way' | 'receiver'>,
+): Notification {
+  return { ...notification, way, groupKey: keyOf(way), receiver }
 }
 
 /** Returns the notification with the latest of its own renotification and these. */
@@ -85,21 +94,19 @@ export function joinProblems(problems: readonly DeliveryProblem[] = []): Deliver
 
 /** The alerts of a group at one flush. Immutable: a pipeline stage that removes alerts returns a copy. */
 export interface Notification {
-  /** The route's key and the group's labels, such as `{}/{team="db"}:{alertname="X"}`. Steps, rotas and fallbacks add to it. */
+  /** `keyOf(way)`. It begins with the route's key and the group's labels, such as `{}/{team="db"}:{alertname="X"}`. */
   readonly groupKey: string
   readonly groupLabels: LabelSet
   readonly routeId: string
   readonly routeLabels: LabelSet
   readonly receiver: string
-  readonly origin: Origin
-  /** If the receiver of the group or of the step is a rota, and the notification is on its way to a member: the name of the rota. */
-  readonly rota?: string
-  /** True if that member is no longer on call. It is sent only the notification in which all its alerts have resolved. */
+  readonly way: Way
+  /** True if the receiver is a member of a rota who is no longer on call. It is sent only the notification in which all its alerts have resolved. */
   readonly isOffCall?: boolean
-  /** If `receiver` is a fallback: the receiver for which the notification was meant. */
-  readonly fallbackFor?: string
-  /** If `receiver` is a fallback: all receivers that have not accepted the notification, beginning with `fallbackFor`. */
-  readonly failed?: readonly string[]
+  /** At a step: the fingerprints of the alerts that are not due. An integration gets such an alert only if it has it as firing already. */
+  readonly notDue?: readonly string[]
+  /** In a digest, the integration whose rate limit has held the alerts. In the resolution of a digest, the integration that has accepted the digest. */
+  readonly digestOf?: IntegrationRef | undefined
   /** In a digest: the fingerprints of the alerts that its integration has from an earlier message. */
   readonly repeated?: readonly string[]
   readonly repeatInterval: Duration

@@ -6,6 +6,7 @@ import type { Alert } from '../../src/model/alert.ts'
 import { LabelSet } from '../../src/model/labels/label-set.ts'
 import type { Delivery, Notification } from '../../src/model/notification.ts'
 import { zeroTimestamp } from '../../src/model/time/instant.ts'
+import { wayOfKey } from '../../src/model/way.ts'
 
 /** An alert that started at noon. It fires, unless it is given another end. */
 export function deliveredAlert(
@@ -49,7 +50,7 @@ export function notificationWith(fields: Partial<Notification>): Notification {
     routeId: '{}',
     routeLabels: LabelSet.empty,
     receiver: 'team',
-    origin: { kind: 'group', groupKey: fields.groupKey ?? '{}:{}' },
+    way: wayOfKey(fields.groupKey ?? '{}:{}'),
     repeatInterval: 0,
     notifyResolvedWhenMuted: false,
     muteTimeIntervals: [],

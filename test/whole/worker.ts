@@ -36,7 +36,7 @@ export const jobs = {
   async observe(scenario: Scenario): Promise<readonly string[]> {
     const lines: string[] = []
     const { deadLetters, explanations, countdowns, pages, histories, errors } = await play(scenario, {
-      onOutput: (line) => lines.push(line),
+      onOutput: (line) => lines.push(withSortedFields(line)),
     })
     const statements = [deadLetters, explanations, countdowns, pages, ...histories, errors].flat()
     // Each run has a directory of its own, from which the first digits of the history's ids are made.
@@ -46,6 +46,16 @@ export const jobs = {
   },
 
   sharpness: async (scenario: Scenario) => removalsFrom(await play(scenario)),
+}
+
+/** The order of the fields in a stored record means nothing. */
+function withSortedFields(line: string): string {
+  const [, head, json] = /^([\d.]+ member \d+ records .*?) (\{"format".*)$/s.exec(line) ?? []
+  const sorted = (key: string, value: unknown): unknown => {
+    if (key === 'json' && typeof value === 'string' && value !== '') return sorted('', JSON.parse(value))
+    return value?.constructor === Object ? Object.fromEntries(Object.entries(value).sort()) : value
+  }
+  return json === undefined ? line : `${head} ${JSON.stringify(JSON.parse(json), sorted)}`
 }
 
 process.on('message', async ([name, ...input]: [keyof typeof jobs, Scenario, boolean]) =>

@@ -83,7 +83,7 @@ export class Coordinator {
       isAcknowledged: (notification) => this.acknowledgements.covers(notification),
       present: {
         prepare: (alerts) => this.#prepareReview(alerts.map(({ labels }) => labels)),
-        review: (alerts, wayOf) => this.current.review(alerts, wayOf),
+        review: (alerts, scopeOf) => this.current.review(alerts, scopeOf),
         amend: (notification) => this.current.amend(notification),
         groupOf: (notification) => alertsInGroupOf(notification, this.current.dispatcher),
         isOutdated: (alert) => options.isNoticeOutdated?.(alert) === true,

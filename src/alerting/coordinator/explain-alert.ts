@@ -5,9 +5,9 @@ import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { ConfigOrigin } from '../../model/config-origin.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification, NotificationReason } from '../../model/notification.ts'
-import { stepKey } from '../../model/origin.ts'
 import { hour, type Instant } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
+import { keyOf } from '../../model/way.ts'
 import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import type { AlertRules } from '../config/alert-rules.ts'
 import type { Dispatcher } from '../dispatch/dispatcher.ts'
@@ -136,7 +136,7 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
   const escalating = group && escalator.of(group)
   const steps = (member && escalating?.stepsFor(member)) ?? []
   // A step that a reload has removed is sent only resolutions.
-  const keysInForce = new Set(escalating?.steps.map((step) => stepKey(key, step)))
+  const keysInForce = new Set(escalating?.steps.map((step) => keyOf({ ...snapshot.way, step })))
   return {
     route,
     groupKey: key,

@@ -116,7 +116,7 @@ export class Forecaster {
     const { loops, rateLimits } = this.#sources.deliveries
     const dropped = this.#held(target).filter(({ isListed }) => !isListed)
     let dropAt = dropped[0]?.dueAt ?? never
-    const isStep = this.#snapshot.origin.kind === 'step'
+    const isStep = this.#snapshot.way.step !== undefined
     // A step gets an acknowledged alert only along with others, so their waits count.
     const isAcknowledged = about && this.#sources.acknowledgements.find(about.fingerprint)
     const waits = this.#playWaits(isStep && !isAcknowledged ? about : undefined)
@@ -137,7 +137,7 @@ export class Forecaster {
         dropAt = never
       }
       const { notification: passed, isPostponed, changesAt } = this.#passageAt(at, { hasResolved })
-      const notification = withRenotification(waits?.amend(passed) ?? passed, reasons)
+      const notification = withRenotification((isStep ? undefined : waits?.withNextStep(passed)) ?? passed, reasons)
       const update = loops.updateFor(notification, { last, sendResolved })
       if (update?.alerts.some(({ labels }) => labels.equals(about ?? labels))) {
         const digest = rateLimits.digestFor(update, notification, integration)
@@ -183,13 +183,13 @@ export class Forecaster {
 
   /** Returns the alerts that wait for a digest, and whether it is going to list them. */
   #held({ receiptOf, sendResolved }: Recipient): readonly HeldAlert[] {
-    const { alerts, origin, now } = this.#snapshot
+    const { alerts, way, now } = this.#snapshot
     return alerts.flatMap((alert) => {
       const receipt = receiptOf(alert.labels)
       if (receipt.state !== 'held' || receipt.dueAt < now) return []
       // A step that is due before the digest has the alert sent first.
       const step =
-        origin.kind === 'group' && awaitsFirstAttempt(receipt, this.#flushes.escalation?.waits.newsSince(alert))
+        way.step === undefined && awaitsFirstAttempt(receipt, this.#flushes.escalation?.waits.newsSince(alert))
           ? this.#passageAt(now, { hasResolved: true }).notification.nextStep
           : undefined
       const stepAt = step && (step.at > now ? step.at : this.#flushes.escalation?.nextStepAt)

@@ -11,9 +11,10 @@ import type { EventBus } from '../../model/events/event-bus.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
 import type { MatcherIndex } from '../../model/matchers/matcher-index.ts'
-import { type Notification, namedReceiver, withRenotification } from '../../model/notification.ts'
+import { type Notification, namedReceiver } from '../../model/notification.ts'
 import { type Duration, hour, type Instant } from '../../model/time/instant.ts'
 import type { TimeSpan } from '../../model/time/zoned-time.ts'
+import { isFromOutbox } from '../../model/way.ts'
 import type { SlowMatches } from '../../platform/event-loop/slow-matches.ts'
 import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
@@ -25,9 +26,10 @@ import type { Escalator } from '../escalation/escalator.ts'
 import { renotifyOfNew } from '../escalation/progress.ts'
 import { Inhibitor } from '../inhibition/inhibitor.ts'
 import type { InhibitRuleConfig } from '../inhibition/rule-schema.ts'
+import { amend, type Background } from '../pipeline/amend.ts'
 import type { DeliveryOptions } from '../pipeline/delivery/delivery-loops.ts'
 import { Pipeline } from '../pipeline/pipeline.ts'
-import type { ReviewedAlert, Way } from '../pipeline/present-state.ts'
+import type { ReviewedAlert, ReviewScope } from '../pipeline/present-state.ts'
 import { isShift, startOfShift } from '../pipeline/shifts.ts'
 import { mutedByTimes } from '../pipeline/time-intervals.ts'
 import type { RotaStore } from '../rotas/rota-store.ts'
@@ -205,9 +207,9 @@ export class Generation {
   }
 
   /** See `PresentState.review`. */
-  review(copies: readonly Alert[], wayOf: (alert: Alert) => Way): readonly ReviewedAlert[] {
+  review(copies: readonly Alert[], scopeOf: (alert: Alert) => ReviewScope): readonly ReviewedAlert[] {
     const { alerts, escalator, rotas, clock } = this.#options
-    return reviewAlerts(copies, wayOf, {
+    return reviewAlerts(copies, scopeOf, {
       root: this.config.route,
       alerts,
       escalator,
@@ -220,8 +222,7 @@ export class Generation {
 
   /** See `PresentState.amend`. */
   amend(notification: Notification): Notification {
-    const { escalator, deliveries } = this.#options
-    return escalator.amend(deliveries.delivery.amend(this.#withRenotification(notification)))
+    return isFromOutbox(notification.way) ? notification : amend(notification, this.#backgroundOf(notification))
   }
 
   /** The names of the time intervals that mute a route at `now`. */
@@ -250,9 +251,9 @@ export class Generation {
   }
 
   /** Two shifts with one receiver may have the same key, and so share an incident. Only one of them closes it: the one on duty, or else the first. */
-  #leavesResolutionToDuplicate({ notifyResolvedWhenMuted, origin, routeId, alerts, now }: Notification): boolean {
-    if (!notifyResolvedWhenMuted || !('groupKey' in origin)) return false
-    const groups = this.dispatcher.groupsWithKey(origin.groupKey)
+  #leavesResolutionToDuplicate({ notifyResolvedWhenMuted, way, routeId, alerts, now }: Notification): boolean {
+    if (!notifyResolvedWhenMuted) return false
+    const groups = this.dispatcher.groupsWithKey(way.group)
     const own = groups.find(({ route }) => route.id === routeId)
     const isOnDuty = ({ route }: Group): boolean => this.mutedBy(route, now).length === 0
     if (own === undefined || groups.length === 1 || isOnDuty(own)) return false
@@ -263,33 +264,34 @@ export class Generation {
     return (duplicates.find(isOnDuty) ?? duplicates.find(({ route }) => route.notifyResolvedWhenMuted) ?? own) !== own
   }
 
-  /** Adds the end of a silence with `renotify`, the beginning of a shift, and new alerts on a restored route. */
-  #withRenotification(notification: Notification): Notification {
+  #backgroundOf(notification: Notification): Background {
+    const { escalator, deliveries, endedSilences, retention } = this.#options
     const { timeIntervals } = this.config
-    const { now, origin, repeatInterval, alerts } = notification
-    if (origin.kind !== 'group' || alerts.length === 0) return notification
-    const labels = this.#receiverLabels.get(namedReceiver(notification))
-    const silenceEnd = this.#options.endedSilences.lastEnd(notification, labels)
+    const { way, now, repeatInterval, alerts } = notification
+    const dutyStart = deliveries.delivery.dutyStartOf(notification)
+    const escalation = escalator.backgroundOf(notification)
+    // The waits of a step stand for all that follows.
+    if (way.step !== undefined || alerts.length === 0) return { dutyStart, escalation }
     // An earlier start is followed by a repeat anyway.
-    const within = Math.min(Math.max(repeatInterval, hour), this.#options.retention)
-    const shiftStart = isShift(notification, timeIntervals)
-      ? startOfShift(notification, timeIntervals, { now, within })
-      : undefined
-    const newAlertAt = this.#newAlertOnAddedRoute(notification, origin.groupKey)
-    if ((silenceEnd ?? shiftStart ?? newAlertAt) === undefined) return notification
-    return withRenotification(notification, [
-      { at: silenceEnd ?? 0, reason: 'silence ended' },
-      { at: shiftStart ?? 0, reason: 'shift began' },
-      { at: newAlertAt ?? 0, reason: 'new alerts added' },
-    ])
+    const within = Math.min(Math.max(repeatInterval, hour), retention)
+    return {
+      silenceEnd: endedSilences.lastEnd(notification, this.#receiverLabels.get(namedReceiver(notification))),
+      shiftStart: isShift(notification, timeIntervals)
+        ? startOfShift(notification, timeIntervals, { now, within })
+        : undefined,
+      unnoticedStart: this.#newAlertOnAddedRoute(notification),
+      episodeStarts: deliveries.fallbacks.episodeStartsOf(deliveries.delivery.toOnCall(notification)),
+      dutyStart,
+      escalation,
+    }
   }
 
   /**
    * The notification log may list an alert as firing from a time before a reload added the route, for example in a rollback. The alert may have resolved
    * unnoticed since then. Returns the time before which such an entry is outdated, or undefined if no reload has added the route.
    */
-  #newAlertOnAddedRoute({ routeId, alerts, now }: Notification, groupKey: string): Instant | undefined {
-    const addedAt = this.dispatcher.groupsWithKey(groupKey).find(({ route }) => route.id === routeId)?.routeAddedAt
+  #newAlertOnAddedRoute({ way, routeId, alerts, now }: Notification): Instant | undefined {
+    const addedAt = this.dispatcher.groupsWithKey(way.group).find(({ route }) => route.id === routeId)?.routeAddedAt
     if (addedAt === undefined) return undefined
     let lastStart = 0
     for (const alert of alerts)

@@ -2,9 +2,9 @@
 
 import { isResolvedAt } from '../../model/alert.ts'
 import type { Instant } from '../../model/time/instant.ts'
+import { wayOfKey } from '../../model/way.ts'
 import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import { outlastsRepeats } from '../notification-log/entry-life.ts'
-import { LastNotification } from '../notification-log/last-notification.ts'
 import type { LogEntry } from '../notification-log/log-entry.ts'
 import type { Generation } from './generation.ts'
 
@@ -15,15 +15,14 @@ interface Sources {
 
 /** Whether an entry must last because its group still fires. An acknowledged alert is not repeated either, and would seem new without its entry. */
 export function isStillNeeded(entry: LogEntry, { current, acknowledgements }: Sources, now: Instant): boolean {
-  const { kind, groupKey, failed, rota } = new LastNotification(entry).origin
+  const way = wayOfKey(entry.groupKey)
   const hasLinks = current.receivers.get(entry.receiver)?.some((integration) => integration.hasLinks) === true
-  return current.dispatcher.groupsWithKey(groupKey).some(({ route, alerts }) => {
+  return current.dispatcher.groupsWithKey(way.group).some(({ route, alerts }) => {
     // An alert counts until the flush that reports its resolution. One that resolved earlier is left over from a downtime.
     const firing = Iterator.from(alerts).filter((alert) => !isResolvedAt(alert, now - route.groupInterval))
     const isForAll = outlastsRepeats({
-      kind,
+      way,
       hasLinks,
-      isRedirected: failed.length > 0 || rota !== undefined,
       notifyResolvedWhenMuted: route.notifyResolvedWhenMuted,
     })
     return firing.some(({ labels }) => isForAll || acknowledgements.find(labels.fingerprint))

@@ -1,19 +1,19 @@
 // Finds the present state of alerts of which a waiting message has copies, and asks the stages about them.
 
-import { type Alert, isResolvedAt, withAnnotations } from '../../model/alert.ts'
-import { fallbackAnnotation } from '../../model/delivery-policy.ts'
-import { escalationAnnotations } from '../../model/escalation.ts'
+import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
+import { withMarks } from '../../model/marks.ts'
 import type { Notification } from '../../model/notification.ts'
 import { namedReceiver } from '../../model/notification.ts'
 import { type Instant, second, zeroTimestamp } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
+import { isFromOutbox } from '../../model/way.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
 import type { Dispatcher } from '../dispatch/dispatcher.ts'
 import { snapshotOf } from '../dispatch/group.ts'
 import type { Escalator } from '../escalation/escalator.ts'
 import type { Pipeline } from '../pipeline/pipeline.ts'
-import type { ReviewedAlert, Way } from '../pipeline/present-state.ts'
+import type { ReviewedAlert, ReviewScope } from '../pipeline/present-state.ts'
 import type { RotaStore } from '../rotas/rota-store.ts'
 import { matchRoutes, type Route } from '../routing/route.ts'
 
@@ -30,21 +30,21 @@ interface ReviewSources {
 /** See `PresentState.review`. An alert passes if any of its routes lets it pass. */
 export function reviewAlerts(
   copies: readonly Alert[],
-  wayOf: (alert: Alert) => Way,
+  scopeOf: (alert: Alert) => ReviewScope,
   sources: ReviewSources,
 ): readonly ReviewedAlert[] {
   const { root, pipeline, escalator, now } = sources
   const reviews = copies.map(
-    (copy): { alert: Alert; way: Way; verdict: ReviewedAlert['verdict']; lacksRoute?: boolean } => ({
+    (copy): { alert: Alert; scope: ReviewScope; verdict: ReviewedAlert['verdict']; lacksRoute?: boolean } => ({
       alert: presentVersion(copy, sources),
-      way: wayOf(copy),
+      scope: scopeOf(copy),
       verdict: 'rerouted',
     }),
   )
   // A resolution is still owed after its route is gone.
   const formerRoute: Route = { ...root, muteTimeIntervals: [], activeTimeIntervals: [] }
   const routed = reviews.flatMap((review) => {
-    const own = routesOf(review.alert, review.way, sources)
+    const own = routesOf(review.alert, review.scope, sources)
     const routes = own.length === 0 && isResolvedAt(review.alert, now) ? [formerRoute] : own
     if (routes.length > 0) review.verdict = 'suppressed'
     else review.lacksRoute = true
@@ -56,10 +56,11 @@ export function reviewAlerts(
       pipeline.unsuppressed({ ...snapshotOf({ route, key: '', labels: LabelSet.empty, alerts: [] }, now), alerts }),
     )
     for (const { review } of own) {
-      const { alert, way } = review
-      const isOwed = way.isInDigest && route.notifyResolvedWhenMuted && isResolvedAt(alert, now)
+      const { alert, scope } = review
+      const isOwed = scope.isInDigest && route.notifyResolvedWhenMuted && isResolvedAt(alert, now)
       if (!(passing.has(alert) || isOwed) || review.verdict === 'passes') continue
-      const isDue = way.from === undefined || isResolvedAt(alert, now) || escalator.isDue(alert, route, way.receiver)
+      const isDue =
+        scope.from === undefined || isResolvedAt(alert, now) || escalator.isDue(alert, route, scope.receiver)
       review.verdict = isDue ? 'passes' : 'rerouted'
     }
   }
@@ -70,17 +71,17 @@ export function reviewAlerts(
 export function alertsInGroupOf(notification: Notification, dispatcher: Pick<Dispatcher, 'groupsOf'>): Iterable<Alert> {
   const {
     alerts: [first],
-    origin,
+    way,
   } = notification
-  if (first === undefined || !('groupKey' in origin)) return []
-  const from = origin.kind === 'step' ? origin.from : namedReceiver(notification)
+  if (first === undefined || isFromOutbox(way)) return []
+  const from = way.step?.from ?? namedReceiver(notification)
   const groups = dispatcher.groupsOf(first.labels)
-  return groups.find(({ key, route }) => route.receiver === from && key === origin.groupKey)?.alerts ?? []
+  return groups.find(({ key, route }) => route.receiver === from && key === way.group)?.alerts ?? []
 }
 
 function routesOf(
   { labels }: Alert,
-  { receiver, from = receiver, groupKey }: Way,
+  { receiver, from = receiver, groupKey }: ReviewScope,
   { root, dispatcher, rotas, now }: ReviewSources,
 ): readonly Route[] {
   const routes = matchRoutes(root, labels).filter((route) => rotas.leadsTo(route.receiver, from, now))
@@ -94,6 +95,5 @@ function presentVersion(copy: Alert, { alerts, now }: ReviewSources): Alert {
   // The caller has read the clock a moment ago, and must find the alert resolved, too.
   if (stored === undefined) return isResolvedAt(copy, now) ? copy : { ...copy, endsAt: timestampOf(now - second) }
   const alert = isResolvedAt(stored, now) ? stored : { ...stored, endsAt: zeroTimestamp }
-  const added = copy.annotations.only([...escalationAnnotations, fallbackAnnotation])
-  return added.size === 0 ? alert : withAnnotations(alert, added)
+  return copy.marks === undefined ? alert : withMarks(alert, copy.marks)
 }

@@ -2,9 +2,10 @@
 
 import type { AttemptResult, Integration } from '../../integrations/integration.ts'
 import { truncateRunes } from '../../integrations/rendering/truncate.ts'
-import { acknowledgedByAnnotation, withoutMarkup } from '../../model/acknowledgement.ts'
-import { type Alert, isResolvedAt, withAnnotations } from '../../model/alert.ts'
+import { withoutMarkup } from '../../model/acknowledgement.ts'
+import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { alertNameLabel } from '../../model/labels/label-set.ts'
+import { withMarks } from '../../model/marks.ts'
 import { digestName, isNoticeAlert } from '../../model/notice.ts'
 import type { Delivery } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
@@ -51,8 +52,8 @@ function withOriginals(result: AttemptResult, alerts: readonly Alert[]): Attempt
   return leftOut.size === 0 ? result : { ...result, leftOut: alerts.filter(({ labels }) => leftOut.has(labels)) }
 }
 
-function canBeAcknowledged(alert: Alert, { notification: { origin, now } }: Delivery): boolean {
-  const isTocsins = origin.kind === 'notice' || isNoticeAlert(alert) || alert.labels.get(alertNameLabel) === digestName
+function canBeAcknowledged(alert: Alert, { notification: { way, now } }: Delivery): boolean {
+  const isTocsins = way.kind === 'notice' || isNoticeAlert(alert) || alert.labels.get(alertNameLabel) === digestName
   return !isTocsins && !isResolvedAt(alert, now)
 }
 
@@ -72,7 +73,7 @@ function* withAuthors(delivery: Delivery, acknowledgements: Sources['acknowledge
     const { endsAt } = acknowledgement
     if (endsAt !== undefined) acknowledgedUntil = Math.min(endsAt, acknowledgedUntil ?? endsAt)
     if (acknowledgement.comment !== '' && notes.size < maxNames) notes.add(acknowledgement.comment)
-    alerts[index] = withAnnotations(alert, [[acknowledgedByAnnotation, author]])
+    alerts[index] = withMarks(alert, { acknowledgedBy: author })
     yield 'short'
   }
   if (authors.length === 0) return delivery

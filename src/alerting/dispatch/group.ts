@@ -15,6 +15,7 @@ import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
 import { type Duration, type Instant, zeroTimestamp } from '../../model/time/instant.ts'
+import { directWay } from '../../model/way.ts'
 import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
 import type { Route } from '../routing/route.ts'
 import { GroupAlerts } from './group-alerts.ts'
@@ -365,7 +366,7 @@ export function snapshotOf(group: GroupState, now: Instant, flush = 0): Notifica
   return {
     groupKey,
     groupLabels,
-    origin: { kind: 'group', groupKey },
+    way: directWay(groupKey),
     now,
     untilNextFlush: nextFlush - now,
     flush,

@@ -3,10 +3,13 @@
 import { expect, test } from 'vitest'
 import { deliveredAlert, deliveryOf } from '../../../test/support/delivery.ts'
 import { createFakeVendor } from '../../../test/support/integrations/vendor-fixture.ts'
+import { withMarks } from '../../model/marks.ts'
 import { acknowledgePath } from './acknowledge-link.ts'
 
-const annotations = { tocsin_escalated_from: 'on-call', tocsin_escalated_after: '15m' }
-const delivery = deliveryOf([deliveredAlert({ alertname: 'Disk' }, { annotations })], { receiver: 'a (b) <c>' })
+const escalation = { from: 'on-call', after: 900_000 }
+const delivery = deliveryOf([withMarks(deliveredAlert({ alertname: 'Disk' }), { escalation })], {
+  receiver: 'a (b) <c>',
+})
 const acknowledgeURL = `http://am${acknowledgePath(delivery.notification)}`
 
 test('no character of a receiver ends the link in any markup', () => {

@@ -1,8 +1,8 @@
 // The link in a message to the web page on which its alerts can be acknowledged. The link contains no secret, and opening it changes nothing.
 
 import { percentEncoded } from '../../model/message/links.ts'
-import type { Notification } from '../../model/notification.ts'
-import { originOfKey } from '../../model/origin.ts'
+import { type Notification, namedReceiver } from '../../model/notification.ts'
+import { wayOfKey } from '../../model/way.ts'
 import type { Group } from '../dispatch/group.ts'
 import { groupId } from './escalation-records.ts'
 
@@ -37,6 +37,6 @@ export function isLinkedGroup({ labels, key, route }: Group, link: string): bool
  * or links in messages that were already sent stop working.
  */
 function sourceId(message: Message): string {
-  const { groupKey, from, rota, failed } = originOfKey(message.groupKey)
-  return groupId(groupKey, from ?? rota ?? failed[0] ?? message.receiver)
+  const way = wayOfKey(message.groupKey)
+  return groupId(way.group, way.step?.from ?? namedReceiver({ way, receiver: message.receiver }))
 }

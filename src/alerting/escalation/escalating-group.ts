@@ -3,11 +3,11 @@
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { Requester } from '../../model/escalation.ts'
-import { type Notification, type Renotification, withRenotification } from '../../model/notification.ts'
-import { stepKey } from '../../model/origin.ts'
+import type { Notification } from '../../model/notification.ts'
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
 import type { Timer } from '../../platform/event-loop/clock.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
+import type { EscalationBackground } from '../pipeline/amend.ts'
 import type { Recipient } from '../pipeline/delivery/delivery-loops.ts'
 import { firingMessage } from '../pipeline/delivery/receipts.ts'
 import { type Activity, activityOf } from '../pipeline/time-intervals.ts'
@@ -105,25 +105,23 @@ export class EscalatingGroup {
     return this.#review(notification)
   }
 
-  /** Adds `nextStep` and `renotify` to a notification of the group or of a step. Call this after the pipeline stages have filtered the alerts. */
-  amend(notification: Notification): Notification {
-    const { acknowledgements } = this.#sources
-    const { alerts, origin, now } = notification
-    const [first] = this.steps
-    if (first === undefined) return notification
-    const notDue = new Set(origin.kind === 'step' ? origin.notDue : [])
-    const reasons = alerts.map((alert) => {
-      const { fingerprint } = alert.labels
-      if (isResolvedAt(alert, now) || notDue.has(fingerprint) || acknowledgements.find(fingerprint, now))
-        return undefined
-      // The group's version of the alert is used, because the copy in a notification has no end time.
-      return this.waits.renotifyOf(this.group.get(fingerprint) ?? alert)
-    })
-    const since = resumedSince(this.waits.wait, now, this.group.route.groupInterval) ?? now
-    if (origin.kind === 'step') return this.#amendStep(notification, since, reasons)
-    const nextStep = { at: since + first.after, after: first.after }
-    const bypass = notification.fallbackFor === undefined ? this.#firstLine.bypass : undefined
-    return withRenotification({ ...notification, nextStep }, [...reasons, bypass])
+  /** Returns what `amend` needs for a notification of the group or of a step. Undefined if the route has no steps, or not that one. */
+  backgroundOf({ way, alerts, notDue = [], now }: Notification): EscalationBackground | undefined {
+    const { steps, group, waits } = this
+    if (!steps.some((step) => way.step === undefined || isSameStep(step, way.step))) return undefined
+    const resting = new Set(notDue)
+    const isUnanswered = (alert: Alert, { fingerprint } = alert.labels): boolean =>
+      !isResolvedAt(alert, now) && !resting.has(fingerprint) && !this.#sources.acknowledgements.find(fingerprint, now)
+    return {
+      steps,
+      since: resumedSince(waits.wait, now, group.route.groupInterval) ?? now,
+      requested: waits.wait.requests?.map(({ step }) => step) ?? [],
+      // The group's version of an alert is used, because the copy in a notification has no end time.
+      newWaits: alerts
+        .filter((alert) => isUnanswered(alert))
+        .map((alert) => waits.renotifyOf(group.get(alert.labels.fingerprint) ?? alert)),
+      bypass: this.#firstLine.bypass,
+    }
   }
 
   stop(): void {
@@ -353,25 +351,6 @@ export class EscalatingGroup {
     return results
   }
 
-  #amendStep(
-    notification: Notification,
-    since: Instant,
-    reasons: readonly (Renotification | undefined)[],
-  ): Notification {
-    const { steps, group, waits } = this
-    // The key of a step's fallback begins with the key of the step, so `startsWith` matches both.
-    const own = steps.find((step) => notification.groupKey.startsWith(stepKey(group.key, step)))
-    if (own === undefined) return notification
-    const { requests = [] } = waits.wait
-    const isRequested = ({ id }: Step): boolean => requests.some(({ step }) => step === id)
-    const requested = steps.findLast(isRequested)?.after ?? 0
-    const amended = withRenotification(notification, reasons)
-    // No rate limit may hold the notification of a requested step or of an earlier step. A `nextStep` that is already due ensures that.
-    if (requested >= own.after) return { ...amended, nextStep: { at: since, after: own.after } }
-    const next = steps.find(({ after }) => after > own.after)
-    return next ? { ...amended, nextStep: { at: since + next.after, after: next.after - own.after } } : amended
-  }
-
   #endOfDuty(): Instant | undefined {
     const { current, clock } = this.#sources
     this.#activity ??= activityOf(this.group.route, current().config.timeIntervals, clock.now())
@@ -409,7 +388,7 @@ export class EscalatingGroup {
   }
 
   #deliveryOf(step: Step): StepDelivery {
-    const key = stepKey('', step)
+    const key = JSON.stringify([step.from, step.id])
     const delivery =
       this.#deliveries.get(key) ??
       new StepDelivery({ group: this.group, waits: this.waits, firstLine: this.#firstLine }, step, this.#sources)

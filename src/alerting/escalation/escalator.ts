@@ -10,6 +10,7 @@ import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
 import type { Group } from '../dispatch/group.ts'
+import type { EscalationBackground } from '../pipeline/amend.ts'
 import { type Route, walkRoutes } from '../routing/route.ts'
 import { type EscalatingAlert, EscalatingGroup, type GroupSources } from './escalating-group.ts'
 import { EscalationRecords, recordId } from './escalation-records.ts'
@@ -93,15 +94,15 @@ export class Escalator {
     return Promise.all([own, escalating.flushed(notification, own)]).then((results) => results.every(Boolean))
   }
 
-  /** Adds `nextStep` and `renotify` to a notification whose group escalates. Returns other notifications unchanged. */
-  amend(notification: Notification): Notification {
-    const { origin, routeId } = notification
-    if (!this.#hasSteps || !('groupKey' in origin)) return notification
+  /** See `EscalatingGroup.backgroundOf`. */
+  backgroundOf(notification: Notification): EscalationBackground | undefined {
+    const { way, routeId } = notification
+    if (!this.#hasSteps) return undefined
     const group = this.#options
       .current()
-      .dispatcher.groupsWithKey(origin.groupKey)
+      .dispatcher.groupsWithKey(way.group)
       .find(({ route }) => route.id === routeId)
-    return (group && this.viewOf(group))?.amend(notification) ?? notification
+    return group && this.viewOf(group)?.backgroundOf(notification)
   }
 
   /** Returns the steps that `escalateNow` would notify for an alert: in each of its groups, the next step and those that become due with it. */

@@ -60,9 +60,9 @@ export class PlayedWaits {
   }
 
   /** Sets `nextStep` in a notification to the first line from the played wait. `nextStep` decides whether a rate limit may hold the notification. */
-  amend(notification: Notification): Notification {
-    const { origin, nextStep, now } = notification
-    if (origin.kind !== 'group' || nextStep === undefined) return notification
+  withNextStep(notification: Notification): Notification {
+    const { nextStep, now } = notification
+    if (nextStep === undefined) return notification
     const since = resumedSince(this.#wait, now, this.#options.maxGap) ?? now
     return { ...notification, nextStep: { ...nextStep, at: since + nextStep.after } }
   }

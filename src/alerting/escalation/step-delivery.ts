@@ -2,19 +2,12 @@
 // a cluster, fallbacks and rate limits apply as they always do.
 
 import { withoutMarkup } from '../../model/acknowledgement.ts'
-import { type Alert, isResolvedAt, withAnnotations } from '../../model/alert.ts'
-import {
-  escalatedAfterAnnotation,
-  escalatedByAnnotation,
-  escalatedFromAnnotation,
-  escalationNoteAnnotation,
-  notReachedAnnotation,
-} from '../../model/escalation.ts'
+import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
+import { withMarks } from '../../model/marks.ts'
 import type { Notification } from '../../model/notification.ts'
-import { noRepeats } from '../../model/notification.ts'
-import { stepKey } from '../../model/origin.ts'
-import { formatDuration } from '../../model/time/duration.ts'
+import { addressedTo, noRepeats } from '../../model/notification.ts'
+import { directWay, keyOf, type Way } from '../../model/way.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
 import type { Recipient } from '../pipeline/delivery/delivery-loops.ts'
 import { isOwedResolution } from '../pipeline/delivery/owed-resolutions.ts'
@@ -28,7 +21,7 @@ import type { Step } from './steps.ts'
 type DueAlerts = ReadonlySet<Fingerprint>
 
 export class StepDelivery {
-  readonly #groupKey: string
+  readonly #way: Way
   readonly #group: Group
   readonly #waits: GroupWaits
   readonly #firstLine: FirstLine
@@ -46,7 +39,7 @@ export class StepDelivery {
     step: Step,
     sources: EscalationSources,
   ) {
-    this.#groupKey = stepKey(group.key, step)
+    this.#way = { ...directWay(group.key), step: { from: step.from, id: step.id } }
     this.#group = group
     this.#waits = waits
     this.#firstLine = firstLine
@@ -116,16 +109,16 @@ export class StepDelivery {
     })
     const request = this.#waits.wait.requests?.find((each) => each.step === step.id)
     const isMissed = this.#firstLine.hasMissed(alerts.filter(({ labels }) => due.has(labels.fingerprint)))
-    const annotations = [
-      [escalatedFromAnnotation, step.from],
-      [escalatedAfterAnnotation, formatDuration(step.after)],
-      ...(request ? [[escalatedByAnnotation, withoutMarkup(request.author)] as const] : []),
-      ...(request?.comment ? [[escalationNoteAnnotation, withoutMarkup(request.comment)] as const] : []),
-      ...(isMissed ? [[notReachedAnnotation, step.from] as const] : []),
-    ] as const
+    const escalation = {
+      from: step.from,
+      after: step.after,
+      by: request && withoutMarkup(request.author),
+      note: request?.comment ? withoutMarkup(request.comment) : undefined,
+      isUnreached: isMissed,
+    }
     return this.#addressedTo(
       step,
-      alerts.map((alert) => withAnnotations(alert, annotations)),
+      alerts.map((alert) => withMarks(alert, { escalation })),
       due,
     )
   }
@@ -135,7 +128,7 @@ export class StepDelivery {
     const { delivery, bus } = this.#sources
     this.#flushes++
     delivery.release(this)
-    bus.emit({ type: 'deliveries ended', groupKey: this.#groupKey })
+    bus.emit({ type: 'deliveries ended', groupKey: keyOf(this.#way) })
   }
 
   #addressedTo({ receiver, from }: Step, alerts: readonly Alert[], due: DueAlerts = new Set()): Notification {
@@ -147,10 +140,7 @@ export class StepDelivery {
     const isNotDue = (alert: Alert, { fingerprint } = alert.labels): boolean =>
       !due.has(fingerprint) || isResolvedAt(alert, clock.now()) || acknowledgements.find(fingerprint) !== undefined
     const notDue = alerts.filter((alert) => isNotDue(alert)).map((alert) => alert.labels.fingerprint)
-    return {
-      ...snapshotOf({ route, key: this.#groupKey, labels, nextFlush, alerts }, clock.now(), this.#flushes),
-      receiver,
-      origin: { kind: 'step', groupKey: key, from, notDue },
-    }
+    const snapshot = snapshotOf({ route, key, labels, nextFlush, alerts }, clock.now(), this.#flushes)
+    return { ...addressedTo(snapshot, { way: this.#way, receiver }), notDue }
   }
 }

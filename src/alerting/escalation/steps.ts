@@ -2,6 +2,7 @@
 
 import type { EscalationStep } from '../../model/escalation.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
+import type { StepOnWay } from '../../model/way.ts'
 import type { Route } from '../routing/route.ts'
 import type { InForce } from './escalation-sources.ts'
 
@@ -35,7 +36,7 @@ export function stepsOf(
 }
 
 /** Whether two steps send to the same receiver under the same key. */
-export function isSameStep(one: Step, other: Step): boolean {
+export function isSameStep(one: StepOnWay, other: StepOnWay): boolean {
   return one.id === other.id && one.from === other.from
 }
 

@@ -1,16 +1,19 @@
 import { expect, test } from 'vitest'
 import { hour } from '../../model/time/instant.ts'
+import { directWay, toFallbackOf } from '../../model/way.ts'
 import { expiryOf, outlastsRepeats } from './entry-life.ts'
+
+const way = directWay('{}:{}')
 
 test.each([
   ['a plain group', {}, false],
-  ['a step', { kind: 'step' }, true],
-  ['a digest', { kind: 'digest' }, true],
-  ['a group at a fallback', { isRedirected: true }, true],
+  ['a step', { way: { ...way, step: { from: 'a', id: 'b' } } }, true],
+  ['a digest', { way: directWay('', 'digest') }, true],
+  ['a group at a fallback', { way: toFallbackOf(way, 'a') }, true],
   ['a receiver with links', { hasLinks: true }, true],
   ['a route that notifies of muted resolutions', { notifyResolvedWhenMuted: true }, true],
 ] as const)('whether the entry of %s outlasts repeats', (_, use, expected) => {
-  const plain = { kind: 'group', isRedirected: false, hasLinks: false, notifyResolvedWhenMuted: false } as const
+  const plain = { way, hasLinks: false, notifyResolvedWhenMuted: false } as const
   expect(outlastsRepeats({ ...plain, ...use })).toBe(expected)
 })
 

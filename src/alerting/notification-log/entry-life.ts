@@ -3,22 +3,21 @@
 // As in Alertmanager (nflog/nflog.go, Log), an entry expires after two repeat intervals, because each repeat writes it again. Some entries are needed
 // without being repeated. These last for `--data.retention`, and are renewed while their group fires.
 
-import type { Origin } from '../../model/origin.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
+import { isDetour, isFromOutbox, type Way } from '../../model/way.ts'
 
 /** What an entry is used for. */
 export interface EntryUse {
-  readonly kind: Origin['kind']
-  /** Whether its receiver is a fallback or the member of a rota. Such a receiver gets no repeats once it is out of turn. */
-  readonly isRedirected: boolean
+  /** A step, a fallback and the member of a rota get no repeats once they are not needed. */
+  readonly way: Way
   /** Whether its receiver has `acknowledge_links`. The page of a link reads the entry. */
   readonly hasLinks: boolean
   readonly notifyResolvedWhenMuted: boolean
 }
 
 /** Whether an entry may be needed long after the last repeat: to send a resolved notification, or to show the page of a link. */
-export function outlastsRepeats({ kind, isRedirected, hasLinks, notifyResolvedWhenMuted }: EntryUse): boolean {
-  return kind !== 'group' || isRedirected || hasLinks || notifyResolvedWhenMuted
+export function outlastsRepeats({ way, hasLinks, notifyResolvedWhenMuted }: EntryUse): boolean {
+  return isFromOutbox(way) || isDetour(way) || hasLinks || notifyResolvedWhenMuted
 }
 
 /** A new entry. */

@@ -7,8 +7,8 @@ import { type Alert, type AlertStatus, isResolvedAt } from '../../model/alert.ts
 import { alertNameLabel, type LabelSet } from '../../model/labels/label-set.ts'
 import { digestName } from '../../model/notice.ts'
 import type { DeliveryData } from '../../model/notification.ts'
-import { isOutboxKey, originOfKey, type StoredOrigin } from '../../model/origin.ts'
 import type { Instant } from '../../model/time/instant.ts'
+import { isOutboxKey, type Way, wayOfKey } from '../../model/way.ts'
 import type { LogEntry } from './log-entry.ts'
 import { importedIdentity, isImported, portableFingerprint, portableIdentity } from './notification-log-snapshot.ts'
 
@@ -64,8 +64,8 @@ export class LastNotification {
     this.#entry = entry
   }
 
-  get origin(): StoredOrigin {
-    return originOfKey(this.groupKey)
+  get way(): Way {
+    return wayOfKey(this.groupKey)
   }
 
   /** The time of the flush that produced the notification, or `at` if that time is not known. */

@@ -13,8 +13,8 @@ export interface ReviewedAlert {
   readonly lacksRoute?: boolean
 }
 
-/** How an alert has come to a receiver. For an alert at a fallback, `receiver` is the one for which the fallback stands in. It may be a rota, or its member. */
-export interface Way {
+/** Which of an alert's routes count. For an alert at a fallback, `receiver` is the one for which the fallback stands in. It may be a rota, or its member. */
+export interface ReviewScope {
   readonly receiver: string
   /** Set if `receiver` belongs to an escalation step: the route's own receiver (the first line). */
   readonly from?: string | undefined
@@ -31,7 +31,7 @@ export interface PresentState {
   /** Returns a promise to await before asking about these alerts, or undefined if the answers are ready now. The promise never rejects. */
   prepare(alerts: readonly Alert[]): Promise<unknown> | undefined
   /** Returns the present state of earlier copies of alerts, in the same order. An alert that is no longer known counts as resolved. */
-  review(alerts: readonly Alert[], wayOf: (alert: Alert) => Way): readonly ReviewedAlert[]
+  review(alerts: readonly Alert[], scopeOf: (alert: Alert) => ReviewScope): readonly ReviewedAlert[]
   /** Adds the `renotify` and the `nextStep` that a flush with these alerts would have. */
   amend(notification: Notification): Notification
   /** Returns the alerts of the notification's group, or no alerts if the group no longer exists. */

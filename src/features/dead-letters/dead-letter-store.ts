@@ -3,8 +3,8 @@
 
 import { listedIn } from '../../alerting/pipeline/digests/held-alert.ts'
 import type { EventOf } from '../../model/events/event.ts'
-import { isFromOutbox, isOfDigest } from '../../model/origin.ts'
 import { minute } from '../../model/time/instant.ts'
+import { isFromOutbox } from '../../model/way.ts'
 import { every, type Timer } from '../../platform/event-loop/clock.ts'
 import { shareNextRun } from '../../platform/event-loop/share-next-run.ts'
 import type { RecordCollection, RecordWrite } from '../../platform/records/record-collection.ts'
@@ -17,6 +17,7 @@ import {
   maxDeadLetters,
   missingAlerts,
   newLetter,
+  owesAlerts,
   stillMissing,
   withOnly,
   withOwedOf,
@@ -91,20 +92,19 @@ export class DeadLetterStore implements Disposable {
     if (refused === undefined) return
     const { clock, deliveries } = this.#options
     const { notification, reason } = refused
-    const isOwn = !isFromOutbox(notification.origin) && notification.fallbackFor === undefined
-    const owed = isOwn ? missingAlerts(notification, { integration }, deliveries) : []
+    const owed = owesAlerts(notification) ? missingAlerts(notification, { integration }, deliveries) : []
     this.#keep({ ...newLetter(notification, { integration, error, owed, now: clock.now() }), reason })
   }
 
   #dropped({ notification, reason }: EventOf<'notice dropped'>): void {
-    const { origin, now } = notification
+    const { digestOf, now } = notification
     const error = {
       expired: 'it was not accepted within --data.retention',
       ended: 'its alerts ended while the rate limit held them, and the integration has no send_resolved',
       'unknown receiver': 'the configuration no longer has its integration',
     }[reason]
-    if (isOfDigest(origin))
-      this.#keep(newLetter(notification, { integration: origin.of, error, owed: listedIn(notification), now }))
+    if (digestOf !== undefined)
+      this.#keep(newLetter(notification, { integration: digestOf, error, owed: listedIn(notification), now }))
   }
 
   /** A refused notice is retried by the outbox until nothing of it is left to say. */
@@ -130,7 +130,7 @@ export class DeadLetterStore implements Disposable {
 
   /** The integration has accepted a later notification of the group. Only the alerts that it has still not heard of remain. */
   #learnt(letter: DeadLetter, rest: DeadLetter | undefined): void {
-    if (rest === undefined || isFromOutbox(letter.notification.origin)) void this.#records.delete(letter.id)
+    if (rest === undefined || isFromOutbox(letter.notification.way)) void this.#records.delete(letter.id)
     else if (rest !== letter) this.#write(rest)
   }
 

@@ -8,9 +8,10 @@ import { episodeStarts } from '../../alerting/pipeline/fallbacks/new-episodes.ts
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { type IntegrationRef, isSameIntegration } from '../../model/integration-name.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
+import { withMarksOfAnnotations } from '../../model/marks.ts'
 import type { Notification, NotificationReason } from '../../model/notification.ts'
-import { isFromOutbox, isOfDigest, type Origin, originOfKey, type StepOrigin } from '../../model/origin.ts'
 import { type Instant, isInstant } from '../../model/time/instant.ts'
+import { fallbackFor, isFromOutbox, wayOfKey } from '../../model/way.ts'
 
 /** Further ones are not kept. Evicting old ones instead would rewrite all of them at each flush of a storm. */
 export const maxDeadLetters = 500
@@ -64,6 +65,11 @@ export function newLetter(notification: Notification, { integration, error, owed
   }
 }
 
+/** Whether the dead letter of a notification keeps track of its alerts. The outbox keeps notices, and what a fallback misses, its receiver has missed too. */
+export function owesAlerts({ way }: Notification): boolean {
+  return !isFromOutbox(way) && way.fallbacks.length === 0
+}
+
 /** Returns the alerts of a dead letter that its integration has never heard of. */
 function owedAlerts({ notification, owed }: DeadLetter): readonly Alert[] {
   const fingerprints = new Set(owed)
@@ -105,7 +111,7 @@ export function withOwedOf(known: DeadLetter | undefined, latest: DeadLetter): D
   const { notification } = latest
   const present = new Set(notification.alerts.map(({ labels }) => labels.fingerprint))
   const earlier =
-    known === undefined || notification.origin.kind === 'notice'
+    known === undefined || notification.way.kind === 'notice'
       ? []
       : owedAlerts(known).filter(({ labels }) => !present.has(labels.fingerprint))
   const alerts = alertsToKeep({ ...notification, alerts: [...notification.alerts, ...earlier] })
@@ -161,36 +167,40 @@ export function isSameRefusal(one: DeadLetter, other: DeadLetter): boolean {
 /** What JSON.stringify makes of a value that contains label sets. */
 type Stored<T> = T extends LabelSet ? Record<string, string> : { readonly [Key in keyof T]: Stored<T[Key]> }
 
-/** How the origin of a notification is stored. The names must not change, because other versions of Tocsin read them. */
-interface StoredOrigin {
-  readonly escalation?: Omit<StepOrigin, 'notDue'> & { readonly withheld: StepOrigin['notDue'] }
+/**
+ * How the way of a notification is stored. Its key says most of this too. The names must not change, because other versions of Tocsin read them.
+ */
+interface StoredWay {
+  readonly escalation?: {
+    readonly kind: 'step'
+    readonly groupKey: string
+    readonly from: string
+    readonly withheld: readonly string[]
+  }
+  readonly rota?: string | undefined
+  readonly fallbackFor?: string | undefined
   readonly isNotice?: true
-  readonly digestOf?: IntegrationRef
   readonly closesDigest?: true
 }
 
 export const letterFormat = { encode: encodeDeadLetter, decode: decodeDeadLetter }
 
 /** Returns the JSON of a dead letter. */
-function encodeDeadLetter({ notification: { origin, failed: _, ...notification }, ...letter }: DeadLetter): unknown {
-  const stored: StoredOrigin = {
-    ...(origin.kind === 'step' && {
-      escalation: { kind: origin.kind, groupKey: origin.groupKey, from: origin.from, withheld: origin.notDue },
-    }),
-    ...(isFromOutbox(origin) && { isNotice: true }),
-    ...(isOfDigest(origin) && { digestOf: origin.of }),
-    ...(origin.kind === 'digest resolution' && { closesDigest: true }),
+function encodeDeadLetter({
+  notification: { way, notDue = [], alerts, ...notification },
+  ...letter
+}: DeadLetter): unknown {
+  const stored: StoredWay = {
+    ...(way.step && { escalation: { kind: 'step', groupKey: way.group, from: way.step.from, withheld: notDue } }),
+    rota: way.rota?.name,
+    fallbackFor: fallbackFor(way),
+    ...(isFromOutbox(way) && { isNotice: true }),
+    ...(way.kind === 'digest resolution' && { closesDigest: true }),
   }
-  return { ...letter, notification: { ...notification, ...stored } }
-}
-
-function decodeOrigin({ escalation, isNotice, digestOf, closesDigest }: StoredOrigin, groupKey: string): Origin {
-  if (digestOf !== undefined)
-    return closesDigest ? { kind: 'digest resolution', of: digestOf } : { kind: 'digest', of: digestOf, key: groupKey }
-  if (isNotice) return { kind: 'notice' }
-  return escalation === undefined
-    ? { kind: 'group', groupKey }
-    : { kind: 'step', groupKey, from: escalation.from, notDue: escalation.withheld }
+  return {
+    ...letter,
+    notification: { ...notification, ...stored, alerts: alerts.map(({ marks: _, ...alert }) => alert) },
+  }
 }
 
 /** Restores a dead letter from its JSON. Throws or returns undefined if the value has another form. */
@@ -203,21 +213,23 @@ function decodeDeadLetter(json: unknown): DeadLetter | undefined {
     ...notification.alerts.flatMap(({ startsAt, endsAt }) => [startsAt.at, endsAt.at]),
   ]
   if (!texts.every((text) => typeof text === 'string') || !times.every(isInstant)) return undefined
-  const { groupKey, failed } = originOfKey(notification.groupKey)
+  const { escalation, closesDigest } = notification as StoredWay
   return {
     ...letter,
     owed: Array.isArray(letter.owed) ? letter.owed : [],
     notification: {
       ...notification,
-      origin: decodeOrigin(notification as StoredOrigin, groupKey),
-      ...(failed.length > 0 && { failed }),
+      way: { ...wayOfKey(notification.groupKey), ...(closesDigest && { kind: 'digest resolution' }) },
+      ...(escalation && { notDue: escalation.withheld }),
       groupLabels: LabelSet.fromRecord(notification.groupLabels),
       routeLabels: LabelSet.fromRecord(notification.routeLabels),
-      alerts: notification.alerts.map((alert) => ({
-        ...alert,
-        labels: LabelSet.fromRecord(alert.labels),
-        annotations: LabelSet.fromRecord(alert.annotations),
-      })),
+      alerts: notification.alerts.map((alert) =>
+        withMarksOfAnnotations({
+          ...alert,
+          labels: LabelSet.fromRecord(alert.labels),
+          annotations: LabelSet.fromRecord(alert.annotations),
+        }),
+      ),
     },
   }
 }

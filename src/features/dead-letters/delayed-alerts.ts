@@ -1,11 +1,11 @@
 // Watches the alerts that an integration has not heard of because it fails or hangs. Their group keeps trying, but forgets them when they
 // resolve. They then become a dead letter. The records outlast a restart, during which the alerts may resolve as well.
 
-import { wayOf } from '../../alerting/pipeline/delivery/present-notification.ts'
+import { scopeOf } from '../../alerting/pipeline/delivery/present-notification.ts'
 import { isResolvedAt } from '../../model/alert.ts'
 import type { EventOf } from '../../model/events/event.ts'
-import { fallbackKey, isFromOutbox, originOfKey } from '../../model/origin.ts'
 import type { Duration } from '../../model/time/instant.ts'
+import { keyOf, toFallbackOf, wayOfKey } from '../../model/way.ts'
 import type { RecordCollection } from '../../platform/records/record-collection.ts'
 import type { Services } from '../feature.ts'
 import {
@@ -16,6 +16,7 @@ import {
   maxDeadLetters,
   missingAlerts,
   newLetter,
+  owesAlerts,
   stillMissing,
   withOnly,
   withOwedOf,
@@ -49,7 +50,7 @@ export class DelayedAlerts {
   check(letter: DeadLetter): void {
     const { clock, deliveries, keep } = this.#options
     const { integration, notification } = letter
-    const reviewed = deliveries.present.review(stillMissing(letter, deliveries), () => wayOf(notification))
+    const reviewed = deliveries.present.review(stillMissing(letter, deliveries), () => scopeOf(notification))
     const isInUse = deliveries.loops.sendsResolved(integration) !== undefined
     const { ended = [], waiting = [] } = Object.groupBy(reviewed, ({ alert, verdict }) =>
       isResolvedAt(alert, clock.now()) ? 'ended' : isInUse && verdict !== 'rerouted' ? 'waiting' : 'elsewhere',
@@ -61,8 +62,7 @@ export class DelayedAlerts {
   }
 
   #delayed({ notification, integration, error }: EventOf<'notification delayed'>): void {
-    // The outbox keeps notices, and what a fallback misses, its receiver has missed too.
-    if (isFromOutbox(notification.origin) || notification.fallbackFor !== undefined) return
+    if (!owesAlerts(notification)) return
     const { clock, deliveries } = this.#options
     const known = this.records.get(deadLetterId(notification.groupKey, integration))
     const owed = missingAlerts(notification, { integration }, deliveries)
@@ -86,8 +86,10 @@ export class DelayedAlerts {
   }: Pick<EventOf<'notification held'>, 'groupKey' | 'integration' | 'alerts'>): void {
     if (this.records.isEmpty) return
     const own = this.records.get(deadLetterId(groupKey, integration))
-    const candidates = originOfKey(groupKey).failed.length > 0 ? this.records.values() : []
-    const ofFailed = candidates.filter(({ notification }) => groupKey.startsWith(fallbackKey(notification)))
+    const candidates = wayOfKey(groupKey).fallbacks.length > 0 ? this.records.values() : []
+    const ofFailed = candidates.filter(({ notification: { way, receiver } }) =>
+      groupKey.startsWith(keyOf(toFallbackOf(way, receiver))),
+    )
     for (const letter of own ? [own, ...ofFailed] : ofFailed) this.#replace(letter, withoutAlerts(letter, alerts))
   }
 

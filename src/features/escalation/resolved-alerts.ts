@@ -3,8 +3,8 @@
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
-import { originOfKey } from '../../model/origin.ts'
 import type { Instant } from '../../model/time/instant.ts'
+import { wayOfKey } from '../../model/way.ts'
 import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
 import type { HistoryReader } from '../history/searchable-history.ts'
 import { type LinkSources, readLog } from './linked-alerts.ts'
@@ -25,9 +25,7 @@ export async function findResolvedAlerts(
     await runWithinBudget(readLog(link, 'firing', sources), budget),
   ]
   const candidates = new Set(logged.flatMap(({ paged }) => [...paged].map(({ labels }) => labels.fingerprint)))
-  const groupKeys = new Set(
-    logged.flatMap(({ messages }) => messages.map(({ groupKey }) => originOfKey(groupKey).groupKey)),
-  )
+  const groupKeys = new Set(logged.flatMap(({ messages }) => messages.map(({ groupKey }) => wayOfKey(groupKey).group)))
   for (const groupKey of groupKeys) {
     for (const fingerprint of history ? await notifiedAlerts(groupKey, history) : []) candidates.add(fingerprint)
   }

@@ -7,8 +7,8 @@ import type { Accepted } from '../../alerting/pipeline/delivery/receipts.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
-import { originOfKey } from '../../model/origin.ts'
 import type { Instant } from '../../model/time/instant.ts'
+import { wayOfKey } from '../../model/way.ts'
 import { defined, type Outcome, type Progress } from './outcome.ts'
 import { type ExplanationContext, wireSuppression } from './wire-explanation.ts'
 
@@ -67,7 +67,7 @@ function rowsOf(
       targets.flatMap((target) => {
         const { receiver, name, index } = target.integration
         const progress = progressOf({ ...target, groupKey, dueAt, group })
-        const rota = defined({ rota: originOfKey(groupKey).rota })
+        const rota = defined({ rota: wayOfKey(groupKey).rota?.name })
         return progress === undefined ? [] : { receiver, integration: { name, index }, ...rota, ...way, ...progress }
       }),
     )

@@ -1,12 +1,12 @@
 // What had become of an alert at each integration, according to the history. The functions are pure.
 
 import { parseIntegrationName } from '../../model/integration-name.ts'
-import { originOfKey } from '../../model/origin.ts'
 import type { Instant } from '../../model/time/instant.ts'
+import { fallbackFor, wayOfKey } from '../../model/way.ts'
 import type { StoredEntry } from '../history/history-entry.ts'
 import { defined, hasHeard, type Outcome } from './outcome.ts'
 import type { Episode } from './read-episode.ts'
-import { type RecordedProgress, recordedProgress } from './recorded-progress.ts'
+import { isDigestKey, type RecordedProgress, recordedProgress } from './recorded-progress.ts'
 
 /** A group to which the routes lead the alert. */
 export interface RoutedGroup {
@@ -40,12 +40,12 @@ export function recordedOutcomes(
   const detourOf = (entry: StoredEntry): Detour => {
     const { receiver, groupKey } = entry
     // A digest has a key of its own. Without a route to its receiver, the alert has taken the way on which it was held.
-    const isHeldFromDetour =
-      originOfKey(groupKey).kind === 'digest' && !groups?.some((group) => group.receiver === receiver)
+    const isHeldFromDetour = isDigestKey(groupKey) && !groups?.some((group) => group.receiver === receiver)
     const held =
       isHeldFromDetour && entries.findLast((each) => each.kind === 'notification held' && each.receiver === receiver)
-    const { from, rota, failed } = originOfKey((held || entry).groupKey)
-    return defined(failed[0] === undefined ? { rota, escalatedFrom: from } : { rota, fallbackFor: failed[0] })
+    const way = wayOfKey((held || entry).groupKey)
+    const [rota, failed] = [way.rota?.name, fallbackFor(way)]
+    return defined(failed === undefined ? { rota, escalatedFrom: way.step?.from } : { rota, fallbackFor: failed })
   }
   const byDetour = Map.groupBy(entries, (entry) => JSON.stringify(detourOf(entry)))
   const own = byDetour.get('{}') ?? []
@@ -58,7 +58,7 @@ export function recordedOutcomes(
     )
     const ofGroup = own.filter((entry) => entry.receiver === receiver && !otherKeys?.includes(entry.groupKey ?? ''))
     const ofMembers = (byDetour.get(JSON.stringify({ rota: receiver })) ?? []).filter(
-      (entry) => !otherKeys?.includes(originOfKey(entry.groupKey).groupKey),
+      (entry) => !otherKeys?.includes(wayOfKey(entry.groupKey).group),
     )
     if (ofMembers.length === 0) return rowsOf(receiver, ofGroup, circumstances).map((row) => ({ ...row, routeId }))
     // What has happened to the group of a rota, such as a silence, concerns the member who was the last to come on call.

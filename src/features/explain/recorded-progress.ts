@@ -1,7 +1,7 @@
 // How far an alert had come at one integration, according to its entries in the history. The functions are pure.
 
 import { isoTime } from '../../api/tocsin/iso-time.ts'
-import { originOfKey } from '../../model/origin.ts'
+import { wayOfKey } from '../../model/way.ts'
 import type { HistoryKind, StoredEntry } from '../history/history-entry.ts'
 import { defined, type Progress } from './outcome.ts'
 import type { Episode } from './read-episode.ts'
@@ -101,6 +101,7 @@ function obstacleIn(entry: Decision, { at }: Episode): RecordedProgress | undefi
   return { state: 'held', at: isoTime(entry.at), ...(due > at && { next: { event: 'digest', at: isoTime(due) } }) }
 }
 
-function isDigestKey(groupKey: string | undefined): boolean {
-  return originOfKey(groupKey).kind === 'digest'
+/** Whether an entry of the history is about a digest. */
+export function isDigestKey(groupKey: string | undefined): boolean {
+  return wayOfKey(groupKey).kind === 'digest'
 }

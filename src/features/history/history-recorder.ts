@@ -6,9 +6,9 @@ import { type IntegrationRef, integrationFields, integrationName } from '../../m
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
-import { isFromOutbox } from '../../model/origin.ts'
 import { type Duration, hour, type Instant } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
+import { fallbackFor, isFromOutbox } from '../../model/way.ts'
 import {
   type EntryFields,
   endedUnsent,
@@ -149,19 +149,20 @@ export class HistoryRecorder implements AsyncDisposable {
 
   #sent(event: EventOf<'notification sent'>): void {
     const { notification, reason, attempts, took, insteadOf, problem, leftOut } = event
-    const { fallbackFor, origin } = notification
+    const { way } = notification
+    const failed = fallbackFor(way)
     const alerts = leftOut.length === 0 ? event.alerts : [...new Set(event.alerts).difference(new Set(leftOut))]
     const ended = endedAmong(alerts)
     const details = {
       ...{ reason, attempts, took, ended },
       ...(insteadOf !== undefined && { insteadOf }),
-      ...(fallbackFor !== undefined && { fallbackFor }),
+      ...(failed !== undefined && { fallbackFor: failed }),
       ...(problem && { error: problem.error }),
     }
     const fields = {
       groupKey: notification.groupKey,
       ...integrationFields(event.integration),
-      alerts: isFromOutbox(origin) ? alerts.map(withLabels) : referencesTo(alerts),
+      alerts: isFromOutbox(way) ? alerts.map(withLabels) : referencesTo(alerts),
       details,
     }
     this.#recordWithPayload('notification sent', fields, event.payload)
@@ -276,7 +277,12 @@ export class HistoryRecorder implements AsyncDisposable {
     if (reason === 'duplicate') {
       const fingerprints = alerts.map(({ fingerprint }) => fingerprint)
       const ended =
-        isUnsent && endedUnsent[notification.flush === 1 && notification.origin.kind === 'group' ? 'first' : 'later']
+        isUnsent &&
+        endedUnsent[
+          notification.flush === 1 && notification.way.step === undefined && !isFromOutbox(notification.way)
+            ? 'first'
+            : 'later'
+        ]
       const cause = ended || (isAcknowledged && 'acknowledged') || (isSentByOther && sentByOther)
       const by = cause === sentByOther && sender !== undefined ? [sender] : []
       this.#recordFlush(flush, {

@@ -12,9 +12,9 @@ import type { TocsinRequest, TocsinResponse, TocsinRoute } from '../../api/tocsi
 import { defineRoute, timeParameter } from '../../api/tocsin/tocsin-route.ts'
 import { alertParameters, parseFilter } from '../../api/v2/matcher-parameters.ts'
 import * as w from '../../api/wire.ts'
-import { originOfKey } from '../../model/origin.ts'
 import type { Duration } from '../../model/time/instant.ts'
 import { day, minute, second } from '../../model/time/instant.ts'
+import { wayOfKey } from '../../model/way.ts'
 import { idBaseOf } from './entry-ids.ts'
 import type { HistoryPage, HistoryPosition, HistoryQuery, StoredEntry } from './history-entry.ts'
 import { historyText } from './history-text.ts'
@@ -280,7 +280,7 @@ async function summarize(
 /** Returns an entry in the format of the API. */
 export function wireEntry(entry: StoredEntry): WireHistoryEntry {
   const { id, at, until, times, integration, details, hasPayload, ...fields } = entry
-  const escalatedFrom = originOfKey(entry.groupKey).from
+  const escalatedFrom = wayOfKey(entry.groupKey).step?.from
   return {
     id,
     at: isoTime(at),

@@ -1,7 +1,7 @@
 // Says what an entry of the history means, in one sentence. The command line and explanations show these sentences.
 
 import { targetLabel } from '../../model/integration-name.ts'
-import { originOfKey } from '../../model/origin.ts'
+import { wayOfKey } from '../../model/way.ts'
 import { endedUnsent, type StoredEntry, sentByOther } from './history-entry.ts'
 import type { WireHistoryDetails } from './schema.ts'
 
@@ -13,7 +13,7 @@ export function historyText({ kind, receiver = '', integration, times, groupKey,
   const { fallback = '', fallbackFor } = details
   const name = targetLabel(receiver, integration)
   const someone = author || 'Someone'
-  const { from } = originOfKey(groupKey)
+  const from = wayOfKey(groupKey).step?.from
   const role = fallbackFor === undefined ? from && `by escalation from ${from}` : `the fallback for ${fallbackFor}`
   const target = role === undefined ? name : `${name}, ${role},`
   const why = error === undefined ? '' : `: ${error}`

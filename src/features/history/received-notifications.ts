@@ -51,10 +51,10 @@ const kinds = { named: 'notification sent', 'left out': 'alerts left out', held:
 
 /** Returns the alerts of this member that an entry may list. The entry of a group has only their hashes. */
 function candidatesFor(last: LastNotification, { alerts, coordinator }: Sources): readonly LabelSet[] {
-  const { origin } = last
+  const { way } = last
   const found =
-    origin.kind === 'digest'
+    way.kind === 'digest'
       ? last.digestFingerprints.flatMap((fingerprint) => alerts.find(fingerprint) ?? [])
-      : coordinator.current.dispatcher.groupsWithKey(origin.groupKey).flatMap((group) => [...group.alerts])
+      : coordinator.current.dispatcher.groupsWithKey(way.group).flatMap((group) => [...group.alerts])
   return [...new Map(found.map(({ labels }) => [labels.fingerprint, labels])).values()]
 }

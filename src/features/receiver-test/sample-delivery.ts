@@ -5,6 +5,7 @@ import { alertNameLabel, LabelSet } from '../../model/labels/label-set.ts'
 import type { Delivery } from '../../model/notification.ts'
 import { hour, type Instant, minute, zeroTimestamp } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
+import { directWay } from '../../model/way.ts'
 import type { WireReceiverTest } from './schema.ts'
 
 /** One run of a test. */
@@ -38,7 +39,7 @@ export function sampleDelivery({ id, receiver, labels, annotations, now }: Sampl
       routeId: '',
       routeLabels: LabelSet.empty,
       receiver,
-      origin: { kind: 'group', groupKey },
+      way: directWay(groupKey),
       repeatInterval: hour,
       notifyResolvedWhenMuted: false,
       muteTimeIntervals: [],

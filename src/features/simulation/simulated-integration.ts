@@ -79,11 +79,11 @@ export function simulatedIntegration(
     index,
     sendResolved,
     async send(delivery, signal) {
-      const { receiver, rota, fallbackFor } = delivery.notification
+      const { receiver, way } = delivery.notification
       const attempt = {
         at: context.clock.now(),
         receiver,
-        rota: fallbackFor === undefined ? rota : undefined,
+        rota: way.fallbacks.length === 0 ? way.rota?.name : undefined,
         integration,
       }
       const status = outage?.(attempt)

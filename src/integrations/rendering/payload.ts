@@ -81,12 +81,11 @@ export function payloadOf(
     isReadable: style?.isReadable,
     isShort: style?.isShort,
     outline() {
-      // The labels of a route are rendered for a notification that has no origin yet.
-      const origin = notification.origin?.kind ?? 'group'
       outline ??= outlineOf({
         ...notification,
         alerts: all,
-        origin,
+        // The labels of a route are rendered for a notification that has no way yet.
+        kind: notification.way?.kind ?? 'group',
         reason,
         externalURL,
         acknowledgeURL,

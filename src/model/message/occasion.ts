@@ -1,17 +1,10 @@
 // Says why a message has come, where its alerts alone do not. The function is pure.
 
-import { acknowledgedByAnnotation } from '../acknowledgement.ts'
 import type { Alert } from '../alert.ts'
-import { fallbackAnnotation } from '../delivery-policy.ts'
-import {
-  escalatedAfterAnnotation,
-  escalatedByAnnotation,
-  escalatedFromAnnotation,
-  escalationNoteAnnotation,
-  notReachedAnnotation,
-} from '../escalation.ts'
 import type { NotificationReason, Renotification } from '../notification.ts'
-import type { Origin } from '../origin.ts'
+import { formatDuration } from '../time/duration.ts'
+import type { Duration } from '../time/instant.ts'
+import type { Way } from '../way.ts'
 
 /** One cause of a message. */
 export interface Occasion {
@@ -21,7 +14,7 @@ export interface Occasion {
 }
 
 export interface Circumstances {
-  readonly origin: Origin['kind']
+  readonly kind: Way['kind']
   readonly reason: string
   readonly renotify?: Renotification | undefined
   readonly acknowledgedNote?: string | undefined
@@ -42,16 +35,11 @@ const renotifications: Readonly<Record<string, string>> = {
 
 /** Returns nothing for an ordinary notification of a change. */
 export function occasionsOf(circumstances: Circumstances): readonly Occasion[] {
-  const { origin, reason, renotify, acknowledgedNote, acknowledgedUntil, first, firing, hasExpired } = circumstances
-  const [failed, from, after, by, unreached] = [
-    fallbackAnnotation,
-    escalatedFromAnnotation,
-    escalatedAfterAnnotation,
-    escalatedByAnnotation,
-    notReachedAnnotation,
-  ].map((name) => first?.annotations.get(name))
-  const wait = after?.replace(/[a-z]+/g, (unit) => ` ${unit === 'm' ? 'min' : unit} `).trim()
-  const unanswered = unreached ? `${unreached} could not be reached for ${wait}` : `no one has answered for ${wait}`
+  const { kind, reason, renotify, acknowledgedNote, acknowledgedUntil, first, firing, hasExpired } = circumstances
+  const { fallbackFor: failed, escalation: step } = first?.marks ?? {}
+  const { from, after, by, note, isUnreached } = step ?? {}
+  const wait = after === undefined ? 'a while' : spelledOut(after)
+  const unanswered = isUnreached ? `${from} could not be reached for ${wait}` : `no one has answered for ${wait}`
   const escalation = by ? `${by} asks for your help` : unanswered
   const isHandover =
     reason === 'first notification' &&
@@ -59,7 +47,7 @@ export function occasionsOf(circumstances: Circumstances): readonly Occasion[] {
     firing.some(({ startsAt }) => startsAt.at < renotify.at)
   const cause = isHandover ? 'shift began' : reason
   const again = renotifications[cause]
-  const authors = new Set(firing.map(({ annotations }) => annotations.get(acknowledgedByAnnotation)))
+  const authors = new Set(firing.map(({ marks }) => marks?.acknowledgedBy ?? ''))
   const who = authors.size === 1 ? `${[...authors][0]} is` : `${authors.size} people are`
   const occasions: Occasion[] = []
   if (authors.size > 0 && !authors.has(''))
@@ -69,12 +57,18 @@ export function occasionsOf(circumstances: Circumstances): readonly Occasion[] {
   if (failed) occasions.push({ tag: 'FALLBACK', sentence: `You get this because ${failed} could not be reached.` })
   if (from && firing.length > 0)
     occasions.push({ tag: 'ESCALATED', sentence: `Escalated from ${from}: ${escalation}.` })
-  const note = firing.length > 0 && first?.annotations.get(escalationNoteAnnotation)
-  if (note) occasions.push({ sentence: `Escalated with the note: "${note}"` })
-  if (origin === 'digest')
+  if (note && firing.length > 0) occasions.push({ sentence: `Escalated with the note: "${note}"` })
+  if (kind === 'digest')
     occasions.push({ tag: 'DIGEST', sentence: 'A rate limit has held these alerts back, so they come together.' })
-  if (origin === 'digest resolution') occasions.push({ tag: 'DIGEST', sentence: 'This is about an earlier digest.' })
+  if (kind === 'digest resolution') occasions.push({ tag: 'DIGEST', sentence: 'This is about an earlier digest.' })
   if (again !== undefined) occasions.push({ ...(cause === 'shift began' && { tag: 'HANDOVER' }), sentence: again })
   if (hasExpired) occasions.push({ sentence: 'What is no longer reported may still be broken: check its source.' })
   return occasions
+}
+
+/** Returns `1 h 30 min` for what a configuration has as `1h30m`. */
+function spelledOut(duration: Duration): string {
+  return formatDuration(duration)
+    .replace(/[a-z]+/g, (unit) => ` ${unit === 'm' ? 'min' : unit} `)
+    .trim()
 }

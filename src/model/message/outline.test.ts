@@ -16,7 +16,7 @@ function outline(
 ) {
   return outlineOf({
     alerts: alerts.map((alert, index) => ({ alert, status: 'firing', isNew: true, ...state(index) })),
-    ...{ origin: 'group', reason: 'first notification', receiver: 'team', externalURL: 'http://am.example' },
+    ...{ kind: 'group', reason: 'first notification', receiver: 'team', externalURL: 'http://am.example' },
     ...{ groupLabels, now: alerts[0]?.startsAt.at ?? 0, zone: undefined },
   })
 }

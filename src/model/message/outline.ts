@@ -2,13 +2,12 @@
 // are plain, and may be of any length. title.ts, outline-text.ts and the mail word it. The functions are pure.
 
 import type { Location } from '../../formats/go/time/location.ts'
-import { acknowledgedByAnnotation } from '../acknowledgement.ts'
 import { type Alert, type AlertStatus, hasExpired } from '../alert.ts'
 import { alertNameLabel, commonTo, type LabelSet } from '../labels/label-set.ts'
 import { isNoticeAlert } from '../notice.ts'
-import type { Origin } from '../origin.ts'
 import { type Severity, severities, severityFrom } from '../severity.ts'
 import { type Instant, minute } from '../time/instant.ts'
+import type { Way } from '../way.ts'
 import { type ListedLabel, type Naming, nameAlerts } from './alert-names.ts'
 import { sentencesOf, textsOf } from './annotation-texts.ts'
 import { type Link, linksOf, linkTo, percentEncoded, silenceURL } from './links.ts'
@@ -27,7 +26,7 @@ export interface MessageAlert {
 /** The notification that an outline is made of. */
 export interface OutlineSource extends Pick<Circumstances, 'renotify' | 'acknowledgedNote' | 'acknowledgedUntil'> {
   readonly alerts: readonly MessageAlert[]
-  readonly origin: Origin['kind']
+  readonly kind: Way['kind']
   readonly reason: string
   readonly receiver: string
   readonly groupLabels: LabelSet
@@ -97,9 +96,9 @@ export function fires({ change }: Pick<Section, 'change'>): boolean {
 
 /** Takes time in proportion to the number of labels in all alerts. */
 export function outlineOf(source: OutlineSource): Outline {
-  const { origin, externalURL, groupLabels, receiver, now, zone } = source
+  const { kind, externalURL, groupLabels, receiver, now, zone } = source
   const spokenTime = spokenTimes(now, zone)
-  const isOfGroup = origin === 'group' || origin === 'step'
+  const isOfGroup = kind === 'group'
   // The first alert of a digest is its summary.
   const sections = sectionsOf(isOfGroup ? source.alerts : source.alerts.slice(1))
   const alerts = sections.flatMap((section) => section.alerts)
@@ -138,7 +137,7 @@ export function outlineOf(source: OutlineSource): Outline {
   }
 
   function describe(alert: Alert, change: Change): Entry {
-    const author = alert.annotations.get(acknowledgedByAnnotation)
+    const author = alert.marks?.acknowledgedBy ?? ''
     const isNotice = fires({ change }) && isNoticeAlert(alert)
     let details = isNotice || !fires({ change }) ? noDetails : undefined
     return {

@@ -5,6 +5,7 @@ import { parseTime } from '../../formats/go/time/parse-time.ts'
 import { GoMap, type GoType, Slice, Struct, stringType, type Value } from '../../formats/go/value/value.ts'
 import type { Alert, AlertStatus } from '../../model/alert.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
+import { withMarksOfAnnotations } from '../../model/marks.ts'
 import { outlineOf } from '../../model/message/outline.ts'
 import { type Instant, type Timestamp, zeroTimestamp } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
@@ -29,7 +30,7 @@ export function templateDataFromJson(text: string, now: Instant = 0): Struct {
     const status: AlertStatus = fieldOf(item, 'Status') === 'resolved' ? 'resolved' : 'firing'
     return new Extended(alertType, item.values, {
       status,
-      alert: alertIn(item),
+      alert: withMarksOfAnnotations(alertIn(item)),
       isNew: isFirst && status === 'firing',
       externalURL,
     })
@@ -48,7 +49,7 @@ export function templateDataFromJson(text: string, now: Instant = 0): Struct {
     {
       externalURL,
       alerts: source.alerts,
-      outline: () => outlineOf({ ...source, origin: 'group', zone: undefined }),
+      outline: () => outlineOf({ ...source, kind: 'group', zone: undefined }),
     },
   )
 }

@@ -4,7 +4,6 @@
 import type { Integration } from '../../../integrations/integration.ts'
 import { type IntegrationRef, integrationName, isSameIntegration } from '../../../model/integration-name.ts'
 import type { Notification } from '../../../model/notification.ts'
-import { isOfDigest } from '../../../model/origin.ts'
 import { type Duration, second } from '../../../model/time/instant.ts'
 import { withTimeout } from '../../../platform/event-loop/clock.ts'
 import type { LastNotification } from '../../notification-log/last-notification.ts'
@@ -211,11 +210,9 @@ export class DeliveryLoops {
   }
 
   /** Returns the senders of the notification's receiver. A digest goes only to the integration that it was held for, unless a fallback stands in. */
-  #sendersFor({ receiver, origin }: Notification): readonly Sender[] {
+  #sendersFor({ receiver, digestOf }: Notification): readonly Sender[] {
     const senders = this.#senders.get(receiver) ?? []
-    return isOfDigest(origin) && origin.of.receiver === receiver
-      ? senders.filter(({ ref }) => isSameIntegration(ref, origin.of))
-      : senders
+    return digestOf?.receiver === receiver ? senders.filter(({ ref }) => isSameIntegration(ref, digestOf)) : senders
   }
 
   #loopFor(group: GroupHandle, integration: IntegrationRef): DeliveryLoop {
@@ -240,7 +237,7 @@ export class DeliveryLoops {
   /** Returns the attempt that a notification must wait for: a resend with the same key or, for a digest, any other message with one of its alerts. */
   #rivalOf({ key, integration, notification }: Outgoing): Promise<unknown> | undefined {
     const resend = this.#resends.size > 0 ? this.#resends.get(key) : undefined
-    if (resend !== undefined || notification.origin.kind !== 'digest') return resend
+    if (resend !== undefined || notification.way.kind !== 'digest') return resend
     const listed = new Set(listedIn(notification).map(({ labels }) => labels.fingerprint))
     return this.#loops
       .values()

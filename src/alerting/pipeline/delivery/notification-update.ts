@@ -39,14 +39,14 @@ interface UpdateContext {
 /** Returns what an integration has to be notified of, or undefined if it has already been notified of everything. */
 export function findUpdate(notification: Notification, context: UpdateContext): NotificationUpdate | undefined {
   const { last, sendResolved, isAcknowledged, owed } = context
-  const { groupKey, now, origin, renotify } = notification
+  const { groupKey, now, way, renotify } = notification
   const alerts = alertsFor(last, notification)
   const firing = alerts.filter((alert) => !isResolvedAt(alert, now))
   const allResolved = firing.length === alerts.length ? [] : alerts.filter((alert) => isResolvedAt(alert, now))
   const isOwedAlert = ({ labels }: Alert): boolean => owed?.includes(labels.fingerprint) === true
   // In the resolution of a digest, every resolved alert is news, whatever the entry lists: `OpenDigests` includes only resolutions that are owed.
   const isNews = (alert: Alert): boolean =>
-    isOwedAlert(alert) || origin.kind === 'digest resolution' || !last?.postdates(alert)
+    isOwedAlert(alert) || way.kind === 'digest resolution' || !last?.postdates(alert)
   const resolved = allResolved.filter(isNews)
   if (firing.length + resolved.length === 0) return undefined
 
@@ -64,7 +64,7 @@ export function findUpdate(notification: Notification, context: UpdateContext): 
   const sent = sendResolved ? resolved : []
   const isOwed =
     last === undefined
-      ? (origin.kind === 'digest' || owed !== undefined) && firing.length + sent.length > 0
+      ? (way.kind === 'digest' || owed !== undefined) && firing.length + sent.length > 0
       : owed !== undefined && [...paging, ...sent].some(isOwedAlert)
   const reason = news ?? (isOwed ? reasonForOwed(firing, resolved) : undefined)
   if (reason === undefined) return undefined
@@ -90,13 +90,13 @@ export function awaitsLastResolution(
   notification: Notification,
   { isAcknowledged }: Pick<UpdateContext, 'isAcknowledged'>,
 ): boolean {
-  const { origin, isOffCall = false } = notification
-  return isOffCall || (origin.kind === 'step' && (isAcknowledged || dueAlerts(notification).length === 0))
+  const { way, isOffCall = false } = notification
+  return isOffCall || (way.step !== undefined && (isAcknowledged || dueAlerts(notification).length === 0))
 }
 
 /** Returns the firing alerts of a notification. At an escalation step, returns only those that are due. */
-function dueAlerts({ origin, alerts, now }: Notification): readonly Alert[] {
-  const notDue = new Set(origin.kind === 'step' ? origin.notDue : [])
+function dueAlerts({ notDue: fingerprints, alerts, now }: Notification): readonly Alert[] {
+  const notDue = new Set(fingerprints)
   return alerts.filter((alert) => !isResolvedAt(alert, now) && !notDue.has(alert.labels.fingerprint))
 }
 
@@ -104,9 +104,10 @@ function dueAlerts({ origin, alerts, now }: Notification): readonly Alert[] {
  * Returns the alerts of a notification that an integration may get, given its last entry. An alert that is not due at an escalation step is included
  * only if the entry lists it as firing, or if its resolution is needed.
  */
-export function alertsFor(last: LastNotification | undefined, { alerts, origin, now }: Notification): readonly Alert[] {
-  if (origin.kind !== 'step' || origin.notDue.length === 0) return alerts
-  const notDue = new Set(origin.notDue)
+export function alertsFor(last: LastNotification | undefined, notification: Notification): readonly Alert[] {
+  const { alerts, now } = notification
+  if (!notification.notDue?.length) return alerts
+  const notDue = new Set(notification.notDue)
   const isOwed = (alert: Alert) => last?.statusOf(alert.labels) === 'firing' || last?.needsResolution(alert, now)
   return alerts.filter((alert) => !notDue.has(alert.labels.fingerprint) || isOwed(alert))
 }
@@ -126,10 +127,10 @@ export function isOutdatedBy(last: LastNotification | undefined, notification: N
  */
 function addedAlerts(
   firing: readonly Alert[],
-  { repeated, fallbackFor }: Notification,
+  { repeated, way }: Notification,
   last: LastNotification | undefined,
 ): ReadonlySet<string> {
-  const known = new Set(fallbackFor === undefined ? repeated : [])
+  const known = new Set(way.fallbacks.length === 0 ? repeated : [])
   const unlisted = firing.filter(({ labels }) => last?.statusOf(labels) !== 'firing' && !known.has(labels.fingerprint))
   const added = unlisted.length > 0 ? unlisted : firing.filter(({ startsAt }) => last && startsAt.at > last.at)
   return new Set(added.map(({ labels }) => labels.fingerprint))

@@ -5,8 +5,8 @@ import type { AttemptResult } from '../../../integrations/integration.ts'
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
 import { type DeliveryData, firingIn, type Notification } from '../../../model/notification.ts'
-import { isFromOutbox } from '../../../model/origin.ts'
 import { type Duration, second } from '../../../model/time/instant.ts'
+import { isFromOutbox } from '../../../model/way.ts'
 import { outlastsRepeats } from '../../notification-log/entry-life.ts'
 import { LastNotification, withResolutions } from '../../notification-log/last-notification.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
@@ -79,7 +79,7 @@ export class Outgoing {
     this.key = entryKey(notification.groupKey, integration)
     this.#sources = sources
     this.#notification = notification
-    this.#followsAlerts = isFromOutbox(notification.origin)
+    this.#followsAlerts = isFromOutbox(notification.way)
   }
 
   get notification(): Notification {
@@ -192,21 +192,7 @@ export class Outgoing {
     data: DeliveryData | undefined,
   ): Promise<void> {
     const { clock, notificationLog, traceStage } = this.#sources
-    const {
-      groupKey,
-      now: flushedAt,
-      notifyResolvedWhenMuted,
-      origin,
-      fallbackFor,
-      rota,
-      repeatInterval,
-    } = this.#notification
-    const use = {
-      kind: origin.kind,
-      isRedirected: (fallbackFor ?? rota) !== undefined,
-      hasLinks,
-      notifyResolvedWhenMuted,
-    }
+    const { groupKey, now: flushedAt, notifyResolvedWhenMuted, way, repeatInterval } = this.#notification
     const reported = resolved.length === 0 ? [] : alerts.filter((alert) => isResolvedAt(alert, flushedAt))
     const endSpan = traceStage?.('record', this.#notification)
     const written = notificationLog.record({
@@ -216,7 +202,7 @@ export class Outgoing {
       flushedAt,
       firing,
       resolved,
-      repeatInterval: outlastsRepeats(use) ? undefined : repeatInterval,
+      repeatInterval: outlastsRepeats({ way, hasLinks, notifyResolvedWhenMuted }) ? undefined : repeatInterval,
       data: reported.length < resolved.length ? withResolutions(data, reported) : data,
     })
     return endSpan === undefined ? written : written.then(() => endSpan(0))
@@ -233,7 +219,7 @@ export class Outgoing {
   }
 
   #isEscalatingRetry(isFailing: boolean): boolean {
-    return isFailing && this.#notification.nextStep !== undefined && this.#notification.origin.kind === 'group'
+    return isFailing && this.#notification.nextStep !== undefined && this.#notification.way.step === undefined
   }
 
   /**
@@ -241,9 +227,9 @@ export class Outgoing {
    * alerts, because they were held for a digest.
    */
   #withoutUnsent(): Notification {
-    const { origin, groupKey, alerts, now } = this.#notification
-    if (origin.kind !== 'step' || origin.notDue.length === 0) return this.#notification
-    const notDue = new Set(origin.notDue)
+    const { groupKey, alerts, now } = this.#notification
+    if (!this.#notification.notDue?.length) return this.#notification
+    const notDue = new Set(this.#notification.notDue)
     const receiptOf = this.#sources.receiptsOf(groupKey, this.integration)
     const isUnsent = ({ labels }: Alert): boolean => notDue.has(labels.fingerprint) && !firingMessage(receiptOf(labels))
     const hasFiring = alerts.some((alert) => !isResolvedAt(alert, now) && !isUnsent(alert))

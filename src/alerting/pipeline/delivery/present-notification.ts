@@ -1,14 +1,14 @@
 // Updates a waiting notification with the present state of its alerts.
 
-import { compareAlerts, isResolvedAt, withAnnotations } from '../../../model/alert.ts'
-import { escalationAnnotations } from '../../../model/escalation.ts'
+import { compareAlerts, isResolvedAt } from '../../../model/alert.ts'
+import { withMarks } from '../../../model/marks.ts'
 import type { Notification } from '../../../model/notification.ts'
 import { namedReceiver } from '../../../model/notification.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import { withListedAlerts } from '../digests/digest-summary.ts'
-import { listedIn, type ReviewedHeldAlert, reviewHeld } from '../digests/held-alert.ts'
+import { isForStep, listedIn, type ReviewedHeldAlert, reviewHeld } from '../digests/held-alert.ts'
 import { annotate } from '../fallbacks/fallback-notification.ts'
-import type { PresentState, ReviewedAlert, Way } from '../present-state.ts'
+import type { PresentState, ReviewedAlert, ReviewScope } from '../present-state.ts'
 
 /** Like `PresentState.prepare`, for the alerts of a notification and those of its group. */
 export function prepareWithGroup(waiting: Notification, present: PresentState): Promise<unknown> | undefined {
@@ -20,22 +20,21 @@ export function prepareWithGroup(waiting: Notification, present: PresentState): 
  * result may have no alerts. Await `prepareWithGroup` first.
  */
 export function presentNotification(waiting: Notification, present: PresentState, now: Instant): Notification {
-  const { origin, alerts } = waiting
-  switch (origin.kind) {
+  const { way, alerts, digestOf } = waiting
+  const { receiver } = digestOf ?? waiting
+  switch (way.kind) {
     case 'digest resolution': {
       const isOutdated = ({ copy, alert, verdict }: ReviewedHeldAlert): boolean =>
         verdict === 'suppressed' || isResolvedAt(alert, now) !== isResolvedAt(copy, now)
       // If any listed alert is suppressed or has changed its state, nothing is sent. `OpenDigests` creates a new resolution if one is still needed.
-      return reviewHeld(listedIn(waiting), origin.of.receiver, present).some(isOutdated)
-        ? { ...waiting, alerts: [] }
-        : waiting
+      return reviewHeld(listedIn(waiting), receiver, present).some(isOutdated) ? { ...waiting, alerts: [] } : waiting
     }
     case 'digest': {
       // The digest drops a held resolution if the alert fires again, because the alert's group sends that news. It also drops an alert that has
       // resolved while it was held for an escalation step, so that no one at the step is woken.
-      const isNeedless = ({ copy, alert, escalatedFrom }: ReviewedHeldAlert): boolean =>
-        isResolvedAt(copy, now) ? !isResolvedAt(alert, now) : isResolvedAt(alert, now) && escalatedFrom !== undefined
-      const passing = reviewHeld(listedIn(waiting), origin.of.receiver, present).flatMap((held) =>
+      const isNeedless = ({ copy, alert }: ReviewedHeldAlert): boolean =>
+        isResolvedAt(copy, now) ? !isResolvedAt(alert, now) : isResolvedAt(alert, now) && isForStep(copy)
+      const passing = reviewHeld(listedIn(waiting), receiver, present).flatMap((held) =>
         held.verdict === 'passes' && !isNeedless(held) ? held.alert : [],
       )
       return annotate(withListedAlerts({ ...waiting, now }, passing))
@@ -43,25 +42,28 @@ export function presentNotification(waiting: Notification, present: PresentState
     case 'notice':
       return { ...waiting, now, alerts: alerts.filter((alert) => !present.isOutdated(alert)) }
     case 'group': {
-      const passing = reviewWithGroup(waiting, present, now).filter(({ verdict }) => verdict === 'passes')
-      return withAlerts({ ...waiting, now }, passing, present)
-    }
-    case 'step': {
+      const reviewed = reviewWithGroup(waiting, present, now)
+      if (way.step === undefined)
+        return withAlerts(
+          { ...waiting, now },
+          reviewed.filter(({ verdict }) => verdict === 'passes'),
+          present,
+        )
       // An alert that is no longer due stays in the message, because the receiver would otherwise think that it has resolved.
-      const kept = reviewWithGroup(waiting, present, now).filter(({ verdict }) => verdict !== 'suppressed')
+      const kept = reviewed.filter(({ verdict }) => verdict !== 'suppressed')
       const stopped = kept.filter(({ alert, verdict }) => verdict === 'rerouted' || isResolvedAt(alert, now))
-      const notDue = [...new Set([...origin.notDue, ...stopped.map(({ alert }) => alert.labels.fingerprint)])]
-      return withAlerts({ ...waiting, now, origin: { ...origin, notDue } }, kept, present)
+      const notDue = [...new Set([...(waiting.notDue ?? []), ...stopped.map(({ alert }) => alert.labels.fingerprint)])]
+      return withAlerts({ ...waiting, now, notDue }, kept, present)
     }
     default:
-      return origin satisfies never
+      return way.kind satisfies never
   }
 }
 
 /** Returns the notification without the alerts that fired at its flush and are suppressed now. Await `prepareWithGroup` first. */
 export function withoutSuppressed(waiting: Notification, present: PresentState): Notification {
   const firing = waiting.alerts.filter((alert) => !isResolvedAt(alert, waiting.now))
-  const reviews = present.review(firing, () => wayOf(waiting))
+  const reviews = present.review(firing, () => scopeOf(waiting))
   const suppressed = new Set(firing.filter((_, index) => reviews[index]?.verdict === 'suppressed'))
   if (suppressed.size === 0) return waiting
   // Resolutions alone would close the incident. Whether that is right is for the next flush to decide.
@@ -72,16 +74,16 @@ export function withoutSuppressed(waiting: Notification, present: PresentState):
 
 /** Reviews the alerts of a notification and those of its group. An alert that has moved to another group is left out: that group notifies of it. */
 function reviewWithGroup(waiting: Notification, present: PresentState, now: Instant): readonly ReviewedAlert[] {
-  const marks = waiting.origin.kind === 'step' && waiting.alerts[0]?.annotations.only(escalationAnnotations)
+  const escalation = waiting.alerts[0]?.marks?.escalation
   const grouped = new Map(
     Array.from(present.groupOf(waiting), (alert) => [
       alert.labels.fingerprint,
-      marks ? withAnnotations(alert, marks) : alert,
+      escalation ? withMarks(alert, { escalation }) : alert,
     ]),
   )
   const others = waiting.alerts.filter(({ labels }) => !grouped.has(labels.fingerprint))
   return present
-    .review([...grouped.values(), ...others], () => wayOf(waiting))
+    .review([...grouped.values(), ...others], () => scopeOf(waiting))
     .filter(({ alert }) => grouped.has(alert.labels.fingerprint) || isResolvedAt(alert, now))
 }
 
@@ -95,12 +97,12 @@ function withAlerts(
   return annotate(renotify ? present.amend(notification) : notification)
 }
 
-/** Returns how the alerts of a group or a step have come to the notification's receiver. */
-export function wayOf(notification: Notification): Way {
-  const { origin } = notification
+/** Returns the routes by which the alerts of a group or a step have come to the notification's receiver. */
+export function scopeOf(notification: Notification): ReviewScope {
+  const { step, group } = notification.way
   return {
     receiver: namedReceiver(notification),
-    from: origin.kind === 'step' ? origin.from : undefined,
-    groupKey: 'groupKey' in origin ? origin.groupKey : undefined,
+    from: step?.from,
+    groupKey: group,
   }
 }

@@ -4,8 +4,8 @@
 import type { AlertStatus } from '../../../model/alert.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
 import type { LabelSet } from '../../../model/labels/label-set.ts'
-import { fallbackKey } from '../../../model/origin.ts'
 import type { Instant } from '../../../model/time/instant.ts'
+import { keyOf, toFallbackOf, wayOfKey } from '../../../model/way.ts'
 import type { LastNotification } from '../../notification-log/last-notification.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
 import { digestEnvelope, partKey } from '../outbox/outbox-entry.ts'
@@ -186,7 +186,7 @@ export class Receipts {
         .flatMap((each) => (each.state !== 'none' && each.digestKey) || [])
       const waiting = this.#options.queue.digestsOf(failed).filter(({ entries }) => entries.has(labels.fingerprint))
       for (const groupKey of [...latest, ...waiting.map(({ envelope }) => envelope.groupKey).toReversed()]) {
-        const key = fallbackKey({ groupKey, receiver: failed.receiver })
+        const key = keyOf(toFallbackOf(wayOfKey(groupKey), failed.receiver))
         const inDigest = digests.get(key) ?? this.#inDigest(key, integration)
         digests.set(key, inDigest)
         if (inDigest(labels).state !== 'none') return inDigest(labels)
@@ -217,7 +217,7 @@ export class Receipts {
     const sendsResolved = this.#options.sendsResolved(integration) === true
     const message = {
       at: last.at,
-      ...(last.origin.kind === 'digest' && { digestKey: last.groupKey }),
+      ...(last.way.kind === 'digest' && { digestKey: last.groupKey }),
       ...(isSentByOther && { sender }),
     }
     return (labels) => {

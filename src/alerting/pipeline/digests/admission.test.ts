@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { deliveredAlert, notificationWith } from '../../../../test/support/delivery.ts'
 import type { Notification } from '../../../model/notification.ts'
 import { hour, minute } from '../../../model/time/instant.ts'
+import { directWay } from '../../../model/way.ts'
 import type { NotificationUpdate } from '../delivery/notification-update.ts'
 import type { Receipt } from '../delivery/receipts.ts'
 import { type Admission, admissionOf, type WindowFacts } from './admission.ts'
@@ -10,8 +11,8 @@ const now = 2 * minute
 const [free, counted] = [{ kind: 'free' }, { kind: 'counted' }] as const
 const heldUntil = (minutes: number) => ({ kind: 'held', dueAt: minutes * minute }) as const
 const stepIn = (minutes: number) => ({ nextStep: { at: now + minutes * minute, after: 10 * minute } })
-const atStep = { origin: { kind: 'step', groupKey: '{}:{}', from: 'team', notDue: [] } } as const
-const digest = { origin: { kind: 'digest', of: { receiver: 'team', name: 'webhook', index: 0 }, key: '' } } as const
+const atStep = { way: { ...directWay('{}:{}'), step: { from: 'team', id: 'lead' } } }
+const digest = { digestOf: { receiver: 'team', name: 'webhook', index: 0 } }
 const closing = { reason: 'all alerts resolved' } as const
 const repeat = { reason: 'repeat interval elapsed', lastNotified: minute } as const
 const named: Receipt = { state: 'named', status: 'firing', at: 0 }

@@ -1,7 +1,6 @@
 // Decides whether a rate limit lets a notification pass, or holds it for a digest. The functions are pure.
 
 import type { Notification, NotificationReason } from '../../../model/notification.ts'
-import { isOfDigest } from '../../../model/origin.ts'
 import type { Duration, Instant } from '../../../model/time/instant.ts'
 import type { NotificationUpdate } from '../delivery/notification-update.ts'
 import { awaitsFirstAttempt, firingMessage, type Receipt } from '../delivery/receipts.ts'
@@ -14,7 +13,7 @@ export type Admission =
   | { readonly kind: 'held'; readonly dueAt: Instant }
 
 type Update = Pick<NotificationUpdate, 'alerts' | 'reason' | 'hasIncident' | 'lastNotified'>
-type Limited = Pick<Notification, 'origin' | 'now' | 'nextStep' | 'renotify'>
+type Limited = Pick<Notification, 'way' | 'digestOf' | 'now' | 'nextStep' | 'renotify'>
 
 /** The current rate limit window of an integration, and the integration's receipts for the alerts of the update. */
 export interface WindowFacts {
@@ -34,13 +33,13 @@ const reasonsWithoutPage: readonly NotificationReason[] = [
 
 export function admissionOf(update: Update, notification: Limited, window: WindowFacts): Admission {
   const { alerts, reason, hasIncident } = update
-  const { origin } = notification
+  const { way, digestOf } = notification
   const isResolution = reason === 'all alerts resolved'
   // A digest is never held. Nor is the message that closes a group's incident, because a digest cannot close that incident.
-  if (alerts.length === 0 || isOfDigest(origin) || (hasIncident && isResolution)) return { kind: 'free' }
+  if (alerts.length === 0 || digestOf !== undefined || (hasIncident && isResolution)) return { kind: 'free' }
   const held = { kind: 'held', dueAt: digestTime(notification, window.per) } as const
   // A step that never got these alerts must not be woken by their resolutions. Hold them even if the window has room: the digest will drop them.
-  if (origin.kind === 'step' && isResolution && !window.receipts().some(firingMessage)) return held
+  if (way.step && isResolution && !window.receipts().some(firingMessage)) return held
   if (window.hasPlace) return { kind: 'free' }
   return window.isFull && !isUrgent(update, notification, held.dueAt, window) ? held : { kind: 'counted' }
 }

@@ -9,7 +9,7 @@ import { retryInterval } from '../outbox/outbox-entry.ts'
 import type { QueuedEntry } from '../outbox/queued-notices.ts'
 import { type Outcome, unsent } from './correct-log.ts'
 import { type DigestFacts, fateOf } from './fate.ts'
-import { reviewHeld } from './held-alert.ts'
+import { isForStep, reviewHeld } from './held-alert.ts'
 
 export interface DigestContext
   extends Pick<DeliverySources, 'notificationLog' | 'present'>,
@@ -60,8 +60,7 @@ export function reviewDigest(entries: readonly QueuedEntry[], context: DigestCon
     if (fate === 'await holder') continue
     if (fate === 'list') {
       // If a route and a step have both held the alert, list the route's copy. Unlike the step's copy, it is still sent after an acknowledgement.
-      if (!listed.has(labels.fingerprint) || held.escalatedFrom === undefined)
-        listed.set(labels.fingerprint, held.alert)
+      if (!listed.has(labels.fingerprint) || !isForStep(held.copy)) listed.set(labels.fingerprint, held.alert)
       continue
     }
     if (fate === 'too late' || fate === 'owed to step') late.push(entry)

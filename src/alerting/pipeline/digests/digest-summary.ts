@@ -1,10 +1,10 @@
 // Builds the summary of a digest: its first alert, which counts and names the alerts that follow. The functions are pure.
 
 import { type Alert, compareAlerts, isResolvedAt } from '../../../model/alert.ts'
-import { escalationAnnotations } from '../../../model/escalation.ts'
 import { alertNameLabel, commonTo, LabelSet } from '../../../model/labels/label-set.ts'
+import { escalationAnnotations, withMarksOfAnnotations } from '../../../model/marks.ts'
 import { digestName } from '../../../model/notice.ts'
-import type { Notification } from '../../../model/notification.ts'
+import { type Notification, namedReceiver } from '../../../model/notification.ts'
 import { zeroTimestamp } from '../../../model/time/instant.ts'
 import { timestampOf } from '../../../model/time/timestamp.ts'
 
@@ -16,7 +16,7 @@ const maxNames = 20
  * The summary fires only if a listed alert fires, because a firing summary opens an incident.
  */
 export function withListedAlerts(digest: Notification, listed: readonly Alert[]): Notification {
-  const { now, origin, fallbackFor = digest.receiver } = digest
+  const { now, way, digestOf } = digest
   const [previous] = digest.alerts
   if (previous === undefined || listed.length === 0) return { ...digest, alerts: [] }
   const { firing = [], resolved = [] } = Object.groupBy(listed, (alert) =>
@@ -29,17 +29,21 @@ export function withListedAlerts(digest: Notification, listed: readonly Alert[])
   // Templates may choose a channel or a priority by the common labels, so the summary gets the labels that all listed alerts share.
   const common = commonTo(listed.map(({ labels }) => labels)).toJSON()
   // Default titles take [ESCALATED …] from the common annotations, so the summary also gets the escalation annotations that all listed alerts share.
-  const marks = commonTo(listed.map(({ annotations }) => annotations.only(escalationAnnotations))).toJSON()
-  const summary: Alert = {
+  const marks = commonTo(
+    listed.map(({ annotations }) => annotations.only(Object.values(escalationAnnotations))),
+  ).toJSON()
+  // The resolution of a digest goes to whoever has accepted it, who may be a fallback.
+  const limited = way.kind === 'digest' ? digestOf?.receiver : namedReceiver(digest)
+  const summary = withMarksOfAnnotations({
     ...previous,
     labels: LabelSet.fromRecord({ ...common, alertname: digestName }),
     annotations: LabelSet.fromRecord({
       ...marks,
-      summary: `Alerts that the rate limit of ${origin.kind === 'digest' ? origin.of.receiver : fallbackFor} has held back: ${firing.length} firing, ${resolved.length} resolved`,
+      summary: `Alerts that the rate limit of ${limited} has held back: ${firing.length} firing, ${resolved.length} resolved`,
       description: lists.join('; '),
     }),
     endsAt: firing.length > 0 ? zeroTimestamp : timestampOf(now),
-  }
+  })
   return { ...digest, alerts: [summary, ...[...byName(listed).values()].flatMap((named) => named.sort(compareAlerts))] }
 }
 

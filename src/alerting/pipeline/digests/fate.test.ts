@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
 import { deliveredAlert, deliveryOf, resolvedAt } from '../../../../test/support/delivery.ts'
+import type { Alert } from '../../../model/alert.ts'
+import { withMarks } from '../../../model/marks.ts'
 import type { Receipt } from '../delivery/receipts.ts'
 import { type DigestFacts, type Fate, fateOf } from './fate.ts'
 import type { ReviewedHeldAlert } from './held-alert.ts'
@@ -9,8 +11,9 @@ const resolved = deliveredAlert({ alertname: 'DiskFull' }, { endsAt: resolvedAt 
 const { now } = deliveryOf([firing]).notification
 const none: Receipt = { state: 'none' }
 const named: Receipt = { state: 'named', status: 'firing', at: now }
-const step = { escalatedFrom: 'team' }
-const firesAgainAtStep = { ...step, copy: resolved, verdict: 'rerouted' } as const
+const atStep = (alert: Alert) => withMarks(alert, { escalation: { from: 'team', after: 60_000 } })
+const step = { copy: atStep(firing) }
+const firesAgainAtStep = { copy: atStep(resolved), verdict: 'rerouted' } as const
 
 const cases: readonly [string, Partial<ReviewedHeldAlert>, Partial<DigestFacts>, Fate][] = [
   ['a firing alert', {}, {}, 'list'],
@@ -67,8 +70,6 @@ test.each(cases)('the fate of %s', (_, held, facts, expected) => {
     copy: firing,
     alert: firing,
     verdict: 'passes',
-    escalatedFrom: undefined,
-    fallbackFor: undefined,
   } as const
   const usual = {
     now,

@@ -3,7 +3,7 @@
 import { isResolvedAt } from '../../../model/alert.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import { isOpen, type Receipt } from '../delivery/receipts.ts'
-import type { ReviewedHeldAlert } from './held-alert.ts'
+import { isForStep, type ReviewedHeldAlert } from './held-alert.ts'
 
 export type Fate =
   /** The digest lists the alert. */
@@ -47,15 +47,14 @@ export interface DigestFacts {
 }
 
 export function fateOf(held: ReviewedHeldAlert, facts: DigestFacts): Fate {
-  const { copy, alert, verdict, lacksRoute, escalatedFrom } = held
+  const { copy, alert, verdict, lacksRoute } = held
   const { now, sendResolved, isDigestSent, hasNext, isNew, receipt } = facts
   const [wasResolved, isResolved] = [isResolvedAt(copy, now), isResolvedAt(alert, now)]
-  const isForStep = escalatedFrom !== undefined
   if (!isDigestSent && isNew && isOwnPage(facts.groupReceipt(), held)) return 'sent by group'
   if (lacksRoute && receipt.state === 'none' && facts.awaitsHolder()) return 'await holder'
 
   // Do not wake a step for the resolution of an alert that the step never got.
-  const isUnknownToStep = isResolved && isForStep && isNew === true
+  const isUnknownToStep = isResolved && isForStep(copy) && isNew === true
   // If a reload has removed the integration, a firing alert is not wanted here: its group sends it to the receiver's new integrations.
   const isWanted =
     verdict === 'passes' && (isResolved ? sendResolved !== false && !isUnknownToStep : sendResolved !== undefined)
@@ -65,8 +64,8 @@ export function fateOf(held: ReviewedHeldAlert, facts: DigestFacts): Fate {
   if (receipt.state !== 'none') return 'sent by digest'
 
   if (verdict === 'rerouted' && !isNew)
-    return isForStep && isNew === false && wasResolved && hasNext && sendResolved ? 'owed to step' : 'rerouted'
-  return verdict === 'passes' && isNew && sendResolved === false && !isForStep ? 'dead letter' : 'drop'
+    return isForStep(copy) && isNew === false && wasResolved && hasNext && sendResolved ? 'owed to step' : 'rerouted'
+  return verdict === 'passes' && isNew && sendResolved === false && !isForStep(copy) ? 'dead letter' : 'drop'
 }
 
 /** Whether the alert's own group, and not a digest, has sent a message that names this episode as firing. */

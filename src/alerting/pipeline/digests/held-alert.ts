@@ -1,31 +1,19 @@
-// An alert in a digest, and how it got there: through an escalation step, a fallback, or neither. The outbox, open digests and dead letters store
-// only the alert, so this file decodes these facts from the alert's annotations. No other file of the pipeline decodes them.
+// An alert in a digest, and its present state. Its marks say how it got there: through an escalation step, a fallback, or neither.
 
 import type { Alert } from '../../../model/alert.ts'
-import { fallbackAnnotation } from '../../../model/delivery-policy.ts'
-import { escalatedFromAnnotation } from '../../../model/escalation.ts'
 import { isNoticeAlert } from '../../../model/notice.ts'
 import type { Notification } from '../../../model/notification.ts'
 import type { PresentState, ReviewedAlert } from '../present-state.ts'
 
-export interface HeldAlert {
+/** A held alert, together with its present state as a flush would find it. */
+export interface ReviewedHeldAlert extends ReviewedAlert {
   /** The alert as it was when it was held. */
   readonly copy: Alert
-  /** If the alert was held for an escalation step: the route's own receiver. */
-  readonly escalatedFrom: string | undefined
-  /** If the alert was sent to a fallback: the receiver for which the alert was meant. */
-  readonly fallbackFor: string | undefined
 }
 
-/** A held alert, together with its present state as a flush would find it. */
-export type ReviewedHeldAlert = HeldAlert & ReviewedAlert
-
-export function decodeHeld(copy: Alert): HeldAlert {
-  return {
-    copy,
-    escalatedFrom: copy.annotations.get(escalatedFromAnnotation) || undefined,
-    fallbackFor: copy.annotations.get(fallbackAnnotation) || undefined,
-  }
+/** Whether an alert was held for an escalation step. */
+export function isForStep({ marks }: Alert): boolean {
+  return marks?.escalation !== undefined
 }
 
 /** Returns the alerts of a digest without the summary, which is the first alert. */
@@ -41,15 +29,12 @@ export function reviewHeld(
 ): readonly ReviewedHeldAlert[] {
   const reviewed = present.review(
     copies.filter((copy) => !isNoticeAlert(copy)),
-    (copy) => {
-      const { fallbackFor = receiver, escalatedFrom } = decodeHeld(copy)
-      return { receiver: fallbackFor, from: escalatedFrom, isInDigest: true }
-    },
+    ({ marks }) => ({ receiver: marks?.fallbackFor ?? receiver, from: marks?.escalation?.from, isInDigest: true }),
   )
   let next = 0
   return copies.map((copy) =>
     isNoticeAlert(copy)
-      ? { ...decodeHeld(copy), alert: copy, verdict: present.isOutdated(copy) ? 'suppressed' : 'passes' }
-      : { ...decodeHeld(copy), ...(reviewed[next++] as ReviewedAlert) },
+      ? { copy, alert: copy, verdict: present.isOutdated(copy) ? 'suppressed' : 'passes' }
+      : { copy, ...(reviewed[next++] as ReviewedAlert) },
   )
 }

@@ -6,9 +6,9 @@ import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { EventOf } from '../../../model/events/event.ts'
 import { isNoticeAlert } from '../../../model/notice.ts'
 import type { Notification } from '../../../model/notification.ts'
-import { isOfDigest, originOfKey } from '../../../model/origin.ts'
 import { type Instant, minute } from '../../../model/time/instant.ts'
 import { timestampOf } from '../../../model/time/timestamp.ts'
+import { wayOfKey } from '../../../model/way.ts'
 import { every, type Timer } from '../../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
@@ -17,7 +17,7 @@ import type { DeliverySources } from '../delivery-sources.ts'
 import { annotate } from '../fallbacks/fallback-notification.ts'
 import { noticeNotification, type OutboxEntry, outboxFormat, retryInterval } from '../outbox/outbox-entry.ts'
 import { closingSummary, withListedAlerts } from './digest-summary.ts'
-import { decodeHeld, reviewHeld } from './held-alert.ts'
+import { isForStep, reviewHeld } from './held-alert.ts'
 
 export interface OpenDigestsOptions extends DeliverySources {
   readonly loops: Pick<DeliveryLoops, 'notify' | 'release' | 'sendsResolved'>
@@ -29,8 +29,6 @@ interface OpenDigest extends OutboxEntry {
   readonly firing: readonly string[]
   /** If the integration belongs to a fallback: copies of the `firing` alerts, kept to send their resolutions. Otherwise empty. */
   readonly atFallback: readonly Alert[]
-  /** The receivers that did not accept the digest, as in `Notification.failed`. The list is not stored: `decode` reads it from the group key. */
-  readonly failed: readonly string[]
 }
 
 /** Checks the open digests once a minute. The timer runs only while a digest is open. */
@@ -66,12 +64,8 @@ export class OpenDigests {
     return this.#open.values().map(({ envelope }) => envelope.receiver)
   }
 
-  #sent({
-    notification: { groupKey, origin, fallbackFor, failed = [], now },
-    integration,
-    alerts,
-  }: EventOf<'notification sent'>): void {
-    const [summary, ...listed] = isOfDigest(origin) ? alerts : []
+  #sent({ notification: { groupKey, way, digestOf, now }, integration, alerts }: EventOf<'notification sent'>): void {
+    const [summary, ...listed] = digestOf ? alerts : []
     if (summary === undefined) return
     const key = entryKey(groupKey, integration)
     if (isResolvedAt(summary, now)) return void this.#open.delete(key)
@@ -84,8 +78,7 @@ export class OpenDigests {
     const digest = {
       envelope: { groupKey, receiver: integration.receiver, dueAt: now, digestOf: integration },
       alert: closingSummary(summary, firing),
-      failed,
-      atFallback: fallbackFor === undefined ? [] : firing,
+      atFallback: way.fallbacks.length === 0 ? [] : firing,
       firing: firing.map(({ labels }) => labels.fingerprint),
     }
     this.#write(key, digest, now)
@@ -127,14 +120,13 @@ export class OpenDigests {
     const { clock, loops, present } = this.#options
     await present.prepare(this.#owedAlerts(key))
     const now = clock.now()
-    const { envelope, alert, failed = [] } = this.#open.get(key) ?? {}
+    const { envelope, alert } = this.#open.get(key) ?? {}
     const handle = this.#closing.get(key) ?? { retryAt: now }
     const of = envelope?.digestOf
     if (!alert || !of || !this.#isRunning || handle.retryAt > now || !loops.sendsResolved(of)) return
     // Keep an alert that is no longer due at its step in the message. Otherwise, its later resolution would not count as a change, and would not be sent.
-    const passing = reviewHeld(this.#owedAlerts(key), of.receiver, present).flatMap(
-      ({ alert, verdict, escalatedFrom }) =>
-        verdict === 'passes' || (verdict === 'rerouted' && escalatedFrom !== undefined) ? alert : [],
+    const passing = reviewHeld(this.#owedAlerts(key), of.receiver, present).flatMap(({ alert, verdict, copy }) =>
+      verdict === 'passes' || (verdict === 'rerouted' && isForStep(copy)) ? alert : [],
     )
     const { resolutions = [], firing = [] } = Object.groupBy(passing, (each) =>
       isResolvedAt(each, now) ? 'resolutions' : 'firing',
@@ -145,11 +137,9 @@ export class OpenDigests {
     handle.retryAt = now + retryInterval
     this.#closing.set(key, handle)
     const summary = { ...alert, endsAt: timestampOf(now) }
-    const { fallbackFor } = decodeHeld(alert)
     const closing: Notification = {
       ...noticeNotification(envelope, summary, { now, flush: 1 }),
-      origin: { kind: 'digest resolution', of },
-      ...(fallbackFor !== undefined && { fallbackFor, failed }),
+      way: { ...wayOfKey(envelope.groupKey), kind: 'digest resolution' },
     }
     const notification = isClosed
       ? { ...closing, alerts: [summary, ...resolutions] }
@@ -187,6 +177,5 @@ function decode(json: unknown): OpenDigest | undefined {
   const { alerts, firing } = json as Record<string, unknown[]> // For another form, this function throws, and the record is ignored.
   const [summary, ...others] = (alerts ?? []).flatMap((each) => outboxFormat.decode(each) ?? [])
   if (!summary || !firing) return undefined
-  const { failed } = originOfKey(summary.envelope.groupKey)
-  return { ...summary, failed, firing: firing.map(String), atFallback: others.map(({ alert }) => alert) }
+  return { ...summary, firing: firing.map(String), atFallback: others.map(({ alert }) => alert) }
 }

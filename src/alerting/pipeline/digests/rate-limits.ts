@@ -88,13 +88,13 @@ export class RateLimits {
     if (envelope === undefined) return void this.#counted.set(key, counted, { expiresAt: counted.dueAt })
     const { dueAt } = envelope
     const { alerts, reason, previous, hasIncident } = update
-    const { groupKey, origin } = notification
+    const { groupKey, way } = notification
     bus.emit({ type: 'notification held', integration, groupKey, alerts, reason, until: dueAt })
     const receiptOf = receipts.of(groupKey, integration)
     const earlier = alerts.map(({ labels }) => firingMessage(receiptOf(labels)))
     const last = notificationLog.last(groupKey, integration)
     const entries = alerts.map((alert, index) =>
-      origin.kind === 'notice'
+      way.kind === 'notice'
         ? { envelope, alert: withNoticeLabel(alert, notification) }
         : { envelope, alert, source: { groupKey, isNew: earlier[index] === undefined && !last?.hasOverlooked(alert) } },
     )
@@ -142,14 +142,14 @@ export class RateLimits {
   }
 
   /** An integration has just accepted a message. Removes or updates the copies of the message's alerts that wait in the integration's other digests. */
-  #withdraw({ integration, notification: { groupKey, origin }, alerts }: EventOf<'notification sent'>): void {
+  #withdraw({ integration, notification: { groupKey, way }, alerts }: EventOf<'notification sent'>): void {
     const { queue, clock } = this.#options
     for (const { envelope, entries } of queue.digestsOf(integration)) {
       if (envelope.groupKey === groupKey) continue
       const [needless, changed]: [QueuedEntry[], QueuedEntry[]] = [[], []]
       for (const alert of alerts) {
         for (const entry of entries.get(alert.labels.fingerprint) ?? []) {
-          const next = afterSending(entry, { groupKey, origin, alert }, clock.now())
+          const next = afterSending(entry, { groupKey, way, alert }, clock.now())
           if (next === undefined) needless.push(entry)
           else if (next !== entry) changed.push(next)
         }

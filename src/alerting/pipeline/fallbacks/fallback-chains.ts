@@ -3,6 +3,7 @@
 
 import type { DeliveryPolicy, Fallback } from '../../../model/delivery-policy.ts'
 import type { Notification } from '../../../model/notification.ts'
+import type { Way } from '../../../model/way.ts'
 import { LastNotification } from '../../notification-log/last-notification.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
 import type { QueuedNotices } from '../outbox/queued-notices.ts'
@@ -25,7 +26,7 @@ export class FallbackChains {
     this.#sources = sources
     // A former fallback can still get firing alerts, if a person sends its dead letter again. Remember that fallback, so that it gets the resolutions too.
     sources.bus.on('notification sent', ({ notification }) => {
-      if (notification.fallbackFor !== undefined) this.#noteFormer(pairsLeadingTo(notification))
+      if (notification.way.fallbacks.length > 0) this.#noteFormer(pairsLeadingTo(notification))
     })
   }
 
@@ -51,19 +52,19 @@ export class FallbackChains {
       const last = new LastNotification(entry)
       // A waiting digest counts too, because it may yet send an alert as firing.
       if (last.has('firing') || queue.digestsOf({ receiver: entry.receiver }).length > 0)
-        yield* pairsLeadingTo({ receiver: entry.receiver, failed: last.origin.failed })
+        yield* pairsLeadingTo({ receiver: entry.receiver, way: last.way })
     }
   }
 
   /** Returns the former fallbacks of a notification's receiver. To prevent a cycle, leaves out the receivers in the notification's `failed` list. */
-  formerOf({ receiver, failed }: Notification): readonly string[] {
-    return this.#former.get(receiver)?.filter((name) => !failed?.includes(name)) ?? []
+  formerOf({ receiver, way }: Notification): readonly string[] {
+    return this.#former.get(receiver)?.filter((name) => !hasFailed(way, name)) ?? []
   }
 
   /** Returns the current fallback of a notification's receiver. A fallback that is a rota can lead back to a receiver that has failed, which is skipped. */
-  currentOf({ receiver, failed }: Notification): Fallback | undefined {
+  currentOf({ receiver, way }: Notification): Fallback | undefined {
     const fallback = this.#current.get(receiver)
-    return fallback && fallback.receiver !== receiver && !failed?.includes(fallback.receiver) ? fallback : undefined
+    return fallback && fallback.receiver !== receiver && !hasFailed(way, fallback.receiver) ? fallback : undefined
   }
 
   /** Returns the current fallback of a notification's receiver, followed by the receiver's former fallbacks. */
@@ -84,7 +85,11 @@ export class FallbackChains {
 /** Returns the chain that led to a fallback, as pairs: `failed` [a, b] and `receiver` c give a → b and b → c. Resolutions later follow the same chain. */
 function pairsLeadingTo({
   receiver: last,
-  failed = [],
-}: Pick<Notification, 'receiver' | 'failed'>): readonly FallbackPair[] {
-  return failed.map((receiver, index) => ({ receiver, fallback: failed[index + 1] ?? last }))
+  way: { fallbacks },
+}: Pick<Notification, 'receiver' | 'way'>): readonly FallbackPair[] {
+  return fallbacks.map(({ failed }, index) => ({ receiver: failed, fallback: fallbacks[index + 1]?.failed ?? last }))
+}
+
+function hasFailed({ fallbacks }: Way, receiver: string): boolean {
+  return fallbacks.some(({ failed }) => failed === receiver)
 }

@@ -3,12 +3,12 @@
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { Notification } from '../../../model/notification.ts'
-import { fallbackKey } from '../../../model/origin.ts'
 import type { Instant } from '../../../model/time/instant.ts'
+import { directWay, keyOf } from '../../../model/way.ts'
 import type { DeliveryLoops, Recipient } from '../delivery/delivery-loops.ts'
 import { isOpen, type Receipt, type Receipts } from '../delivery/receipts.ts'
 import { withListedAlerts } from '../digests/digest-summary.ts'
-import { decodeHeld, listedIn } from '../digests/held-alert.ts'
+import { isForStep, listedIn } from '../digests/held-alert.ts'
 import { digestEnvelope } from '../outbox/outbox-entry.ts'
 import type { QueuedNotice, QueuedNotices } from '../outbox/queued-notices.ts'
 import { redirect } from './fallback-notification.ts'
@@ -27,9 +27,9 @@ interface Sources {
  */
 export function withoutKnownAlerts(digest: Notification, fallback: string, sources: Sources): Notification {
   const { queue, loops, receipts, isUndelivered } = sources
-  const { origin, now } = digest
-  const own = origin.kind === 'digest' ? queue.get(origin.key) : undefined
-  if (origin.kind !== 'digest' || own === undefined) return digest
+  const { way, digestOf, now } = digest
+  const own = queue.get(way.group)
+  if (digestOf === undefined || own === undefined) return digest
   const { groupKey, receiver, dueAt } = own.envelope
   const { hasMessage, hasAlert } = readFallback(redirect(digest, fallback), sources)
   const siblings = queue.digestsOf({ receiver }).filter((other) => other !== own)
@@ -37,17 +37,17 @@ export function withoutKnownAlerts(digest: Notification, fallback: string, sourc
     siblings.filter(({ envelope }) => envelope.groupKey < groupKey),
     ({ envelope }) => (hasMessage(envelope.groupKey) ? 'passedOn' : 'unsent'),
   )
-  const coming = digest.fallbackFor === undefined ? unsent.filter(isUndelivered) : []
+  const coming = way.fallbacks.length === 0 ? unsent.filter(isUndelivered) : []
   // The fallback may also have got the alerts from this window's digests for the receiver's other integrations. These digests may have left the
   // queue, so their keys are computed.
-  const part = groupKey.slice(digestEnvelope(origin.of, dueAt).groupKey.length)
+  const part = groupKey.slice(digestEnvelope(digestOf, dueAt).groupKey.length)
   const ofWindow = loops
-    .targetsOf({ ...digest, receiver, origin: { kind: 'notice' } }, undefined)
+    .targetsOf({ ...digest, receiver, digestOf: undefined }, undefined)
     .map(({ integration }) => digestEnvelope(integration, dueAt).groupKey + part)
   const digestKeys = [groupKey, ...ofWindow, ...siblings.map(({ envelope }) => envelope.groupKey)]
   const isKnown = (alert: Alert): boolean =>
     // A digest never sends a resolution to the fallback of a step. If the fallback got the alert, the resolution follows the message that had the alert.
-    (isResolvedAt(alert, now) && decodeHeld(alert).escalatedFrom !== undefined) ||
+    (isResolvedAt(alert, now) && isForStep(alert)) ||
     // If the fallback got this episode with an earlier digest, the resolution is sent under the key of that earlier digest.
     (isResolvedAt(alert, now) && passedOn.some((other) => heldStart(alert, other) === heldStart(alert, own))) ||
     coming.some(({ entries }) => entries.has(alert.labels.fingerprint)) ||
@@ -61,8 +61,8 @@ export function withoutKnownAlerts(digest: Notification, fallback: string, sourc
     receipt.state === 'held' &&
     isOpen(receipt) &&
     // At the fallback of a fallback, the alert may wait in any digest, because the first fallback was handed the alert with only one of the digests.
-    (receipt.digestKey === groupKey || digest.fallbackFor !== undefined)
-  const inGroup = receipts.byGroup(origin.of)
+    (receipt.digestKey === groupKey || way.fallbacks.length > 0)
+  const inGroup = receipts.byGroup(digestOf)
   const missed = unknown.filter(
     (alert) => !isResolvedAt(alert, now) && groupsOf(alert, own).some((key) => waitsHere(inGroup(key)(alert.labels))),
   )
@@ -72,8 +72,8 @@ export function withoutKnownAlerts(digest: Notification, fallback: string, sourc
 
 /** Whether `waiting` is a digest for a fallback, and the fallback has meanwhile got all of the digest's alerts from their own groups. */
 export function isNeedlessDigest(waiting: Notification, sources: Omit<Sources, 'isUndelivered'>): boolean {
-  if (waiting.origin.kind !== 'digest' || waiting.fallbackFor === undefined) return false
-  const digest = sources.queue.get(waiting.origin.key)
+  if (waiting.way.kind !== 'digest' || waiting.way.fallbacks.length === 0) return false
+  const digest = sources.queue.get(waiting.way.group)
   const { hasAlert } = readFallback(waiting, sources)
   return listedIn(waiting).every((alert) => groupsOf(alert, digest).some((key) => hasAlert(key, alert)))
 }
@@ -98,10 +98,10 @@ function readFallback(
   redirected: Notification,
   { loops, receipts }: Pick<Sources, 'loops' | 'receipts'>,
 ): FallbackState {
-  const { failed = [] } = redirected
+  const { fallbacks } = redirected.way
   const known = new Map<string, readonly Recipient[]>()
   const targetsOf = (key: string) => {
-    const groupKey = failed.reduce((before, receiver) => fallbackKey({ groupKey: before, receiver }), key)
+    const groupKey = keyOf({ ...directWay(key), fallbacks })
     const targets = loops
       .targetsOf({ ...redirected, groupKey }, undefined)
       .map((target) => ({ ...target, receiptOf: receipts.of(groupKey, target.integration) }))

@@ -4,9 +4,9 @@
 
 import { isResolvedAt } from '../../../model/alert.ts'
 import type { DeliveryPolicy, Fallback } from '../../../model/delivery-policy.ts'
-import { firingIn, type Notification } from '../../../model/notification.ts'
-import { fallbackKey, rotaKey } from '../../../model/origin.ts'
+import { addressedTo, firingIn, type Notification } from '../../../model/notification.ts'
 import { type Duration, hour, type Instant, second } from '../../../model/time/instant.ts'
+import { fallbackFor, keyOf, toFallbackOf } from '../../../model/way.ts'
 import type { Timer } from '../../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
 import type { DeliveryLoops, GroupHandle, Recipient } from '../delivery/delivery-loops.ts'
@@ -18,7 +18,7 @@ import type { QueuedNotices } from '../outbox/queued-notices.ts'
 import { FallbackChains, type FallbackPair } from './fallback-chains.ts'
 import { isNeedlessDigest, withoutKnownAlerts } from './fallback-digest.ts'
 import { annotate, redirect } from './fallback-notification.ts'
-import { episodeStarts, episodeStartsAfterFallback, withNewEpisodes } from './new-episodes.ts'
+import { type EpisodeStart, episodeStarts, episodeStartsAfterFallback } from './new-episodes.ts'
 
 /** How long a receiver gets to accept a notification even while its fallback stands in, because the receiver may have recovered. */
 const gracePeriod: Duration = 10 * second
@@ -65,7 +65,7 @@ interface Outage {
 export class Fallbacks {
   readonly #options: FallbacksOptions
   readonly #undelivered = new Map<GroupHandle, Undelivered>()
-  /** The values of `Undelivered.since` by `fallbackKey`, so that restarts do not postpone a fallback. */
+  /** The values of `Undelivered.since` by `outageKey`, so that restarts do not postpone a fallback. */
   readonly #saved: RecordCollection<Instant>
   /**
    * The time since which each receiver has been failing. It is kept after the undelivered alerts have resolved. Otherwise, alerts that fire for less
@@ -162,25 +162,14 @@ export class Fallbacks {
     return [address, ...others]
   }
 
-  /**
-   * Sets `renotify` if an alert resolved and fired again while the receiver or its fallback was down, so that the new episode is sent. Only a group's
-   * own notification is changed: `Escalator.amend` does the same for steps.
-   */
-  amend(notification: Notification): Notification {
-    const { origin, receiver, fallbackFor, rota } = notification
-    if (origin.kind !== 'group') return notification
-    if (fallbackFor !== undefined) {
-      const failed = this.#options.loops.targetsOf(
-        { ...notification, receiver: fallbackFor, groupKey: rota ? rotaKey(origin.groupKey, rota) : origin.groupKey },
-        undefined,
-      )
-      return withNewEpisodes(
-        notification,
-        failed.map(({ last }) => episodeStarts(last)),
-      )
-    }
-    if (!this.#chains.current.has(receiver)) return notification
-    return withNewEpisodes(notification, this.standInsFor(notification).map(episodeStartsAfterFallback))
+  /** Finds the alerts that have resolved and fired again while the receiver of a group or its fallback was down, so that `amend` has them sent. */
+  episodeStartsOf(notification: Notification): readonly EpisodeStart[] {
+    const { way, receiver } = notification
+    const failed = fallbackFor(way)
+    if (failed === undefined)
+      return this.#chains.current.has(receiver) ? this.standInsFor(notification).map(episodeStartsAfterFallback) : []
+    const own = addressedTo(notification, { way: { ...way, fallbacks: [] }, receiver: failed })
+    return this.#options.loops.targetsOf(own, undefined).map(({ last }) => episodeStarts(last))
   }
 
   /** Returns the integrations of all fallbacks of a notification's receiver. */
@@ -229,7 +218,7 @@ export class Fallbacks {
       notification,
       since: Math.min(
         now,
-        this.#saved.get(fallbackKey(notification)) ?? now,
+        this.#saved.get(outageKey(notification)) ?? now,
         this.#failingSince.get(notification.receiver) ?? now,
       ),
       wasFiring: false,
@@ -274,7 +263,7 @@ export class Fallbacks {
       return
     }
     const now = clock.now()
-    const key = fallbackKey(notification)
+    const key = outageKey(notification)
     if (this.#saved.get(key) === undefined) void this.#saved.set(key, since, { expiresAt: now + fallback.after + hour })
     const dueAt = since + fallback.after
     if (now >= dueAt || this.#outages.has(notification.receiver)) void this.#standIn(undelivered, group, fallback)
@@ -355,7 +344,7 @@ export class Fallbacks {
   async #sendResolved(flushed: Notification, group: GroupHandle, fallbacks: readonly string[]): Promise<boolean> {
     const { present, clock } = this.#options
     // `OpenDigests` sends the resolutions of a digest, because it knows which of its alerts a fallback has got.
-    if (flushed.origin.kind === 'digest') return true
+    if (flushed.way.kind === 'digest') return true
     if (fallbacks.length === 0 || !flushed.alerts.some((alert) => isResolvedAt(alert, flushed.now))) return true
     await prepareWithGroup(flushed, present)
     const notification = presentNotification(flushed, present, clock.now())
@@ -388,11 +377,16 @@ export class Fallbacks {
     if (undelivered === undefined) return
     this.#undelivered.delete(group)
     undelivered.timer?.cancel()
-    void this.#saved.delete(fallbackKey(undelivered.notification))
+    void this.#saved.delete(outageKey(undelivered.notification))
     const { receiver } = undelivered.notification
     const outage = this.#outages.get(receiver)
     if (!outage?.groups.delete(group) || outage.groups.size > 0) return
     this.#outages.delete(receiver)
     this.#options.bus.emit({ type: 'fallback ended', receiver, fallback: outage.fallback })
   }
+}
+
+/** Identifies a group at a receiver that does not accept it. */
+function outageKey({ way, receiver }: Notification): string {
+  return keyOf(toFallbackOf(way, receiver))
 }

@@ -3,11 +3,13 @@
 import type { Alert } from '../../../model/alert.ts'
 import { type IntegrationRef, integrationName } from '../../../model/integration-name.ts'
 import { alertNameLabel, LabelSet } from '../../../model/labels/label-set.ts'
+import { withMarksOfAnnotations } from '../../../model/marks.ts'
 import { digestName, type Notice } from '../../../model/notice.ts'
 import type { Notification } from '../../../model/notification.ts'
 import { noRepeats } from '../../../model/notification.ts'
 import { type Duration, hour, type Instant, isInstant, minute, zeroTimestamp } from '../../../model/time/instant.ts'
 import { parseTimestamp, timestampOf } from '../../../model/time/timestamp.ts'
+import { directWay } from '../../../model/way.ts'
 import type { RecordFormat } from '../../../platform/records/record-collection.ts'
 import { withListedAlerts } from '../digests/digest-summary.ts'
 
@@ -90,7 +92,8 @@ export function noticeNotification(
     untilNextFlush: retryInterval,
     flush,
     alerts: [alert],
-    origin: digestOf ? { kind: 'digest', of: digestOf, key: groupKey } : { kind: 'notice' },
+    way: directWay(groupKey, digestOf ? 'digest' : 'notice'),
+    digestOf,
   }
 }
 
@@ -155,7 +158,7 @@ export const outboxFormat: Required<RecordFormat<OutboxEntry>> = {
     return {
       envelope: { groupKey, receiver, dueAt, digestOf: digestOf ?? undefined },
       source: typeof origin?.groupKey === 'string' ? origin : undefined,
-      alert: {
+      alert: withMarksOfAnnotations({
         labels: LabelSet.fromRecord(labels),
         annotations: LabelSet.fromRecord(annotations),
         startsAt,
@@ -163,7 +166,7 @@ export const outboxFormat: Required<RecordFormat<OutboxEntry>> = {
         updatedAt: startsAt,
         generatorURL: url,
         timeout: false,
-      },
+      }),
     }
   },
 }

@@ -6,6 +6,7 @@ import type { IntegrationRef } from '../../../model/integration-name.ts'
 import type { Notice } from '../../../model/notice.ts'
 import type { Notification } from '../../../model/notification.ts'
 import type { Instant } from '../../../model/time/instant.ts'
+import { directWay } from '../../../model/way.ts'
 import type { Timer } from '../../../platform/event-loop/clock.ts'
 import type { DeliveryLoops } from '../delivery/delivery-loops.ts'
 import type { Receipts } from '../delivery/receipts.ts'
@@ -204,10 +205,7 @@ export class Outbox {
     // The time 0 gives all lost alerts of an integration the same key, so that they are collected in one dead letter.
     const { groupKey } = digestEnvelope(integration, 0)
     if (lost.length > 0)
-      this.#abandon(
-        withListedAlerts({ ...digest, groupKey, origin: { kind: 'digest', of: integration, key: groupKey } }, lost),
-        'ended',
-      )
+      this.#abandon(withListedAlerts({ ...digest, groupKey, way: directWay(groupKey, 'digest') }, lost), 'ended')
   }
 
   #abandon(notification: Notification, reason: EventOf<'notice dropped'>['reason']): void {

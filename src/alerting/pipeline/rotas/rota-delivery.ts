@@ -2,9 +2,10 @@
 // log, rate limits and fallbacks are the member's own. A former member is sent only the resolved notification.
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
-import { type Notification, withRenotification } from '../../../model/notification.ts'
-import { isFromOutbox, rotaKey } from '../../../model/origin.ts'
+import { addressedTo, type Notification, namedReceiver } from '../../../model/notification.ts'
 import { membersOf } from '../../../model/rota.ts'
+import type { Instant } from '../../../model/time/instant.ts'
+import { fallbackFor, isFromOutbox } from '../../../model/way.ts'
 import { LastNotification } from '../../notification-log/last-notification.ts'
 import type { RotaStore } from '../../rotas/rota-store.ts'
 import type { GroupHandle, Recipient } from '../delivery/delivery-loops.ts'
@@ -92,16 +93,11 @@ export class RotaDelivery {
     return new Set(alerts.filter((alert) => recipients.some((each) => isOwedResolution(each, alert, now))))
   }
 
-  /** Adds the beginning of the member's shift to `renotify`, so that a member who comes back is sent what fires. See `Fallbacks.amend`. */
-  amend(notification: Notification): Notification {
-    const { rotas, fallbacks } = this.#options
-    const { receiver, rota = receiver, fallbackFor, now } = notification
-    const duty = fallbackFor === undefined ? rotas.dutyAt(rota, now) : undefined
-    if (duty === undefined) return fallbacks.amend(notification)
-    const addressed = this.toOnCall(notification)
-    const shift =
-      addressed.receiver === duty.receiver ? ({ at: duty.startsAt, reason: 'shift began' } as const) : undefined
-    return withRenotification(notification, [fallbacks.amend(addressed).renotify, shift])
+  /** Returns when the member that a notification goes to has come on call. Undefined for any other receiver, including a fallback. */
+  dutyStartOf(notification: Notification): Instant | undefined {
+    const { way, receiver, now } = notification
+    const duty = way.fallbacks.length === 0 ? this.#options.rotas.dutyAt(namedReceiver(notification), now) : undefined
+    return way.rota === undefined || receiver === duty?.receiver ? duty?.startsAt : undefined
   }
 
   drop(group: GroupHandle): void {
@@ -146,8 +142,9 @@ export class RotaDelivery {
     const pairs = [...this.#configured]
     for (const entry of this.#options.notificationLog.entries()) {
       const last = new LastNotification(entry)
-      const { rota, failed } = last.origin
-      if (rota !== undefined && (last.has('firing') || last.hold)) pairs.push([rota, failed[0] ?? entry.receiver])
+      const { way } = last
+      if (way.rota !== undefined && (last.has('firing') || last.hold))
+        pairs.push([way.rota.name, fallbackFor(way) ?? entry.receiver])
     }
     return pairs
   }
@@ -155,7 +152,6 @@ export class RotaDelivery {
 
 /** Addresses a notification for a rota to one of its members. The key of a notice names its receiver already. */
 function toMember(notification: Notification, member: string): Notification {
-  const { groupKey, receiver: rota, origin } = notification
-  if (isFromOutbox(origin)) return { ...notification, receiver: member }
-  return { ...notification, receiver: member, groupKey: rotaKey(groupKey, rota), rota }
+  const { way, receiver: name } = notification
+  return addressedTo(notification, { way: isFromOutbox(way) ? way : { ...way, rota: { name } }, receiver: member })
 }

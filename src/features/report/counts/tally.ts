@@ -6,9 +6,9 @@ import { originOf } from '../../../model/config-origin.ts'
 import { isHeartbeatName } from '../../../model/heartbeat-name.ts'
 import type { LabelSet } from '../../../model/labels/label-set.ts'
 import { formatMatchers, matchAll } from '../../../model/matchers/matcher.ts'
-import { originOfKey } from '../../../model/origin.ts'
 import { membersOf } from '../../../model/rota.ts'
 import type { Instant } from '../../../model/time/instant.ts'
+import { wayOfKey } from '../../../model/way.ts'
 import type { WireHistoryDetails } from '../../history/schema.ts'
 import type { ReportQuery } from '../report-source.ts'
 import type { WireReport } from '../schema.ts'
@@ -81,7 +81,7 @@ export class Tally implements ActivityListener {
       const counts = this.#accepted.get(receiver) ?? new Map<string, number>()
       this.#accepted.set(receiver, counts.set(integration, (counts.get(integration) ?? 0) + 1))
     }
-    const { kind } = originOfKey(groupKey)
+    const { kind, step } = wayOfKey(groupKey)
     // A notice, such as the reminder of a shift, is no alert that could be noise.
     if (at < from - (to - from) || kind === 'notice' || !this.isSelected(notification)) return
     const { heartbeats = [], alerts = [] } = Object.groupBy(
@@ -91,7 +91,7 @@ export class Tally implements ActivityListener {
     for (const name of at >= from ? namesOf(heartbeats) : [])
       this.heartbeats.set(name, (this.heartbeats.get(name) ?? 0) + 1)
     if (alerts.length === 0 && matchers.length + heartbeats.length > 0) return
-    const counted = { at, hour: this.calendar.hourOf(at), isEscalation: isFiring && kind === 'step' }
+    const counted = { at, hour: this.calendar.hourOf(at), isEscalation: isFiring && step !== undefined }
     this.calendar.add(at)
     this.total.addNotification(counted)
     this.#receiver(receiver).addNotification(counted)

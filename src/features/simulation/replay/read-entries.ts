@@ -3,8 +3,8 @@
 import { LabelSet } from '../../../model/labels/label-set.ts'
 import { parseMatcher } from '../../../model/matchers/matcher-parser.ts'
 import { digestName } from '../../../model/notice.ts'
-import { originOfKey } from '../../../model/origin.ts'
 import type { Instant } from '../../../model/time/instant.ts'
+import { wayOfKey } from '../../../model/way.ts'
 import type { HistoryKind } from '../../history/history-entry.ts'
 import type { WireHistoryEntry } from '../../history/schema.ts'
 import type { CurrentItem } from '../api/simulation-workers.ts'
@@ -67,7 +67,7 @@ export async function readEntries(
   for await (const entry of history.entries({ kinds: [...inputKinds, ...otherKinds], from, to })) {
     onEntry()
     // A replay does not repeat what has caused a notice.
-    if (originOfKey(entry.groupKey).kind === 'notice') continue
+    if (wayOfKey(entry.groupKey).kind === 'notice') continue
     const compacted = compact(entry, labelSets)
     entries.push(compacted)
     oldest = Math.min(oldest, compacted.at)

@@ -115,7 +115,7 @@ class ReplayResults {
       const episode = this.episodes.get(alert.labels.fingerprint)
       if (episode === undefined) continue
       // A digest has alerts as they were when they were held, but the history only shows which of them had ended when it was sent.
-      const hasEnded = 'of' in delivery.notification.origin ? episode.endedAt < at : isResolvedAt(alert, at)
+      const hasEnded = delivery.notification.digestOf ? episode.endedAt < at : isResolvedAt(alert, at)
       if (hasEnded) resolved.push(episode)
       else firing.push(episode)
     }

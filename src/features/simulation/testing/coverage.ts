@@ -6,7 +6,7 @@ import { mutedBy } from '../../../alerting/pipeline/time-intervals.ts'
 import { walkRoutes } from '../../../alerting/routing/route.ts'
 import { formatMatchers } from '../../../model/matchers/matcher.ts'
 import type { Notification } from '../../../model/notification.ts'
-import { originOfKey } from '../../../model/origin.ts'
+import { wayOfKey } from '../../../model/way.ts'
 import type { SimulatedServer } from '../simulated-server.ts'
 
 export const partKinds = ['route', 'inhibition rule', 'time interval', 'receiver'] as const
@@ -70,7 +70,7 @@ export class Coverage {
   observe({ bus, coordinator }: SimulatedServer): void {
     bus.on('group flushed', ({ notification }) => this.#flushed(coordinator.current, notification))
     bus.on('notification attempted', ({ integration, groupKey }) => {
-      for (const name of [integration.receiver, originOfKey(groupKey).rota ?? ''])
+      for (const name of [integration.receiver, wayOfKey(groupKey).rota?.name ?? ''])
         this.#count(coordinator.config, 'receiver', name)
     })
   }

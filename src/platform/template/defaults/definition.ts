@@ -1,12 +1,6 @@
 // Building blocks of the default templates. All functions return the text of a template.
 
-import { acknowledgedByAnnotation } from '../../../model/acknowledgement.ts'
-import {
-  escalatedAfterAnnotation,
-  escalatedByAnnotation,
-  escalatedFromAnnotation,
-  notReachedAnnotation,
-} from '../../../model/escalation.ts'
+import { acknowledgedByAnnotation, escalationAnnotations } from '../../../model/marks.ts'
 
 /** Defines a template: `{{ define … }}`. */
 export function define(name: string, body: string): string {
@@ -29,13 +23,13 @@ export function call(name: string, data = '.'): string {
 }
 
 /** The values of the common annotations in one line. A bare name would say nothing there. */
-export const commonAnnotations = `{{ (.CommonAnnotations.Remove (stringSlice "${acknowledgedByAnnotation}" "${notReachedAnnotation}")).Values | join " " }}\n`
+export const commonAnnotations = `{{ (.CommonAnnotations.Remove (stringSlice "${acknowledgedByAnnotation}" "${escalationAnnotations.isUnreached}")).Values | join " " }}\n`
 
 /** Prints `from on-call after 15m` or `from on-call by day-shift` between two texts if the notification is an escalation, and otherwise nothing. */
 export function escalated(before: string, after: string): string {
-  const cause = `{{ with .${escalatedByAnnotation} }}by {{ . }}{{ else }}after {{ .${escalatedAfterAnnotation} }}{{ end }}`
-  const text = `${before}from {{ .${escalatedFromAnnotation} }} ${cause}${after}`
-  return `{{ with .CommonAnnotations }}{{ if .${escalatedFromAnnotation} }}${text}{{ end }}{{ end }}`
+  const cause = `{{ with .${escalationAnnotations.by} }}by {{ . }}{{ else }}after {{ .${escalationAnnotations.after} }}{{ end }}`
+  const text = `${before}from {{ .${escalationAnnotations.from} }} ${cause}${after}`
+  return `{{ with .CommonAnnotations }}{{ if .${escalationAnnotations.from} }}${text}{{ end }}{{ end }}`
 }
 
 /** Prints a text in which `.` is the link to acknowledge, if there is one. It comes before the alerts, so that no limit cuts it off. */

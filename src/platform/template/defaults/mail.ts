@@ -1,8 +1,7 @@
 // The templates of the HTML mail. Firing alerts come before resolved alerts, and common labels are only listed once. The mail supports
 // phones and dark mode. The HTML renderer escapes all values. Most constants in this file are parts of the templates.
 
-import { acknowledgedByAnnotation } from '../../../model/acknowledgement.ts'
-import { escalationAnnotations, escalationNoteAnnotation, notReachedAnnotation } from '../../../model/escalation.ts'
+import { acknowledgedByAnnotation, escalationAnnotations } from '../../../model/marks.ts'
 import { acknowledgedBy, alias, call, define, defineText, escalated, withAcknowledgeLink } from './definition.ts'
 import { darkPills, hiddenPreview, severityColors, styleSheet, styles } from './mail-style.ts'
 
@@ -59,7 +58,9 @@ const summary = `{{ with .summary }}<p class="ink" style="${styles.summary}">${c
 
 /** Prints all annotations except `summary` and those of an escalation or an acknowledgement, with their names. */
 const annotations =
-  `{{ range (.Remove (stringSlice "summary" "${escalationAnnotations.filter((name) => name !== escalationNoteAnnotation).join('" "')}" "${acknowledgedByAnnotation}")).SortedPairs }}{{ if trimSpace .Value }}` +
+  `{{ range (.Remove (stringSlice "summary" "${Object.values(escalationAnnotations)
+    .filter((name) => name !== escalationAnnotations.note)
+    .join('" "')}" "${acknowledgedByAnnotation}")).SortedPairs }}{{ if trimSpace .Value }}` +
   `<p class="ink" style="${styles.text}"><span class="quiet" style="${styles.quiet}">{{ .Name }}</span>&ensp;${call('__mail_text', '.Value')}</p>` +
   '{{ end }}{{ end }}'
 
@@ -161,7 +162,7 @@ const card = `<table role="presentation" class="card" width="600" cellpadding="0
 {{- end }}
 ${call('__mail_summary', '.CommonAnnotations')}
 ${call('__mail_annotations', '.CommonAnnotations')}
-{{ with .CommonAnnotations.${notReachedAnnotation} }}<p class="ink" style="${styles.summary}">{{ . }} could not be reached.</p>
+{{ with .CommonAnnotations.${escalationAnnotations.isUnreached} }}<p class="ink" style="${styles.summary}">{{ . }} could not be reached.</p>
 {{ end }}${acknowledgedBy(`<p class="ink" style="${styles.summary}">&#10003; `, '</p>\n')}${withAcknowledgeLink(`<a class="button" href="{{ . }}" style="${styles.button}">Acknowledge</a>\n`)}<a class="button" href="${call('__alertmanagerURL')}" style="${styles.button}">Open in ${call('__alertmanager')}</a>
 ${silenceGroup}
 </td></tr>

@@ -1,6 +1,6 @@
 // The default templates that other default templates include. Users' templates can include them too.
 
-import { fallbackAnnotation } from '../../../model/delivery-policy.ts'
+import { fallbackAnnotation } from '../../../model/marks.ts'
 import { digestName } from '../../../model/notice.ts'
 import { acknowledgeLines, define, defineText, escalated } from './definition.ts'
 

@@ -6,7 +6,7 @@ import { Link } from '@tanstack/react-router'
 import { memo, useState } from 'react'
 import type { WireHistoryEntry } from '../../../../features/history/schema.ts'
 import { isMinor } from '../../../../model/labels/distinguishing-labels.ts'
-import { originOfKey } from '../../../../model/origin.ts'
+import { wayOfKey } from '../../../../model/way.ts'
 import { entryText } from '../../../alerts/entry-text.ts'
 import { severityOf } from '../../../alerts/severity.ts'
 import { useGroups } from '../../../api/queries.ts'
@@ -203,7 +203,7 @@ function Subject({ entry, isOpen, onToggle, onPickLabel }: HistoryEntryProps) {
 
 /** Returns the labels of a group, which its key has after the path of its route. */
 function groupText(groupKey: string): string {
-  const [, labels = ''] = /^.*\}:\{(.*)\}$/s.exec(originOfKey(groupKey).groupKey) ?? []
+  const [, labels = ''] = /^.*\}:\{(.*)\}$/s.exec(wayOfKey(groupKey).group) ?? []
   return labels || t`All alerts`
 }
 

@@ -1,0 +1,100 @@
+// The way of a message: from its group, through a step, a rota and fallbacks, to its receiver. The group key that a service gets follows from it.
+// A service knows an incident by its key, and the notification log and the history store nothing else, so the format of the keys must not change.
+
+import { goQuote } from '../formats/go/text/quote.ts'
+import { goUnquote } from '../formats/go/text/unquote.ts'
+
+export interface Way {
+  /** What the message is about. A `digest resolution` reports resolutions to an integration that has accepted a digest. */
+  readonly kind: 'group' | 'notice' | 'digest' | 'digest resolution'
+  /** The key of the group, the notice or the digest itself. */
+  readonly group: string
+  readonly step?: StepOnWay | undefined
+  /** Set if the route or the step names a rota. */
+  readonly rota?: RotaOnWay | undefined
+  /** One for each receiver that has not accepted the message, in order. */
+  readonly fallbacks: readonly FallbackOnWay[]
+}
+
+/** An escalation step. */
+export interface StepOnWay {
+  /** The receiver of the group. */
+  readonly from: string
+  readonly id: string
+}
+
+export interface RotaOnWay {
+  readonly name: string
+}
+
+export interface FallbackOnWay {
+  /** The receiver for which the fallback stands in. */
+  readonly failed: string
+}
+
+const noFallbacks: Way['fallbacks'] = []
+
+/** Returns the way that leads straight to the receiver. */
+export function directWay(group: string, kind: Way['kind'] = 'group'): Way {
+  return { kind, group, fallbacks: noFallbacks }
+}
+
+/** Returns the way on to the fallback of `failed`. */
+export function toFallbackOf(way: Way, failed: string): Way {
+  return { ...way, fallbacks: [...way.fallbacks, { failed }] }
+}
+
+/** Returns the receiver for which a message to a fallback was meant. Undefined for any other message. */
+export function fallbackFor({ fallbacks }: Pick<Way, 'fallbacks'>): string | undefined {
+  return fallbacks[0]?.failed
+}
+
+/** Whether a way has passed a step, a rota or a fallback. */
+export function isDetour({ step, rota, fallbacks }: Way): boolean {
+  return step !== undefined || rota !== undefined || fallbacks.length > 0
+}
+
+/** Whether a message comes from the outbox, and not from a group. */
+export function isFromOutbox({ kind }: Way): boolean {
+  return kind !== 'group'
+}
+
+/** Like `isFromOutbox`, for a key of the notification log. */
+export function isOutboxKey(groupKey: string): boolean {
+  return groupKey.startsWith('notice:')
+}
+
+/** Returns the group key of a message. Each part of its way adds to it, because the receiver may get the same group on another way too. */
+export function keyOf({ group, step, rota, fallbacks }: Way): string {
+  let key = group
+  if (step) key += `:{tocsin_escalated_from=${JSON.stringify(step.from)}, tocsin_step=${JSON.stringify(step.id)}}`
+  if (rota) key += `:{tocsin_rota=${goQuote(rota.name)}}`
+  for (const { failed } of fallbacks) key += `:{fallback_for=${goQuote(failed)}}`
+  return key
+}
+
+const quoted = String.raw`("(?:[^"\\]|\\.)*")`
+const stepPart = String.raw`(?::\{tocsin_escalated_from=${quoted}, tocsin_step=${quoted}\})?`
+const rotaPart = String.raw`(?::\{tocsin_rota=${quoted}\})?`
+const fallbackPart = new RegExp(String.raw`:\{fallback_for=${quoted}\}`, 'g')
+const addedParts = new RegExp(`${stepPart}${rotaPart}((?:${fallbackPart.source})*)$`)
+
+/** The reverse of `keyOf`, for a key of the notification log or the history. The resolution of a digest has the key of that digest. */
+export function wayOfKey(key = ''): Way {
+  const kind = key.startsWith('notice:{digest=') ? 'digest' : key.startsWith('notice:{id=') ? 'notice' : 'group'
+  const start = key.search(/:\{(?:tocsin_escalated_from|tocsin_rota|fallback_for)="/)
+  const added = start < 0 ? null : addedParts.exec(key.slice(start))
+  if (added === null) return directWay(key, kind)
+  const [, from, id, rota, fallbacks = ''] = added
+  return {
+    kind,
+    group: key.slice(0, start + added.index),
+    ...(from && { step: { from: unquoted(from), id: unquoted(id) } }),
+    ...(rota && { rota: { name: unquoted(rota) } }),
+    fallbacks: Array.from(fallbacks.matchAll(fallbackPart), ([, failed]) => ({ failed: unquoted(failed) })),
+  }
+}
+
+function unquoted(text = ''): string {
+  return goUnquote(text) ?? ''
+}

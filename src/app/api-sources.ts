@@ -1,6 +1,7 @@
 // Converts the state of the coordinator, the notification log and the cluster to what the API reads.
 
 import type { Coordinator } from '../alerting/coordinator/coordinator.ts'
+import { type Group, snapshotOf } from '../alerting/dispatch/group.ts'
 import { LastNotification } from '../alerting/notification-log/last-notification.ts'
 import type { LogEntry } from '../alerting/notification-log/log-entry.ts'
 import { entryKey } from '../alerting/notification-log/log-entry.ts'
@@ -10,7 +11,6 @@ import type { LastResults, NotificationResult } from '../api/read-model/last-res
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Membership } from '../cluster/membership.ts'
 import type { Instant } from '../model/time/instant.ts'
-import { directWay, keyOf } from '../model/way.ts'
 import type { Clock } from '../platform/event-loop/clock.ts'
 import type { TimeBudget } from '../platform/event-loop/time-budget.ts'
 import { furtherReceivers } from './further-receivers.ts'
@@ -50,14 +50,10 @@ async function groupViews(coordinator: Coordinator, now: Instant, budget: TimeBu
     const routeLabels = generation.routeLabels(group, now)
     if (budget.countItem()) await budget.yield()
     const { receiver } = group.route
-    const duty = coordinator.rotas.dutyAt(receiver, now)
     views.push({
       identity: group,
       receiver,
-      onCall: duty && {
-        receiver: duty.receiver,
-        groupKey: keyOf({ ...directWay(group.key), rota: { name: receiver } }),
-      },
+      onCall: coordinator.rotas.all.has(receiver) ? onCallFor(group, coordinator, now) : undefined,
       labels: group.labels,
       routeLabels: routeLabels instanceof Promise ? await routeLabels : routeLabels,
       mutedBy: generation.mutedBy(group.route, now),
@@ -99,4 +95,9 @@ function clusterView(cluster: Cluster, hasLogins: boolean): ClusterView | undefi
   const { state, name, members, problem, engine, clockOffset, isOpenToAll } = cluster
   if (state === 'disabled') return undefined
   return { state, name, members, problem, engine, clockOffset, bypassesLogins: hasLogins && isOpenToAll }
+}
+
+function onCallFor({ route, key, labels }: Group, { deliveries }: Coordinator, now: Instant): GroupView['onCall'] {
+  const { receiver, groupKey } = deliveries.delivery.toOnCall(snapshotOf({ route, key, labels, alerts: [] }, now))
+  return { receiver, groupKey }
 }

@@ -17,7 +17,7 @@ export interface Marks {
 export interface Escalation {
   /** The receiver of the route. */
   readonly from: string
-  /** The `after` of the step. Undefined in a digest of several steps. */
+  /** The `after` of the step. Undefined in a digest of several steps, and after a reload has removed the step. */
   readonly after?: Duration | undefined
   /** Who has asked for the step before its time, and what that person has written for it. */
   readonly by?: string | undefined

@@ -5,7 +5,7 @@ import type { IntegrationRef } from './integration-name.ts'
 import type { LabelSet } from './labels/label-set.ts'
 import type { MessageStyle } from './message/message-style.ts'
 import type { Duration, Instant } from './time/instant.ts'
-import { fallbackFor, keyOf, type Way } from './way.ts'
+import { type Address, fallbackFor, keyOf, type Way } from './way.ts'
 
 /**
  * Why a notification is sent. These texts are part of the payload, and are those of Alertmanager's notify/notify.go
@@ -38,15 +38,12 @@ export function firingIn({ alerts, now }: Notification): ReadonlySet<string> {
 }
 
 /** Returns the receiver that the route or the step names, also if the notification is on its way to the member of a rota or to a fallback. */
-export function namedReceiver({ way, receiver }: Pick<Notification, 'way' | 'receiver'>): string {
+export function namedReceiver({ way, receiver }: Address): string {
   return way.rota?.name ?? fallbackFor(way) ?? receiver
 }
 
 /** Returns the notification as it goes to a receiver on a way. */
-export function addressedTo(
-  notification: Notification,
-  { way, receiver }: Pick<Notification, 'way' | 'receiver'>,
-): Notification {
+export function addressedTo(notification: Notification, { way, receiver }: Address): Notification {
   return { ...notification, way, groupKey: keyOf(way), receiver }
 }
 
@@ -101,8 +98,6 @@ export interface Notification {
   readonly routeLabels: LabelSet
   readonly receiver: string
   readonly way: Way
-  /** True if the receiver is a member of a rota who is no longer on call. It is sent only the notification in which all its alerts have resolved. */
-  readonly isOffCall?: boolean
   /** At a step: the fingerprints of the alerts that are not due. An integration gets such an alert only if it has it as firing already. */
   readonly notDue?: readonly string[]
   /** In a digest, the integration whose rate limit has held the alerts. In the resolution of a digest, the integration that has accepted the digest. */

@@ -25,11 +25,21 @@ export interface StepOnWay {
 
 export interface RotaOnWay {
   readonly name: string
+  /** Members may share an account at their service, so each needs a key of its own. Undefined for an incident from before version 0.5. */
+  readonly member?: string | undefined
 }
 
 export interface FallbackOnWay {
   /** The receiver for which the fallback stands in. */
   readonly failed: string
+  /** If the fallback is a rota: as in `RotaOnWay`. */
+  readonly member?: string | undefined
+}
+
+/** Where a message goes. */
+export interface Address {
+  readonly way: Way
+  readonly receiver: string
 }
 
 const noFallbacks: Way['fallbacks'] = []
@@ -40,8 +50,8 @@ export function directWay(group: string, kind: Way['kind'] = 'group'): Way {
 }
 
 /** Returns the way on to the fallback of `failed`. */
-export function toFallbackOf(way: Way, failed: string): Way {
-  return { ...way, fallbacks: [...way.fallbacks, { failed }] }
+export function toFallbackOf(way: Way, failed: string, member?: string): Way {
+  return { ...way, fallbacks: [...way.fallbacks, { failed, member }] }
 }
 
 /** Returns the receiver for which a message to a fallback was meant. Undefined for any other message. */
@@ -68,30 +78,43 @@ export function isOutboxKey(groupKey: string): boolean {
 export function keyOf({ group, step, rota, fallbacks }: Way): string {
   let key = group
   if (step) key += `:{tocsin_escalated_from=${JSON.stringify(step.from)}, tocsin_step=${JSON.stringify(step.id)}}`
-  if (rota) key += `:{tocsin_rota=${goQuote(rota.name)}}`
-  for (const { failed } of fallbacks) key += `:{fallback_for=${goQuote(failed)}}`
+  if (rota) key += `${memberKey(rota.member)}:{tocsin_rota=${goQuote(rota.name)}}`
+  for (const { failed, member } of fallbacks) key += `${memberKey(member)}:{fallback_for=${goQuote(failed)}}`
   return key
+}
+
+/** Returns a text that is equal for equal addresses. */
+export function idOf({ way, receiver }: Address): string {
+  return `${keyOf(way)}:${receiver}`
+}
+
+function memberKey(member: string | undefined): string {
+  return member === undefined ? '' : `:{tocsin_member=${goQuote(member)}}`
 }
 
 const quoted = String.raw`("(?:[^"\\]|\\.)*")`
 const stepPart = String.raw`(?::\{tocsin_escalated_from=${quoted}, tocsin_step=${quoted}\})?`
-const rotaPart = String.raw`(?::\{tocsin_rota=${quoted}\})?`
-const fallbackPart = new RegExp(String.raw`:\{fallback_for=${quoted}\}`, 'g')
+const memberPart = String.raw`(?::\{tocsin_member=${quoted}\})?`
+const rotaPart = String.raw`(?:${memberPart}:\{tocsin_rota=${quoted}\})?`
+const fallbackPart = new RegExp(String.raw`${memberPart}:\{fallback_for=${quoted}\}`, 'g')
 const addedParts = new RegExp(`${stepPart}${rotaPart}((?:${fallbackPart.source})*)$`)
 
 /** The reverse of `keyOf`, for a key of the notification log or the history. The resolution of a digest has the key of that digest. */
 export function wayOfKey(key = ''): Way {
   const kind = key.startsWith('notice:{digest=') ? 'digest' : key.startsWith('notice:{id=') ? 'notice' : 'group'
-  const start = key.search(/:\{(?:tocsin_escalated_from|tocsin_rota|fallback_for)="/)
+  const start = key.search(/:\{(?:tocsin_escalated_from|tocsin_member|tocsin_rota|fallback_for)="/)
   const added = start < 0 ? null : addedParts.exec(key.slice(start))
   if (added === null) return directWay(key, kind)
-  const [, from, id, rota, fallbacks = ''] = added
+  const [, from, id, member, rota, fallbacks = ''] = added
   return {
     kind,
     group: key.slice(0, start + added.index),
     ...(from && { step: { from: unquoted(from), id: unquoted(id) } }),
-    ...(rota && { rota: { name: unquoted(rota) } }),
-    fallbacks: Array.from(fallbacks.matchAll(fallbackPart), ([, failed]) => ({ failed: unquoted(failed) })),
+    ...(rota && { rota: { name: unquoted(rota), member: member && unquoted(member) } }),
+    fallbacks: Array.from(fallbacks.matchAll(fallbackPart), ([, member, failed]) => ({
+      failed: unquoted(failed),
+      member: member && unquoted(member),
+    })),
   }
 }
 

@@ -25,11 +25,13 @@ import { EndedSilences } from '../silences/ended-silences.ts'
 import type { DeliveryChainOptions } from './delivery-chain.ts'
 import { DeliveryChain } from './delivery-chain.ts'
 import type { DowntimeRecord } from './downtime-record.ts'
+import { FormerWays } from './former-ways.ts'
 import type { GenerationOptions } from './generation.ts'
 import { Generation } from './generation.ts'
 import { Handovers } from './handovers.ts'
 import { isStillNeeded } from './needed-entries.ts'
 import { resendWait } from './resend-wait.ts'
+import { RestoredRoutes } from './restored-routes.ts'
 import { alertsInGroupOf } from './review-alerts.ts'
 
 /** Interval between removals of resolved alerts from the inhibitor. */
@@ -58,6 +60,8 @@ export class Coordinator {
   readonly acknowledgements: AcknowledgementStore
   readonly escalator: Escalator
   readonly rotas: RotaStore
+  readonly #formerWays: FormerWays
+  readonly #restoredRoutes: RestoredRoutes
   readonly #handovers: Handovers
   readonly #options: CoordinatorOptions
   readonly #unsubscribe: () => void
@@ -109,6 +113,8 @@ export class Coordinator {
       startAt,
       current: () => this.current,
     })
+    this.#formerWays = new FormerWays({ ...options, deliveries, current: () => this.current })
+    this.#restoredRoutes = new RestoredRoutes(options)
     this.#handovers = new Handovers({
       ...options,
       rotas,
@@ -161,15 +167,16 @@ export class Coordinator {
   }
 
   /**
-   * Returns a function that lists the integrations that a group may have notified: those of its receiver, of its steps, and of their members and fallbacks.
+   * Returns a function that lists the integrations that a group may have notified: those of its receiver, of its steps, of their members and fallbacks, and of its former ways.
    * It reads each group once, so it is for the alerts of one request.
    */
-  recipientsAt(now: Instant): (group: Group) => readonly Recipient[] {
+  recipientsAt(now: Instant): (group: Group) => readonly (Recipient & { readonly isFormer?: true })[] {
     const known = new Map<Group, readonly Recipient[]>()
     return (group) => {
       const recipients = known.get(group) ?? [
         ...this.deliveries.delivery.recipientsOf(snapshotOf(group, now)),
         ...(this.escalator.of(group)?.recipients() ?? []),
+        ...this.#formerWays.recipientsOf(snapshotOf(group, now)).map((each) => ({ ...each, isFormer: true })),
       ]
       known.set(group, recipients)
       return recipients
@@ -283,6 +290,8 @@ export class Coordinator {
         acknowledgements,
         escalator,
         rotas: this.rotas,
+        formerWays: this.#formerWays,
+        restoredRoutes: this.#restoredRoutes,
         handovers: this.#handovers,
         endedSilences: this.#endedSilences,
         startAt: () => this.#startAt,
@@ -306,6 +315,7 @@ export class Coordinator {
     for (const alert of alerts.all()) next.inhibitor.alertChanged(alert, now)
     this.#endedSilences.setDefault(next.config.silenceDefaults?.renotify ?? false)
     this.#current = next
+    if (replaced !== undefined) this.#restoredRoutes.reloaded(replaced.config.route, next.config.route, now)
     this.rotas.configure(next.config.rotas)
     this.deliveries.configure(next.config.receivers, next.receivers)
     this.escalator.regroup(() =>

@@ -4,6 +4,7 @@
 import type { Integration } from '../../integrations/integration.ts'
 import type { DeliveryPolicy, DeliveryState } from '../../model/delivery-policy.ts'
 import type { Notice } from '../../model/notice.ts'
+import { membersOf } from '../../model/rota.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import { DeliveryLoops, type DeliveryOptions } from '../pipeline/delivery/delivery-loops.ts'
 import { prepareWithGroup, presentNotification, withoutSuppressed } from '../pipeline/delivery/present-notification.ts'
@@ -80,7 +81,6 @@ export class DeliveryChain {
   configure(policies: readonly DeliveryPolicy[], receivers: ReadonlyMap<string, readonly Integration[]>): void {
     this.loops.replaceIntegrations(receivers)
     this.#policies = policies
-    this.delivery.configure()
     this.resolveFallbacks()
     this.rateLimits.configure(policies)
     this.#outbox.start(new Set(receivers.keys()))
@@ -90,19 +90,22 @@ export class DeliveryChain {
   /** Gives each fallback that is a rota the member that is on call now. To `Fallbacks`, a handover is like a reload that names another fallback. */
   resolveFallbacks(): void {
     const { rotas, clock } = this.#options
-    this.fallbacks.configure(
-      this.#policies.map(({ name, fallback }) => ({
-        name,
-        fallback: fallback && { ...fallback, receiver: rotas.resolve(fallback.receiver, clock.now()) },
-      })),
-    )
+    const fallbacks = this.#policies.flatMap(({ name, fallback }) => {
+      if (fallback === undefined) return []
+      const receiver = rotas.resolve(fallback.receiver, clock.now())
+      return [[name, { ...fallback, receiver, isMember: receiver !== fallback.receiver }] as const]
+    })
+    this.fallbacks.configure(new Map(fallbacks))
   }
 
-  /** The fallbacks and members that have open alerts, and the receivers of digests. They are owed resolutions, whatever a new configuration says. */
+  /** The receivers that may have open incidents from a step, a rota, a fallback or a digest. They are owed resolutions, whatever a new configuration says. */
   owedReceivers(): readonly string[] {
+    const { notificationLog, rotas } = this.#options
     return [
-      ...this.fallbacks.used().map(({ fallback }) => fallback),
-      ...this.delivery.used(),
+      ...notificationLog.receiversOnDetours(),
+      ...this.loops.receiversOnDetours(),
+      // Other instances may go on notifying them until they have reloaded too.
+      ...rotas.all.values().flatMap(membersOf),
       ...this.#queue.receiversOfDigests(),
       ...this.#openDigests.receivers(),
     ]

@@ -7,7 +7,6 @@ import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification, NotificationReason } from '../../model/notification.ts'
 import { hour, type Instant } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
-import { keyOf } from '../../model/way.ts'
 import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import type { AlertRules } from '../config/alert-rules.ts'
 import type { Dispatcher } from '../dispatch/dispatcher.ts'
@@ -135,8 +134,6 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
   const explain = (what: Subject) => explainAddresses(what, alert.labels, sources)
   const escalating = group && escalator.of(group)
   const steps = (member && escalating?.stepsFor(member)) ?? []
-  // A step that a reload has removed is sent only resolutions.
-  const keysInForce = new Set(escalating?.steps.map((step) => keyOf({ ...snapshot.way, step })))
   return {
     route,
     groupKey: key,
@@ -159,8 +156,7 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
         snapshot,
         handle,
         startsAt: dueAt,
-        flushes:
-          flushes && keysInForce.has(snapshot.groupKey) ? { ...flushes, first: dueAt ?? flushes.first } : undefined,
+        flushes: flushes && { ...flushes, first: dueAt ?? flushes.first },
       })
         .slice(0, 1)
         .map((address) => ({ ...address, dueAt })),
@@ -168,7 +164,7 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
   }
 }
 
-/** A group, or a step of it. `handle` and `flushes` are undefined if the group does not exist, and `flushes` also for a removed step. */
+/** A group, or a step of it. `handle` and `flushes` are undefined if the group does not exist. */
 interface Subject {
   readonly snapshot: Notification
   readonly handle: GroupHandle | undefined

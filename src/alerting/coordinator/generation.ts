@@ -20,7 +20,7 @@ import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-s
 import type { AlertStore } from '../alerts/alert-store.ts'
 import type { Config } from '../config/config.ts'
 import { Dispatcher } from '../dispatch/dispatcher.ts'
-import { type Group, snapshotOf } from '../dispatch/group.ts'
+import { type Group, groupKeyFor, snapshotOf } from '../dispatch/group.ts'
 import type { GroupTimers } from '../dispatch/group-timers.ts'
 import type { Escalator } from '../escalation/escalator.ts'
 import { renotifyOfNew } from '../escalation/progress.ts'
@@ -42,8 +42,10 @@ import type { DeliveryChain } from './delivery-chain.ts'
 import type { AlertExplanation } from './explain-alert.ts'
 import { explainAlert, hypotheticalAlert } from './explain-alert.ts'
 import { type Flushes, Forecaster, type ForecastSources } from './forecast.ts'
+import type { FormerWays } from './former-ways.ts'
 import type { Handovers } from './handovers.ts'
 import { matcherListsOf } from './matcher-lists.ts'
+import type { RestoredRoutes } from './restored-routes.ts'
 import { reviewAlerts } from './review-alerts.ts'
 
 export interface GenerationOptions extends ReceiverOptions, Pick<DeliveryOptions, 'turns' | 'traceStage'> {
@@ -64,6 +66,8 @@ interface LastingParts {
   readonly deliveries: DeliveryChain
   readonly acknowledgements: AcknowledgementStore
   readonly escalator: Escalator
+  readonly formerWays: FormerWays
+  readonly restoredRoutes: RestoredRoutes
   readonly rotas: RotaStore
   readonly handovers: Pick<Handovers, 'firstIn'>
   readonly endedSilences: EndedSilences
@@ -90,8 +94,8 @@ export class Generation {
 
   /** Starts nothing. Throws an Error if an integration cannot be built. */
   constructor(config: Config, options: GenerationOptions & LastingParts) {
-    const { clock, bus, silences, deliveries, escalator, traceFlush = (_, notify) => notify() } = options
-    const owedReceivers = [...escalator.usedReceivers(), ...deliveries.owedReceivers()]
+    const { clock, bus, silences, deliveries, escalator, formerWays, traceFlush = (_, notify) => notify() } = options
+    const owedReceivers = [...escalator.receiversOfSteps(), ...deliveries.owedReceivers()]
     const { receivers, composer } = buildReceivers(config, { ...options, owedReceivers })
     this.#receiverLabels = new Map(config.receivers.map((receiver) => [receiver.name, receiver.labels]))
     this.#options = options
@@ -118,13 +122,18 @@ export class Generation {
       startAt: options.startAt,
       settling: () => options.turns.settling?.(),
       timers: options.groupTimers,
-      hasNotified: (key, { route, labels, alert }) =>
-        deliveries.delivery.openAlerts(snapshotOf({ route, key, labels, alerts: [alert] }, clock.now())).size > 0,
+      hasNotified: (key, { route, labels, alert }) => {
+        const snapshot = snapshotOf({ route, key, labels, alerts: [alert] }, clock.now())
+        return deliveries.delivery.openAlerts(snapshot).size > 0 || formerWays.isOwed(snapshot)
+      },
+      isOwedOnFormerWay: ({ route, labels, alert }) =>
+        formerWays.isOwed(snapshotOf({ route, key: groupKeyFor(route, labels), labels, alerts: [alert] }, clock.now())),
       retention: options.retention,
       notify: (notification, group) =>
         escalator.flush(notification, group, () => traceFlush(notification, () => this.notify(notification, group))),
       onGroupStop: (group) => {
         deliveries.delivery.release(group)
+        formerWays.release(group)
         escalator.stopped(group)
       },
     })
@@ -243,10 +252,18 @@ export class Generation {
     const slow = this.#options.silences.computeSlowMatches(notification.alerts.map(({ labels }) => labels))
     const ended = this.#options.endedSilences.computeSlowMatches(notification)
     if (slow === undefined && ended === undefined && !(rendered instanceof Promise))
-      return this.pipeline.run(this.#withRouteLabels(notification, rendered), group)
+      return this.#run(this.#withRouteLabels(notification, rendered), group)
     return Promise.all([rendered, slow, ended]).then(
-      ([result]) =>
-        group.isCurrent(notification) && this.pipeline.run(this.#withRouteLabels(notification, result), group),
+      ([result]) => group.isCurrent(notification) && this.#run(this.#withRouteLabels(notification, result), group),
+    )
+  }
+
+  /** The flush of a group also serves the former ways of its steps. */
+  #run(notification: Notification, group: object): Promise<boolean> {
+    const closing = notification.way.step ? undefined : this.#options.formerWays.close(notification, group)
+    if (closing === undefined) return this.pipeline.run(notification, group)
+    return Promise.all([this.pipeline.run(closing.rest, group), closing.isDone]).then((results) =>
+      results.every(Boolean),
     )
   }
 
@@ -279,24 +296,24 @@ export class Generation {
       shiftStart: isShift(notification, timeIntervals)
         ? startOfShift(notification, timeIntervals, { now, within })
         : undefined,
-      unnoticedStart: this.#newAlertOnAddedRoute(notification),
+      unnoticedStart: this.#newAlertOnRestoredRoute(notification),
       episodeStarts: deliveries.fallbacks.episodeStartsOf(deliveries.delivery.toOnCall(notification)),
       dutyStart,
       escalation,
     }
   }
 
-  /**
-   * The notification log may list an alert as firing from a time before a reload added the route, for example in a rollback. The alert may have resolved
-   * unnoticed since then. Returns the time before which such an entry is outdated, or undefined if no reload has added the route.
-   */
-  #newAlertOnAddedRoute({ way, routeId, alerts, now }: Notification): Instant | undefined {
-    const addedAt = this.dispatcher.groupsWithKey(way.group).find(({ route }) => route.id === routeId)?.routeAddedAt
-    if (addedAt === undefined) return undefined
+  /** Returns the time before which an entry of the notification log is outdated, because an alert has started again while the route was gone. */
+  #newAlertOnRestoredRoute({ way, routeId, alerts, now }: Notification): Instant | undefined {
+    const { restoredRoutes } = this.#options
+    if (restoredRoutes.isEmpty) return undefined
+    const group = this.dispatcher.groupsWithKey(way.group).find(({ route }) => route.id === routeId)
+    const restoredAt = group && restoredRoutes.timeOf(group.route)
+    if (restoredAt === undefined) return undefined
     let lastStart = 0
     for (const alert of alerts)
       if (!isResolvedAt(alert, now)) lastStart = Math.max(lastStart, renotifyOfNew(alert, now).at)
-    return Math.min(lastStart, addedAt)
+    return Math.min(lastStart, restoredAt)
   }
 
   /** Returns a promise only if rendering the labels takes long. */

@@ -23,6 +23,8 @@ export interface DispatcherOptions extends Pick<GroupOwner, 'settling' | 'startA
   /** The saved timers of all groups. */
   readonly timers: GroupTimers
   readonly hasNotified?: HasNotified
+  /** See `KnownGroups`. */
+  readonly isOwedOnFormerWay?: (assignment: GroupAssignment) => boolean
   /** How long a group keeps a resolved alert whose notification cannot be delivered. */
   readonly retention: Duration
   /** Sends a notification through the pipeline. Resolves with true if nothing is left to deliver. */
@@ -35,8 +37,6 @@ export interface DispatcherOptions extends Pick<GroupOwner, 'settling' | 'startA
 export class Dispatcher {
   readonly #options: DispatcherOptions
   readonly #routeIdentities: ReadonlyMap<Route, string>
-  /** When reloads have added routes, by the identities of these routes. */
-  readonly #addedAt = new Map<string | undefined, Instant>()
   readonly #groups = new GroupIndex()
   readonly #owner: GroupOwner
 
@@ -83,14 +83,13 @@ export class Dispatcher {
    * @param alerts all alerts, including resolved alerts that may still need a notification
    */
   adoptGroups(predecessor: Dispatcher | undefined, alerts: Iterable<Alert>, now: Instant): void {
-    const { timers, hasNotified = () => false } = this.#options
+    const { timers, hasNotified = () => false, isOwedOnFormerWay = () => false } = this.#options
     const assignments = [...this.#assign(alerts)]
-    if (predecessor !== undefined) this.#noteAddedRoutes(predecessor, now)
     if (predecessor === undefined)
       for (const moved of movedTimers(assignments, timers.all(), hasNotified)) timers.save(...moved)
     const groups = new Map([...(predecessor?.groups() ?? [])].map((group) => [group.name, group]))
     const timerOf = (name: string): GroupTimer | undefined => timers.get(name)
-    const { adopted, opened } = planAdoption(assignments, { groups, timerOf }, now)
+    const { adopted, opened } = planAdoption(assignments, { groups, timerOf, isOwedOnFormerWay }, now)
     // Groups that keep an existing key are added first, so that `unusedKeyFor` does not give the same key to a new group.
     for (const plan of adopted) this.#adopt(plan, now)
     const isMoved = ({ name }: PlannedGroup): number => Number(timerOf(name)?.groupKey !== undefined)
@@ -143,14 +142,6 @@ export class Dispatcher {
   /** Stops all groups except those that another dispatcher has adopted. */
   stop(): void {
     for (const group of this.#groups) if (group.owner === this.#owner) group.stop()
-  }
-
-  #noteAddedRoutes(predecessor: Dispatcher, now: Instant): void {
-    const known = new Set(predecessor.#routeIdentities.values())
-    for (const identity of this.#routeIdentities.values()) {
-      const addedAt = known.has(identity) ? predecessor.#addedAt.get(identity) : now
-      if (addedAt !== undefined) this.#addedAt.set(identity, addedAt)
-    }
   }
 
   *#assign(alerts: Iterable<Alert>): Generator<GroupAssignment> {
@@ -230,7 +221,6 @@ export class Dispatcher {
       clock,
       owner: this.#owner,
       ...instants,
-      routeAddedAt: this.#addedAt.get(this.#routeIdentities.get(route)),
       retention,
       ...(timer && { timer }),
     })

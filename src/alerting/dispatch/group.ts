@@ -53,8 +53,6 @@ export interface GroupOptions {
   readonly firstFlush: Instant
   /** The time at which the group was opened. The group does not have to notify of alerts that resolved before this time. */
   readonly openedAt: Instant
-  /** When a reload has added the route. Undefined if the route has been there since the start. */
-  readonly routeAddedAt?: Instant | undefined
   /** How long the group keeps a resolved alert whose notification cannot be delivered. */
   readonly retention: Duration
   /** The timer that an earlier process saved for this group. */
@@ -69,8 +67,6 @@ export class Group {
    * because two routes may have the same matchers.
    */
   readonly key: string
-  /** See `GroupOptions`. */
-  readonly routeAddedAt: Instant | undefined
   readonly #clock: Clock
   readonly #retention: Duration
   readonly #alerts: GroupAlerts
@@ -95,7 +91,6 @@ export class Group {
     const { route, labels, name, key, clock, owner, firstFlush, openedAt, retention, timer } = options
     this.labels = labels
     this.key = key
-    this.routeAddedAt = options.routeAddedAt
     this.#clock = clock
     this.#retention = retention
     this.#route = route

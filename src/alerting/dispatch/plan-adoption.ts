@@ -30,6 +30,8 @@ export interface KnownGroups<G extends ExistingGroup> {
   readonly groups: ReadonlyMap<string, G>
   /** Returns the saved timer of a group, or undefined if there is none. */
   readonly timerOf: (name: string) => GroupTimer | undefined
+  /** Whether a resolved alert is needed to close an incident that a group with the same key has opened, such as that of a rota before its renaming. */
+  readonly isOwedOnFormerWay?: (assignment: GroupAssignment) => boolean
 }
 
 /** A group of the new route tree, with at least one alert. */
@@ -58,16 +60,18 @@ export interface AdoptionPlan<G extends ExistingGroup> {
  */
 export function planAdoption<G extends ExistingGroup>(
   assignments: readonly GroupAssignment[],
-  { groups, timerOf }: KnownGroups<G>,
+  { groups, timerOf, isOwedOnFormerWay }: KnownGroups<G>,
   now: Instant,
 ): AdoptionPlan<G> {
   const continued = matchGroups(assignments, groups, now)
   const planned = new Map<string, PlannedGroup & { readonly alerts: Alert[] }>()
-  for (const { alert, route, labels, name } of assignments) {
+  for (const assignment of assignments) {
+    const { alert, route, labels, name } = assignment
     const existing = continued.get(name)
     const needsAlert =
       !isResolvedAt(alert, now) ||
-      (existing === undefined ? isResolvePending(alert, timerOf(name)) : existing.has(alert.labels.fingerprint))
+      (existing === undefined ? isResolvePending(alert, timerOf(name)) : existing.has(alert.labels.fingerprint)) ||
+      (existing === undefined && isOwedOnFormerWay?.(assignment) === true)
     if (!needsAlert) continue
     const group = planned.get(name)
     if (group === undefined) planned.set(name, { name, route, labels, alerts: [alert] })

@@ -11,14 +11,13 @@ import type { EscalationBackground } from '../pipeline/amend.ts'
 import type { Recipient } from '../pipeline/delivery/delivery-loops.ts'
 import { firingMessage } from '../pipeline/delivery/receipts.ts'
 import { type Activity, activityOf } from '../pipeline/time-intervals.ts'
-import { matchRoutes } from '../routing/route.ts'
 import type { EscalationSources } from './escalation-sources.ts'
 import { FirstLine } from './first-line.ts'
 import { GroupWaits, type WaitSources } from './group-waits.ts'
 import { isDueAt } from './progress.ts'
 import type { ReviewQueue } from './review-queue.ts'
 import { StepDelivery } from './step-delivery.ts'
-import { isSameStep, type Step, type StepRequest, stepsOf, unionOfSteps } from './steps.ts'
+import { isSameStep, type Step, type StepRequest, stepsOf } from './steps.ts'
 import { resumedSince, runningSince } from './wait.ts'
 
 /** The delay of a review, for each alert in the group: 10,000 alerts mean 0.5 s. A review reads all alerts, so large groups are reviewed less often. */
@@ -66,17 +65,13 @@ export class EscalatingGroup {
   #isStopped = false
   /** Whether the route is on duty, and until what time. Cached until the next review, because `stateOf` needs it for each alert. */
   #activity: Activity | undefined
-  /**
-   * This member's copy of the steps that the group has used. The first member to close the group deletes the shared record, but this member may still have
-   * to send resolutions to these steps.
-   */
-  #usedSteps: readonly Step[]
+  /** Whether a step has been due. Until then, the steps need only the group's resolutions. */
+  #hasEscalated = false
 
   constructor(group: Group, sources: GroupSources) {
     this.group = group
     this.waits = new GroupWaits(group, sources)
     this.#sources = sources
-    this.#usedSteps = sources.records.usedSteps(group)
     this.#firstLine = new FirstLine(group, this.waits, sources)
   }
 
@@ -177,7 +172,7 @@ export class EscalatingGroup {
       isStopped: since === undefined,
       awaited: awaited.map((step) => (isOffDuty(step) ? { ...step, at: undefined } : step)),
       offDutyAt: awaited.some(isOffDuty) ? endOfDuty : undefined,
-      reached: this.#allSteps().filter(isReached),
+      reached: this.steps.filter(isReached),
     }
   }
 
@@ -186,8 +181,7 @@ export class EscalatingGroup {
     const { reached = [], awaited = [], isStopped = true } = this.stateOf(alert) ?? {}
     const describe = (step: Step, dueAt?: Instant): ForecastStep => {
       const handle = this.#deliveryOf(step)
-      const isComing = !isStopped && this.#isInForce(step)
-      return { snapshot: handle.snapshot(step, isComing ? [alert.labels.fingerprint] : []), handle, dueAt }
+      return { snapshot: handle.snapshot(step, isStopped ? [] : [alert.labels.fingerprint]), handle, dueAt }
     }
     return [
       ...reached.map((step) => describe(step)),
@@ -222,15 +216,15 @@ export class EscalatingGroup {
     await this.#advanced()
   }
 
-  /** Returns the integrations of all steps that the group has or had, and of their fallbacks. */
+  /** Returns the integrations of all steps, and of their fallbacks. */
   recipients(): readonly Recipient[] {
-    return this.#allSteps().flatMap((step) => this.#deliveryOf(step).recipients(step))
+    return this.steps.flatMap((step) => this.#deliveryOf(step).recipients(step))
   }
 
   /** Returns the steps whose receiver or fallback has accepted a message in which this alert is firing. */
   pagedSteps(alert: Alert): readonly Step[] {
     const hasAlert = ({ receiptOf }: Recipient) => firingMessage(receiptOf(alert.labels))
-    return this.#allSteps().filter((step) => this.#deliveryOf(step).recipients(step).some(hasAlert))
+    return this.steps.filter((step) => this.#deliveryOf(step).recipients(step).some(hasAlert))
   }
 
   /** Reviews the group when its timer fires. Waits first until this instance has caught up with its cluster, because `startAt` can change until then. */
@@ -248,10 +242,10 @@ export class EscalatingGroup {
   /** Resolves with true if nothing is left to deliver. @param flushed the group's own notification, if it is being flushed */
   async #review(flushed?: Notification): Promise<boolean> {
     await this.#advanced(flushed)
-    // A resolved alert is handed to the steps even if no record says that they were paged. The record may have been deleted during a downtime.
+    // A resolved alert is handed to the steps even if none has been due since the start. One may have been paged before.
     const hasResolved = flushed?.alerts.some((alert) => isResolvedAt(alert, flushed.now))
     const isRetrying = this.#deliveries.values().some((delivery) => delivery.isUndelivered)
-    if (!hasResolved && !isRetrying && this.#usedSteps.length === 0) return !this.#isStopped
+    if (!hasResolved && !isRetrying && !this.#hasEscalated) return !this.#isStopped
     // If the group's flush is overdue, the steps wait for it, so that the first line is notified first. The flush brings another review.
     if (flushed === undefined && this.group.nextFlush <= this.#sources.clock.now()) return false
     await this.#firstLine.headStart()
@@ -278,8 +272,9 @@ export class EscalatingGroup {
     const { due = [], awaited = [] } = Object.groupBy(steps, ({ after }) => (since + after <= now ? 'due' : 'awaited'))
     const reaching: (readonly Alert[])[] = []
     for (const step of due) reaching.push(yield* this.#reach(step, since))
-    this.#usedSteps = unionOfSteps(this.#usedSteps, this.#sources.records.usedSteps(group))
-    for (const step of this.#allSteps()) this.#deliveryOf(step).withdraw(step, waits.unanswered)
+    this.#hasEscalated ||= due.length > 0
+    this.#releaseRemovedSteps()
+    for (const step of steps) this.#deliveryOf(step).withdraw(step, waits.unanswered)
     const added = reaching.flat()
     const isBehind =
       this.#firstLine.bypassDigest(added, now) || (!flushed && added.length > 0 && this.#firstLineLacksAlerts)
@@ -301,7 +296,7 @@ export class EscalatingGroup {
    * Returns the alerts that this member has yet to hand to the step.
    */
   *#reach(step: Step, since: Instant): Generator<void, readonly Alert[], void> {
-    const { records, bus } = this.#sources
+    const { bus } = this.#sources
     const delivery = this.#deliveryOf(step)
     const added: Alert[] = []
     let first = 0
@@ -316,7 +311,6 @@ export class EscalatingGroup {
       yield
     }
     const { from, receiver } = step
-    records.markUsed(this.group, step)
     if (first > 0) bus.emit({ type: 'alerts escalated', groupKey: this.group.key, from, receiver, alerts: first })
     return added
   }
@@ -326,11 +320,9 @@ export class EscalatingGroup {
     // The first line gets each repeat before the steps do. So a step repeats only at a flush, and not while the first line waits for a digest.
     const mayRepeat = isFlush && !this.#firstLine.awaitsDigest(unanswered.slice(0, 1), this.steps[0]?.after ?? 0)
     const results: Promise<boolean>[] = []
-    for (const step of this.#allSteps()) {
+    for (const step of this.steps) {
       if (this.#isStopped) break
-      const alerts = this.#isInForce(step)
-        ? unanswered.filter((alert) => isDueAt(this.waits.progressOf(alert), step.id))
-        : []
+      const alerts = unanswered.filter((alert) => isDueAt(this.waits.progressOf(alert), step.id))
       const due = new Set(alerts.map(({ labels }) => labels.fingerprint))
       const delivery = this.#deliveryOf(step)
       // The first line must get an alert before a step does. Check again here: another member may have held the alert for a digest since `#reach`.
@@ -357,42 +349,21 @@ export class EscalatingGroup {
     return this.#activity.isActive ? this.#activity.until : undefined
   }
 
-  #isInForce(step: Step): boolean {
-    return this.steps.some((each) => isSameStep(each, step))
-  }
-
-  /** Returns the steps of the route, and those that the group had used before a reload removed them. */
-  #allSteps(): readonly Step[] {
-    const used = unionOfSteps(this.#usedSteps, this.#sources.records.usedSteps(this.group))
-    return unionOfSteps(
-      this.steps,
-      used.filter((step) => this.#owns(step)),
-    )
-  }
-
-  /**
-   * Whether this group is responsible for sending resolutions to a removed step. Several groups can share a key, and so share their used steps.
-   * The group whose route's receiver is the step's `from` is responsible. If there is no such route, the first group with the key is.
-   */
-  #owns({ from }: Step): boolean {
-    const { group } = this
-    const { config, dispatcher } = this.#sources.current()
-    const [alert] = group.alerts
-    if (from === group.route.receiver) return true
-    const routes = alert === undefined ? [] : matchRoutes(config.route, alert.labels)
-    const siblings = dispatcher.groupsWithKey(group.key)
-    const hasOwner =
-      siblings.some(({ route }) => route.receiver === from) ||
-      routes.some(({ key, receiver }) => key === group.route.key && receiver === from)
-    return !hasOwner && siblings[0] === group
+  /** Ends the retries of the steps that a reload has removed. `FormerWays` closes their incidents. */
+  #releaseRemovedSteps(): void {
+    const ids = new Set(this.steps.map(({ id }) => id))
+    for (const [id, delivery] of this.#deliveries) {
+      if (ids.has(id)) continue
+      delivery.release()
+      this.#deliveries.delete(id)
+    }
   }
 
   #deliveryOf(step: Step): StepDelivery {
-    const key = JSON.stringify([step.from, step.id])
     const delivery =
-      this.#deliveries.get(key) ??
+      this.#deliveries.get(step.id) ??
       new StepDelivery({ group: this.group, waits: this.waits, firstLine: this.#firstLine }, step, this.#sources)
-    this.#deliveries.set(key, delivery)
+    this.#deliveries.set(step.id, delivery)
     return delivery
   }
 }

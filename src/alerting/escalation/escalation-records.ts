@@ -8,7 +8,6 @@ import type { RecordStore } from '../../platform/records/record-store.ts'
 import type { Group } from '../dispatch/group.ts'
 import { duplicateNumber } from '../routing/route-identity.ts'
 import { decodeProgress, type Progress, shiftedProgress } from './progress.ts'
-import { decodeSteps, isSameStep, type Step } from './steps.ts'
 import { decodeGroupWait, type GroupWait, runningSince, shiftedWait } from './wait.ts'
 
 /** Each episode of an alert leaves a tombstone, so tombstones are kept for only a day. If a deleted record comes back later, it is deleted again. */
@@ -29,13 +28,13 @@ export class EscalationRecords {
   readonly #progress: RecordCollection<Progress>
   /** By the id of the group. */
   readonly #waits: RecordCollection<GroupWait>
-  /** The steps that each group has used, by group key. Their receivers get the group's resolutions even if a reload removes the steps. */
-  readonly #usedSteps: RecordCollection<readonly Step[]>
+  readonly #obsolete: RecordCollection<unknown>
 
   /** @param onChange called with the id of a group when its wait, or the progress of one of its alerts, has changed */
   constructor(records: RecordStore, onChange: (id: string, isReplicated: boolean) => void) {
     this.#progress = records.collection({ name: 'escalations', tombstoneAge, decode: decodeProgress })
-    this.#usedSteps = records.collection({ name: 'escalation steps', tombstoneAge, decode: decodeSteps })
+    // Before version 0.5, the steps that a group had used were stored. The notification log says the same.
+    this.#obsolete = records.collection({ name: 'escalation steps', tombstoneAge, decode: (json) => json })
     this.#waits = records.collection({ name: 'escalation waits', tombstoneAge, decode: decodeGroupWait })
     this.#waits.subscribe(({ key, isReplicated }) => onChange(key, isReplicated))
     this.#progress.subscribe(({ key, isReplicated }) => onChange(key.slice(0, key.indexOf('/')), isReplicated))
@@ -65,24 +64,6 @@ export class EscalationRecords {
   /** Whether any group has a stored wait. This check is cheap enough for hot paths. */
   get hasWaits(): boolean {
     return !this.#waits.isEmpty
-  }
-
-  usedSteps({ key }: Pick<Group, 'key'>): readonly Step[] {
-    return (this.#usedSteps.isEmpty ? undefined : this.#usedSteps.get(groupId(key, ''))) ?? []
-  }
-
-  markUsed(group: Group, step: Step): void {
-    const used = this.usedSteps(group)
-    if (!used.some((each) => isSameStep(each, step))) void this.#usedSteps.set(groupId(group.key, ''), [...used, step])
-  }
-
-  forgetSteps(key: string): void {
-    if (!this.#usedSteps.isEmpty) void this.#usedSteps.delete(groupId(key, ''))
-  }
-
-  /** The receivers of the steps that any group has used. */
-  usedReceivers(): readonly string[] {
-    return this.#usedSteps.values().flatMap((steps) => steps.map(({ receiver }) => receiver))
   }
 
   /** Moves all waits along with the wall clock. */
@@ -116,8 +97,9 @@ export class EscalationRecords {
       if (runningSince(wait) !== undefined && !needed.has(id)) void this.#waits.delete(id)
       yield
     }
-    if (this.#usedSteps.isEmpty) return
-    const open = new Set(Array.from(groups(), ({ key }) => groupId(key, '')))
-    for (const [key] of this.#usedSteps.entries()) if (!open.has(key)) void this.#usedSteps.delete(key)
+    for (const [key] of this.#obsolete.entries()) {
+      void this.#obsolete.delete(key)
+      yield
+    }
   }
 }

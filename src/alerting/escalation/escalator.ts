@@ -61,9 +61,6 @@ export class Escalator {
         if (now < options.startAt() && previous && isResolvedAt(previous, now) && !isResolvedAt(alert, now))
           for (const { waits } of this.groupsOf(alert.labels)) waits.bridgeDip(previous, alert, now)
       },
-      'group closed': ({ groupKey }) => {
-        if (options.current().dispatcher.groupsWithKey(groupKey).length === 0) records.forgetSteps(groupKey)
-      },
     })
     // This subscriber runs after the batch has been dispatched, so the changed alerts are already in their groups.
     options.alerts.subscribe((_, now) => {
@@ -153,13 +150,11 @@ export class Escalator {
     if (this.#groups.size === 0) this.#watch.stop()
   }
 
-  /** The receivers of the steps that open groups have used. They are owed resolutions, whatever a new configuration says. */
-  usedReceivers(): Iterable<string> {
+  /** In a cluster: the receivers of all steps. Another instance may still notify them until it has reloaded its configuration too. */
+  receiversOfSteps(): readonly string[] {
     const { isAlone, current } = this.#options
-    // In a cluster, include all configured steps too. Another member may still use them until it has also reloaded its configuration.
-    const steps =
-      this.#hasSteps && !isAlone() ? [...walkRoutes(current().config.route)].flatMap(({ escalate }) => escalate) : []
-    return [...this.#sources.records.usedReceivers(), ...steps.map(({ receiver }) => receiver)]
+    if (!this.#hasSteps || isAlone()) return []
+    return [...walkRoutes(current().config.route)].flatMap(({ escalate }) => escalate.map(({ receiver }) => receiver))
   }
 
   /** Yields each alert whose escalation has begun, once for each of its routes. */
@@ -235,7 +230,7 @@ export class Escalator {
   /** Returns the tracked escalation of a group, or else a new one that is not tracked. Undefined if the group has neither steps nor a wait. */
   viewOf(group: Group): EscalatingGroup | undefined {
     const { records } = this.#sources
-    const hasSteps = group.route.escalate.length > 0 || records.usedSteps(group).length > 0
+    const hasSteps = group.route.escalate.length > 0
     // A group whose steps a reload has removed is still watched while it has a wait, because the next reload may bring the steps back.
     const isWatched = hasSteps || (records.hasWaits && records.wait(recordId(group)) !== undefined)
     return this.#groups.get(group) ?? (isWatched ? new EscalatingGroup(group, this.#sources) : undefined)

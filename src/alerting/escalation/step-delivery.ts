@@ -87,7 +87,7 @@ export class StepDelivery {
     return isDelivered
   }
 
-  /** Returns the integrations of the step's receiver or of its members, and of their fallbacks. */
+  /** Returns the integrations of the step's receiver or of whoever is on call, and of their fallbacks. */
   recipients(step: Step): readonly Recipient[] {
     return this.#sources.delivery.recipientsOf(this.#addressedTo(step, []))
   }
@@ -131,11 +131,8 @@ export class StepDelivery {
     bus.emit({ type: 'deliveries ended', groupKey: keyOf(this.#way) })
   }
 
-  #addressedTo({ receiver, from }: Step, alerts: readonly Alert[], due: DueAlerts = new Set()): Notification {
-    const { route: own, key, labels, nextFlush } = this.#group
-    // If the step belonged to a route that a reload has removed, it gets only resolutions. The time intervals of the group's present route must not
-    // suppress them.
-    const route = own.receiver === from ? own : { ...own, muteTimeIntervals: [], activeTimeIntervals: [] }
+  #addressedTo({ receiver }: Step, alerts: readonly Alert[], due: DueAlerts = new Set()): Notification {
+    const { route, key, labels, nextFlush } = this.#group
     const { acknowledgements, clock } = this.#sources
     const isNotDue = (alert: Alert, { fingerprint } = alert.labels): boolean =>
       !due.has(fingerprint) || isResolvedAt(alert, clock.now()) || acknowledgements.find(fingerprint) !== undefined

@@ -6,7 +6,6 @@ import type { StepOnWay } from '../../model/way.ts'
 import type { Route } from '../routing/route.ts'
 import type { InForce } from './escalation-sources.ts'
 
-/** The names of the fields must not change, because they are stored. */
 export interface Step extends EscalationStep {
   /** The name of the step's receiver, with a number if an earlier step has the same receiver. For example: `boss`, then `boss#2`. */
   readonly id: string
@@ -43,12 +42,4 @@ export function isSameStep(one: StepOnWay, other: StepOnWay): boolean {
 /** Returns `steps`, followed by each step of `others` that is not in `steps`. */
 export function unionOfSteps(steps: readonly Step[], others: readonly Step[]): readonly Step[] {
   return [...steps, ...others.filter((other) => !steps.some((step) => isSameStep(step, other)))]
-}
-
-/** Restores steps from their JSON. Throws or returns undefined if the value has another form. */
-export function decodeSteps(json: unknown): readonly Step[] | undefined {
-  const steps = json as readonly Step[] // checked below
-  const isStep = ({ id, from, receiver, after }: Step): boolean =>
-    [id, from, receiver].every((text) => typeof text === 'string') && Number.isFinite(after)
-  return steps.every(isStep) ? steps : undefined
 }

@@ -2,12 +2,10 @@
 
 import { expect, test } from 'vitest'
 import { decodeProgress } from './progress.ts'
-import { decodeSteps } from './steps.ts'
 import { decodeGroupWait } from './wait.ts'
 
 const progress = { createdAt: 1, alertStartsAt: 1, since: 2, reached: [{ id: 'lead', since: 2 }] }
 const wait = { changedAt: 1, requestedAt: 0, since: 2 }
-const step = { id: 'lead', from: 'team', receiver: 'lead', after: 60_000 }
 
 test.each<[string, (json: unknown) => unknown, object, unknown[]]>([
   [
@@ -17,7 +15,6 @@ test.each<[string, (json: unknown) => unknown, object, unknown[]]>([
     ['text', { ...progress, createdAt: 'now' }, { ...progress, renotify: {} }, { ...progress, reached: [{}] }],
   ],
   ['wait', decodeGroupWait, wait, [null, { ...wait, changedAt: 'now' }]],
-  ['steps', decodeSteps, [step], [[{ ...step, after: '1m' }], [{ ...step, from: 7 }]]],
 ])('%s', (_, decode, valid, invalid) => {
   expect(decode(valid)).toMatchObject(valid)
   expect(invalid.map(decode)).toEqual(invalid.map(() => undefined))

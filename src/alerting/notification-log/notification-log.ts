@@ -5,6 +5,7 @@ import type { EventBus } from '../../model/events/event-bus.ts'
 import type { IntegrationRef } from '../../model/integration-name.ts'
 import type { DeliveryData } from '../../model/notification.ts'
 import { type Duration, hour, type Instant, millisecond, minute, second } from '../../model/time/instant.ts'
+import { type Address, isDetour, keyOf, wayOfKey } from '../../model/way.ts'
 import { type Clock, withTimeout } from '../../platform/event-loop/clock.ts'
 import { rowSegments } from '../../platform/storage/row-segments.ts'
 import type { Storage } from '../../platform/storage/storage.ts'
@@ -57,6 +58,8 @@ export class NotificationLog implements AsyncDisposable {
   readonly #retention: Duration
   readonly #member: string | undefined
   readonly #entries: WriteBehindTable<LogEntry>
+  /** The addresses of the entries whose ways pass a step, a rota or a fallback: by the key of the group, and by that of the entry. */
+  readonly #detours = new Map<string, Map<string, Address>>()
   #onMerge: (entry: LogEntry, known: LogEntry | undefined) => void = () => undefined
   #listener: (key: string) => void = () => undefined
   #isNeeded: (entry: LogEntry) => boolean = () => false
@@ -75,6 +78,7 @@ export class NotificationLog implements AsyncDisposable {
       delay: writeDelay,
       isNewer: (found, known) => known === undefined || known.at < found.at,
     })
+    for (const entry of this.#entries.values()) this.#index(entry)
   }
 
   get size(): number {
@@ -97,13 +101,33 @@ export class NotificationLog implements AsyncDisposable {
     return entry && new LastNotification(entry)
   }
 
+  /** Returns where a group, a digest or a notice has been sent through a step, a rota or a fallback. An address comes once for each integration. */
+  detoursOf(group: string): Iterable<Address> {
+    return this.#detours.get(group)?.values() ?? []
+  }
+
+  /** Whether an integration of a receiver has been sent a firing alert under this key, and not its end. Only for the key of a detour. */
+  isOpen({ way, receiver }: Address): boolean {
+    const groupKey = keyOf(way)
+    const entries = Array.from(this.#detours.get(way.group)?.keys() ?? [], (key) => this.#entries.get(key))
+    return entries.some((entry) => entry?.groupKey === groupKey && entry.receiver === receiver && mayBeOpen(entry))
+  }
+
+  /** Returns the receivers that may have an open incident on a detour. */
+  receiversOnDetours(): readonly string[] {
+    const keys = [...this.#detours.values()].flatMap((addresses) => [...addresses.keys()])
+    return keys
+      .flatMap((key) => this.#entries.get(key) ?? [])
+      .flatMap((entry) => (mayBeOpen(entry) ? entry.receiver : []))
+  }
+
   /**
    * Adds an entry for a delivered notification. Resolves when the entry is on disk. Also resolves when the write fails, because the
    * notification was already sent and the pipeline can continue. The failed write is retried. A disk that stalls is not awaited for long.
    */
   async record(delivered: Delivered): Promise<void> {
     const entry = this.#entryFor(delivered)
-    this.#entries.set(entry)
+    this.#set(entry)
     this.#listener(entry.key)
     await withTimeout(maxWriteTime, this.#flush(), this.#clock)
   }
@@ -113,7 +137,7 @@ export class NotificationLog implements AsyncDisposable {
     const entry = this.#entries.get(key)
     const now = this.#clock.now()
     if (entry === undefined || entry.expiresAt > now + this.#retention / 2) return false
-    this.#entries.set({ ...entry, expiresAt: now + this.#retention })
+    this.#set({ ...entry, expiresAt: now + this.#retention })
     this.#listener(key)
     return true
   }
@@ -127,7 +151,7 @@ export class NotificationLog implements AsyncDisposable {
   async correct(key: string, changes: Partial<LogEntry>): Promise<void> {
     const entry = this.#entries.get(key)
     if (entry === undefined) return
-    this.#entries.set({ ...entry, ...changes, at: entry.at + 1, version: entryVersion(entry) + 1 })
+    this.#set({ ...entry, ...changes, at: entry.at + 1, version: entryVersion(entry) + 1 })
     this.#listener(entry.key)
     await this.#flush()
   }
@@ -161,7 +185,7 @@ export class NotificationLog implements AsyncDisposable {
       const known = this.#entries.get(entry.key)
       // The sender has retained its copy, so whatever replaces this one must last as long.
       if (known && entryVersion(known) === entryVersion(entry) && known.expiresAt < entry.expiresAt)
-        this.#entries.set({ ...known, expiresAt: entry.expiresAt })
+        this.#set({ ...known, expiresAt: entry.expiresAt })
     }
     const newer = received.filter((entry) => {
       const known = this.#entries.get(entry.key)
@@ -173,7 +197,7 @@ export class NotificationLog implements AsyncDisposable {
       const known = this.#entries.get(entry.key)
       const replaced = known && (known.receivedAt ?? known.sender) !== undefined && { replacedFiring: known.firing }
       const received = { ...entry, ...times, ...replaced, receivedAt: now }
-      this.#entries.set(received)
+      this.#set(received)
       this.#onMerge(received, known)
     }
     return newer
@@ -185,7 +209,7 @@ export class NotificationLog implements AsyncDisposable {
    */
   async importEntries(entries: readonly LogEntry[]): Promise<number> {
     const missing = entries.filter(({ key, at }) => at > (this.#entries.get(key)?.at ?? Number.NEGATIVE_INFINITY))
-    for (const entry of missing) this.#entries.set(entry)
+    for (const entry of missing) this.#set(entry)
     await this.#entries.flush()
     return missing.length
   }
@@ -193,7 +217,7 @@ export class NotificationLog implements AsyncDisposable {
   /** Shifts the times of all entries by `by`, a step of the wall clock, so that no notification is repeated early or late. */
   clockStepped(by: Duration): void {
     for (const { flushedAt: _, ...entry } of this.#entries.values()) {
-      this.#entries.set({ ...entry, at: entry.at + by, expiresAt: entry.expiresAt + by })
+      this.#set({ ...entry, at: entry.at + by, expiresAt: entry.expiresAt + by })
     }
   }
 
@@ -205,7 +229,7 @@ export class NotificationLog implements AsyncDisposable {
       if (entry.expiresAt > now + renewalMargin) continue
       if (this.#isNeeded(entry)) this.retain(entry.key)
       else if (entry.expiresAt <= now) {
-        this.#entries.delete(entry.key)
+        this.#delete(entry)
         removed++
       }
     }
@@ -218,6 +242,24 @@ export class NotificationLog implements AsyncDisposable {
   /** Writes the changes that are not on disk yet. */
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#entries[Symbol.asyncDispose]()
+  }
+
+  #set(entry: LogEntry): void {
+    if (!this.#entries.has(entry.key)) this.#index(entry)
+    this.#entries.set(entry)
+  }
+
+  #index({ key, groupKey, receiver }: LogEntry): void {
+    const way = wayOfKey(groupKey)
+    if (!isDetour(way)) return
+    this.#detours.set(way.group, (this.#detours.get(way.group) ?? new Map()).set(key, { way, receiver }))
+  }
+
+  #delete({ key, groupKey }: LogEntry): void {
+    const { group } = wayOfKey(groupKey)
+    const addresses = this.#detours.get(group)
+    if (addresses?.delete(key) && addresses.size === 0) this.#detours.delete(group)
+    this.#entries.delete(key)
   }
 
   /** Writes the changes that are not on disk yet. Resolves with the error message when that fails, and with undefined when it succeeds. */
@@ -255,4 +297,10 @@ export class NotificationLog implements AsyncDisposable {
       ...(this.#member !== undefined && { sender: this.#member }),
     }
   }
+}
+
+/** A digest may have reported the last resolution, but it cannot close the group's own incident. */
+function mayBeOpen(entry: LogEntry): boolean {
+  const last = new LastNotification(entry)
+  return last.has('firing') || last.hold?.hasIncident === true
 }

@@ -24,7 +24,7 @@ export function receiversToNotify({
     )
     const paged = groups
       .flatMap(recipientsOf)
-      .filter(({ isOffCall }) => !isOffCall)
+      .filter(({ isFormer }) => !isFormer)
       .flatMap(({ receiptOf, integration }) => (firingMessage(receiptOf(labels)) ? integration.receiver : []))
     const concerned = interested.filter(({ name }) => routed.includes(name) || paged.includes(name))
     // The notice to a receiver that fails reaches its fallback anyway.

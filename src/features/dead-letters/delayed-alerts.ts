@@ -5,7 +5,7 @@ import { scopeOf } from '../../alerting/pipeline/delivery/present-notification.t
 import { isResolvedAt } from '../../model/alert.ts'
 import type { EventOf } from '../../model/events/event.ts'
 import type { Duration } from '../../model/time/instant.ts'
-import { keyOf, toFallbackOf, wayOfKey } from '../../model/way.ts'
+import { fallbackFor, keyOf, wayOfKey } from '../../model/way.ts'
 import type { RecordCollection } from '../../platform/records/record-collection.ts'
 import type { Services } from '../feature.ts'
 import {
@@ -86,9 +86,11 @@ export class DelayedAlerts {
   }: Pick<EventOf<'notification held'>, 'groupKey' | 'integration' | 'alerts'>): void {
     if (this.records.isEmpty) return
     const own = this.records.get(deadLetterId(groupKey, integration))
-    const candidates = wayOfKey(groupKey).fallbacks.length > 0 ? this.records.values() : []
-    const ofFailed = candidates.filter(({ notification: { way, receiver } }) =>
-      groupKey.startsWith(keyOf(toFallbackOf(way, receiver))),
+    const way = wayOfKey(groupKey)
+    const failed = fallbackFor(way)
+    const failedKey = keyOf({ ...way, fallbacks: [] })
+    const ofFailed = (failed === undefined ? [] : this.records.values()).filter(
+      ({ notification }) => notification.groupKey === failedKey && notification.receiver === failed,
     )
     for (const letter of own ? [own, ...ofFailed] : ofFailed) this.#replace(letter, withoutAlerts(letter, alerts))
   }

@@ -6,21 +6,21 @@ import { formatZonedTime } from '../../../model/time/zoned-time.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
 import { isShift } from '../../pipeline/shifts.ts'
 import { intervalsOf } from '../../pipeline/time-intervals.ts'
-import { rotasOf, timingOf } from '../../routing/rotas.ts'
 import type { Route } from '../../routing/route.ts'
+import { shiftSetsOf, timingOf } from '../../routing/shift-routes.ts'
 import type { CheckedConfig } from './config-check.ts'
 import { RouteCalendar } from './route-calendar.ts'
 import { writtenRoutes } from './written-routes.ts'
 
 /** Yields a finding at the first route of each rota of several routes that has a gap. */
 export function checkRotaGaps(checked: CheckedConfig): AsyncGenerator<Finding> {
-  return findGaps(checked, [...writtenRoutes(checked).keys()].flatMap(rotasOf))
+  return findGaps(checked, [...writtenRoutes(checked).keys()].flatMap(shiftSetsOf))
 }
 
 /** Yields a finding for each shift that no other route with the same matchers relieves, as after the removal of a person. It may be meant so. */
 export function checkLoneShifts(checked: CheckedConfig): AsyncGenerator<Finding> {
   const lone = [...writtenRoutes(checked).keys()].flatMap(({ routes }) => {
-    const inRotas = new Set(rotasOf({ routes }).flat())
+    const inRotas = new Set(shiftSetsOf({ routes }).flat())
     const isOnCall = (route: Route): boolean =>
       isShift({ ...route, muteTimeIntervals: [] }, checked.config.timeIntervals)
     return routes.filter((route) => isOnCall(route) && !inRotas.has(route))

@@ -4,8 +4,8 @@ import { day, type Instant, minute } from '../../../model/time/instant.ts'
 import type { TimeSpan } from '../../../model/time/zoned-time.ts'
 import { type Chunked, runChunked } from '../../../platform/event-loop/chunked.ts'
 import { boundaries, intervalsOf, isActiveAt, type TimeIntervals } from '../../pipeline/time-intervals.ts'
-import { timingOf } from '../../routing/rotas.ts'
 import type { Route } from '../../routing/route.ts'
+import { timingOf } from '../../routing/shift-routes.ts'
 import type { CheckedConfig } from './config-check.ts'
 
 /** The end is not included. It is infinite if it is beyond the calendar. */

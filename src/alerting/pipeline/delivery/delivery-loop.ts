@@ -67,6 +67,8 @@ interface LoopTies {
    * once.
    */
   readonly pauses: Set<() => void>
+  /** Called with each attempt that has begun. */
+  readonly onAttempt: (notification: Notification, attempt: Promise<unknown>) => void
   /** Called when the loop has become idle. An idle loop has no state worth keeping, so its owner can drop it. */
   readonly onIdle: (loop: DeliveryLoop) => void
 }
@@ -347,6 +349,7 @@ export class DeliveryLoop {
     }
     const attempt = sender.attempt(delivery, pending.attempts)
     this.#attempt = attempt
+    this.#ties.onAttempt(notification, attempt)
     const result = await attempt
     this.#lastError = result.sent ? undefined : result.error
     outgoing.attempted(result)

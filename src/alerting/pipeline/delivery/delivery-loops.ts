@@ -5,6 +5,7 @@ import type { Integration } from '../../../integrations/integration.ts'
 import { type IntegrationRef, integrationName, isSameIntegration } from '../../../model/integration-name.ts'
 import type { Notification } from '../../../model/notification.ts'
 import { type Duration, second } from '../../../model/time/instant.ts'
+import { isDetour } from '../../../model/way.ts'
 import { withTimeout } from '../../../platform/event-loop/clock.ts'
 import type { LastNotification } from '../../notification-log/last-notification.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
@@ -29,8 +30,8 @@ export interface Target {
   readonly activity: LoopActivity | undefined
 }
 
-/** A `Target`, with the integration's receipt for each alert. `isOffCall` marks a former member of a rota, and its fallbacks. */
-export type Recipient = Target & { readonly receiptOf: ReceiptOf; readonly isOffCall?: boolean }
+/** A `Target`, with the integration's receipt for each alert. */
+export type Recipient = Target & { readonly receiptOf: ReceiptOf }
 
 export type DeliveryOptions = DeliveryLoopOptions & OutgoingSources
 
@@ -58,6 +59,8 @@ export class DeliveryLoops {
   readonly #resends = new Map<string, Promise<unknown>>()
   /** For each integration, the functions that cut short the back-off of its loops (`LoopTies.pauses`). */
   readonly #pauses = new Map<string, Set<() => void>>()
+  /** The notifications that are being sent through a step, a rota or a fallback, by the keys of their groups. */
+  readonly #detours = new Map<string, readonly Notification[]>()
 
   constructor(options: DeliveryOptions) {
     this.#options = options
@@ -120,6 +123,16 @@ export class DeliveryLoops {
       last: this.#options.notificationLog.last(notification.groupKey, integration),
       activity: loops.find((loop) => isSameIntegration(loop.integration, integration))?.activity,
     }))
+  }
+
+  /** Returns the notifications of a group that are being sent through a step, a rota or a fallback. The log has no entries for them yet. */
+  detoursUnderWay(group: string): readonly Notification[] {
+    return this.#detours.get(group) ?? []
+  }
+
+  /** Returns the receivers of all `detoursUnderWay`. */
+  receiversOnDetours(): readonly string[] {
+    return [...this.#detours.values()].flat().map(({ receiver }) => receiver)
   }
 
   /** Returns what the loop of a digest is doing. A digest goes to one integration, so it has only one loop. */
@@ -226,6 +239,7 @@ export class DeliveryLoops {
       integration,
       pauses,
       findSender: () => this.#findSender(integration),
+      onAttempt: this.#noteAttempt,
       onIdle: (idle) => this.#forget(group, idle),
       rivalOf: (outgoing) => (outgoing instanceof Resend ? undefined : this.#rivalOf(outgoing)),
     })
@@ -244,6 +258,18 @@ export class DeliveryLoops {
       .flatMap((loops) => loops.filter((loop) => isSameIntegration(loop.integration, integration)))
       .map((loop) => loop.attemptWith(listed))
       .find((attempt) => attempt !== undefined)
+  }
+
+  readonly #noteAttempt = (notification: Notification, attempt: Promise<unknown>): void => {
+    if (!isDetour(notification.way)) return
+    const { group } = notification.way
+    const forget = (): void => {
+      const attempts = this.detoursUnderWay(group)
+      if (attempts.length === 1) this.#detours.delete(group)
+      else this.#detours.set(group, attempts.toSpliced(attempts.indexOf(notification), 1))
+    }
+    this.#detours.set(group, [...this.detoursUnderWay(group), notification])
+    attempt.then(forget, forget)
   }
 
   #forget(group: GroupHandle, loop: DeliveryLoop): void {

@@ -3,9 +3,12 @@
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { DeliveryData, Notification, NotificationReason } from '../../../model/notification.ts'
-import type { Instant } from '../../../model/time/instant.ts'
+import { type Duration, type Instant, second } from '../../../model/time/instant.ts'
 import { type Identities, identitiesOf, type LastNotification } from '../../notification-log/last-notification.ts'
 import { notificationReason } from './notification-reason.ts'
+
+/** How much later than another instance this one may learn that an alert has resolved, from Prometheus or from that instance. */
+const resolutionLag: Duration = 2 * second
 
 /** What to send to an integration, and what to write to the notification log afterwards. */
 export interface NotificationUpdate extends Identities {
@@ -84,14 +87,13 @@ export function findUpdate(notification: Notification, context: UpdateContext): 
 
 /**
  * Whether resolutions wait until no alert fires any more. A message about some of them would list the others as firing, and so page someone who has
- * nothing to do: a former member of a rota, or a step at which no alert is due, for example because all are acknowledged.
+ * nothing to do: a step at which no alert is due, for example because all are acknowledged.
  */
 export function awaitsLastResolution(
   notification: Notification,
   { isAcknowledged }: Pick<UpdateContext, 'isAcknowledged'>,
 ): boolean {
-  const { way, isOffCall = false } = notification
-  return isOffCall || (way.step !== undefined && (isAcknowledged || dueAlerts(notification).length === 0))
+  return notification.way.step !== undefined && (isAcknowledged || dueAlerts(notification).length === 0)
 }
 
 /** Returns the firing alerts of a notification. At an escalation step, returns only those that are due. */
@@ -105,11 +107,21 @@ function dueAlerts({ notDue: fingerprints, alerts, now }: Notification): readonl
  * only if the entry lists it as firing, or if its resolution is needed.
  */
 export function alertsFor(last: LastNotification | undefined, notification: Notification): readonly Alert[] {
-  const { alerts, now } = notification
+  const { now } = notification
+  const alerts = withoutJustResolved(notification, last)
   if (!notification.notDue?.length) return alerts
   const notDue = new Set(notification.notDue)
   const isOwed = (alert: Alert) => last?.statusOf(alert.labels) === 'firing' || last?.needsResolution(alert, now)
   return alerts.filter((alert) => !notDue.has(alert.labels.fingerprint) || isOwed(alert))
+}
+
+/** Leaves out the firing alerts whose resolutions another instance has just reported. The same resolutions are on their way to this instance. */
+function withoutJustResolved({ alerts, now }: Notification, last: LastNotification | undefined): readonly Alert[] {
+  const receivedAt = last?.receivedAt
+  if (last === undefined || receivedAt === undefined || now - last.repeatsFrom > resolutionLag) return alerts
+  const isStale = (alert: Alert): boolean =>
+    !isResolvedAt(alert, now) && alert.updatedAt.at < receivedAt && last.statusOf(alert.labels) === 'resolved'
+  return alerts.filter((alert) => !isStale(alert))
 }
 
 /**

@@ -1,5 +1,5 @@
-// A receiver can stop getting a group's notifications, such as a fallback that no longer stands in, a former member of a rota, or a removed step. The receiver is
-// still owed the resolutions of the alerts that it knows as firing. Without them, its incident would stay open.
+// An integration is owed the resolutions of the alerts that it knows as firing, even while it gets no other notifications of their group. Without
+// them, its incident would stay open.
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import { firingIn, type Notification, noRepeats } from '../../../model/notification.ts'

@@ -5,7 +5,7 @@ import type { AlertStatus } from '../../../model/alert.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
 import type { LabelSet } from '../../../model/labels/label-set.ts'
 import type { Instant } from '../../../model/time/instant.ts'
-import { keyOf, toFallbackOf, wayOfKey } from '../../../model/way.ts'
+import { type FallbackOnWay, keyOf, toFallbackOf, wayOfKey } from '../../../model/way.ts'
 import type { LastNotification } from '../../notification-log/last-notification.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
 import { digestEnvelope, partKey } from '../outbox/outbox-entry.ts'
@@ -170,23 +170,25 @@ export class Receipts {
    * Returns the receipts of a fallback's integration. Besides the group's notifications, the fallback may have got an alert in a digest that the
    * failing receiver did not accept.
    * @param own the result of `of` for the fallback's integration
-   * @param failed the failing receiver, and the receipts of its integrations
+   * @param hop how the fallback was reached, and the receipts of the failing receiver's integrations
    */
   atFallback(
     own: ReceiptOf,
     integration: IntegrationRef,
-    failed: { readonly receiver: string; readonly receipts: readonly ReceiptOf[] },
+    hop: FallbackOnWay & { readonly receipts: readonly ReceiptOf[] },
   ): ReceiptOf {
     const digests = new Map<string, ReceiptOf>()
     return (labels) => {
       const receipt = own(labels)
       if (receipt.state !== 'none') return receipt
-      const latest = failed.receipts
+      const latest = hop.receipts
         .map((of) => of(labels))
         .flatMap((each) => (each.state !== 'none' && each.digestKey) || [])
-      const waiting = this.#options.queue.digestsOf(failed).filter(({ entries }) => entries.has(labels.fingerprint))
+      const waiting = this.#options.queue
+        .digestsOf({ receiver: hop.failed })
+        .filter(({ entries }) => entries.has(labels.fingerprint))
       for (const groupKey of [...latest, ...waiting.map(({ envelope }) => envelope.groupKey).toReversed()]) {
-        const key = keyOf(toFallbackOf(wayOfKey(groupKey), failed.receiver))
+        const key = keyOf(toFallbackOf(wayOfKey(groupKey), hop.failed, hop.member))
         const inDigest = digests.get(key) ?? this.#inDigest(key, integration)
         digests.set(key, inDigest)
         if (inDigest(labels).state !== 'none') return inDigest(labels)

@@ -2,16 +2,15 @@
 // several windows and integrations, and the alert's own group may already have notified the fallback.
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
-import type { Notification } from '../../../model/notification.ts'
+import { addressedTo, type Notification } from '../../../model/notification.ts'
 import type { Instant } from '../../../model/time/instant.ts'
-import { directWay, keyOf } from '../../../model/way.ts'
+import { type Address, directWay, keyOf } from '../../../model/way.ts'
 import type { DeliveryLoops, Recipient } from '../delivery/delivery-loops.ts'
 import { isOpen, type Receipt, type Receipts } from '../delivery/receipts.ts'
 import { withListedAlerts } from '../digests/digest-summary.ts'
 import { isForStep, listedIn } from '../digests/held-alert.ts'
 import { digestEnvelope } from '../outbox/outbox-entry.ts'
 import type { QueuedNotice, QueuedNotices } from '../outbox/queued-notices.ts'
-import { redirect } from './fallback-notification.ts'
 
 interface Sources {
   readonly queue: Pick<QueuedNotices, 'get' | 'digestsOf'>
@@ -25,13 +24,13 @@ interface Sources {
  * Removes the alerts from a digest that the fallback already got from their groups, or gets with another digest. A notification that is not a digest
  * is returned unchanged.
  */
-export function withoutKnownAlerts(digest: Notification, fallback: string, sources: Sources): Notification {
+export function withoutKnownAlerts(digest: Notification, fallback: Address, sources: Sources): Notification {
   const { queue, loops, receipts, isUndelivered } = sources
   const { way, digestOf, now } = digest
   const own = queue.get(way.group)
   if (digestOf === undefined || own === undefined) return digest
   const { groupKey, receiver, dueAt } = own.envelope
-  const { hasMessage, hasAlert } = readFallback(redirect(digest, fallback), sources)
+  const { hasMessage, hasAlert } = readFallback(addressedTo(digest, fallback), sources)
   const siblings = queue.digestsOf({ receiver }).filter((other) => other !== own)
   const { passedOn = [], unsent = [] } = Object.groupBy(
     siblings.filter(({ envelope }) => envelope.groupKey < groupKey),

@@ -1,13 +1,8 @@
-// Turns a notification for a receiver into a notification for the receiver's fallback. The functions are pure.
+// Marks the alerts of a notification that goes to a fallback. The function is pure.
 
 import { withMarks } from '../../../model/marks.ts'
-import { addressedTo, type Notification } from '../../../model/notification.ts'
-import { fallbackFor, toFallbackOf } from '../../../model/way.ts'
-
-/** Addresses a notification to a fallback. The alerts stay the same objects. */
-export function redirect(notification: Notification, receiver: string): Notification {
-  return addressedTo(notification, { way: toFallbackOf(notification.way, notification.receiver), receiver })
-}
+import type { Notification } from '../../../model/notification.ts'
+import { fallbackFor } from '../../../model/way.ts'
 
 /** Marks each alert of a redirected notification with the receiver for which the alert was meant. An alert that has this mark keeps it. */
 export function annotate(notification: Notification): Notification {

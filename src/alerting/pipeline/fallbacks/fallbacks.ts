@@ -2,11 +2,11 @@
 // matter whether an integration fails, refuses or hangs, or which member of the cluster has made the attempts. The receiver itself is retried as
 // usual, so it takes over again as soon as it works.
 
-import { isResolvedAt } from '../../../model/alert.ts'
-import type { DeliveryPolicy, Fallback } from '../../../model/delivery-policy.ts'
+import { type Alert, isResolvedAt } from '../../../model/alert.ts'
+import type { Fallback } from '../../../model/delivery-policy.ts'
 import { addressedTo, firingIn, type Notification } from '../../../model/notification.ts'
 import { type Duration, hour, type Instant, second } from '../../../model/time/instant.ts'
-import { fallbackFor, keyOf, toFallbackOf } from '../../../model/way.ts'
+import { type Address, fallbackFor, idOf, isFromOutbox, keyOf, toFallbackOf } from '../../../model/way.ts'
 import type { Timer } from '../../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
 import type { DeliveryLoops, GroupHandle, Recipient } from '../delivery/delivery-loops.ts'
@@ -15,9 +15,8 @@ import { prepareWithGroup, presentNotification } from '../delivery/present-notif
 import type { Receipts } from '../delivery/receipts.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
 import type { QueuedNotices } from '../outbox/queued-notices.ts'
-import { FallbackChains, type FallbackPair } from './fallback-chains.ts'
 import { isNeedlessDigest, withoutKnownAlerts } from './fallback-digest.ts'
-import { annotate, redirect } from './fallback-notification.ts'
+import { annotate } from './fallback-notification.ts'
 import { type EpisodeStart, episodeStarts, episodeStartsAfterFallback } from './new-episodes.ts'
 
 /** How long a receiver gets to accept a notification even while its fallback stands in, because the receiver may have recovered. */
@@ -33,11 +32,18 @@ export interface FallbacksOptions extends DeliverySources {
 }
 
 /** A notification as it goes to its receiver or to a fallback. */
-export interface Address {
+export interface Destination {
   readonly notification: Notification
   /** For a fallback that is about to stand in: the latest time at which it will do so, unless the failing receiver recovers. */
   readonly dueAt: Instant | undefined
   readonly targets: readonly Recipient[]
+  /** True for a fallback that was notified of the group, and that a reload or a handover has replaced since. */
+  readonly isFormer: boolean
+}
+
+/** The fallback of a receiver. In place of a rota, it names the member that is on call. */
+export interface PresentFallback extends Fallback {
+  readonly isMember: boolean
 }
 
 /** The latest notification of a group, kept until the receiver has accepted it. */
@@ -75,35 +81,27 @@ export class Fallbacks {
   /** For each group, the handle under which it is delivered to the fallback. If the fallback has a fallback too, that handle is also a key of this map. */
   readonly #redirected = new Map<GroupHandle, { readonly groupKey: string }>()
   readonly #outages = new Map<string, Outage>()
-  readonly #chains: FallbackChains
+  /** By receiver. */
+  #fallbacks: ReadonlyMap<string, PresentFallback> = new Map()
 
   constructor(options: FallbacksOptions) {
     this.#options = options
     const decode = (json: unknown) => (typeof json === 'number' ? json : undefined)
     this.#saved = options.records.collection({ name: 'undelivered', decode })
     this.#failingSince = options.records.collection({ name: 'failing receivers', decode })
-    this.#chains = new FallbackChains(options)
     options.clock.onStep((by) => {
       for (const undelivered of this.#undelivered.values()) undelivered.since += by
     })
   }
 
-  /** Returns the fallbacks that stand in or may have alerts as firing, each with its receiver. They stay in use even if a new configuration drops them. */
-  used(): readonly FallbackPair[] {
-    return [
-      ...Array.from(this.#outages, ([receiver, { fallback }]) => ({ receiver, fallback })),
-      ...this.#chains.open(),
-    ]
-  }
-
-  /** Replaces the fallbacks with those of a new configuration. In place of a rota, they name the member that is on call. */
-  configure(policies: readonly DeliveryPolicy[]): void {
-    const previous = this.#chains.current
-    this.#chains.configure(policies, this.used())
+  /** Replaces the fallbacks, by receiver, after a reload or a handover. */
+  configure(fallbacks: ReadonlyMap<string, PresentFallback>): void {
+    const previous = this.#fallbacks
+    this.#fallbacks = fallbacks
     for (const [group, { notification, since }] of [...this.#undelivered]) {
-      const fallback = this.#chains.currentOf(notification)
+      const fallback = this.#fallbackOf(notification)
       if (
-        this.#chains.current.get(notification.receiver)?.receiver === previous.get(notification.receiver)?.receiver ||
+        this.#fallbacks.get(notification.receiver)?.receiver === previous.get(notification.receiver)?.receiver ||
         !this.#undelivered.has(group)
       )
         continue
@@ -113,21 +111,20 @@ export class Fallbacks {
   }
 
   notify(notification: Notification, group: GroupHandle): Promise<boolean> {
-    const fallback = this.#chains.currentOf(notification)
-    const former = this.#chains.formerOf(notification)
+    const fallback = this.#fallbackOf(notification)
     const accepted = this.#options.loops.notify(notification, group)
     const redirected = this.#redirected.get(group)
     // Drop the resolutions that still wait for a fallback, because they may be outdated. This flush hands over again those that are still true.
     if (redirected && !this.#outages.get(notification.receiver)?.groups.has(group)) this.drop(redirected)
-    if (fallback !== undefined) this.#watch(notification, group, fallback)
-    const delivered =
-      fallback === undefined
-        ? accepted
-        : accepted.then((isDelivered) => isDelivered && this.#delivered(notification, group))
-    if (former.length === 0) return delivered
-    return Promise.all([delivered, this.#sendResolved(notification, group, former)]).then((results) =>
-      results.every(Boolean),
-    )
+    if (fallback === undefined) return accepted
+    this.#watch(notification, group, fallback)
+    return accepted.then((isDelivered) => isDelivered && this.#delivered(notification, group))
+  }
+
+  /** Returns where a notification goes if all receivers fail: to its own, then to the fallback of that, and so on. */
+  chainOf(address: Address): readonly Address[] {
+    const next = this.#toFallback(address)
+    return next === undefined ? [address] : [address, ...this.chainOf(next)]
   }
 
   /**
@@ -135,31 +132,32 @@ export class Fallbacks {
    * @param group if it is given, the addresses also say which attempts are under way, and when a fallback will stand in
    * @param failed only for the recursion: the address of the receiver for which this receiver is a fallback
    */
-  addressesOf(notification: Notification, group?: GroupHandle, failed?: Address): readonly Address[] {
+  addressesOf(notification: Notification, group?: GroupHandle, failed?: Destination): readonly Destination[] {
     const { loops, receipts } = this.#options
-    const { groupKey, receiver } = notification
+    const { groupKey, receiver, way } = notification
+    const hop = way.fallbacks.at(-1)
     const targets = loops.targetsOf(notification, group).map((target) => {
       const own = receipts.of(groupKey, target.integration)
-      const before = failed && {
-        receiver: failed.notification.receiver,
-        receipts: failed.targets.map(({ receiptOf }) => receiptOf),
-      }
+      const before = failed && hop && { ...hop, receipts: failed.targets.map(({ receiptOf }) => receiptOf) }
       return { ...target, receiptOf: before ? receipts.atFallback(own, target.integration, before) : own }
     })
-    const address = { notification, targets, dueAt: undefined }
-    const fallback = this.#chains.currentOf(notification)
-    const isStandingIn = group && this.#outages.get(receiver)?.groups.has(group)
-    const undelivered = group && !isStandingIn ? this.#undelivered.get(group) : undefined
-    const others = this.#chains.allOf(notification).flatMap((name) => {
-      const redirected = redirect(notification, name)
-      // A fallback gets a `dueAt` only if there is something to send to it. After a restart, it may have got everything already.
-      const isComing = undelivered && name === fallback?.receiver && this.#isNeeded(redirected)
-      const dueAt = isComing ? Math.max(undelivered.since + fallback.after, undelivered.checkAt) : undefined
-      return this.addressesOf(redirected, group && this.#redirected.get(group), address).map((each, index) =>
-        index === 0 ? { ...each, dueAt } : each,
-      )
-    })
-    return [address, ...others]
+    const own = { notification, targets, dueAt: undefined, isFormer: false }
+    const behind = (address: Address) =>
+      this.addressesOf(addressedTo(notification, address), group && this.#redirected.get(group), own)
+    const next = this.#toFallback(notification)
+    const [fallback, ...further] = next ? behind(next) : []
+    const former = this.#formerFallbacks(notification, next)
+      .flatMap(behind)
+      .map((each) => ({ ...each, isFormer: true }))
+    if (fallback === undefined) return [own, ...former]
+    const undelivered =
+      group && !this.#outages.get(receiver)?.groups.has(group) ? this.#undelivered.get(group) : undefined
+    // A fallback gets a `dueAt` only if there is something to send to it. After a restart, it may have got everything already.
+    const after =
+      undelivered && this.#isNeeded(fallback.notification) ? this.#fallbackOf(notification)?.after : undefined
+    const dueAt =
+      undelivered && after !== undefined ? Math.max(undelivered.since + after, undelivered.checkAt) : undefined
+    return [own, { ...fallback, dueAt }, ...further, ...former]
   }
 
   /** Finds the alerts that have resolved and fired again while the receiver of a group or its fallback was down, so that `amend` has them sent. */
@@ -167,7 +165,7 @@ export class Fallbacks {
     const { way, receiver } = notification
     const failed = fallbackFor(way)
     if (failed === undefined)
-      return this.#chains.current.has(receiver) ? this.standInsFor(notification).map(episodeStartsAfterFallback) : []
+      return this.#fallbacks.has(receiver) ? this.standInsFor(notification).map(episodeStartsAfterFallback) : []
     const own = addressedTo(notification, { way: { ...way, fallbacks: [] }, receiver: failed })
     return this.#options.loops.targetsOf(own, undefined).map(({ last }) => episodeStarts(last))
   }
@@ -177,14 +175,6 @@ export class Fallbacks {
     return this.addressesOf(notification)
       .slice(1)
       .flatMap(({ targets }) => targets)
-  }
-
-  /** Sends a receiver that no longer gets a group, and its fallbacks, the resolutions that they are owed. Nothing is left if all results are true. */
-  sendResolutions(notification: Notification, group: GroupHandle): readonly (boolean | Promise<boolean>)[] {
-    return [
-      ...sendResolutions(notification, group, this.#options),
-      this.#sendResolved(notification, group, this.#chains.allOf(notification)),
-    ]
   }
 
   drop(group: GroupHandle): void {
@@ -209,6 +199,45 @@ export class Fallbacks {
   stop(): void {
     for (const { timer } of this.#undelivered.values()) timer?.cancel()
     this.#undelivered.clear()
+  }
+
+  /** A fallback that is a rota can lead back to a receiver that has failed, which is skipped. */
+  #fallbackOf({ receiver, way }: Address): PresentFallback | undefined {
+    const fallback = this.#fallbacks.get(receiver)
+    const isCircle =
+      fallback?.receiver === receiver || way.fallbacks.some(({ failed }) => failed === fallback?.receiver)
+    return isCircle ? undefined : fallback
+  }
+
+  /** An incident that is open under the key without the member goes on under that key. */
+  #toFallback(address: Address): Address | undefined {
+    const { receiver, isMember } = this.#fallbackOf(address) ?? {}
+    if (receiver === undefined) return undefined
+    const plain = { way: toFallbackOf(address.way, address.receiver), receiver }
+    return !isMember || this.#options.notificationLog.isOpen(plain)
+      ? plain
+      : { way: toFallbackOf(address.way, address.receiver, receiver), receiver }
+  }
+
+  /** Returns the fallbacks of a receiver that have got the notification's group or passed it on, apart from the present one. */
+  #formerFallbacks({ way, groupKey, receiver }: Notification, present: Address | undefined): readonly Address[] {
+    const depth = way.fallbacks.length
+    const former = new Map<string, Address>()
+    for (const { way: known, receiver: last } of this.#options.notificationLog.detoursOf(way.group)) {
+      const { fallbacks } = known
+      if (
+        fallbacks[depth]?.failed !== receiver ||
+        keyOf({ ...known, fallbacks: fallbacks.slice(0, depth) }) !== groupKey
+      )
+        continue
+      const address = {
+        way: { ...way, fallbacks: fallbacks.slice(0, depth + 1) },
+        receiver: fallbacks[depth + 1]?.failed ?? last,
+      }
+      former.set(idOf(address), address)
+    }
+    if (present !== undefined) former.delete(idOf(present))
+    return [...former.values()]
   }
 
   #watch(notification: Notification, group: GroupHandle, { after }: Fallback): Undelivered {
@@ -251,7 +280,7 @@ export class Fallbacks {
   #check(undelivered: Undelivered, group: GroupHandle): void {
     const { clock } = this.#options
     const { notification, since } = undelivered
-    const fallback = this.#chains.currentOf(notification)
+    const fallback = this.#fallbackOf(notification)
     undelivered.timer = undefined
     if (fallback === undefined) return
     // The notification may have been delivered meanwhile: by another member, or by a person who sent its dead letter again.
@@ -259,7 +288,7 @@ export class Fallbacks {
       this.#updateFailingSince(notification, undelivered)
       this.#standDown(group)
       // Send the fallback its resolutions now. `#delivered` would wait for the receiver's loop, which may pause for an hour after a `Retry-After`.
-      void this.#sendResolved(notification, group, [fallback.receiver])
+      void this.#sendResolved(notification, group)
       return
     }
     const now = clock.now()
@@ -293,8 +322,12 @@ export class Fallbacks {
     const preparing = prepareWithGroup(undelivered.notification, present)
     if (preparing !== undefined) await preparing
     if (this.#undelivered.get(group) !== undelivered) return
-    const notification = presentNotification(undelivered.notification, present, clock.now())
-    if (!this.#isNeeded(notification)) {
+    const notification = withoutEarlierResolutions(
+      presentNotification(undelivered.notification, present, clock.now()),
+      undelivered.notification,
+    )
+    const address = this.#toFallback(notification)
+    if (address === undefined || !this.#isNeeded(notification)) {
       undelivered.checkAt = undelivered.notification.now + notification.untilNextFlush + gracePeriod
       return
     }
@@ -305,7 +338,7 @@ export class Fallbacks {
     if (outage.groups.size === 0) bus.emit({ type: 'fallback started', receiver, fallback: fallback.receiver })
     outage.groups.add(group)
     const sources = { ...this.#options, isUndelivered: (digest: GroupHandle) => this.#undelivered.has(digest) }
-    const next = redirect(withoutKnownAlerts(notification, fallback.receiver, sources), fallback.receiver)
+    const next = addressedTo(withoutKnownAlerts(notification, address, sources), address)
     // `renotify` is worked out again for the fallback, which may have been notified since.
     const amended = present.amend(annotate({ ...next, renotify: undefined }))
     if (next.alerts.length > 0) void this.notify(amended, this.#handleFor(next, group))
@@ -314,12 +347,11 @@ export class Fallbacks {
   /** Called when the receiver needs nothing more of a notification. Sends the fallback its resolutions, and resolves with true if none is left to send. */
   async #delivered(notification: Notification, group: GroupHandle): Promise<boolean> {
     const undelivered = this.#undelivered.get(group)
-    const fallback = [this.#chains.currentOf(notification)?.receiver ?? []].flat()
     if (undelivered !== undefined) this.#updateFailingSince(notification, undelivered)
     if (undelivered?.notification === notification) this.drop(group)
     // The accepted notification is not the latest, so the receiver is slow but not failing. `fallback_after` counts from now again.
     else if (undelivered !== undefined) undelivered.since = this.#options.clock.now()
-    return this.#sendResolved(notification, group, fallback)
+    return this.#sendResolved(notification, group)
   }
 
   /** Records whether the receiver is failing. Only an accepted message counts as a recovery. Alerts that resolve unsent do not. */
@@ -340,31 +372,38 @@ export class Fallbacks {
       void this.#failingSince.set(receiver, first, { expiresAt: this.#options.clock.now() + failureMemory })
   }
 
-  /** Sends fallbacks, and their fallbacks, the resolutions that they are owed. Resolves with true if nothing is left to deliver. */
-  async #sendResolved(flushed: Notification, group: GroupHandle, fallbacks: readonly string[]): Promise<boolean> {
+  /** Sends the receiver's fallback, and the fallbacks of that, the resolutions that they are owed. Resolves with true if nothing is left to deliver. */
+  async #sendResolved(flushed: Notification, group: GroupHandle): Promise<boolean> {
     const { present, clock } = this.#options
     // `OpenDigests` sends the resolutions of a digest, because it knows which of its alerts a fallback has got.
-    if (flushed.way.kind === 'digest') return true
-    if (fallbacks.length === 0 || !flushed.alerts.some((alert) => isResolvedAt(alert, flushed.now))) return true
+    if (isFromOutbox(flushed.way) || !flushed.alerts.some((alert) => isResolvedAt(alert, flushed.now))) return true
+    const address = this.#toFallback(flushed)
+    if (address === undefined) return true
     await prepareWithGroup(flushed, present)
-    const notification = presentNotification(flushed, present, clock.now())
+    const next = addressedTo(presentNotification(flushed, present, clock.now()), address)
     // While another alert of the group fires and is suppressed, no resolution is sent, so the group must keep its resolved alerts.
-    if (flushed.notifyResolvedWhenMuted && notification.alerts.length === 0) return false
-    const results = fallbacks.flatMap((fallback) => {
-      const next = redirect(notification, fallback)
-      return this.sendResolutions(next, this.#handleFor(next, group))
-    })
+    if (flushed.notifyResolvedWhenMuted && next.alerts.length === 0) return false
+    const handle = this.#handleFor(next, group)
+    const results = [...sendResolutions(next, handle, this.#options), this.#sendResolved(next, handle)]
     return (await Promise.all(results)).every(Boolean)
   }
 
   #handleFor({ groupKey }: Notification, group: GroupHandle): GroupHandle {
-    const redirected = this.#redirected.get(group) ?? { groupKey }
-    this.#redirected.set(group, redirected)
-    return redirected
+    const known = this.#redirected.get(group)
+    if (known?.groupKey === groupKey) return known
+    // Another member of the fallback's rota has come on call.
+    this.#releaseRedirected(group)
+    const handle = { groupKey }
+    this.#redirected.set(group, handle)
+    return handle
   }
 
   #releaseFallback(group: GroupHandle): void {
     this.#unwatch(group)
+    this.#releaseRedirected(group)
+  }
+
+  #releaseRedirected(group: GroupHandle): void {
     const redirected = this.#redirected.get(group)
     if (redirected === undefined) return
     this.#redirected.delete(group)
@@ -389,4 +428,14 @@ export class Fallbacks {
 /** Identifies a group at a receiver that does not accept it. */
 function outageKey({ way, receiver }: Notification): string {
   return keyOf(toFallbackOf(way, receiver))
+}
+
+/** Leaves out the resolved alerts that the group keeps for others, and that its flush has therefore not passed on. */
+function withoutEarlierResolutions(present: Notification, flushed: Notification): Notification {
+  const passed = new Set(flushed.alerts.map(({ labels }) => labels.fingerprint))
+  const isEarlier = (alert: Alert): boolean =>
+    isResolvedAt(alert, flushed.now) && alert.updatedAt.at < flushed.now && !passed.has(alert.labels.fingerprint)
+  return isFromOutbox(flushed.way)
+    ? present
+    : { ...present, alerts: present.alerts.filter((alert) => !isEarlier(alert)) }
 }

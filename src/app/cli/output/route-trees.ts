@@ -5,8 +5,8 @@ import { type AlertRules, decodeAlertRules } from '../../../alerting/config/aler
 import { decodeConfig } from '../../../alerting/config/config.ts'
 import { readOverlay, withValidParts } from '../../../alerting/config/load-config.ts'
 import { type Activity, activityOf } from '../../../alerting/pipeline/time-intervals.ts'
-import { rotasOf } from '../../../alerting/routing/rotas.ts'
 import { matchRoutes, type Route } from '../../../alerting/routing/route.ts'
+import { shiftSetsOf } from '../../../alerting/routing/shift-routes.ts'
 import { readTimeIntervals } from '../../../api/tocsin/read-time-intervals.ts'
 import type { WireRoutes } from '../../../api/tocsin/schema.ts'
 import type { WireStatus } from '../../../api/v2/schema.ts'
@@ -63,7 +63,7 @@ type Activities = ReadonlyMap<Route, Activity>
 
 /** Returns which routes of rotas are active. Other routes are left out, so that they are printed as amtool prints them. */
 export function rotaActivities({ route, timeIntervals }: AlertRules, now: Instant): Activities {
-  const below = (parent: Route): readonly Route[] => [...rotasOf(parent).flat(), ...parent.routes.flatMap(below)]
+  const below = (parent: Route): readonly Route[] => [...shiftSetsOf(parent).flat(), ...parent.routes.flatMap(below)]
   return new Map(below(route).map((each) => [each, activityOf(each, timeIntervals, now)]))
 }
 

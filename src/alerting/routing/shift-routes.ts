@@ -1,4 +1,4 @@
-// Finds routes that take turns.
+// Finds shifts that are written as routes: siblings of which one is active at a time.
 
 import { formatMatchers } from '../../model/matchers/matcher.ts'
 import type { Route } from './route.ts'
@@ -9,8 +9,8 @@ export function timingOf({ activeTimeIntervals: active, muteTimeIntervals: mute 
 }
 
 /** Returns each set of child routes that have the same matchers, but different time intervals. */
-export function rotasOf({ routes }: Pick<Route, 'routes'>): readonly (readonly Route[])[] {
+export function shiftSetsOf({ routes }: Pick<Route, 'routes'>): readonly (readonly Route[])[] {
   const timed = routes.filter((route) => timingOf(route) !== '')
   const alike = Map.groupBy(timed, ({ matchers }) => formatMatchers(matchers))
-  return [...alike.values()].filter((rota) => new Set(rota.map(timingOf)).size > 1)
+  return [...alike.values()].filter((shifts) => new Set(shifts.map(timingOf)).size > 1)
 }

@@ -16,7 +16,7 @@ import {
   type Shift,
   shiftsFrom,
 } from '../../model/rota.ts'
-import { type Duration, day, type Instant, isInstant } from '../../model/time/instant.ts'
+import { type Duration, day, type Instant, isInstant, second } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { RecordCollection, RecordWrite } from '../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
@@ -28,6 +28,8 @@ const retention: Duration = 400 * day
 const maxOverrides = 500
 /** Forecasts ask about the next few shifts, and flushes about the present one. */
 const maxCachedDuties = 8
+/** Revisions count seconds from here, because a calendar has only 31 bits for them. */
+const firstRevisionAt: Instant = Date.UTC(2026, 0)
 
 export type OverrideInput = Omit<Override, 'id' | 'createdAt' | 'madeFor'>
 
@@ -64,12 +66,14 @@ export class RotaStore {
   readonly #views = new Map<string, RotaView>()
   /** When a reload has last put someone else on call, by rota. */
   readonly #reloadedAt = new Map<string, Instant>()
+  #revision = 0
 
   constructor(options: RotaStoreOptions) {
     this.#options = options
     this.#records = options.records.collection({ name: 'overrides', decode })
     this.#records.subscribe(({ value: override, previous }) => {
       this.#views.clear()
+      this.#revise()
       // An instance that joins a cluster receives the overrides of a whole year, which are no news.
       if (override === undefined || override.endsAt < options.clock.now() - day) return
       const { removedBy } = override
@@ -84,16 +88,26 @@ export class RotaStore {
     return this.#rotas
   }
 
+  /** A number that grows with each change of a rota or an override. It follows the clock, so it also grows across restarts and instances. */
+  get revision(): number {
+    return this.#revision
+  }
+
   /** Replaces the rotas with those of a new configuration. */
   configure(rotas: ReadonlyMap<string, Rota>): void {
     const now = this.#options.clock.now()
     const before = new Map(this.#rotas.keys().map((name) => [name, this.resolve(name, now)]))
+    if (describe(rotas) !== describe(this.#rotas)) this.#revise()
     this.#rotas = rotas
     this.#mismatches = new WeakMap()
     this.#views.clear()
-    // The instances of a cluster reload one after the other. Each of them would take its own reload for a new shift, and page again.
-    for (const [name, member] of this.#options.isAlone() ? before : [])
-      if (member !== this.resolve(name, now)) this.#reloadedAt.set(name, now)
+    for (const [rota, previous] of before) {
+      const receiver = this.resolve(rota, now)
+      if (receiver === previous) continue
+      // The instances of a cluster reload one after the other. Each of them would take its own reload for a new shift, and page again.
+      if (this.#options.isAlone()) this.#reloadedAt.set(rota, now)
+      if (rotas.has(rota)) this.#options.bus.emit({ type: 'shift reassigned', rota, receiver, previous })
+    }
   }
 
   /** Returns the member of a rota that is on call at a time. Any other receiver stands for itself. */
@@ -186,6 +200,10 @@ export class RotaStore {
     return this.#write({ ...override, endsAt: Math.max(now, override.startsAt), removedBy: author })
   }
 
+  #revise(): void {
+    this.#revision = Math.max(this.#revision + 1, Math.floor((this.#options.clock.now() - firstRevisionAt) / second))
+  }
+
   #write(override: StoredOverride): RecordWrite {
     return this.#records.set(override.id, override, { expiresAt: override.endsAt + retention })
   }
@@ -215,6 +233,10 @@ export class RotaStore {
     if (!this.#mismatches.has(override)) this.#mismatches.set(override, findMismatch(override, this.#rotas))
     return this.#mismatches.get(override)
   }
+}
+
+function describe(rotas: ReadonlyMap<string, Rota>): string {
+  return JSON.stringify(Array.from(rotas, ([name, rota]) => [name, rota.location.name, rota.rotations, rota.position]))
 }
 
 /** Finds the duty at a time, and caches it. */

@@ -1,6 +1,7 @@
 // The API, the explanations, the notices and the log lines of rotas and overrides. src/alerting/rotas says who is on call.
 
 import { membersFrom } from '../../model/rota.ts'
+import type { Instant } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
 import { gauge } from '../../platform/telemetry/instruments.ts'
@@ -13,11 +14,21 @@ import { shiftsRoute } from './shifts-route.ts'
 
 type Needs = Pick<Services, 'clock' | 'bus' | 'logger' | 'scheduler' | 'coordinator' | 'membership'>
 
+interface Reassignment extends Readonly<Record<'rota' | 'receiver' | 'previous', string>> {
+  readonly at: Instant
+}
+
 export function rotasFeature(needs: Needs): Contribution {
   const { clock, logger, scheduler, coordinator } = needs
   const { rotas } = coordinator
   let notices: ShiftNotices | undefined
   const ignoredOverrides = () => rotas.overrides().filter(({ problem }) => problem !== undefined)
+  /** By rota: the last reload that has put someone else on call. */
+  const reassigned = new Map<string, Reassignment>()
+  const isPresent = ({ rota, receiver, at }: Reassignment): boolean => {
+    const duty = rotas.dutyAt(rota, clock.now())
+    return duty?.receiver === receiver && duty.startsAt <= at
+  }
   const onCall = gauge({
     name: 'tocsin_on_call',
     help: 'Has a series with the value 1 for the member of each rota that is on call.',
@@ -53,7 +64,12 @@ export function rotasFeature(needs: Needs): Contribution {
           onCall: rotas.resolve(name, clock.now()),
         }))
         const ignored = ignoredOverrides().map((each) => wireOverride(each, rotas))
-        return { ...(all.length > 0 && { rotas: all }), ...(ignored.length > 0 && { ignoredOverrides: ignored }) }
+        const shifts = [...reassigned.values()].filter(isPresent).map(({ at: _, ...shift }) => shift)
+        return {
+          ...(all.length > 0 && { rotas: all }),
+          ...(shifts.length > 0 && { reassignedShifts: shifts }),
+          ...(ignored.length > 0 && { ignoredOverrides: ignored }),
+        }
       },
     },
     start() {
@@ -63,6 +79,14 @@ export function rotasFeature(needs: Needs): Contribution {
     dispose: () => notices?.[Symbol.dispose](),
     logLines: {
       'shift began': ({ rota, receiver }) => logger.info('Another member is on call', { rota, receiver }),
+      'shift reassigned': ({ rota, receiver, previous }) => {
+        const last = reassigned.get(rota)
+        const isUndone =
+          last?.previous === receiver && last.at >= (rotas.shifts(rota, clock.now()).next().value?.startsAt ?? 0)
+        if (isUndone) reassigned.delete(rota)
+        else reassigned.set(rota, { rota, receiver, previous, at: clock.now() })
+        logger.warn('A reload has changed who is on call now', { rota, receiver, previous })
+      },
       'override changed': ({ change, author, override: { id, receiver, by, createdBy, endsAt } }) =>
         logger.info(`Override ${change}`, { id, receiver, by, createdBy, author, endsAt: timestampOf(endsAt).text }),
       'config loaded': () => void warnOfOverrides(),

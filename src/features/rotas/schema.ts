@@ -43,6 +43,10 @@ export type WirePostableOverride = w.Json<typeof WirePostableOverride>
 /** What rotas add to GET /api/tocsin/v1/operation. */
 export const WireRotas = w.object({
   rotas: w.optional(w.list(w.object({ name: w.text, members: w.list(w.text), onCall: w.text })), 'Absent if no receiver is a rota. `members` lacks those who have left.'),
+  reassignedShifts: w.optional(
+    w.list(w.object({ rota: w.text, receiver: w.text, previous: w.text })),
+    'The present shifts that a reload has given to `receiver` instead of `previous`. Absent if there are none.',
+  ),
   ignoredOverrides: w.optional(w.list(WireOverride), 'The overrides that have no effect since a reload. Absent if there are none.'),
 })
 export type WireRotas = w.Json<typeof WireRotas>

@@ -41,6 +41,8 @@ export type InterventionEvent = { readonly author?: string | undefined } & (
   | { readonly type: 'override changed'; readonly change: 'created' | 'removed'; readonly override: Override }
   /** Emitted when another member of a rota is on call: by the clock, an override or a reload. */
   | { readonly type: 'shift began'; readonly rota: string; readonly receiver: string }
+  /** Emitted when a reload has put `receiver` on call in the middle of the shift of `previous`. */
+  | { readonly type: 'shift reassigned'; readonly rota: string; readonly receiver: string; readonly previous: string }
   /** Emitted when any member of the cluster has added, replaced or removed a dead letter. */
   | { readonly type: 'dead letters changed' }
   /** Emitted when this instance has made a dead letter for a group and an integration that had none. */

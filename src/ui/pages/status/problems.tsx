@@ -38,6 +38,12 @@ export function Problems() {
         </Problem>
       )}
       <PartProblems config={config} />
+      {data.reassignedShifts?.map(({ rota, receiver, previous }) => (
+        <Problem key={rota} severity="warning" title={t`A reload has put ${receiver} on call for ${rota}`}>
+          <p>{t`Until then, ${previous} was on call. To change the members from a later time on, restore the list and add a rotation.`}</p>
+          <Link to="/on-call">{t`On call`}</Link>
+        </Problem>
+      ))}
       {data.ignoredOverrides?.map(({ id, receiver, by, problem = '' }) => (
         <Problem key={id} severity="warning" title={t`${by} does not replace ${receiver}`}>
           <p>{t`Since a reload, this override has no effect, so ${receiver} is paged: ${problem}.`}</p>

@@ -1,0 +1,63 @@
+// Shifts as a calendar to subscribe to (RFC 5545).
+
+import { hash } from 'node:crypto'
+import type { RotaStore } from '../../alerting/rotas/rota-store.ts'
+import type { Period, Shift } from '../../model/rota.ts'
+import { day, hour, type Instant, second } from '../../model/time/instant.ts'
+import { firstInstantOf } from '../../model/time/zoned-time.ts'
+
+export type ShiftOfRota = Shift & { readonly rota: string }
+
+interface CalendarOptions {
+  readonly name: string
+  /** Takes the place of a start or an end that is not in sight. */
+  readonly period: Period
+  /** See `RotaStore.revision`. Some calendars ignore a changed event unless its SEQUENCE has grown. */
+  readonly revision: number
+  readonly now: Instant
+}
+
+/** Returns the text of the calendar. */
+export async function calendarOf(shifts: readonly ShiftOfRota[], options: CalendarOptions): Promise<string> {
+  const { name, period, revision, now } = options
+  const { default: ical, escape: escaped, ICalEventTransparency } = await import('ical-generator')
+  const events = shifts.flatMap(({ rota, receiver, insteadOf, ...shift }) => {
+    const { startsAt, endsAt } = boundedBy(shift, period)
+    // A calendar has whole seconds, and an event must end after its start.
+    if (Math.floor(startsAt / second) === Math.floor(endsAt / second)) return []
+    const start = Number.isFinite(shift.startsAt) ? new Date(startsAt).toISOString() : ''
+    return {
+      // With the same id, a calendar updates the event of a shift that an override has changed.
+      id: `${hash('sha256', `${start} ${rota}`).slice(0, 32)}@tocsin`,
+      sequence: revision,
+      stamp: new Date(now),
+      start: new Date(startsAt),
+      end: new Date(endsAt),
+      summary: `${rota}: ${receiver}${insteadOf === undefined ? '' : ` instead of ${insteadOf}`}`,
+      // A week on call must not make its member look busy for meetings.
+      transparency: ICalEventTransparency.TRANSPARENT,
+    }
+  })
+  // The library escapes the texts of events, but not the name.
+  return `${ical({ name: escaped(name, false), prodId: '//Tocsin//Rotas//EN', ttl: hour / second, events })}\r\n`
+}
+
+/** Yields the shifts of the year before the one at `now`, the latest first. There are none before the rota's first rotation. */
+export function* pastShifts(rotas: Pick<RotaStore, 'all' | 'shifts'>, name: string, now: Instant): Generator<Shift> {
+  const rota = rotas.all.get(name)
+  if (rota === undefined) return
+  const since = Math.max(now - 366 * day, firstInstantOf(rota.rotations[0].from, rota.location))
+  let [shift] = rotas.shifts(name, now)
+  while (shift !== undefined && shift.startsAt > since) {
+    ;[shift] = rotas.shifts(name, shift.startsAt - 1)
+    if (shift !== undefined) yield shift
+  }
+}
+
+/** Replaces an infinite start or end by that of `bounds`. */
+export function boundedBy({ startsAt, endsAt }: Period, bounds: Period): Period {
+  return {
+    startsAt: Number.isFinite(startsAt) ? startsAt : bounds.startsAt,
+    endsAt: Number.isFinite(endsAt) ? endsAt : bounds.endsAt,
+  }
+}

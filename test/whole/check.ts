@@ -63,6 +63,8 @@ const simplifications: readonly ((scenario: Scenario) => Scenario)[] = [
     'maxAlerts',
     'hasLinks',
     'hasRota',
+    'sharesAccounts',
+    'form',
     'rota',
     'renotifies',
     'startDelay',

@@ -14,7 +14,7 @@ import {
 } from './api.ts'
 import type { Member } from './member.ts'
 import type { Receivers } from './receivers.ts'
-import { originalName, type Scenario, type Step, scheduleOf, teams } from './scenario.ts'
+import { configuredName, originalName, type Scenario, type Step, scheduleOf, teams } from './scenario.ts'
 import type { Fact, TraceEvent } from './trace.ts'
 import type { World } from './world.ts'
 
@@ -177,13 +177,13 @@ export class Clients {
   }
 
   async #override(member: Member, step: { receiver: string; by: string; for: number }): Promise<void> {
-    const rota = member.setup?.receivers.find(({ name, rota }) => rota && originalName(name) === step.receiver)?.name
-    if (rota === undefined) return
-    const [shift] =
-      (await member.call<{ receiver: string }[]>(`GET ${own}/shifts?receiver=${rota}&to=${iso(this.#now + 1000)}`)) ??
-      []
+    const { setup } = member
+    const { name, rota } = setup?.receivers.find((each) => originalName(each.name) === step.receiver) ?? {}
+    if (!setup || !name || !rota || rota.form === 'removed') return
+    const query = `receiver=${configuredName(setup, name)}&to=${iso(this.#now + 1000)}`
+    const [shift] = (await member.call<{ receiver: string }[]>(`GET ${own}/shifts?${query}`)) ?? []
     const until = this.#now + step.for * 1000
-    const body = { receiver: shift?.receiver, by: `${rota}-${step.by}`, endsAt: iso(until), createdBy: 'on-call' }
+    const body = { receiver: shift?.receiver, by: `${name}-${step.by}`, endsAt: iso(until), createdBy: 'on-call' }
     const made = await member.call<WireOverride>(`POST ${own}/overrides`, body)
     if (made !== undefined) this.#confirm([member], { ...overrideFact(made), until })
   }

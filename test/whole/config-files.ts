@@ -1,6 +1,7 @@
 // Writes the configuration of a scenario as the files that Tocsin reads.
 
 import {
+  configuredName,
   type Integration,
   people,
   quietTimes,
@@ -19,9 +20,10 @@ export function configFiles(setup: Setup, { lifetime }: Scenario): { main: strin
     const { name, rota } = receiver
     if (rota === undefined) return [{ ...receiverOf(receiver), ...(setup.hasLinks && { acknowledge_links: true }) }]
     const receivers = rota.members.map((person) => `${name}-${person}`)
+    const rotations = [{ from: '1970-01-01 00:00', every: `${rota.every}s`, receivers }]
     const { rota: _, ...options } = receiver
     return [
-      { name, rota: { rotations: [{ from: '1970-01-01 00:00', every: `${rota.every}s`, receivers }] } },
+      ...(rota.form === 'removed' ? [] : [{ name: configuredName(setup, name), rota: { rotations } }]),
       ...people.flatMap((person) => linked({ ...options, name: `${name}-${person}` })),
     ]
   }
@@ -65,7 +67,11 @@ export function configFiles(setup: Setup, { lifetime }: Scenario): { main: strin
     }),
   }
   const part = { routes: inPart.map(routeOf), receivers: receivers.filter(isInPart).flatMap(linked) }
-  return { main: JSON.stringify(main), part: inPart.length === 0 ? undefined : JSON.stringify(part) }
+  const write = (file: object): string =>
+    JSON.stringify(file, (key, value) =>
+      key === 'receiver' || key === 'fallback' ? configuredName(setup, value) : value,
+    )
+  return { main: write(main), part: inPart.length === 0 ? undefined : write(part) }
 }
 
 function routeOf(route: Route): object {

@@ -1,4 +1,4 @@
-// Turns receivers of a scenario into rotas, and adds overrides. It has dice of its own, so the rest of the scenario stays as it is.
+// Turns receivers of a scenario into rotas, and adds overrides and reloads. It has dice of its own, so the rest of the scenario stays as it is.
 
 import { randomNumbers } from '../support/random.ts'
 import { Dice, type Tempo } from './dice.ts'
@@ -28,5 +28,40 @@ export function withRotas(scenario: Scenario, seed: number, tempo: Tempo): Scena
       ...(dice.oneIn(3) ? [removal] : []),
     ]
   })
-  return { ...scenario, setup: edit(scenario.setup, team), steps: inOrder(steps) }
+  const withPeople = {
+    ...scenario,
+    sharesAccounts: dice.oneIn(2),
+    setup: edit(scenario.setup, team),
+    steps: inOrder(steps),
+  }
+  return dice.oneIn(3) ? withChangedRotas(withPeople, dice, tempo) : withPeople
+}
+
+/** Adds reloads that adopt, rename or remove a rota while alerts fire. */
+function withChangedRotas(scenario: Scenario, dice: Dice, tempo: Tempo): Scenario {
+  const name = dice.pick(scenario.setup.receivers.filter(({ rota }) => rota)).name
+  const forms = [undefined, 'renamed', 'removed'] as const
+  let form = dice.pick(forms)
+  const edit = (setup: Setup): Setup => ({
+    ...setup,
+    receivers: setup.receivers.map((each) =>
+      // As in Alertmanager, a receiver that is replaced by any other gets nothing more. So the first member stays in the rota.
+      each.rota && originalName(each.name) === name
+        ? { ...each, rota: { ...each.rota, members: [...new Set(['a', ...each.rota.members])], ...(form && { form }) } }
+        : each,
+    ),
+  })
+  const fired = scenario.steps.filter((step) => step.do === 'fire')
+  const added = Array.from({ length: fired.length && dice.pick([1, 1, 3]) }, (): Step => {
+    return { at: dice.pick(fired).at + dice.pick(tempo.gap) + 0.375, do: 'reload', setup: scenario.setup }
+  })
+  const first = edit(scenario.setup)
+  let { setup } = scenario
+  const steps = inOrder([...scenario.steps, ...added]).map((step): Step => {
+    if (step.do !== 'reload') return step
+    if (added.includes(step)) form = dice.pick(forms.filter((other) => other !== form))
+    else setup = step.setup
+    return { ...step, setup: edit(setup) }
+  })
+  return { ...scenario, setup: first, steps }
 }

@@ -99,9 +99,15 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   },
   'a former member of a rota gets no resolution': {
     seed: 4,
-    file: 'alerting/pipeline/rotas/rota-delivery.ts',
-    right: 'hasResolved ? this.#toFormer',
-    wrong: 'false ? this.#toFormer',
+    file: 'alerting/coordinator/former-ways.ts',
+    right: 'if (owed.length === 0) return true',
+    wrong: 'return true',
+  },
+  'the members of a rota have one key': {
+    seed: 4,
+    file: 'model/way.ts',
+    right: "member === undefined ? '' :",
+    wrong: "true ? '' :",
   },
   'a digest is never closed': {
     seed: 5,

@@ -28,9 +28,17 @@ export class Receivers {
         const { endpoint, person } = splitAddress(address)
         const answer = answerFor(this.rules, endpoint, member)
         const content = readMessage(endpoint, text)
-        // Each person has incidents of their own.
+        const isPager = !/slack|email/.test(endpoint)
         const own = person && { person, key: content.key && `${person} ${content.key}` }
-        const message: Message = { at: clock.now(), member, endpoint, answer, ...content, ...own }
+        const message: Message = {
+          at: clock.now(),
+          member,
+          endpoint,
+          answer,
+          ...content,
+          ...(isPager && { incident: content.key }),
+          ...own,
+        }
         this.messages.push(message)
         // The id and the boundary of a mail are random.
         this.#onOutput?.(

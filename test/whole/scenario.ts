@@ -11,6 +11,8 @@ export interface Scenario {
   readonly isUntimed?: boolean
   /** The value of --dispatch.start-delay. */
   readonly startDelay?: number
+  /** Whether the members of a rota have one account at each service, and so one list of incidents. */
+  readonly sharesAccounts?: boolean
   readonly steps: readonly Step[]
 }
 
@@ -77,6 +79,8 @@ export interface Rota {
   readonly every: number
   /** Some of `people`. */
   readonly members: readonly string[]
+  /** The configuration has the rota under another name, or has none and names its first member in its place. */
+  readonly form?: 'renamed' | 'removed'
 }
 
 export const people: readonly string[] = ['a', 'b', 'c', 'd']
@@ -170,4 +174,10 @@ export function originalName(receiver: string): string {
 /** Whether a receiver is a rota in any configuration. */
 export function hasRotas(scenario: Scenario): boolean {
   return setupsIn(scenario).some(({ receivers }) => receivers.some(({ rota }) => rota))
+}
+
+/** Returns the name by which a configuration refers to a receiver. */
+export function configuredName({ receivers }: Setup, name: string): string {
+  const { form, members = [] } = receivers.find((each) => each.name === name)?.rota ?? {}
+  return form === undefined ? name : `${name}-${form === 'renamed' ? 'z' : members[0]}`
 }

@@ -63,8 +63,10 @@ export interface Message {
   readonly endpoint: string
   /** If that receiver is a rota: the one of `people` to whom the message has gone. */
   readonly person?: string
-  /** What the service takes for the identity of the incident. */
+  /** The same for all messages of one group to one person. */
   readonly key: string
+  /** For a pager: the key under which it files the message, whoever that is for. */
+  readonly incident?: string
   /** Whether the service takes the message as a whole for firing. */
   readonly isFiring: boolean
   /** The names of the alerts, without the summary of a digest. */

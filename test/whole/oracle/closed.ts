@@ -3,7 +3,7 @@
 import { stepReceivers, teams } from '../scenario.ts'
 import { isAccepted, type Message } from '../trace.ts'
 import { areGrouped, chainOf, integrationOf, receiverOf, routesOf, wayOf } from './answers.ts'
-import { accepts, type Evidence, names, noticeInterval } from './evidence.ts'
+import { accepts, changesRotas, type Evidence, names, noticeInterval } from './evidence.ts'
 import { isSuppressedOn, sendsMutedEnds, stretches, type View } from './knowledge.ts'
 
 export function* whatWasOpenedIsClosed(evidence: Evidence): Generator<string> {
@@ -67,7 +67,7 @@ function awaitsLastEnd(evidence: Evidence, message: Message, deadline: number): 
     )
   return (
     evidence.isEverOffCall(message, at, deadline) ||
-    (message.isFallback && views.some(standsInForFormer)) ||
+    (message.isFallback && (views.some(standsInForFormer) || changesRotas(views))) ||
     (isStep && views.some(mayRest))
   )
 }

@@ -54,11 +54,11 @@ export class Evidence {
       trace.scenario.members > 1 ? 0 : Math.min(disturbance?.at ?? trace.end, handover?.from ?? trace.end)
   }
 
-  /** Whether the person to whom a message has gone is not on call at some time in a period, at any member. */
+  /** Whether the person to whom a message has gone is not on call at some time in a period, at any member, or a reload has changed the rota's form. */
   isEverOffCall({ endpoint, person }: Message, from: number, to: number): boolean {
-    return (
-      person !== undefined && this.allDuring(from, to).some(({ onCall }) => onCall.get(receiverOf(endpoint)) !== person)
-    )
+    const rota = receiverOf(endpoint)
+    const views = person === undefined ? [] : this.allDuring(from, to)
+    return views.some(({ onCall }) => onCall.get(rota) !== person) || changesRotas(views)
   }
 
   viewsDuring(member: number, from: number, to: number): readonly View[] {
@@ -217,4 +217,9 @@ export function accepts({ rules }: View, endpoint: string, member: number): bool
 
 export function names({ firing, resolved }: Message, alert: string): boolean {
   return firing.includes(alert) || resolved.includes(alert)
+}
+
+/** Whether a reload adopts, renames or removes a rota between any of the views. That gives its incidents, and those behind it, other keys. */
+export function changesRotas(views: readonly View[]): boolean {
+  return new Set(views.map(({ setup }) => setup.receivers.map(({ rota }) => rota?.form).join())).size > 1
 }

@@ -251,7 +251,8 @@ function onCallIn({ receivers }: Setup, at: number, overrides: readonly KnownFac
   const latestFirst = overrides.toSorted((one, other) => other.order - one.order)
   const entries = receivers.flatMap(({ name, rota }) => {
     if (rota === undefined) return []
-    const { every, members } = rota
+    const { every, members, form } = rota
+    if (form === 'removed') return [[name, members[0] as string] as const]
     const chain = [members[Math.floor(at / (every * 1000)) % members.length] as string]
     // The loop also visits the people that it adds.
     for (const person of chain) {

@@ -3,18 +3,20 @@
 import { missingHeartbeat, type Setup, teams } from '../scenario.ts'
 import type { Message } from '../trace.ts'
 import { areGrouped, chainOf, integrationOf, receiverOf, routesOf, stepsOf, wayOf } from './answers.ts'
-import { type Evidence, names, noticeInterval } from './evidence.ts'
+import { changesRotas, type Evidence, names, noticeInterval } from './evidence.ts'
 import type { View } from './knowledge.ts'
 import { mayHaveLongGap } from './waits.ts'
 
 export function* nothingTwice(evidence: Evidence): Generator<string> {
   const latest = new Map<string, Message>()
-  const hasVersions = evidence.views.length > 1 && new Set(evidence.setups.map((each) => wayOf(each, true))).size > 1
+  const hasVersions =
+    (evidence.views.length > 1 && new Set(evidence.setups.map((each) => wayOf(each, true))).size > 1) ||
+    changesRotas(evidence.views.flat())
   for (const [index, message] of evidence.accepted.entries()) {
     const { endpoint, key, isDigest } = message
     const earlier = isDigest ? repeatedByDigest(evidence, message, evidence.accepted.slice(0, index)) : undefined
     if (earlier) yield `${evidence.describe(message)} says no more than ${evidence.describe(earlier)}`
-    // The title of a chat message does not say which of two routes it has taken, or which version of a route.
+    // The title of a chat message does not say which of two routes it has taken, or which version of a route or a rota.
     const isAmbiguous =
       endpoint.endsWith('slack') && (hasVersions || alertsOf(message).some((alert) => hasTwinRoutes(evidence, alert)))
     if (key === '' || isAmbiguous) continue
@@ -161,7 +163,9 @@ function mayRepeat(evidence: Evidence, message: Message, previous: Message): boo
   if (new Set(setups.map((setup) => identityOf(setup, endpoint))).size > 1) return true
   // A group that opens again after an edit of its matchers has another key, which the title of a chat message does not show.
   const isEdited = evidence.setups.some(({ routes = [] }) => routes.some(({ spelling }) => spelling))
-  const hasEnded = between.some((view) => view.from > previous.at && firing.some((alert) => !view.firing.has(alert)))
+  const hasEnded = evidence
+    .allDuring(previous.at, at)
+    .some((view) => view.isUp && view.from > previous.at && firing.some((alert) => !view.firing.has(alert)))
   if (endpoint.endsWith('slack') && isEdited && hasEnded) return true
   // A route that a reload has added sends an alert that has started again, because the end may have gone another way.
   if (hasEnded && new Set(setups.map((setup) => wayOf(setup, true))).size > 1) return true

@@ -1,6 +1,7 @@
 // Judges a trace by the promises of docs/reference/guarantees.md. This folder imports nothing from src.
 
 import { describeMessage, type Trace } from '../trace.ts'
+import { rightBooks } from './books.ts'
 import { whatWasOpenedIsClosed } from './closed.ts'
 import { configuredTimes } from './configured-times.ts'
 import { Evidence } from './evidence.ts'
@@ -32,6 +33,7 @@ const graveChecks: Checks = {
   'a flush sends its news, and nothing is sent between flushes': exactFlushes,
   'the times and limits of the configuration hold': configuredTimes,
   'what was opened is closed': whatWasOpenedIsClosed,
+  "a pager's books are right": rightBooks,
   'the state is whole, and nothing comes back': wholeState,
   'a receiver that is back gets what has waited': promptRecovery,
   'an unanswered problem reaches each step on time': stepsOnTime,

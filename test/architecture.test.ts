@@ -239,7 +239,7 @@ const readersOfEntries = {
 
 /** Files that may yield by themselves, each with its reason. */
 const yieldingFiles = {
-  'platform/event-loop/next-turn.ts': 'it is the one that does',
+  'platform/event-loop/next-iteration.ts': 'it is the one that does',
   'ui/components/shortcuts/command-palette.tsx': 'it runs in a browser',
 }
 

@@ -100,15 +100,15 @@ export interface ClusterView {
   /** The name of this instance. */
   readonly name: string
   readonly state: 'settling' | 'ready'
-  /** Why notifications may be sent more than once. Undefined while all members reach each other. */
+  /** Why notifications may be sent more than once. Undefined while all instances reach each other. */
   readonly problem: string | undefined
-  /** Undefined if the members do not reach each other through an engine. Its problem is undefined while the engine can be used. */
+  /** Undefined if the instances do not reach each other through an engine. Its problem is undefined while the engine can be used. */
   readonly engine?: { readonly problem: string | undefined } | undefined
-  /** Whether the server has logins, but everyone who reaches its cluster port can become a member. */
+  /** Whether the server has logins, but everyone who reaches its cluster port can join the cluster. */
   readonly bypassesLogins?: boolean
-  /** How far the clocks of the other members are ahead of this machine's clock. */
+  /** How far the clocks of the other instances are ahead of this machine's clock. */
   readonly clockOffset: Duration
-  /** All members, including this instance. */
+  /** All instances, including this one. */
   readonly members: readonly {
     readonly name: string
     /** IP address and port. */
@@ -124,8 +124,8 @@ export interface ClusterView {
 export interface ResultSources {
   /** The result of the last notification that an integration sent for a group; undefined when there is none. */
   lastResult(groupKey: string, integration: IntegrationRef): NotificationResult | undefined
-  /** The name of the member that has to notify the integration first, while this instance waits. Undefined when it does not wait. */
-  awaitedMember(groupKey: string, integration: IntegrationRef): string | undefined
+  /** The name of the instance that has to notify the integration first, while this one waits. Undefined when it does not wait. */
+  awaitedInstance(groupKey: string, integration: IntegrationRef): string | undefined
   /** The last success and the last failure of an integration, over all groups. */
   integrationRecord(integration: IntegrationRef): IntegrationRecord
   deliveryState(receiver: string): DeliveryState

@@ -8,7 +8,7 @@ import type { Http2SecureServer, ServerHttp2Session } from 'node:http2'
 import type { AddressInfo, Socket } from 'node:net'
 import { type Duration, second } from '../model/time/instant.ts'
 import type { Clock } from '../platform/event-loop/clock.ts'
-import { runInNextTurn } from '../platform/event-loop/next-turn.ts'
+import { runInNextIteration } from '../platform/event-loop/next-iteration.ts'
 import { type HttpLimits, httpLimits } from './http-limits.ts'
 import { retryWithEscapedUrl } from './raw-url.ts'
 import { plainText } from './response/text-response.ts'
@@ -154,7 +154,7 @@ class Listener {
     this.#http.close()
     // `close` has closed the connections that are idle now. The others become idle when their responses end.
     const closeIdle = (): void =>
-      runInNextTurn(() => {
+      runInNextIteration(() => {
         if ('closeIdleConnections' in this.#http) this.#http.closeIdleConnections()
       })
     subscribe(responseFinished, closeIdle)

@@ -36,7 +36,7 @@ export function apiSources({ clock, coordinator, notificationLog, lastResults, m
     cluster: () => clusterView(membership.cluster, hasLogins()),
     lastResult: (groupKey, integration) =>
       latestResult(lastResults.find(groupKey, integration), notificationLog.find(groupKey, integration)),
-    awaitedMember: (groupKey, integration) => membership.turns.awaited(entryKey(groupKey, integration)),
+    awaitedInstance: (groupKey, integration) => membership.turns.awaited(entryKey(groupKey, integration)),
     deliveryState: (receiver) => coordinator.deliveries.stateOf(receiver),
     integrationRecord: (integration) => lastResults.recordOf(integration),
   } satisfies Partial<ApiDeps>
@@ -70,7 +70,7 @@ async function groupViews(coordinator: Coordinator, now: Instant, budget: TimeBu
 }
 
 /**
- * Returns the result of the last notification. Another member of the cluster, or a previous process, may have sent it. The notification log has
+ * Returns the result of the last notification. Another instance of the cluster, or a previous process, may have sent it. The notification log has
  * only the time of such a notification, not the reason for it.
  */
 function latestResult(

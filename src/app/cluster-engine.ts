@@ -1,4 +1,4 @@
-// Reads --cluster.engine and the file of --cluster.engine-config: how the members of a cluster reach their engine, Redis or Valkey.
+// Reads --cluster.engine and the file of --cluster.engine-config: how the instances of a cluster reach their engine, Redis or Valkey.
 
 import { type RedisConnection, type RedisCredentials, redisConnector } from '../cluster/redis/redis-connection.ts'
 import { parseRedisUrl } from '../cluster/redis/redis-url.ts'

@@ -34,7 +34,7 @@ tls_client_config: { cert_file: ${name}.pem, key_file: ${name}.key, ca_file: ca.
 })
 afterAll(() => scratch[Symbol.asyncDispose]())
 
-/** A member that records what arrives. */
+/** An instance that records what arrives. */
 async function open(certificate: 'member' | 'outsider') {
   const packets: string[] = []
   const streams: string[] = []
@@ -74,7 +74,7 @@ test('packets and streams arrive', async () => {
   expect(a.streams).toEqual(['stream'])
 })
 
-test('a member whose certificate another authority has signed gets nothing in', async () => {
+test('an instance whose certificate another authority has signed gets nothing in', async () => {
   const [a, outsider] = [await open('member'), await open('outsider')]
   await using _ = a.transport
   await using __ = outsider.transport
@@ -103,7 +103,7 @@ test('a connection without TLS is reported', async () => {
     .write('not TLS at all, but long enough')
   await refused
   expect(a.problems).toEqual([
-    'the TLS handshake failed (wrong version number); check --cluster.tls-config of all members',
+    'the TLS handshake failed (wrong version number); check --cluster.tls-config of all instances',
   ])
 })
 

@@ -1,4 +1,4 @@
-// Reads the file of --cluster.tls-config: the certificates with which the members of a cluster recognize each other. The format is that of
+// Reads the file of --cluster.tls-config: the certificates with which the instances of a cluster recognize each other. The format is that of
 // Alertmanager's cluster/tls_config.go.
 
 import { acceptsClient, asksForCertificate, tlsOptions } from '../api/web/tls.ts'
@@ -13,17 +13,17 @@ import { tlsConfig } from '../platform/schema/http-client/tls.ts'
 const clusterTls = object(
   'the TLS configuration of the cluster',
   {
-    tls_server_config: member(tlsServerConfig, 'For connections that other members open.', {
+    tls_server_config: member(tlsServerConfig, 'For connections that other instances open.', {
       initial: { ...initialValues(tlsServerConfig.members), enabled: false },
     }),
-    tls_client_config: member(tlsConfig, 'For connections to other members.', {
+    tls_client_config: member(tlsConfig, 'For connections to other instances.', {
       initial: initialValues(tlsConfig.members),
     }),
   },
   {
     finish(value, complain) {
       if (!value.tlsServerConfig.enabled)
-        complain(undefined, "missing 'tls_server_config'", 'Add the certificate of this member.')
+        complain(undefined, "missing 'tls_server_config'", 'Add the certificate of this instance.')
       return value
     },
   },

@@ -4,7 +4,7 @@ import { hostname } from 'node:os'
 import type { Cluster, ClusterContext, SharedTable } from '../cluster/cluster.ts'
 import { clusterMetrics } from '../cluster/cluster-metrics.ts'
 import { clusterOfOne } from '../cluster/cluster-of-one.ts'
-import { expectsOtherMembers, type Membership } from '../cluster/membership.ts'
+import { expectsOtherInstances, type Membership } from '../cluster/membership.ts'
 import { announceToAll } from '../cluster/redis/announce-to-all.ts'
 import { AlertEnds } from '../cluster/tables/alert-ends.ts'
 import { SharedAlerts } from '../cluster/tables/shared-alerts.ts'
@@ -21,7 +21,7 @@ import type { Ports } from './ports.ts'
 type JoinContext = ClusterContext & Pick<Services, 'logger'>
 
 /**
- * Starts to look for the other members, unless clustering is disabled. Members can read all alerts and create any silence without a login. A
+ * Starts to look for the other instances, unless clustering is disabled. Instances can read all alerts and create any silence without a login. A
  * server with logins therefore opens its cluster port only if a flag asks for a cluster, and warns if everyone can join.
  */
 export async function joinCluster(
@@ -33,7 +33,7 @@ export async function joinCluster(
   if (hasLogins && options.cluster?.isRequested === false) {
     const address = joinHostPort(options.cluster.listenAddress)
     bus.emit({ type: 'cluster port closed', address })
-    // The instance counts as a member, so that rules about the metrics of the cluster still find one.
+    // The instance counts as an instance, so that rules about the metrics of the cluster still find one.
     return { ...clusterOfOne({ name: options.cluster.peerName, address, since: clock.now() }), state: 'disabled' }
   }
   const cluster = await openRequestedCluster(options, ports, context)
@@ -60,14 +60,14 @@ async function openRequestedCluster(
   const { openEngineCluster } = await import('../cluster/redis/engine-cluster.ts')
   const settings = openClusterEngine(engine)
   const tables = context.tables.map(announceToAll)
-  // An instance with an engine joins a gossip cluster only if --cluster.peer names other members.
+  // An instance with an engine joins a gossip cluster only if --cluster.peer names other instances.
   const peers = cluster !== undefined && cluster.peers.length > 0 ? await joinPeers(cluster, tables) : undefined
   const [listener] = web.listenAddresses
   const port = listener?.kind === 'tcp' ? listener.port : 0
   return openEngineCluster({ ...context, ...engine, ...settings, tables, peers, address: `${hostname()}:${port}` })
 }
 
-/** Returns the tables through which the members share the stores. */
+/** Returns the tables through which the instances share the stores. */
 export function sharedTables(
   { cluster, engine }: Options,
   parts: Pick<Services, 'clock' | 'bus' | 'scheduler' | 'records' | 'silences' | 'notificationLog' | 'alerts'>,
@@ -75,7 +75,7 @@ export function sharedTables(
   const { bus, scheduler, records, alerts } = parts
   // The others have forgotten what has replaced an entry that has expired here, which would cause the end of its alerts to be sent again.
   bus.on('running cluster joined', () => void parts.notificationLog.gc())
-  const hasOthers = expectsOtherMembers({ cluster, engine })
+  const hasOthers = expectsOtherInstances({ cluster, engine })
   return [
     sharedRecords(records, scheduler),
     sharedSilences({ ...parts, onProblem: (error) => bus.emit({ type: 'gossip invalid', error }) }),

@@ -52,7 +52,7 @@ export interface Options {
   readonly web: WebOptions
   /** Undefined if --cluster.listen-address is empty, which disables clustering. */
   readonly cluster: ClusterOptions | undefined
-  /** Undefined if the members of the cluster reach each other without an engine. */
+  /** Undefined if the instances of the cluster reach each other without an engine. */
   readonly engine: EngineOptions | undefined
   readonly features: Features
   readonly log: { readonly level: 'debug' | 'info' | 'warn' | 'error'; readonly format: 'logfmt' | 'json' }
@@ -91,7 +91,7 @@ export interface WebOptions {
 export interface ClusterOptions extends GossipOptions {
   /** The path of the file from --cluster.tls-config, or '' for a cluster without TLS. */
   readonly tlsConfigFile: string
-  /** False if the command line has no --cluster.* flag. Like Alertmanager, Tocsin then listens for members all the same. */
+  /** False if the command line has no --cluster.* flag. Like Alertmanager, Tocsin then listens for instances all the same. */
   readonly isRequested: boolean
 }
 
@@ -100,7 +100,7 @@ export interface EngineOptions {
   readonly url: string
   /** The path of the file from --cluster.engine-config, or ''. */
   readonly configFile: string
-  /** The name of this member. */
+  /** The name of this instance. */
   readonly name: string
   /** Identifies this process. */
   readonly processId: string
@@ -343,7 +343,7 @@ function readHostPort(text: string): HostPort {
 
 /**
  * Returns a random name that looks like a ULID, because Alertmanager uses ULIDs as peer names. A real ULID starts with
- * a timestamp. Here all 26 characters are random, because nothing depends on the order in which the members started.
+ * a timestamp. Here all 26 characters are random, because nothing depends on the order in which the instances started.
  */
 function randomPeerName(environment: Environment): string {
   return Array.from(environment.randomBytes(26), (byte) => crockford[byte & 31]).join('')

@@ -1,5 +1,5 @@
 // Whether the server has all of the state on which its decisions depend. Stored state and the configuration are in force before the server
-// exists. What other members know, and what features derive, follows later.
+// exists. What other instances know, and what features derive, follows later.
 
 /** Returns a promise while something is missing. The promise never rejects. */
 type Source = () => Promise<void> | undefined

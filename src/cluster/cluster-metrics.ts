@@ -11,15 +11,15 @@ export interface ClusterSource {
   /** The name of this instance. */
   readonly name: string
   readonly state: 'disabled' | 'settling' | 'ready'
-  /** The members, including this instance. */
+  /** The instances, including this instance. */
   readonly members: readonly { readonly name: string }[]
-  /** Undefined if the members do not gossip. The metrics are 0 in that case. */
+  /** Undefined if the instances do not gossip. The metrics are 0 in that case. */
   readonly gossip?: { readonly failedPeers: number; readonly health: number; readonly queued: number } | undefined
-  /** Undefined if the members do not reach each other through an engine. */
+  /** Undefined if the instances do not reach each other through an engine. */
   readonly engine?: { readonly problem: string | undefined }
   /** Why notifications may be sent more than once. Undefined if all is well. */
   readonly problem?: string | undefined
-  /** How far the other members' clocks are ahead, in milliseconds. */
+  /** How far the other instances' clocks are ahead, in milliseconds. */
   readonly clockOffset: Duration
 }
 
@@ -79,12 +79,12 @@ function clusterGauges(read: () => ClusterSource): readonly Metric[] {
     }),
     gauge({
       name: 'tocsin_cluster_degraded',
-      help: 'Whether notifications may be sent more than once, because a member or the engine cannot be reached.',
+      help: 'Whether notifications may be sent more than once, because an instance or the engine cannot be reached.',
       read: () => (read().problem === undefined ? 0 : 1),
     }),
     gauge({
       name: 'tocsin_cluster_clock_offset_seconds',
-      help: 'How far the clocks of the other members are ahead of the clock of this machine.',
+      help: 'How far the clocks of the other instances are ahead of the clock of this machine.',
       read: () => read().clockOffset / second,
     }),
   ]
@@ -168,7 +168,7 @@ function messageCounters(): MetricGroup {
   const sentSize = count('sent_size_total', 'Total size of cluster messages sent.')
   const invalid = new Counter({
     name: 'tocsin_cluster_invalid_messages_total',
-    help: 'Messages of other members that are invalid, or that belong to another cluster.',
+    help: 'Messages of other instances that are invalid, or that belong to another cluster.',
   })
   const exchanged = ({ direction, kind, size }: EventOf<'gossip exchanged'>): void => {
     const [number, bytes] = direction === 'sent' ? [sent, sentSize] : [received, receivedSize]
@@ -194,13 +194,13 @@ function messageCounters(): MetricGroup {
 function turnCounters(): MetricGroup {
   const turns = new Counter({
     name: 'tocsin_cluster_turns_total',
-    help: 'Attempts to notify that this instance began (self), and notifications that another member sent while this one waited (other).',
+    help: 'Attempts to notify that this instance began (self), and notifications that another instance sent while this one waited (other).',
     labels: ['by'],
     initial: [['self'], ['other']],
   })
   const takeovers = new Counter({
     name: 'tocsin_cluster_takeovers_total',
-    help: 'Attempts to notify that this instance began because another member failed or did not answer.',
+    help: 'Attempts to notify that this instance began because another instance failed or did not answer.',
   })
   const count = ({ by, isTakeover }: EventOf<'turn taken'>): void => {
     turns.add(1, by)
@@ -209,7 +209,7 @@ function turnCounters(): MetricGroup {
   return { metrics: [turns, takeovers], counts: { 'turn taken': count } }
 }
 
-/** Alertmanager's metrics about TLS between the members. They stay at 0 without `--cluster.tls-config`. */
+/** Alertmanager's metrics about TLS between the instances. They stay at 0 without `--cluster.tls-config`. */
 function tlsCounters(): MetricGroup {
   const count = (name: string, help: string, labels: readonly string[] = []): Counter =>
     new Counter({ name: `alertmanager_tls_transport_${name}`, help, labels })
@@ -250,7 +250,7 @@ function rowCounter(): MetricGroup {
   const kinds = ['silences', 'notification_log', 'alerts']
   const rows = new Counter({
     name: 'tocsin_cluster_rows_total',
-    help: 'Changed silences, log entries and alerts that this instance sent to other members, or took over from them.',
+    help: 'Changed silences, log entries and alerts that this instance sent to other instances, or took over from them.',
     labels: ['kind', 'direction'],
     initial: kinds.flatMap((kind) => [
       [kind, 'sent'],

@@ -1,4 +1,4 @@
-// The cluster of an instance that has no other members.
+// The cluster of an instance that has no other instances.
 
 import { soleTurns } from '../alerting/pipeline/turns.ts'
 import type { Cluster, ClusterMember } from './cluster.ts'

@@ -1,4 +1,4 @@
-// Limits how many notifications a member remembers the attempts of.
+// Limits how many notifications an instance remembers the attempts of.
 
 /** A map grows beyond this size only while most of its entries are in use. */
 const maxSize = 10_000

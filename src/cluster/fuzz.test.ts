@@ -1,4 +1,4 @@
-// Damaged packets, streams and rows of other members. Each must be ignored or reported, and none may hold up the event loop.
+// Damaged packets, streams and rows of other instances. Each must be ignored or reported, and none may hold up the event loop.
 // FUZZ_SECONDS is the duration of each test (1 by default), FUZZ_SEED selects the damage. A million inputs of each kind:
 //
 //   FUZZ_INPUTS=1000000 npx vitest run src/cluster/fuzz.test.ts
@@ -45,7 +45,7 @@ const seed = Number(process.env.FUZZ_SEED ?? 1)
 /** The longest time for which one input may hold up the event loop, in milliseconds of processor time. */
 const maxPause = 50
 
-/** After this many inputs, a test starts with a new member. Some damaged messages are valid and add members or rows, which take memory. */
+/** After this many inputs, a test starts with a new instance. Some damaged messages are valid and add instances or rows, which take memory. */
 const inputsPerMember = 2000
 
 const from = { ip: '10.0.0.9', port: 9094 }
@@ -56,11 +56,11 @@ function damage(original: Uint8Array, random: Random): Buffer {
   return bytes
 }
 
-/** A new member that receives inputs. */
+/** A new instance that receives inputs. */
 interface Target {
   /** May return a promise for the end of the work. */
   readonly use: (input: Buffer) => unknown
-  /** Does what comes later and depends on the inputs, such as gossip about a member that one of them has added. */
+  /** Does what comes later and depends on the inputs, such as gossip about an instance that one of them has added. */
   readonly finish: () => Promise<void>
 }
 
@@ -87,15 +87,15 @@ async function fuzz(originals: readonly Uint8Array[], open: () => Promise<Target
   await target.finish()
 }
 
-/** The time limit of a test, or 0 for none. Opening members takes time, too. */
+/** The time limit of a test, or 0 for none. Opening instances takes time, too. */
 const timeout = Number.isFinite(inputs) ? 0 : seconds * 2000 + 60_000
 
-/** Errors that members have reported although they are bugs. */
+/** Errors that instances have reported although they are bugs. */
 const bugs: string[] = []
 
 afterEach(() => expect(bugs).toEqual([]))
 
-/** Opens a member, and returns the functions that receive what others send to it. */
+/** Opens an instance, and returns the functions that receive what others send to it. */
 async function openMember(): Promise<TransportHandlers & Pick<Target, 'finish'>> {
   const peers = new VirtualPeers()
   let handlers: TransportHandlers | undefined
@@ -107,7 +107,7 @@ async function openMember(): Promise<TransportHandlers & Pick<Target, 'finish'>>
   const bus = new EventBus((error) => {
     throw error
   })
-  // The member reports every error in a message. These are errors in the program.
+  // The instance reports every error in a message. These are errors in the program.
   bus.on('gossip invalid', ({ error }) => bugs.push(...(/TypeError|Cannot read|is not a function/.exec(error) ?? [])))
   const cluster = await peers.open('a', { tables: stateTables().tables, bus })
   const finish = async (): Promise<void> => {
@@ -124,7 +124,7 @@ function userMessage(part: string, data: unknown): Buffer {
   return Buffer.concat([Buffer.of(messageType.user), name, Buffer.of(0x12, text.length), Buffer.from(text)])
 }
 
-const report = { key: 'a', member: 'b', logVersion: 0, failures: 1, retryAfter: 2 }
+const report = { key: 'a', instance: 'b', logVersion: 0, failures: 1, retryAfter: 2 }
 
 const other = { ...from, name: 'b', incarnation: 1000, meta: Buffer.from(tocsinMetadata), versions: protocolVersions }
 
@@ -173,7 +173,7 @@ test('streams', { timeout }, async () => {
   })
 })
 
-/** The tables of a member that has one row of each kind. */
+/** The tables of an instance that has one row of each kind. */
 function stateTables() {
   const clock = new ManualClock()
   const context = { clock, bus: new EventBus(), storage: memoryStorage(), retention: 5 * day }
@@ -234,7 +234,7 @@ test('rows', { timeout }, async () => {
           const { name } = error as Error
           if (!['Error', 'RangeError', 'SyntaxError'].includes(name)) throw error
         })
-      // What a member has accepted, it must be able to pass on, and to read from its disk.
+      // What an instance has accepted, it must be able to pass on, and to read from its disk.
       const finish = async (): Promise<void> => {
         for (const table of tables) for (const key of table.keys()) expect(table.find(key)?.bytes).toBeDefined()
         for (const row of silences.rows.values()) expect(decodeSilence(encodeSilence(row))).toBeDefined()

@@ -4,7 +4,7 @@ import { EventBus } from '../model/events/event-bus.ts'
 import { second } from '../model/time/instant.ts'
 import { MemberClocks } from './member-clocks.ts'
 
-/** @param others for each other member, the differences that its messages showed, in seconds */
+/** @param others for each other instance, the differences that its messages showed, in seconds */
 function setUp(others: Readonly<Record<string, readonly number[]>> = {}) {
   const clock = new ManualClock()
   const bus = new EventBus()
@@ -20,11 +20,11 @@ function setUp(others: Readonly<Record<string, readonly number[]>> = {}) {
 
 test.each<[string, others: Parameters<typeof setUp>[0], offset: number, correction: number | undefined]>([
   ['no one to compare with', {}, 0, undefined],
-  ['two members agree', { b: [1] }, 1, 0],
-  ['another member is wrong', { b: [0], c: [600] }, 0, 0],
+  ['two instances agree', { b: [1] }, 1, 0],
+  ['another instance is wrong', { b: [0], c: [600] }, 0, 0],
   ['this instance is wrong', { b: [600], c: [601] }, 600, 600],
   ['a small difference is no fault', { b: [1], c: [-1], d: [1] }, 1, 0],
-  ['two members cannot know which of them is wrong', { b: [600] }, 600, undefined],
+  ['two instances cannot know which of them is wrong', { b: [600] }, 600, undefined],
   ['a message that took long says less than one that did not', { b: [90, 100, 20], c: [100, 50] }, 100, 100],
   ['an old comparison is forgotten', { b: [100, 0, 0, 0, 0, 0, 0], c: [0] }, 0, 0],
 ])('%s', (_, others, offset, correction) => {

@@ -1,4 +1,4 @@
-// Compares this instance's clock with those of the other members. An implementation of the Cluster port (cluster.ts) exchanges the times.
+// Compares this instance's clock with those of the other instances. An implementation of the Cluster port (cluster.ts) exchanges the times.
 
 import type { EventBus } from '../model/events/event-bus.ts'
 import { type Duration, type Instant, second } from '../model/time/instant.ts'
@@ -7,7 +7,7 @@ import type { Clock } from '../platform/event-loop/clock.ts'
 /** Clocks that differ by less than this count as equal. */
 const tolerance: Duration = 2 * second
 
-/** How many of the last comparisons with a member are remembered. */
+/** How many of the last comparisons with an instance are remembered. */
 const maxComparisons = 6
 
 export interface MemberClocksOptions {
@@ -19,7 +19,7 @@ export interface MemberClocksOptions {
 
 export class MemberClocks {
   readonly #options: MemberClocksOptions
-  /** By how much the clock of each other member seemed to be ahead, in the last few comparisons. */
+  /** By how much the clock of each other instance seemed to be ahead, in the last few comparisons. */
   readonly #differences = new Map<string, Duration[]>()
   #isReported = false
 
@@ -32,7 +32,7 @@ export class MemberClocks {
     })
   }
 
-  /** Call this method when another member has sent the time of its clock. */
+  /** Call this method when another instance has sent the time of its clock. */
   received(name: string, sentAt: Instant): void {
     const differences = this.#differences.get(name) ?? []
     differences.push(sentAt - this.#options.clock.now())
@@ -41,12 +41,12 @@ export class MemberClocks {
     this.#changed()
   }
 
-  /** Call this method when a member has left. */
+  /** Call this method when an instance has left. */
   forget(name: string): void {
     if (this.#differences.delete(name)) this.#changed()
   }
 
-  /** How far the clock of another member is ahead of this instance's. Undefined if the member has not sent its time. */
+  /** How far the clock of another instance is ahead of this instance's. Undefined if the instance has not sent its time. */
   offsetOf(name: string): Duration | undefined {
     const differences = this.#differences.get(name)
     // A message takes time to arrive, which makes the sender's clock seem to be behind. The greatest difference comes from the fastest
@@ -55,8 +55,8 @@ export class MemberClocks {
   }
 
   /**
-   * How far the clocks of the other members are ahead of this instance's: the median. If there are two middle values, the one closer to 0
-   * counts. So among three members, a single wrong clock has no effect on the other two.
+   * How far the clocks of the other instances are ahead of this instance's: the median. If there are two middle values, the one closer to 0
+   * counts. So among three instances, a single wrong clock has no effect on the other two.
    */
   get offset(): Duration {
     const offsets = [...this.#differences.keys()].map((name) => this.offsetOf(name) ?? 0).sort((a, b) => a - b)

@@ -35,13 +35,13 @@ export class Membership {
   }
 }
 
-/** The options that name other members. */
+/** The options that name other instances. */
 export interface MemberSources {
   readonly cluster: { readonly peers: readonly unknown[] } | undefined
   readonly engine: object | undefined
 }
 
 /** Whether the server was started with peers or an engine. Without them, it may still be joined by others. */
-export function expectsOtherMembers({ cluster, engine }: MemberSources): boolean {
+export function expectsOtherInstances({ cluster, engine }: MemberSources): boolean {
   return engine !== undefined || (cluster !== undefined && cluster.peers.length > 0)
 }

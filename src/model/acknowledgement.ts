@@ -27,7 +27,7 @@ export type EpisodeMark = Pick<Acknowledgement, 'createdAt' | 'alertStartsAt'>
 export function isSameEpisode({ createdAt, alertStartsAt }: EpisodeMark, alert: Alert): boolean {
   // If a client sends an end but no start, the start equals the end, and moves with each resend.
   if (alert.startsAt.at === alert.endsAt.at) return true
-  // Members of a cluster may have slightly different starts for the same episode.
+  // Instances of a cluster may have slightly different starts for the same episode.
   return alert.startsAt.at <= Math.max(createdAt, alertStartsAt)
 }
 

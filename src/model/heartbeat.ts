@@ -8,7 +8,7 @@ export interface HeartbeatState {
   readonly name: string
   readonly matchers: readonly Matcher[]
   readonly expectEvery: Duration
-  /** Undefined if no member of the cluster has ever received it. */
+  /** Undefined if no instance of the cluster has ever received it. */
   readonly lastReceived: Instant | undefined
   readonly isMissing: boolean
 }

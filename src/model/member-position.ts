@@ -1,7 +1,7 @@
-// The order of the members of a cluster.
+// The order of the instances of a cluster.
 
 /**
- * Returns the position of a member among all members, from 0. Members are sorted by name, as in Alertmanager's cluster/cluster.go
+ * Returns the position of an instance among all instances, from 0. Instances are sorted by name, as in Alertmanager's cluster/cluster.go
  * (Peer.Position).
  */
 export function memberPosition(name: string, members: readonly { readonly name: string }[]): number {

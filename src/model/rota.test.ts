@@ -41,7 +41,7 @@ test.each([
   ['years before it', '2019-12-31T12:00', 'a'],
   ['after a full round', '2027-01-25T08:00', 'a'],
   ['just before the next rotation', '2027-03-17T07:59', 'b'],
-  ['once that has begun, in the middle of a turn', '2027-03-17T08:00', 'd'],
+  ['once that has begun, in the middle of a slot', '2027-03-17T08:00', 'd'],
 ])('who is on call %s', (_, time, expected) => {
   expect(onCallAt(weekly, [], utc(time)).receiver).toBe(expected)
 })
@@ -63,7 +63,7 @@ describe('handovers follow the local clock', () => {
       ['10-30T00:30 a', '10-31T00:30 b', '11-01T01:30 a'],
     ],
     [
-      'with a turn that is skipped as a whole',
+      'with a slot that is skipped as a whole',
       rotation('2027-03-28T01:00', 'abc', hour),
       '2027-03-28T00:00',
       ['03-28T00:00 a', '03-28T01:00 c', '03-28T02:00 a'],
@@ -86,7 +86,7 @@ test.each<[string, string[], string]>([
   expect(lines.join('')).toBe(expected)
 })
 
-test('turns of one member in a row are one shift, and the next in line is someone else', () => {
+test('slots of one member in a row are one shift, and the next in line is someone else', () => {
   const rota = rotaOf(rotation('2027-01-04T09:00', 'aab'))
   expect(shifts(rota, '2027-01-12T00:00', 2)).toEqual(['01-04T08:00 a', '01-18T08:00 b'])
   expect(onCallAt({ ...rota, position: 1 }, [], at).receiver).toBe('b')

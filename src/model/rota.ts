@@ -5,11 +5,11 @@ import type { Location } from '../formats/go/time/location.ts'
 import type { Duration, Instant } from './time/instant.ts'
 import { firstInstantOf, latestLocalTime } from './time/zoned-time.ts'
 
-/** Members who take turns, from a time on. */
+/** Members who are on call one after the other, from a time on. Each entry of the list has one slot. */
 export interface Rotation {
   /** When the first member begins: a local time, read as if it were in UTC. */
   readonly from: number
-  /** The length of a turn by the local clock. */
+  /** The length of a slot by the local clock. */
   readonly every: Duration
   readonly receivers: readonly string[]
 }
@@ -38,7 +38,7 @@ export interface Override {
 
 export interface OnCall {
   readonly receiver: string
-  /** The member whose turn it is, if an override has replaced that member. */
+  /** The member whose slot it is, if an override has replaced that member. */
   readonly insteadOf: string | undefined
 }
 
@@ -50,12 +50,12 @@ export interface Period {
 
 export type Shift = OnCall & Period
 
-/** How many turns in a row are searched for the start or the end of a shift, or for the effect of an override. */
-const maxTurns = 200
+/** How many slots in a row are searched for the start or the end of a shift, or for the effect of an override. */
+const maxSlots = 200
 
 /** Returns who is on call at a time. */
 export function onCallAt(rota: Rota, overrides: readonly Override[], at: Instant): OnCall {
-  const { receivers, index } = turnAt(rota, at)
+  const { receivers, index } = slotAt(rota, at)
   const active = overrides.filter((override) => isDuring(override, at))
   // Each person stands in line once, also if they replace someone who is ahead of them.
   const line: OnCall[] = []
@@ -82,9 +82,9 @@ export function* shiftsFrom(rota: Rota, overrides: readonly Override[], from: In
   }
 }
 
-/** Returns the period around `at` in which no turn and no override begins or ends. */
+/** Returns the period around `at` in which no slot and no override begins or ends. */
 export function periodAt(rota: Rota, overrides: readonly Override[], at: Instant): Period {
-  let { startsAt, endsAt } = turnAt(rota, at)
+  let { startsAt, endsAt } = slotAt(rota, at)
   for (const edge of overrides.flatMap((override) => [override.startsAt, override.endsAt])) {
     if (edge <= at) startsAt = Math.max(startsAt, edge)
     else endsAt = Math.min(endsAt, edge)
@@ -130,7 +130,7 @@ export function overridesOf(rota: Rota, all: readonly Override[]): readonly Over
 }
 
 /**
- * Whether an override puts someone else on call in a rota at any time, or would without later overrides of the same member. After `maxTurns` without
+ * Whether an override puts someone else on call in a rota at any time, or would without later overrides of the same member. After `maxSlots` without
  * a change, the answer is yes.
  * @param rest all other overrides
  */
@@ -141,7 +141,7 @@ export function changesRota(override: Override, rota: Rota, rest: readonly Overr
   )
   const withIt = [...others, override]
   let at = override.startsAt
-  for (let turns = 0; turns < maxTurns && at < override.endsAt; turns++) {
+  for (let slots = 0; slots < maxSlots && at < override.endsAt; slots++) {
     if (onCallAt(rota, withIt, at).receiver !== onCallAt(rota, others, at).receiver) return true
     at = periodAt(rota, withIt, at).endsAt
   }
@@ -153,17 +153,17 @@ export function isDuring({ startsAt, endsAt }: Period, at: Instant): boolean {
 }
 
 /** The latest rotation that has begun applies. Before the first, the first one counts backwards. */
-function turnAt({ location, rotations }: Rota, at: Instant): Period & { receivers: readonly string[]; index: number } {
+function slotAt({ location, rotations }: Rota, at: Instant): Period & { receivers: readonly string[]; index: number } {
   const local = latestLocalTime(at, location)
   const current = rotations.findLast(({ from }) => from <= local) ?? rotations[0]
   const { from, every, receivers } = current
-  const turn = Math.floor((local - from) / every)
+  const slot = Math.floor((local - from) / every)
   const next = rotations[rotations.indexOf(current) + 1]?.from ?? Number.POSITIVE_INFINITY
   return {
     receivers,
-    index: ((turn % receivers.length) + receivers.length) % receivers.length,
-    startsAt: firstInstantOf(from + turn * every, location),
-    endsAt: firstInstantOf(Math.min(from + (turn + 1) * every, next), location),
+    index: ((slot % receivers.length) + receivers.length) % receivers.length,
+    startsAt: firstInstantOf(from + slot * every, location),
+    endsAt: firstInstantOf(Math.min(from + (slot + 1) * every, next), location),
   }
 }
 
@@ -176,7 +176,7 @@ function extend(
   const findEdge = (edge: keyof Period): Instant => {
     const ahead = overrides.filter(({ startsAt, endsAt }) => (edge === 'startsAt' ? startsAt <= at : endsAt > at))
     let time = at
-    for (let turns = 0; turns < maxTurns + 2 * ahead.length; turns++) {
+    for (let slots = 0; slots < maxSlots + 2 * ahead.length; slots++) {
       const found = periodAt(rota, ahead, time)[edge]
       time = edge === 'startsAt' ? found - 1 : found
       if (!isSame(onCallAt(rota, ahead, time), onCall)) return found

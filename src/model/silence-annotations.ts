@@ -34,7 +34,7 @@ export function withScheduleOf(previous: Silence, annotations: LabelSet): LabelS
   return LabelSet.fromRecord({ ...annotations.toJSON(), ...link.toJSON() })
 }
 
-/** Returns the annotations that belong to Tocsin, including those of a later version at another member. */
+/** Returns the annotations that belong to Tocsin, including those of a later version at another instance. */
 export function optionsOf({ annotations }: Pick<Silence, 'annotations'>): LabelSet {
   return annotations.filter((name) => name.startsWith('tocsin_'))
 }

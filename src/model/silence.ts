@@ -28,7 +28,7 @@ export interface Silence {
   readonly id: string
   /** The matchers in the order in which the client sent them. All of them have to match. */
   readonly matchers: readonly Matcher[]
-  /** What only other members of a cluster can give a silence. Changes of the silence preserve it. */
+  /** What only other instances of a cluster can give a silence. Changes of the silence preserve it. */
   readonly extension?: SilenceExtension
   readonly startsAt: Timestamp
   readonly endsAt: Timestamp

@@ -86,7 +86,7 @@ export function apiFixture(given: ApiFixtureOptions = {}): ApiFixture {
       body: 'up 1\n',
     }),
     cluster: () => undefined,
-    awaitedMember: () => undefined,
+    awaitedInstance: () => undefined,
     reload: async () => {},
     ready: () => true,
     build: { version: '9.9.9', compatibleWith: '0.34.0', runtime: 'node24.0.0' },

@@ -5,7 +5,7 @@ import type { App } from '../../src/app/create-app.ts'
 import { ManualClock } from '../../src/features/simulation/manual-clock.ts'
 import { LabelSet } from '../../src/model/labels/label-set.ts'
 import { type Duration, day, hour, type Instant, minute } from '../../src/model/time/instant.ts'
-import { nextTurn } from '../../src/platform/event-loop/next-turn.ts'
+import { nextIteration } from '../../src/platform/event-loop/next-iteration.ts'
 import { randomNumbers } from './random.ts'
 import { loggedHistory } from './storage/history.ts'
 import { virtualApp } from './virtual-app.ts'
@@ -107,7 +107,7 @@ export async function writeNoisyHistory({
   readonly end: Instant
 }): Promise<void> {
   await mkdir(directory, { recursive: true })
-  const clock = new ManualClock(end - 2 * week, nextTurn)
+  const clock = new ManualClock(end - 2 * week, nextIteration)
   const app = await virtualApp([`--config.file=${configFile}`, `--storage.path=${directory}`], {
     clock,
     openHistory: (file) => loggedHistory(file, clock),

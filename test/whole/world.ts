@@ -4,7 +4,7 @@ import type { Duplex } from 'node:stream'
 import type { Ports } from '../../src/app/ports.ts'
 import { openGossipCluster } from '../../src/cluster/gossip/gossip-cluster.ts'
 import { type Clock, pause } from '../../src/platform/event-loop/clock.ts'
-import { afterMicrotasks, nextTurn } from '../../src/platform/event-loop/next-turn.ts'
+import { afterMicrotasks, nextIteration } from '../../src/platform/event-loop/next-iteration.ts'
 import { VirtualNetwork } from '../support/cluster/virtual-network.ts'
 import { ManualClock } from '../support/manual-clock.ts'
 
@@ -38,7 +38,7 @@ export function virtualWorld(members: number): World {
       }
       work.then(done, done)
       for (let waited = 0; ; waited += 50) {
-        await nextTurn()
+        await nextIteration()
         await settle()
         if (isDone) return work
         if (waited > 120_000) throw new Error('a request, a start or a shutdown has not ended in two minutes')
@@ -57,10 +57,10 @@ export function virtualWorld(members: number): World {
   }
 }
 
-/** Most timers start no work for a later turn of the event loop, and waiting for one would take most of the time. */
+/** Most timers start no work for a later iteration of the event loop, and waiting for one would take most of the time. */
 async function settle(): Promise<void> {
   await afterMicrotasks()
-  while (process.getActiveResourcesInfo().includes('Immediate')) await nextTurn()
+  while (process.getActiveResourcesInfo().includes('Immediate')) await nextIteration()
 }
 
 function connectPeer(network: VirtualNetwork, ip: string, ips: readonly string[]): ReturnType<World['connect']> {

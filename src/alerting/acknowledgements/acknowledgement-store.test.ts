@@ -40,7 +40,7 @@ function postedAt(now: number): Alert {
 test.each([
   { outcome: 'keeps it if the others know an earlier start', hasEarlierStart: true },
   { outcome: 'ends it afterwards if the alert has fired again', hasEarlierStart: false },
-])('a member that receives an acknowledgement while it catches up $outcome', async ({ hasEarlierStart }) => {
+])('an instance that receives an acknowledgement while it catches up $outcome', async ({ hasEarlierStart }) => {
   const clock = new ManualClock()
   const first = postedAt(clock.now())
   const old = openMember(clock, () => undefined)

@@ -19,7 +19,7 @@ import {
   type StandingSources,
 } from './standing-acknowledgements.ts'
 
-/** How long a deletion is remembered if the episode has ended. A member that brings the acknowledgement back later finds no alert for it. */
+/** How long a deletion is remembered if the episode has ended. An instance that brings the acknowledgement back later finds no alert for it. */
 const tombstoneAge = day
 
 /** What a person says when acknowledging. */
@@ -37,18 +37,18 @@ interface AcknowledgementStoreOptions extends StandingSources {
   /** Returns the open groups of an alert. */
   readonly groupsOf: (alert: Alert) => readonly Group[]
   readonly isMuted: (group: Group) => boolean
-  /** Returns a promise while this instance catches up with the other members of its cluster. */
+  /** Returns a promise while this instance catches up with the other instances of its cluster. */
   readonly settling: () => Promise<void> | undefined
 }
 
-/** The acknowledgements of all members of the cluster. */
+/** The acknowledgements of all instances of the cluster. */
 export class AcknowledgementStore {
   readonly #options: AcknowledgementStoreOptions
   readonly #records: RecordCollection<Acknowledgement>
   readonly #standing: StandingAcknowledgements
   /** The alerts whose last acknowledgement "Escalate now" has ended. */
   readonly #passedOn: RecordCollection<true>
-  /** For each alert, `createdAt` of the last acknowledgement that someone has removed. A member that was cut off may have kept it for the alert's return. */
+  /** For each alert, `createdAt` of the last acknowledgement that someone has removed. An instance that was cut off may have kept it for the alert's return. */
   readonly #withdrawn: RecordCollection<Instant>
 
   constructor(options: AcknowledgementStoreOptions) {
@@ -158,7 +158,7 @@ export class AcknowledgementStore {
   /** Like `end`, for a person who escalates the alert. */
   passOn(fingerprint: Fingerprint, author: string): RecordWrite {
     const expiresAt = this.#options.clock.now() + tombstoneAge
-    // The mark is written first, so that no other member sees the end of the acknowledgement without it.
+    // The mark is written first, so that no other instance sees the end of the acknowledgement without it.
     if (this.find(fingerprint)) void this.#passedOn.set(fingerprint, true, { expiresAt })
     return this.end(fingerprint, author)
   }
@@ -233,7 +233,7 @@ export class AcknowledgementStore {
 
   #endIfOutdated(fingerprint: Fingerprint): void {
     if (this.#records.get(fingerprint) === undefined || this.find(fingerprint) !== undefined) return
-    // A member that still catches up may take the alert for a new episode, and would end the acknowledgement for the whole cluster.
+    // An instance that still catches up may take the alert for a new episode, and would end the acknowledgement for the whole cluster.
     const settling = this.#options.settling()
     if (settling === undefined) void this.#delete(fingerprint)
     else void settling.then(() => this.#endIfOutdated(fingerprint))

@@ -49,10 +49,10 @@ test('a part and the overlay can define rotas of the main file', async () => {
 test.each([
   ['[a, b]', '[a, bb]', /am.yml:3:\d+.*there is no receiver "bb"/],
   ['[a, b]', '[a, secondary]', '"secondary" is a rota'],
-  ['[a, b]', '[a, nothing]', 'no one would be notified during its turn'],
+  ['[a, b]', '[a, nothing]', 'no one would be notified during its shift'],
   ['[a, b]', '[]', 'a rotation needs 1 to 100 names'],
   ["'2027-01-04 09:00'", 'Monday', 'needs the time at which it begins'],
-  ['every: 7d, ', '', 'the length of a turn'],
+  ['every: 7d, ', '', 'the length of a shift'],
   [weekly, `${weekly}, ${weekly}`, 'another rotation begins at this time'],
   [weekly, '', 'a rota needs rotations or next_in'],
   ['next_in: primary', 'next_in: primary, notices: [{ receiver: chat }]', 'there is no receiver "chat"'],

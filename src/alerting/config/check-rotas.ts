@@ -29,7 +29,7 @@ export function checkRotas(
       return [`"${name}" is a rota, and so cannot be a member`, 'List its members instead.']
     if (hasIntegrations(member) || context.faultyKeysOf(member).size > 0) return undefined
     return [
-      `the receiver "${name}" has no integrations, so no one would be notified during its turn`,
+      `the receiver "${name}" has no integrations, so no one would be notified during its shift`,
       'Add an integration to it. For times without anyone on call, give the route time intervals.',
     ]
   }

@@ -234,7 +234,7 @@ export class Coordinator {
     return found
   }
 
-  /** Waits for what a flush waits for: the state of the other members, and slow regular expressions. */
+  /** Waits for what a flush waits for: the state of the other instances, and slow regular expressions. */
   #prepareReview(labelSets: readonly LabelSet[]): Promise<unknown> | undefined {
     const settling = this.#options.turns.settling?.()
     if (settling !== undefined) return settling.then(() => this.#prepareReview(labelSets))
@@ -325,7 +325,7 @@ export class Coordinator {
     this.#handovers.review()
   }
 
-  /** Postpones the first flushes: see resend-wait.ts. Other members may have accepted the resends, so this waits for their state. */
+  /** Postpones the first flushes: see resend-wait.ts. Other instances may have accepted the resends, so this waits for their state. */
   #awaitResends(): void {
     const { downtimeRecord, turns, bus, clock } = this.#options
     if (downtimeRecord === undefined) return

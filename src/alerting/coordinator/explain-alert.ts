@@ -125,15 +125,18 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
   const key = group?.key ?? groupKeyFor(route, labels)
   const alerts = [...(group?.alerts ?? [])]
   // The group keeps a resolved alert until its receiver is notified, even if the alert store has removed the alert.
-  const member = alerts.find((each) => each.labels.fingerprint === fingerprint)
+  const grouped = alerts.find((each) => each.labels.fingerprint === fingerprint)
   // An alert that has resolved and left its group is explained as if it fired again.
-  const subject = member ?? (isResolvedAt(alert, now) ? hypotheticalAlert(alert.labels, now) : alert)
+  const subject = grouped ?? (isResolvedAt(alert, now) ? hypotheticalAlert(alert.labels, now) : alert)
   // An alert that fires in a snapshot has no end, so it still fires at any later time.
-  const snapshot = snapshotOf({ route, key, labels, alerts: member === undefined ? [...alerts, subject] : alerts }, now)
+  const snapshot = snapshotOf(
+    { route, key, labels, alerts: grouped === undefined ? [...alerts, subject] : alerts },
+    now,
+  )
   const flushes = group && sources.flushesOf(group)
   const explain = (what: Subject) => explainAddresses(what, alert.labels, sources)
   const escalating = group && escalator.of(group)
-  const steps = (member && escalating?.stepsFor(member)) ?? []
+  const steps = (grouped && escalating?.stepsFor(grouped)) ?? []
   return {
     route,
     groupKey: key,
@@ -141,7 +144,7 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
     nextFlush: flushes && firstFlushFrom(at, flushes),
     hasEnded: isResolvedAt(subject, now),
     startsAt: subject.startsAt.at,
-    wasFlushed: member !== undefined && group?.isUnprocessed(fingerprint) === false,
+    wasFlushed: grouped !== undefined && group?.isUnprocessed(fingerprint) === false,
     suppressions: pipeline
       .suppressionsOf(snapshotOf({ route, key, labels, alerts: [subject] }, now), at)
       .map((suppression) => locateSuppression(suppression, { ...sources, labels: alert.labels, route })),

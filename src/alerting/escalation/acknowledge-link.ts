@@ -33,7 +33,7 @@ export function isLinkedGroup({ labels, key, route }: Group, link: string): bool
 }
 
 /**
- * Identifies the group or the digest from which a message comes, even if the message goes to a step, a member or a fallback. Do not change how the id is computed,
+ * Identifies the group or the digest from which a message comes, even if the message goes to a step, an instance or a fallback. Do not change how the id is computed,
  * or links in messages that were already sent stop working.
  */
 function sourceId(message: Message): string {

@@ -293,7 +293,7 @@ export class EscalatingGroup {
 
   /**
    * Records that the unanswered alerts have reached a step that is due. Skips alerts that have no progress yet, because no flush has included them.
-   * Returns the alerts that this member has yet to hand to the step.
+   * Returns the alerts that this instance has yet to hand to the step.
    */
   *#reach(step: Step, since: Instant): Generator<void, readonly Alert[], void> {
     const { bus } = this.#sources
@@ -325,7 +325,7 @@ export class EscalatingGroup {
       const alerts = unanswered.filter((alert) => isDueAt(this.waits.progressOf(alert), step.id))
       const due = new Set(alerts.map(({ labels }) => labels.fingerprint))
       const delivery = this.#deliveryOf(step)
-      // The first line must get an alert before a step does. Check again here: another member may have held the alert for a digest since `#reach`.
+      // The first line must get an alert before a step does. Check again here: another instance may have held the alert for a digest since `#reach`.
       if (
         this.#firstLine.bypassDigest(
           alerts.filter((alert) => !delivery.has(alert)),

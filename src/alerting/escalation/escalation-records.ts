@@ -1,4 +1,4 @@
-// The stored state of escalations. Each member of a cluster computes this state by itself, and shares it as records so that a restart loses nothing.
+// The stored state of escalations. Each instance of a cluster computes this state by itself, and shares it as records so that a restart loses nothing.
 
 import { hash } from 'node:crypto'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
@@ -13,7 +13,7 @@ import { decodeGroupWait, type GroupWait, runningSince, shiftedWait } from './wa
 /** Each episode of an alert leaves a tombstone, so tombstones are kept for only a day. If a deleted record comes back later, it is deleted again. */
 const tombstoneAge = day
 
-/** Identifies a group at all members, and in links. The id includes the receiver, because sibling routes can have groups with the same key. */
+/** Identifies a group at all instances, and in links. The id includes the receiver, because sibling routes can have groups with the same key. */
 export function groupId(groupKey: string, receiver: string): string {
   return hash('sha256', JSON.stringify([groupKey, receiver])).slice(0, 16)
 }

@@ -24,7 +24,7 @@ export interface EscalatorOptions extends WatchSources, EscalationSources {
   readonly alerts: Pick<AlertStore, 'subscribe' | 'find'>
   readonly scheduler: FairScheduler
   readonly records: RecordStore
-  /** Whether this instance has no other cluster members. The waits are shared, so they follow a jump of the wall clock only if this is true. */
+  /** Whether this instance has no peers. The waits are shared, so they follow a jump of the wall clock only if this is true. */
   readonly isAlone: () => boolean
 }
 
@@ -42,7 +42,7 @@ export class Escalator {
   constructor(options: EscalatorOptions) {
     const { bus, clock } = options
     const records = new EscalationRecords(options.records, (id, isReplicated) => {
-      // Delay the review by a second. Otherwise, members with different configurations would overwrite each other's records in a tight loop.
+      // Delay the review by a second. Otherwise, instances with different configurations would overwrite each other's records in a tight loop.
       if (isReplicated) this.#byId.get(id)?.wake(clock.now() + second)
       bus.emit({ type: 'escalations changed' })
     })
@@ -204,7 +204,7 @@ export class Escalator {
     return queue.add(
       records.gc(
         () => current().dispatcher.groups(),
-        // In a cluster, the record of a firing alert is kept even without a group here, because another member may have that group.
+        // In a cluster, the record of a firing alert is kept even without a group here, because another instance may have that group.
         (id, fingerprint) =>
           this.#byId.get(id)?.group.has(fingerprint) || (!isAlone() && fires(alerts.find(fingerprint))),
       ),

@@ -36,7 +36,7 @@ export class FirstLine {
       awaited = this.#headStart
       await withTimeout(deadline - clock.now(), this.#headStart, clock)
     }
-    // If it is another member's turn to notify the first line, the steps wait until that member has done so, or this member has taken over.
+    // If it is another instance's turn to notify the first line, the steps wait until that instance has done so, or this instance has taken over.
     while (clock.now() < deadline + peerTimeout && this.#targets().some(({ activity }) => activity?.awaitsFirstTurn))
       await pause(clock, second)
   }

@@ -1,6 +1,6 @@
-// Tracks how long one group and each of its alerts have been unanswered. Each member of a cluster keeps its own waits, so an alert that one member
-// suppresses still escalates at the other members. A member reads the shared records when it starts, and to learn what a person has done at another
-// member.
+// Tracks how long one group and each of its alerts have been unanswered. Each instance of a cluster keeps its own waits, so an alert that one instance
+// suppresses still escalates at the other instances. An instance reads the shared records when it starts, and to learn what a person has done at another
+// instance.
 
 import { isSameEpisode } from '../../model/acknowledgement.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
@@ -81,12 +81,12 @@ export class GroupWaits {
     const { fingerprint } = alert.labels
     const own = this.#progress.get(fingerprint)
     if (own === undefined) return this.#group.isUnprocessed(fingerprint) ? undefined : this.#stored(alert)
-    // Another member may have noticed first that the alert is no longer answered. Use its record then, so that the receivers are notified only once.
+    // Another instance may have noticed first that the alert is no longer answered. Use its record then, so that the receivers are notified only once.
     const stored = own.answer && this.#stored(alert)
     return (stored?.renotify?.at ?? 0) > (own.renotify?.at ?? 0) ? stored : own
   }
 
-  /** Returns the `renotify` of an alert for a flush. Until this member has flushed the alert, the value comes from the shared record, if there is one. */
+  /** Returns the `renotify` of an alert for a flush. Until this instance has flushed the alert, the value comes from the shared record, if there is one. */
   renotifyOf(alert: Alert): Renotification | undefined {
     const progress = this.progressOf(alert) ?? this.#stored(alert)
     return progress === undefined ? renotifyOfNew(alert, this.#sources.clock.now()) : progress.renotify
@@ -114,7 +114,7 @@ export class GroupWaits {
       if (broken !== undefined) bus.assert(false, broken)
       for (const { alert, known, progress, isSuppressed, isInhibited, isUnanswered } of plan.alerts) {
         const { fingerprint } = alert.labels
-        // Compare with this member's own progress. `known` may come from another member at which the wait has already begun again.
+        // Compare with this instance's own progress. `known` may come from another instance at which the wait has already begun again.
         const before = this.#progress.get(fingerprint) ?? known
         this.#setProgress(fingerprint, progress, known)
         if (isResolvedAt(alert, now)) continue
@@ -263,7 +263,7 @@ export class GroupWaits {
   }
 }
 
-/** Whether a member's own wait replaces the shared record. A running wait replaces one that does not run, so that a restart does not lose it. */
+/** Whether an instance's own wait replaces the shared record. A running wait replaces one that does not run, so that a restart does not lose it. */
 function outranks(own: Wait | undefined, stored: Wait | undefined): boolean {
   return runningSince(own) !== undefined && runningSince(stored) === undefined
 }

@@ -73,8 +73,8 @@ export function advance(known: Progress | undefined, seen: Observation): Progres
   const longFrom = (progress.pausedAt ?? 0) + maxGap
   // The gap was short, but the alert had no wait before the gap. Its first wait can begin now.
   if (now < longFrom) return begin(seen)
-  // `renotify` is dated back by up to a minute. If another member noticed the change a moment earlier and has sent its message, that message is then newer
-  // than `renotify`, and this member does not repeat it.
+  // `renotify` is dated back by up to a minute. If another instance noticed the change a moment earlier and has sent its message, that message is then newer
+  // than `renotify`, and this instance does not repeat it.
   const at = Math.max(now - minute, longFrom)
   return begunAgain(progress, { at, reason: 'suppression ended' }, now)
 }

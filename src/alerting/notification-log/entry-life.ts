@@ -31,7 +31,7 @@ interface NewEntry {
 }
 
 /**
- * Returns when a new entry expires. An entry in which nothing fires lasts at least as long as the one that it replaces. Otherwise, a member that
+ * Returns when a new entry expires. An entry in which nothing fires lasts at least as long as the one that it replaces. Otherwise, an instance that
  * was away could bring the older one back.
  */
 export function expiryOf({ at, repeatInterval, isFiring, replacesUntil = 0 }: NewEntry, retention: Duration): Instant {

@@ -39,7 +39,7 @@ test.each([
   ['it has resolved again since', { resolved: listed }, 11, false, false],
   ['it had left before the flush', {}, 9, true, false],
   ['it has resolved between the flush and the message', { flushedAt: 8 }, 9, false, false],
-  ['another member has never had it', { replacedFiring: listed }, 9, false, true],
+  ['another instance has never had it', { replacedFiring: listed }, 9, false, true],
   ['it closes an incident whose last notification was held', { firing: listed, ...held() }, 11, false, true],
   ['digests have reported all alerts of an open incident', held(), 11, false, true],
   ['only digests have had it', { firing: listed, ...held({ hasIncident: false }) }, 11, false, false],

@@ -47,7 +47,7 @@ export class LastNotification {
   readonly groupKey: string
   /** The time at which the integration accepted the notification, or at which a rate limit held it. */
   readonly at: Instant
-  /** The time at which the entry arrived from another member. Undefined if this instance wrote the entry, or read it from disk after a restart. */
+  /** The time at which the entry arrived from another instance. Undefined if this instance wrote the entry, or read it from disk after a restart. */
   readonly receivedAt: Instant | undefined
   readonly hold: Hold | undefined
   readonly #entry: LoggedFields
@@ -78,7 +78,7 @@ export class LastNotification {
     return (this.hold?.isDropped ? this.hold.sentAt : undefined) ?? Math.min(this.at, this.receivedAt ?? this.at)
   }
 
-  /** Whether another member of the cluster has sent the notification, and the name of that member if it is known. */
+  /** Whether another instance of the cluster has sent the notification, and the name of that instance if it is known. */
   get sender(): { readonly isSentByOther: boolean; readonly sender?: string } {
     const { sender } = this.#entry
     if (this.receivedAt === undefined) return { isSentByOther: false }
@@ -127,7 +127,7 @@ export class LastNotification {
 
   /**
    * Whether this notification was made after the alert had resolved, so that the resolution is no news. A group still contains such an alert only
-   * because another integration has failed, or because this member was away.
+   * because another integration has failed, or because this instance was away.
    */
   postdates({ labels, updatedAt, endsAt }: Alert): boolean {
     const { flushedAt, hold } = this
@@ -138,7 +138,7 @@ export class LastNotification {
   }
 
   /**
-   * Whether another member wrote this entry without knowing that the alert had resolved. The replaced entry listed the alert as firing, and this
+   * Whether another instance wrote this entry without knowing that the alert had resolved. The replaced entry listed the alert as firing, and this
    * entry does not list it at all, so the resolution is still owed.
    */
   hasOverlooked(alert: Alert): boolean {
@@ -146,7 +146,7 @@ export class LastNotification {
   }
 
   /**
-   * Whether a resolution must be sent even if the integration's receipt does not show the alert as firing. There are two cases: another member has
+   * Whether a resolution must be sent even if the integration's receipt does not show the alert as firing. There are two cases: another instance has
    * overlooked the resolution, or the last notification was held and the group's own incident is still open. In the second case, the entry must list
    * the alert as firing. If the entry lists no firing alert, any resolution serves to close the incident.
    */
@@ -199,7 +199,7 @@ export class LastNotification {
     return this.#identityOf(labels)
   }
 
-  /** If this entry has come from another member: the entry that it has replaced, reduced to its firing alerts. */
+  /** If this entry has come from another instance: the entry that it has replaced, reduced to its firing alerts. */
   get #replaced(): LastNotification | undefined {
     const { groupKey, at, replacedFiring: firing } = this.#entry
     this.#replacedFiring ??= firing && new LastNotification({ groupKey, at, firing, resolved: [] })
@@ -277,7 +277,7 @@ function identityUnder(groupKey: string): (labels: LabelSet) => string {
 
 /**
  * Returns the identity of an alert in the entry of a notice or a digest. Such an alert may not be in the alert store, so its identity must be valid
- * for other members without translation. The summary of a digest is identified only by its alert name, because its other labels change with the
+ * for other instances without translation. The summary of a digest is identified only by its alert name, because its other labels change with the
  * alerts that it lists.
  */
 function identityInNotice(labels: LabelSet): string {

@@ -16,7 +16,7 @@ export interface LogEntry {
   readonly index: number
   /** When the integration accepted the notification. */
   readonly at: Instant
-  /** When the group was flushed for it. Undefined for the entries of other members, and after a restart. */
+  /** When the group was flushed for it. Undefined for the entries of other instances, and after a restart. */
   readonly flushedAt?: Instant
   readonly expiresAt: Instant
   /**
@@ -32,24 +32,24 @@ export interface LogEntry {
    */
   readonly data?: DeliveryData
   /**
-   * The time that the other members of a cluster receive instead of `at`. They keep the entry with the latest time, and this entry or an
-   * earlier one came from a member whose clock is ahead. Undefined otherwise, and after a restart.
+   * The time that the other instances of a cluster receive instead of `at`. They keep the entry with the latest time, and this entry or an
+   * earlier one came from an instance whose clock is ahead. Undefined otherwise, and after a restart.
    */
   readonly version?: Instant
-  /** When the entry was received from another member of the cluster. Undefined for this instance's own entries, and after a restart. */
+  /** When the entry was received from another instance of the cluster. Undefined for this instance's own entries, and after a restart. */
   readonly receivedAt?: Instant
   /**
    * For a received entry: the `firing` of the entry that it has replaced. The sender may not have known all of these alerts. Undefined if
    * that entry was read from the disk, because others may have followed it during the downtime.
    */
   readonly replacedFiring?: readonly string[]
-  /** The name of the member that has notified. Undefined if that was an Alertmanager, and after a restart. */
+  /** The name of the instance that has notified. Undefined if that was an Alertmanager, and after a restart. */
   readonly sender?: string
-  /** Encoded fields of Alertmanager that Tocsin does not use, such as `muted_alerts`. They are passed on to the other members. */
+  /** Encoded fields of Alertmanager that Tocsin does not use, such as `muted_alerts`. They are passed on to the other instances. */
   readonly unknown?: Buffer
 }
 
-/** Returns the time by which the members of a cluster decide which of two entries is newer. */
+/** Returns the time by which the instances of a cluster decide which of two entries is newer. */
 export function entryVersion({ at, version }: LogEntry): Instant {
   return Math.max(at, version ?? at)
 }

@@ -25,7 +25,7 @@ import { entryKey, entryVersion, type LogEntry } from './log-entry.ts'
 const prefix = 'xxh64:'
 
 /**
- * The field of a MeshEntry in which a Tocsin writes its name, so that the other members know who has notified. Alertmanager ignores fields that it
+ * The field of a MeshEntry in which a Tocsin writes its name, so that the other instances know who has notified. Alertmanager ignores fields that it
  * does not know. The number is far from those that Alertmanager may still use.
  */
 const senderField = 1000

@@ -107,7 +107,7 @@ describe('NotificationLog', () => {
   })
 })
 
-describe('entries of another member of the cluster', () => {
+describe('entries of another instance of the cluster', () => {
   it('are taken over if they are newer and have not expired', async () => {
     const [here, there] = [setUp(), setUp()]
     await there.log.record(there.delivered())
@@ -120,7 +120,7 @@ describe('entries of another member of the cluster', () => {
     expect(here.log.find(groupKey, integration)).toEqual({ ...entry, receivedAt: here.clock.now() })
   })
 
-  it('are replaced by an entry that is newer for all members, even if the clock of the other one is ahead', async () => {
+  it('are replaced by an entry that is newer for all instances, even if the clock of the other one is ahead', async () => {
     const [here, there] = [setUp(), setUp()]
     await there.log.record(there.delivered({ at: there.clock.now() + minute }))
     here.log.merge([...there.log.entries()])

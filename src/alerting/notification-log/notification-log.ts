@@ -23,7 +23,7 @@ const writeDelay: Duration = 100 * millisecond
 /** The next notification of a group waits for the entry of the previous one, but not for longer than this. */
 const maxWriteTime: Duration = second
 
-/** How long before its expiry a needed entry is retained. The other members of a cluster do not take over an entry that has expired. */
+/** How long before its expiry a needed entry is retained. The other instances of a cluster do not take over an entry that has expired. */
 const renewalMargin: Duration = hour
 
 /** A notification that was delivered. */
@@ -48,7 +48,7 @@ export interface NotificationLogOptions {
   readonly storage: Storage
   /** The maximum time for which an entry is retained. */
   readonly retention: Duration
-  /** The name of this instance in its cluster. The other members receive it with each entry. */
+  /** The name of this instance in its cluster. The other instances receive it with each entry. */
   readonly member?: string | undefined
 }
 
@@ -147,7 +147,7 @@ export class NotificationLog implements AsyncDisposable {
     this.#isNeeded = isNeeded
   }
 
-  /** Changes an entry. Its time grows by a millisecond, so that the other members take it over. Resolves like `record`. */
+  /** Changes an entry. Its time grows by a millisecond, so that the other instances take it over. Resolves like `record`. */
   async correct(key: string, changes: Partial<LogEntry>): Promise<void> {
     const entry = this.#entries.get(key)
     if (entry === undefined) return
@@ -176,7 +176,7 @@ export class NotificationLog implements AsyncDisposable {
   }
 
   /**
-   * Adds the entries that another member of the cluster has sent, except those that are expired or not newer than the known entry. Returns
+   * Adds the entries that another instance of the cluster has sent, except those that are expired or not newer than the known entry. Returns
    * the added entries. They are written to disk a little later. This method follows Alertmanager's nflog/nflog.go (merge).
    */
   merge(received: readonly LogEntry[]): readonly LogEntry[] {

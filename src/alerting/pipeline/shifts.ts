@@ -1,11 +1,11 @@
-// The handover between the shifts of a rota. A route is a shift if one of its time intervals has a recurrence. Only Tocsin has recurrences, so a
+// The handover between shifts that are written as routes. A route is a shift if one of its time intervals has a recurrence. Only Tocsin has recurrences, so a
 // route from a plain Alertmanager configuration is never a shift.
 
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
 import type { TimeSpan } from '../../model/time/zoned-time.ts'
 import { boundaries, intervalsOf, isActiveAt, type TimedRoute, type TimeIntervals } from './time-intervals.ts'
 
-/** Whether a route is a shift of a rota. */
+/** Whether a route is a shift. */
 export function isShift(route: TimedRoute, intervals: TimeIntervals): boolean {
   if (route.muteTimeIntervals.length + route.activeTimeIntervals.length === 0) return false
   return intervalsOf([route], intervals).some(({ recurrence }) => recurrence !== undefined)

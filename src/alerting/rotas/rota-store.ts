@@ -154,7 +154,7 @@ export class RotaStore {
     yield* shiftsFrom(view.rota, overrides, from)
   }
 
-  /** Returns the next time after `at` at which a turn or an override begins or ends. Infinite if there are no rotas. */
+  /** Returns the next time after `at` at which a slot or an override begins or ends. Infinite if there are no rotas. */
   nextChange(at: Instant): Instant {
     const views = [...this.#rotas.keys()].flatMap((name) => this.#viewOf(name) ?? [])
     return Math.min(...views.map(({ rota, overrides }) => periodAt(rota, overrides, at).endsAt))

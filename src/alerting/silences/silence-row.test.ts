@@ -21,7 +21,7 @@ const silence: Silence = {
 /** Returns `silence` in the form in which it is stored. */
 const stored = (): Record<string, unknown> => JSON.parse(JSON.stringify(encodeSilence(silenceRow(silence, hour))))
 
-test('what only other members know of a silence is decoded as it was', () => {
+test('what only other instances know of a silence is decoded as it was', () => {
   const extension = { alternatives: [silence.matchers], receivers: [silence.matchers], unknown: Buffer.of(1, 2) }
   const row = silenceRow({ ...silence, extension }, hour)
   const decoded = decodeSilence(JSON.parse(JSON.stringify(encodeSilence(row))))

@@ -149,7 +149,7 @@ export function expireSilence(silence: Silence, now: Instant): Silence | undefin
 
 /**
  * Returns the `updatedAt` of a changed silence. In a cluster, the version with the latest `updatedAt` wins. The result is therefore always
- * later than the previous `updatedAt`, even if that comes from a member whose clock is ahead.
+ * later than the previous `updatedAt`, even if that comes from an instance whose clock is ahead.
  */
 export function updateTime(previous: Silence, now: Instant): Timestamp {
   return timestampOf(now > previous.updatedAt.at ? now : Math.floor(previous.updatedAt.at) + 1)

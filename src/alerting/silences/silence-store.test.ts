@@ -302,7 +302,7 @@ describe('SilenceStore with concurrent requests', () => {
   })
 })
 
-describe('silences of another member of the cluster', () => {
+describe('silences of another instance of the cluster', () => {
   const setUpTwo = async () => {
     const [here, there] = [setUp(), setUp()]
     const id = await set(there.store, silence(there.clock))
@@ -328,7 +328,7 @@ describe('silences of another member of the cluster', () => {
     expect(here.store.count('expired')).toBe(1)
   })
 
-  it('can be changed by a member whose clock is behind', async () => {
+  it('can be changed by an instance whose clock is behind', async () => {
     const { here, there, id } = await setUpTwo()
     here.clock.step(here.clock.now() - minute)
     await here.store.expire(id)

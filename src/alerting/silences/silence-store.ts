@@ -226,7 +226,7 @@ export class SilenceStore {
   }
 
   /**
-   * Takes over the silences of another cluster member that are newer than the known versions. They take effect at once, because the other member
+   * Takes over the silences of another instance that are newer than the known versions. They take effect at once, because the other instance
    * has them on disk. Resolves with these silences when they are on disk here, too, or when the write has failed: `#reconcile` then repeats it.
    * Follows Alertmanager's silence/silence.go (merge).
    */

@@ -9,7 +9,7 @@ import { timestampOf } from '../../model/time/timestamp.ts'
 import type { Row, Storage } from '../../platform/storage/storage.ts'
 import { SilenceStore } from './silence-store.ts'
 
-test('a member that has missed the end of a silence does not bring it back after the retention, and learns of the end', async () => {
+test('an instance that has missed the end of a silence does not bring it back after the retention, and learns of the end', async () => {
   const clock = new ManualClock()
   const limits = { maxSilences: 0, maxSilenceSizeBytes: 0 }
   const start = (storage: Storage) =>

@@ -1,4 +1,4 @@
-// Remembers deleted silences of which an earlier version would still be valid. A member of the cluster that was down for longer than the
+// Remembers deleted silences of which an earlier version would still be valid. An instance of the cluster that was down for longer than the
 // retention may still have such a version, and must not bring the silence back.
 
 import { hour, type Instant } from '../../model/time/instant.ts'
@@ -35,7 +35,7 @@ export class SilenceTombstones {
 
   /**
    * If a received row is an outdated version of a deleted silence, returns a newer version that has ended. It is retained for an hour, so that it
-   * reaches the member that has sent the row. Returns undefined for any other row.
+   * reaches the instance that has sent the row. Returns undefined for any other row.
    */
   replacementFor({ key, updatedAt, silence }: SilenceRow, now: Instant): SilenceRow | undefined {
     const tombstone = this.#tombstones.get(key)

@@ -127,7 +127,7 @@ function storeMetrics({ of, prefix, helps }: StoreMetricsOptions): MetricGroup {
       queryErrors,
       queryDuration,
       // These three metrics are always 0. Tocsin persists each change when it happens instead of writing snapshots, and sends each change to
-      // all members of the cluster itself.
+      // all instances of the cluster itself.
       new Summary({ name: `${prefix}_snapshot_duration_seconds`, help: helps.snapshotDuration }),
       gauge({ name: `${prefix}_snapshot_size_bytes`, help: helps.snapshotSize, read: () => 0 }),
       zeroCounter({

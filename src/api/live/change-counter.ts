@@ -117,7 +117,7 @@ export class ChangeCounter {
         this.#groups++
         return true
       case 'rows shared':
-        // Another member of the cluster has notified. For changed silences and alerts, there are other events.
+        // Another instance of the cluster has notified. For changed silences and alerts, there are other events.
         if (event.kind !== 'notification log' || event.direction === 'sent' || event.count === 0) return false
         this.#notifications.sent += event.count
         return true

@@ -4,7 +4,7 @@
 import type { Socket } from 'node:net'
 import type { FastifyPluginCallback } from 'fastify'
 import fastifyPlugin from 'fastify-plugin'
-import { runAfterCallback } from '../../platform/event-loop/next-turn.ts'
+import { runAfterCallback } from '../../platform/event-loop/next-iteration.ts'
 
 /**
  * When this number of requests waits, the server stops reading from the connection. It does not stop earlier, because while it does not read,

@@ -15,9 +15,9 @@ export type NotificationResult =
       readonly reason: NotificationReason | undefined
       /** If the notification went into a digest: when that digest is due. */
       readonly digestAt?: Instant | undefined
-      /** Whether another member of the cluster has sent the notification. */
+      /** Whether another instance of the cluster has sent the notification. */
       readonly isByOther?: boolean
-      /** The name of that member, if it is known. */
+      /** The name of that instance, if it is known. */
       readonly sender?: string
     }
   | {

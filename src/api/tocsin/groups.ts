@@ -189,7 +189,7 @@ function integrationsByReceiver(deps: ApiDeps): (group: GroupView) => readonly W
     const { groupKey, receiver } = onCall ?? group
     return (receivers.get(receiver) ?? []).map(({ name, index }) => {
       const last = deps.lastResult(groupKey, { receiver, name, index })
-      const awaits = deps.awaitedMember(groupKey, { receiver, name, index })
+      const awaits = deps.awaitedInstance(groupKey, { receiver, name, index })
       const standIn = last?.result !== 'sent' && standIns.get(receiver)
       return {
         name,

@@ -86,7 +86,7 @@ test('the cluster, with what matters of its clocks', async () => {
   const cluster = {
     name: 'a',
     state: 'ready',
-    problem: 'a member cannot be reached',
+    problem: 'an instance cannot be reached',
     engine: { problem: 'it does not answer' },
     clockOffset: -600_100,
     members: [
@@ -99,7 +99,7 @@ test('the cluster, with what matters of its clocks', async () => {
   const since = '2026-11-21T12:00:00.250Z'
   expect((await server.inject('/api/tocsin/v1/operation')).json()).toMatchObject({
     cluster: {
-      problem: 'a member cannot be reached',
+      problem: 'an instance cannot be reached',
       engine: { problem: 'it does not answer' },
       clockOffset: -600,
       members: [

@@ -84,11 +84,11 @@ export const WireSilence = w.component('Silence', undefined, {
   updatedAt: w.time,
   alternativeMatchers: w.optional(
     w.list(w.list(WireMatcher)),
-    'Further sets of matchers, each of which silences alerts as `matchers` does. Only in silences from other members of a cluster.',
+    'Further sets of matchers, each of which silences alerts as `matchers` does. Only in silences from other instances of a cluster.',
   ),
   receiverMatchers: w.optional(
     w.list(w.list(WireMatcher)),
-    'If present, the silence only applies to receivers whose labels match one of these sets. Also only from other members.',
+    'If present, the silence only applies to receivers whose labels match one of these sets. Also only from other instances.',
   ),
 })
 export type WireSilence = w.Json<typeof WireSilence>

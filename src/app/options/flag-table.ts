@@ -178,24 +178,24 @@ export const serverFlags = {
   }),
   'cluster.listen-address': text({
     default: '0.0.0.0:9094',
-    help: 'Address to listen on for other members of the cluster. Empty: no cluster. With the logins of Tocsin, the port stays closed unless a --cluster.* flag is given.',
+    help: 'Address to listen on for other instances of the cluster. Empty: no cluster. With the logins of Tocsin, the port stays closed unless a --cluster.* flag is given.',
   }),
   'cluster.advertise-address': text({
     placeholder: 'ADDRESS',
     help: 'Address to advertise to the cluster.',
   }),
-  'cluster.peer-name': text({ default: '', help: 'Name of this member of the cluster. Random by default.' }),
+  'cluster.peer-name': text({ default: '', help: 'Name of this instance in the cluster. Random by default.' }),
   'cluster.peer': texts({
     placeholder: 'ADDRESS',
-    help: 'Address of another member. Repeatable.',
+    help: 'Address of another instance. Repeatable.',
   }),
   'cluster.peer-timeout': duration({
     default: '15s',
-    help: 'Time that each member waits for the previous one to notify.',
+    help: 'Time that each instance waits for the previous one to notify.',
   }),
   'cluster.peers-resolve-timeout': duration({
     default: '15s',
-    help: 'Timeout for resolving the addresses of the members.',
+    help: 'Timeout for resolving the addresses of the instances.',
   }),
   'cluster.gossip-interval': duration({
     default: '200ms',
@@ -207,15 +207,15 @@ export const serverFlags = {
   }),
   'cluster.tcp-timeout': duration({
     default: '10s',
-    help: 'Timeout for connecting to, reading from and writing to another member.',
+    help: 'Timeout for connecting to, reading from and writing to another instance.',
   }),
   'cluster.probe-timeout': duration({
     default: '500ms',
-    help: 'Timeout for the answer of a probed member.',
+    help: 'Timeout for the answer of a probed instance.',
   }),
   'cluster.probe-interval': duration({
     default: '1s',
-    help: 'Interval between probes of other members.',
+    help: 'Interval between probes of other instances.',
   }),
   'cluster.settle-timeout': duration({
     default: '1m0s',
@@ -223,20 +223,20 @@ export const serverFlags = {
   }),
   'cluster.reconnect-interval': duration({
     default: '10s',
-    help: 'Interval between attempts to reconnect to a lost member.',
+    help: 'Interval between attempts to reconnect to a lost instance.',
   }),
   'cluster.reconnect-timeout': duration({
     default: '6h0m0s',
-    help: 'How long to try to reconnect to a lost member.',
+    help: 'How long to try to reconnect to a lost instance.',
   }),
   'cluster.tls-config': text({
     default: '',
-    help: 'Path to a file that enables mutual TLS between members.',
+    help: 'Path to a file that enables mutual TLS between instances.',
   }),
   'cluster.engine': text({
     default: '',
     placeholder: 'URL',
-    help: 'Redis or Valkey through which the members reach each other: redis://HOST:PORT, rediss:, redis+sentinel: or redis+cluster:. (Tocsin only)',
+    help: 'Redis or Valkey through which the instances reach each other: redis://HOST:PORT, rediss:, redis+sentinel: or redis+cluster:. (Tocsin only)',
   }),
   'cluster.engine-config': text({
     default: '',

@@ -21,7 +21,7 @@ import { integrationIn } from '../../alerting/notification-log/log-entry.ts'
 import type { Turns } from '../../alerting/pipeline/turns.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
 import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
-import { nextTurn } from '../../platform/event-loop/next-turn.ts'
+import { nextIteration } from '../../platform/event-loop/next-iteration.ts'
 import { evictUnused } from '../evict-unused.ts'
 import type { AttemptReport } from './tocsin-messages.ts'
 import { allReport, type TurnMember, turnOrder } from './turn-order.ts'
@@ -260,7 +260,7 @@ export class GossipTurns implements Turns {
       }
       await settled()
       // If this process was too busy to run, its timers are due before it reads the messages that have arrived in the meantime.
-      await nextTurn()
+      await nextIteration()
       if (!allReport(members())) await refreshLog?.()
       if (this.#attempts.get(key) !== attempts) return false
       delay = this.#delay(key, since)

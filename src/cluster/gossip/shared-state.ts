@@ -9,7 +9,7 @@ import type { Duration } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import { pause } from '../../platform/event-loop/clock.ts'
 import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
-import { nextTurn } from '../../platform/event-loop/next-turn.ts'
+import { nextIteration } from '../../platform/event-loop/next-iteration.ts'
 import type { SharedTable } from '../cluster.ts'
 import type { Application } from '../memberlist/memberlist.ts'
 
@@ -63,7 +63,7 @@ export class SharedState implements Application {
     }
   }
 
-  /** Sends rows to the other members in the next event loop turn. */
+  /** Sends rows to the other members in the next event loop iteration. */
   share(kind: GossipedTable['kind'], keys: readonly string[]): void {
     if (!this.#options.hasOthers()) return
     for (const [table, changes] of this.#changes) if (table.kind === kind) for (const key of keys) changes.add(key)
@@ -107,11 +107,11 @@ export class SharedState implements Application {
   }
 
   /**
-   * Sends the changes of one event loop turn together. Changes that are made while a message is being sent, or soon after, follow together in
+   * Sends the changes of one event loop iteration together. Changes that are made while a message is being sent, or soon after, follow together in
    * the next message.
    */
   async #sendChanges(): Promise<void> {
-    await nextTurn()
+    await nextIteration()
     try {
       for (let hasSent = true; hasSent; ) {
         hasSent = false

@@ -3,7 +3,7 @@
 
 import { type Duration, second } from '../../model/time/instant.ts'
 import { type Clock, every, pause } from '../../platform/event-loop/clock.ts'
-import { nextTurn } from '../../platform/event-loop/next-turn.ts'
+import { nextIteration } from '../../platform/event-loop/next-iteration.ts'
 import type { ClusterContext, SharedTable } from '../cluster.ts'
 import { MemberClocks } from '../member-clocks.ts'
 import type { Member, MemberEvent } from '../memberlist/member-table.ts'
@@ -123,7 +123,7 @@ export class TocsinChannel {
     for (const connection of this.#connections.values()) void connection.send(message)
   }
 
-  /** Sends a report in the next event loop turn, or with the next batch if reports have just been sent. */
+  /** Sends a report in the next event loop iteration, or with the next batch if reports have just been sent. */
   report(report: AttemptReport): void {
     if (this.#connections.size === 0) return
     this.#reports.push(report)
@@ -179,7 +179,7 @@ export class TocsinChannel {
 
   async #sendBatches(): Promise<void> {
     this.#isReporting = true
-    await nextTurn()
+    await nextIteration()
     while (this.#reports.length > 0) {
       this.#sendReports()
       await pause(this.#options.clock, batchInterval)

@@ -3,7 +3,7 @@
 
 import type { Duration } from '../../model/time/instant.ts'
 import { type Clock, every, type Timer } from '../../platform/event-loop/clock.ts'
-import { nextTurn } from '../../platform/event-loop/next-turn.ts'
+import { nextIteration } from '../../platform/event-loop/next-iteration.ts'
 import type { Member, MemberTable } from './member-table.ts'
 import {
   encodeIndirectPing,
@@ -202,7 +202,7 @@ export class FailureDetector {
       })
     // If this process was too busy to run, `end` may be past, and its timers are due before it reads what has arrived in the meantime.
     await answer.within(Math.max(end - clock.now(), probeTimeout))
-    await nextTurn()
+    await nextIteration()
     const hasAnsweredOthers = answer.hasArrived()
     answer.forget()
     // The member has restarted or refuted a suspicion in the meantime.

@@ -2,7 +2,7 @@
 
 import type { Duration } from '../../model/time/instant.ts'
 import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
-import { nextTurn } from '../../platform/event-loop/next-turn.ts'
+import { nextIteration } from '../../platform/event-loop/next-iteration.ts'
 
 /**
  * The timeout has this many parts. While this process is busy or paused, it cannot read the answer, and the timer of the current part is late.
@@ -16,7 +16,7 @@ export async function answerInTime<T>(clock: Clock, timeout: Duration, answer: P
   const start = (part: number): Timer =>
     clock.at(clock.now() + timeout / parts, () => {
       if (part < parts) timer = start(part + 1)
-      else void nextTurn().then(() => timedOut.reject(new Error('command timed out')))
+      else void nextIteration().then(() => timedOut.reject(new Error('command timed out')))
     })
   let timer = start(1)
   try {

@@ -13,7 +13,7 @@
 import type { Turns } from '../../alerting/pipeline/turns.ts'
 import { type Duration, millisecond, second } from '../../model/time/instant.ts'
 import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
-import { runInNextTurn } from '../../platform/event-loop/next-turn.ts'
+import { runInNextIteration } from '../../platform/event-loop/next-iteration.ts'
 import type { SharedTable } from '../cluster.ts'
 import { evictUnused } from '../evict-unused.ts'
 import type { ClaimAnswer, ClaimHolder, RedisDatabase } from './redis-database.ts'
@@ -84,7 +84,7 @@ interface Request {
 export class ClaimedTurns implements Turns {
   readonly #options: ClaimedTurnsOptions
   readonly #attempts = new Map<string, Attempts>()
-  /** Claims that are requested in the next event loop turn. */
+  /** Claims that are requested in the next event loop iteration. */
   #requests: Request[] = []
   /** The keys of this member's attempts that are under way. */
   readonly #underWay = new Set<string>()
@@ -232,7 +232,7 @@ export class ClaimedTurns implements Turns {
       // If this member's previous claim still waits to be released, it is kept, because it is needed again.
       this.#released.delete(key)
       this.#requests.push({ key, resolve })
-      if (this.#requests.length === 1) runInNextTurn(() => this.#sendRequests())
+      if (this.#requests.length === 1) runInNextIteration(() => this.#sendRequests())
     })
   }
 

@@ -4,7 +4,7 @@
 import { errorMessage } from '../../model/error-message.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
-import { nextTurn } from '../../platform/event-loop/next-turn.ts'
+import { nextIteration } from '../../platform/event-loop/next-iteration.ts'
 import type { SharedTable } from '../cluster.ts'
 import type { ChangedRow, RedisDatabase, StoredVersion } from './redis-database.ts'
 
@@ -161,10 +161,10 @@ export class RedisTable {
       })
   }
 
-  /** Writes the changes of one event loop turn together, and then those that were made in the meantime. */
+  /** Writes the changes of one event loop iteration together, and then those that were made in the meantime. */
   async #write(): Promise<void> {
     const { table, onWritten } = this.#options
-    await nextTurn()
+    await nextIteration()
     while (this.#changed.size > 0) {
       const keys = [...this.#changed].slice(0, maxRows)
       for (const key of keys) this.#changed.delete(key)

@@ -1,4 +1,4 @@
-// Remembers that alerts have ended early, for members that were away. Such a member still has the alert with its earlier end, and would notify of
+// Remembers that alerts have ended early, for instances that were away. Such an instance still has the alert with its earlier end, and would notify of
 // it and hand it back to the others.
 //
 // Most alerts would have ended within minutes anyway. For them, it is enough that the alert store keeps the resolved alert for a while. The end of
@@ -34,7 +34,7 @@ export interface AlertEndsOptions {
   readonly scheduler: FairScheduler
   readonly records: RecordStore
   readonly alerts: Pick<AlertStore, 'get' | 'put' | 'retainEnds'>
-  /** Whether the flags name other members. Otherwise, nothing is remembered until one has joined. */
+  /** Whether the flags name other instances. Otherwise, nothing is remembered until one has joined. */
   readonly hasOthers: boolean
 }
 
@@ -81,14 +81,14 @@ export class AlertEnds {
 
   #changed({ alert: { labels, endsAt, updatedAt }, previous, now }: EventOf<'alert changed'>): void {
     const known = this.#unwritten.get(labels.fingerprint) ?? this.#ends.get(labels.fingerprint)
-    // The alert has fired again in the same millisecond. A member that applied the end would not take this version for a later one.
+    // The alert has fired again in the same millisecond. An instance that applied the end would not take this version for a later one.
     if (known?.at === updatedAt.at && known.endsAt < endsAt.at) {
       this.#unwritten.delete(labels.fingerprint)
       return void this.#ends.delete(labels.fingerprint)
     }
     const recordedAt = this.#ends.get(labels.fingerprint)?.at ?? 0
     const isCutShort = previous !== undefined && previous.endsAt.at > endsAt.at + shortLifetime
-    // Only a member that is away may know that this alert has fired, and until when. Clients repeat ends, so only a recent one counts.
+    // Only an instance that is away may know that this alert has fired, and until when. Clients repeat ends, so only a recent one counts.
     const isUnexpected =
       endsAt.at <= now &&
       endsAt.at > now - recently &&

@@ -12,7 +12,7 @@ import { SharedAlerts } from './shared-alerts.ts'
 
 const { fingerprint } = LabelSet.fromRecord({ alertname: 'A' })
 
-/** Two members. Each row that one of them announces is transferred if the other one needs it. */
+/** Two instances. Each row that one of them announces is transferred if the other one needs it. */
 function setUp() {
   const clock = new ManualClock()
   const start = clock.now()
@@ -68,7 +68,7 @@ interface Member {
   readonly table: SharedAlerts
 }
 
-test('an alert that one member receives is at the other one after 300 ms, as it was', async () => {
+test('an alert that one instance receives is at the other one after 300 ms, as it was', async () => {
   const { clock, here, there, post, transferred } = setUp()
   post([here])
   await clock.advance(second)
@@ -92,7 +92,7 @@ test('nothing is transferred while a client sends everything to both, and an end
   post([here, there], { endsIn: 0 })
   await clock.advance(minute)
   expect(transferred).toEqual([])
-  // Each of the two members announces the new alert, an end in every two minutes, and the resolved alert.
+  // Each of the two instances announces the new alert, an end in every two minutes, and the resolved alert.
   expect(announced).toHaveLength(2 * 6)
 })
 
@@ -126,7 +126,7 @@ test('an offer of an older version of Tocsin, which has no start, is understood'
   expect(there.table.needs(fingerprint, `${endsAt} changed`)).toBe(true)
 })
 
-test('an alert stays firing everywhere while only one member receives it', async () => {
+test('an alert stays firing everywhere while only one instance receives it', async () => {
   const { clock, here, there, post, transferred } = setUp()
   for (let minutes = 0; minutes < 20; minutes++) {
     post([here])

@@ -1,4 +1,4 @@
-// The alerts, as the members of a cluster share them. Prometheus sends each alert to all members, so usually every member has it already. This
+// The alerts, as the instances of a cluster share them. Prometheus sends each alert to all instances, so usually every instance has it already. This
 // table therefore announces a change with a delay, and `needs` compares what matters, so that only missing alerts are transferred.
 
 import type { AlertStore } from '../../alerting/alerts/alert-store.ts'
@@ -12,13 +12,13 @@ import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { SharedRow, SharedTable } from '../cluster.ts'
 import { type AlertEnds, shortLifetime } from './alert-ends.ts'
 
-/** How long the table waits before it announces a change. In this time, the client usually sends the alert to the other members, too. */
+/** How long the table waits before it announces a change. In this time, the client usually sends the alert to the other instances, too. */
 const announcementDelay: Duration = 300 * millisecond
 
-/** A client's request reaches all members within this time. An alert without an end of its own ends that much later on one of them. */
+/** A client's request reaches all instances within this time. An alert without an end of its own ends that much later on one of them. */
 const maxDeliveryGap: Duration = 5 * second
 
-/** How long after its end a resolved alert may still be of use for a member that considers it firing. */
+/** How long after its end a resolved alert may still be of use for an instance that considers it firing. */
 const resolvedRetention: Duration = hour
 
 /** The parts of an alert's version. */
@@ -27,7 +27,7 @@ interface AlertVersion {
   readonly remaining: Duration
   /** The fingerprint of the annotations. */
   readonly annotations: string | undefined
-  /** When the alert started. NaN if the other member has a version of Tocsin that does not send it. */
+  /** When the alert started. NaN if the other instance has a version of Tocsin that does not send it. */
   readonly startsAt: Instant
 }
 
@@ -45,10 +45,10 @@ export class SharedAlerts implements SharedTable {
   readonly #parser = new LabelSetParser()
   /** The fingerprints of changed alerts that are still to be announced. */
   readonly #changed = new Set<string>()
-  /** When clients last sent the alerts that this member has only got as resolved. A member that returns may still bring them as firing. */
+  /** When clients last sent the alerts that this instance has only got as resolved. An instance that returns may still bring them as firing. */
   readonly #ended = new Map<string, Instant>()
   #timer: Timer | undefined
-  /** True while alerts of another member are stored. They are not announced again. */
+  /** True while alerts of another instance are stored. They are not announced again. */
   #isMerging = false
 
   constructor(options: SharedAlertsOptions) {
@@ -73,10 +73,10 @@ export class SharedAlerts implements SharedTable {
   }
 
   /**
-   * An alert that is resolved or unknown on this member is needed if it fires on the other member. An alert that fires on this member is needed
-   * if it has resolved on the other, or if its annotations differ. It is also needed if this member would let it expire
+   * An alert that is resolved or unknown on this instance is needed if it fires on the other instance. An alert that fires on this instance is needed
+   * if it has resolved on the other, or if its annotations differ. It is also needed if this instance would let it expire
    * earlier than the other: it has then missed a request of the client. And it is needed if it started earlier on the other
-   * member, because an alert that a client posts without a start begins when a member receives it. One that started after this member has last
+   * instance, because an alert that a client posts without a start begins when an instance receives it. One that started after this instance has last
    * received it is a new episode, and the end of the previous one may be on its way. The recent end of an unknown alert is needed once.
    */
   needs(key: string, version: string, known?: string): boolean {
@@ -168,7 +168,7 @@ export class SharedAlerts implements SharedTable {
       annotations,
       startsAt,
       endsAt,
-      // If the other member's clock is ahead, this time is in the future. The alert would then win over all updates before that time.
+      // If the other instance's clock is ahead, this time is in the future. The alert would then win over all updates before that time.
       updatedAt: updatedAt.at > now ? timestampOf(now) : updatedAt,
       generatorURL: stored.url,
       timeout: stored.timeout === true,
@@ -176,7 +176,7 @@ export class SharedAlerts implements SharedTable {
   }
 }
 
-/** An alert as members send it to each other. The names of the fields must not change, because members may have different versions of Tocsin. */
+/** An alert as instances send it to each other. The names of the fields must not change, because instances may have different versions of Tocsin. */
 interface StoredAlert {
   readonly labels: Readonly<Record<string, string>>
   readonly annotations: Readonly<Record<string, string>>
@@ -188,7 +188,7 @@ interface StoredAlert {
 }
 
 /**
- * Returns what to put into the store after `received` has arrived from another member, or undefined if nothing is new. The store expects updates
+ * Returns what to put into the store after `received` has arrived from another instance, or undefined if nothing is new. The store expects updates
  * in the order in which clients have sent them. So only the start of an alert is taken over if the known alert was updated later.
  */
 function newerAlert(received: Alert, known: Alert | undefined): Alert | undefined {

@@ -1,4 +1,4 @@
-// The notification log, as the members of a cluster share it. A row has the format of Alertmanager's snapshots and of its gossip.
+// The notification log, as the instances of a cluster share it. A row has the format of Alertmanager's snapshots and of its gossip.
 
 import { entryVersion } from '../../alerting/notification-log/log-entry.ts'
 import type { NotificationLog } from '../../alerting/notification-log/notification-log.ts'

@@ -8,7 +8,7 @@ interface Needs extends Omit<ImportOptions, 'directory'> {
   readonly options: { readonly storagePath: string }
 }
 
-/** The import is complete before the server joins its cluster, whose members thus receive what was imported. */
+/** The import is complete before the server joins its cluster, whose instances thus receive what was imported. */
 export async function alertmanagerImportFeature(needs: Needs): Promise<Contribution> {
   await importSnapshots({ ...needs, directory: needs.options.storagePath })
   return {}

@@ -27,7 +27,7 @@ import { DelayedAlerts, type DelayedAlertsOptions } from './delayed-alerts.ts'
 
 type DeadLetterStoreOptions = Omit<DelayedAlertsOptions, 'keep'> & Pick<Services, 'scheduler' | 'notificationLog'>
 
-/** The dead letters of all members of the cluster. Has no timer while there are none, and no alert is delayed. */
+/** The dead letters of all instances of the cluster. Has no timer while there are none, and no alert is delayed. */
 export class DeadLetterStore implements Disposable {
   readonly #options: DeadLetterStoreOptions
   readonly #records: RecordCollection<DeadLetter>
@@ -163,7 +163,7 @@ export class DeadLetterStore implements Disposable {
     }
   }
 
-  /** Another member may have notified before it knew of the dead letter, and an Alertmanager never knows of it. */
+  /** Another instance may have notified before it knew of the dead letter, and an Alertmanager never knows of it. */
   #isSentSince({ notification, integration, refusedAt }: DeadLetter): boolean {
     const last = this.#options.notificationLog.last(notification.groupKey, integration)
     return last?.receivedAt !== undefined && last.at >= refusedAt

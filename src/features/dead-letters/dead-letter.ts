@@ -19,7 +19,7 @@ export const maxDeadLetters = 500
 /** What dead letters ask of the deliveries. */
 export type LetterSources = Pick<DeliveryChain, 'present' | 'fallbacks' | 'receipts' | 'loops' | 'redeliver'>
 
-/** How many characters the labels, annotations and links in one dead letter may have. All members keep it in memory. */
+/** How many characters the labels, annotations and links in one dead letter may have. All instances keep it in memory. */
 const maxAlertsSize = 65_536
 
 /** What the times and the field names of an alert take, approximately. */
@@ -41,7 +41,7 @@ export interface DeadLetter {
   readonly error: string
 }
 
-/** Returns the id of the dead letter of a group and an integration. It is the same at all members. */
+/** Returns the id of the dead letter of a group and an integration. It is the same at all instances. */
 export function deadLetterId(groupKey: string, integration: IntegrationRef): string {
   return hash('sha256', entryKey(groupKey, integration)).slice(0, 16)
 }

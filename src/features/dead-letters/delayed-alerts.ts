@@ -46,7 +46,7 @@ export class DelayedAlerts {
     })
   }
 
-  /** Hands over the alerts that have ended, and forgets those that another member has sent, or that go elsewhere now. */
+  /** Hands over the alerts that have ended, and forgets those that another instance has sent, or that go elsewhere now. */
   check(letter: DeadLetter): void {
     const { clock, deliveries, keep } = this.#options
     const { integration, notification } = letter

@@ -23,7 +23,7 @@ export interface EventRecorderOptions {
   readonly scheduler: FairScheduler
   /** The host name, which identifies this instance in its events. */
   readonly instance: string
-  /** Returns the position of this instance among the members of its cluster, from 0. */
+  /** Returns the position of this instance among the instances of its cluster, from 0. */
   readonly clusterPosition: () => number
   readonly sources: EventSources
   /** Describes this program, for the event that the recorder writes when the program starts. */
@@ -92,7 +92,7 @@ export class EventRecorder implements AsyncDisposable {
 
   async #write(): Promise<void> {
     const budget = this.#options.scheduler.startJob()
-    // The events of one event loop turn are written together.
+    // The events of one event loop iteration are written together.
     await budget.yield()
     while (this.#waiting.length > 0) {
       const batch = this.#waiting.splice(0, maxBatch)

@@ -6,7 +6,7 @@ import { targetLabel } from '../../model/integration-name.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { matchAll } from '../../model/matchers/matcher.ts'
 import { parseMatcher } from '../../model/matchers/matcher-parser.ts'
-import { otherMember } from '../history/history-text.ts'
+import { otherInstance } from '../history/history-text.ts'
 import type { AlertFacts, Outcome } from './outcome.ts'
 import type { WireGap, WireSuppression } from './schema.ts'
 
@@ -71,7 +71,7 @@ export function outcomeCells(outcome: Outcome, file: string | undefined): Outcom
     error !== undefined && (state === 'failing' || cause === 'failed' ? error : `the last attempt failed: ${error}`),
     notifiedAt !== undefined && (state !== 'notified' || outcome.at === undefined) && `notified at ${notifiedAt}`,
     outcome.isInDigest && 'in a digest',
-    sender !== undefined && `sent by ${otherMember(sender || undefined)}`,
+    sender !== undefined && `sent by ${otherInstance(sender || undefined)}`,
     outcome.isAcknowledged && 'not repeated while its group is acknowledged',
   ]
   return {
@@ -116,7 +116,7 @@ const causes: Readonly<Record<NonNullable<Outcome['cause']>, string>> = {
 function nextText({ next }: Outcome): string {
   if (next === undefined) return ''
   const { event, at, member } = next
-  if (event === 'turn') return `${otherMember(member)} notifies, or else this one`
+  if (event === 'turn') return `${otherInstance(member)} notifies, or else this one`
   if (at === undefined)
     return event === 'notification' ? 'notification with the next flush' : `${event} as soon as possible`
   if (event === 'escalation') return `notification at ${at}, unless this alert is acknowledged or suppressed`

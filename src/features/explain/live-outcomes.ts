@@ -166,7 +166,7 @@ function deliveryProgress(context: LiveContext, row: Row): Progress {
     const next = nextOf('attempt', isRefused ? group.nextFlush : nextAttempt)
     return { state: 'failing', at: isoTime(failure.at), error: failure.error, ...known, ...next }
   }
-  const member = hasAlert(latest) ? context.awaitedMember(groupKey, integration) : undefined
+  const member = hasAlert(latest) ? context.awaitedInstance(groupKey, integration) : undefined
   return member === undefined ? received : { ...received, next: { event: 'turn', member } }
 }
 

@@ -81,7 +81,7 @@ export function recordedOutcomes(
   const others = rowsOfAll(
     own.filter((entry) => !groups?.some((each) => each.receiver === entry.receiver && each.hasIntegrations)),
   )
-  // Another member may have a route that this one has never had.
+  // Another instance may have a route that this one has never had.
   const wasRouted = ({ receiver }: Outcome): boolean =>
     own.some(
       (entry) => entry.receiver === receiver && !(entry.kind === 'notification sent' && entry.details?.isSentByOther),

@@ -15,7 +15,7 @@ import { scheduleOf } from '../../model/silence-annotations.ts'
 import type { WireExplainedGroup, WireRouteTrace, WireSuppression } from './schema.ts'
 
 /** Where the facts come from that the pipeline does not know. */
-export type ExplanationContext = Pick<ApiDeps, 'alerts' | 'silences' | 'lastResult' | 'awaitedMember'>
+export type ExplanationContext = Pick<ApiDeps, 'alerts' | 'silences' | 'lastResult' | 'awaitedInstance'>
 
 /** Returns a route and all routes below it, each with the reason why the alert does or does not belong to it. */
 export function wireTrace({ route, result, mismatch, routes }: RouteTrace): WireRouteTrace {
@@ -81,7 +81,7 @@ function wireIntegration(
   // By the explained time, what is due before it will have been sent.
   const reason = around?.last === undefined || around.last.at === nextFlush ? explained.reason : undefined
   const nextRepeat = around?.next?.reason === 'repeat interval elapsed' ? around.next.at : undefined
-  const awaited = context.awaitedMember(groupKey, integration)
+  const awaited = context.awaitedInstance(groupKey, integration)
   // A notification that was given up is tried again by the next flush.
   const isGivenUp = context.lastResult(groupKey, integration)?.result === 'failed'
   const nextAttempt = explained.activity?.nextAttempt ?? (isGivenUp ? nextFlush : undefined)

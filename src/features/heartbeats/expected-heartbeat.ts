@@ -1,5 +1,5 @@
 // A dead man's switch: fires an alert while no matching alert arrives. That alert is an ordinary one in the alert store, so it is routed,
-// silenced, persisted and shared like any other. Every member of a cluster raises the same alert, as if Prometheus had sent it to all of them.
+// silenced, persisted and shared like any other. Every instance of a cluster raises the same alert, as if Prometheus had sent it to all of them.
 
 import type { AlertStore } from '../../alerting/alerts/alert-store.ts'
 import type { HeartbeatConfig } from '../../alerting/config/schema/heartbeat-schema.ts'
@@ -33,9 +33,9 @@ export interface ExpectedHeartbeatOptions {
   readonly clock: Clock
   readonly bus: EventBus
   readonly alerts: Pick<AlertStore, 'get' | 'put'>
-  /** What all members know, by the name of the heartbeat. */
+  /** What all instances know, by the name of the heartbeat. */
   readonly saved: RecordCollection<AwaitedSince>
-  /** Whether this member is still catching up with the others. */
+  /** Whether this instance is still catching up with the others. */
   readonly isSettling: () => boolean
   readonly externalURL: () => string
 }
@@ -78,7 +78,7 @@ export class ExpectedHeartbeat {
     }
   }
 
-  /** Call this with the time at which a member has received a matching alert. */
+  /** Call this with the time at which an instance has received a matching alert. */
   received(at: Instant): void {
     const isFirst = this.#unsaved === undefined
     this.#unsaved = Math.max(at, this.#unsaved ?? at)

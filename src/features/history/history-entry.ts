@@ -11,7 +11,7 @@ import type {
   WirePastLabels,
 } from './schema.ts'
 
-/** The reason of a `notification unnecessary` if another member of the cluster has sent the notification. */
+/** The reason of a `notification unnecessary` if another instance of the cluster has sent the notification. */
 export const sentByOther = 'sent by another member'
 
 /** The reasons of a `notification unnecessary` if its alerts have ended, and none of them was sent: at the first flush of a group, and later. */

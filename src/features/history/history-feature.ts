@@ -4,7 +4,7 @@ import { hash } from 'node:crypto'
 import { hostname } from 'node:os'
 import { resolve } from 'node:path'
 import { writeSnapshot } from '../../alerting/config/parts/part-snapshots.ts'
-import { expectsOtherMembers, type MemberSources } from '../../cluster/membership.ts'
+import { expectsOtherInstances, type MemberSources } from '../../cluster/membership.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { second } from '../../model/time/instant.ts'
 import { utilizationMeter } from '../../platform/event-loop/clock.ts'
@@ -60,7 +60,7 @@ export function historyFeature(needs: Needs): Contribution & { readonly reader: 
       }),
   )
   const configText = (): string => writeSnapshot(coordinator.config)
-  const isClustered = expectsOtherMembers(needs.options)
+  const isClustered = expectsOtherInstances(needs.options)
   const { hasPayloads } = file
   const recorder = opened.use(new HistoryRecorder({ clock, bus, store, configText, hasPayloads }))
   const { queue } = recorder
@@ -96,7 +96,7 @@ export function historyFeature(needs: Needs): Contribution & { readonly reader: 
   }
 }
 
-/** The name of a member is random by default, so the machine and the file identify the history. */
+/** The name of an instance is random by default, so the machine and the file identify the history. */
 function instanceOf({ cluster, engine }: MemberSources, { path }: HistoryFile): HistoryInstance | undefined {
   if (cluster === undefined && engine === undefined) return undefined
   const name = hostname()

@@ -63,12 +63,12 @@ export function historyText({ kind, receiver = '', integration, times, groupKey,
       if (reason === 'acknowledged')
         return `${target} was not notified again, because all firing alerts were acknowledged.`
       return reason === sentByOther
-        ? `${target} was not notified, because ${otherMember(by[0])} had sent the notification.`
+        ? `${target} was not notified, because ${otherInstance(by[0])} had sent the notification.`
         : `${target} was not notified again, because nothing had changed and the repeat interval had not elapsed.`
     case 'notification sent':
-      if (details.isSentByOther) return `${target} was notified by ${otherMember(by[0])}.`
+      if (details.isSentByOther) return `${target} was notified by ${otherInstance(by[0])}.`
       if (error !== undefined) return `${target} was notified only in part${why}`
-      return `${target} was notified: ${reason}.${insteadOf === undefined ? '' : ` It was the turn of ${otherMember(insteadOf)}, which had not notified.`}`
+      return `${target} was notified: ${reason}.${insteadOf === undefined ? '' : ` It was the turn of ${otherInstance(insteadOf)}, which had not notified.`}`
     case 'alerts left out':
       return `The message to ${target} had no room for these alerts, because of max_alerts or a size limit.`
     case 'notification held':
@@ -134,8 +134,8 @@ export function acknowledgedText({ createdBy, comment, endsAt }: WireHistoryDeta
 }
 
 /** @param name undefined if it is not known */
-export function otherMember(name: string | undefined): string {
-  return name === undefined ? 'another member of the cluster' : `the member ${name} of the cluster`
+export function otherInstance(name: string | undefined): string {
+  return name === undefined ? 'another instance of the cluster' : `the instance ${name} of the cluster`
 }
 
 /** Says whose silence it was, and what has changed. */

@@ -1,4 +1,4 @@
-// Records the notifications that other members of the cluster have sent, so that each member has the history of the whole cluster. A member
+// Records the notifications that other instances of the cluster have sent, so that each instance has the history of the whole cluster. An instance
 // learns of them through the notification log.
 
 import { LastNotification } from '../../alerting/notification-log/last-notification.ts'
@@ -49,7 +49,7 @@ export function recordReceivedNotifications(queue: Pick<HistoryQueue, 'add'>, so
 
 const kinds = { named: 'notification sent', 'left out': 'alerts left out', held: 'notification held' } as const
 
-/** Returns the alerts of this member that an entry may list. The entry of a group has only their hashes. */
+/** Returns the alerts of this instance that an entry may list. The entry of a group has only their hashes. */
 function candidatesFor(last: LastNotification, { alerts, coordinator }: Sources): readonly LabelSet[] {
   const { way } = last
   const found =

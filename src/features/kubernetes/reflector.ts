@@ -18,7 +18,7 @@ const maxBackoff: Duration = 30 * second
 /** Notifications may be waiting for the first list. */
 const maxFirstBackoff: Duration = 4 * second
 
-/** A page is parsed in one event loop turn. */
+/** A page is parsed in one event loop iteration. */
 const pageSize = 50
 
 export interface ReflectorOptions {

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { PartIdentity, PartSource } from '../../alerting/config/parts/part.ts'
 import { Matcher } from '../../model/matchers/matcher.ts'
-import { nextTurn } from '../../platform/event-loop/next-turn.ts'
+import { nextIteration } from '../../platform/event-loop/next-iteration.ts'
 import { convertResource } from './convert/convert-resource.ts'
 import { type KubernetesApi, type KubernetesObject, keyOf } from './kubernetes-api.ts'
 import { referenceReader } from './reference-reader.ts'
@@ -71,7 +71,7 @@ export class ResourceParts {
       this.#converted.set(name, { ...last, resource })
       return
     }
-    await nextTurn()
+    await nextIteration()
     const next = await convertResource(resource, referenceReader(this.#api, namespaceOf(name)))
     const isSame =
       last !== undefined && last.source.text === next.text && isDeepStrictEqual(last.source.problems, next.problems)

@@ -8,7 +8,7 @@ import { parseTimestamp } from '../../model/time/timestamp.ts'
 export const WireShift = w.component('Shift', 'A time in which one member of a rota is on call.', {
   rota: w.text,
   receiver: w.about(w.text, 'The member who is on call.'),
-  insteadOf: w.optional(w.text, 'The member whose turn it is, if an override has replaced that member.'),
+  insteadOf: w.optional(w.text, 'The member whose shift it is, if an override has replaced that member.'),
   startsAt: w.time,
   endsAt: w.about(w.time, 'Not included. If no one else is ever on call, the shift is cut to the requested time.'),
 })

@@ -1,5 +1,5 @@
-// Derives the silence of an occurrence. It depends on neither the time nor the instance, so all members of a cluster create the same silence
-// without coordination, and a member that is late cannot undo what a user has done to it. The functions are pure.
+// Derives the silence of an occurrence. It depends on neither the time nor the instance, so all instances of a cluster create the same silence
+// without coordination, and an instance that is late cannot undo what a user has done to it. The functions are pure.
 
 import { hash } from 'node:crypto'
 import { LabelSet } from '../../model/labels/label-set.ts'
@@ -49,7 +49,7 @@ export function silenceOf(occurrence: Occurrence): Silence {
 
 /**
  * Whether the schedule was changed or deleted, or the occurrence skipped, since the silence was last updated. A newer silence is left alone,
- * because it can arrive from another member before the change that has caused it.
+ * because it can arrive from another instance before the change that has caused it.
  */
 export function isObsolete(silence: Silence, occurrence: Occurrence): boolean {
   if (occurrence.schedule.isDeleted === true) return true

@@ -1,4 +1,4 @@
-// Two members that exchange their schedules and silences late, and in any order.
+// Two instances that exchange their schedules and silences late, and in any order.
 
 import { expect, test } from 'vitest'
 import { replicate } from '../../../test/support/cluster/replicate-records.ts'
@@ -39,7 +39,7 @@ function member(clock: ManualClock) {
   return { records, silences, store }
 }
 
-/** Only `a` has the schedule at first. `pending` lists day and comment of the silences, on which both members must agree. */
+/** Only `a` has the schedule at first. `pending` lists day and comment of the silences, on which both instances must agree. */
 async function pair() {
   const clock = new ManualClock()
   const [a, b] = [member(clock), member(clock)]
@@ -69,7 +69,7 @@ async function pair() {
   return { a, b, clock, schedule, exchange, pending }
 }
 
-test('members create the same silences without hearing from each other', async () => {
+test('instances create the same silences without hearing from each other', async () => {
   const { a, clock, exchange, pending } = await pair()
   await exchange('records')
   await clock.advance(3 * hour)
@@ -78,7 +78,7 @@ test('members create the same silences without hearing from each other', async (
   expect(a.silences.rows.size).toBe(4)
 })
 
-test('a late member does not bring back a silence that a user has expired', async () => {
+test('a late instance does not bring back a silence that a user has expired', async () => {
   const { a, exchange, pending } = await pair()
   await a.silences.expire(a.silences.list()[0]?.id ?? '')
   await exchange('records', 'silences')
@@ -105,7 +105,7 @@ test('of two concurrent edits the later one wins, and both concurrent skips appl
   expect(pending()).toBe('07 edit 1')
 })
 
-test('what a member creates before it learns of a deletion is expired', async () => {
+test('what an instance creates before it learns of a deletion is expired', async () => {
   const { a, clock, schedule, exchange, pending } = await pair()
   await exchange('records')
   await a.store.delete(schedule, undefined)

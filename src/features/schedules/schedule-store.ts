@@ -11,7 +11,7 @@ import type { RecordStore } from '../../platform/records/record-store.ts'
 import { changedAt, type Occurrence } from './occurrence.ts'
 import { decodeSchedule, decodeSkip, referenceTo, type Schedule, type ScheduleDraft, type Skip } from './schedule.ts'
 
-/** How long a deleted schedule and a past skip are retained, for members that were down. */
+/** How long a deleted schedule and a past skip are retained, for instances that were down. */
 const retention: Duration = 90 * day
 
 export interface ScheduleStoreOptions {
@@ -87,7 +87,7 @@ export class ScheduleStore {
     return this.#skips.set(`${schedule.id}/${startsAt}`, skip, { expiresAt })
   }
 
-  /** The previous change may come from a member whose clock is ahead. */
+  /** The previous change may come from an instance whose clock is ahead. */
   #timeAfter(previous: Instant): Instant {
     return Math.max(Math.floor(this.#options.clock.now()), previous + 1)
   }

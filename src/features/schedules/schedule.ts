@@ -23,11 +23,11 @@ export interface Schedule extends ScheduleDraft {
   readonly updatedAt: Instant
   /** Who has saved this version. Silences are created with the rights that this user has at the time. */
   readonly savedBy?: Identity | undefined
-  /** A deleted schedule is retained, so that a member can distinguish it from one that it has not received yet. */
+  /** A deleted schedule is retained, so that an instance can distinguish it from one that it has not received yet. */
   readonly isDeleted?: boolean
 }
 
-/** Whether a user has skipped or restored one occurrence. It is a record of its own, so concurrent changes at two members both apply. */
+/** Whether a user has skipped or restored one occurrence. It is a record of its own, so concurrent changes at two instances both apply. */
 export interface Skip {
   readonly scheduleId: string
   readonly startsAt: Instant

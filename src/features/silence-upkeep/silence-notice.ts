@@ -81,7 +81,7 @@ export function isOutdatedReminder(
   return endsAt === undefined || endsAt <= now || endsAt !== Date.parse(annotations.get('ends_at'))
 }
 
-/** Is the same at all members, even if a change is the first version of the silence that one of them receives. */
+/** Is the same at all instances, even if a change is the first version of the silence that one of them receives. */
 function occasionOf({ event, silence }: SilenceReport, subscription: SilenceSubscription): string {
   if (event === 'expired') return event
   return event === 'expiring' ? `expiring/${reminderTime(silence, subscription)}` : `set/${silence.updatedAt.at}`

@@ -1,4 +1,4 @@
-// Sends the notices of `silence_events`. Every member of a cluster reports everything that it sees, because a notice with the same id is sent
+// Sends the notices of `silence_events`. Every instance of a cluster reports everything that it sees, because a notice with the same id is sent
 // only once.
 
 import type { UpkeepConfig } from '../../alerting/config/schema/upkeep-schema.ts'
@@ -10,7 +10,7 @@ import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
 import type { TimeBudget } from '../../platform/event-loop/time-budget.ts'
 import { isReminderDue, noticesOf, reminderTime, type SilenceReport } from './silence-notice.ts'
 
-/** Older events are not reported. A member receives all silences when it joins, and finds all expired ones when it starts. */
+/** Older events are not reported. An instance receives all silences when it joins, and finds all expired ones when it starts. */
 const maxAge: Duration = hour
 
 /** A reminder gets a timer when it is this close, which is more than the time between two checks. */
@@ -28,7 +28,7 @@ export interface SilenceReporterOptions {
 /** Turns changes of silences, and the passing of time, into notices. */
 export class SilenceReporter implements Disposable {
   readonly #options: SilenceReporterOptions
-  /** The changes of other members wait for the next check. A Tocsin reports its own, with their authors, but an Alertmanager does not. */
+  /** The changes of other instances wait for the next check. A Tocsin reports its own, with their authors, but an Alertmanager does not. */
   readonly #replicated: SilenceReport[] = []
   /** By the ids of their silences. A silence may end between two checks, so its reminder cannot wait for the next one. */
   readonly #reminders = new Map<string, Timer>()
@@ -45,7 +45,7 @@ export class SilenceReporter implements Disposable {
     return this.#lastWrite
   }
 
-  /** Reports a change that a client or another member has made. */
+  /** Reports a change that a client or another instance has made. */
   changed(change: EventOf<'silence set' | 'silence expired'>): void {
     const { clock, config } = this.#options
     if (config().silenceEvents.length === 0) return
@@ -78,7 +78,7 @@ export class SilenceReporter implements Disposable {
     if (silenceEvents.length === 0) return false
     const now = clock.now()
     const since = Math.max(this.#checkedUntil, now - maxAge)
-    // An edit that makes a reminder due may have been on its way from another member during the last check.
+    // An edit that makes a reminder due may have been on its way from another instance during the last check.
     const after = this.#checkedUntil - minute
     this.#checkedUntil = now
     for (const report of this.#replicated.splice(0)) {

@@ -2,7 +2,7 @@
 
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
-import { nextTurn } from '../../platform/event-loop/next-turn.ts'
+import { nextIteration } from '../../platform/event-loop/next-iteration.ts'
 
 interface Entry {
   when: Instant
@@ -98,5 +98,5 @@ export class ManualClock implements Clock {
 
 /** Waits until pending promises, ticks and immediates have run. */
 export async function settle(): Promise<void> {
-  for (let round = 0; round < 6; round++) await nextTurn()
+  for (let round = 0; round < 6; round++) await nextIteration()
 }

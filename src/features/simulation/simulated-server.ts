@@ -19,7 +19,7 @@ import { timestampOf } from '../../model/time/timestamp.ts'
 import { type Clock, every } from '../../platform/event-loop/clock.ts'
 import { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import { createMatchTexts } from '../../platform/event-loop/match-texts.ts'
-import { afterMicrotasks } from '../../platform/event-loop/next-turn.ts'
+import { afterMicrotasks } from '../../platform/event-loop/next-iteration.ts'
 import { SlowMatches } from '../../platform/event-loop/slow-matches.ts'
 import { RecordStore } from '../../platform/records/record-store.ts'
 import { explainEscalation } from '../escalation/explain-escalation.ts'
@@ -175,7 +175,7 @@ export class SimulatedServer {
       silences: this.#silences,
       alerts: this.#alerts,
       lastResult: (groupKey, integration) => this.#lastResults.find(groupKey, integration),
-      awaitedMember: () => undefined,
+      awaitedInstance: () => undefined,
     }
     const hasEnded = isResolvedAt(alert, now)
     // The alert may have left a group. What would be sent if it fired again is of no interest here.

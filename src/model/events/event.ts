@@ -23,7 +23,7 @@ export interface GroupRef {
   readonly receiver: string
 }
 
-/** Who has made a change. Empty if the client was not authenticated, or if another member of the cluster has made the change. */
+/** Who has made a change. Empty if the client was not authenticated, or if another instance of the cluster has made the change. */
 export interface Attribution {
   readonly author?: string
   /** The reason that an admin gave for a silence that breaks the silence policy. */
@@ -98,9 +98,9 @@ export type TocsinEvent =
       readonly isAcknowledged?: boolean
       /** True if all alerts of the duplicate have ended, and the integration was sent none of them. */
       readonly isUnsent?: boolean
-      /** True if the duplicate is one of a notification that another member of the cluster has sent. */
+      /** True if the duplicate is one of a notification that another instance of the cluster has sent. */
       readonly isSentByOther?: boolean
-      /** The name of that member. Absent if it is not known, as for an Alertmanager. */
+      /** The name of that instance. Absent if it is not known, as for an Alertmanager. */
       readonly sender?: string
     }
   | { readonly type: 'notification started'; readonly integration: IntegrationRef; readonly notification: Notification }
@@ -127,7 +127,7 @@ export type TocsinEvent =
       readonly attempts: number
       /** How long the successful attempt took. */
       readonly took: Duration
-      /** The member of the cluster whose turn it was to notify first. Absent if it was this instance's turn. */
+      /** The instance of the cluster whose turn it was to notify first. Absent if it was this instance's turn. */
       readonly insteadOf?: string
       /** Present if a part of the message has not arrived. */
       readonly problem?: DeliveryProblem | undefined
@@ -156,7 +156,7 @@ export type TocsinEvent =
       readonly previous: Silence | undefined
       /** The silence that was expired in favour of this one, because the change could not be made in place. */
       readonly replaced?: Silence
-      /** True if another member of the cluster has made the change. */
+      /** True if another instance of the cluster has made the change. */
       readonly isReplicated?: boolean
     })
   | (Attribution & { readonly type: 'silence expired'; readonly silence: Silence })
@@ -276,17 +276,17 @@ export type TocsinEvent =
       /** For Kafka: the category of the error in Alertmanager's metric. */
       readonly kafkaErrorType?: string
     }
-  /** Emitted before the first flush if another member has been running for a while, and so has done what came due while this one was down. */
+  /** Emitted before the first flush if another instance has been running for a while, and so has done what came due while this one was down. */
   | { readonly type: 'running cluster joined' }
   | {
-      /** Emitted when this instance has finished looking for the other members of its cluster. From then on, it may send notifications. */
+      /** Emitted when this instance has finished looking for the other instances of its cluster. From then on, it may send notifications. */
       readonly type: 'cluster settled'
       readonly members: number
       readonly took: Duration
     }
   | {
       readonly type: 'cluster changed'
-      /** `conflict` means that two members have the same name. */
+      /** `conflict` means that two instances have the same name. */
       readonly change: 'joined' | 'left' | 'updated' | 'conflict'
       readonly peer: string
       readonly address: string
@@ -295,32 +295,32 @@ export type TocsinEvent =
   | { readonly type: 'cluster engine changed'; readonly problem?: string }
   /** Emitted for each command that was sent to the engine of the cluster. */
   | { readonly type: 'cluster engine answered'; readonly took: Duration; readonly isError: boolean }
-  /** Emitted when this instance cannot listen for other members. It works alone, because it was started without the addresses of peers. */
+  /** Emitted when this instance cannot listen for other instances. It works alone, because it was started without the addresses of peers. */
   | { readonly type: 'cluster unavailable'; readonly error: string }
-  /** Emitted at the start if the server has logins, and does not listen for members because no flag asks for a cluster. */
+  /** Emitted at the start if the server has logins, and does not listen for instances because no flag asks for a cluster. */
   | { readonly type: 'cluster port closed'; readonly address: string }
-  /** Emitted at the start if the server has logins, but everyone who reaches its cluster port can become a member. */
+  /** Emitted at the start if the server has logins, but everyone who reaches its cluster port can become an instance. */
   | { readonly type: 'cluster port unprotected' }
   /** Emitted when a peer from the command line could not be found or reached at the start. This instance will try again. */
   | { readonly type: 'cluster peer missing'; readonly peer: string; readonly error: string }
   | {
       readonly type: 'cluster join attempted'
-      /** `refresh`: the host name of a peer has a new address. `reconnect`: a member can no longer be reached. */
+      /** `refresh`: the host name of a peer has a new address. `reconnect`: an instance can no longer be reached. */
       readonly because: 'refresh' | 'reconnect'
       readonly isJoined: boolean
     }
   | {
       /** Emitted when the clock of this instance turns out to be wrong, and when it is right again. */
       readonly type: 'cluster clocks compared'
-      /** How far the clocks of the other members are ahead. */
+      /** How far the clocks of the other instances are ahead. */
       readonly offset: Duration
       readonly isWrong: boolean
     }
   | {
-      /** Emitted when this instance begins an attempt to notify (`self`), and when another member has notified while this one waited. */
+      /** Emitted when this instance begins an attempt to notify (`self`), and when another instance has notified while this one waited. */
       readonly type: 'turn taken'
       readonly by: 'self' | 'other'
-      /** Whether it was another member's turn first, which has failed or did not answer. */
+      /** Whether it was another instance's turn first, which has failed or did not answer. */
       readonly isTakeover: boolean
     }
   | {
@@ -330,24 +330,24 @@ export type TocsinEvent =
       readonly direction: 'sent' | 'received'
       readonly count: number
     }
-  /** Emitted for each message that says that a member is alive. */
+  /** Emitted for each message that says that an instance is alive. */
   | { readonly type: 'cluster peer alive'; readonly peer: string }
   /** Emitted when a Tocsin joins that speaks another version of the protocol. */
   | { readonly type: 'cluster protocol differs'; readonly peer: string; readonly protocol: string }
-  /** Emitted when a member begins to answer by TCP only. */
+  /** Emitted when an instance begins to answer by TCP only. */
   | { readonly type: 'cluster packets lost'; readonly peer: string; readonly address: string }
   | { readonly type: 'cluster peer answered'; readonly peer: string; readonly took: Duration }
   | {
       readonly type: 'gossip exchanged'
       readonly direction: 'sent' | 'received'
-      /** Alertmanager's names: `full_state` is the whole state of a member, and `update` is a single change. */
+      /** Alertmanager's names: `full_state` is the whole state of an instance, and `update` is a single change. */
       readonly kind: 'full_state' | 'update'
       /** In bytes. */
       readonly size: number
     }
   | {
       /**
-       * Emitted for what members exchange over TLS: packets with their number of bytes, and streams and errors with a count of 1. A stream is a
+       * Emitted for what instances exchange over TLS: packets with their number of bytes, and streams and errors with a count of 1. A stream is a
        * connection that carries one message.
        */
       readonly type: 'cluster tls used'
@@ -356,7 +356,7 @@ export type TocsinEvent =
       readonly isError: boolean
     }
   | {
-      /** Emitted for a message of another member that is invalid, or that belongs to another cluster. */
+      /** Emitted for a message of another instance that is invalid, or that belongs to another cluster. */
       readonly type: 'gossip invalid'
       readonly from?: string
       readonly error: string

@@ -35,15 +35,15 @@ export type InterventionEvent = { readonly author?: string | undefined } & (
       readonly receiver: string
       readonly fingerprints: readonly Fingerprint[]
     }
-  /** Emitted when the next step of any alert has changed, at any member of the cluster. */
+  /** Emitted when the next step of any alert has changed, at any instance of the cluster. */
   | { readonly type: 'escalations changed' }
-  /** Emitted at every member of the cluster. `author` has removed the override. */
+  /** Emitted at every instance of the cluster. `author` has removed the override. */
   | { readonly type: 'override changed'; readonly change: 'created' | 'removed'; readonly override: Override }
   /** Emitted when another member of a rota is on call: by the clock, an override or a reload. */
   | { readonly type: 'shift began'; readonly rota: string; readonly receiver: string }
   /** Emitted when a reload has put `receiver` on call in the middle of the shift of `previous`. */
   | { readonly type: 'shift reassigned'; readonly rota: string; readonly receiver: string; readonly previous: string }
-  /** Emitted when any member of the cluster has added, replaced or removed a dead letter. */
+  /** Emitted when any instance of the cluster has added, replaced or removed a dead letter. */
   | { readonly type: 'dead letters changed' }
   /** Emitted when this instance has made a dead letter for a group and an integration that had none. */
   | {

@@ -2,10 +2,10 @@
 // between its steps.
 
 import { budgets } from './budgets.ts'
-import { nextTurn } from './next-turn.ts'
+import { nextIteration } from './next-iteration.ts'
 import type { TimeBudget } from './time-budget.ts'
 
-/** How long the step after a `yield` takes. Thousands of short steps can run in one event loop turn. A long step gets a turn of its own. */
+/** How long the step after a `yield` takes. Thousands of short steps can run in one event loop iteration. A long step gets an iteration of its own. */
 export type NextStep = 'short' | 'long'
 
 /** A computation in steps. The generator yields the length of each step before the step, and returns the result. */
@@ -32,6 +32,6 @@ export async function runChunked<T>(steps: Chunked<T>): Promise<T> {
   for (let count = 1; ; count++) {
     const step = steps.next()
     if (step.done) return step.value
-    if (step.value === 'long' || count % budgets.shortSteps === 0) await nextTurn()
+    if (step.value === 'long' || count % budgets.shortSteps === 0) await nextIteration()
   }
 }

@@ -11,7 +11,7 @@ export type { Timer } from './timer-queue.ts'
 export interface Clock {
   now(): Instant
   /**
-   * Runs `task` once at `when`, or in the next event loop turn when `when` is past. `when` may be years away.
+   * Runs `task` once at `when`, or in the next event loop iteration when `when` is past. `when` may be years away.
    * @param party whose work the task is. If more tasks are due than can run at once, the parties take turns.
    */
   at(when: Instant, task: () => void, party?: Party): Timer

@@ -3,7 +3,7 @@ import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { budgets } from './budgets.ts'
 import { FairScheduler } from './fair-scheduler.ts'
 
-test('only one long job continues in each turn of the event loop', async () => {
+test('only one long job continues in each iteration of the event loop', async () => {
   const scheduler = new FairScheduler(new ManualClock())
   const order: string[] = []
   const ticking = setInterval(() => order.push('others'), 0)

@@ -1,11 +1,11 @@
-// Shares the event loop between long jobs. Only one long job continues in each turn, so the event loop stays responsive however many long
+// Shares the event loop between long jobs. Only one long job continues in each iteration, so the event loop stays responsive however many long
 // jobs there are.
 
 import type { Clock } from './clock.ts'
-import { nextTurn } from './next-turn.ts'
+import { nextIteration } from './next-iteration.ts'
 import { TimeBudget } from './time-budget.ts'
 
-/** Gives event loop turns to the long jobs of the process, round-robin. create-app.ts creates the only instance. */
+/** Gives event loop iterations to the long jobs of the process, round-robin. create-app.ts creates the only instance. */
 export class FairScheduler {
   readonly #clock: Clock
   #lastSlot: Promise<void> = Promise.resolve()
@@ -23,10 +23,10 @@ export class FairScheduler {
   }
 
   /**
-   * Resolves in an event loop turn in which no other long job continues. Jobs get their turns in the order in which they call this method.
+   * Resolves in an event loop iteration in which no other long job continues. Jobs get their turns in the order in which they call this method.
    */
   #nextSlot(): Promise<void> {
-    this.#lastSlot = this.#lastSlot.then(nextTurn)
+    this.#lastSlot = this.#lastSlot.then(nextIteration)
     return this.#lastSlot
   }
 }

@@ -1,16 +1,16 @@
-import { setImmediate as nextTurn } from 'node:timers/promises'
+import { setImmediate as nextIteration } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { TickBatcher } from './tick-batcher.ts'
 
-/** Submits jobs that take so many milliseconds each, all at once. Resolves with the event loop turn in which each ran. */
+/** Submits jobs that take so many milliseconds each, all at once. Resolves with the event loop iteration in which each ran. */
 async function turnsOf(jobs: Readonly<Record<string, number>>): Promise<Readonly<Record<string, number>>> {
   const clock = new ManualClock(0)
   const batcher = new TickBatcher(clock)
-  let turn = 0
+  let iteration = 0
   let left = Object.keys(jobs).length
   const count = (): void => {
-    turn++
+    iteration++
     if (left > 0) setImmediate(count)
   }
   setImmediate(count) // before any other of its turn
@@ -18,21 +18,21 @@ async function turnsOf(jobs: Readonly<Record<string, number>>): Promise<Readonly
     batcher.run(async () => {
       clock.step(clock.now() + milliseconds)
       left--
-      return [name, turn] as const
+      return [name, iteration] as const
     }),
   )
   return Object.fromEntries(await Promise.all(ran))
 }
 
-test('jobs that take less than 5 ms together run in one turn', async () => {
+test('jobs that take less than 5 ms together run in one iteration', async () => {
   expect(await turnsOf({ a: 1, b: 1, c: 1 })).toEqual({ a: 0, b: 0, c: 0 })
 })
 
-test('jobs beyond the budget wait for the next turns, in order', async () => {
+test('jobs beyond the budget wait for the next iterations, in order', async () => {
   expect(await turnsOf({ a: 8, b: 8, c: 1 })).toEqual({ a: 0, b: 1, c: 2 })
 })
 
-test('waiting jobs share turns too', async () => {
+test('waiting jobs share iterations too', async () => {
   expect(await turnsOf({ a: 8, b: 2, c: 2, d: 2, e: 2 })).toEqual({ a: 0, b: 1, c: 1, d: 1, e: 2 })
 })
 
@@ -46,7 +46,7 @@ test('a new job does not run before those that wait', async () => {
       clock.step(clock.now() + 8)
     })
   const first = [run('a'), run('b'), run('c')]
-  await nextTurn()
+  await nextIteration()
   await Promise.all([...first, run('d')])
   expect(ran).toEqual(['a', 'b', 'c', 'd'])
 })

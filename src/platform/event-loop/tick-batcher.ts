@@ -1,16 +1,16 @@
-// Runs many short jobs in one event loop turn, up to a time budget. Without the budget, a burst of requests would delay timers and all
+// Runs many short jobs in one event loop iteration, up to a time budget. Without the budget, a burst of requests would delay timers and all
 // other requests.
 
 import { AsyncResource } from 'node:async_hooks'
 import type { Instant } from '../../model/time/instant.ts'
 import { budgets } from './budgets.ts'
 import type { Clock } from './clock.ts'
-import { runInNextTurn } from './next-turn.ts'
+import { runInNextIteration } from './next-iteration.ts'
 
 export class TickBatcher {
   readonly #clock: Clock
   readonly #waiting: (() => void)[] = []
-  /** The time at which the budget of this turn is exhausted. Undefined before the first job of the turn. */
+  /** The time at which the budget of this iteration is exhausted. Undefined before the first job of the iteration. */
   #deadline: Instant | undefined
 
   constructor(clock: Clock) {
@@ -18,7 +18,7 @@ export class TickBatcher {
   }
 
   /**
-   * Runs `job` now, or in a later turn when the budget of this turn is exhausted. Jobs start in the order in which they were passed to this
+   * Runs `job` now, or in a later iteration when the budget of this iteration is exhausted. Jobs start in the order in which they were passed to this
    * method. Only the synchronous part of a job counts towards the budget.
    */
   run<T>(job: () => Promise<T>): Promise<T> {
@@ -32,7 +32,7 @@ export class TickBatcher {
     const now = this.#clock.now()
     if (this.#deadline === undefined) {
       this.#deadline = now + budgets.shortJobs
-      runInNextTurn(() => this.#startTurn())
+      runInNextIteration(() => this.#startTurn())
     }
     return now < this.#deadline
   }

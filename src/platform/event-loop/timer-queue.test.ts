@@ -3,7 +3,7 @@ import { randomNumbers } from '../../../test/support/random.ts'
 import { budgets } from './budgets.ts'
 import { TimerQueue } from './timer-queue.ts'
 
-test('a timer that is due already runs in the next turn, in order, unless it is cancelled', async () => {
+test('a timer that is due already runs in the next iteration, in order, unless it is cancelled', async () => {
   const timers = new TimerQueue(() => performance.now())
   const order: string[] = []
   const done = new Promise<void>((resolve) => {
@@ -11,9 +11,9 @@ test('a timer that is due already runs in the next turn, in order, unless it is 
     timers.set(0, () => order.push('cancelled')).cancel()
     timers.set(-1, () => resolve(void order.push('second')))
   })
-  order.push('this turn')
+  order.push('this iteration')
   await done
-  expect(order).toEqual(['this turn', 'first', 'second'])
+  expect(order).toEqual(['this iteration', 'first', 'second'])
 })
 
 test('timers that are due together do not block the event loop, and run in order', async () => {

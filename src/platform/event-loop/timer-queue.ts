@@ -1,10 +1,10 @@
 // Timers that run by the monotonic clock. When many timers are due together, their parties take turns, and the timers of one party
-// run in the order in which they became due. Only as many run in one event loop turn as the time budget allows.
+// run in the order in which they became due. Only as many run in one event loop iteration as the time budget allows.
 
 import type { Duration } from '../../model/time/instant.ts'
 import { budgets } from './budgets.ts'
 import { FairQueue, type Party } from './fair-queue.ts'
-import { runInNextTurn } from './next-turn.ts'
+import { runInNextIteration } from './next-iteration.ts'
 
 /** A timer that was set. `cancel` does nothing when the timer has already run or was already cancelled. */
 export interface Timer {
@@ -25,7 +25,7 @@ export class TimerQueue {
   readonly #due = new FairQueue<QueuedTimer>()
   #lastOrder = 0
   #timeout: NodeJS.Timeout | undefined
-  /** When `#runDue` is called next. Negative infinity stands for the next turn, and positive infinity for never. */
+  /** When `#runDue` is called next. Negative infinity stands for the next iteration, and positive infinity for never. */
   #wakeUpAt = Number.POSITIVE_INFINITY
 
   /** @param monotonic returns the time of the monotonic clock, in milliseconds */
@@ -33,7 +33,7 @@ export class TimerQueue {
     this.#monotonic = monotonic
   }
 
-  /** Runs `task` once at `due`, a time of the monotonic clock. If `due` is past, `task` runs in the next event loop turn. */
+  /** Runs `task` once at `due`, a time of the monotonic clock. If `due` is past, `task` runs in the next event loop iteration. */
   set(due: Duration, task: () => void, party?: Party): Timer {
     const now = this.#monotonic()
     const timer = new QueuedTimer(this.#remove, {
@@ -59,7 +59,7 @@ export class TimerQueue {
     const wait = time - this.#monotonic()
     this.#wakeUpAt = wait > 0 ? time : Number.NEGATIVE_INFINITY
     // setTimeout would delay a timer that is already due by at least a millisecond.
-    if (wait <= 0) runInNextTurn(this.#runDue)
+    if (wait <= 0) runInNextIteration(this.#runDue)
     else if (Number.isFinite(wait)) this.#timeout = setTimeout(this.#runDue, Math.min(wait, maxTimeout))
   }
 
@@ -68,7 +68,7 @@ export class TimerQueue {
     this.#wakeUpAt = Number.NEGATIVE_INFINITY
     const start = this.#monotonic()
     try {
-      // Timers that the tasks set run in a later turn.
+      // Timers that the tasks set run in a later iteration.
       for (let count = 0; count < budgets.shortSteps; count++) {
         const timer = this.#timers.first
         if (timer === undefined || timer.due > start) break

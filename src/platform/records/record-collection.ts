@@ -13,7 +13,7 @@ export interface RecordFormat<T> {
   readonly name: string
   /** How long a deletion is remembered at most, if the default of `nextRow` would take too much memory. */
   readonly tombstoneAge?: Duration
-  /** Parses the output of `encode`, from the disk or from another member. If it throws or returns undefined, the record counts as absent. */
+  /** Parses the output of `encode`, from the disk or from another instance. If it throws or returns undefined, the record counts as absent. */
   decode(json: unknown): T | undefined
   /** Returns a value that JSON can represent. By default, this is the record itself. */
   encode?(value: T): unknown
@@ -24,7 +24,7 @@ export interface RecordChange<T> {
   readonly key: string
   readonly value: T | undefined
   readonly previous: T | undefined
-  /** True if another member of the cluster has made the change. */
+  /** True if another instance of the cluster has made the change. */
   readonly isReplicated: boolean
 }
 

@@ -1,11 +1,11 @@
-// One version of a record, as it is on disk and as the members of a cluster exchange it.
+// One version of a record, as it is on disk and as the instances of a cluster exchange it.
 
 import { hash } from 'node:crypto'
 import { isJsonObject } from '../../formats/go/json-object.ts'
 import { type Duration, hour, type Instant, isInstant } from '../../model/time/instant.ts'
 import type { Row } from '../storage/storage.ts'
 
-/** How long a row outlives its record at most. A member that was down for longer can bring an earlier version back. */
+/** How long a row outlives its record at most. An instance that was down for longer can bring an earlier version back. */
 const maxTombstoneAge: Duration = 90 * 24 * hour
 
 /** The key is the name of the collection, a slash, and the key of the record. */
@@ -16,11 +16,11 @@ export interface RecordRow extends Row {
   readonly validUntil: Instant
 }
 
-/** How a change ranks against those of other members, and how long it is remembered. */
+/** How a change ranks against those of other instances, and how long it is remembered. */
 export interface WriteOptions {
   /** How long a deletion is remembered at most. */
   readonly tombstoneAge?: Duration | undefined
-  /** Whether the change follows from the known version, and must lose against any that another member has written since that one. */
+  /** Whether the change follows from the known version, and must lose against any that another instance has written since that one. */
   readonly isDerived?: boolean | undefined
 }
 
@@ -41,7 +41,7 @@ export function nextRow(
   }
 }
 
-/** Returns a text that is greater for a newer row. Of two changes in the same millisecond, all members choose the same one. */
+/** Returns a text that is greater for a newer row. Of two changes in the same millisecond, all instances choose the same one. */
 export function versionOf({ updatedAt, validUntil, json }: RecordRow): string {
   return `${String(updatedAt).padStart(16, '0')}-${hash('sha256', `${validUntil} ${json}`).slice(0, 12)}`
 }

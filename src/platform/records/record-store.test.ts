@@ -39,7 +39,7 @@ describe('RecordStore', () => {
     expect(open(a).notes.get('x')).toBe('text')
   })
 
-  it('agrees with another member about two changes in the same millisecond', async () => {
+  it('agrees with another instance about two changes in the same millisecond', async () => {
     const [a, b] = [open(), open()]
     await Promise.all([a.notes.set('x', 'of a'), b.notes.set('x', 'of b')])
     await replicate(a.store, b.store)
@@ -59,7 +59,7 @@ describe('RecordStore', () => {
     expect(changes).toEqual([{ key: 'x', value: 'second', previous: 'first', isReplicated: true }])
   })
 
-  it.each(['deleted', 'shortened'])('does not take back a %s record from a member that was down', async (change) => {
+  it.each(['deleted', 'shortened'])('does not take back a %s record from an instance that was down', async (change) => {
     const [a, b] = [open(), open()]
     await a.notes.set('x', 'text')
     await replicate(a.store, b.store)

@@ -70,7 +70,7 @@ export class RecordStore implements AsyncDisposable {
     return () => this.subscribe(() => undefined)
   }
 
-  /** Takes over those rows of another member that are newer than the known ones. Resolves with their keys. */
+  /** Takes over those rows of another instance that are newer than the known ones. Resolves with their keys. */
   async merge(rows: readonly RecordRow[]): Promise<readonly string[]> {
     const keys = this.#takeNewer(rows)
     await this.#persist(keys)

@@ -49,7 +49,7 @@ test('memory changes at once, the disk after the delay', async () => {
   expect(onDisk()).toEqual({ a: 'a' })
 })
 
-test('changes of one delay are one row on disk, and so are those of everyone who flushes in one turn', async () => {
+test('changes of one delay are one row on disk, and so are those of everyone who flushes in one iteration', async () => {
   const { clock, storage, open, onDisk } = setUp()
   const table = open()
   for (let i = 0; i < 100; i++) table.set(note(`${i % 10}`, `${i}`))

@@ -76,15 +76,15 @@ export function entryText(entry: Omit<WireHistoryEntry, 'id' | 'at' | 'alerts' |
       if (reason === 'acknowledged')
         return t`${target} was not notified again, because all firing alerts were acknowledged.`
       return reason === 'sent by another member'
-        ? t`${target} was not notified, because ${memberText(by[0])} had sent the notification.`
+        ? t`${target} was not notified, because ${instanceText(by[0])} had sent the notification.`
         : t`${target} was not notified again, because nothing had changed and the repeat interval had not elapsed.`
     case 'notification sent': {
-      if (entry.isSentByOther) return t`${target} was notified by ${memberText(by[0])}.`
+      if (entry.isSentByOther) return t`${target} was notified by ${instanceText(by[0])}.`
       if (error !== '') return t`${target} was notified only in part${error}`
       const sent = t`${target} was notified: ${reasonText(reason)}.`
       return insteadOf === undefined
         ? sent
-        : t`${sent} It was the turn of ${memberText(insteadOf)}, which had not notified.`
+        : t`${sent} It was the turn of ${instanceText(insteadOf)}, which had not notified.`
     }
     case 'alerts left out':
       return t`The message to ${target} had no room for these alerts, because of max_alerts or a size limit.`
@@ -170,8 +170,8 @@ function reasonText(reason: string): string {
 }
 
 /** @param name undefined if it is not known */
-export function memberText(name: string | undefined): string {
-  return name === undefined ? t`another member of the cluster` : t`the member ${name} of the cluster`
+export function instanceText(name: string | undefined): string {
+  return name === undefined ? t`another instance of the cluster` : t`the instance ${name} of the cluster`
 }
 
 /** Says what suppresses an alert. `causes` lists the silences, alerts or time intervals. */

@@ -8,7 +8,7 @@ import type { WireGap, WireSuppression } from '../../features/explain/schema.ts'
 import { formatOrigin } from '../../model/config-origin.ts'
 import { targetLabel } from '../../model/integration-name.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
-import { memberText } from './entry-text.ts'
+import { instanceText } from './entry-text.ts'
 
 const states: Readonly<Record<string, string>> = {
   notified: t`notified`,
@@ -51,7 +51,7 @@ export function outcomeCells(outcome: Outcome, file: string | undefined): Outcom
   const own = targetLabel(receiver, integration)
   const name = rota === undefined || fallbackFor !== undefined ? own : t`${own} for ${rota}`
   const target = escalatedFrom === undefined ? name : t`${name}, escalation from ${escalatedFrom}`
-  const member = memberText(sender || undefined)
+  const member = instanceText(sender || undefined)
   const details = [
     suppression && suppressionText(suppression, file),
     cause && causes[cause],
@@ -80,7 +80,7 @@ export function gapSentence({ cause, from = '', to }: WireGap): string {
 function nextText({ next }: Outcome): string {
   if (next === undefined) return ''
   const { event, at } = next
-  const member = memberText(next.member)
+  const member = instanceText(next.member)
   if (event === 'turn') return t`${member} notifies, or else this one`
   if (event === 'attempt') return at === undefined ? t`attempt as soon as possible` : t`attempt at ${at}`
   if (event === 'digest') return at === undefined ? t`digest as soon as possible` : t`digest at ${at}`

@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises'
 import type { AddressInfo } from 'node:net'
 import { createServer } from 'node:tls'
 import { expect, test } from 'vitest'
-import { nextTurn } from '../../../src/platform/event-loop/next-turn.ts'
+import { nextIteration } from '../../../src/platform/event-loop/next-iteration.ts'
 import { openEngineMember } from '../../support/cluster/engine-member.ts'
 import { serverCommand, startRouter } from '../../support/processes/alert-router.ts'
 import { engines, type RedisServer, startRedisServer } from '../../support/processes/redis-server.ts'
@@ -207,10 +207,10 @@ test('a member that was busy for three seconds goes on with the engine', { tags:
   await using member = openEngineMember('a', `redis://127.0.0.1:${server.port}`)
   const { cluster, connected, problems } = member
   await connected
-  await nextTurn()
+  await nextIteration()
   const turn = cluster.turns.take('key')
-  // The next event loop turn sends the command, and the answer arrives while this test blocks the event loop.
-  await nextTurn()
+  // The next event loop iteration sends the command, and the answer arrives while this test blocks the event loop.
+  await nextIteration()
   const end = performance.now() + 3000
   while (performance.now() < end);
   expect(await turn).toBe(true)

@@ -731,7 +731,7 @@ test('the many failures of one integration do not hide that another one was noti
   expect(A).toContain('a (webhook 2): attempt failed at 9h55m30s: unexpected status code 400')
 })
 
-test('replica: another member of the cluster has notified', async () => {
+test('replica: another instance of the cluster has notified', async () => {
   const open = async (tables: SharedTable[], name: string) =>
     openVirtualTestbed({
       config: config(to()),
@@ -753,15 +753,15 @@ test('replica: another member of the cluster has notified', async () => {
   await testbed.until(60)
   expect(testbed.received()).toEqual([])
   expect(await causesOf(testbed, steps)).toEqual({
-    A: 'a: notified at 30s: sent by the member first of the cluster. Next: repetition at 4h30s',
+    A: 'a: notified at 30s: sent by the instance first of the cluster. Next: repetition at 4h30s',
   })
   await testbed.until(120)
   expect(await causesOf(testbed, steps, 60)).toEqual({
-    A: 'a: notified at 30s: sent by the member first of the cluster',
+    A: 'a: notified at 30s: sent by the instance first of the cluster',
   })
 })
 
-test('replica: it is the turn of another member of the cluster, which does not notify', async () => {
+test('replica: it is the turn of another instance of the cluster, which does not notify', async () => {
   await using testbed = await openVirtualTestbed({
     config: config(to()),
     hasHistory: true,
@@ -775,7 +775,7 @@ test('replica: it is the turn of another member of the cluster, which does not n
   const steps = [at(0, fire('A'))]
   await playTimeline({ steps, until: 40 }, testbed)
   expect(await causesOf(testbed, steps)).toEqual({
-    A: 'a: waiting. Next: the member first of the cluster notifies, or else this one',
+    A: 'a: waiting. Next: the instance first of the cluster notifies, or else this one',
   })
   await testbed.until(120)
   expect(testbed.received()).toHaveLength(1)

@@ -7,7 +7,7 @@ import { reportCsv } from '../../../src/features/report/report-csv.ts'
 import type { WireReport } from '../../../src/features/report/schema.ts'
 import { ManualClock } from '../../../src/features/simulation/manual-clock.ts'
 import { day, hour, minute } from '../../../src/model/time/instant.ts'
-import { nextTurn } from '../../../src/platform/event-loop/next-turn.ts'
+import { nextIteration } from '../../../src/platform/event-loop/next-iteration.ts'
 import { bulk } from '../../support/bulk.ts'
 import { calmWeek, type Incident, noisyWeek, playWeek, teamConfiguration } from '../../support/noisy-week.ts'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
@@ -20,7 +20,7 @@ const resources = new AsyncDisposableStack()
 
 async function played(incidents: readonly Incident[], text = configuration) {
   const configFile = await resources.use(await scratchDirectory()).write('alertmanager.yml', text)
-  const clock = new ManualClock(start, nextTurn)
+  const clock = new ManualClock(start, nextIteration)
   const sent: number[] = []
   const request = async ({ url }: { url: string }) => {
     if (url.endsWith('/broken')) return { status: 403, headers: {}, body: 'no' }

@@ -14,9 +14,9 @@ import { checkJsonBodies } from './json-bodies.ts'
 import { checkMatcherSlips } from './matcher-slips.ts'
 import { checkReceiversInUse } from './receivers-in-use.ts'
 import { checkRetiredServices } from './retired-services.ts'
-import { checkIgnoredIntervals, checkLoneShifts, checkRotaGaps } from './rota-gaps.ts'
 import { checkRotationOrder } from './rotation-order.ts'
 import { checkRoutes } from './routes.ts'
+import { checkIgnoredIntervals, checkLoneShifts, checkShiftGaps } from './shift-gaps.ts'
 import { checkEmptyResolved, checkTemplates } from './templates.ts'
 import { checkUnusableHeaders, checkUnusableValues } from './unusable-values.ts'
 import { checkChannels, checkPlaceholders } from './values.ts'
@@ -31,7 +31,7 @@ export const checksOfText: readonly ConfigCheck[] = [
   checkRoutes,
   checkEscalations,
   checkEscalatedHeartbeats,
-  checkRotaGaps,
+  checkShiftGaps,
   checkRepeatIntervals,
   checkInhibitRules,
   checkTimeIntervals,

@@ -4,7 +4,7 @@
 import type { Struct } from '../../../formats/go/value/value.ts'
 import type { AlertStatus } from '../../../model/alert.ts'
 import type { Instant } from '../../../model/time/instant.ts'
-import { nextTurn } from '../../../platform/event-loop/next-turn.ts'
+import { nextIteration } from '../../../platform/event-loop/next-iteration.ts'
 import type { DecodeContext } from '../../../platform/schema/decode-context.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
 import type { Range, ScalarNode } from '../../../platform/schema/yaml/yaml-node.ts'
@@ -35,7 +35,7 @@ export async function* checkTemplates(checked: CheckedConfig): AsyncGenerator<Fi
   const valid = new Set<string>()
   for (const node of context.templates) {
     if (valid.has(node.text)) continue
-    await nextTurn()
+    await nextIteration()
     const budget = checked.isBounded ? Budget.forMainThread() : undefined
     const failure = firstFailure(samples, ({ data }) => config.templateSet.renderText(node.text, data, now, budget))
     if (failure === undefined || budget?.isExceeded) {

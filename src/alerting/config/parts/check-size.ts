@@ -1,4 +1,4 @@
-// Limits the size of a bounded part. A part is decoded in one event loop turn, and with aliases a short text can stand for a huge one.
+// Limits the size of a bounded part. A part is decoded in one event loop iteration, and with aliases a short text can stand for a huge one.
 
 import { findRegexps } from '../../../model/matchers/matcher-parser.ts'
 import { regexpSize } from '../../../model/matchers/regexp.ts'

@@ -1,6 +1,6 @@
 // Loads all parts of one version of the main file, and decides which version of each part is in force.
 
-import { nextTurn } from '../../../platform/event-loop/next-turn.ts'
+import { nextIteration } from '../../../platform/event-loop/next-iteration.ts'
 import type { Config, DecodedConfig } from '../config.ts'
 import { findConflict } from './find-conflict.ts'
 import { type IncludedFiles, readIncludedFiles } from './included-files.ts'
@@ -69,7 +69,7 @@ export class PartsLoader {
 
   /** Refuses one part at a time, because its last good version may need a name that yet another part was about to take over. */
   async #withoutConflicts(outcomes: readonly PartOutcome[]): Promise<readonly PartOutcome[]> {
-    await nextTurn()
+    await nextIteration()
     const conflict = findConflict(
       outcomes.flatMap(({ part }) => part ?? []),
       this.#previous,

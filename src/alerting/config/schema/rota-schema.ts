@@ -17,7 +17,7 @@ const maxNotices = 10
 
 const rotationMembers = {
   from: member(text, "When the first member's turn begins, in the rota's `location`, such as `2027-01-04 09:00`."),
-  every: member(duration, 'How long each turn lasts by the local clock, such as `7d` or `12h`.'),
+  every: member(duration, 'How long each shift lasts by the local clock, such as `7d` or `12h`.'),
   receivers: member(listOrEmpty(text), 'The members, in the order of their turns. A name may be repeated.', {
     flow: true,
   }),
@@ -28,7 +28,7 @@ const rotation = object('a rotation', rotationMembers, {
     if (parseLocalTime(value.from, Location.utc) === undefined)
       report('from', 'a rotation needs the time at which it begins', "Write it like '2027-01-04 09:00'.")
     if (value.every < second || value.every > 365 * day)
-      report('every', 'the length of a turn must be from 1s to 1y', 'Set every, such as 7d.')
+      report('every', 'the length of a shift must be from 1s to 1y', 'Set every, such as 7d.')
     if (value.receivers.length === 0 || value.receivers.length > maxEntries || value.receivers.includes(''))
       report('receivers', `a rotation needs 1 to ${maxEntries} names`, 'List the receivers that take turns.')
     return value

@@ -387,10 +387,10 @@ test('during an outage of a day, with a flush every five minutes, a group holds 
   await deliveries.close()
 })
 
-describe('the second member of a cluster', () => {
+describe('the second instance of a cluster', () => {
   const setUpSecond = (send = accept) => setUp(send, {}, 15 * second)
 
-  /** Returns the entry that another member records when it has notified of alerts. */
+  /** Returns the entry that another instance records when it has notified of alerts. */
   function entryOf(notified: Notification): LogEntry {
     const { groupKey, now: at, alerts } = notified
     const integration = { receiver: 'team', name: 'webhook', index: 0 }

@@ -9,8 +9,8 @@
 //   there are alerts to send, the loop acquires a permit of the integration and goes to sending. If no permit is free,
 //   it goes to waiting. If there are no alerts to send but the log entry has to change, it goes to recording. It also
 //   goes to recording if a rate limit holds the alerts for a digest.
-// - awaiting its turn: in a cluster, another member may have the turn to notify. After the wait, the loop compares again.
-//   By then, the notification log says whether another member has notified.
+// - awaiting its turn: in a cluster, another instance may have the turn to notify. After the wait, the loop compares again.
+//   By then, the notification log says whether another instance has notified.
 // - waiting: the loop waits for a permit of the integration, for another loop's attempt with the same alerts, or until the
 //   present state of the alerts can be read. Then it compares again.
 // - sending: one attempt is under way. After a success, the loop goes to recording. After a failure that may be
@@ -118,9 +118,9 @@ export interface LoopActivity {
   readonly attempt: { readonly notification: Notification; readonly since: Instant } | undefined
   /** The time at which the loop retries after a failed attempt. Undefined unless the loop is backing off. */
   readonly nextAttempt: Instant | undefined
-  /** Whether the loop waits for another member's turn, and knows of no failed attempt. */
+  /** Whether the loop waits for another instance's turn, and knows of no failed attempt. */
   readonly awaitsFirstTurn: boolean
-  /** Whether the last attempt has failed, here or at another member. */
+  /** Whether the last attempt has failed, here or at another instance. */
   readonly isFailing: boolean
 }
 

@@ -14,9 +14,9 @@ function setUp(methods: Partial<Turns>) {
 }
 
 test.each<[string, Partial<Turns>, boolean]>([
-  ['a claim that no other member had is no takeover', {}, false],
+  ['a claim that no other instance had is no takeover', {}, false],
   ['a turn that was handed over is no takeover', { awaited: () => 'b', wasHandedOver: () => true }, false],
-  ['the turn of a member that has failed is a takeover', { awaited: () => 'b' }, true],
+  ['the turn of an instance that has failed is a takeover', { awaited: () => 'b' }, true],
 ])('%s', async (_, methods, expected) => {
   const { bus, turn } = setUp(methods)
   const takeovers: boolean[] = []

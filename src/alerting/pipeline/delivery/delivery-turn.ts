@@ -1,5 +1,5 @@
-// Tracks whether this member has the turn to make the next attempt of one delivery loop. The cluster decides who has the turn. This class remembers
-// the decision, and reports whether this member has notified in place of another member.
+// Tracks whether this instance has the turn to make the next attempt of one delivery loop. The cluster decides who has the turn. This class remembers
+// the decision, and reports whether this instance has notified in place of another instance.
 
 import type { EventBus } from '../../../model/events/event-bus.ts'
 import type { Duration } from '../../../model/time/instant.ts'
@@ -17,7 +17,7 @@ export interface TurnWait {
 export class DeliveryTurn {
   readonly #turns: Turns
   readonly #bus: EventBus
-  /** Whether this member has the turn. It keeps the turn if a newer notification replaces the waiting one. */
+  /** Whether this instance has the turn. It keeps the turn if a newer notification replaces the waiting one. */
   #isMine = false
   /** Whether the loop has waited for its turn, and has made no attempt since. */
   #hasWaited = false
@@ -28,12 +28,12 @@ export class DeliveryTurn {
     this.#bus = bus
   }
 
-  /** The member that should have notified before this member. Undefined if this member did not take over, or if the other member is not known. */
+  /** The instance that should have notified before this instance. Undefined if this instance did not take over, or if the other instance is not known. */
   get insteadOf(): string | undefined {
     return this.#awaited
   }
 
-  /** If this member has the turn, reports that its attempt begins and returns undefined. Otherwise, returns the wait for the turn. */
+  /** If this instance has the turn, reports that its attempt begins and returns undefined. Otherwise, returns the wait for the turn. */
   take(key: string): TurnWait | undefined {
     const turn = this.#isMine ? undefined : this.#turns.take(key)
     if (turn !== undefined) return this.#wait(turn, key)
@@ -51,7 +51,7 @@ export class DeliveryTurn {
     this.#turns.fail(key, retryAfter)
   }
 
-  /** Call this method when any member has notified the integration, or when the integration needs no notification. */
+  /** Call this method when any instance has notified the integration, or when the integration needs no notification. */
   end(key: string): void {
     this.#turns.end(key)
     if (this.#hasWaited) this.#bus.emit({ type: 'turn taken', by: 'other', isTakeover: false })
@@ -60,7 +60,7 @@ export class DeliveryTurn {
     this.#awaited = undefined
   }
 
-  /** Gives the turn back after the notification was dropped, so that the other members do not wait for this member. */
+  /** Gives the turn back after the notification was dropped, so that the other instances do not wait for this instance. */
   release(key: string): void {
     if (this.#isMine) this.#turns.end(key)
     this.#isMine = false
@@ -73,7 +73,7 @@ export class DeliveryTurn {
     this.#hasWaited = true
     void turn.then((isMine) => {
       this.#isMine = isMine
-      // With an engine, the awaited member is not known before the engine has answered.
+      // With an engine, the awaited instance is not known before the engine has answered.
       this.#awaited = awaited ?? this.#turns.awaited?.(key)
       if (isEnded) this.release(key)
       resolve()

@@ -125,7 +125,7 @@ function withoutJustResolved({ alerts, now }: Notification, last: LastNotificati
 }
 
 /**
- * Whether another member of the cluster has notified of all these alerts since the group was flushed. That member may have sent newer
+ * Whether another instance of the cluster has notified of all these alerts since the group was flushed. That instance may have sent newer
  * states of the alerts, so the receiver must not get the older ones now. The group's next flush compares again.
  */
 export function isOutdatedBy(last: LastNotification | undefined, notification: Notification): boolean {

@@ -57,7 +57,7 @@ export interface Comparison {
   readonly update: NotificationUpdate | undefined
   readonly last: LastNotification | undefined
   readonly isAcknowledged: boolean
-  /** Whether another member has notified of all these alerts since the flush. If so, nothing is sent, because that member may have sent newer states. */
+  /** Whether another instance has notified of all these alerts since the flush. If so, nothing is sent, because that instance may have sent newer states. */
   readonly isOutdated: boolean
   /** Whether resolutions are left for a later message (`awaitsLastResolution`). */
   readonly isPostponed: boolean
@@ -150,7 +150,7 @@ export class Outgoing {
   }
 
   /**
-   * Call this if the comparison has found nothing to send. Returns whether the notification counts as delivered. It does not if another member has
+   * Call this if the comparison has found nothing to send. Returns whether the notification counts as delivered. It does not if another instance has
    * notified since the flush, or if resolutions are postponed, because the next flush must then compare again.
    */
   finishUnsent({ last, isAcknowledged, isOutdated, isPostponed }: Comparison): boolean {

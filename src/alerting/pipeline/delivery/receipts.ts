@@ -38,7 +38,7 @@ export interface Accepted {
   readonly at: Instant | undefined
   /** Present if the message was a digest. */
   readonly digestKey?: string
-  /** Present if another member of the cluster has sent the message: the member's name, or '' if the name is not known. */
+  /** Present if another instance of the cluster has sent the message: the instance's name, or '' if the name is not known. */
   readonly sender?: string
 }
 
@@ -109,14 +109,14 @@ export class Receipts {
     const earlier: Accepted = { state: 'named', status: 'firing', at: hold ? hold.sentAt : last?.at }
     return (labels) => {
       const receipt = listed(labels)
-      // Another member has sent the alert in a message. Ignore the waiting digests: the alert's removal from them may not have arrived here yet.
+      // Another instance has sent the alert in a message. Ignore the waiting digests: the alert's removal from them may not have arrived here yet.
       if (hold === undefined && last?.receivedAt !== undefined && receipt.state !== 'none') return receipt
       for (const { envelope, entries, dueAt, isBeingSent, sent } of newestFirst) {
         const entry = entries.get(labels.fingerprint)?.find(({ source }) => source?.groupKey === groupKey)
         if (entry === undefined) continue
         const accepted = sent(labels)
         if (accepted.state !== 'none') return accepted
-        // The alert was held as new, but a message of the group has already reported this episode. The member that held the alert did not know of the
+        // The alert was held as new, but a message of the group has already reported this episode. The instance that held the alert did not know of the
         // message, so the message counts.
         if (!hold && entry.source?.isNew && isOpen(receipt) && (last?.at ?? 0) >= entry.alert.startsAt.at)
           return receipt
@@ -139,7 +139,7 @@ export class Receipts {
       if (hold === undefined || heldIn === undefined || last === undefined || receipt.state === 'none') return receipt
       const accepted = inDigest(labels)
       if (accepted.state !== 'none') return accepted
-      // Another member has held the alert, and the records of the digest have not arrived here yet. Report the alert as held anyway.
+      // Another instance has held the alert, and the records of the digest have not arrived here yet. Report the alert as held anyway.
       if (last.receivedAt !== undefined && hold.dueAt > clock.now())
         return {
           state: 'held',

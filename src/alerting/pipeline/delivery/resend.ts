@@ -11,7 +11,7 @@ export interface Redelivery {
   readonly integration: IntegrationRef
   readonly notification: Notification
   /**
-   * Returns the fingerprints of the alerts that the resend must name. It is a function because another member may send some of these alerts while the
+   * Returns the fingerprints of the alerts that the resend must name. It is a function because another instance may send some of these alerts while the
    * resend awaits its turn.
    */
   readonly owed: () => readonly string[]

@@ -19,7 +19,7 @@ type Limited = Pick<Notification, 'way' | 'digestOf' | 'now' | 'nextStep' | 'ren
 export interface WindowFacts {
   readonly per: Duration
   readonly isFull: boolean
-  /** Whether an earlier attempt of the same notification, by any member, has already been counted in this window. */
+  /** Whether an earlier attempt of the same notification, by any instance, has already been counted in this window. */
   readonly hasPlace: boolean
   readonly receipts: () => readonly Receipt[]
 }
@@ -44,7 +44,7 @@ export function admissionOf(update: Update, notification: Limited, window: Windo
   return window.isFull && !isUrgent(update, notification, held.dueAt, window) ? held : { kind: 'counted' }
 }
 
-/** Returns the end of the window that contains `at`. Windows begin at multiples of their length, so all members of a cluster agree on them. */
+/** Returns the end of the window that contains `at`. Windows begin at multiples of their length, so all instances of a cluster agree on them. */
 export function windowEnd(per: Duration, at: Instant): Instant {
   return (Math.floor(at / per) + 1) * per
 }

@@ -33,7 +33,7 @@ export interface DigestReview {
   readonly outcomes: readonly Outcome[]
 }
 
-/** Every member of a cluster reviews each digest. */
+/** Every instance of a cluster reviews each digest. */
 export function reviewDigest(entries: readonly QueuedEntry[], context: DigestContext): DigestReview {
   const { groupKey, integration, sendResolved, hasNext, notificationLog, receipts, present, now } = context
   const digest = { now, sendResolved, hasNext, isDigestSent: notificationLog.last(groupKey, integration) !== undefined }

@@ -56,7 +56,7 @@ const cases: readonly [string, Partial<ReviewedHeldAlert>, Partial<DigestFacts>,
   ['a new alert that goes elsewhere now', { verdict: 'rerouted', lacksRoute: true }, {}, 'drop'],
   ['a known alert that goes elsewhere now', { verdict: 'rerouted', lacksRoute: true }, { isNew: false }, 'rerouted'],
   [
-    'one that another member may have a route for',
+    'one that another instance may have a route for',
     { verdict: 'rerouted', lacksRoute: true },
     { awaitsHolder: () => true },
     'await holder',

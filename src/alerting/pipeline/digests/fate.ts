@@ -15,11 +15,11 @@ export type Fate =
    * digest.
    */
   | 'owed to step'
-  /** The alert stays in the outbox for now. This member has no route for the alert, but the member that held it may have such a route. */
+  /** The alert stays in the outbox for now. This instance has no route for the alert, but the instance that held it may have such a route. */
   | 'await holder'
   /** The digest has already sent the alert. */
   | 'sent by digest'
-  /** The alert's own group has already sent the alert, from another member. */
+  /** The alert's own group has already sent the alert, from another instance. */
   | 'sent by group'
   /** The alert no longer goes to this receiver. The receiver got it as firing in an earlier message, so the notification log must list it as firing. */
   | 'rerouted'
@@ -42,7 +42,7 @@ export interface DigestFacts {
   readonly receipt: Receipt
   /** The integration's receipt for the alert from the alert's own group. */
   readonly groupReceipt: () => Receipt
-  /** Whether another member held the alert, and that member's time to send it (`retryInterval` after the digest is due) has not run out. */
+  /** Whether another instance held the alert, and that instance's time to send it (`retryInterval` after the digest is due) has not run out. */
   readonly awaitsHolder: () => boolean
 }
 

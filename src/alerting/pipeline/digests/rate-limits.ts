@@ -32,7 +32,7 @@ type CountedNotification = Pick<Envelope, 'groupKey' | 'dueAt'>
 
 /** Where a notification goes: into the count of a window, or into a digest. */
 interface Place {
-  /** The key of the record that counts the notification. All attempts in this window share the key, on every member, so they count only once. */
+  /** The key of the record that counts the notification. All attempts in this window share the key, on every instance, so they count only once. */
   readonly key: string
   readonly counted: CountedNotification
   readonly digest: Envelope | undefined

@@ -1,5 +1,5 @@
 // Passes notifications on to the delivery loops. If a notification is not delivered in time, also sends it to the receiver's fallback. It does not
-// matter whether an integration fails, refuses or hangs, or which member of the cluster has made the attempts. The receiver itself is retried as
+// matter whether an integration fails, refuses or hangs, or which instance of the cluster has made the attempts. The receiver itself is retried as
 // usual, so it takes over again as soon as it works.
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
@@ -283,7 +283,7 @@ export class Fallbacks {
     const fallback = this.#fallbackOf(notification)
     undelivered.timer = undefined
     if (fallback === undefined) return
-    // The notification may have been delivered meanwhile: by another member, or by a person who sent its dead letter again.
+    // The notification may have been delivered meanwhile: by another instance, or by a person who sent its dead letter again.
     if (!this.#isNeeded(notification)) {
       this.#updateFailingSince(notification, undelivered)
       this.#standDown(group)
@@ -305,7 +305,7 @@ export class Fallbacks {
       !isNeedlessDigest(notification, this.#options) &&
       loops
         .targetsOf(notification, undefined)
-        // Skip an integration to which this member has since sent a newer state, which happens if a person sends a dead letter again.
+        // Skip an integration to which this instance has since sent a newer state, which happens if a person sends a dead letter again.
         .filter(({ last }) => last === undefined || last.receivedAt !== undefined || last.flushedAt <= notification.now)
         .some((target) => loops.updateFor(notification, target)?.alerts.length)
     )

@@ -27,7 +27,7 @@ export interface Envelope {
 }
 
 /**
- * One alert of a notice. A digest has a separate entry, and so a separate record, for each alert and each group that held it. Several members can
+ * One alert of a notice. A digest has a separate entry, and so a separate record, for each alert and each group that held it. Several instances can
  * therefore add alerts at the same time.
  */
 export interface OutboxEntry {
@@ -56,7 +56,7 @@ export function noticeEntry(notice: Notice, circumstances: Circumstances): Outbo
   return { envelope: { groupKey, receiver, dueAt: circumstances.now }, alert: alertOf(notice, circumstances) }
 }
 
-/** Returns the envelope of a digest. All members compute the same envelope, so they add their alerts to the same digest. */
+/** Returns the envelope of a digest. All instances compute the same envelope, so they add their alerts to the same digest. */
 export function digestEnvelope(digestOf: IntegrationRef, dueAt: Instant): Envelope {
   const { receiver, name, index } = digestOf
   const id = LabelSet.fromRecord({

@@ -1,5 +1,5 @@
-// Delivers Tocsin's own notices, including digests. Every member of a cluster flushes each notice like a group: the member reads the present state,
-// and passes the result to its delivery loops. The turns and the notification log then ensure that only one member sends the notice.
+// Delivers Tocsin's own notices, including digests. Every instance of a cluster flushes each notice like a group: the instance reads the present state,
+// and passes the result to its delivery loops. The turns and the notification log then ensure that only one instance sends the notice.
 
 import type { EventOf } from '../../../model/events/event.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
@@ -137,7 +137,7 @@ export class Outbox {
       ? this.#options.loops.sendsResolved(digestOf) !== undefined
       : this.#receivers?.has(receiver)
     schedule.unknownSince = isKnown ? undefined : (schedule.unknownSince ?? now)
-    // During a rolling reload, other members may know the receiver. Give them one retry interval to send the notice before this member abandons it.
+    // During a rolling reload, other instances may know the receiver. Give them one retry interval to send the notice before this instance abandons it.
     if (schedule.unknownSince !== undefined && now < schedule.unknownSince + retryInterval) return
     const entries = [...notice.entries.values()].flat()
     bus.assert(entries.length > 0, 'the outbox flushes only notices that have entries')

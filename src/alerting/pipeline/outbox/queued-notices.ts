@@ -1,4 +1,4 @@
-// Groups the records of the outbox into notices. Every member of a cluster has all the records.
+// Groups the records of the outbox into notices. Every instance of a cluster has all the records.
 
 import { hash } from 'node:crypto'
 import type { Alert } from '../../../model/alert.ts'
@@ -27,7 +27,7 @@ export interface QueuedNotice {
 }
 
 export interface QueuedNoticesOptions extends Pick<DeliverySources, 'records' | 'retention'> {
-  /** Called when any member has added, replaced or removed an entry of a notice. */
+  /** Called when any instance has added, replaced or removed an entry of a notice. */
   readonly onChange: (notice: QueuedNotice) => void
 }
 

@@ -48,7 +48,7 @@ export class Logouts {
     })
   }
 
-  /** Calls `onEnded` when a logout at any member of the cluster ends the session. Returns a function that stops watching. */
+  /** Calls `onEnded` when a logout at any instance of the cluster ends the session. Returns a function that stops watching. */
   watch(session: SessionIds, onEnded: () => void): () => void {
     return this.#times.subscribe(() => {
       if (this.hasEnded(session)) onEnded()

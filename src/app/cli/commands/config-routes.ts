@@ -20,9 +20,9 @@ const show = defineCommand({
   summary: 'Print the route tree.',
   flags: routeFlags,
   run: async (invocation) => {
-    const { loadRoutes, formatRoutes, routeJson, rotaActivities } = await import('../output/route-trees.ts')
+    const { loadRoutes, formatRoutes, routeJson, shiftActivities } = await import('../output/route-trees.ts')
     const rules = await loadRoutes(invocation)
-    const activities = rotaActivities(rules, new SystemClock().now())
+    const activities = shiftActivities(rules, new SystemClock().now())
     invocation.io.stdout(
       invocation.asksForJson
         ? jsonLine(routeJson(rules.route, activities))

@@ -14,7 +14,7 @@ export function formatConfig(status: WireStatus, { output }: OutputFlags): strin
   return [config.original, ...names.map((name) => `${name} ${versionInfo[name]}`), `uptime ${uptime}`, ''].join('\n')
 }
 
-/** Formats the state of the cluster. The extended format adds its members. */
+/** Formats the state of the cluster. The extended format adds its instances. */
 export function formatCluster(cluster: WireClusterStatus, { output }: OutputFlags): string {
   if (output === 'json') return jsonLine(cluster)
   const { status, name = '', peers } = cluster

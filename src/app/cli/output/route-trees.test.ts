@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { expect, test } from 'vitest'
 import { runCommand } from '../../../../test/support/run-command.ts'
 import { parseConfig } from '../../../alerting/config/config.ts'
-import { formatRoutes, rotaActivities, routeJson } from './route-trees.ts'
+import { formatRoutes, routeJson, shiftActivities } from './route-trees.ts'
 
 async function routesOf(original: string) {
   await using server = createServer((_, response) => response.end(JSON.stringify({ config: { original } })))
@@ -27,7 +27,7 @@ test('an error in the configuration of a server does not show the password of it
 test('the routes of a rota say which is active, and until when', () => {
   const file = 'test/support/rota-of-routes/config.yml'
   const config = parseConfig(readFileSync(file, 'utf8'), { file, mode: 'fallback' })
-  const activities = rotaActivities(config, Date.parse('2027-01-20T12:00Z'))
+  const activities = shiftActivities(config, Date.parse('2027-01-20T12:00Z'))
   expect(formatRoutes(config.route, activities, String).match(/(?<=receiver: ).*/g)).toEqual([
     'lead',
     'watchdog',

@@ -61,8 +61,8 @@ async function requestConfig(
 
 type Activities = ReadonlyMap<Route, Activity>
 
-/** Returns which routes of rotas are active. Other routes are left out, so that they are printed as amtool prints them. */
-export function rotaActivities({ route, timeIntervals }: AlertRules, now: Instant): Activities {
+/** Returns which of the routes that are shifts are active. Other routes are left out, so that they are printed as amtool prints them. */
+export function shiftActivities({ route, timeIntervals }: AlertRules, now: Instant): Activities {
   const below = (parent: Route): readonly Route[] => [...shiftSetsOf(parent).flat(), ...parent.routes.flatMap(below)]
   return new Map(below(route).map((each) => [each, activityOf(each, timeIntervals, now)]))
 }

@@ -97,7 +97,7 @@ export async function readActivity(
       }
       targets.push(target)
     }
-    // The entry has a reason only if this member of the cluster has sent the notification.
+    // The entry has a reason only if this instance of the cluster has sent the notification.
     const isRepeat = added.length + ended.length === 0
     for (const target of at >= from ? targets : []) {
       target.sent++

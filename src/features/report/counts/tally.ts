@@ -115,7 +115,7 @@ export class Tally implements ActivityListener {
   /** Returns what no alert has reached or matched. */
   unused(): WireReport['unused'] {
     const reached = new Set([...this.#accepted.keys(), ...this.reach.routes.values().map(({ receiver }) => receiver)])
-    // The members of a rota take turns, so they count together.
+    // The members of a rota stand for each other, so they count together.
     for (const [name, rota] of this.#options.config.rotas) {
       const all = [name, ...membersOf(rota)]
       if (all.some((each) => reached.has(each))) for (const each of all) reached.add(each)

@@ -58,7 +58,7 @@ export async function previewAlerts(request: PreviewRequest): Promise<PreviewAle
   return { source: 'samples', real: [], ...mostVaried(samples(route, request).map((alert) => ({ alert, route }))) }
 }
 
-/** Whether a route sends to the receiver, also as a step, a member or a fallback. */
+/** Whether a route sends to the receiver, also as a step, an instance or a fallback. */
 function leadsTo(route: Route, { config, receiver }: PreviewRequest): boolean {
   const names = [route, ...route.escalate].map((each) => each.receiver)
   return receiversReachedBy(names, config.receivers).has(receiver)

@@ -2,7 +2,7 @@ import { MessageChannel } from 'node:worker_threads'
 import { expect, test, vi } from 'vitest'
 import { BatchedPort } from './batched-port.ts'
 
-test('the messages of a turn arrive in order, in batches of at most eight', async () => {
+test('the messages of an iteration arrive in order, in batches of at most eight', async () => {
   const { port1, port2 } = new MessageChannel()
   const sizes: number[] = []
   const received: number[] = []

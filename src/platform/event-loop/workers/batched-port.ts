@@ -1,8 +1,8 @@
-// Exchanges many small messages with another thread. Messages from one event loop turn are sent as a batch, because waking a thread takes longer than
+// Exchanges many small messages with another thread. Messages from one event loop iteration are sent as a batch, because waking a thread takes longer than
 // copying a message.
 
 import type { MessagePort } from 'node:worker_threads'
-import { runInNextTurn } from '../next-turn.ts'
+import { runInNextIteration } from '../next-iteration.ts'
 
 /** A full batch leaves at once. With larger batches, the two threads would take turns instead of working at the same time. */
 const maxBatchSize = 8
@@ -16,7 +16,7 @@ export class BatchedPort<Sent, Received> {
     this.#port = port
     // Node.js delivers up to a thousand batches without a pause if they keep arriving. A slow listener would therefore delay timers and requests.
     port.on('message', (batch: readonly Received[]) =>
-      runInNextTurn(() => {
+      runInNextIteration(() => {
         for (const message of batch) receive(message)
       }),
     )
@@ -24,7 +24,7 @@ export class BatchedPort<Sent, Received> {
 
   send(message: Sent): void {
     const size = this.#batch.push(message)
-    if (size === 1) runInNextTurn(this.#flush)
+    if (size === 1) runInNextIteration(this.#flush)
     else if (size === maxBatchSize) this.#flush()
   }
 

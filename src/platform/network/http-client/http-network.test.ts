@@ -162,7 +162,7 @@ describe('a peer that misbehaves', () => {
     const send = fixture.connect()
     const url = `http://127.0.0.1:${server.port}/`
     expect(await send(url)).toMatchObject({ status: 200 })
-    // undici frees the connection in the next event loop turn.
+    // undici frees the connection in the next event loop iteration.
     await setImmediate()
     if (!awaitsRequest) sockets[0]?.resetAndDestroy()
     expect(await send(url)).toHaveProperty('error')

@@ -72,7 +72,7 @@ describe('with undici', () => {
       [200, 'hi'],
     ]) {
       expect(await send(`http://127.0.0.1:${server.port}/`)).toMatchObject({ status, body })
-      // undici frees the connection in the next event loop turn.
+      // undici frees the connection in the next event loop iteration.
       await setImmediate()
     }
     expect(connections).toBe(1)

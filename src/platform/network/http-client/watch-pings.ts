@@ -13,7 +13,7 @@ export const pingInterval: Duration = 5000
 
 /**
  * The number of intervals without any data after which a connection counts as dead. One interval is not enough: after a
- * long event loop turn, the check may run before the reply to a ping has been read.
+ * long event loop iteration, the check may run before the reply to a ping has been read.
  */
 const maxSilentIntervals = 3
 

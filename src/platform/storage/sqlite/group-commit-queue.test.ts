@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { nextTurn } from '../../event-loop/next-turn.ts'
+import { nextIteration } from '../../event-loop/next-iteration.ts'
 import { type Change, GroupCommitQueue, maxBatchSize } from './group-commit-queue.ts'
 
 function change(key: string): Change {
@@ -10,7 +10,7 @@ test('the commit comes after the consequences of a change, and includes the chan
   const order: string[] = []
   const queue = new GroupCommitQueue(async (changes) => void order.push(`commit of ${changes.map(({ key }) => key)}`))
   const written = queue.push([change('alert')])
-  // Imitates the timer of an alert group: the group is flushed, and its notification is sent one event loop turn later.
+  // Imitates the timer of an alert group: the group is flushed, and its notification is sent one event loop iteration later.
   setImmediate(() => {
     order.push('flush')
     setImmediate(() => order.push('send'))
@@ -20,15 +20,15 @@ test('the commit comes after the consequences of a change, and includes the chan
   expect(order).toEqual(['flush', 'send', 'commit of alert,timer'])
 })
 
-test('many changes are several commits, with an event loop turn between them', async () => {
+test('many changes are several commits, with an event loop iteration between them', async () => {
   const order: string[] = []
   const queue = new GroupCommitQueue(async (changes) => void order.push(`commit of ${changes.length}`))
   const written = queue.push(Array.from({ length: maxBatchSize + 1 }, (_, i) => change(`${i}`)))
-  const turn = (): void => {
-    order.push('turn')
-    if (!queue.isEmpty) setImmediate(turn)
+  const iteration = (): void => {
+    order.push('iteration')
+    if (!queue.isEmpty) setImmediate(iteration)
   }
-  setImmediate(turn)
+  setImmediate(iteration)
   await written
   expect(order.indexOf('commit of 1') - order.indexOf(`commit of ${maxBatchSize}`)).toBeGreaterThan(1)
 })
@@ -44,9 +44,9 @@ test('what arrives while the queue waits for the disk is one commit', async () =
   const first = queue.push([change('a')]).then(() => {
     isResolved = true
   })
-  while (commits.length === 0) await nextTurn()
+  while (commits.length === 0) await nextIteration()
   const others = [queue.push([change('b')]), queue.push([change('c')])]
-  for (let turn = 0; turn < 5; turn++) await nextTurn()
+  for (let iteration = 0; iteration < 5; iteration++) await nextIteration()
   expect([commits, isResolved]).toEqual([['a'], false])
   disk.resolve()
   await Promise.all([first, ...others, queue.drained()])
@@ -65,7 +65,7 @@ test('a refusal rejects what waits, and only those requests under way that learn
   const [write, written] = [vi.fn(() => disk.promise), vi.fn()]
   const queue = new GroupCommitQueue(write)
   const underWay = [queue.push([change('a')]), queue.request({ collect: () => [change('b')], written })]
-  while (write.mock.calls.length === 0) await nextTurn()
+  while (write.mock.calls.length === 0) await nextIteration()
   const waiting = queue.push([change('c')])
   queue.refuseWith(new Error('stalled'))
   const outcomes = Promise.allSettled([...underWay, waiting, queue.push([change('d')])])

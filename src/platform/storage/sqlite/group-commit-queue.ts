@@ -2,7 +2,7 @@
 // than one, and requests that arrive meanwhile share the next.
 
 import { budgets } from '../../event-loop/budgets.ts'
-import { runAfterConsequences, runInNextTurn } from '../../event-loop/next-turn.ts'
+import { runAfterConsequences, runInNextIteration } from '../../event-loop/next-iteration.ts'
 import type { StoredRow } from './stored-row.ts'
 
 /** A change of one row in one table. Without `row`, the row is deleted. */
@@ -112,13 +112,13 @@ export class GroupCommitQueue {
     const followsCommit = this.#isBusy
     this.#isBusy = batch !== undefined
     if (batch === undefined) for (const resolve of this.#idleListeners.splice(0)) resolve()
-    else runAfterConsequences(() => this.#commitAfter(followsCommit ? budgets.turnsBetweenCommits : 0))
+    else runAfterConsequences(() => this.#commitAfter(followsCommit ? budgets.iterationsBetweenCommits : 0))
   }
 
-  /** Begins the next commit after this many event loop turns, or as soon as it is full. */
-  #commitAfter(turns: number): void {
-    if (turns === 0 || this.#batches.length > 1) void this.#commitNext()
-    else runInNextTurn(() => this.#commitAfter(turns - 1))
+  /** Begins the next commit after this many event loop iterations, or as soon as it is full. */
+  #commitAfter(iterations: number): void {
+    if (iterations === 0 || this.#batches.length > 1) void this.#commitNext()
+    else runInNextIteration(() => this.#commitAfter(iterations - 1))
   }
 
   async #commitNext(): Promise<void> {

@@ -1,4 +1,4 @@
-import { setImmediate as turn } from 'node:timers/promises'
+import { setImmediate as iteration } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { ManualClock } from '../../../../test/support/manual-clock.ts'
 import { IdleCheckpointer } from './idle-checkpointer.ts'
@@ -18,7 +18,7 @@ function start({ initialSize = 0 } = {}) {
   })
   const advance = async (by: number) => {
     await clock.advance(by)
-    await turn()
+    await iteration()
   }
   return { checkpoints, made, state, advance }
 }

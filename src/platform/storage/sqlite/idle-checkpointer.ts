@@ -4,7 +4,7 @@
 
 import type { Duration } from '../../../model/time/instant.ts'
 import type { Clock, Timer } from '../../event-loop/clock.ts'
-import { runInNextTurn } from '../../event-loop/next-turn.ts'
+import { runInNextIteration } from '../../event-loop/next-iteration.ts'
 
 /** The minimum size of the log for a checkpoint, in bytes. */
 const minWalSize = 4 * 1024 * 1024
@@ -47,9 +47,9 @@ export class IdleCheckpointer {
     if (this.#bytes < minWalSize) return
     const { clock } = this.#options
     this.#timer?.cancel()
-    // The checkpoint waits for one more event loop turn, because a request may have arrived during the pause. That request is processed
+    // The checkpoint waits for one more event loop iteration, because a request may have arrived during the pause. That request is processed
     // first.
-    this.#timer = clock.at(clock.now() + minPause, () => runInNextTurn(() => this.#checkpointIfIdle()))
+    this.#timer = clock.at(clock.now() + minPause, () => runInNextIteration(() => this.#checkpointIfIdle()))
   }
 
   close(): void {

@@ -42,7 +42,7 @@ export function ServerSection() {
           {cluster.name !== undefined && (
             <span className="quiet">
               {' '}
-              · {cluster.name}, {plural(cluster.peers.length, { one: '# member', other: '# members' })}
+              · {cluster.name}, {plural(cluster.peers.length, { one: '# instance', other: '# instances' })}
             </span>
           )}
           {engine !== undefined && (

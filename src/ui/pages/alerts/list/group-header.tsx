@@ -186,7 +186,7 @@ function NotificationStatus({ group }: { readonly group: WireGroup }) {
       {awaited !== undefined && (
         <span
           className="quiet"
-          title={t`This server notifies if the other member of the cluster does not`}
+          title={t`This server notifies if the other instance of the cluster does not`}
         >{t`${awaited} notifies first`}</span>
       )}
       {nextNotification !== undefined && (
@@ -202,7 +202,7 @@ function NotificationStatus({ group }: { readonly group: WireGroup }) {
 
 /** @param name undefined if it is not known */
 function senderText(name: string | undefined): string {
-  return name === undefined ? t`By another member of the cluster` : t`By the member ${name} of the cluster`
+  return name === undefined ? t`By another instance of the cluster` : t`By the instance ${name} of the cluster`
 }
 
 interface FailureProps {

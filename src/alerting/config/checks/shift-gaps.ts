@@ -12,18 +12,18 @@ import type { CheckedConfig } from './config-check.ts'
 import { RouteCalendar } from './route-calendar.ts'
 import { writtenRoutes } from './written-routes.ts'
 
-/** Yields a finding at the first route of each rota of several routes that has a gap. */
-export function checkRotaGaps(checked: CheckedConfig): AsyncGenerator<Finding> {
+/** Yields a finding at the first route of each set of shifts that has a gap. */
+export function checkShiftGaps(checked: CheckedConfig): AsyncGenerator<Finding> {
   return findGaps(checked, [...writtenRoutes(checked).keys()].flatMap(shiftSetsOf))
 }
 
 /** Yields a finding for each shift that no other route with the same matchers relieves, as after the removal of a person. It may be meant so. */
 export function checkLoneShifts(checked: CheckedConfig): AsyncGenerator<Finding> {
   const lone = [...writtenRoutes(checked).keys()].flatMap(({ routes }) => {
-    const inRotas = new Set(shiftSetsOf({ routes }).flat())
+    const inSets = new Set(shiftSetsOf({ routes }).flat())
     const isOnCall = (route: Route): boolean =>
       isShift({ ...route, muteTimeIntervals: [] }, checked.config.timeIntervals)
-    return routes.filter((route) => isOnCall(route) && !inRotas.has(route))
+    return routes.filter((route) => isOnCall(route) && !inSets.has(route))
   })
   return findGaps(
     checked,
@@ -48,21 +48,21 @@ export function* checkIgnoredIntervals(checked: CheckedConfig): Generator<Findin
   }
 }
 
-async function* findGaps(checked: CheckedConfig, rotas: readonly (readonly Route[])[]): AsyncGenerator<Finding> {
+async function* findGaps(checked: CheckedConfig, sets: readonly (readonly Route[])[]): AsyncGenerator<Finding> {
   if (checked.isBounded && checked.isForStart) return
   const [routes, calendar] = [writtenRoutes(checked), new RouteCalendar(checked)]
-  for (const rota of rotas) {
-    const gap = await calendar.firstGap(rota)
-    const first = rota[0] && routes.get(rota[0])
+  for (const shifts of sets) {
+    const gap = await calendar.firstGap(shifts)
+    const first = shifts[0] && routes.get(shifts[0])
     if (gap === undefined || first === undefined) continue
     const zone =
-      intervalsOf(rota, checked.config.timeIntervals).find(({ location }) => location)?.location ?? Location.utc
+      intervalsOf(shifts, checked.config.timeIntervals).find(({ location }) => location)?.location ?? Location.utc
     const format = (at: Instant): string => formatZonedTime(at, zone).slice(0, 16).replace('T', ' ')
     const end = Number.isFinite(gap.end) ? `to ${format(gap.end)}` : 'on'
     const who =
-      rota.length === 1
+      shifts.length === 1
         ? 'this is the only shift here, and it is not'
-        : `${rota.length} routes take turns here, but none is`
+        : `${shifts.length} routes take turns here, but none is`
     yield {
       range: checked.context.positionOf(first.written).range,
       message: `${who} active from ${format(gap.start)} ${end} (${zone.name})`,

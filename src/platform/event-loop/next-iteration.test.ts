@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { nextTurn, runAfterConsequences, runInNextTurn } from './next-turn.ts'
+import { nextIteration, runAfterConsequences, runInNextIteration } from './next-iteration.ts'
 
 test('a blocking task runs after the timers that its caller made due, and after what those send', async () => {
   const order: string[] = []
   const done = new Promise<void>((resolve) => runAfterConsequences(() => resolve(void order.push('commit'))))
-  runInNextTurn(() => {
+  runInNextIteration(() => {
     order.push('flush')
-    void nextTurn().then(() => order.push('send'))
+    void nextIteration().then(() => order.push('send'))
   })
   order.push('caller')
   await done

@@ -83,10 +83,10 @@ test('images and tarballs are named with the version of package.json', () => {
   const { version } = JSON.parse(read('package.json')) as { readonly version: string }
   const places = [...documents, ...globSync('config/**/*.{yml,yaml,service}', { cwd: project })]
   const named = places.flatMap((path) =>
-    [...read(path).matchAll(/\btocsin[:-](\d+\.\d+\.\d+)/g)].map(([, found]) => found),
+    [...read(path).matchAll(/\b(?:tocsin[:_-]|tag: )(\d+\.\d+\.\d+)/g)].map(([, found]) => ({ path, found })),
   )
   expect(named.length).toBeGreaterThan(0)
-  expect(named.filter((found) => found !== version)).toEqual([])
+  expect(named.filter(({ found }) => found !== version)).toEqual([])
 })
 
 describe('configurations that come with the project', () => {

@@ -3,13 +3,22 @@
 name: Release
 
 on:
-  push: { tags: ['v*'] }
+  push: { tags: ['v[0-9]+.[0-9]+.[0-9]+'] }
 
 permissions: { contents: read }
 
 jobs:
+  tag:
+    name: The tag names the version of package.json
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@v5
+      - run: test "$GITHUB_REF_NAME" = "v$(jq -r .version package.json)"
+
   test:
     name: .ci/run, and the rest of CI
+    needs: tag
     uses: ./.github/workflows/ci.yml
 
   build:
@@ -26,8 +35,6 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with: { node-version: 26 }
-      - name: The tag names the version of package.json
-        run: test "$GITHUB_REF_NAME" = "v$(node -p "require('./package.json').version")"
       - name: The archive and the Debian package
         run: npm run release
       - name: The npm package, which is the same on all platforms

@@ -22,7 +22,7 @@ export const today: Checkout = { directory: project, program: [nodeExecutable, j
 
 /** The names of the recorded releases. */
 export function recordedReleases(): readonly string[] {
-  return readdirSync(recordings).sort()
+  return readdirSync(recordings).sort(new Intl.Collator('en', { numeric: true }).compare)
 }
 
 /** Whether the clone has a commit. A shallow one may not. */

@@ -2,7 +2,7 @@
 
 import { compareUtf8 } from '../formats/go/text/compare-utf8.ts'
 import { LabelSet } from './labels/label-set.ts'
-import type { Marks } from './marks.ts'
+import type { Duration } from './time/instant.ts'
 import { type Instant, second, type Timestamp, zeroTimestamp } from './time/instant.ts'
 
 /** An alert as the alert store keeps it. Immutable: an update creates a new object. */
@@ -25,6 +25,27 @@ export interface Alert {
   readonly timeout: boolean
   /** Only the copy in a message has them. */
   readonly marks?: Marks | undefined
+}
+
+/** See marks.ts. */
+export interface Marks {
+  readonly escalation?: Escalation | undefined
+  /** If the alert goes to a fallback: the receiver for which it was meant. */
+  readonly fallbackFor?: string | undefined
+  readonly acknowledgedBy?: string | undefined
+}
+
+/** Why an alert goes to an escalation step. */
+export interface Escalation {
+  /** The receiver of the route. */
+  readonly from: string
+  /** The `after` of the step. Undefined in a digest of several steps, and after a reload has removed the step. */
+  readonly after?: Duration | undefined
+  /** Who has asked for the step before its time, and what that person has written for it. */
+  readonly by?: string | undefined
+  readonly note?: string | undefined
+  /** Whether the receiver of the route had accepted none of the unanswered alerts when the step was notified. */
+  readonly isUnreached?: boolean | undefined
 }
 
 export type AlertStatus = 'firing' | 'resolved'

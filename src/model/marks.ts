@@ -1,30 +1,10 @@
 // What Tocsin adds to the copy of an alert in a message: how it has come to the receiver, and who has acknowledged it. Our own code reads the
 // value. Templates and programs get annotations, which are also all that is stored. The functions are pure.
 
-import { type Alert, withAnnotations } from './alert.ts'
+import { type Alert, type Escalation, type Marks, withAnnotations } from './alert.ts'
 import type { LabelSet } from './labels/label-set.ts'
 import { formatDuration, parseDuration } from './time/duration.ts'
 import type { Duration } from './time/instant.ts'
-
-export interface Marks {
-  readonly escalation?: Escalation | undefined
-  /** If the alert goes to a fallback: the receiver for which it was meant. */
-  readonly fallbackFor?: string | undefined
-  readonly acknowledgedBy?: string | undefined
-}
-
-/** Why an alert goes to an escalation step. */
-export interface Escalation {
-  /** The receiver of the route. */
-  readonly from: string
-  /** The `after` of the step. Undefined in a digest of several steps, and after a reload has removed the step. */
-  readonly after?: Duration | undefined
-  /** Who has asked for the step before its time, and what that person has written for it. */
-  readonly by?: string | undefined
-  readonly note?: string | undefined
-  /** Whether the receiver of the route had accepted none of the unanswered alerts when the step was notified. */
-  readonly isUnreached?: boolean | undefined
-}
 
 /** The names of the annotations, by what they say about an escalation. */
 export const escalationAnnotations = {

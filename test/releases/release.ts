@@ -22,7 +22,11 @@ export const today: Checkout = { directory: project, program: [nodeExecutable, j
 
 /** The names of the recorded releases. */
 export function recordedReleases(): readonly string[] {
-  return readdirSync(recordings).sort(new Intl.Collator('en', { numeric: true }).compare)
+  const { compare } = new Intl.Collator('en', { numeric: true })
+  const versionOf = (name: string): string => name.slice(0, name.indexOf('-'))
+  return readdirSync(recordings)
+    .sort()
+    .sort((one, other) => compare(versionOf(one), versionOf(other)))
 }
 
 /** Whether the clone has a commit. A shallow one may not. */

@@ -45,7 +45,7 @@ function withChangedRotas(scenario: Scenario, dice: Dice, tempo: Tempo): Scenari
   const edit = (setup: Setup): Setup => ({
     ...setup,
     receivers: setup.receivers.map((each) =>
-      // As in Alertmanager, a receiver that is replaced by any other gets nothing more. So the first member stays in the rota.
+      // As in Alertmanager, a plain receiver that is replaced by another gets nothing more. So it is always `a`.
       each.rota && originalName(each.name) === name
         ? { ...each, rota: { ...each.rota, members: [...new Set(['a', ...each.rota.members])], ...(form && { form }) } }
         : each,

@@ -99,10 +99,11 @@ export class DeliveryChain {
   }
 
   /** The receivers that may have open incidents from a step, a rota, a fallback or a digest. They are owed resolutions, whatever a new configuration says. */
-  owedReceivers(): readonly string[] {
+  owedReceivers({ hasRotas }: { readonly hasRotas: boolean }): readonly string[] {
     const { notificationLog, rotas } = this.#options
     return [
-      ...notificationLog.receiversOnDetours(),
+      // A rota closes the incidents of the receiver that it has replaced.
+      ...notificationLog.openReceivers(hasRotas ? 'all ways' : 'detours'),
       ...this.loops.receiversOnDetours(),
       // Other instances may go on notifying them until they have reloaded too.
       ...rotas.all.values().flatMap(membersOf),

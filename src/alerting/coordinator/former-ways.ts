@@ -2,28 +2,29 @@
 // changes a rota, a step or a fallback. That integration gets one resolved notification under the old key, once the incident's alerts have
 // resolved. It gets nothing before, because a message about some of them would list the others as firing, and so page someone who has nothing to do.
 
+import type { Integration } from '../../integrations/integration.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import { withMarks } from '../../model/marks.ts'
 import { addressedTo, firingIn, type Notification, namedReceiver } from '../../model/notification.ts'
-import { membersOf } from '../../model/rota.ts'
 import { type Address, idOf, isDetour } from '../../model/way.ts'
 import { snapshotOf } from '../dispatch/group.ts'
+import type { InForce } from '../escalation/escalation-sources.ts'
 import { stepsOf } from '../escalation/steps.ts'
 import type { NotificationLog } from '../notification-log/notification-log.ts'
 import type { GroupHandle, Recipient } from '../pipeline/delivery/delivery-loops.ts'
 import { isOwedResolution } from '../pipeline/delivery/owed-resolutions.ts'
 import { annotate } from '../pipeline/fallbacks/fallback-notification.ts'
+import type { Pipeline } from '../pipeline/pipeline.ts'
 import { mutedByTimes } from '../pipeline/time-intervals.ts'
 import { matchRoutes, type Route } from '../routing/route.ts'
 import type { DeliveryChain } from './delivery-chain.ts'
-import type { Generation } from './generation.ts'
 
 interface FormerWaysOptions {
   readonly bus: EventBus
-  readonly notificationLog: Pick<NotificationLog, 'detoursOf'>
+  readonly notificationLog: Pick<NotificationLog, 'detoursOf' | 'find'>
   readonly deliveries: Pick<DeliveryChain, 'delivery' | 'loops' | 'receipts'>
-  readonly current: () => Pick<Generation, 'config' | 'receivers' | 'dispatcher' | 'pipeline'>
+  readonly current: () => InForce & { readonly pipeline: Pick<Pipeline, 'unsuppressed'> }
 }
 
 /** A group's notification as it would go to one receiver, on a way that may or may not be in use. */
@@ -89,23 +90,25 @@ export class FormerWays {
   }
 
   /**
-   * Returns where the group may have opened incidents, apart from the receivers that its routes name. As in Alertmanager, such a receiver gets nothing
-   * after a reload has replaced it, unless it has become a member of the rota that the route names now.
+   * Returns where the group may have opened incidents: on detours and, if its route names a rota, at the receivers that the route has named before.
+   * As in Alertmanager, a plain receiver gets nothing after a reload has replaced it by another.
    */
   #incidentsOf(snapshot: Notification): readonly Incident[] {
     const { notificationLog, deliveries, current } = this.#options
     const { loops, receipts } = deliveries
     const { way } = snapshot
-    const rota = current().config.rotas.get(snapshot.receiver)
+    const { config, receivers } = current()
+    const hasEntry = ([receiver, integrations]: readonly [string, readonly Integration[]]): boolean =>
+      integrations.some(({ name, index }) => notificationLog.find(way.group, { receiver, name, index }))
+    const earlier = config.rotas.has(snapshot.receiver) ? receivers.entries().filter(hasEntry) : []
     const addresses = [
       ...notificationLog.detoursOf(way.group),
       ...loops.detoursUnderWay(way.group),
-      ...(rota ? membersOf(rota).map((receiver) => ({ way, receiver })) : []),
+      ...Array.from(earlier, ([receiver]) => ({ way, receiver })),
     ]
     return [...new Map(addresses.map((address) => [idOf(address), address])).values()].flatMap((address) => {
       const notification = addressedTo(snapshot, address)
       const targets = loops.targetsOf(notification, undefined)
-      if (address.way === way && !targets.some(({ last }) => last !== undefined)) return []
       const recipients = targets.map((each) => ({
         ...each,
         receiptOf: receipts.of(notification.groupKey, each.integration),
@@ -116,7 +119,7 @@ export class FormerWays {
 
   /**
    * Returns a test for the incidents that this group has to close. Routes with the same matchers share a key, so a way is in use if any of them uses
-   * it. A former way is left to the group of the receiver at which it begins, or of that receiver's rota, or else to the first group with the key.
+   * it. A former way is left to the group of the receiver at which it begins, or of the rota that has replaced it, or else to the first group with the key.
    */
   #isFormerIn(snapshot: Notification): (incident: Incident) => boolean {
     const { config, dispatcher } = this.#options.current()

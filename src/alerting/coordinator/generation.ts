@@ -95,7 +95,10 @@ export class Generation {
   /** Starts nothing. Throws an Error if an integration cannot be built. */
   constructor(config: Config, options: GenerationOptions & LastingParts) {
     const { clock, bus, silences, deliveries, escalator, formerWays, traceFlush = (_, notify) => notify() } = options
-    const owedReceivers = [...escalator.receiversOfSteps(), ...deliveries.owedReceivers()]
+    const owedReceivers = [
+      ...escalator.receiversOfSteps(),
+      ...deliveries.owedReceivers({ hasRotas: config.rotas.size > 0 }),
+    ]
     const { receivers, composer } = buildReceivers(config, { ...options, owedReceivers })
     this.#receiverLabels = new Map(config.receivers.map((receiver) => [receiver.name, receiver.labels]))
     this.#options = options

@@ -9,7 +9,7 @@ import type { LogEntry } from '../notification-log/log-entry.ts'
 import type { Generation } from './generation.ts'
 
 interface Sources {
-  readonly current: Pick<Generation, 'dispatcher' | 'receivers'>
+  readonly current: Pick<Generation, 'config' | 'dispatcher' | 'receivers'>
   readonly acknowledgements: Pick<AcknowledgementStore, 'find'>
 }
 
@@ -25,6 +25,8 @@ export function isStillNeeded(entry: LogEntry, { current, acknowledgements }: So
       hasLinks,
       notifyResolvedWhenMuted: route.notifyResolvedWhenMuted,
     })
-    return firing.some(({ labels }) => isForAll || acknowledgements.find(labels.fingerprint))
+    // A rota closes the incident of the receiver that it has replaced.
+    const isReplaced = current.config.rotas.has(route.receiver)
+    return firing.some(({ labels }) => isForAll || isReplaced || acknowledgements.find(labels.fingerprint))
   })
 }

@@ -113,12 +113,11 @@ export class NotificationLog implements AsyncDisposable {
     return entries.some((entry) => entry?.groupKey === groupKey && entry.receiver === receiver && mayBeOpen(entry))
   }
 
-  /** Returns the receivers that may have an open incident on a detour. */
-  receiversOnDetours(): readonly string[] {
-    const keys = [...this.#detours.values()].flatMap((addresses) => [...addresses.keys()])
-    return keys
-      .flatMap((key) => this.#entries.get(key) ?? [])
-      .flatMap((entry) => (mayBeOpen(entry) ? entry.receiver : []))
+  /** Returns the receivers that may have an open incident: on a detour, or on any way. */
+  openReceivers(on: 'detours' | 'all ways'): ReadonlySet<string> {
+    const keys = this.#detours.values().flatMap((addresses) => addresses.keys())
+    const entries = on === 'detours' ? keys.map((key) => this.#entries.get(key)) : Iterator.from(this.entries())
+    return new Set(entries.flatMap((entry) => (entry && mayBeOpen(entry) ? [entry.receiver] : [])))
   }
 
   /**

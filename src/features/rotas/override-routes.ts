@@ -85,7 +85,7 @@ export function wireOverride(
 
 function effectOf(override: Override, store: RotaStore): Pick<WireOverride, 'rotas' | 'formerRotas'> {
   const rotas = store.rotasChangedBy(override)
-  const formerRotas = override.madeFor?.filter((name) => !rotas.includes(name)) ?? []
+  const formerRotas = override.madeFor?.filter((name) => store.all.has(name) && !rotas.includes(name)) ?? []
   return { rotas, ...(formerRotas.length > 0 && { formerRotas }) }
 }
 

@@ -20,10 +20,10 @@ import {
 const rotations = [{ from: '2026-01-05 12:00', every: '1h', receivers: ['a', 'b', 'c'] }]
 
 function team(route: YamlObject = {}, { rota = 'primary', options = {} } = {}): string {
-  const members = ['a', 'b', 'c'].map((name) => webhook(name, options))
+  const plain = ['a', 'b', 'c', 'team'].map((name) => webhook(name, options))
   return config({
     route: { ...defaultTimings, receiver: rota, ...route },
-    receivers: [{ name: rota, rota: { rotations } }, ...members, { ...webhook('chat'), fallback: rota }],
+    receivers: [{ name: rota, rota: { rotations } }, ...plain, { ...webhook('chat'), fallback: rota }],
   })
 }
 
@@ -57,6 +57,12 @@ test.each<[string, string, Steps, string[]]>([
     team({ receiver: 'a' }),
     { '0s': fire('A'), '10m': reload(team()), '30m': end('A') },
     ['a paged', 'a paged', 'a closed', 'a closed'],
+  ],
+  [
+    'it does so for a receiver that is no member, also long after its last repeat',
+    team({ receiver: 'team', repeat_interval: '20m' }),
+    { '0s': fire('A'), '10m': reload(team({ repeat_interval: '20m' })), '55m': restart(), '1h40m': end('A') },
+    ['team paged', 'a paged', 'b paged', 'a closed', 'b closed', 'team closed'],
   ],
   [
     'a renamed rota closes the incident under its former name, also after a kill',

@@ -183,6 +183,9 @@ describe('an override', () => {
     await scratch.write('am.yml', team({}, { receivers: [rota('acb')] }))
     await app.server.inject({ method: 'POST', url: '/-/reload' })
     expect((await app.server.inject(url)).json()).toMatchObject([{ rotas: ['secondary'], formerRotas: ['primary'] }])
+    await scratch.write('am.yml', team().replaceAll('primary', 'renamed'))
+    await app.server.inject({ method: 'POST', url: '/-/reload' })
+    expect((await app.server.inject(url)).json()[0]).not.toHaveProperty('formerRotas')
   })
 
   test('ends when its replacement leaves', async () => {

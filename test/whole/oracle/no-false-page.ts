@@ -4,7 +4,7 @@
 import { stepReceivers, teams } from '../scenario.ts'
 import { healingTime, isAccepted, type Message } from '../trace.ts'
 import { chainOf, receiverOf, routesOf } from './answers.ts'
-import { type Evidence, longestBackoff, names, noticeInterval } from './evidence.ts'
+import { changesRotas, type Evidence, longestBackoff, names, noticeInterval } from './evidence.ts'
 import { isSuppressed, sendsMutedEnds, type View } from './knowledge.ts'
 
 export function* noFalsePage(evidence: Evidence): Generator<string> {
@@ -35,7 +35,8 @@ function viewsBehind(evidence: Evidence, message: Message): readonly View[] {
   return evidence.possibleViews(member, at - age, at + (members === 1 ? 500 : healingTime))
 }
 
-function findFalsehood(message: Message, views: readonly View[], { setups }: Evidence): string | undefined {
+function findFalsehood(message: Message, views: readonly View[], evidence: Evidence): string | undefined {
+  const { setups } = evidence
   const { firing, resolved, endpoint, reminder, isDigest, isFiring, isFallback } = message
   const receiver = receiverOf(endpoint)
   const isKnown = (alert: string) => alert in teams
@@ -46,10 +47,12 @@ function findFalsehood(message: Message, views: readonly View[], { setups }: Evi
   for (const alert of [...firing, ...resolved].filter(isKnown)) {
     // A step is sent its end after its route is gone, whatever mutes the other routes of that receiver.
     const isEndOfStep = message.escalatedFrom !== undefined && resolved.includes(alert)
+    // So is a rota's earlier incident, which a route with another receiver has opened.
+    const isEndOfFormerRota = resolved.includes(alert) && changesRotas(evidence.allDuring(0, message.at))
     const isLeftOut = (view: View) =>
       !(routesOf(view.setup, alert).some((route) => sendsMutedEnds(view.setup, route)) && resolved.includes(alert)) &&
-      (isEndOfStep ? setups : [view.setup]).every(({ routes = [] }) =>
-        isSuppressedFor({ ...view, setup: { ...view.setup, routes } }, alert, message),
+      (isEndOfFormerRota ? [{ ...view.setup, routes: [] }, view.setup] : isEndOfStep ? setups : [view.setup]).every(
+        ({ routes = [] }) => isSuppressedFor({ ...view, setup: { ...view.setup, routes } }, alert, message),
       )
     if (views.every(isLeftOut)) return `has ${alert}, which is suppressed`
     const isRouted = ({ setup }: View) =>

@@ -107,21 +107,21 @@ function dueAlerts({ notDue: fingerprints, alerts, now }: Notification): readonl
  * only if the entry lists it as firing, or if its resolution is needed.
  */
 export function alertsFor(last: LastNotification | undefined, notification: Notification): readonly Alert[] {
-  const { now } = notification
-  const alerts = withoutJustResolved(notification, last)
+  const { alerts, now } = notification
   if (!notification.notDue?.length) return alerts
   const notDue = new Set(notification.notDue)
   const isOwed = (alert: Alert) => last?.statusOf(alert.labels) === 'firing' || last?.needsResolution(alert, now)
   return alerts.filter((alert) => !notDue.has(alert.labels.fingerprint) || isOwed(alert))
 }
 
-/** Leaves out the firing alerts whose resolutions another instance has just reported. The same resolutions are on their way to this instance. */
-function withoutJustResolved({ alerts, now }: Notification, last: LastNotification | undefined): readonly Alert[] {
+/** Returns the firing alerts whose resolutions another instance has just reported. The same resolutions are on their way to this instance. */
+export function justResolved(last: LastNotification | undefined, { alerts, now }: Notification): readonly Alert[] {
   const receivedAt = last?.receivedAt
-  if (last === undefined || receivedAt === undefined || now - last.repeatsFrom > resolutionLag) return alerts
-  const isStale = (alert: Alert): boolean =>
-    !isResolvedAt(alert, now) && alert.updatedAt.at < receivedAt && last.statusOf(alert.labels) === 'resolved'
-  return alerts.filter((alert) => !isStale(alert))
+  if (last === undefined || receivedAt === undefined || now - last.repeatsFrom > resolutionLag) return []
+  return alerts.filter(
+    (alert) =>
+      !isResolvedAt(alert, now) && alert.updatedAt.at < receivedAt && last.statusOf(alert.labels) === 'resolved',
+  )
 }
 
 /**

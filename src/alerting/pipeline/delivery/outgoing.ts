@@ -17,6 +17,7 @@ import {
   awaitsLastResolution,
   findUpdate,
   isOutdatedBy,
+  justResolved,
   type NotificationUpdate,
 } from './notification-update.ts'
 import { firingMessage, isOnlyHeld, isOpen, type ReceiptOf } from './receipts.ts'
@@ -133,10 +134,16 @@ export class Outgoing {
     const entry = notificationLog.find(notification.groupKey, this.integration)
     const last = entry && new LastNotification(entry)
     const isAcknowledged = this.#sources.isAcknowledged(notification)
-    const found = findUpdate(this.#withoutUnsent(), { last, sendResolved, isAcknowledged, owed: this.owed() })
+    const stale = justResolved(last, notification)
+    const found = findUpdate(without(stale, this.#withoutUnsent()), {
+      last,
+      sendResolved,
+      isAcknowledged,
+      owed: this.owed(),
+    })
     if (!sendResolved && !this.#isCompared) this.#reportUnsentResolutions()
     this.#isCompared = true
-    const isOutdated = found !== undefined && isOutdatedBy(last, notification)
+    const isOutdated = found === undefined ? stale.length > 0 : isOutdatedBy(last, notification)
     const update = isOutdated ? undefined : found
     endSpan?.(update === undefined ? notification.alerts.length : 0)
     const isPostponed =
@@ -248,4 +255,10 @@ export class Outgoing {
     const alerts = resolved.filter(({ labels }) => isOpen(receiptOf(labels)))
     if (alerts.length > 0) bus.emit({ type: 'end not sent', integration: this.integration, groupKey, alerts })
   }
+}
+
+function without(omitted: readonly Alert[], notification: Notification): Notification {
+  if (omitted.length === 0) return notification
+  const all = new Set(omitted)
+  return { ...notification, alerts: notification.alerts.filter((alert) => !all.has(alert)) }
 }

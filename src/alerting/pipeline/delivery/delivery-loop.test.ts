@@ -449,6 +449,21 @@ describe('the second instance of a cluster', () => {
     expect(sent).toEqual([])
   })
 
+  test.each([
+    ['not while the resolution may be on its way to this instance', 100, []],
+    ['at a later flush', 5 * second, ['1']],
+  ])('reports an alert as firing that the first one has reported as resolved: %s', async (_, delay, expected) => {
+    const { clock, notificationLog, deliveries, group, sent } = setUpSecond()
+    const received = notification(['1'], clock.now())
+    await clock.advance(second)
+    const entry = entryOf(notification(['1'], clock.now()))
+    notificationLog.merge([{ ...entry, firing: [], resolved: entry.firing }])
+    await clock.advance(delay)
+    void deliveries.notify({ ...received, now: clock.now() }, group)
+    await clock.advance(minute)
+    expect(sent.map(({ alerts }) => alerts)).toEqual(expected)
+  })
+
   test('awaits its turn before each attempt, and reports its own', async () => {
     const results = [failed]
     const { clock, notify, sent, reports } = setUpSecond(async () => results.pop() ?? accepted)

@@ -133,7 +133,8 @@ export class LastNotification {
     const { flushedAt, hold } = this
     const status = this.statusOf(labels) ?? this.#replaced?.statusOf(labels)
     // An alert can expire after the flush without a change of `updatedAt`. Its resolution is then news, because it must close the group's incident.
-    if (hold?.hasIncident && endsAt.at > flushedAt) return false
+    // So is any resolution once a digest has reported all of them.
+    if (hold?.hasIncident && (endsAt.at > flushedAt || !this.has('firing'))) return false
     return status === 'resolved' ? updatedAt.at <= flushedAt : status === undefined && updatedAt.at < flushedAt
   }
 

@@ -57,6 +57,8 @@ function countdownFault(evidence: Evidence, { askedAt, member, receiver, alerts,
   const isOfGroup = (message: Message) =>
     receiverOf(message.endpoint) === receiver &&
     message.at > askedAt &&
+    // The countdown is about whoever is on call.
+    !evidence.isEverOffCall(message, message.at, message.at) &&
     evidence.alerts.some((alert) => areGrouped(setup, first, alert) && names(message, alert))
   const next = evidence.accepted.find(isOfGroup)
   // A digest may still have ends that have left the group.

@@ -332,7 +332,8 @@ class Recipient {
         each.at >= heldAt &&
         each.at <= dueAt &&
         (names(each, alert) || each.isCut) &&
-        (each.isDigest || each.isFiring || !isPage),
+        // A flush at the very time of the digest says what the digest would have said.
+        (each.isDigest || each.isFiring || !isPage || each.at === dueAt),
     )
     return dueAt < evidence.undisturbedUntil && !isDropped && !isDelayed && !isNamed
   }

@@ -14,7 +14,7 @@ jobs:
     timeout-minutes: 5
     steps:
       - uses: actions/checkout@v5
-      - run: test "$GITHUB_REF_NAME" = "v$(jq -r .version package.json)"
+      - run: test "$GITHUB_REF_NAME" = "v$(node -p "require('./package.json').version")"
 
   test:
     name: .ci/run, and the rest of CI

@@ -129,6 +129,7 @@ export class Generation {
         const snapshot = snapshotOf({ route, key, labels, alerts: [alert] }, clock.now())
         return deliveries.delivery.openAlerts(snapshot).size > 0 || formerWays.isOwed(snapshot)
       },
+      restoredAt: (route) => options.restoredRoutes.timeOf(route),
       isOwedOnFormerWay: ({ route, labels, alert }) =>
         formerWays.isOwed(snapshotOf({ route, key: groupKeyFor(route, labels), labels, alerts: [alert] }, clock.now())),
       retention: options.retention,
@@ -308,10 +309,9 @@ export class Generation {
 
   /** Returns the time before which an entry of the notification log is outdated, because an alert has started again while the route was gone. */
   #newAlertOnRestoredRoute({ way, routeId, alerts, now }: Notification): Instant | undefined {
-    const { restoredRoutes } = this.#options
-    if (restoredRoutes.isEmpty) return undefined
-    const group = this.dispatcher.groupsWithKey(way.group).find(({ route }) => route.id === routeId)
-    const restoredAt = group && restoredRoutes.timeOf(group.route)
+    const restoredAt = this.dispatcher
+      .groupsWithKey(way.group)
+      .find(({ route }) => route.id === routeId)?.routeRestoredAt
     if (restoredAt === undefined) return undefined
     let lastStart = 0
     for (const alert of alerts)

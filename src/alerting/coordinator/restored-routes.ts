@@ -39,13 +39,9 @@ export class RestoredRoutes {
         void this.#times.set(nameOf(route), now, { expiresAt: now + retention })
   }
 
-  get isEmpty(): boolean {
-    return this.#times.isEmpty
-  }
-
   /** Returns when a reload has brought the route back, or undefined if none has. */
   timeOf(route: Route): Instant | undefined {
-    return this.#times.get(nameOf(route))
+    return this.#times.isEmpty ? undefined : this.#times.get(nameOf(route))
   }
 }
 

@@ -23,6 +23,8 @@ export interface DispatcherOptions extends Pick<GroupOwner, 'settling' | 'startA
   /** The saved timers of all groups. */
   readonly timers: GroupTimers
   readonly hasNotified?: HasNotified
+  /** Returns when a reload has brought a route back. */
+  readonly restoredAt?: (route: Route) => Instant | undefined
   /** See `KnownGroups`. */
   readonly isOwedOnFormerWay?: (assignment: GroupAssignment) => boolean
   /** How long a group keeps a resolved alert whose notification cannot be delivered. */
@@ -221,6 +223,7 @@ export class Dispatcher {
       clock,
       owner: this.#owner,
       ...instants,
+      routeRestoredAt: this.#options.restoredAt?.(route),
       retention,
       ...(timer && { timer }),
     })

@@ -53,6 +53,8 @@ export interface GroupOptions {
   readonly firstFlush: Instant
   /** The time at which the group was opened. The group does not have to notify of alerts that resolved before this time. */
   readonly openedAt: Instant
+  /** When a reload had brought the route back, before the group was opened. A group that a reload adopts has missed nothing. */
+  readonly routeRestoredAt?: Instant | undefined
   /** How long the group keeps a resolved alert whose notification cannot be delivered. */
   readonly retention: Duration
   /** The timer that an earlier process saved for this group. */
@@ -67,6 +69,8 @@ export class Group {
    * because two routes may have the same matchers.
    */
   readonly key: string
+  /** See `GroupOptions`. */
+  readonly routeRestoredAt: Instant | undefined
   readonly #clock: Clock
   readonly #retention: Duration
   readonly #alerts: GroupAlerts
@@ -98,6 +102,7 @@ export class Group {
     this.#hasForeignKey = key !== groupKeyFor(route, labels)
     this.#owner = owner
     this.#flushes = timer?.flushes ?? 0
+    this.routeRestoredAt = options.routeRestoredAt
     this.#resolvedNotifiedThrough = timer?.resolvedNotifiedThrough ?? openedAt - 1
     this.#isDelivered = timer?.isDelivered ?? true
     this.#alerts = new GroupAlerts(this.#flushes > 0)

@@ -163,9 +163,7 @@ function mayRepeat(evidence: Evidence, message: Message, previous: Message): boo
   if (new Set(setups.map((setup) => identityOf(setup, endpoint))).size > 1) return true
   // A group that opens again after an edit of its matchers has another key, which the title of a chat message does not show.
   const isEdited = evidence.setups.some(({ routes = [] }) => routes.some(({ spelling }) => spelling))
-  const hasEnded = evidence
-    .allDuring(previous.at, at)
-    .some((view) => view.isUp && view.from > previous.at && firing.some((alert) => !view.firing.has(alert)))
+  const hasEnded = between.some((view) => view.from > previous.at && firing.some((alert) => !view.firing.has(alert)))
   if (endpoint.endsWith('slack') && isEdited && hasEnded) return true
   // A route that a reload has added sends an alert that has started again, because the end may have gone another way.
   if (hasEnded && new Set(setups.map((setup) => wayOf(setup, true))).size > 1) return true

@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest'
 import { createApp } from '../../../src/app/create-app.ts'
 import { parseOptions } from '../../../src/app/options.ts'
 import { systemPorts } from '../../../src/app/ports.ts'
-import { SystemClock } from '../../../src/platform/event-loop/clock.ts'
+import { pause, SystemClock } from '../../../src/platform/event-loop/clock.ts'
 import { openClusterOfOne } from '../../support/cluster/cluster-of-one.ts'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
 import { memoryStorage } from '../../support/storage/memory-storage.ts'
@@ -71,6 +71,8 @@ async function play(scenario: ApiScenario): Promise<readonly RecordedResponse[]>
   })
   const { addresses } = await app.listen()
   const session = new ApiSession(`http://127.0.0.1:${addresses[0]?.port}`)
+  // An edit keeps the id of a silence only if its `<now>` is in the second in which the silence has started.
+  if (scenario.name === 'life of silences') await pause(clock, 1010 - (clock.now() % 1000))
   const responses: RecordedResponse[] = []
   for (const request of scenario.cases) responses.push(await session.send(request))
   await app.close()

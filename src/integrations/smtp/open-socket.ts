@@ -1,11 +1,11 @@
 // Opens connections to mail servers, either with plain TCP or with implicit TLS.
 
-import { connect as connectTcp, isIP, type LookupFunction, type Socket } from 'node:net'
+import { once } from 'node:events'
+import { isIP, type Socket } from 'node:net'
 import { type ConnectionOptions, connect as connectTls } from 'node:tls'
-import type { Clock } from '../../platform/event-loop/clock.ts'
-import type { ConnectionSettings } from '../../platform/network/connection-failure.ts'
-import { abortError, timeoutError, watchSteps } from '../../platform/network/connection-step.ts'
-import { addressTimeout, connectTimeout } from '../../platform/network/network.ts'
+import { connectTcp, type TcpTarget } from '../../platform/network/connect-tcp.ts'
+import { abortError, handshakeStep, timeoutError } from '../../platform/network/connection-step.ts'
+import { connectTimeout } from '../../platform/network/network.ts'
 import { portNumber } from './port-number.ts'
 
 /**
@@ -17,48 +17,30 @@ export function tlsOptionsFor(host: string, options: ConnectionOptions): Connect
   return { host, ...(isIP(host) === 0 ? { servername: host } : {}), ...options }
 }
 
-/** Opens a connection. Rejects if this fails or takes longer than connectTimeout, or if `signal` aborts. */
-export function openSocket(options: {
-  readonly host: string
+interface SocketOptions extends Omit<TcpTarget, 'port'> {
   readonly port: string
   /** Undefined for plain TCP. */
   readonly tls: ConnectionOptions | undefined
-  readonly clock: Clock
-  /** Resolves the host name. The default is Node's dns.lookup. */
-  readonly lookup?: LookupFunction | undefined
-  readonly settings: ConnectionSettings
   readonly signal: AbortSignal
-}): Promise<Socket> {
-  const { host, tls, clock, lookup, signal } = options
-  const address = {
-    host,
-    port: portNumber(options.port),
-    ...(lookup && { lookup }),
-    autoSelectFamilyAttemptTimeout: addressTimeout,
-  }
-  return new Promise((resolve, reject) => {
-    const socket =
-      tls === undefined ? connectTcp(address, settle) : connectTls({ ...tlsOptionsFor(host, tls), ...address }, settle)
-    const step = watchSteps(socket, options.port, options.settings)
-    const timer = clock.at(clock.now() + connectTimeout, () => socket.destroy(timeoutError(step())))
-    signal.addEventListener('abort', abort)
-    socket.once('error', settle)
-    if (signal.aborted) abort()
+}
 
-    function abort(): void {
-      socket.destroy(abortError(signal, step()))
-    }
-    function settle(error?: Error): void {
-      timer.cancel()
-      signal.removeEventListener('abort', abort)
-      socket.off('error', settle)
-      if (error === undefined) {
-        resolve(socket)
-        return
-      }
-      // Without a listener, a later error of the socket would be an uncaught exception.
-      socket.on('error', () => {})
-      reject(error)
-    }
-  })
+/** Opens a connection. Rejects if this fails, if a step takes longer than connectTimeout, or if `signal` aborts. */
+export async function openSocket(options: SocketOptions): Promise<Socket> {
+  const { host, port, tls, clock, settings, signal } = options
+  const plain = await connectTcp({ ...options, port: portNumber(port) }).socket
+  if (tls === undefined) return plain
+  const socket = connectTls({ ...tlsOptionsFor(host, tls), socket: plain })
+  const step = handshakeStep(port, settings)
+  const timer = clock.at(clock.now() + connectTimeout, () => socket.destroy(timeoutError(step)))
+  const abort = (): unknown => socket.destroy(abortError(signal, step))
+  signal.addEventListener('abort', abort)
+  // Without a listener, a later error of the socket would be an uncaught exception.
+  socket.on('error', () => {})
+  try {
+    await once(socket, 'secureConnect')
+    return socket
+  } finally {
+    timer.cancel()
+    signal.removeEventListener('abort', abort)
+  }
 }

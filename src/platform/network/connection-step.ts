@@ -1,29 +1,13 @@
-// Follows a connection while it is opened, so that a timeout can name the step that hung.
+// The steps of a connection, so that a timeout can name the one that hung.
 
-import type { Socket } from 'node:net'
 import { abortMessage, isTimeout } from './abort-reason.ts'
-import { type ConnectionSettings, checkRoute, ExplainedError } from './connection-failure.ts'
+import { type ConnectionSettings, ExplainedError } from './connection-failure.ts'
 
 /** What a client waits for, and what to do if it does not come. */
 export interface Step {
   /** Continues "while waiting for". */
   readonly awaited: string
   readonly mend: string
-}
-
-/** Returns a function that returns the current step of a socket that has just begun to connect. */
-export function watchSteps(socket: Socket, port: string, settings: ConnectionSettings): () => Step {
-  let step: Step = {
-    awaited: 'the address of the host',
-    mend: `check the host in ${settings.address}, and the name servers in /etc/resolv.conf`,
-  }
-  socket.once('connectionAttempt', () => {
-    step = { awaited: `a connection to port ${port}`, mend: checkRoute(settings) }
-  })
-  socket.once('connect', () => {
-    step = handshakeStep(port, settings)
-  })
-  return () => step
 }
 
 /** The step of a connection that is open, and not yet encrypted. */

@@ -98,14 +98,5 @@ export interface Network {
   release?(owner: object): Promise<void>
 }
 
-/**
- * The time limit for opening a connection, including the TLS handshake. Go also has a limit of ten seconds, but only for
- * the handshake.
- */
+/** The time limit for opening a connection, and again for its TLS handshake. Go has this limit only for the handshake. */
 export const connectTimeout: Duration = 10_000
-
-/**
- * If a host has several addresses, Node tries the next one after this time. Node's default of 250 ms is too short for
- * distant hosts.
- */
-export const addressTimeout: Duration = 1000

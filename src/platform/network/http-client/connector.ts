@@ -2,11 +2,12 @@
 
 import { request as httpRequest } from 'node:http'
 import type { LookupFunction, Socket } from 'node:net'
-import buildConnector from 'undici/lib/core/connect.js'
+import { buildConnector } from 'undici'
 import type { Clock } from '../../event-loop/clock.ts'
+import { connectTcp } from '../connect-tcp.ts'
 import { type ConnectionSettings, ExplainedError, explainConnectionFailure } from '../connection-failure.ts'
-import { handshakeStep, type Step, timeoutError, watchSteps } from '../connection-step.ts'
-import { addressTimeout, connectTimeout } from '../network.ts'
+import { handshakeStep, type Step, timeoutError } from '../connection-step.ts'
+import { connectTimeout } from '../network.ts'
 import { basicAuthorization, encodeHeaders } from './headers.ts'
 import { type HttpSettingNames, proxySettings, serverSettings } from './http-settings.ts'
 import type { ProxyServer } from './proxy/proxy.ts'
@@ -15,6 +16,9 @@ import { correctResponseHeads } from './response-heads.ts'
 import { defaultPort } from './target.ts'
 import type { TlsConnectOptions } from './tls.ts'
 import { watchPings } from './watch-pings.ts'
+
+/** After this time without traffic, in milliseconds, the kernel checks that the other side is still there. It is undici's default. */
+const keepAliveDelay = 60_000
 
 /** The options that all connections of one agent share. */
 interface ConnectorOptions {
@@ -30,8 +34,8 @@ interface ConnectorOptions {
   readonly pending: Set<PendingConnection>
 }
 
-/** The server to which a proxy opens a tunnel. */
-interface TunnelTarget {
+/** A server or a proxy. */
+interface Address {
   readonly hostname: string
   readonly port: string
 }
@@ -45,48 +49,66 @@ export interface PendingConnection {
 
 /** Creates the function with which undici opens connections. It fails with explained errors. */
 export function createConnector(options: ConnectorOptions): buildConnector.connector {
-  const { clock, proxy, tls, http2, lookup, names, pending } = options
-  const common = {
-    ...tls,
-    ...(lookup && { lookup }),
-    timeout: connectTimeout,
-    autoSelectFamilyAttemptTimeout: addressTimeout,
+  const { clock, proxy, tls, http2, names, pending } = options
+  const withServer = encryptWith({ ...tls, allowH2: http2, preferH2: http2 })
+  const withProxy = encryptWith({ ...tls, allowH2: false })
+
+  async function open(target: buildConnector.Options, connection: PendingConnection): Promise<Socket> {
+    const { hostname, port } = connection
+    const settings = serverSettings(names, target.protocol)
+    const isEncrypted = target.protocol === 'https:'
+    const tunnel = isEncrypted || proxy?.kind === 'socks5' ? { hostname, port } : undefined
+    const socket = await (proxy === undefined
+      ? connectTo({ hostname, port }, { ...options, settings, connection })
+      : connectToProxy(withProxy, { ...options, proxy, connection, target: tunnel }))
+    connection.step = () => handshakeStep(port, settings)
+    return isEncrypted ? withServer(socket, target) : socket
   }
-  const toServer = buildConnector({ ...common, allowH2: http2, preferH2: http2 })
-  const toProxy = proxy && buildConnector({ ...common, allowH2: false })
-  const name = tls.servername === undefined ? {} : { servername: tls.servername }
 
   return (target, callback) => {
-    const address = { hostname: target.hostname, port: target.port || defaultPort(target.protocol) }
+    const port = target.port || defaultPort(target.protocol)
     const settings = serverSettings(names, target.protocol)
-    const connection: PendingConnection = { ...address, step: () => handshakeStep(address.port, settings) }
-    const done: buildConnector.Callback = (...result) => {
-      pending.delete(connection)
-      const [error, socket] = result
-      if (error !== null) return callback(explained(error, { settings, connection }), null)
-      if (isHttp2(socket)) watchPings(socket, clock)
-      else correctResponseHeads(socket)
-      callback(null, socket)
-    }
+    const connection: PendingConnection = { hostname: target.hostname, port, step: () => handshakeStep(port, settings) }
     pending.add(connection)
-    if (proxy === undefined || toProxy === undefined) {
-      connection.step = watchSteps(openedBy(toServer, { ...target, ...name }, done), address.port, settings)
-      return
-    }
-    const isTunnel = proxy.kind === 'socks5' || target.protocol === 'https:'
-    connectToProxy(toProxy, { ...options, proxy, name, connection, target: isTunnel ? address : undefined })
-      .then((socket) => {
-        connection.step = () => handshakeStep(address.port, settings)
-        if (target.protocol === 'https:') toServer({ ...target, ...name, httpSocket: socket }, done)
-        else done(null, socket)
-      })
-      .catch((error: Error) => done(error, null))
+    open(target, connection).then(
+      (socket) => {
+        pending.delete(connection)
+        if (isHttp2(socket)) watchPings(socket, clock)
+        else correctResponseHeads(socket)
+        callback(null, socket)
+      },
+      (error: Error) => {
+        pending.delete(connection)
+        callback(explained(error, { settings, connection }), null)
+      },
+    )
   }
 }
 
-/** Calls a connector of undici, and returns the socket, which its types do not declare. */
-function openedBy(connect: buildConnector.connector, ...parameters: Parameters<buildConnector.connector>): Socket {
-  return connect(...parameters) as unknown as Socket
+/** Opens a TCP connection. */
+async function connectTo(
+  { hostname, port }: Address,
+  options: ConnectorOptions & { readonly settings: ConnectionSettings; readonly connection: PendingConnection },
+): Promise<Socket> {
+  const { clock, lookup, settings, connection } = options
+  const { socket, step } = connectTcp({ host: hostname, port: Number(port), clock, lookup, settings })
+  connection.step = step
+  return (await socket).setKeepAlive(true, keepAliveDelay)
+}
+
+/** Performs the TLS handshake on an open connection. */
+type Encrypt = (socket: Socket, server: buildConnector.Options) => Promise<Socket>
+
+/** undici's connector negotiates HTTP/2, and resumes TLS sessions. */
+function encryptWith(options: TlsConnectOptions & buildConnector.BuildOptions): Encrypt {
+  const connect = buildConnector({ ...options, timeout: connectTimeout })
+  const name = options.servername === undefined ? {} : { servername: options.servername }
+  return (httpSocket, server) =>
+    new Promise((resolve, reject) =>
+      connect({ ...server, ...name, httpSocket }, (error, socket) =>
+        error === null ? resolve(socket) : reject(error),
+      ),
+    )
 }
 
 function explained(
@@ -103,25 +125,21 @@ function isHttp2(socket: Socket): boolean {
 
 interface ProxyOptions extends ConnectorOptions {
   readonly proxy: ProxyServer
-  readonly name: { readonly servername?: string }
   readonly connection: PendingConnection
   /** Undefined for unencrypted requests, which an HTTP proxy forwards itself. */
-  readonly target: TunnelTarget | undefined
+  readonly target: Address | undefined
 }
 
 /** Connects to the proxy, and opens a tunnel if there is a target. */
-async function connectToProxy(connect: buildConnector.connector, options: ProxyOptions): Promise<Socket> {
-  const { proxy, name, connection, target } = options
+async function connectToProxy(encrypt: Encrypt, options: ProxyOptions): Promise<Socket> {
+  const { proxy, connection, target } = options
   const { hostname, port, kind } = proxy
   const settings = proxySettings(options.names, proxy)
-  const protocol = kind === 'https' ? 'https:' : 'http:'
   try {
-    const socket = await new Promise<Socket>((resolve, reject) => {
-      const opening = openedBy(connect, { hostname, host: hostname, port, protocol, ...name }, (error, opened) =>
-        error === null ? resolve(opened) : reject(error),
-      )
-      connection.step = watchSteps(opening, port, settings)
-    })
+    const plain = await connectTo(proxy, { ...options, settings })
+    connection.step = () => handshakeStep(port, settings)
+    const socket =
+      kind === 'https' ? await encrypt(plain, { hostname, host: hostname, port, protocol: 'https:' }) : plain
     if (target !== undefined) await openTunnel(socket, target, options)
     return socket
   } catch (error) {
@@ -134,7 +152,7 @@ async function connectToProxy(connect: buildConnector.connector, options: ProxyO
  * Opens a tunnel to the target through `socket`, which is connected to the proxy. Destroys the socket if the proxy
  * refuses or does not answer in time.
  */
-async function openTunnel(socket: Socket, target: TunnelTarget, options: ProxyOptions): Promise<void> {
+async function openTunnel(socket: Socket, target: Address, options: ProxyOptions): Promise<void> {
   const { proxy, connection, names } = options
   const { address } = proxySettings(names, proxy)
   const mend = `check the scheme, the port and the login in ${address}, and that the proxy allows and reaches port ${target.port} of the server`
@@ -159,7 +177,7 @@ async function openTunnel(socket: Socket, target: TunnelTarget, options: ProxyOp
  */
 function openHttpTunnel(
   socket: Socket,
-  { hostname, port }: TunnelTarget,
+  { hostname, port }: Address,
   { proxy, proxyConnectHeader }: ConnectorOptions,
 ): Promise<void> {
   const authority = `${hostname.includes(':') && !hostname.startsWith('[') ? `[${hostname}]` : hostname}:${port}`

@@ -1,7 +1,7 @@
 // Opens undici's agents. Import this file only dynamically, because it loads undici.
 
 import type { LookupFunction } from 'node:net'
-import Agent from 'undici/lib/dispatcher/agent.js'
+import { Agent } from 'undici'
 import type { Clock } from '../../event-loop/clock.ts'
 import type { TlsConfig } from '../../schema/http-client/tls.ts'
 import { createConnector, type PendingConnection } from './connector.ts'

@@ -14,12 +14,12 @@ const packages = new Set(
 )
 
 test('the table of hazards names its packages', () => {
-  expect([...packages]).toEqual(expect.arrayContaining(['fastify', 'nodemailer', 'undici', 'yaml']))
+  expect([...packages]).toEqual(expect.arrayContaining(['fastify', 'undici', 'yaml']))
 })
 
 test.each([...packages])('%s is pinned to the version in the lock file', (name) => {
   const locked = JSON.parse(read('package-lock.json')).packages
   const { version } = locked[`node_modules/${name}`]
-  expect(JSON.parse(read('package.json')).devDependencies[name]).toBe(version)
-  expect(locked[''].devDependencies[name]).toBe(version)
+  for (const { dependencies, devDependencies } of [JSON.parse(read('package.json')), locked['']])
+    expect({ ...dependencies, ...devDependencies }[name]).toBe(version)
 })

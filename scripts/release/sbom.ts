@@ -1,5 +1,4 @@
-// The software bill of materials, in CycloneDX. package.json cannot say what is shipped, because all packages are bundled. The build can: it
-// writes the licence of each package that it has taken code from.
+// The software bill of materials, in CycloneDX. It follows from the build, which writes the licence of each package that it has taken code from.
 
 import { execFileSync } from 'node:child_process'
 import { globSync, readFileSync } from 'node:fs'
@@ -17,7 +16,7 @@ export function sbom(): string {
   const all: Bom = JSON.parse(
     execFileSync('npm', ['sbom', ...flags], { cwd: project, encoding: 'utf8', maxBuffer: 64 * 1024 * 1024 }),
   )
-  const components = [...shippedPackages()].sort().map((wanted) => {
+  const components = [...packagesInBuild(), nameAndVersion(nodePackage())].sort().map((wanted) => {
     const found = all.components.find(({ name, version }) => `${name}@${version}` === wanted)
     if (found === undefined) throw new Error(`package-lock.json lacks ${wanted}: run npm run build`)
     // npm would mark it as needed for development only.
@@ -29,15 +28,16 @@ export function sbom(): string {
   return `${JSON.stringify({ ...all, components, dependencies }, undefined, 2)}\n`
 }
 
-/** Each as `name@version`. */
-function shippedPackages(): ReadonlySet<string> {
+/** Returns the packages in dist/, each as `name@version`. */
+export function packagesInBuild(): readonly string[] {
   const read = (path: string): string => readFileSync(join(project, path), 'utf8')
   const bundled = globSync(['dist/licenses/*.md', 'dist/ui/THIRD-PARTY-LICENSES.md'], { cwd: project }).flatMap(
     (path) => Array.from(read(path).matchAll(/^## (\S+) - (\d\S*)/gm), ([, name, version]) => `${name}@${version}`),
   )
-  const copied = [join(project, 'dist/node_modules/better-sqlite3'), nodePackage()].map((folder) => {
-    const { name, version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
-    return `${name}@${version}`
-  })
-  return new Set([...bundled, ...copied])
+  return [...new Set([...bundled, nameAndVersion(join(project, 'dist/node_modules/better-sqlite3'))])]
+}
+
+function nameAndVersion(folder: string): string {
+  const { name, version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
+  return `${name}@${version}`
 }

@@ -102,13 +102,14 @@ describe('the tarball of npm', () => {
     expect(paths.filter((path) => /\.test\.|\.map$|\/\.built/.test(path))).toEqual([])
   })
 
-  test('in an empty folder, it brings Node.js and at most 60 MB more', async () => {
+  test('in an empty folder, it brings Node.js, its five dependencies, and at most 60 MB of its own', async () => {
     const cwd = await installed()
     const bin = join(cwd, 'node_modules/.bin/tocsin')
-    expect(globSync('*', { cwd: join(cwd, 'node_modules') }).sort()).toEqual([
-      expect.stringMatching(/^node-/),
-      'tocsin',
-    ])
+    expect(globSync('*', { cwd: join(cwd, 'node_modules') })).toEqual(
+      expect.arrayContaining([expect.stringMatching(/^node-/), 'fastify', 'nodemailer', 'p-queue', 'undici', 'yaml']),
+    )
+    const others = await succeed(['du', '-sk', '--exclude=node-*-*', '--exclude=tocsin', 'node_modules'], cwd)
+    expect(Number.parseInt(others, 10) * 1024).toBeLessThan(30e6)
     expect(Number.parseInt(await succeed(['du', '-sk', 'node_modules/tocsin'], cwd), 10) * 1024).toBeLessThan(60e6)
     await takesAnAlert([...withoutNode, bin])
     // The bin of the first release was a JavaScript file.

@@ -23,7 +23,7 @@ import { CorrectedClock } from '../cluster/corrected-clock.ts'
 import { Membership } from '../cluster/membership.ts'
 import { features } from '../features/feature-list.ts'
 import { InstalledFeatures } from '../features/installed-features.ts'
-import { keepDeferredMails } from '../integrations/keep-deferred-mails.ts'
+import { sendStoredMails } from '../integrations/send-stored-mails.ts'
 import { EventBus } from '../model/events/event-bus.ts'
 import { type Duration, type Instant, second } from '../model/time/instant.ts'
 import { runWithinBudget } from '../platform/event-loop/chunked.ts'
@@ -99,7 +99,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   const live = opened.use(new LiveFeed(basics))
   const { requestMatching, ...stores } = await openStores(options, ports, basics, opened)
   const { storage, records, alerts, silences, notificationLog } = stores
-  opened.defer(keepDeferredMails(mail, storage, logger))
+  opened.defer(sendStoredMails({ clock, logger, storage, mail }).cancel)
   const web = await openWebAccess(options, { ...basics, records }, opened)
 
   const transports = openTransports(ports, basics, opened)

@@ -26,6 +26,7 @@ import type { RefreshTokens } from '../platform/network/http-client/oauth2/refre
 import type { SystemAuthorities } from '../platform/network/http-client/system-authorities.ts'
 import type { Network } from '../platform/network/network.ts'
 import type { RecordStore } from '../platform/records/record-store.ts'
+import type { Storage } from '../platform/storage/storage.ts'
 import type { Metric } from '../platform/telemetry/exposition.ts'
 import type { Logger } from '../platform/telemetry/logger.ts'
 import type { BuildInfo } from '../platform/version.ts'

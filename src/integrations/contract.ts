@@ -2,7 +2,7 @@
 // add one, copy a small neighbour such as webex/, and add a line to registry.ts. Configuration, documentation and metrics
 // are derived from the registry.
 
-import type { Delivery, DeliveryData, DeliveryProblem, FailureReason } from '../model/notification.ts'
+import type { Deferral, Delivery, DeliveryData, DeliveryProblem, FailureReason } from '../model/notification.ts'
 import type { Duration, Instant } from '../model/time/instant.ts'
 import type { Clock } from '../platform/event-loop/clock.ts'
 import type { HttpFailure, HttpRequest, HttpResponse } from '../platform/network/network.ts'
@@ -37,7 +37,14 @@ interface IntegrationTraits<C, G> {
    * defaults apply only in this case, as in Alertmanager.
    */
   inherit?(config: C, globals: G, report: ReportIssue, inUse: boolean): C
-  /** Returns the server to which an entry submits its mails. All entries with its address share its permits. */
+  /**
+   * The options that choose the endpoint and the login, apart from `http_config`. Entries that agree in all of them share a queue, and wait together
+   * when the service asks for a pause. So also list an option such as a chat, if the service has its limits for each.
+   */
+  readonly serviceOptions?: readonly OptionOf<C>[]
+  /** How many attempts may run at once at one service, if not `defaultLimit`. */
+  readonly maxAtOnce?: number
+  /** Returns the server to which an entry submits its mails. */
   mailServer?(input: MailServerInput<C>): MailServer | undefined
   /** Returns the HTTP client options of an entry, if they are not just its `http_config`. */
   httpConfigOf?(config: C): HttpClientConfig | undefined
@@ -47,6 +54,9 @@ interface IntegrationTraits<C, G> {
    */
   readonly baseUrlKey?: string
 }
+
+/** The name of an option in a decoded entry. The registry knows only the options that all entries have, so there it is any text. */
+type OptionOf<C> = EntryConfig extends C ? string : keyof C & string
 
 /**
  * The definition of one vendor's integration, as listed in registry.ts. `M` is the type of the message that `compose`
@@ -145,6 +155,8 @@ export type SendResult =
       readonly data?: DeliveryData
       /** What did not arrive with the message. It is reported as a failure, but nothing is sent again. */
       readonly problems?: readonly DeliveryProblem[]
+      /** Present if recipients of a mail were refused for now. They get an attempt of their own. */
+      readonly deferral?: Deferral
     }
   | {
       readonly sent: false
@@ -155,6 +167,8 @@ export type SendResult =
       readonly error: string
       /** How long the service asked Tocsin to wait before the next attempt. */
       readonly after?: Duration
+      /** True if the service has refused the login, and would refuse that of any other attempt. */
+      readonly isLoginRefused?: true
     }
 
 /** Ends an attempt that cannot continue, for example because of a failing template or an unreadable file. */

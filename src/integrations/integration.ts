@@ -1,7 +1,6 @@
 // Builds the integrations through which the pipeline sends notifications. Each one combines a vendor's definition and a
 // configured entry with the network, the clock and the template renderers.
 
-import { joinHostPort } from '../formats/go/host-port.ts'
 import type { Alert } from '../model/alert.ts'
 import { errorMessage } from '../model/error-message.ts'
 import type { MessageStyle } from '../model/message/message-style.ts'
@@ -10,7 +9,6 @@ import type { Duration } from '../model/time/instant.ts'
 import { minute } from '../model/time/instant.ts'
 import type { Clock } from '../platform/event-loop/clock.ts'
 import { withDeadline } from '../platform/event-loop/clock.ts'
-import type { Semaphore } from '../platform/event-loop/semaphore.ts'
 import { abortReason } from '../platform/network/abort-reason.ts'
 import type { HttpRequest, Network } from '../platform/network/network.ts'
 import type { OAuth2Grant } from '../platform/schema/http-client/oauth2.ts'
@@ -30,6 +28,7 @@ import { integrations } from './registry.ts'
 import { budgetFor, type CreateRenderers, type Renderers } from './rendering/renderers.ts'
 import { AttemptSecrets } from './secrets/attempt-secrets.ts'
 import { PayloadRedactor } from './secrets/payload-redactor.ts'
+import { isTemplate, type Service, serviceWith } from './service.ts'
 
 /** One integration of one receiver, ready to send. */
 export interface Integration {
@@ -47,11 +46,8 @@ export interface Integration {
    * limit the attempt.
    */
   readonly timeout?: Duration
-  /**
-   * The permits for attempts, if the integration shares them with other integrations. The caller of `send` must hold one
-   * of these permits.
-   */
-  readonly permits?: Semaphore
+  /** Absent if the integration shares its service with no other. */
+  readonly service?: Service
   /**
    * Makes one attempt. Never rejects. The attempt fails when `signal` aborts. The reason of this failure is
    * `contextDeadlineExceeded` if the signal's reason is a TimeoutError, and `contextCanceled` otherwise.
@@ -70,7 +66,11 @@ export type AttemptResult = SendResult & {
   readonly payload?: () => string
   /** The alerts of the delivery for which `max_alerts`, or the size limit of the service, has left no room. Absent if there are none. */
   readonly leftOut?: readonly Alert[]
+  /** True if `after` concerns only this group, because a template may give other groups another endpoint or login. */
+  readonly isOwnPause?: true
 }
+
+export type FailedAttempt = Extract<AttemptResult, { sent: false }>
 
 /** One configured entry of a receiver. */
 export interface IntegrationConfig<C extends EntryConfig = EntryConfig> {
@@ -165,7 +165,8 @@ export function bindIntegration<C extends EntryConfig, G, M>(
       withDeadline(clock, minute, 'timed out', (signal) => accessToken(grant, refused, signal)),
   })
   if (mailServer !== undefined) transport?.addServer?.(mailServer)
-  const permits = mailServer && transport?.permits?.(joinHostPort(mailServer))
+  const serviceOptions = definition.serviceOptions?.map((option) => config[option as keyof C])
+  const service = serviceOptions && serviceWith([definition.name, http, ...serviceOptions], definition.maxAtOnce)
   const secretSources = [config, context.secrets]
   const payloads = new PayloadRedactor(secretSources)
   const send = definition.createSend()
@@ -225,14 +226,16 @@ export function bindIntegration<C extends EntryConfig, G, M>(
     const leftOut = fitting
       ? delivery.alerts.filter(({ labels }) => !fitting?.has(labels.fingerprint))
       : delivery.alerts.slice(config.maxAlerts || delivery.alerts.length)
-    return { ...redacted, ...payload, ...(leftOut.length > 0 && { leftOut }) }
+    // A file with a URL may contain a template too.
+    const isOwnPause = 'after' in result && (service?.isTemplated || [...secrets.read].some(isTemplate))
+    return { ...redacted, ...payload, ...(leftOut.length > 0 && { leftOut }), ...(isOwnPause && { isOwnPause }) }
   }
   return {
     name: entry.name,
     index: entry.index,
     sendResolved: entry.sendResolved,
     ...(timeout !== undefined && timeout > 0 ? { timeout } : {}),
-    ...(permits && { permits }),
+    ...(service && { service }),
     async send(delivery, signal) {
       const { style = delivery.style } = entry
       const result = await sendIn(style, delivery, signal)

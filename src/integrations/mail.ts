@@ -1,22 +1,17 @@
 // The interface through which integrations submit mails. SmtpTransport implements it. Tests may pass their own
 // implementation.
 
-import type { Semaphore } from '../platform/event-loop/semaphore.ts'
 import type { TlsConfig } from '../platform/schema/http-client/tls.ts'
-import type { Storage } from '../platform/storage/storage.ts'
 
 /** One mail with its envelope. */
 export interface OutgoingMail {
-  /** The same for all mails of one group and integration. Each recipient gets them in their order. */
-  readonly conversation: string
   /** The sender in the envelope, without a display name. */
   readonly from: string
   /** The recipients in the envelope, without display names. */
   readonly to: readonly string[]
   /**
-   * Headers and body as SMTP transfers them: all lines end with CRLF, and dots at the start of lines are doubled (RFC 5321,
-   * 4.5.2). These are bytes, because converting the text of a large mail would block the event loop. They are in several parts, because
-   * joining those of a large mail would take twice the memory.
+   * Headers and body, with CRLF at the end of each line. These are bytes, because converting the text of a large mail would block the event loop. They
+   * are in several parts, because joining those of a large mail would take twice the memory.
    */
   readonly data: readonly Uint8Array[]
 }
@@ -57,7 +52,7 @@ export interface MailCredentials {
   readonly token?: ((refused?: string) => Promise<string>) | undefined
 }
 
-export type Refusal = 'login' | 'mail'
+export type Refusal = 'login' | 'login for now' | 'mail'
 
 /** A recipient that the server has refused. */
 export interface RefusedRecipient {
@@ -68,13 +63,6 @@ export interface RefusedRecipient {
   readonly error: string
 }
 
-/** What has become of recipients that were refused for now. */
-export interface DeferredOutcome {
-  readonly recipients: readonly string[]
-  /** Why they were given up. Undefined if the server has accepted the mail for them. */
-  readonly error: string | undefined
-}
-
 /** The outcome of a submission. A mail counts as sent if the server has accepted it for at least one recipient. */
 export type MailResult =
   | { readonly sent: true; readonly refusals?: readonly RefusedRecipient[] }
@@ -82,30 +70,19 @@ export type MailResult =
       readonly sent: false
       /** Whether another attempt may succeed. */
       readonly retry: boolean
-      /** What the server has refused, if it has, with a 5xx: the login, all recipients or the content. */
+      /** What the server has refused, if it has: the login, or with a 5xx all recipients or the content. */
       readonly refused?: Refusal
       /** The error message for the log, without secrets. */
       readonly error: string
     }
 
 export interface MailTransport {
-  /**
-   * Returns the permits of the mail server at `address`, such as `mail.example.org:587`. The caller of `send` must hold
-   * one of them. If this method is absent, the transport has no limit of its own.
-   */
-  permits?(address: string): Semaphore
-  /**
-   * Submits a mail for the recipients that the server accepts. Never rejects. If the mail is sent, the transport itself retries the
-   * recipients that were refused for now.
-   */
+  /** Submits a mail for the recipients that the server accepts. Never rejects. */
   send(mail: OutgoingMail, server: MailServer, signal: AbortSignal): Promise<MailResult>
-  /** Makes a server of the configuration known. A stored mail only names its server, because that has secrets. */
+  /** Makes a server of the configuration known to `serverNamed`. */
   addServer?(server: MailServer): void
-  /**
-   * Keeps the mails of those retries in the storage, goes on with those that it has, and passes their outcomes to `listener`. The returned
-   * function ends the retries.
-   */
-  keepDeferred?(storage: Storage, listener: (outcome: DeferredOutcome) => void): () => void
+  /** Finds a server by a name without secrets, such as `mail.example.org:587 for alerts`. */
+  serverNamed?(name: string): MailServer | undefined
   /** Loads the code that the first mail needs. See Network.prepare. */
   prepare?(): Promise<void>
   /** Waits for the submissions under way, then ends all sessions. */

@@ -83,6 +83,14 @@ export interface DeliveryProblem {
   readonly error: string
 }
 
+/** Says that a mail server has accepted a mail for some recipients, and has refused others for now. */
+export interface Deferral {
+  /** The recipients that need no further attempt, because they were accepted or refused for good. */
+  readonly done: readonly string[]
+  /** The replies for the other recipients. */
+  readonly error: string
+}
+
 /** Returns one problem that stands for all, with the reason of the first. Returns undefined if there is none. */
 export function joinProblems(problems: readonly DeliveryProblem[] = []): DeliveryProblem | undefined {
   const [first] = problems
@@ -141,6 +149,8 @@ export interface Delivery {
   readonly style?: MessageStyle | undefined
   /** Identifies the group and the integration: the key of their entry in the notification log. */
   readonly logKey: string
+  /** The recipients that a mail leaves out (`Deferral.done`). */
+  readonly doneRecipients?: readonly string[] | undefined
   /** The page on which the alerts can be acknowledged. Absent unless the receiver has `acknowledge_links`, and an alert fires. */
   readonly acknowledgeURL?: string | undefined
   /** Who has acknowledged firing alerts, such as `day-shift (2 of 3 alerts)`. Absent if no one has. */

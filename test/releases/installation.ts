@@ -228,7 +228,7 @@ export async function use(installation: Installation, folder: string): Promise<v
     await send('POST /api/tocsin/v1/overrides', { receiver: 'member-a', by: 'member-b', endsAt: inDays(30), ...author })
     await arrived('/member-b')
     await post('mail', ['Mailed'])
-    await installation.process.printed(/this recipient is retried/)
+    await installation.process.printed(/RCPT for late@example.org was refused/)
     await send(`DELETE /api/tocsin/v1/acknowledgements?fingerprint=${fingerprint}`)
     await send('POST /api/tocsin/v1/acknowledgements', {
       fingerprints: [fingerprint],

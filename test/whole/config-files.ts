@@ -107,7 +107,7 @@ function integrationOf(receiver: string, { kind, sendResolved, maxAlerts }: Inte
   const url = `http://receiver.test/${receiver}/${kind}`
   const webhook = { url, ...(maxAlerts && { max_alerts: maxAlerts }) }
   const email = {
-    ...{ to: `${receiver}@receiver.test`, from: 'tocsin@tocsin.test', smarthost: 'receiver.test:25' },
+    ...{ to: `${receiver}@receiver.test`, from: `${receiver}@tocsin.test`, smarthost: 'receiver.test:25' },
     threading: { enabled: true, thread_by_date: 'none' },
   }
   const own = { webhook, webhook2: webhook, email, slack: { api_url: url }, pagerduty: { url, routing_key: 'key' } }

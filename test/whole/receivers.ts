@@ -65,7 +65,8 @@ export class Receivers {
         async send({ to: [address = ''], data }, _, signal) {
           const status = await receive(address.replace(/@.*/, '/email'), Buffer.concat(data).toString(), signal)
           if (status === 200) return { sent: true }
-          return { sent: false, retry: status !== 403, error: `${status}`, ...(status === 403 && { refused: 'mail' }) }
+          const refused = status === 403 ? 'mail' : status === 429 ? 'login' : undefined
+          return { sent: false, retry: status !== 403, error: `${status}`, ...(refused && { refused }) }
         },
       },
     }

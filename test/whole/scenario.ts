@@ -96,7 +96,7 @@ export interface Integration {
 /** `slow` accepts a request at once, but answers some seconds later. */
 export type Answer = 200 | 403 | 429 | 503 | 'hang' | 'slow'
 
-/** The header Retry-After of a 429. A mail server has none. */
+/** The header Retry-After of a 429. A mail server refuses the login instead. */
 export const retryAfter = 80
 
 /** A step that cannot be taken, such as the start of a member that runs, is left out. `member` is 0 by default. */

@@ -87,6 +87,11 @@ function logNotifications({ logger }: LogListenerOptions): Listeners {
       const fields = { ...integrationFields(integration), group: groupKey, attempts: attempt, err: error }
       logger.warn('Notification attempt failed, will retry', fields)
     },
+    'attempt unanswered': ({ integration, notification, isFirst }) => {
+      if (!isFirst) return
+      const message = 'A service has not answered for 10 s: check that it runs, and the network on the way'
+      logger.warn(message, { ...integrationFields(integration), group: notification.groupKey })
+    },
     'notification sent': ({ integration, notification, alerts, attempts, reason, problem }) => {
       if (lastErrors.size > 0) lastErrors.delete(keyOf(notification.groupKey, integration))
       if (problem !== undefined) {
@@ -102,6 +107,11 @@ function logNotifications({ logger }: LogListenerOptions): Listeners {
         reason,
       }
       logger.log(attempts > 1 ? 'info' : 'debug', 'Notification sent', fields)
+    },
+    'remainder sent': ({ integration, notification: { groupKey }, problem }) => {
+      lastErrors.delete(keyOf(groupKey, integration))
+      const fields = { ...integrationFields(integration), group: groupKey, err: problem?.error }
+      logger.info('A deferred mail was delivered', fields)
     },
     'notification failed': ({ integration, groupKey, reason, error, attempts }) => {
       lastErrors.delete(keyOf(groupKey, integration))

@@ -113,7 +113,8 @@ export function notificationMetrics({ sources, features }: NotificationMetricsOp
         for (const integration of integrations) showZero(integration)
       },
       'notification started': ({ integration }) => notifications.add(1, ...labelValues(integration)),
-      'notification attempted': ({ integration, took, error }) => {
+      'notification attempted': ({ integration, took, error, isSkipped }) => {
+        if (isSkipped) return
         const values = labelValues(integration)
         requests.add(1, ...values)
         if (error !== undefined) failedRequests.add(1, ...values)

@@ -29,6 +29,7 @@ export const liveEvents = [
   'group closed',
   'notification attempted',
   'notification sent',
+  'remainder sent',
   'notification held',
   'fallback started',
   'fallback ended',
@@ -105,6 +106,7 @@ export class ChangeCounter {
         this.#haveReceiversChanged = true
         return true
       case 'notification sent':
+      case 'remainder sent':
         this.#notifications.sent++
         return true
       case 'notification failed':

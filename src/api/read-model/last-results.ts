@@ -1,6 +1,7 @@
 // Records the last notification result of each integration, both for each group and over all groups. The results come from events and are
 // kept only in memory. When there are too many, the oldest results are evicted.
 
+import type { EventOf } from '../../model/events/event.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import { type IntegrationRef, integrationName } from '../../model/integration-name.ts'
 import type { FailureReason, NotificationReason } from '../../model/notification.ts'
@@ -69,14 +70,8 @@ export class LastResults implements Disposable {
     this.#capacity = capacity
     this.#recentSince = clock.now()
     this.#unsubscribe = [
-      bus.on('notification sent', ({ integration, notification: { groupKey }, reason, problem }) => {
-        const at = clock.now()
-        this.#remember(groupKey, integration, { result: 'sent', at, reason })
-        this.#record(integration, {
-          lastSent: { at, groupKey },
-          ...(problem && { lastFailed: { at, groupKey, ...problem, isPartial: true } }),
-        })
-      }),
+      bus.on('notification sent', (event) => this.#sent(event)),
+      bus.on('remainder sent', (event) => this.#sent(event)),
       bus.on('notification held', ({ integration, groupKey, reason, until }) =>
         this.#remember(groupKey, integration, { result: 'sent', at: clock.now(), reason, digestAt: until }),
       ),
@@ -105,6 +100,17 @@ export class LastResults implements Disposable {
 
   [Symbol.dispose](): void {
     for (const unsubscribe of this.#unsubscribe) unsubscribe()
+  }
+
+  #sent(event: EventOf<'notification sent' | 'remainder sent'>): void {
+    const { integration, reason, problem } = event
+    const { groupKey } = event.notification
+    const at = this.#clock.now()
+    this.#remember(groupKey, integration, { result: 'sent', at, reason })
+    this.#record(integration, {
+      lastSent: { at, groupKey },
+      ...(problem && { lastFailed: { at, groupKey, ...problem, isPartial: true } }),
+    })
   }
 
   #failed(

@@ -23,15 +23,18 @@ import {
   withOwedOf,
   withoutAlerts,
 } from './dead-letter.ts'
+import { DeferredMails } from './deferred-mails.ts'
 import { DelayedAlerts, type DelayedAlertsOptions } from './delayed-alerts.ts'
 
-type DeadLetterStoreOptions = Omit<DelayedAlertsOptions, 'keep'> & Pick<Services, 'scheduler' | 'notificationLog'>
+type DeadLetterStoreOptions = Omit<DelayedAlertsOptions, 'keep'> &
+  Pick<Services, 'scheduler' | 'notificationLog' | 'storage'>
 
 /** The dead letters of all instances of the cluster. Has no timer while there are none, and no alert is delayed. */
 export class DeadLetterStore implements Disposable {
   readonly #options: DeadLetterStoreOptions
   readonly #records: RecordCollection<DeadLetter>
   readonly #delayed: DelayedAlerts
+  readonly #deferred: DeferredMails
   readonly #shareNextCheck = shareNextRun(() => this.#check())
   #timer: Timer | undefined
   #isRunning = false
@@ -41,6 +44,7 @@ export class DeadLetterStore implements Disposable {
     const { bus, records } = options
     this.#records = records.collection({ name: 'dead letters', ...letterFormat })
     this.#delayed = new DelayedAlerts({ ...options, keep: (letter) => this.#keep(letter) })
+    this.#deferred = new DeferredMails({ ...options, keep: (letter) => this.#keep(letter) })
     this.#records.subscribe(() => bus.emit({ type: 'dead letters changed' }))
     for (const collection of [this.#records, this.#delayed.records]) collection.subscribe(() => this.#wake())
     bus.listen({
@@ -57,11 +61,13 @@ export class DeadLetterStore implements Disposable {
   /** Call this when the first configuration is in force. */
   start(): void {
     this.#isRunning = true
+    this.#deferred.start()
     this.#wake()
   }
 
   [Symbol.dispose](): void {
     this.#isRunning = false
+    this.#deferred.stop()
     this.#timer?.cancel()
   }
 

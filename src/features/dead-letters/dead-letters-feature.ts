@@ -9,7 +9,10 @@ import { DeadLetterStore } from './dead-letter-store.ts'
 import { WireExplainedDeadLetters } from './schema.ts'
 
 interface Needs
-  extends Pick<Services, 'clock' | 'bus' | 'logger' | 'scheduler' | 'records' | 'notificationLog' | 'coordinator'> {
+  extends Pick<
+    Services,
+    'clock' | 'bus' | 'logger' | 'scheduler' | 'storage' | 'records' | 'notificationLog' | 'coordinator'
+  > {
   readonly options: { readonly retention: Duration }
 }
 

@@ -116,6 +116,7 @@ export class HistoryRecorder implements AsyncDisposable {
       'notification stopped': (event) => this.#notificationStopped(event),
       'notification attempted': (event) => this.#attempted(event),
       'notification sent': (event) => this.#sent(event),
+      'remainder sent': (event) => this.#sent(event),
       'notification failed': (event) => this.#failed(event),
       'schedule changed': (event) => this.#record(`schedule ${event.change}`, { details: scheduleDetails(event) }),
       'schedule failed': (event) => this.#record('schedule failed', { details: scheduleDetails(event) }),
@@ -147,7 +148,7 @@ export class HistoryRecorder implements AsyncDisposable {
     this.queue.add(clock.now(), kind, fields, hasPayloads ? payload?.() : undefined)
   }
 
-  #sent(event: EventOf<'notification sent'>): void {
+  #sent(event: EventOf<'notification sent' | 'remainder sent'>): void {
     const { notification, reason, attempts, took, insteadOf, problem, leftOut } = event
     const { way } = notification
     const failed = fallbackFor(way)

@@ -30,7 +30,7 @@ export function restrictedTransports(allowed: readonly string[], options: Transp
   const ownSubnets = interfaceAddresses().map(({ cidr }) => cidr)
   const policy = new AddressPolicy({ allowed, ownSubnets, lookup: options.lookup })
   const restricted = { ...options, lookup: policy.lookup }
-  const smtp = new SmtpTransport({ ...restricted, isShortLived: true })
+  const smtp = new SmtpTransport(restricted)
   return {
     network: new HttpNetwork({ ...restricted, checkRoute: (host, proxy) => policy.checkRoute(host, proxy) }),
     mail: {

@@ -22,6 +22,7 @@ export const discord = defineIntegration({
   name: 'discord',
   key: 'discord_configs',
   config: discordConfig,
+  serviceOptions: ['webhookUrl', 'webhookUrlFile'],
   ...overHttp({ name: 'discord', request: discordRequest }),
 })
 

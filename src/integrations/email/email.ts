@@ -28,6 +28,20 @@ export const email = defineIntegration({
   key: 'email_configs',
   config: emailConfig,
   globals: smtpGlobals,
+  // A relay has its limits and its troubles for each sender.
+  serviceOptions: [
+    'smarthost',
+    'from',
+    'authUsername',
+    'authPassword',
+    'authPasswordFile',
+    'authSecret',
+    'authSecretFile',
+    'authXoauth2',
+    'requireTls',
+  ],
+  // Mail servers commonly allow ten to fifty connections from one client. SubmissionLimit adapts to those that allow fewer.
+  maxAtOnce: 5,
   inherit(config, globals, report, inUse) {
     const inherited = inheritSmtp(config, globals, report)
     // Alertmanager adds the default headers only when it builds a receiver. The configuration that it prints therefore
@@ -41,16 +55,26 @@ export const email = defineIntegration({
 
 /** Submits a mail. Each recipient that the server refuses while it accepts others is a problem of a sent notification. */
 async function send(attempt: Attempt<EmailConfig>, mail: OutgoingMail): Promise<SendResult> {
-  const result = await attempt.submitMail(mail, serverWithTokens(attempt))
-  if (result.sent) {
-    const problems = result.refusals?.map(({ isPermanent, error }) => ({
-      reason: isPermanent ? ('clientError' as const) : ('other' as const),
-      error,
-    }))
-    return { sent: true, ...(problems && { problems }) }
+  const { doneRecipients = [] } = attempt.delivery
+  const to = mail.to.filter((recipient) => !doneRecipients.includes(recipient))
+  if (to.length === 0 && mail.to.length > 0)
+    throw new IntegrationError('the recipients that were refused for now are no longer in to')
+  const result = await attempt.submitMail({ ...mail, to }, serverWithTokens(attempt))
+  if (!result.sent) {
+    const { retry, error, refused } = result
+    if (refused === 'mail') return { sent: false, retry, error, reason: 'clientError' }
+    return { sent: false, retry, error, reason: abortReason(attempt.signal), ...(refused && { isLoginRefused: true }) }
   }
-  const { retry, error, refused } = result
-  return { sent: false, retry, error, reason: refused === 'mail' ? 'clientError' : abortReason(attempt.signal) }
+  const { refusals } = result
+  if (refusals === undefined) return { sent: true }
+  const problems = refusals.map(({ isPermanent, error }) => ({
+    reason: isPermanent ? ('clientError' as const) : ('other' as const),
+    error,
+  }))
+  const deferred = refusals.filter(({ isPermanent }) => !isPermanent)
+  const done = mail.to.filter((address) => !deferred.some(({ recipient }) => recipient === address))
+  const deferral = { done, error: deferred.map(({ error }) => error).join('; ') }
+  return { sent: true, problems, ...(deferred.length > 0 && { deferral }) }
 }
 
 function serverWithTokens(input: MailServerInput<EmailConfig>): MailServer {
@@ -93,7 +117,7 @@ export function buildMail(input: RequestInput<EmailConfig>, metadata: MailMetada
     },
     metadata,
   )
-  return { conversation: delivery.logKey, from: sender, to, data }
+  return { from: sender, to, data }
 }
 
 /**

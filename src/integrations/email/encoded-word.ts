@@ -14,7 +14,12 @@ const maxContentLength = 75 - opening.length - closing.length
  * value cannot add further headers.
  */
 export function encodeHeaderText(text: string): string {
-  return isPrintable(text) ? text : encodeWords(text, /^(?![=?_])[!-~]$/)
+  return isPrintable(text) ? text : encodeAsWords(text)
+}
+
+/** Returns any text as encoded words, between which a line can be folded. */
+export function encodeAsWords(text: string): string {
+  return encodeWords(text, /^(?![=?_])[!-~]$/)
 }
 
 /**

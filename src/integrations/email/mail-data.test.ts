@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { MailData } from './mail-data.ts'
 
-test('lines end with CRLF, and dots at their start are doubled', () => {
+test('lines end with CRLF', () => {
   const mail = new MailData()
   mail.addLines('a\n.b\r\n')
   mail.addLines('.c')
-  expect(Buffer.concat(mail.end()).toString()).toBe('a\r\n..b\r\n..c')
+  expect(Buffer.concat(mail.end()).toString()).toBe('a\r\n.b\r\n.c')
 })
 
 test('a large mail consists of several blocks, each with memory of its own', () => {

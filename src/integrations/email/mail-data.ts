@@ -1,4 +1,4 @@
-// Collects a mail in the form in which SMTP transfers it.
+// Collects the bytes of a mail.
 
 /** In characters. A block ends after the lines that reach this length. */
 const blockLength = 65_536
@@ -11,9 +11,9 @@ export class MailData {
   /** The lines of the next block. */
   #text = ''
 
-  /** Adds lines of text. Ends each line with CRLF, and doubles dots at the start of lines (RFC 5321, 4.5.2). */
+  /** Adds lines of text. Ends each line with CRLF. */
   addLines(text: string): void {
-    this.#text += text.replace(/(?<!\r)\n/g, '\r\n').replace(/^\./gm, '..')
+    this.#text += text.replace(/(?<!\r)\n/g, '\r\n')
     if (this.#text.length >= blockLength) this.#endBlock()
   }
 

@@ -1,3 +1,4 @@
+import PostalMime from 'postal-mime'
 import { describe, expect, test } from 'vitest'
 import { composeMail, type MailContent, mailDate, mailHeaders, threadId, type WriteBody } from './message.ts'
 
@@ -35,6 +36,21 @@ describe('a mail', () => {
       '--b--',
       '',
     ])
+  })
+
+  test.each([
+    ['110 Chinese characters', '磁盘'.repeat(55)],
+    ['many words', 'disk  full '.repeat(200).trim()],
+    ['one long word', 'x'.repeat(2000)],
+    ['a long gap', `a${' '.repeat(2000)}b`],
+  ])('has no line above 998 octets, and keeps a subject of %s', async (_, subject) => {
+    const to = Array.from({ length: 100 }, (_, index) => `person-${index}@example.org`)
+    const headers = new Map(Object.entries({ Subject: subject, To: to.join() }))
+    const lines = linesOf({ headers, thread: undefined, text: undefined, html: undefined })
+    expect(Math.max(...lines.map((line) => Buffer.byteLength(line)))).toBeLessThanOrEqual(998)
+    const parsed = await PostalMime.parse(lines.join('\r\n'))
+    expect(parsed.subject?.replace(/ +/g, ' ')).toBe(subject.replace(/ +/g, ' '))
+    expect(parsed.to?.map(({ address }) => address)).toEqual(to)
   })
 
   test('may have no part, its own Message-Id, and a thread', () => {

@@ -7,7 +7,7 @@
 import { createHash } from 'node:crypto'
 import type { Instant } from '../../model/time/instant.ts'
 import type { WriteText } from '../../platform/template/execute.ts'
-import { encodeAddressHeader, encodeHeaderText } from './encoded-word.ts'
+import { encodeAddressHeader, encodeAsWords, encodeHeaderText } from './encoded-word.ts'
 import { MailData } from './mail-data.ts'
 import { writeQuotedPrintable } from './quoted-printable.ts'
 import type { EmailConfig } from './schema.ts'
@@ -16,6 +16,12 @@ const defaultSubject = '{{ template "email.default.subject" . }}'
 
 /** The canonical names of the headers with addresses (RFC 5322, 3.6; RFC 8098, 2.1). */
 const addressHeader = /^(?:(?:Resent-)?(?:From|Sender|To|Cc|Bcc)|Reply-To|Disposition-Notification-To)$/
+
+/** In octets, without CRLF. Servers refuse or break longer lines (RFC 5322, 2.1.1). */
+const maxLineLength = 998
+
+/** The length of the lines of a folded header, as far as its words allow (RFC 2047, 2). */
+const foldedLength = 76
 
 /** The parts of a mail that differ between two mails with the same content. */
 export interface MailMetadata {
@@ -46,11 +52,9 @@ export function mailHeaders(config: Pick<EmailConfig, 'headers' | 'to' | 'from'>
   return new Map([['Subject', defaultSubject], ['To', config.to], ['From', config.from], ...config.headers])
 }
 
-/** Returns the mail in the form in which SMTP transfers it. See OutgoingMail.data. */
+/** Returns the bytes of the mail. See OutgoingMail.data. */
 export function composeMail(content: MailContent, metadata: MailMetadata): readonly Uint8Array[] {
-  const headers = [...content.headers].map(
-    ([name, value]) => `${name}: ${addressHeader.test(name) ? encodeAddressHeader(value) : encodeHeaderText(value)}`,
-  )
+  const headers = Array.from(content.headers, ([name, value]) => headerLines(name, value))
   if (!content.headers.has('Message-Id')) headers.push(`Message-Id: ${metadata.messageId}`)
   if (content.thread !== undefined) headers.push(`References: ${content.thread}`, `In-Reply-To: ${content.thread}`)
   headers.push(
@@ -74,6 +78,23 @@ export function composeMail(content: MailContent, metadata: MailMetadata): reado
   const hasParts = content.text !== undefined || content.html !== undefined
   data.addLines(`\r\n${hasParts ? '' : '\r\n'}--${metadata.boundary}--\r\n`)
   return data.end()
+}
+
+/** Returns a header. Like Alertmanager's, it is one line, unless that would be too long. It is then folded between words (RFC 5322, 2.2.3). */
+function headerLines(name: string, value: string): string {
+  const isAddresses = addressHeader.test(name)
+  const text = isAddresses ? encodeAddressHeader(value) : encodeHeaderText(value)
+  const fits = (line: string): boolean => name.length + 2 + Buffer.byteLength(line) <= maxLineLength
+  if (fits(text)) return `${name}: ${text}`
+  const wordsOf = (line: string): string[] => line.split(/(?<=[^ \t])(?=[ \t]+[^ \t])/)
+  const words = wordsOf(text)
+  const breakable = words.every(fits) ? words : wordsOf(isAddresses ? text.replaceAll(',', ', ') : encodeAsWords(value))
+  const lines = [`${name}: ${breakable[0]}`]
+  for (const word of breakable.slice(1)) {
+    if ((lines.at(-1)?.length ?? 0) + word.length <= foldedLength) lines[lines.length - 1] += word
+    else lines.push(word)
+  }
+  return lines.join('\r\n')
 }
 
 /**

@@ -18,6 +18,7 @@ export const incidentio = defineIntegration({
   name: 'incidentio',
   key: 'incidentio_configs',
   config: incidentioConfig,
+  serviceOptions: ['url', 'urlFile', 'alertSourceToken', 'alertSourceTokenFile'],
   inherit: withTokenAuthorization,
   ...overHttp({
     name: 'incident.io',

@@ -20,6 +20,7 @@ export const jira = defineIntegration({
   name: 'jira',
   key: 'jira_configs',
   config: jiraConfig,
+  serviceOptions: ['apiUrl'],
   globals: jiraGlobals,
   inherit(config, globals, report) {
     const apiUrl = config.apiUrl ?? globals.jiraApiUrl

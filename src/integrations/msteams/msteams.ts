@@ -26,6 +26,7 @@ export const msteams = defineIntegration({
   name: 'msteams',
   key: 'msteams_configs',
   config: msteamsConfig,
+  serviceOptions: ['webhookUrl', 'webhookUrlFile'],
   ...overHttp({ name: 'msteams', request: msteamsRequest, classify: classifyTeamsResponse }),
 })
 

@@ -20,6 +20,7 @@ export const pushover = defineIntegration({
   name: 'pushover',
   key: 'pushover_configs',
   config: pushoverConfig,
+  serviceOptions: ['token', 'tokenFile', 'userKey', 'userKeyFile'],
   compose: pushoverMessage,
   send,
 })

@@ -13,6 +13,7 @@ export const rocketchat = defineIntegration({
   name: 'rocketchat',
   key: 'rocketchat_configs',
   config: rocketchatConfig,
+  serviceOptions: ['apiUrl', 'tokenId', 'tokenIdFile', 'token', 'tokenFile'],
   globals: rocketchatGlobals,
   inherit(config, globals, report) {
     const [tokenId, tokenIdFile] = inheritSecret(

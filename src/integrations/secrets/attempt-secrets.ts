@@ -61,7 +61,10 @@ export class AttemptSecrets {
       error: redact(failure.error, this.#all()),
     })
     if (!result.sent) return clean(result)
-    return result.problems === undefined ? result : { ...result, problems: result.problems.map(clean) }
+    const { problems, deferral } = result
+    return problems
+      ? { ...result, problems: problems.map(clean), ...(deferral && { deferral: clean(deferral) }) }
+      : result
   }
 
   /** Returns all secrets of the attempt. Called only after a failure, because it searches the whole configuration. */

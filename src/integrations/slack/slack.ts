@@ -22,6 +22,7 @@ export const slack = defineIntegration({
   name: 'slack',
   key: 'slack_configs',
   config: slackConfig,
+  serviceOptions: ['apiUrl', 'apiUrlFile', 'appUrl', 'appToken', 'appTokenFile'],
   globals: slackGlobals,
   checkGlobals: checkSlackGlobals,
   inherit: inheritSlack,

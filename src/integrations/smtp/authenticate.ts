@@ -1,6 +1,6 @@
 // SMTP authentication (RFC 4954). Chooses a mechanism, and responds to the server's challenges. Follows Alertmanager's
-// notify/email/email.go and Go's net/smtp. nodemailer's `login` has no identity for PLAIN, and sends the password for LOGIN whatever the
-// server asks.
+// notify/email/email.go and Go's net/smtp. It runs as a custom method of nodemailer's `login`, whose own methods have no identity for
+// PLAIN, and send the password for LOGIN whatever the server asks.
 
 import { createHmac } from 'node:crypto'
 import XOAuth2 from 'nodemailer/lib/xoauth2'
@@ -73,7 +73,7 @@ export async function authenticate(
   const mend = isRefused ? `; ${adviceFor(mechanism, reply, server)}` : ''
   throw new SessionError(`AUTH ${mechanism.name} was refused: ${reason}${mend}`, {
     isBusy: isBusy(reply),
-    refused: isRefused ? 'login' : undefined,
+    refused: isRefused ? 'login' : isBusy(reply) ? undefined : 'login for now',
   })
 }
 

@@ -4,7 +4,7 @@ import type { OutgoingMail } from '../mail.ts'
 import { SessionError } from './session-error.ts'
 import { type PooledSession, SessionPool } from './session-pool.ts'
 
-const mail: OutgoingMail = { conversation: '', from: 'a@x', to: ['b@x'], data: [] }
+const mail: OutgoingMail = { from: 'a@x', to: ['b@x'], data: [] }
 const never = new AbortController().signal
 
 /** A session whose deliveries end when the test calls `finish`. */

@@ -1,5 +1,5 @@
 // A pool of sessions with one mail server. All sessions use the same credentials. After a delivery, a session stays
-// open for further mails. The pool does not limit the number of sessions, because SmtpTransport does.
+// open for further mails. The pool does not limit the number of sessions, because the queue of the service does.
 
 import type { Duration } from '../../model/time/instant.ts'
 import type { Clock, Timer } from '../../platform/event-loop/clock.ts'

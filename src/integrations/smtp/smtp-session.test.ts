@@ -1,5 +1,3 @@
-// The session depends on how nodemailer treats custom authentication methods: see HAZARD in smtp-session.ts.
-
 import { connect, type Socket } from 'node:net'
 import { expect, test } from 'vitest'
 import { type SmtpPeer, type SmtpScript, smtpPeer } from '../../../test/support/servers/smtp-peer.ts'
@@ -8,10 +6,9 @@ import { SmtpSession } from './smtp-session.ts'
 
 const { signal } = new AbortController()
 const mail = {
-  conversation: '',
   from: 'a@example.org',
   to: ['b@example.org', 'c@example.org'],
-  data: [Buffer.from('Subject: x\r\n'), Buffer.from('\r\n..\r\n')],
+  data: [Buffer.from('Subject: x\r\n'), Buffer.from('\r\n.\r\n')],
 }
 
 function socketTo({ port }: SmtpPeer): Promise<Socket> {
@@ -32,7 +29,7 @@ async function startSession(peer: SmtpPeer): Promise<SmtpSession> {
   return SmtpSession.start(await socketTo(peer), { server, tls: {}, signal })
 }
 
-test('nodemailer sends the commands as they are, and no AUTH for the registered method', async () => {
+test('sends several mails in one session, and doubles the dots at the start of lines', async () => {
   await using peer = await smtpPeer({ extensions: ['8BITMIME', 'AUTH PLAIN'] })
   const session = await startSession(peer)
   await session.deliver(mail, signal)

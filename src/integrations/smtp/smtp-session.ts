@@ -1,15 +1,14 @@
-// One session with a mail server. nodemailer's SMTPConnection handles the greeting, STARTTLS and replies. SmtpSession sends all later
-// commands itself, because nodemailer's `send` and `login` differ from Alertmanager: `send` has other parameters of MAIL, and hides which command hangs, and for `login` see
-// authenticate.ts.
-//
-// HAZARD: nodemailer has no public method that sends a single command. However, it passes such a function to the handlers of custom
-// authentication methods. openCommandChannel registers a handler to get this function, and the session uses the function for all of its
-// commands. Mails are written directly to nodemailer's private `_socket`, which is the encrypted socket after STARTTLS. An update of
-// nodemailer may break both. In that case, smtp-session.test.ts fails.
+// One session with a mail server, on nodemailer's SMTPConnection. This file adds what an operator needs after a failure: the command that was refused
+// or has hung, and what to do about it.
 
 import type { Socket } from 'node:net'
+import { Readable } from 'node:stream'
 import type { ConnectionOptions } from 'node:tls'
-import SMTPConnection from 'nodemailer/lib/smtp-connection'
+import SMTPConnection, {
+  type CustomAuthenticationContext,
+  type SentMessageInfo,
+  type SMTPError,
+} from 'nodemailer/lib/smtp-connection'
 import { errorMessage } from '../../model/error-message.ts'
 import type { Duration } from '../../model/time/instant.ts'
 import { abortError, type Step } from '../../platform/network/connection-step.ts'
@@ -32,39 +31,53 @@ const maxQuotedRefusals = 5
 
 const checkSender = 'check that the server allows the address in from'
 
-interface Command {
-  /** The name of the command in errors. */
-  readonly what: string
-  readonly line: string
-}
-
-/** nodemailer's function that sends a single command. See HAZARD at the top of this file. */
-type CommandChannel = (line: string, done: (error: Error | null, reply: { readonly response: string }) => void) => void
+/** The name under which nodemailer knows authenticate.ts. It is never sent. */
+const loginMethod = 'SASL'
 
 export class SmtpSession {
   readonly #connection: SMTPConnection
-  readonly #sendLine: CommandChannel
+  readonly #server: MailServer
   /** The extensions in the server's last reply to EHLO. The keys are names in upper case, the values are parameters. */
-  readonly #extensions: ReadonlyMap<string, string>
+  #extensions: ReadonlyMap<string, string> = new Map()
   readonly #closed: Promise<void>
   /** The error that has ended the session. Undefined while the session can be used. */
   #failure: Error | undefined
-  /** Rejects the command that waits for its reply. */
+  /** Rejects the login or the delivery that is under way. */
   #rejectPending: ((error: Error) => void) | undefined
   #mailCount = 0
   #login: SessionState['login'] = 'not configured'
-  /** What the session waits for, or has waited for last. */
-  #step: Step = replyStep('EHLO')
+  #runLogin: ((context: CustomAuthenticationContext) => Promise<void>) | undefined
+  /** The commands of the login or the delivery, by their names in errors. nodemailer may send several before the first reply. */
+  #commands: readonly string[] = ['EHLO']
+  /** How many of them have a reply. */
+  #replies = 0
 
-  private constructor(connection: SMTPConnection, server: MailServer, closed: Promise<void>) {
-    this.#connection = connection
-    this.#closed = closed
-    this.#sendLine = openCommandChannel(connection)
-    this.#extensions = parseExtensions(connection.lastServerResponse || '')
-    connection.on('error', (error: Error) =>
-      this.#fail(explainSessionFailure(error, { server, step: this.#step, connection })),
-    )
-    connection.once('end', () => this.#fail(new SessionError('the server closed the connection')))
+  private constructor(socket: Socket, server: MailServer, tls: ConnectionOptions) {
+    const isImplicitTls = server.encryption === 'implicit'
+    const countReply = ({ tnx }: { readonly tnx?: unknown }): void => {
+      if (tnx === 'server') this.#replies++
+    }
+    const ignore = (): void => undefined
+    this.#server = server
+    this.#connection = new SMTPConnection({
+      connection: socket,
+      host: server.host,
+      secure: isImplicitTls,
+      secured: isImplicitTls,
+      // `requireTLS` is not used, because it would send STARTTLS even to servers that do not offer it. Instead, `start` checks that the connection is
+      // encrypted.
+      ignoreTLS: server.encryption !== 'starttls',
+      tls: tlsOptionsFor(server.host, tls),
+      name: server.hello,
+      connectionTimeout: greetingTimeout,
+      greetingTimeout,
+      socketTimeout: replyTimeout,
+      socketCloseTimeout: 0,
+      customAuth: { [loginMethod]: (context) => this.#runLogin?.(context) },
+      transactionLog: true,
+      logger: { debug: countReply, trace: ignore, info: ignore, warn: ignore, error: ignore, fatal: ignore },
+    })
+    this.#closed = new Promise((resolve) => this.#connection.once('end', () => resolve()))
   }
 
   /**
@@ -81,25 +94,15 @@ export class SmtpSession {
     },
   ): Promise<SmtpSession> {
     const { server, tls, signal } = options
-    const isImplicitTls = server.encryption === 'implicit'
-    const connection = new SMTPConnection({
-      connection: socket,
-      host: server.host,
-      secure: isImplicitTls,
-      secured: isImplicitTls,
-      // `requireTLS` is not used, because it would send STARTTLS even to servers that do not offer it. Instead, the end
-      // of this method checks that the connection is encrypted.
-      ignoreTLS: server.encryption !== 'starttls',
-      tls: tlsOptionsFor(server.host, tls),
-      name: server.hello,
-      connectionTimeout: greetingTimeout,
-      greetingTimeout,
-      socketTimeout: replyTimeout,
-      socketCloseTimeout: 0,
-    })
-    const closed = new Promise<void>((resolve) => connection.once('end', () => resolve()))
+    const session = new SmtpSession(socket, server, tls)
+    const connection = session.#connection
     await greet(connection, server, signal)
-    const session = new SmtpSession(connection, server, closed)
+    session.#extensions = parseExtensions(connection.lastServerResponse || '')
+    connection.on('error', (error: Error) => session.#fail(session.#explain(error)))
+    // After a 421, nodemailer ends the connection first, and then passes on the reply.
+    connection.once('end', () =>
+      setImmediate(() => session.#fail(new SessionError('the server closed the connection'))),
+    )
     if (server.encryption !== 'starttls' || connection.secure) return session
     await session.quit(signal)
     throw new SessionError(
@@ -108,7 +111,7 @@ export class SmtpSession {
   }
 
   get isOpen(): boolean {
-    return this.#failure === undefined
+    return this.#failure === undefined && !this.#connection.destroyed
   }
 
   get mailCount(): number {
@@ -120,43 +123,49 @@ export class SmtpSession {
     credentials: Credentials,
     { host, signal }: { readonly host: string; readonly signal: AbortSignal },
   ): Promise<void> {
-    const offered = this.#extensions.get('AUTH')
-    this.#login = offered === undefined ? 'not offered' : 'done'
-    if (offered === undefined) return
-    await authenticate((line) => this.#sendCommand({ what: 'AUTH', line }, signal), {
-      // Mechanism names are in upper case (RFC 4422, 3.1), but some servers offer `auth plain login`.
-      offered: offered
-        .toUpperCase()
-        .split(/[ =]+/)
-        .filter((name) => name !== ''),
-      credentials,
-      server: { host, isEncrypted: this.#connection.secure },
-    })
+    const mechanisms = this.#extensions.get('AUTH')
+    this.#login = mechanisms === undefined ? 'not offered' : 'done'
+    if (mechanisms === undefined) return
+    // Mechanism names are in upper case (RFC 4422, 3.1), but some servers offer `auth plain login`.
+    const offered = mechanisms.toUpperCase().match(/[^ =]+/g) ?? []
+    const server = { host, isEncrypted: this.#connection.secure }
+    // nodemailer would append the last reply to the error, and that may repeat a secret.
+    let failure: unknown
+    this.#runLogin = ({ sendCommand }) =>
+      authenticate(async (line) => parseReply((await sendCommand(line)).response), {
+        offered,
+        credentials,
+        server,
+      }).catch((error) => {
+        failure = error
+        throw new Error('the login has failed')
+      })
+    const { error } = await this.#run(['AUTH'], signal, (done) => this.#connection.login({ method: loginMethod }, done))
+    if (error) throw failure ?? this.#explain(error)
   }
 
   /**
    * Delivers a mail to the recipients that the server accepts, and returns the others. Throws a SessionError if no recipient gets the
    * mail.
    */
-  async deliver(mail: OutgoingMail, signal: AbortSignal): Promise<readonly RefusedRecipient[]> {
-    await this.#sendSender(mail.from, signal)
-    const refusals = await this.#sendRecipients(mail.to, signal)
-    await this.#expect({ what: 'DATA', line: 'DATA', firstDigit: 3 }, signal)
-    // The socket is missing only if the connection has ended. The next command then fails.
-    const socket = this.#connection._socket || undefined
-    // The mail and the dot that ends it leave in one system call.
-    socket?.cork()
-    for (const part of mail.data) socket?.write(part)
-    const accepted = this.#expect({ what: 'the mail', line: '.', firstDigit: 2 }, signal)
-    socket?.uncork()
-    await accepted
+  async deliver({ from, to, data }: OutgoingMail, signal: AbortSignal): Promise<readonly RefusedRecipient[]> {
+    const commands = ['MAIL', ...to.map((recipient) => `RCPT for ${recipient}`), 'DATA', 'the mail']
+    const [first, ...others] = data
+    const message =
+      first && others.length === 0 ? Buffer.from(first.buffer, first.byteOffset, first.length) : Readable.from(data)
+    const { error, result } = await this.#run<SentMessageInfo>(commands, signal, (done) =>
+      this.#connection.send({ from, to: [...to], use8BitMime: true }, message, done),
+    ).catch((failure) => {
+      throw new SessionError(errorMessage(failure), { isBeforeMail: this.#replies === 0 })
+    })
+    if (error) throw this.#refusalOfMail(error)
     this.#mailCount++
-    return refusals
+    return this.#refusedRecipients(result?.rejectedErrors ?? [])
   }
 
   /** Sends QUIT, and waits until the connection is closed. If `signal` aborts, the connection is closed at once. */
   async quit(signal: AbortSignal): Promise<void> {
-    if (this.#failure !== undefined) return
+    if (!this.isOpen) return
     const close = (): void => this.#connection.close()
     signal.addEventListener('abort', close)
     this.#connection.quit()
@@ -165,53 +174,34 @@ export class SmtpSession {
     signal.removeEventListener('abort', close)
   }
 
-  async #sendSender(from: string, signal: AbortSignal): Promise<void> {
-    const body = this.#extensions.has('8BITMIME') ? ' BODY=8BITMIME' : ''
-    const utf8 = this.#extensions.has('SMTPUTF8') ? ' SMTPUTF8' : ''
-    const reply = await this.#sendCommand({ what: 'MAIL', line: `MAIL FROM:<${from}>${body}${utf8}` }, signal).catch(
-      (error) => {
-        throw new SessionError(errorMessage(error), { isBeforeMail: true })
-      },
-    )
-    if (Math.trunc(reply.status / 100) === 2) return
-    const message = this.#refusalText('MAIL', reply, isPermanent(reply) ? checkSender : undefined)
-    // A further session would not help with a server that is busy.
-    throw new SessionError(message, isBusy(reply) ? { isBusy: true } : { isBeforeMail: true })
-  }
-
-  /** Returns the recipients that the server refuses. Throws a SessionError if those are all. */
-  async #sendRecipients(recipients: readonly string[], signal: AbortSignal): Promise<readonly RefusedRecipient[]> {
-    const refusals: RefusedRecipient[] = []
-    for (const recipient of recipients) {
-      const what = `RCPT for ${recipient}`
-      const reply = await this.#sendCommand({ what, line: `RCPT TO:<${recipient}>` }, signal)
-      if (Math.trunc(reply.status / 100) === 2) continue
-      const error = this.#refusalText(what, reply)
-      // These concern the whole session. After a 421, the server closes it.
-      if (isBusy(reply) || reply.status === 421 || !this.isOpen)
-        throw new SessionError(error, { isBusy: isBusy(reply) })
-      refusals.push({ recipient, isPermanent: isPermanent(reply), error })
+  /** Explains why nodemailer has not sent a mail. */
+  #refusalOfMail({ message, command, code, response, rejectedErrors }: SMTPError): SessionError {
+    if (response === undefined)
+      return new SessionError(message, code === 'EENVELOPE' ? { refused: 'mail' } : { isBeforeMail: true })
+    const reply = parseReply(response)
+    if (command === 'MAIL FROM') {
+      const text = this.#refusalText('MAIL', reply, isPermanent(reply) ? checkSender : undefined)
+      // A further session would not help with a server that is busy.
+      return new SessionError(text, isBusy(reply) ? { isBusy: true } : { isBeforeMail: true })
     }
-    if (refusals.length === 0 || refusals.length < recipients.length) return refusals
-    const errors = refusals.slice(0, maxQuotedRefusals).map(({ error }) => error)
-    if (refusals.length > errors.length) errors.push(`and ${refusals.length - errors.length} more`)
-    throw new SessionError(
-      errors.join('; '),
-      refusals.every((refusal) => refusal.isPermanent) ? { refused: 'mail' } : {},
-    )
+    if (rejectedErrors !== undefined) {
+      const refusals = this.#refusedRecipients(rejectedErrors)
+      const errors = refusals.slice(0, maxQuotedRefusals).map(({ error }) => error)
+      if (refusals.length > errors.length) errors.push(`and ${refusals.length - errors.length} more`)
+      const refused = refusals.every((refusal) => refusal.isPermanent) ? 'mail' : undefined
+      return new SessionError(errors.join('; '), { isBusy: isBusy(reply), refused })
+    }
+    // Microsoft 365 checks the sender only at the end.
+    const advice = /SendAsDenied|\b5\.7\.60\b/.test(reply.text) ? checkSender : undefined
+    const text = this.#refusalText(this.#commands[this.#replies - 1] ?? 'the mail', reply, advice)
+    return new SessionError(text, { isBusy: isBusy(reply), refused: isPermanent(reply) ? 'mail' : undefined })
   }
 
-  /** Sends a command. Throws a SessionError unless the reply's status begins with `firstDigit`. */
-  async #expect(command: Command & { readonly firstDigit: number }, signal: AbortSignal): Promise<void> {
-    const reply = await this.#sendCommand(command, signal)
-    if (Math.trunc(reply.status / 100) === command.firstDigit) return
-    // Microsoft 365 checks the sender only at the end.
-    const message = this.#refusalText(
-      command.what,
-      reply,
-      /SendAsDenied|\b5\.7\.60\b/.test(reply.text) ? checkSender : undefined,
-    )
-    throw new SessionError(message, { isBusy: isBusy(reply), refused: isPermanent(reply) ? 'mail' : undefined })
+  #refusedRecipients(errors: readonly SMTPError[]): readonly RefusedRecipient[] {
+    return errors.map(({ recipient = '', response = '' }) => {
+      const reply = parseReply(response)
+      return { recipient, isPermanent: isPermanent(reply), error: this.#refusalText(`RCPT for ${recipient}`, reply) }
+    })
   }
 
   /** @param otherAdvice what to do unless encryption or a login is missing */
@@ -221,27 +211,38 @@ export class SmtpSession {
     return `${what} was refused: ${reply.text}${advice === undefined ? '' : `; ${advice}`}`
   }
 
-  #sendCommand({ what, line }: Command, signal: AbortSignal): Promise<SmtpReply> {
-    this.#step = replyStep(what)
+  /** What the session waits for, or has waited for last. */
+  get #step(): Step {
+    return replyStep(this.#commands[this.#replies] ?? this.#commands.at(-1) ?? '')
+  }
+
+  #explain(error: Error): Error {
+    return explainSessionFailure(error, { server: this.#server, step: this.#step, connection: this.#connection })
+  }
+
+  /** Resolves with what nodemailer passes to the callback of a method. Rejects if the connection fails, or if `signal` aborts. */
+  #run<T>(
+    commands: readonly string[],
+    signal: AbortSignal,
+    call: (done: (error: SMTPError | null, result?: T) => void) => void,
+  ): Promise<{ readonly error: SMTPError | null; readonly result: T | undefined }> {
+    this.#commands = commands
+    this.#replies = 0
     return new Promise((resolve, reject) => {
       const settle = (finish: () => void): void => {
         this.#rejectPending = undefined
         signal.removeEventListener('abort', abort)
         finish()
       }
-      const fail = (error: Error): void => settle(() => reject(error))
       const abort = (): void => {
         this.#fail(abortError(signal, this.#step))
         this.#connection.close()
       }
-      this.#rejectPending = fail
+      this.#rejectPending = (error) => settle(() => reject(error))
       signal.addEventListener('abort', abort)
       if (signal.aborted) abort()
-      if (this.#failure !== undefined) {
-        fail(this.#failure)
-        return
-      }
-      this.#sendLine(line, (_, { response }) => settle(() => resolve(parseReply(response))))
+      else if (this.isOpen) call((error, result) => settle(() => resolve({ error, result })))
+      else this.#fail(new SessionError('the server closed the connection'))
     })
   }
 
@@ -250,19 +251,6 @@ export class SmtpSession {
     this.#failure ??= error
     this.#rejectPending?.(this.#failure)
   }
-}
-
-/** Returns nodemailer's function that sends a single command. See HAZARD at the top of this file. */
-function openCommandChannel(connection: SMTPConnection): CommandChannel {
-  const method = 'COMMANDS'
-  let channel: CommandChannel | undefined
-  connection.customAuth.set(method, (context) => {
-    channel = context.sendCommand
-    context.resolve()
-  })
-  connection.login({ method }, () => {})
-  if (channel === undefined) throw new SessionError('the connection was closed')
-  return channel
 }
 
 /** Parses the reply to EHLO, which has one line for each extension, such as `250-AUTH PLAIN LOGIN`. */

@@ -4,30 +4,17 @@ import type { LookupFunction } from 'node:net'
 import type { ConnectionOptions } from 'node:tls'
 import { joinHostPort } from '../../formats/go/host-port.ts'
 import { errorMessage } from '../../model/error-message.ts'
-import { type Duration, minute } from '../../model/time/instant.ts'
-import { type Clock, withDeadline } from '../../platform/event-loop/clock.ts'
-import { Semaphore } from '../../platform/event-loop/semaphore.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
 import { explainConnectionFailure } from '../../platform/network/connection-failure.ts'
 import { SystemAuthorities, usesSystemAuthorities } from '../../platform/network/http-client/system-authorities.ts'
 import { readTlsMaterial, tlsConnectOptions } from '../../platform/network/http-client/tls.ts'
-import type { Storage } from '../../platform/storage/storage.ts'
-import type { DeferredOutcome, MailCredentials, MailResult, MailServer, MailTransport, OutgoingMail } from '../mail.ts'
+import type { MailCredentials, MailResult, MailServer, MailTransport, OutgoingMail } from '../mail.ts'
 import type { Credential, Credentials } from './authenticate.ts'
-import { DeferredMails } from './deferred-mails.ts'
 import { SessionError } from './session-error.ts'
 import { SessionPool } from './session-pool.ts'
 import { smtpSettings } from './smtp-advice.ts'
 import type { SmtpSession } from './smtp-session.ts'
 import { SubmissionLimit } from './submission-limit.ts'
-
-/**
- * The maximum number of mails that are submitted to one mail server at once. Mail servers commonly allow ten to fifty
- * connections from one client. SubmissionLimit adapts to those that allow fewer.
- */
-const maxPermits = 5
-
-/** How long the retry of a deferred mail may take. */
-const deferredTimeLimit: Duration = minute
 
 interface Submission {
   readonly mail: OutgoingMail
@@ -47,14 +34,10 @@ export class SmtpTransport implements MailTransport {
   readonly #clock: Clock
   readonly #lookup: LookupFunction | undefined
   readonly #authorities: SystemAuthorities
-  /** The permits of each mail server. They are never removed, because configurations name only a few mail servers. */
-  readonly #permits = new Map<string, Semaphore>()
-  /** The limit that each mail server has shown. Like the permits, they are never removed. */
+  /** The limit that each server has shown for each sender. */
   readonly #limits = new Map<string, SubmissionLimit>()
   /** The servers of the configuration, by the names that stored mails have for them. */
   readonly #servers = new Map<string, MailServer>()
-  readonly #deferred: DeferredMails | undefined
-  #onDeferredOutcome: ((outcome: DeferredOutcome) => void) | undefined
   /** The session pools. Their keys contain everything that distinguishes sessions, including secrets and certificates. */
   readonly #pools = new Map<string, SessionPool>()
 
@@ -62,65 +45,23 @@ export class SmtpTransport implements MailTransport {
    * @param options.lookup resolves host names. The default is Node's dns.lookup.
    * @param options.authorities the certificate authorities that are trusted if there is no tls_config. The default is
    *   those of the operating system.
-   * @param options.isShortLived true if the transport is closed after its first mails, and so cannot retry recipients.
    */
   constructor(options: {
     readonly clock: Clock
     readonly lookup?: LookupFunction
     readonly authorities?: SystemAuthorities
-    readonly isShortLived?: boolean
   }) {
-    this.#deferred = options.isShortLived
-      ? undefined
-      : new DeferredMails(options.clock, (outcome) => this.#onDeferredOutcome?.(outcome))
     this.#clock = options.clock
     this.#lookup = options.lookup
     this.#authorities = options.authorities ?? new SystemAuthorities(process.env)
-  }
-
-  permits(address: string): Semaphore {
-    const permits = this.#permits.get(address) ?? new Semaphore(maxPermits)
-    this.#permits.set(address, permits)
-    return permits
-  }
-
-  async send(mail: OutgoingMail, server: MailServer, signal: AbortSignal): Promise<MailResult> {
-    const waiting = this.#deferred?.waitingAmong(mail) ?? []
-    const others = mail.to.filter((recipient) => !waiting.includes(recipient))
-    const errorFor = (recipient: string): string =>
-      `${joinHostPort(server)}: an earlier mail to ${recipient} is still being retried`
-    if (others.length === 0 && waiting.length > 0)
-      return { sent: false, retry: true, error: errorFor(waiting.join(', ')) }
-    const result = await this.#submit({ ...mail, to: others }, server, signal)
-    if (!result.sent) return result
-    const refused = [
-      ...(result.refusals ?? []),
-      ...waiting.map((recipient) => ({ recipient, isPermanent: false, error: errorFor(recipient) })),
-    ]
-    const to = refused.filter(({ isPermanent }) => !isPermanent).map(({ recipient }) => recipient)
-    if (to.length === 0 || this.#deferred === undefined) return result
-    const isQueued = this.#deferred.add({ ...mail, to }, (rest) => this.#submitDeferred(rest, server), nameOf(server))
-    const sequel = isQueued
-      ? 'this recipient is retried for up to an hour'
-      : 'too many mails wait to retry this recipient'
-    const refusals = refused.map((refusal) =>
-      refusal.isPermanent ? refusal : { ...refusal, error: `${refusal.error}; ${sequel}` },
-    )
-    return { sent: true, refusals }
   }
 
   addServer(server: MailServer): void {
     this.#servers.set(nameOf(server), server)
   }
 
-  keepDeferred(storage: Storage, listener: (outcome: DeferredOutcome) => void): () => void {
-    this.#onDeferredOutcome = listener
-    this.#deferred?.keepIn(storage, (name) => async (mail) => {
-      const server = this.#servers.get(name)
-      if (server !== undefined) return this.#submitDeferred(mail, server)
-      return { sent: false, retry: true, error: `the configuration no longer has the mail server ${name}` }
-    })
-    return () => this.#deferred?.stop()
+  serverNamed(name: string): MailServer | undefined {
+    return this.#servers.get(name)
   }
 
   async prepare(): Promise<void> {
@@ -128,26 +69,12 @@ export class SmtpTransport implements MailTransport {
   }
 
   async close(): Promise<void> {
-    this.#deferred?.stop()
     await Promise.all([...this.#pools.values()].map((pool) => pool.close()))
     this.#pools.clear()
   }
 
-  /** Takes its turn with the other mails to the server, whose callers hold the permits. */
-  async #submitDeferred(mail: OutgoingMail, server: MailServer): Promise<MailResult> {
-    const permits = this.permits(joinHostPort(server))
-    await permits.acquire()
-    try {
-      return await withDeadline(this.#clock, deferredTimeLimit, 'timed out', (signal) =>
-        this.#submit(mail, server, signal),
-      )
-    } finally {
-      permits.release()
-    }
-  }
-
   /** Makes one attempt. A server may refuse an access token before its end, so the mail gets a second try with a new one. */
-  async #submit(mail: OutgoingMail, server: MailServer, signal: AbortSignal): Promise<MailResult> {
+  async send(mail: OutgoingMail, server: MailServer, signal: AbortSignal): Promise<MailResult> {
     try {
       const token = await server.credentials?.token?.()
       const result = await this.#submitWith({ mail, server, token }, signal)
@@ -169,8 +96,7 @@ export class SmtpTransport implements MailTransport {
       return { sent: false, retry: false, error: `tls_config cannot be used: ${errorMessage(error)}` }
     }
     const address = joinHostPort(server)
-    const limit = this.#limits.get(address) ?? new SubmissionLimit(this.#clock)
-    this.#limits.set(address, limit)
+    const limit = this.#limitFor(`${nameOf(server)} from ${mail.from}`)
     try {
       const refusals = await limit.run(() => this.#poolFor(options).deliver(mail, signal), signal)
       if (refusals.length === 0) return { sent: true }
@@ -197,6 +123,13 @@ export class SmtpTransport implements MailTransport {
     const tls = material === undefined ? {} : tlsConnectOptions(server.tls, material)
     const credentials = server.credentials && { ...(await readCredentials(server.credentials)), token }
     return { server, tls, credentials }
+  }
+
+  #limitFor(sender: string): SubmissionLimit {
+    for (const [other, { isOutdated }] of this.#limits) if (isOutdated) this.#limits.delete(other)
+    const limit = this.#limits.get(sender) ?? new SubmissionLimit(this.#clock)
+    this.#limits.set(sender, limit)
+    return limit
   }
 
   #poolFor({ server, tls, credentials }: SessionOptions): SessionPool {

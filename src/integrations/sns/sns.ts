@@ -27,6 +27,7 @@ export const sns = defineIntegration({
   name: 'sns',
   key: 'sns_configs',
   config: snsConfig,
+  serviceOptions: ['apiUrl', 'sigv4', 'topicArn', 'phoneNumber', 'targetArn'],
   compose: snsMessage,
   httpConfigOf: ({ httpConfig }) => withCaBundle(httpConfig, process.env),
   createSend: () => {

@@ -14,6 +14,7 @@ export const telegram = defineIntegration({
   name: 'telegram',
   key: 'telegram_configs',
   config: telegramConfig,
+  serviceOptions: ['apiUrl', 'botToken', 'botTokenFile', 'chatId', 'chatIdFile'],
   globals: telegramGlobals,
   inherit(config, globals, report) {
     const apiUrl = config.apiUrl ?? globals.telegramApiUrl

@@ -18,6 +18,7 @@ export const webhook = defineIntegration({
   name: 'webhook',
   key: 'webhook_configs',
   config: webhookConfig,
+  serviceOptions: ['url', 'urlFile'],
   compose: webhookRequest,
   send,
 })

@@ -18,6 +18,7 @@ export const wechat = defineIntegration({
   name: 'wechat',
   key: 'wechat_configs',
   config: wechatConfig,
+  serviceOptions: ['apiUrl', 'corpId', 'apiSecret', 'apiSecretFile'],
   globals: wechatGlobals,
   baseUrlKey: 'wechat_api_url',
   inherit: inheritWechat,

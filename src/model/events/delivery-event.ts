@@ -32,6 +32,8 @@ export type DeliveryEvent =
       readonly notification: Notification
       readonly alerts: readonly Alert[]
       readonly startedAt: Instant
+      /** False if another attempt has hung since the service last accepted a message in time. */
+      readonly isFirst: boolean
     }
   | {
       /** Emitted when alerts have ended that an integration without `send_resolved` knows as firing. */

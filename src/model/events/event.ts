@@ -4,7 +4,7 @@ import type { Alert } from '../alert.ts'
 import type { IntegrationRef } from '../integration-name.ts'
 import type { Fingerprint } from '../labels/fingerprint.ts'
 import type { LabelSet } from '../labels/label-set.ts'
-import type { DeliveryProblem, FailureReason, Notification, NotificationReason } from '../notification.ts'
+import type { Deferral, DeliveryProblem, FailureReason, Notification, NotificationReason } from '../notification.ts'
 import type { Silence } from '../silence.ts'
 import type { Duration, Instant } from '../time/instant.ts'
 import type { DeliveryEvent } from './delivery-event.ts'
@@ -114,26 +114,12 @@ export type TocsinEvent =
       readonly error?: string
       /** Whether the attempt will be retried. Set only together with `error`. */
       readonly retry?: boolean
+      /** True if nothing was sent, because the service is paused. */
+      readonly isSkipped?: true
     }
-  | {
-      readonly type: 'notification sent'
-      readonly integration: IntegrationRef
-      readonly notification: Notification
-      readonly reason: NotificationReason
-      /** Those of `alerts` that did not fit into the message. */
-      readonly leftOut: readonly Alert[]
-      /** The alerts that were sent. They do not include resolved alerts if the integration has `send_resolved: false`. */
-      readonly alerts: readonly Alert[]
-      readonly attempts: number
-      /** How long the successful attempt took. */
-      readonly took: Duration
-      /** The instance of the cluster whose turn it was to notify first. Absent if it was this instance's turn. */
-      readonly insteadOf?: string
-      /** Present if a part of the message has not arrived. */
-      readonly problem?: DeliveryProblem | undefined
-      /** Returns what was sent, without secrets. */
-      readonly payload?: () => string
-    }
+  | (Sent & { readonly type: 'notification sent' })
+  /** A mail has reached recipients that had been refused for now. It says nothing about what the other recipients have. */
+  | (Sent & { readonly type: 'remainder sent' })
   | {
       readonly type: 'notification failed'
       readonly integration: IntegrationRef
@@ -373,4 +359,26 @@ export interface PartStatus {
   readonly matchers: readonly string[]
   /** Why the current version was refused. */
   readonly error?: string
+}
+
+/** A message that a service has accepted. */
+interface Sent {
+  readonly integration: IntegrationRef
+  readonly notification: Notification
+  readonly reason: NotificationReason
+  /** Those of `alerts` that did not fit into the message. */
+  readonly leftOut: readonly Alert[]
+  /** The alerts that were sent. They do not include resolved alerts if the integration has `send_resolved: false`. */
+  readonly alerts: readonly Alert[]
+  readonly attempts: number
+  /** How long the successful attempt took. */
+  readonly took: Duration
+  /** The instance of the cluster whose turn it was to notify first. Absent if it was this instance's turn. */
+  readonly insteadOf?: string
+  /** Present if a part of the message has not arrived. */
+  readonly problem?: DeliveryProblem | undefined
+  /** Present if some recipients of a mail were refused for now. */
+  readonly deferral?: Deferral | undefined
+  /** Returns what was sent, without secrets. */
+  readonly payload?: () => string
 }

@@ -1,4 +1,4 @@
-// The queue for work that several receivers wait for: flushes, reviews, retries, permits and worker threads. One receiver's storm must not delay the
+// The queue for work that several receivers wait for: flushes, reviews, retries, services and worker threads. One receiver's storm must not delay the
 // page of another, so the receivers take turns.
 
 /** Whose work an item is: the name of a receiver. All other work shares `undefined`. */

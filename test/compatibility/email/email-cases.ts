@@ -84,6 +84,7 @@ export const emailCases: readonly EmailCase[] = [
     isRefusal: true,
     options: { to: 'undisclosed-recipients:;' },
     script: { replies: { DATA: ['503 no recipients'] } },
+    ours: { why: 'nodemailer begins no mail without recipients', lines: ['EHLO localhost', 'QUIT'] },
   },
   { name: 'superfluous commas', options: { to: ', a@example.org,, b@example.org , ,' } },
   {
@@ -91,6 +92,16 @@ export const emailCases: readonly EmailCase[] = [
     ourTo: 'jörg@exämple.org',
     options: { to: 'jörg@exämple.org' },
     script: { extensions: ['8BITMIME', 'SMTPUTF8'] },
+    ours: {
+      why: 'nodemailer has the parameters of MAIL in another order',
+      lines: [
+        'EHLO localhost',
+        'MAIL FROM:<from@example.org> SMTPUTF8 BODY=8BITMIME',
+        'RCPT TO:<jörg@exämple.org>',
+        'DATA',
+        'QUIT',
+      ],
+    },
   },
   { name: 'a domain literal', options: { to: 'a@[127.0.0.1]' } },
   { name: 'a domain literal with an untagged IPv6 address', options: { to: 'a@[::1]' } },
@@ -132,6 +143,16 @@ export const emailCases: readonly EmailCase[] = [
   {
     name: 'extensions of the server',
     script: { extensions: ['SIZE 1000000', 'PIPELINING', '8BITMIME', 'DSN', 'SMTPUTF8', 'CHUNKING'] },
+    ours: {
+      why: 'nodemailer asks for SMTPUTF8 only if an address needs it',
+      lines: [
+        'EHLO localhost',
+        'MAIL FROM:<from@example.org> BODY=8BITMIME',
+        'RCPT TO:<to@example.org>',
+        'DATA',
+        'QUIT',
+      ],
+    },
   },
   { name: 'PLAIN', options: credentials, script: { extensions: ['AUTH PLAIN'] } },
   {

@@ -1,6 +1,7 @@
 // Mail servers that refuse some recipients, too many mails at once, or a token.
 
 import type { AddressInfo } from 'node:net'
+import PQueue from 'p-queue'
 import { SMTPServer, type SMTPServerOptions } from 'smtp-server'
 import { afterEach, describe, expect, test } from 'vitest'
 import { email } from '../../../src/integrations/email/email.ts'
@@ -45,7 +46,7 @@ async function serve(options: SMTPServerOptions) {
 
 const entry = { to: 'a@x, b@x, c@x', from: 'from@x', html: '', require_tls: false }
 
-/** An integration whose `send` holds a permit, as the pipeline does. Each refused token is replaced by the next one. */
+/** An integration whose `send` keeps the limit of its service, as the pipeline does. Each refused token is replaced by the next one. */
 function connect(options: object) {
   const clock = new ManualClock()
   const mail = new SmtpTransport({ clock })
@@ -58,16 +59,9 @@ function connect(options: object) {
     { name: 'email', index: 0, sendResolved: false, config: decodeEmail(JSON.stringify({ ...entry, ...options })) },
     { externalURL: '', clock, network: { ...noNetwork, accessToken }, mail },
   )
-  const send = async (logKey = 'group') => {
-    await integration.permits?.acquire()
-    const result = await attempt(
-      integration,
-      { ...emailDelivery({ alertname: 'A' }), logKey },
-      AbortSignal.timeout(10_000),
-    )
-    integration.permits?.release()
-    return result
-  }
+  const queue = new PQueue({ concurrency: integration.service?.limit ?? 1 })
+  const send = () =>
+    queue.add(() => attempt(integration, emailDelivery({ alertname: 'A' }), AbortSignal.timeout(10_000)))
   return { clock, mail, send }
 }
 
@@ -93,7 +87,7 @@ describe('refused recipients', () => {
     await using router = await startRouter('tocsin', { configFile, directory: scratch.path })
     const get = async (path: string) => (await fetch(`${router.url}${path}`)).text()
     await router.post('/api/v2/alerts', [{ labels: { a: 'b' } }])
-    await expect.poll(() => router.process.output(), { timeout: 10_000 }).toMatch(/A deferred mail was delivered.*c@x/)
+    await expect.poll(() => router.process.output(), { timeout: 10_000 }).toMatch(/A deferred mail was delivered/)
     expect(mails).toEqual(['a@x', 'c@x'])
     const problem = 'RCPT for b@x was refused: 550 has left'
     expect(router.process.output()).toContain(problem)
@@ -123,52 +117,24 @@ describe('refused recipients', () => {
       await first.process.exited
       replies['b@x'].length = 0
       await using second = await startRouter('tocsin', options)
-      await expect.poll(() => second.process.output()).toMatch(/A deferred mail was delivered.*b@x/)
+      await expect.poll(() => second.process.output()).toMatch(/A deferred mail was delivered/)
       expect(mails).toEqual(['a@x,c@x', 'b@x'])
     },
   )
 
   test.each(['450 greylisted', '452 4.5.3 too many recipients', '552 5.5.3 too many recipients'])(
-    'one with %s gets the mail later, alone',
+    'one with %s is deferred',
     async (reply) => {
-      const { smarthost, mails } = await serve(refusing({ 'b@x': [reply] }))
-      const { clock, send } = connect({ smarthost })
-      const error = `${smarthost}: RCPT for b@x was refused: ${reply}; this recipient is retried for up to an hour`
-      expect(await send()).toEqual({ sent: true, problems: [{ reason: 'other', error }] })
-      await clock.advance(1000)
-      await expect.poll(() => mails).toEqual(['a@x,c@x', 'b@x'])
+      const { smarthost } = await serve(refusing({ 'b@x': [reply] }))
+      const error = `${smarthost}: RCPT for b@x was refused: ${reply}`
+      const deferral = { done: ['a@x', 'c@x'], error }
+      expect(await connect({ smarthost }).send()).toEqual({
+        sent: true,
+        problems: [{ reason: 'other', error }],
+        deferral,
+      })
     },
   )
-
-  test('one that is greylisted gets a later mail only after the earlier one', async () => {
-    const { smarthost, mails } = await serve(refusing({ 'b@x': ['450 greylisted'] }))
-    const { clock, send } = connect({ smarthost })
-    await send()
-    expect(await send()).toMatchObject({
-      sent: true,
-      problems: [{ error: expect.stringContaining('an earlier mail to b@x') }],
-    })
-    expect(mails).toEqual(['a@x,c@x', 'a@x,c@x'])
-    await clock.advance(1000)
-    await expect.poll(() => mails).toEqual(['a@x,c@x', 'a@x,c@x', 'b@x', 'b@x'])
-  })
-
-  test('retries keep the limit of five mails at once', async () => {
-    let [open, most, isGreylisting] = [0, 0, true]
-    const { smarthost, mails } = await serve({
-      onRcptTo({ address }, _, done) {
-        if (isGreylisting) return done(address === 'b@x' ? refusal('450 greylisted') : null)
-        most = Math.max(most, ++open)
-        setTimeout(() => done(void open--), 300)
-      },
-    })
-    const { clock, send } = connect({ smarthost })
-    await Promise.all(Array.from({ length: 12 }, (_, group) => send(`group ${group}`)))
-    isGreylisting = false
-    await clock.advance(1000)
-    await expect.poll(() => mails.length).toBe(24)
-    expect(most).toBeLessThanOrEqual(5)
-  })
 
   test.each([
     ['all, one of them for now', { 'a@x': ['550 no'], 'b@x': ['450 later'], 'c@x': ['550 no'] }],
@@ -247,6 +213,48 @@ describe('a server that limits the mails at once', () => {
     })
     expect(state.refusals).toBe(1)
   })
+})
+
+test.each([
+  ['hang', () => {}],
+  [
+    'are refused with 432',
+    (done: (error: Error) => void) => done(refusal('432 4.3.2 Concurrent connections limit exceeded')),
+  ],
+])("while one sender's mails %s, another sender's mails pass the same relay", async (_, trouble) => {
+  let troubled = 0
+  /** The mails of the other sender, which are accepted only once all three are under way. */
+  const held: (() => void)[] = []
+  const { smarthost, mails } = await serve({
+    onMailFrom({ address }, _, done) {
+      if (address === 'noisy@x') return void (++troubled && trouble(done))
+      if (held.push(done) === 3) for (const accept of held) accept()
+    },
+  })
+  await using scratch = await scratchDirectory()
+  const config = {
+    route: {
+      receiver: 'noisy',
+      group_by: ['n'],
+      group_wait: '0s',
+      routes: [{ receiver: 'quiet', matchers: ['quiet="yes"'] }],
+    },
+    receivers: ['noisy', 'quiet'].map((name) => ({
+      name,
+      email_configs: [{ ...entry, from: `${name}@x`, smarthost }],
+    })),
+  }
+  const configFile = await scratch.write('alertmanager.yml', JSON.stringify(config, undefined, 1))
+  await using router = await startRouter('tocsin', { configFile, directory: scratch.path })
+  const post = (length: number, quiet: string) =>
+    router.post(
+      '/api/v2/alerts',
+      Array.from({ length }, (_, n) => ({ labels: { n: `${n}`, quiet } })),
+    )
+  await post(20, 'no')
+  await expect.poll(() => troubled).toBeGreaterThanOrEqual(5)
+  await post(3, 'yes')
+  await expect.poll(() => mails.length, { timeout: 9000 }).toBe(3)
 })
 
 test.each([

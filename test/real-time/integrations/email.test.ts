@@ -1,6 +1,7 @@
 // Sends emails to an SMTP server: all authentication and encryption methods, faulty servers, and the received messages.
 
 import { setTimeout as sleep } from 'node:timers/promises'
+import PQueue from 'p-queue'
 import PostalMime, { type Email } from 'postal-mime'
 import { SMTPServer, type SMTPServerOptions, type SMTPServerSession } from 'smtp-server'
 import { afterEach, describe, expect, test } from 'vitest'
@@ -310,15 +311,8 @@ describe('connections', () => {
   test('200 emails at once share a few', async () => {
     const { port, arrived, connections } = await serve()
     const integration = await connect(port, { require_tls: true })
-    const sendWithPermit = async () => {
-      await integration.permits?.acquire()
-      try {
-        return await send(integration)
-      } finally {
-        integration.permits?.release()
-      }
-    }
-    const results = await Promise.all(Array.from({ length: 200 }, sendWithPermit))
+    const queue = new PQueue({ concurrency: integration.service?.limit ?? 200 })
+    const results = await queue.addAll(Array(200).fill(() => send(integration)) as (() => ReturnType<typeof send>)[])
     expect(results.filter(({ sent }) => !sent)).toEqual([])
     expect(arrived).toHaveLength(200)
     expect(new Set(arrived.map(({ mail }) => mail.messageId)).size).toBe(200)

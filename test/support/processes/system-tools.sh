@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs what the tests in test/system need, unless it is there already: strace, which records file operations; libfaketime, which changes
-# the clock of a single process; kcat, which has a Kafka client and a mock of the brokers; iproute2 for network namespaces; lintian; SpamAssassin; and systemd's
+# the clock of a single process; kcat, which has a Kafka client and a mock of the brokers; iproute2 for network namespaces; lintian; SpamAssassin; Postfix; and systemd's
 # lists of system calls with libseccomp, which make the filter of the systemd unit.
 set -euo pipefail
 missing=()
@@ -8,6 +8,7 @@ command -v strace >/dev/null || missing+=(strace)
 command -v kcat >/dev/null || missing+=(kcat)
 command -v ip >/dev/null || missing+=(iproute2)
 command -v spamassassin >/dev/null || missing+=(spamassassin)
+command -v postfix >/dev/null && command -v saslpasswd2 >/dev/null || missing+=(postfix sasl2-bin libsasl2-modules)
 command -v lintian >/dev/null || missing+=(lintian)
 command -v systemd-analyze >/dev/null || missing+=(systemd)
 /usr/bin/python3 -c 'import seccomp' 2>/dev/null || missing+=(python3-seccomp)
@@ -15,5 +16,7 @@ compgen -G '/usr/lib/*/faketime/libfaketimeMT.so.1' >/dev/null || missing+=(libf
 [ ${#missing[@]} -eq 0 ] && exit
 command -v apt-get >/dev/null || { echo "${missing[*]}: missing, and this machine has no apt-get" >&2; exit 1; }
 export DEBIAN_FRONTEND=noninteractive
+# Without a configuration, the package starts no mail server.
+echo 'postfix postfix/main_mailer_type select No configuration' | debconf-set-selections
 apt-get -qq update >&2 </dev/null
 apt-get -qq install --yes --no-install-recommends "${missing[@]}" >&2 </dev/null

@@ -80,17 +80,13 @@ test('receivers that were down for an hour are sent the latest state of each gro
   expect(sent.filter(isHealthy).length).toBeGreaterThan(groups)
 })
 
-test.each<[string, Behaviour, string]>([
-  ['ends a back-off', { answers: 503 }, '3m31s'],
-  ['does not end a pause that Retry-After has asked for', { answers: 429, retryAfter: 240 }, '4m30s'],
-])('the success of another group %s', (_, does, sentAt) =>
+test('the success of another group ends a back-off', () =>
   timeline(config({ route: { ...defaultTimings, group_by: ['alertname'] } }))
-    .at('0s', receiver('/a', does), post(alert('A', lasting)))
+    .at('0s', receiver('/a', { answers: 503 }), post(alert('A', lasting)))
     .at('3m', post(alert('B', lasting)))
     .at('3m29s', receiver('/a', { answers: 200, after: 1 }))
     .until('5m')
-    .delivers('3m30s /a first notification: B', `${sentAt} /a first notification: A`),
-)
+    .delivers('3m30s /a first notification: B', '3m31s /a first notification: A'))
 
 const isHealthy = ({ to }: { readonly to: string }): boolean => to === '/healthy'
 

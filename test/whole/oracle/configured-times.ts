@@ -145,16 +145,15 @@ function earlyFallback(evidence: Evidence, { at, isFallback, isFiring, endpoint 
   return isDue ? undefined : 'stands in before fallback_after has passed'
 }
 
-function earlyRetry(evidence: Evidence, message: Message, earlier: readonly Message[]): string | undefined {
-  const { at, endpoint, key, firing } = message
-  const last = earlier.findLast((each) => each.endpoint === endpoint && each.key === key)
-  if (last?.answer !== 429 || key === '' || endpoint.endsWith('email') || at >= last.at + retryAfter * 1000)
-    return undefined
-  const isRetry =
-    firing.length > 0 &&
-    firing.every(
-      (alert) =>
-        !evidence.hasSeveralWays(alert, receiverOf(endpoint)) && isUnansweredDuring(evidence, alert, last.at, at),
-    )
-  return isRetry && !message.isDigest && !evidence.isResent(last) ? 'does not wait as Retry-After has asked' : undefined
+/** Only what was under way in the same millisecond may follow a 429 before its Retry-After. */
+function earlyRetry(_: Evidence, { at, endpoint, person }: Message, earlier: readonly Message[]): string | undefined {
+  const isPaused = earlier.some(
+    (each) =>
+      each.answer === 429 &&
+      each.endpoint === endpoint &&
+      each.person === person &&
+      each.at < at &&
+      at < each.at + retryAfter * 1000,
+  )
+  return isPaused && !endpoint.endsWith('email') ? 'does not wait as Retry-After has asked' : undefined
 }

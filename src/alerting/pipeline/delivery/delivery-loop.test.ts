@@ -11,7 +11,6 @@ import { EventBus } from '../../../model/events/event-bus.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
 import type { Notification } from '../../../model/notification.ts'
 import { day, hour, minute, second } from '../../../model/time/instant.ts'
-import { Semaphore } from '../../../platform/event-loop/semaphore.ts'
 import { RecordStore } from '../../../platform/records/record-store.ts'
 import { entryKey, type LogEntry } from '../../notification-log/log-entry.ts'
 import { NotificationLog } from '../../notification-log/notification-log.ts'
@@ -277,8 +276,8 @@ test('an integration that throws fails only this notification', async () => {
   expect(await notify('1')).toBe(true)
 })
 
-describe('while all permits of the integration are taken', () => {
-  /** 64 groups whose attempts hang, and one more that waits for a permit. `release` lets the hanging attempts succeed. */
+describe('while all places of the service are taken', () => {
+  /** 64 groups whose attempts hang, and one more that waits for a place. `release` lets the hanging attempts succeed. */
   async function setUpBusy() {
     const hanging: ((result: SendResult) => void)[] = []
     const busy = setUp(() => (hanging.length < 64 ? new Promise((resolve) => hanging.push(resolve)) : accept()))
@@ -305,7 +304,7 @@ describe('while all permits of the integration are taken', () => {
     expect(sentAfterwards()).toEqual(['1 2'])
   })
 
-  test('a dropped notification is not sent, and its permit is free for others', async () => {
+  test('a dropped notification is not sent, and its place is free for others', async () => {
     const { notify, deliveries, group, first, release, sentAfterwards } = await setUpBusy()
     deliveries.drop(group)
     expect(await first).toBe(false)
@@ -353,11 +352,11 @@ test('64 attempts of one integration start at once; slow ones delay the others b
   await deliveries.close()
 })
 
-test('integrations that share permits wait for each other', async () => {
-  const permits = new Semaphore(1)
+test('integrations that share a service wait for each other', async () => {
+  const service = { key: 'shared', limit: 1, isTemplated: false }
   let finish: (result: SendResult) => void = () => {}
   const { notify, deliveries, clock, integration, sent } = setUp(() => new Promise((resolve) => (finish = resolve)), {
-    permits,
+    service,
   })
   const other = { ...integration, index: 1, send: accept }
   deliveries.replaceIntegrations(

@@ -6,13 +6,15 @@
 // - idle: there is nothing to deliver. `notify` starts the loop, which then goes to comparing.
 // - comparing: the loop compares the notification with the integration's entry in the notification log. If the
 //   integration has already been notified of everything, the loop settles the notification and goes back to idle. If
-//   there are alerts to send, the loop acquires a permit of the integration and goes to sending. If no permit is free,
-//   it goes to waiting. If there are no alerts to send but the log entry has to change, it goes to recording. It also
+//   there are alerts to send, the loop takes a place in the queue of the service and goes to sending. If the place has to wait,
+//   it goes to waiting or to paused. If there are no alerts to send but the log entry has to change, it goes to recording. It also
 //   goes to recording if a rate limit holds the alerts for a digest.
 // - awaiting its turn: in a cluster, another instance may have the turn to notify. After the wait, the loop compares again.
 //   By then, the notification log says whether another instance has notified.
-// - waiting: the loop waits for a permit of the integration, for another loop's attempt with the same alerts, or until the
+// - waiting: the loop waits in the queue of the service, for another loop's attempt with the same alerts, or until the
 //   present state of the alerts can be read. Then it compares again.
+// - paused: the loop waits in the queue of a service that is paused. That counts as a failed attempt, so the notification is reported as delayed,
+//   and another instance may take the turn. Once its place is admitted, the loop compares again.
 // - sending: one attempt is under way. After a success, the loop goes to recording. After a failure that may be
 //   temporary, it goes to backing off. After any other failure, it gives up the notification and goes back to
 //   comparing. The next flush of the group tries again.
@@ -27,11 +29,11 @@
 // The loop enters sending only from comparing, and awaits nothing between the two. So an attempt never repeats what the
 // integration was notified of while the loop was waiting or backing off.
 
-import type { AttemptResult } from '../../../integrations/integration.ts'
+import type { FailedAttempt } from '../../../integrations/integration.ts'
 import type { EventOf } from '../../../model/events/event.ts'
 import { type IntegrationRef, integrationName } from '../../../model/integration-name.ts'
 import { type Delivery, type DeliveryData, joinProblems, type Notification } from '../../../model/notification.ts'
-import { type Duration, hour, type Instant } from '../../../model/time/instant.ts'
+import type { Duration, Instant } from '../../../model/time/instant.ts'
 import { withIncluded } from '../../notification-log/last-notification.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
 import { Backoff } from './backoff.ts'
@@ -39,21 +41,16 @@ import { DeliveryTurn } from './delivery-turn.ts'
 import type { NotificationUpdate } from './notification-update.ts'
 import type { Outgoing } from './outgoing.ts'
 import type { Sender } from './sender.ts'
-
-/**
- * The longest pause that a receiver can request with `Retry-After`. If it requests a longer one, the loop retries after
- * this time.
- */
-const maxRetryAfter: Duration = hour
+import { maxRetryAfter, type Pause, type Place } from './service-queue.ts'
 
 /** What all delivery loops share. */
-export interface DeliveryLoopOptions extends Pick<DeliverySources, 'clock' | 'bus' | 'notificationLog' | 'turns'> {
+export interface DeliveryLoopOptions extends Pick<DeliverySources, 'clock' | 'bus' | 'notificationLog'> {
   /** Returns a number from 0 up to but not including 1, for the jitter of the back-off. */
   readonly random: () => number
 }
 
 /** What connects a loop to its integration and to the other loops. */
-interface LoopTies {
+export interface LoopTies extends Pick<DeliverySources, 'turns'> {
   readonly integration: IntegrationRef
   /**
    * Returns the sender of the integration in the current configuration, or undefined if a reload has removed the
@@ -84,8 +81,6 @@ interface PendingNotification {
   lastFailure: FailedAttempt | undefined
 }
 
-type FailedAttempt = Extract<AttemptResult, { sent: false }>
-
 /** The result of comparing: what to send, and what to write to the notification log. */
 interface PendingUpdate extends NotificationUpdate {
   readonly pending: PendingNotification
@@ -97,6 +92,7 @@ type State =
   | { readonly name: 'sending'; readonly current: PendingNotification; readonly since: Instant }
   | { readonly name: 'recording'; readonly current: PendingNotification }
   | { readonly name: 'awaiting its turn'; readonly end: () => void; readonly isFirst: boolean }
+  | { readonly name: 'paused'; readonly end: () => void; readonly place: Place }
   | { readonly name: 'backing off'; readonly end: () => void; readonly until: Instant }
 
 /** The states that may follow each state. */
@@ -104,7 +100,8 @@ const transitions: Readonly<Record<State['name'], readonly State['name'][]>> = {
   idle: ['comparing', 'waiting'],
   comparing: ['comparing', 'awaiting its turn', 'waiting', 'sending', 'recording', 'idle'],
   'awaiting its turn': ['comparing', 'waiting', 'idle'],
-  waiting: ['comparing', 'waiting', 'idle'],
+  waiting: ['comparing', 'waiting', 'paused', 'idle'],
+  paused: ['comparing', 'waiting', 'idle'],
   sending: ['recording', 'backing off', 'comparing', 'waiting', 'idle'],
   recording: ['recording', 'comparing', 'waiting', 'idle'],
   'backing off': ['comparing', 'waiting', 'idle'],
@@ -116,7 +113,7 @@ export interface LoopActivity {
   readonly latest: Notification | undefined
   /** The attempt under way. */
   readonly attempt: { readonly notification: Notification; readonly since: Instant } | undefined
-  /** The time at which the loop retries after a failed attempt. Undefined unless the loop is backing off. */
+  /** The time at which the loop retries after a failed attempt. Undefined unless the loop is backing off, or its service is paused. */
   readonly nextAttempt: Instant | undefined
   /** Whether the loop waits for another instance's turn, and knows of no failed attempt. */
   readonly awaitsFirstTurn: boolean
@@ -143,13 +140,15 @@ export class DeliveryLoop {
   #wasHurried = false
   #running: Promise<void> = Promise.resolve()
   #attempt: Promise<unknown> | undefined
+  /** The place for which the loop has waited, until the loop has compared again. */
+  #admitted: Place | undefined
 
   constructor(options: DeliveryLoopOptions, ties: LoopTies) {
     this.integration = ties.integration
     this.#options = options
     this.#ties = ties
     this.#backoff = new Backoff(options.random)
-    this.#turn = new DeliveryTurn(options)
+    this.#turn = new DeliveryTurn({ turns: ties.turns, bus: options.bus })
   }
 
   /**
@@ -180,6 +179,12 @@ export class DeliveryLoop {
     if ('end' in this.#state) this.#state.end()
   }
 
+  /** Call this after a reload. If the integration now has another service, such as one with a corrected password, the old one's pause is over. */
+  followReload(): void {
+    const state = this.#state
+    if (state.name === 'paused' && state.place.queue !== this.#ties.findSender()?.queue) state.end()
+  }
+
   get activity(): LoopActivity {
     const state = this.#state
     return {
@@ -188,7 +193,7 @@ export class DeliveryLoop {
         state.name === 'sending'
           ? { notification: state.current.outgoing.notification, since: state.since }
           : undefined,
-      nextAttempt: state.name === 'backing off' ? state.until : undefined,
+      nextAttempt: this.#nextAttempt,
       awaitsFirstTurn: state.name === 'awaiting its turn' && state.isFirst,
       isFailing: this.#isFailing,
     }
@@ -227,9 +232,13 @@ export class DeliveryLoop {
   }
 
   get #isFailing(): boolean {
-    return (
-      this.#lastError !== undefined || (!!this.#latest && this.#options.turns.failures(this.#latest.outgoing.key) > 0)
-    )
+    return this.#lastError !== undefined || (!!this.#latest && this.#ties.turns.failures(this.#latest.outgoing.key) > 0)
+  }
+
+  get #nextAttempt(): Instant | undefined {
+    const state = this.#state
+    if (state.name === 'paused') return Math.max(this.#options.clock.now(), state.place.queue.pause?.until ?? 0)
+    return state.name === 'backing off' ? state.until : undefined
   }
 
   async #run(key: string): Promise<void> {
@@ -241,40 +250,52 @@ export class DeliveryLoop {
           await preparing
           if (this.#latest === undefined) break
         }
-        const rival = this.#ties.rivalOf(this.#latest.outgoing)
-        if (rival !== undefined) {
-          this.#enter({ name: 'waiting' })
-          await Promise.allSettled([rival])
-          continue
-        }
-        const update = this.#compare(this.#latest)
-        if (update === undefined) continue
-        const wait = this.#turn.take(key)
-        if (wait !== undefined) {
-          this.#enter({ name: 'awaiting its turn', end: wait.end, isFirst: this.#options.turns.failures(key) === 0 })
-          await wait.done
-          continue
-        }
-        const held = update.pending.outgoing.hold(update)
-        if (held !== undefined) {
-          this.#enter({ name: 'recording', current: update.pending })
-          // Held alerts that are not on disk would not survive a crash, so they do not count as delivered. The next flush tries again.
-          await held.then((data) => (data ? this.#record(update, data) : this.#settle(update.pending, false)))
-          continue
-        }
-        this.#start(update.pending)
-        if (update.alerts.length === 0) {
-          await this.#record(update, update.previous)
-          continue
-        }
-        const permit = update.sender.acquire()
-        if (permit === undefined) await this.#send(update)
-        else await this.#sendWithPermit(permit, update.sender)
+        const admitted = this.#admitted
+        this.#admitted = undefined
+        const step = this.#takeStep(this.#latest, admitted)
+        if (this.#state.name !== 'sending') admitted?.leave()
+        if (step !== undefined) await step
       }
     } finally {
+      this.#admitted?.leave()
       this.#turn.release(key)
       this.#becomeIdle()
     }
+  }
+
+  /**
+   * Compares, and enters the state that follows. Returns a promise that resolves when the loop has to compare again.
+   * @param admitted the place for which the loop has just waited
+   */
+  #takeStep(pending: PendingNotification, admitted: Place | undefined): Promise<unknown> | undefined {
+    const { outgoing } = pending
+    const rival = this.#ties.rivalOf(outgoing)
+    if (rival !== undefined) {
+      this.#enter({ name: 'waiting' })
+      return Promise.allSettled([rival])
+    }
+    const update = this.#compare(pending)
+    if (update === undefined) return undefined
+    const wait = admitted && this.#turn.isMine ? undefined : this.#turn.take(outgoing.key)
+    if (wait !== undefined) {
+      const isFirst = this.#ties.turns.failures(outgoing.key) === 0
+      this.#enter({ name: 'awaiting its turn', end: wait.end, isFirst })
+      return wait.done
+    }
+    const held = outgoing.hold(update)
+    if (held !== undefined) {
+      this.#enter({ name: 'recording', current: pending })
+      // Held alerts that are not on disk would not survive a crash, so they do not count as delivered. The next flush tries again.
+      return held.then((data) => (data ? this.#record(update, data) : this.#settle(pending, false)))
+    }
+    this.#start(pending)
+    if (update.alerts.length === 0) return this.#record(update, update.previous)
+    const { queue } = update.sender
+    if (admitted?.queue === queue) return this.#send(update, admitted)
+    // A reload may have given the integration another service.
+    admitted?.leave()
+    const place = queue.enter(this.integration.receiver)
+    return place.isAdmitted ? this.#send(update, place) : this.#waitIn(place)
   }
 
   /**
@@ -312,30 +333,52 @@ export class DeliveryLoop {
     })
   }
 
-  /**
-   * Enters the state `waiting`. Once the loop has the permit, it compares again, because a newer notification may have replaced the one that
-   * had to wait.
-   */
-  async #sendWithPermit(permit: Promise<void>, sender: Sender): Promise<void> {
+  /** Enters the state `waiting`. The loop compares again afterwards, because a newer notification may have replaced the one that had to wait. */
+  async #waitIn(place: Place): Promise<void> {
     this.#enter({ name: 'waiting' })
-    await permit
+    while (place.isWaiting && place.queue.pause === undefined) await place.changed()
+    if (place.isWaiting && place.queue.pause !== undefined) this.#sitOut(place, place.queue.pause)
+    while (place.isWaiting) await place.changed()
+    if (place.isAdmitted) this.#admitted = place
     const checking = this.#latest?.outgoing.leaveQueue()
     if (checking !== undefined) await checking
-    const update = this.#latest && !this.#ties.rivalOf(this.#latest.outgoing) ? this.#compare(this.#latest) : undefined
-    // The permit belongs to `sender`. If a reload has replaced the sender in the meantime, the permit is not valid for
-    // the new sender.
-    if (update?.sender === sender && update.alerts.length > 0) await this.#send(update)
-    else sender.release()
   }
 
-  /** Enters the state `sending`. The loop must hold a permit of the sender. */
-  async #send(update: PendingUpdate): Promise<void> {
+  /** Enters the state `paused`. Leaves the place if the notification cannot wait. */
+  #sitOut(place: Place, { reason, error: cause, until }: Pause): void {
+    const { bus, clock } = this.#options
+    const pending = this.#latest
+    this.#enter({ name: 'paused', end: () => place.leave(), place })
+    if (pending === undefined) {
+      place.leave()
+      return
+    }
+    const { outgoing, attempts, lastFailure } = pending
+    const { groupKey, alerts } = outgoing.notification
+    const error = lastFailure?.error ?? `the service is paused after another attempt has failed: ${cause}`
+    this.#lastError = error
+    this.#turn.fail(outgoing.key, Math.min(Math.max(0, until - clock.now()), maxRetryAfter))
+    if (lastFailure === undefined) {
+      pending.lastFailure = { sent: false, retry: true, reason, error }
+      outgoing.attempted(pending.lastFailure)
+      const skipped = { attempt: attempts + 1, took: 0, error, retry: true, isSkipped: true } as const
+      bus.emit({ type: 'notification attempted', integration: this.integration, groupKey, alerts, ...skipped })
+      this.#delay(pending, error)
+    }
+    if (this.#isCancelled || !outgoing.mayRetry) {
+      this.#giveUp(pending)
+      place.leave()
+    }
+    this.followReload()
+  }
+
+  /** Enters the state `sending`. */
+  async #send(update: PendingUpdate, place: Place): Promise<void> {
     const { pending, sender, reason, added, alerts, previous, lastNotified } = update
     const { outgoing } = pending
     const { notification } = outgoing
     const startedAt = this.#options.clock.now()
     this.#enter({ name: 'sending', current: pending, since: startedAt })
-    this.#start(pending)
     pending.attempts++
     outgoing.attempting()
     const delivery: Delivery = {
@@ -344,10 +387,11 @@ export class DeliveryLoop {
       reason,
       added,
       logKey: outgoing.key,
+      ...(outgoing.doneRecipients && { doneRecipients: outgoing.doneRecipients }),
       ...(previous && { previous }),
       ...(lastNotified !== undefined && { lastNotified }),
     }
-    const attempt = sender.attempt(delivery, pending.attempts)
+    const attempt = sender.attempt(delivery, place, pending.attempts)
     this.#attempt = attempt
     this.#ties.onAttempt(notification, attempt)
     const result = await attempt
@@ -362,7 +406,7 @@ export class DeliveryLoop {
     const { insteadOf } = this.#turn
     const took = this.#options.clock.now() - startedAt
     this.#options.bus.emit({
-      type: 'notification sent',
+      type: outgoing.doneRecipients ? 'remainder sent' : 'notification sent',
       integration,
       notification,
       reason,
@@ -371,6 +415,7 @@ export class DeliveryLoop {
       attempts,
       took,
       problem: joinProblems(result.problems),
+      ...(result.deferral && { deferral: result.deferral }),
       ...(insteadOf !== undefined && { insteadOf }),
       ...(result.payload && { payload: result.payload }),
     })
@@ -381,7 +426,7 @@ export class DeliveryLoop {
 
   async #handleFailure({ pending, reason }: PendingUpdate, failure: FailedAttempt, startedAt: Instant): Promise<void> {
     pending.lastFailure = failure
-    const { turns } = this.#options
+    const { turns } = this.#ties
     const { key, notification, mayRetry } = pending.outgoing
     if (!failure.retry || !mayRetry) {
       this.#options.notificationLog.retain(key)
@@ -393,7 +438,8 @@ export class DeliveryLoop {
     if (pending.attempts === 1) this.#delay(pending, failure.error)
     const isReplaced = this.#latest !== pending
     if (isReplaced || this.#isCancelled) this.#giveUp(pending)
-    if (this.#isCancelled) {
+    // After a refused login, the queue of the service has the back-off.
+    if (this.#isCancelled || failure.isLoginRefused) {
       this.#turn.fail(key, 0)
       return
     }
@@ -469,8 +515,8 @@ export class DeliveryLoop {
   #giveUp(pending: PendingNotification, refused?: EventOf<'notification failed'>['refused']): void {
     this.#settle(pending, false)
     const { integration, findSender } = this.#ties
-    // Failures of an integration that a reload has removed are not reported.
-    if (pending.lastFailure === undefined || findSender() === undefined) return
+    // Failures of an integration that a reload has removed are not reported, and that of a remainder is reported by whoever has asked for it.
+    if (pending.lastFailure === undefined || findSender() === undefined || pending.outgoing.doneRecipients) return
     const { reason, error, payload } = pending.lastFailure
     const { attempts } = pending
     const { notification } = pending.outgoing

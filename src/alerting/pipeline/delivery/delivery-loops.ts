@@ -1,21 +1,25 @@
 // Manages the delivery loops of all groups, and the integrations that they send through. A reload of the configuration
 // replaces the integrations, but the delivery loops continue.
 
-import type { Integration } from '../../../integrations/integration.ts'
+import type { AttemptResult, Integration } from '../../../integrations/integration.ts'
+import { defaultLimit } from '../../../integrations/service.ts'
 import { type IntegrationRef, integrationName, isSameIntegration } from '../../../model/integration-name.ts'
 import type { Notification } from '../../../model/notification.ts'
-import { type Duration, second } from '../../../model/time/instant.ts'
+import { type Duration, type Instant, second } from '../../../model/time/instant.ts'
 import { isDetour } from '../../../model/way.ts'
-import { withTimeout } from '../../../platform/event-loop/clock.ts'
+import { type Timer, withTimeout } from '../../../platform/event-loop/clock.ts'
 import type { LastNotification } from '../../notification-log/last-notification.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
 import { listedIn } from '../digests/held-alert.ts'
-import { DeliveryLoop, type DeliveryLoopOptions, type LoopActivity } from './delivery-loop.ts'
+import { soleTurns } from '../turns.ts'
+import { DeliveryLoop, type DeliveryLoopOptions, type LoopActivity, type LoopTies } from './delivery-loop.ts'
 import { findUpdate, type NotificationUpdate } from './notification-update.ts'
 import { Outgoing, type OutgoingSources } from './outgoing.ts'
 import type { ReceiptOf } from './receipts.ts'
+import { type DeferredMail, Remainder } from './remainder.ts'
 import { type Redelivery, Resend } from './resend.ts'
 import { Sender } from './sender.ts'
+import { ServiceQueue } from './service-queue.ts'
 
 /** How long the resend of a dead letter waits for its turn in a cluster. After this time, the person is asked to try again. */
 const resendPatience: Duration = 5 * second
@@ -33,7 +37,7 @@ export interface Target {
 /** A `Target`, with the integration's receipt for each alert. */
 export type Recipient = Target & { readonly receiptOf: ReceiptOf }
 
-export type DeliveryOptions = DeliveryLoopOptions & OutgoingSources
+export type DeliveryOptions = DeliveryLoopOptions & OutgoingSources & Pick<LoopTies, 'turns'>
 
 /** Identifies the group that a delivery belongs to. Only the identity of the object matters. */
 export type GroupHandle = object
@@ -48,6 +52,8 @@ export class DeliveryLoops {
   readonly #loops = new Map<GroupHandle, DeliveryLoop[]>()
   /** The integrations of the current configuration, by receiver. */
   #senders: ReadonlyMap<string, readonly Sender[]> = new Map()
+  /** The queues of their services, by `Service.key`. A reload keeps those that are still in use, and so their pauses. */
+  #queues: ReadonlyMap<unknown, ServiceQueue> = new Map()
   /** Integrations of earlier configurations that still have attempts under way. */
   readonly #replacedSenders = new Set<Sender>()
   /**
@@ -57,6 +63,8 @@ export class DeliveryLoops {
   readonly #ending = new Set<Promise<void>>()
   /** The resends of dead letters that are in progress, by the keys of their entries in the notification log. */
   readonly #resends = new Map<string, Promise<unknown>>()
+  /** The remainders of mails that are being retried, by the same keys. */
+  readonly #remainders = new Map<string, Remainder>()
   /** For each integration, the functions that cut short the back-off of its loops (`LoopTies.pauses`). */
   readonly #pauses = new Map<string, Set<() => void>>()
   /** The notifications that are being sent through a step, a rota or a fallback, by the keys of their groups. */
@@ -71,19 +79,22 @@ export class DeliveryLoops {
    * integrations.
    */
   replaceIntegrations(receivers: ReadonlyMap<string, readonly Integration[]>): void {
-    const { clock, bus } = this.#options
+    const { clock, bus, random } = this.#options
     const replaced = [...this.#senders.values()].flat()
-    const senders = new Map<string, readonly Sender[]>()
-    for (const [receiver, integrations] of receivers) {
-      senders.set(
-        receiver,
-        integrations.map((integration) => {
-          const ref = { receiver, name: integration.name, index: integration.index }
-          return new Sender({ integration, ref, clock, bus })
-        }),
-      )
+    const queues = new Map<unknown, ServiceQueue>()
+    const senderFor = (receiver: string, integration: Integration): Sender => {
+      const { name, index, service } = integration
+      const { key = integration, limit = defaultLimit } = service ?? {}
+      const queue = queues.get(key) ?? this.#queues.get(key) ?? new ServiceQueue({ clock, random, limit })
+      queues.set(key, queue)
+      return new Sender({ integration, ref: { receiver, name, index }, queue, clock, bus })
     }
-    this.#senders = senders
+    this.#senders = new Map(
+      Array.from(receivers, ([receiver, entries]) => [receiver, entries.map((each) => senderFor(receiver, each))]),
+    )
+    for (const loops of this.#loops.values()) for (const loop of loops) loop.followReload()
+    for (const [key, queue] of this.#queues) if (!queues.has(key)) queue.close()
+    this.#queues = queues
     for (const sender of replaced) {
       this.#replacedSenders.add(sender)
       this.#trackEnd(sender.drain().finally(() => this.#replacedSenders.delete(sender)))
@@ -182,6 +193,27 @@ export class DeliveryLoops {
       : 'its alerts have resolved or are suppressed, and the integration has no send_resolved'
   }
 
+  /**
+   * Retries a mail for the recipients that were refused for now, in a separate loop. The result is that of the last attempt, if there was one. It
+   * resolves when the mail is sent or refused, has no alert left to send, or is cancelled, and otherwise after `until`.
+   */
+  deliverRemainder(mail: DeferredMail, until: Instant): Timer & { result: Promise<AttemptResult | undefined> } {
+    const remainder = new Remainder(mail, this.#options)
+    const { key, integration } = remainder
+    const handle = {}
+    const cancel = (): void => this.release(handle)
+    const deadline = this.#options.clock.at(until, cancel)
+    this.#remainders.set(key, remainder)
+    // No other instance knows of the mail, and successes of other groups say nothing about its recipients.
+    const loop = this.#openLoop(handle, integration, { turns: soleTurns, pauses: new Set() })
+    const result = loop.notify(remainder).then(() => {
+      deadline.cancel()
+      if (this.#remainders.get(key) === remainder) this.#remainders.delete(key)
+      return remainder.result
+    })
+    return { result, cancel }
+  }
+
   /** How many notifications wait to be sent, or are being sent. */
   get pending(): number {
     let pending = 0
@@ -219,7 +251,9 @@ export class DeliveryLoops {
   async close(): Promise<void> {
     for (const group of [...this.#loops.keys()]) this.release(group)
     const senders = [...this.#senders.values(), [...this.#replacedSenders]].flat()
-    await Promise.all(senders.map((sender) => sender.close()))
+    const closed = senders.map((sender) => sender.close())
+    for (const queue of this.#queues.values()) queue.close()
+    await Promise.all(closed)
   }
 
   /** Returns the senders of the notification's receiver. A digest goes only to the integration that it was held for, unless a fallback stands in. */
@@ -229,15 +263,20 @@ export class DeliveryLoops {
   }
 
   #loopFor(group: GroupHandle, integration: IntegrationRef): DeliveryLoop {
-    const loops = this.#loops.get(group) ?? []
-    const known = loops.find((loop) => isSameIntegration(loop.integration, integration))
+    const known = this.#loops.get(group)?.find((loop) => isSameIntegration(loop.integration, integration))
     if (known !== undefined) return known
     const name = `${integration.receiver}/${integrationName(integration)}`
     const pauses = this.#pauses.get(name) ?? new Set()
     this.#pauses.set(name, pauses)
+    return this.#openLoop(group, integration, { turns: this.#options.turns, pauses })
+  }
+
+  #openLoop(group: GroupHandle, integration: IntegrationRef, ties: Pick<LoopTies, 'turns' | 'pauses'>): DeliveryLoop {
+    const loops = this.#loops.get(group) ?? []
     const loop = new DeliveryLoop(this.#options, {
       integration,
-      pauses,
+      turns: ties.turns,
+      pauses: ties.pauses,
       findSender: () => this.#findSender(integration),
       onAttempt: this.#noteAttempt,
       onIdle: (idle) => this.#forget(group, idle),
@@ -248,10 +287,11 @@ export class DeliveryLoops {
     return loop
   }
 
-  /** Returns the attempt that a notification must wait for: a resend with the same key or, for a digest, any other message with one of its alerts. */
+  /** Returns the attempt that a notification must wait for: a resend or a remainder with the same key or, for a digest, any other message with one of its alerts. */
   #rivalOf({ key, integration, notification }: Outgoing): Promise<unknown> | undefined {
-    const resend = this.#resends.size > 0 ? this.#resends.get(key) : undefined
-    if (resend !== undefined || notification.way.kind !== 'digest') return resend
+    const hasOthers = this.#resends.size + this.#remainders.size > 0
+    const other = hasOthers ? (this.#resends.get(key) ?? this.#remainders.get(key)?.attempt) : undefined
+    if (other !== undefined || notification.way.kind !== 'digest') return other
     const listed = new Set(listedIn(notification).map(({ labels }) => labels.fingerprint))
     return this.#loops
       .values()

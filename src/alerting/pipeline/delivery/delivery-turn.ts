@@ -33,6 +33,10 @@ export class DeliveryTurn {
     return this.#awaited
   }
 
+  get isMine(): boolean {
+    return this.#isMine
+  }
+
   /** If this instance has the turn, reports that its attempt begins and returns undefined. Otherwise, returns the wait for the turn. */
   take(key: string): TurnWait | undefined {
     const turn = this.#isMine ? undefined : this.#turns.take(key)

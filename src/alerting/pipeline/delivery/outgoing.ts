@@ -70,6 +70,8 @@ export class Outgoing {
   readonly key: string
   /** Whether the loop retries after a temporary failure. */
   readonly mayRetry: boolean = true
+  /** The recipients that a mail leaves out. */
+  readonly doneRecipients: readonly string[] | undefined
   readonly #sources: OutgoingSources
   #notification: Notification
   #followsAlerts: boolean

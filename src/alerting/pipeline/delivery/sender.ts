@@ -1,8 +1,8 @@
-// Makes attempts to send notifications through one integration. Limits how many attempts run at once, and how long each
-// of them may take. delivery-loop.ts decides whether and when to retry.
+// Makes attempts to send notifications through one integration, and limits how long each of them may take. delivery-loop.ts decides whether and when
+// to retry.
 //
-// Each attempt needs a permit. A slow attempt gives its permit back early and continues without one, so that it does not delay the notifications of
-// other groups.
+// Each attempt has a place in the queue of its service. A slow attempt leaves its place early, so that it does not delay the notifications of other
+// groups.
 
 import type { AttemptResult, Integration } from '../../../integrations/integration.ts'
 import { errorMessage } from '../../../model/error-message.ts'
@@ -11,15 +11,12 @@ import type { IntegrationRef } from '../../../model/integration-name.ts'
 import type { Delivery, Notification } from '../../../model/notification.ts'
 import { type Duration, type Instant, second } from '../../../model/time/instant.ts'
 import type { Clock } from '../../../platform/event-loop/clock.ts'
-import { Semaphore } from '../../../platform/event-loop/semaphore.ts'
+import type { Place, ServiceQueue } from './service-queue.ts'
 
-/** The number of permits, unless the integration shares permits with others. */
-const maxPermits = 64
-
-/** After this time, an attempt counts as slow and gives its permit back. */
+/** After this time, an attempt counts as slow and leaves its place. */
 export const slowAfter: Duration = 10 * second
 
-/** Once this many attempts are under way, slow attempts keep their permits. Otherwise, a service that hangs could use up all sockets of the process. */
+/** Once this many attempts are under way, slow attempts keep their places. Otherwise, a service that hangs could use up all sockets of the process. */
 const maxUnderWay = 1024
 
 /**
@@ -31,6 +28,7 @@ const minTimeLimit: Duration = 10 * second
 export interface SenderOptions {
   readonly integration: Integration
   readonly ref: IntegrationRef
+  readonly queue: ServiceQueue
   readonly clock: Clock
   readonly bus: EventBus
 }
@@ -38,18 +36,18 @@ export interface SenderOptions {
 /** One integration of the current configuration, shared by the delivery loops of all groups. */
 export class Sender {
   readonly ref: IntegrationRef
+  readonly queue: ServiceQueue
   readonly #integration: Integration
   readonly #clock: Clock
   readonly #bus: EventBus
-  readonly #permits: Semaphore
   /** The attempts under way. A Map would keep ended attempts in memory for longer: see docs/HAZARDS.md. */
   readonly #underWay: { readonly abort: AbortController; readonly result: Promise<AttemptResult> }[] = []
   #isClosing = false
 
-  constructor({ integration, ref, clock, bus }: SenderOptions) {
+  constructor({ integration, ref, queue, clock, bus }: SenderOptions) {
     this.ref = ref
     this.#integration = integration
-    this.#permits = integration.permits ?? new Semaphore(maxPermits)
+    this.queue = queue
     this.#clock = clock
     this.#bus = bus
   }
@@ -68,36 +66,29 @@ export class Sender {
   }
 
   /**
-   * Acquires the permit for one attempt. Returns undefined if a permit is free. Otherwise, returns a promise that
-   * resolves when the caller has a permit.
-   */
-  acquire(): Promise<void> | undefined {
-    return this.#permits.acquire(this.ref.receiver)
-  }
-
-  /** Releases a permit that is not used for an attempt. */
-  release(): void {
-    this.#permits.release()
-  }
-
-  /**
-   * Makes one attempt, and releases the permit that the caller has acquired for it. Never rejects.
+   * Makes one attempt, and leaves the place that has been admitted for it. Never rejects.
    * @param attempt the number of this attempt, from 1
    */
-  async attempt(delivery: Delivery, attempt: number): Promise<AttemptResult> {
+  async attempt(delivery: Delivery, place: Place, attempt: number): Promise<AttemptResult> {
     const startedAt = this.#clock.now()
     const abort = new AbortController()
-    const sending = { abort, result: this.#send(delivery, abort) }
+    const stopTimers = this.#startTimers(delivery, place, abort)
+    const sending = { abort, result: this.#send(delivery, abort.signal) }
     this.#underWay.push(sending)
     const result = await sending.result
+    const took = this.#clock.now() - startedAt
     this.#underWay.splice(this.#underWay.indexOf(sending), 1)
+    stopTimers()
+    if (result.sent && took < slowAfter) this.queue.isUnresponsive = false
+    this.queue.report(result.sent ? undefined : result)
+    place.leave()
     this.#bus.emit({
       type: 'notification attempted',
       integration: this.ref,
       groupKey: delivery.notification.groupKey,
       alerts: delivery.alerts,
       attempt,
-      took: this.#clock.now() - startedAt,
+      took,
       ...(result.sent ? {} : { error: result.error, retry: result.retry }),
     })
     return result
@@ -116,43 +107,31 @@ export class Sender {
     return this.drain()
   }
 
-  async #send(delivery: Delivery, abort: AbortController): Promise<AttemptResult> {
-    const stopTimers = this.#startTimers(delivery, abort)
+  async #send(delivery: Delivery, signal: AbortSignal): Promise<AttemptResult> {
     try {
-      return await this.#integration.send(delivery, abort.signal)
+      return await this.#integration.send(delivery, signal)
     } catch (error) {
       // `send` must not reject, so an exception is a bug in the integration. Only this notification fails.
       const message = errorMessage(error)
       return { sent: false, retry: false, reason: 'other', error: message }
-    } finally {
-      stopTimers()
     }
   }
 
-  /**
-   * Releases the permit of an attempt when the attempt is slow, and aborts the attempt at its time limit. Returns a
-   * function to call when the attempt has ended.
-   */
-  #startTimers({ notification, alerts }: Delivery, abort: AbortController): () => void {
+  /** Leaves the place of an attempt when it is slow, and aborts the attempt at its time limit. Returns a function to call when the attempt has ended. */
+  #startTimers({ notification, alerts }: Delivery, place: Place, abort: AbortController): () => void {
     const startedAt = this.#clock.now()
-    let hasPermit = true
-    const releasePermit = (): void => {
-      if (hasPermit) this.#permits.release()
-      hasPermit = false
-    }
     let timer = this.#clock.at(startedAt + slowAfter, () => {
-      if (this.#underWay.length < maxUnderWay) releasePermit()
-      this.#bus.emit({ type: 'attempt unanswered', integration: this.ref, notification, alerts, startedAt })
+      if (this.#underWay.length < maxUnderWay) place.leave()
+      const isFirst = !this.queue.isUnresponsive
+      this.queue.isUnresponsive = true
+      this.#bus.emit({ type: 'attempt unanswered', integration: this.ref, notification, alerts, startedAt, isFirst })
       // An integration with its own timeout aborts the attempt itself.
       if (this.#integration.timeout !== undefined) return
       timer = this.#clock.at(startedAt + timeLimit(notification, startedAt), () =>
         abort.abort(new DOMException('the attempt took too long', 'TimeoutError')),
       )
     })
-    return () => {
-      timer.cancel()
-      releasePermit()
-    }
+    return () => timer.cancel()
   }
 }
 

@@ -1,0 +1,186 @@
+// The queue of one service, in which the attempts of all groups and receivers wait. It limits how many run at once, and holds them all back while
+// the service is paused. Only the service's own state causes a pause, so a refused message delays no other.
+
+import PQueue, { type Queue, type QueueAddOptions } from 'p-queue'
+import type { FailedAttempt } from '../../../integrations/integration.ts'
+import { type Duration, hour, type Instant } from '../../../model/time/instant.ts'
+import type { Clock, Timer } from '../../../platform/event-loop/clock.ts'
+import { FairQueue, type Party } from '../../../platform/event-loop/fair-queue.ts'
+import { Backoff } from './backoff.ts'
+
+/** The longest pause that a service can request with `Retry-After`. */
+export const maxRetryAfter: Duration = hour
+
+/** Why a service gets no attempts, and when it gets the next one. */
+export interface Pause extends Pick<FailedAttempt, 'reason' | 'error'> {
+  readonly until: Instant
+}
+
+export interface ServiceQueueOptions {
+  readonly clock: Clock
+  /** For the jitter of the back-off. */
+  readonly random: () => number
+  /** How many attempts may run at once. */
+  readonly limit: number
+}
+
+export class ServiceQueue {
+  readonly #clock: Clock
+  readonly #limit: number
+  readonly #backoff: Backoff
+  readonly #queue: PQueue<FairOrder, TaskOptions>
+  /** The waiting places that have not been told of a pause. */
+  readonly #unaware = new Set<Place>()
+  #pause: Pause | undefined
+  #timer: Timer | undefined
+  #isClosed = false
+  /** Whether an attempt hangs or has hung, and the service has answered none in time since. */
+  isUnresponsive = false
+
+  constructor({ clock, random, limit }: ServiceQueueOptions) {
+    this.#clock = clock
+    this.#limit = limit
+    this.#backoff = new Backoff(random)
+    this.#queue = new PQueue({ concurrency: limit, queueClass: FairOrder })
+  }
+
+  /** The present pause. After a refused login, it lasts until an attempt gets past the login. */
+  get pause(): Pause | undefined {
+    return this.#pause
+  }
+
+  /** Takes a place for one attempt. If there is room, the place is admitted before this method returns. */
+  enter(receiver: string): Place {
+    const place = new Place(this)
+    const admit = (): Promise<void> | undefined => {
+      this.#unaware.delete(place)
+      return place.admit()
+    }
+    void this.#queue.add(admit, { party: receiver })
+    if (!place.isAdmitted && this.#pause === undefined) this.#unaware.add(place)
+    return place
+  }
+
+  /**
+   * Learns the state of the service from an attempt. Call this before the attempt's place is left.
+   * @param failure undefined after a success
+   */
+  report(failure: FailedAttempt | undefined): void {
+    if (this.#isClosed) return
+    const { isPaused } = this.#queue
+    if (failure === undefined) this.#backoff.reset()
+    if (failure?.isLoginRefused) {
+      // Providers lock an account after many refused logins, so one attempt at a time finds out whether the login works again.
+      this.#queue.concurrency = 1
+      if (!isPaused) this.#begin(failure, this.#backoff.next())
+    } else if (failure?.retry && failure.after && !failure.isOwnPause) {
+      this.#begin(failure, Math.min(failure.after, maxRetryAfter))
+    } else if (this.#pause !== undefined && !isPaused) this.#end()
+  }
+
+  /** Ends the pause, and allows no further one. */
+  close(): void {
+    this.#isClosed = true
+    this.#end()
+  }
+
+  /** Begins a pause, or extends it. */
+  #begin({ reason, error, isLoginRefused }: FailedAttempt, length: Duration): void {
+    const now = this.#clock.now()
+    const until = now + length
+    if (this.#queue.isPaused && until <= (this.#pause?.until ?? 0)) return
+    this.#queue.pause()
+    this.#pause = { reason, error, until }
+    this.#timer?.cancel()
+    this.#timer = this.#clock.at(until, () => (isLoginRefused ? this.#queue.start() : this.#end()))
+    // Timers spread the work of thousands of waiting groups over several event loop iterations.
+    for (const place of this.#unaware) this.#clock.at(now, () => place.wake())
+    this.#unaware.clear()
+  }
+
+  #end(): void {
+    this.#timer?.cancel()
+    this.#pause = undefined
+    this.#queue.concurrency = this.#limit
+    this.#queue.start()
+  }
+}
+
+/** A place in the queue of a service. Once it is admitted, it counts towards the limit until it is left. */
+export class Place {
+  readonly queue: ServiceQueue
+  #state: 'waiting' | 'admitted' | 'left' = 'waiting'
+  #wake: (() => void) | undefined
+  #release: (() => void) | undefined
+
+  constructor(queue: ServiceQueue) {
+    this.queue = queue
+  }
+
+  get isWaiting(): boolean {
+    return this.#state === 'waiting'
+  }
+
+  get isAdmitted(): boolean {
+    return this.#state === 'admitted'
+  }
+
+  /** Resolves when the place is admitted or left, or when a pause has begun. */
+  changed(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#wake = resolve
+    })
+  }
+
+  /** May be called at any time, and more than once. */
+  leave(): void {
+    this.#state = 'left'
+    this.#release?.()
+    this.wake()
+  }
+
+  /** Only for the queue. The result resolves when the place is left. */
+  admit(): Promise<void> | undefined {
+    if (this.#state === 'left') return undefined
+    this.#state = 'admitted'
+    this.wake()
+    return new Promise((resolve) => {
+      this.#release = resolve
+    })
+  }
+
+  /** Only for the queue. */
+  wake(): void {
+    this.#wake?.()
+  }
+}
+
+type Task = () => Promise<unknown>
+
+interface TaskOptions extends QueueAddOptions {
+  readonly party?: Party
+}
+
+/** The order of a p-queue in which the receivers take turns. */
+class FairOrder implements Queue<Task, TaskOptions> {
+  readonly #tasks = new FairQueue<Task>()
+  size = 0
+  // p-queue needs these only for priorities and signals, which no task has.
+  readonly filter = unsupported
+  readonly setPriority = unsupported
+  readonly remove = unsupported
+
+  enqueue(task: Task, options?: TaskOptions): void {
+    this.#tasks.add(task, options?.party)
+    this.size++
+  }
+
+  dequeue(): Task | undefined {
+    if (this.size > 0) this.size--
+    return this.#tasks.take()
+  }
+}
+
+function unsupported(): never {
+  throw new Error('the queue of a service has neither priorities nor signals')
+}

@@ -1,0 +1,98 @@
+// A mail that its server accepts for one recipient, and refuses for another for now.
+
+import { expect, test } from 'vitest'
+import { mailReceiver, type Script, withScriptedServices } from '../../support/scripted-services.ts'
+
+const configWith = (options: object = {}, route: object = {}) => ({
+  route: { receiver: 'r', group_interval: '1m', ...route },
+  receivers: [mailReceiver('r', { to: 'a@x, b@x', ...options })],
+})
+
+/** AlertA has fired, and b@x has been refused with `state.reply` for ten seconds. */
+async function greylisting(options?: object, route?: object) {
+  const state: { reply?: string } = { reply: '450 greylisted' }
+  const mail: Script['mail'] = ({ to }) => {
+    if (state.reply === undefined || !to.includes('b@x')) return undefined
+    const [error, isPermanent] = [`RCPT for b@x was refused: ${state.reply}`, state.reply.startsWith('5')]
+    if (to.length === 1) return { sent: false, retry: !isPermanent, error }
+    return { sent: true, refusals: [{ recipient: 'b@x', isPermanent, error }] }
+  }
+  const server = await withScriptedServices(configWith(options, route), { mail })
+  await server.fire('AlertA')
+  await server.until(10)
+  return Object.assign(server, {
+    state,
+    /** The accepted mails without their times. */
+    mails: () => server.accepted.map((line) => line.replace(/^\d+ /, '')),
+    deadLetters: () => server.call('GET', '/api/tocsin/v1/dead-letters'),
+  })
+}
+
+test.each(['at once', 'after a restart'])('reaches that recipient alone, %s', async (when) => {
+  await using server = await greylisting()
+  if (when === 'after a restart') await server.restart()
+  delete server.state.reply
+  await server.until(7200)
+  expect(server.mails()).toEqual(['a@x AlertA', 'b@x AlertA'])
+  expect(await server.deadLetters()).toEqual([])
+})
+
+test.each([
+  ['450 greylisted', 3610, 'have not got it within an hour: RCPT for b@x was refused: 450 greylisted'],
+  ['550 has left', 30, 'RCPT for b@x was refused: 550 has left'],
+])('after %s, it is a dead letter and in the history, and can be sent again', async (reply, second, error) => {
+  await using server = await greylisting()
+  server.state.reply = reply
+  await server.until(second)
+  const letters = await server.deadLetters()
+  expect(letters).toMatchObject([{ receiver: 'r', error: expect.stringContaining(error) }])
+  const { entries } = await server.call('GET', '/api/tocsin/v1/history?kind=notification failed')
+  expect(entries).toMatchObject([{ error: expect.stringContaining(error) }])
+  delete server.state.reply
+  await server.call('POST', '/api/tocsin/v1/dead-letters/resend', { id: letters[0].id })
+  expect(server.mails()).toEqual(['a@x AlertA', 'a@x,b@x AlertA'])
+  expect(await server.deadLetters()).toEqual([])
+})
+
+test('waits while its alert is silenced', async () => {
+  await using server = await greylisting()
+  await server.silence('AlertA', 600)
+  delete server.state.reply
+  await server.until(600)
+  expect(server.mails()).toEqual(['a@x AlertA'])
+  await server.until(700)
+  expect(server.mails()).toEqual(['a@x AlertA', 'b@x AlertA'])
+})
+
+test('goes to the address that a reload has corrected', async () => {
+  await using server = await greylisting()
+  await server.reload(configWith({ to: 'a@x, c@x' }))
+  await server.until(100)
+  expect(server.mails()).toEqual(['a@x AlertA', 'c@x AlertA'])
+})
+
+test('never calls an alert firing that has resolved', async () => {
+  await using server = await greylisting({ send_resolved: true })
+  await server.resolve('AlertA')
+  await server.until(100)
+  delete server.state.reply
+  await server.until(7200)
+  expect(server.mails()).toEqual(['a@x AlertA', 'a@x -AlertA', 'b@x -AlertA'])
+  expect(await server.deadLetters()).toEqual([])
+})
+
+test('is a dead letter if its alert ends unsent', async () => {
+  await using server = await greylisting()
+  await server.resolve('AlertA')
+  await server.until(100)
+  expect(await server.deadLetters()).toMatchObject([{ error: expect.stringContaining('its alerts ended before') }])
+})
+
+test('is replaced by a later mail that reaches all', async () => {
+  await using server = await greylisting({}, { group_by: ['team'], group_interval: '11s' })
+  await server.fire('AlertB')
+  await server.until(10.9)
+  delete server.state.reply
+  await server.until(7200)
+  expect(server.mails()).toEqual(['a@x AlertA', 'a@x,b@x AlertA AlertB'])
+})

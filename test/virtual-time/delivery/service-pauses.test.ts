@@ -1,0 +1,181 @@
+// A pause belongs to the service: all who share its endpoint and login wait, and no one else.
+
+import { describe, expect, test } from 'vitest'
+import { mailReceiver, type Script, withScriptedServices } from '../../support/scripted-services.ts'
+
+const throttled = { status: 429, headers: { 'retry-after': '30' } }
+const route = { receiver: 'a', routes: [{ receiver: 'b', matchers: ['team="b"'] }] }
+const slack = (name: string, url: string, more = {}) => ({
+  name,
+  slack_configs: [{ api_url: url, channel: name }],
+  ...more,
+})
+const webhook = (name: string, url: string) => ({ name, webhook_configs: [{ url }] })
+const names = (count: number) => Array.from({ length: count }, (_, index) => `Alert${index}`).join(' ')
+
+/** Throttles the first request. Two more alerts fire at 5 s, one for each receiver. */
+async function afterOneRefusal(receivers: object[], refusal: object = throttled) {
+  let requests = 0
+  const server = await withScriptedServices({ route, receivers }, { http: () => (requests++ ? undefined : refusal) })
+  await server.fire('AlertA', { team: 'a' })
+  await server.until(5)
+  await server.fire('AlertB', { team: 'a' })
+  await server.fire('AlertC', { team: 'b' })
+  await server.until(10)
+  return server
+}
+
+describe('Retry-After', () => {
+  test('holds all groups and receivers with that URL, also through a reload', async () => {
+    const receivers = [slack('a', 'http://one/'), slack('b', 'http://one/')]
+    await using server = await afterOneRefusal(receivers)
+    await server.reload({ route, receivers: [...receivers, { name: 'c' }] })
+    await server.until(60)
+    expect(server.attempts.toSorted()).toEqual(['0 one/ AlertA', '30 one/ AlertA', '30 one/ AlertB', '30 one/ AlertC'])
+  })
+
+  const pagerduty = (name: string, routing_key: string) => ({
+    name,
+    pagerduty_configs: [{ url: 'http://one/', routing_key }],
+  })
+  const withToken = (name: string) => ({
+    name,
+    webhook_configs: [{ url: 'http://one/', http_config: { authorization: { credentials: name } } }],
+  })
+  test.each([
+    ['another URL', [slack('a', 'http://one/a'), slack('b', 'http://one/b')]],
+    ['another key', [pagerduty('a', 'first'), pagerduty('b', 'second')]],
+    ['another login', [withToken('a'), withToken('b')]],
+    ['a URL that a template chooses', ['a', 'b'].map((name) => webhook(name, 'http://one/{{ .CommonLabels.team }}'))],
+  ])('does not hold %s', async (_, receivers) => {
+    await using server = await afterOneRefusal(receivers)
+    expect(server.accepted).toContainEqual(expect.stringMatching(/^5 .* AlertC$/))
+  })
+
+  test('ends for a receiver that a reload gives another URL', async () => {
+    await using server = await afterOneRefusal([slack('a', 'http://one/'), slack('b', 'http://one/')])
+    await server.reload({ route, receivers: [slack('a', 'http://one/'), slack('b', 'http://two/')] })
+    await server.until(20)
+    expect(server.accepted).toEqual(['10 two/ AlertC'])
+  })
+
+  test('is in the explanation of a group that has not been tried, and counts as no request', async () => {
+    await using server = await afterOneRefusal([slack('a', 'http://one/'), slack('b', 'http://one/')])
+    const explanation = JSON.stringify(
+      await server.call('GET', '/api/tocsin/v1/explain?labels=alertname="AlertC",team="b"'),
+    )
+    expect(explanation).toMatch(/the service is paused after another attempt has failed: .*429/)
+    expect(explanation).toContain('"nextAttempt":"2026-01-05T12:00:30')
+    expect(await server.call('GET', '/metrics')).toContain(
+      'alertmanager_notification_requests_total{integration="slack"} 1\n',
+    )
+  })
+
+  test('leaves the times of fallbacks and escalation steps', async () => {
+    const receivers = [
+      slack('a', 'http://one/'),
+      slack('b', 'http://one/', { fallback: 'fallback', fallback_after: '20s' }),
+      webhook('fallback', 'http://fallback/'),
+      webhook('step', 'http://step/'),
+    ]
+    const escalating = { ...route.routes[0], escalate: [{ after: '1m', receiver: 'step' }] }
+    await using server = await withScriptedServices(
+      { route: { ...route, routes: [escalating] }, receivers },
+      { http: (url) => (url.includes('one') ? { status: 429, headers: { 'retry-after': '600' } } : undefined) },
+    )
+    await server.fire('AlertA')
+    await server.until(5)
+    await server.fire('AlertB', { team: 'b' })
+    await server.until(100)
+    expect(server.attempts).toEqual(['0 one/ AlertA', '25 fallback/ AlertB', '65 step/ AlertB'])
+  })
+
+  test('makes a dead letter of each alert that ends meanwhile, also of those that were queuing', async () => {
+    await using server = await withScriptedServices(
+      { route, receivers: [slack('a', 'http://one/'), { name: 'b' }] },
+      { http: () => ({ status: 429, headers: { 'retry-after': '3600' } }) },
+    )
+    await server.fire(names(100))
+    await server.until(5)
+    await server.resolve(names(100))
+    await server.until(130)
+    expect(server.attempts.length).toBeLessThanOrEqual(64)
+    expect(await server.call('GET', '/api/tocsin/v1/dead-letters')).toHaveLength(100)
+  })
+
+  test('for one message again and again lets the others through', async () => {
+    await using server = await withScriptedServices(
+      { route, receivers: [slack('a', 'http://one/'), { name: 'b' }] },
+      { http: (_, body) => (body.includes('AlertA') ? throttled : undefined) },
+    )
+    await server.fire('AlertA')
+    await server.until(5)
+    await server.fire('AlertB')
+    await server.until(40)
+    expect(server.accepted).toEqual(['30 one/ AlertB'])
+  })
+})
+
+test.each([
+  ['a missing channel', { status: 404, body: 'channel_not_found' }],
+  ['a failure for one message', { status: 500 }],
+])('%s holds no other message', async (_, refusal) => {
+  await using server = await afterOneRefusal([slack('a', 'http://one/'), slack('b', 'http://one/')], refusal)
+  expect(server.accepted).toEqual(expect.arrayContaining(['5 one/ AlertB', '5 one/ AlertC']))
+})
+
+describe('a refused login', () => {
+  const configWith = (auth_password: string) => ({
+    route,
+    receivers: ['a', 'b'].map((name) => mailReceiver(name, { auth_username: 'tocsin', auth_password })),
+  })
+  async function withWrongPassword() {
+    const state = { password: 'right' }
+    const mail: Script['mail'] = async (_, { credentials }) =>
+      (await credentials?.password()) === state.password
+        ? undefined
+        : { sent: false, retry: true, refused: 'login', error: 'AUTH PLAIN was refused: 535' }
+    const server = await withScriptedServices(configWith('wrong'), { mail })
+    await server.fire(names(10))
+    await server.fire(names(10), { team: 'b' })
+    await server.until(30)
+    return Object.assign(server, { state })
+  }
+
+  test('is probed by one attempt at a time, and all go when one succeeds', async () => {
+    await using server = await withWrongPassword()
+    expect(server.attempts.length).toBeLessThanOrEqual(5 + 8)
+    server.state.password = 'wrong'
+    await server.until(60)
+    expect(server.accepted).toHaveLength(20)
+    expect(new Set(server.accepted.map((line) => line.split(' ')[0])).size).toBe(1)
+  })
+
+  test('ends with the reload that corrects the password', async () => {
+    await using server = await withWrongPassword()
+    await server.reload(configWith('right'))
+    await server.until(30.5)
+    expect(server.accepted).toHaveLength(20)
+  })
+})
+
+test('a service that hangs has one warning after ten seconds, and another when it hangs again', async () => {
+  const script: Script = { http: () => 'hang' }
+  const receivers = [webhook('a', 'http://one/'), webhook('b', 'http://one/')]
+  await using server = await withScriptedServices({ route, receivers }, script)
+  const warnings = () => server.log.filter((line) => /level=WARN.*has not answered.*receiver=/.test(line)).length
+  await server.fire(names(10))
+  await server.fire(names(10), { team: 'b' })
+  await server.until(9)
+  expect(warnings()).toBe(0)
+  await server.until(11)
+  expect(warnings()).toBe(1)
+  await server.until(400)
+  expect(warnings()).toBe(1)
+  script.http = () => undefined
+  await server.until(1000)
+  script.http = () => 'hang'
+  await server.fire('AlertLate')
+  await server.until(1011)
+  expect(warnings()).toBe(2)
+})

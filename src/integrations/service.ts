@@ -1,4 +1,4 @@
-// Tells which configured entries send to the same service, and so share a queue and its pauses.
+// Decides which configured entries send to the same service, and so share a queue and its pauses.
 
 import { hash } from 'node:crypto'
 import { toCloneableConfig } from '../platform/network/cloneable-config.ts'

@@ -85,7 +85,7 @@ export interface DeliveryProblem {
 
 /** Says that a mail server has accepted a mail for some recipients, and has refused others for now. */
 export interface Deferral {
-  /** The recipients that need no further attempt, because they were accepted or refused for good. */
+  /** The recipients that need no further attempt, because they were accepted or refused permanently. */
   readonly done: readonly string[]
   /** The replies for the other recipients. */
   readonly error: string

@@ -73,7 +73,7 @@ test('Postfix delivers a mail with a long Chinese subject and a line of one dot,
   await using _ = await startPostfix(scratch, port)
   const subject = '磁盘'.repeat(55)
   const email = {
-    ...{ to: 'ops@example.org, nobody@example.org', from: 'alerts@example.org', smarthost: `127.0.0.1:${port}` },
+    ...{ to: 'ops@example.org, unknown@example.org', from: 'alerts@example.org', smarthost: `127.0.0.1:${port}` },
     ...{ auth_username: 'tocsin', auth_password: 'secret', tls_config: { ca: authority.cert } },
     ...{ headers: { subject }, text: 'before\n.\nafter', html: '' },
   }
@@ -81,7 +81,7 @@ test('Postfix delivers a mail with a long Chinese subject and a line of one dot,
   const configFile = await scratch.write('a.yml', JSON.stringify(config, undefined, 1))
   await using router = await startRouter('tocsin', { configFile, directory: scratch.path })
   await router.post('/api/v2/alerts', [{ labels: { alertname: 'DiskFull' } }])
-  await router.process.printed(/RCPT for nobody@example.org was refused: 550/)
+  await router.process.printed(/RCPT for unknown@example.org was refused: 550/)
   const box = `${scratch.path}/mail/box/new`
   await expect.poll(() => readdir(box), { timeout: 30_000 }).toHaveLength(1)
   const raw = await readFile(`${box}/${await readdir(box)}`, 'utf8')

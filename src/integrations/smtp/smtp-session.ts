@@ -11,6 +11,7 @@ import SMTPConnection, {
 } from 'nodemailer/lib/smtp-connection'
 import { errorMessage } from '../../model/error-message.ts'
 import type { Duration } from '../../model/time/instant.ts'
+import { runAfterCallback } from '../../platform/event-loop/next-iteration.ts'
 import { abortError, type Step } from '../../platform/network/connection-step.ts'
 import type { MailServer, OutgoingMail, RefusedRecipient } from '../mail.ts'
 import { authenticate, type Credentials } from './authenticate.ts'
@@ -101,7 +102,7 @@ export class SmtpSession {
     connection.on('error', (error: Error) => session.#fail(session.#explain(error)))
     // After a 421, nodemailer ends the connection first, and then passes on the reply.
     connection.once('end', () =>
-      setImmediate(() => session.#fail(new SessionError('the server closed the connection'))),
+      runAfterCallback(() => session.#fail(new SessionError('the server closed the connection'))),
     )
     if (server.encryption !== 'starttls' || connection.secure) return session
     await session.quit(signal)

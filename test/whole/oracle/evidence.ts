@@ -1,6 +1,6 @@
 // What the checks of the invariants share: the trace, the views, and the times that the guides allow.
 
-import { missingHeartbeat, postedIn, type Receiver, type Setup, setupsIn } from '../scenario.ts'
+import { missingHeartbeat, postedIn, type Receiver, retryAfter, type Setup, setupsIn } from '../scenario.ts'
 import {
   describeMessage,
   describeTime,
@@ -163,6 +163,7 @@ export class Evidence {
 
   /** Whether a message may be a retry, which repeats what the last flush has found. */
   isRetry(message: Message): boolean {
+    if (this.mayBePaused(message.endpoint, message.at, message)) return true
     return this.troubled.some(
       (other) =>
         other !== message &&
@@ -170,6 +171,15 @@ export class Evidence {
         other.key === message.key &&
         other.at <= message.at &&
         other.at > message.at - noticeInterval - longestBackoff,
+    )
+  }
+
+  /** Whether a 429 to any group may hold an endpoint back until this time. The probes of a refused login back off. */
+  mayBePaused(endpoint: string, at: number, except?: Message): boolean {
+    const length = endpoint.endsWith('email') ? longestBackoff : retryAfter * 1000
+    return this.troubled.some(
+      (each) =>
+        each !== except && each.answer === 429 && each.endpoint === endpoint && each.at <= at && at <= each.at + length,
     )
   }
 

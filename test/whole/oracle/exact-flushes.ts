@@ -4,7 +4,7 @@
 
 import { missingHeartbeat, type Receiver, type Route, type Setup } from '../scenario.ts'
 import type { Message } from '../trace.ts'
-import { areGrouped, chainOf, routesOf, stepsOf } from './answers.ts'
+import { areGrouped, chainOf, receiverOf, routesOf, stepsOf } from './answers.ts'
 import { type Evidence, longestBackoff, names, noticeInterval } from './evidence.ts'
 import { isMuted, isSuppressedOn, sendsMutedEnds, type View } from './knowledge.ts'
 
@@ -149,10 +149,15 @@ function startsShift({ evidence, setup, route }: Way, at: number): boolean {
   return setup.hasRota === true && !!before && !!after && isMuted(before, route) && !isMuted(after, route)
 }
 
-function hasTrouble({ evidence, alerts }: Way, at: number): boolean {
+function hasTrouble({ evidence, alerts, setup, route }: Way, at: number): boolean {
+  const receivers = [route, ...stepsOf(setup, route)].flatMap(({ receiver }) => chainOf(setup, receiver))
+  const pauses = ({ answer, endpoint }: Message) =>
+    answer === 429 && receivers.some(({ name }) => name === receiverOf(endpoint))
   return evidence.troubled.some(
     (each) =>
-      each.at <= at + 6000 && each.at > at - aftermath && !each.isDigest && alerts.some((alert) => names(each, alert)),
+      each.at <= at + 6000 &&
+      each.at > at - aftermath &&
+      (pauses(each) || (!each.isDigest && alerts.some((alert) => names(each, alert)))),
   )
 }
 
@@ -307,6 +312,7 @@ class Recipient {
 
   /** Whether an attempt may be under way, or the pause after one. A refusal has neither. */
   #isBusy(at: number): boolean {
+    if (this.#way.evidence.mayBePaused(this.#endpoint, at)) return true
     const last = this.#messages.findLast((each) => each.at < at && !each.isDigest)
     const isResent = this.#way.evidence.hasEvent(['resent'], at - aftermath, at)
     if (last === undefined || last.answer === 200 || last.answer === 403) return isResent

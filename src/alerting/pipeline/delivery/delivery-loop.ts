@@ -179,7 +179,7 @@ export class DeliveryLoop {
     if ('end' in this.#state) this.#state.end()
   }
 
-  /** Call this after a reload. If the integration now has another service, such as one with a corrected password, the old one's pause is over. */
+  /** Call this after a reload. If the integration now has another service, such as one with a corrected password, the loop leaves the old one's pause. */
   followReload(): void {
     const state = this.#state
     if (state.name === 'paused' && state.place.queue !== this.#ties.findSender()?.queue) state.end()

@@ -29,7 +29,7 @@ export class ServiceQueue {
   readonly #limit: number
   readonly #backoff: Backoff
   readonly #queue: PQueue<FairOrder, TaskOptions>
-  /** The waiting places that have not been told of a pause. */
+  /** The waiting places that have not been woken for a pause. */
   readonly #unaware = new Set<Place>()
   #pause: Pause | undefined
   #timer: Timer | undefined

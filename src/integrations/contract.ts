@@ -38,10 +38,10 @@ interface IntegrationTraits<C, G> {
    */
   inherit?(config: C, globals: G, report: ReportIssue, inUse: boolean): C
   /**
-   * The options that choose the endpoint and the login, apart from `http_config`. Entries that agree in all of them share a queue, and wait together
+   * Returns the options that choose the endpoint and the login, apart from `http_config`. Entries that agree in all of them share a queue, and wait together
    * when the service asks for a pause. So also list an option such as a chat, if the service has its limits for each.
    */
-  readonly serviceOptions?: readonly OptionOf<C>[]
+  service?(config: C): readonly unknown[]
   /** How many attempts may run at once at one service, if not `defaultLimit`. */
   readonly maxAtOnce?: number
   /** Returns the server to which an entry submits its mails. */
@@ -54,9 +54,6 @@ interface IntegrationTraits<C, G> {
    */
   readonly baseUrlKey?: string
 }
-
-/** The name of an option in a decoded entry. The registry knows only the options that all entries have, so there it is any text. */
-type OptionOf<C> = EntryConfig extends C ? string : keyof C & string
 
 /**
  * The definition of one vendor's integration, as listed in registry.ts. `M` is the type of the message that `compose`

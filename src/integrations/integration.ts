@@ -165,7 +165,7 @@ export function bindIntegration<C extends EntryConfig, G, M>(
       withDeadline(clock, minute, 'timed out', (signal) => accessToken(grant, refused, signal)),
   })
   if (mailServer !== undefined) transport?.addServer?.(mailServer)
-  const serviceOptions = definition.serviceOptions?.map((option) => config[option as keyof C])
+  const serviceOptions = definition.service?.(config)
   const service = serviceOptions && serviceWith([definition.name, http, ...serviceOptions], definition.maxAtOnce)
   const secretSources = [config, context.secrets]
   const payloads = new PayloadRedactor(secretSources)

@@ -93,12 +93,13 @@ function logNotifications({ logger }: LogListenerOptions): Listeners {
       logger.warn(message, { ...integrationFields(integration), group: notification.groupKey })
     },
     'notification sent': ({ integration, notification, alerts, attempts, reason, problem }) => {
-      if (lastErrors.size > 0) lastErrors.delete(keyOf(notification.groupKey, integration))
+      const hasFailed = lastErrors.size > 0 && lastErrors.delete(keyOf(notification.groupKey, integration))
+      const isNews = hasFailed || attempts > 1
       if (problem !== undefined) {
         const fields = { ...integrationFields(integration), group: notification.groupKey, reason: problem.reason }
         logger.error('Notification sent only in part', { ...fields, err: problem.error })
       }
-      if (attempts === 1 && !logger.isEnabled('debug')) return
+      if (!isNews && !logger.isEnabled('debug')) return
       const fields = {
         ...integrationFields(integration),
         group: notification.groupKey,
@@ -106,7 +107,7 @@ function logNotifications({ logger }: LogListenerOptions): Listeners {
         attempts,
         reason,
       }
-      logger.log(attempts > 1 ? 'info' : 'debug', 'Notification sent', fields)
+      logger.log(isNews ? 'info' : 'debug', 'Notification sent', fields)
     },
     'remainder sent': ({ integration, notification: { groupKey }, problem }) => {
       lastErrors.delete(keyOf(groupKey, integration))

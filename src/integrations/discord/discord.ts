@@ -22,7 +22,7 @@ export const discord = defineIntegration({
   name: 'discord',
   key: 'discord_configs',
   config: discordConfig,
-  serviceOptions: ['webhookUrl', 'webhookUrlFile'],
+  service: (config) => [config.webhookUrl, config.webhookUrlFile],
   ...overHttp({ name: 'discord', request: discordRequest }),
 })
 

@@ -18,7 +18,7 @@ export const incidentio = defineIntegration({
   name: 'incidentio',
   key: 'incidentio_configs',
   config: incidentioConfig,
-  serviceOptions: ['url', 'urlFile', 'alertSourceToken', 'alertSourceTokenFile'],
+  service: (config) => [config.url, config.urlFile, config.alertSourceToken, config.alertSourceTokenFile],
   inherit: withTokenAuthorization,
   ...overHttp({
     name: 'incident.io',

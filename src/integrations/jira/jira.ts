@@ -20,7 +20,7 @@ export const jira = defineIntegration({
   name: 'jira',
   key: 'jira_configs',
   config: jiraConfig,
-  serviceOptions: ['apiUrl'],
+  service: (config) => [config.apiUrl],
   globals: jiraGlobals,
   inherit(config, globals, report) {
     const apiUrl = config.apiUrl ?? globals.jiraApiUrl

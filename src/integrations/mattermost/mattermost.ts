@@ -21,7 +21,7 @@ export const mattermost = defineIntegration({
   name: 'mattermost',
   key: 'mattermost_configs',
   config: mattermostConfig,
-  serviceOptions: ['webhookUrl', 'webhookUrlFile'],
+  service: (config) => [config.webhookUrl, config.webhookUrlFile],
   globals,
   inherit(config, { mattermostWebhookUrl, mattermostWebhookUrlFile }, report) {
     const [webhookUrl, webhookUrlFile] = inheritSecret(

@@ -26,7 +26,7 @@ export const msteams = defineIntegration({
   name: 'msteams',
   key: 'msteams_configs',
   config: msteamsConfig,
-  serviceOptions: ['webhookUrl', 'webhookUrlFile'],
+  service: (config) => [config.webhookUrl, config.webhookUrlFile],
   ...overHttp({ name: 'msteams', request: msteamsRequest, classify: classifyTeamsResponse }),
 })
 

@@ -25,7 +25,7 @@ export const msteamsv2 = defineIntegration({
   name: 'msteamsv2',
   key: 'msteamsv2_configs',
   config: msteamsv2Config,
-  serviceOptions: ['webhookUrl', 'webhookUrlFile'],
+  service: (config) => [config.webhookUrl, config.webhookUrlFile],
   inherit: inheritProxy,
   ...overHttp({ name: 'msteamsv2', request: msteamsv2Request, classify: classifyTeamsResponse }),
 })

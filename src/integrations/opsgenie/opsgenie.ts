@@ -13,7 +13,7 @@ export const opsgenie = defineIntegration({
   name: 'opsgenie',
   key: 'opsgenie_configs',
   config: opsgenieConfig,
-  serviceOptions: ['apiUrl', 'apiKey', 'apiKeyFile'],
+  service: (config) => [config.apiUrl, config.apiKey, config.apiKeyFile],
   globals: opsgenieGlobals,
   baseUrlKey: 'opsgenie_api_url',
   inherit(config, globals, report) {

@@ -15,7 +15,7 @@ export const pagerduty = defineIntegration({
   name: 'pagerduty',
   key: 'pagerduty_configs',
   config: pagerdutyConfig,
-  serviceOptions: ['url', 'routingKey', 'routingKeyFile', 'serviceKey', 'serviceKeyFile'],
+  service: (config) => [config.url, config.routingKey, config.routingKeyFile, config.serviceKey, config.serviceKeyFile],
   globals: pagerdutyGlobals,
   inherit(config, globals, report) {
     const url = config.url ?? globals.pagerdutyUrl

@@ -20,7 +20,7 @@ export const pushover = defineIntegration({
   name: 'pushover',
   key: 'pushover_configs',
   config: pushoverConfig,
-  serviceOptions: ['token', 'tokenFile', 'userKey', 'userKeyFile'],
+  service: (config) => [config.token, config.tokenFile, config.userKey, config.userKeyFile],
   compose: pushoverMessage,
   send,
 })

@@ -13,7 +13,7 @@ export const rocketchat = defineIntegration({
   name: 'rocketchat',
   key: 'rocketchat_configs',
   config: rocketchatConfig,
-  serviceOptions: ['apiUrl', 'tokenId', 'tokenIdFile', 'token', 'tokenFile'],
+  service: (config) => [config.apiUrl, config.tokenId, config.tokenIdFile, config.token, config.tokenFile],
   globals: rocketchatGlobals,
   inherit(config, globals, report) {
     const [tokenId, tokenIdFile] = inheritSecret(

@@ -22,7 +22,11 @@ export const slack = defineIntegration({
   name: 'slack',
   key: 'slack_configs',
   config: slackConfig,
-  serviceOptions: ['apiUrl', 'apiUrlFile', 'appUrl', 'appToken', 'appTokenFile'],
+  service({ apiUrl, apiUrlFile, appUrl, appToken, appTokenFile, channel }) {
+    // An app's messages are limited for each channel (Slack's reference of chat.postMessage).
+    const isApp = appToken !== undefined || appTokenFile !== '' || apiUrl?.reveal().endsWith('/chat.postMessage')
+    return [apiUrl, apiUrlFile, appUrl, appToken, appTokenFile, isApp && channel]
+  },
   globals: slackGlobals,
   checkGlobals: checkSlackGlobals,
   inherit: inheritSlack,

@@ -27,7 +27,7 @@ export const sns = defineIntegration({
   name: 'sns',
   key: 'sns_configs',
   config: snsConfig,
-  serviceOptions: ['apiUrl', 'sigv4', 'topicArn', 'phoneNumber', 'targetArn'],
+  service: (config) => [config.apiUrl, config.sigv4, config.topicArn, config.phoneNumber, config.targetArn],
   compose: snsMessage,
   httpConfigOf: ({ httpConfig }) => withCaBundle(httpConfig, process.env),
   createSend: () => {

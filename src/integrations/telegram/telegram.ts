@@ -14,7 +14,7 @@ export const telegram = defineIntegration({
   name: 'telegram',
   key: 'telegram_configs',
   config: telegramConfig,
-  serviceOptions: ['apiUrl', 'botToken', 'botTokenFile', 'chatId', 'chatIdFile'],
+  service: (config) => [config.apiUrl, config.botToken, config.botTokenFile, config.chatId, config.chatIdFile],
   globals: telegramGlobals,
   inherit(config, globals, report) {
     const apiUrl = config.apiUrl ?? globals.telegramApiUrl

@@ -17,7 +17,7 @@ export const victorops = defineIntegration({
   name: 'victorops',
   key: 'victorops_configs',
   config: victoropsConfig,
-  serviceOptions: ['apiUrl', 'apiKey', 'apiKeyFile', 'routingKey'],
+  service: (config) => [config.apiUrl, config.apiKey, config.apiKeyFile, config.routingKey],
   globals: victoropsGlobals,
   baseUrlKey: 'victorops_api_url',
   inherit(config, globals, report) {

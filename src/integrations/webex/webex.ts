@@ -24,7 +24,7 @@ export const webex = defineIntegration({
   name: 'webex',
   key: 'webex_configs',
   config: webexConfig,
-  serviceOptions: ['apiUrl'],
+  service: (config) => [config.apiUrl],
   globals,
   inherit(config, { webexApiUrl }, report) {
     const apiUrl = config.apiUrl ?? webexApiUrl

@@ -18,7 +18,7 @@ export const webhook = defineIntegration({
   name: 'webhook',
   key: 'webhook_configs',
   config: webhookConfig,
-  serviceOptions: ['url', 'urlFile'],
+  service: (config) => [config.url, config.urlFile],
   compose: webhookRequest,
   send,
 })

@@ -18,7 +18,7 @@ export const wechat = defineIntegration({
   name: 'wechat',
   key: 'wechat_configs',
   config: wechatConfig,
-  serviceOptions: ['apiUrl', 'corpId', 'apiSecret', 'apiSecretFile'],
+  service: (config) => [config.apiUrl, config.corpId, config.apiSecret, config.apiSecretFile],
   globals: wechatGlobals,
   baseUrlKey: 'wechat_api_url',
   inherit: inheritWechat,

@@ -45,6 +45,7 @@ describe('Retry-After', () => {
   test.each([
     ['another URL', [slack('a', 'http://one/a'), slack('b', 'http://one/b')]],
     ['another key', [pagerduty('a', 'first'), pagerduty('b', 'second')]],
+    ["another channel of Slack's app", ['a', 'b'].map((name) => slack(name, 'http://one/api/chat.postMessage'))],
     ['another login', [withToken('a'), withToken('b')]],
     ['a URL that a template chooses', ['a', 'b'].map((name) => webhook(name, 'http://one/{{ .CommonLabels.team }}'))],
   ])('does not hold %s', async (_, receivers) => {
@@ -101,6 +102,15 @@ describe('Retry-After', () => {
     await server.until(130)
     expect(server.attempts.length).toBeLessThanOrEqual(64)
     expect(await server.call('GET', '/api/tocsin/v1/dead-letters')).toHaveLength(100)
+  })
+
+  test('is followed by one attempt, so that a service that still throttles gets no burst', async () => {
+    await using server = await withScriptedServices({ route, receivers: [slack('a', 'http://one/'), { name: 'b' }] }, { http: () => throttled })
+    await server.fire('AlertA')
+    await server.until(5)
+    await server.fire(names(20))
+    await server.until(70)
+    expect(server.attempts.map((line) => Number.parseInt(line, 10))).toEqual([0, 30, 60])
   })
 
   test('for one message again and again lets the others through', async () => {

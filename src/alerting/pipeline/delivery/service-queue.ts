@@ -70,39 +70,43 @@ export class ServiceQueue {
     const { isPaused } = this.#queue
     if (failure === undefined) this.#backoff.reset()
     if (failure?.isLoginRefused) {
-      // Providers lock an account after many refused logins, so one attempt at a time finds out whether the login works again.
-      this.#queue.concurrency = 1
       if (!isPaused) this.#begin(failure, this.#backoff.next())
     } else if (failure?.retry && failure.after && !failure.isOwnPause) {
       this.#begin(failure, Math.min(failure.after, maxRetryAfter))
-    } else if (this.#pause !== undefined && !isPaused) this.#end()
+    } else if (!isPaused && this.#queue.concurrency < this.#limit) {
+      this.#pause = undefined
+      this.#queue.concurrency = Math.min(2 * this.#queue.concurrency, this.#limit)
+    }
   }
 
   /** Ends the pause, and allows no further one. */
   close(): void {
     this.#isClosed = true
-    this.#end()
+    this.#timer?.cancel()
+    this.#pause = undefined
+    this.#queue.concurrency = this.#limit
+    this.#queue.start()
   }
 
-  /** Begins a pause, or extends it. */
+  /**
+   * Begins a pause, or extends it. Afterwards, one attempt probes the service, and each that is not refused doubles their number. Providers lock an
+   * account after many refused logins, and a service that has just throttled would refuse most of a burst.
+   */
   #begin({ reason, error, isLoginRefused }: FailedAttempt, length: Duration): void {
     const now = this.#clock.now()
     const until = now + length
     if (this.#queue.isPaused && until <= (this.#pause?.until ?? 0)) return
     this.#queue.pause()
+    this.#queue.concurrency = 1
     this.#pause = { reason, error, until }
     this.#timer?.cancel()
-    this.#timer = this.#clock.at(until, () => (isLoginRefused ? this.#queue.start() : this.#end()))
+    this.#timer = this.#clock.at(until, () => {
+      if (!isLoginRefused) this.#pause = undefined
+      this.#queue.start()
+    })
     // Timers spread the work of thousands of waiting groups over several event loop iterations.
     for (const place of this.#unaware) this.#clock.at(now, () => place.wake())
     this.#unaware.clear()
-  }
-
-  #end(): void {
-    this.#timer?.cancel()
-    this.#pause = undefined
-    this.#queue.concurrency = this.#limit
-    this.#queue.start()
   }
 }
 

@@ -101,7 +101,10 @@ function isNeedlessFallback(evidence: Evidence, message: Message): boolean {
       other.at > since &&
       other !== message &&
       (!isAccepted(other) || other.answer === 'slow') &&
-      firing.some((alert) => names(other, alert) || evidence.setupAt(at, member).groupBy === 'team') &&
+      // A pause holds all groups.
+      firing.some(
+        (alert) => other.answer === 429 || names(other, alert) || evidence.setupAt(at, member).groupBy === 'team',
+      ) &&
       !isMadeUpFor(other),
   )
 }

@@ -37,11 +37,18 @@ export function readBuildInfo(): BuildInfo {
   }
 }
 
-/** Returns the output of --version, in Alertmanager's format. */
-export function describeBuild(build: BuildInfo): string {
-  return [
-    `tocsin, version ${build.version} (compatible with Alertmanager ${build.compatibleWith})`,
-    `  runtime:          ${build.runtime}`,
-    `  platform:         ${build.os}/${build.architecture}`,
-  ].join('\n')
+/**
+ * Returns the output of --version, in Alertmanager's format.
+ * @param program the name by which the program was called. Install scripts read the first line of `alertmanager` and `amtool`.
+ */
+export function describeBuild(build: BuildInfo, program = 'tocsin'): string {
+  const { version, compatibleWith, runtime, os, architecture } = build
+  const names =
+    program === 'tocsin'
+      ? [`tocsin, version ${version} (compatible with Alertmanager ${compatibleWith})`]
+      : [
+          `${program}, version ${compatibleWith} (branch: HEAD, revision: tocsin)`,
+          `  program:          Tocsin ${version}`,
+        ]
+  return [...names, `  runtime:          ${runtime}`, `  platform:         ${os}/${architecture}`].join('\n')
 }

@@ -37,6 +37,8 @@ export interface Invocation<F extends FlagTable = Record<never, never>> {
    * was called as `tocsin`, with --output=json on the command line and not in a file of defaults.
    */
   readonly asksForJson: boolean
+  /** Whether the program was called as `amtool`. */
+  readonly isAmtool: boolean
   readonly io: CliIo
 }
 
@@ -56,6 +58,7 @@ export interface Command extends CommandSyntax<Command> {
 export interface CommandInput extends Pick<Scanned, 'given' | 'operands'> {
   /** Whether the program was called as `tocsin`, with --output on the command line. */
   readonly isOutputExplicit: boolean
+  readonly isAmtool?: boolean
   readonly io: CliIo
 }
 
@@ -70,10 +73,10 @@ export function defineCommand<F extends FlagTable>(definition: CommandDefinition
   const flags: Omit<SharedFlags, keyof F> & F = { ...sharedFlags, ...definition.flags }
   return {
     ...definition,
-    run({ given, operands, io, isOutputExplicit }) {
+    run({ given, operands, io, isOutputExplicit, isAmtool = false }) {
       const asksForJson = isOutputExplicit && given.get('output')?.[0] === 'json'
       const values = readValues({ given }, flags)
-      return definition.run({ flags: values, operands, io, asksForJson }).catch((error: unknown) => {
+      return definition.run({ flags: values, operands, io, asksForJson, isAmtool }).catch((error: unknown) => {
         throw error instanceof ConfigError ? new ConfigError(nameFileFlags(error.problems, values)) : error
       })
     },

@@ -23,8 +23,10 @@ export type Program = 'tocsin' | 'amtool'
 /**
  * Runs the server or a command. Resolves with the exit code.
  * @param argv the arguments without the program's name. `amtool` as the first one makes the rest a command line of amtool.
+ *   `alertmanager --version` prints the version under that name.
  */
 export async function runCli(argv: readonly string[], io: CliIo): Promise<number> {
+  if (argv.join(' ') === 'alertmanager --version') return showVersion('alertmanager', io)
   const program = argv[0] === 'amtool' ? 'amtool' : 'tocsin'
   try {
     return await dispatch(program === 'amtool' ? argv.slice(1) : argv, program, io)
@@ -41,7 +43,7 @@ async function dispatch(argv: readonly string[], program: Program, io: CliIo): P
   const [word, ...rest] = argv
   if (word === 'help')
     return rest.length === 0 ? runCommand([], program, io) : dispatch([...rest, '--help'], program, io)
-  if (word === 'version') return showVersion(io)
+  if (word === 'version') return showVersion(program, io)
   const completion = completionOutput(argv, { program, commands: commandTree })
   if (completion !== undefined) {
     io.stdout(completion)
@@ -82,7 +84,7 @@ async function runCommand(argv: readonly string[], program: Program, io: CliIo):
   const meant = suggestCommand(argv, named)
   if (meant !== undefined) io.stderr(`Did you mean \`${program} ${meant}\`?\n`)
   if (problem !== undefined) throw withDefaultNamed(problem, named.at(-1))
-  if (given.has('version')) return showVersion(io)
+  if (given.has('version')) return showVersion(program, io)
   const command = commands.at(-1)
   if (given.has('help') || command === undefined) {
     io.stdout(`${usageOf(named, program)}\n`)
@@ -90,7 +92,13 @@ async function runCommand(argv: readonly string[], program: Program, io: CliIo):
   }
   const configured = await readFlagFiles({ ...sharedFlags, ...command.flags }, io.environment)
   const isOutputExplicit = program === 'tocsin' && given.has('output')
-  return command.run({ given: new Map([...configured, ...given]), operands, io, isOutputExplicit })
+  return command.run({
+    given: new Map([...configured, ...given]),
+    operands,
+    io,
+    isOutputExplicit,
+    isAmtool: program === 'amtool',
+  })
 }
 
 /** A flag of `silence add` is unknown to `silence` alone, which puzzles someone who has only forgotten the verb. */
@@ -108,7 +116,7 @@ function usageOf(commands: readonly Command[], program: Program): string {
   return commandUsage({ path: commands.map(({ name }) => name).join(' '), command }, program)
 }
 
-function showVersion(io: CliIo): number {
-  io.stdout(`${describeBuild(readBuildInfo())}\n`)
+function showVersion(program: string, io: CliIo): number {
+  io.stdout(`${describeBuild(readBuildInfo(), program)}\n`)
   return 0
 }

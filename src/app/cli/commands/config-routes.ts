@@ -1,5 +1,8 @@
 // `config routes`: prints the route tree, and the receivers of a label set.
 
+import { errorMessage } from '../../../model/error-message.ts'
+import { type MatcherMode, parseMatcher } from '../../../model/matchers/matcher-parser.ts'
+import { CommandLineError } from '../../../platform/command-line/command-line.ts'
 import { text, toggle } from '../../../platform/command-line/flag-kinds.ts'
 import { SystemClock } from '../../../platform/event-loop/clock.ts'
 import { defineCommand, defineGroup } from '../command.ts'
@@ -48,7 +51,9 @@ const test = defineCommand({
   },
   run: async (invocation) => {
     const { flags, operands, io } = invocation
-    const labels = readPairs(operands, { what: 'labels', mode: matcherMode(flags) })
+    const mode = matcherMode(flags)
+    if (invocation.isAmtool) checkLikeAmtool(operands, mode)
+    const labels = readPairs(operands, { what: 'labels', mode })
     const { loadRoutes, formatMatchingRoutes, receiversOf } = await import('../output/route-trees.ts')
     const { route: root } = await loadRoutes(invocation)
     const receivers = receiversOf(root, labels)
@@ -62,6 +67,15 @@ const test = defineCommand({
     return isExpected ? 0 : 1
   },
 })
+
+/** Throws amtool's error for an operand that is no matcher (cli/test_routing.go). */
+function checkLikeAmtool(operands: readonly string[], mode: MatcherMode): void {
+  try {
+    for (const operand of operands) parseMatcher(operand, mode)
+  } catch (error) {
+    throw new CommandLineError(`Failed to parse labels: ${errorMessage(error)}\n`)
+  }
+}
 
 export const configRoutes = defineGroup({
   name: 'routes',

@@ -39,7 +39,7 @@ test.each([
   expect({ code, stdout }).toEqual({ code: 1, stdout: '' })
   expect(stderr).toContain("Error in silence 2, id='b': ")
   expect(stderr).toContain(reason)
-  expect(stderr).toContain('1 out of 2 silences cannot be imported, so none was')
+  expect(stderr).toContain("couldn't import 1 out of 2 silences, so none was imported")
   expect(await stored()).toEqual([])
 })
 

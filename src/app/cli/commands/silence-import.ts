@@ -39,7 +39,7 @@ Only the server knows its limits and its policy: if it refuses a silence, the ot
         io.stderr(`Error in silence ${position}, id='${id}': ${advice}\n`)
       if (asksForJson) io.stdout(jsonLine(invalid.map(({ id, error }) => ({ id, error }))))
       throw new CommandLineError(
-        `${invalid.length} out of ${all.length} silences cannot be imported, so none was: correct or remove them`,
+        `couldn't import ${invalid.length} out of ${all.length} silences, so none was imported: correct or remove them`,
       )
     }
     for (const { position, id = '' } of ended) io.stderr(`Silence ${position}, id='${id}' has ended, and is left out\n`)

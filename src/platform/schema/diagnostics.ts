@@ -19,6 +19,9 @@ export interface Finding extends Located {
  */
 export class DecodingAborted extends Error {}
 
+/** How many characters of a node are searched for the cause of its problem. */
+const maxSearchLength = 4096
+
 interface PlacedSource {
   readonly source: SourceText
   readonly offset: number
@@ -101,7 +104,7 @@ export class Diagnostics {
       throw new DecodingAborted()
     }
     this.#problemsInScope++
-    const finding = this.#isContinued(at) ? continuedValue : { message, hint }
+    const finding = this.#falseBlankNear(at) ?? (this.#isContinued(at) ? continuedValue : { message, hint })
     if (this.#add('error', { range: at.range, ...finding })) this.#problemCount++
   }
 
@@ -156,6 +159,24 @@ export class Diagnostics {
         return { start: offset + start, end: offset + end }
     }
     return undefined
+  }
+
+  /** Finds a no-break space, or its like, where YAML needs a blank: in the lines of a node, or in the line before them. Web pages put it into pasted text. */
+  #falseBlankNear(at: Located): Finding | undefined {
+    const { source, offset, range } = this.#place(at.range)
+    const { text } = source
+    const lineStart = text.lastIndexOf('\n', range.start - 1)
+    const from = text.lastIndexOf('\n', lineStart - 1) + 1
+    const lines = text.slice(from, text.indexOf('\n', range.end) + 1 || undefined).slice(0, maxSearchLength)
+    const found = /^(?:[ -]*|[ -]*[\w"']+: *)(?=[\u00a0\u2000-\u200a\u202f\u3000])/m.exec(lines)
+    if (found === null) return undefined
+    const index = found.index + found[0].length
+    const code = lines.charCodeAt(index).toString(16).toUpperCase().padStart(4, '0')
+    return {
+      range: { start: offset + from + index, end: offset + from + index + 1 },
+      message: `this is ${code === '00A0' ? 'a no-break space' : 'a special space'} (U+${code}), which YAML does not take for a blank`,
+      hint: 'Replace each such space with an ordinary one. Text that is pasted from a web page or a chat often has them.',
+    }
   }
 
   /** Whether a node is a value without quotes that goes on in the next line. */

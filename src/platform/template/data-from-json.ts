@@ -18,7 +18,7 @@ import { alertsType, alertType, dataType, kvType } from './data-types.ts'
  * @param now the time of the notification, for the durations in its outline
  * @throws an Error with Go's message if the JSON does not fit this type
  */
-export function templateDataFromJson(text: string, now: Instant = 0): Struct {
+export function templateDataFromJson(text: string, now: Instant = 0, acknowledgeURL?: string): Struct {
   const data = structFrom(JSON.parse(text), dataType, 'Data') as Struct
   const [receiver = '', reason = '', externalURL = ''] = ['Receiver', 'NotificationReason', 'ExternalURL'].map((name) =>
     String(fieldOf(data, name)),
@@ -41,6 +41,7 @@ export function templateDataFromJson(text: string, now: Instant = 0): Struct {
     receiver,
     reason,
     externalURL,
+    acknowledgeURL,
     now,
   }
   return new Extended<DataExtensions>(
@@ -48,6 +49,7 @@ export function templateDataFromJson(text: string, now: Instant = 0): Struct {
     data.values.map((value) => (value === list && items.length > 0 ? new Slice(alertsType, items) : value)),
     {
       externalURL,
+      acknowledgeURL,
       alerts: source.alerts,
       outline: () => outlineOf({ ...source, kind: 'group', zone: undefined }),
     },

@@ -458,3 +458,36 @@ test.each([
   })
   expect(warnings).toMatchObject([{ severity, hint: expect.stringContaining(hint) }])
 })
+
+describe('mistakes that would show only at night', () => {
+  async function hintsOf(text: string): Promise<readonly string[]> {
+    const options = { mode: 'fallback', clock: new ManualClock(), purpose: 'check', hasHints: true } as const
+    const { warnings } = await loadConfig(await scratch.write('am.yml', text), options)
+    return warnings.map(({ severity, message, hint }) => `${severity}: ${message}. ${hint}`)
+  }
+  const linked = (text: string): string => text.replace('name: a', '$&\n  acknowledge_links: true')
+
+  test("one's own template without the acknowledge link gets the line that mends it", async () => {
+    const [hint = '', ...others] = await hintsOf(linked(inSlack("'{{ .CommonLabels.alertname }}'")))
+    expect([hint, others]).toEqual([expect.stringMatching(/^hint: .* have no link to acknowledge/), []])
+    const line = hint.split('Add this to its text: ')[1]
+    expect(await hintsOf(linked(inSlack(`'{{ .CommonLabels.alertname }} ${line}'`)))).toEqual([])
+  })
+
+  test.each([
+    [", html: '<p>{{ .Status }}</p>'", 1],
+    ['', 0],
+  ])('a mail with acknowledge links and the options "%s" gets %s hints', async (options, count) => {
+    const text = inEmail(`to: t@x${options}`).replace('name: a', '$&, acknowledge_links: true')
+    expect(await hintsOf(text)).toHaveLength(count)
+  })
+
+  test.each([
+    ['24h', [expect.stringMatching(/^hint: this route is active for at most 8h .* may never be sent/)]],
+    ['1h', []],
+  ])('office hours with a group_interval of %s', async (interval, hints) => {
+    const office = "time_intervals: [{name: o, time_intervals: [{times: [{start_time: '09:00', end_time: '17:00'}]}]}]"
+    const route = `{matchers: [a=b], active_time_intervals: [o], group_interval: ${interval}, repeat_interval: 24h}`
+    expect(await hintsOf(`${base}  routes: [${route}]\n${office}`)).toEqual(hints)
+  })
+})

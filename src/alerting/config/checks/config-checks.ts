@@ -2,6 +2,7 @@
 
 import type { Problem } from '../../../platform/schema/config-error.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
+import { checkAcknowledgeLinks } from './acknowledge-links.ts'
 import { checkCommonValues } from './common-values.ts'
 import type { CheckedConfig, ConfigCheck } from './config-check.ts'
 import { checkEscalatedHeartbeats, checkEscalations, checkMembersAsSteps } from './escalations.ts'
@@ -9,7 +10,7 @@ import { checkFallbacks } from './fallbacks.ts'
 import { checkFiles, checkTemplatePatterns } from './files.ts'
 import { checkCopies, checkHeaderTemplates } from './headers.ts'
 import { checkInhibitRules } from './inhibit-rules.ts'
-import { checkRepeatIntervals, checkTimeIntervals } from './intervals.ts'
+import { checkMissedPeriods, checkRepeatIntervals, checkTimeIntervals } from './intervals.ts'
 import { checkJsonBodies } from './json-bodies.ts'
 import { checkMatcherSlips } from './matcher-slips.ts'
 import { checkReceiversInUse } from './receivers-in-use.ts'
@@ -54,6 +55,8 @@ const hintChecks: readonly ConfigCheck[] = [
   checkIgnoredIntervals,
   checkMembersAsSteps,
   checkRotationOrder,
+  checkAcknowledgeLinks,
+  checkMissedPeriods,
 ]
 
 /** The time of these grows much faster than the number of matchers. For bounded parts, only check-config runs them. */

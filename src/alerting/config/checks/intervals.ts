@@ -5,7 +5,10 @@ import { formatDuration } from '../../../model/time/duration.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { TimeInterval } from '../../../model/time/time-interval.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
+import { isShift } from '../../pipeline/shifts.ts'
+import { timingOf } from '../../routing/shift-routes.ts'
 import type { CheckedConfig } from './config-check.ts'
+import { RouteCalendar } from './route-calendar.ts'
 import { writtenRoutes } from './written-routes.ts'
 
 export function* checkTimeIntervals({ decoded, context, now }: CheckedConfig): Generator<Finding> {
@@ -57,6 +60,22 @@ export function* checkRepeatIntervals(checked: CheckedConfig): Generator<Finding
         message: `the repeat_interval ${formatDuration(repeatInterval)} is longer than --data.retention`,
         hint: 'Notifications may be repeated sooner, because the notification log forgets them. Raise --data.retention.',
       }
+    }
+  }
+}
+
+/** Finds a route whose flushes may all miss the times in which it is active. A shift has a flush when it begins. Its findings are hints. */
+export async function* checkMissedPeriods(checked: CheckedConfig): AsyncGenerator<Finding> {
+  const calendar = new RouteCalendar(checked)
+  for (const [route, { written }] of writtenRoutes(checked)) {
+    if (timingOf(route) === '' || isShift(route, checked.config.timeIntervals)) continue
+    const longest = await calendar.longestPeriod(route)
+    if (longest === 0 || route.groupInterval <= longest) continue
+    const key = route.activeTimeIntervals.length > 0 ? 'active_time_intervals' : 'mute_time_intervals'
+    yield {
+      range: checked.context.positionOf(written, key).range,
+      message: `this route is active for at most ${formatDuration(longest)} at a time, but its group_interval is ${formatDuration(route.groupInterval)}, so an alert that begins outside that time may never be sent`,
+      hint: 'Shorten group_interval, such as to 1h. To be reminded rarely, set a long repeat_interval instead.',
     }
   }
 }

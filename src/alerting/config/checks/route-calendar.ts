@@ -1,6 +1,6 @@
 // Compares the times at which routes will be active.
 
-import { day, type Instant, minute } from '../../../model/time/instant.ts'
+import { type Duration, day, type Instant, minute } from '../../../model/time/instant.ts'
 import type { TimeSpan } from '../../../model/time/zoned-time.ts'
 import { type Chunked, runChunked } from '../../../platform/event-loop/chunked.ts'
 import { boundaries, intervalsOf, isActiveAt, type TimeIntervals } from '../../pipeline/time-intervals.ts'
@@ -41,6 +41,12 @@ export class RouteCalendar {
   async overlap(one: Route, other: Route): Promise<boolean> {
     const periods = await this.#periodsOf([one, other])
     return periods.some(({ end }, index) => (periods[index + 1]?.start ?? end) < end)
+  }
+
+  /** Resolves with the length of a route's longest active period that ends. 0 if there is none. */
+  async longestPeriod(route: Route): Promise<Duration> {
+    const lengths = (await this.#periodsOf([route])).map(({ start, end }) => end - start)
+    return lengths.filter(Number.isFinite).reduce((longest, length) => Math.max(longest, length), 0)
   }
 
   async #periodsOf(routes: readonly Route[]): Promise<readonly Period[]> {

@@ -244,9 +244,20 @@ const mistakes: Readonly<Record<string, readonly Row[]>> = {
       '4:3: unknown key "webhook_url" in a receiver. It belongs in an entry of an integration, such as slack_configs or webhook_configs. Check the indentation.',
     ],
     [
+      'a no-break space after a colon',
+      `${base}  webhook_configs:\n  - url:\u00a0http://x.example\n`,
+      expect.stringMatching(/^5:9: this is a no-break space \(U\+00A0\)/),
+    ],
+    [
+      'a no-break space as indentation',
+      'route:\n\u00a0\u00a0receiver: a\nreceivers: [{name: a}]\n',
+      '1:1: there is no route. Add a route with a receiver.',
+      expect.stringMatching(/^2:1: this is a no-break space \(U\+00A0\)/),
+    ],
+    [
       'a service without an integration',
       receiver('googlechat_configs: [{url: http://x.example}]'),
-      '4:3: unknown key "googlechat_configs" in a receiver. There is no integration for this service. Use webhook_configs with a bridge that forwards to it.',
+      '4:3: unknown key "googlechat_configs" in a receiver. Use webhook_configs, which needs no bridge for this service: copy config/examples/google-chat.yml of Tocsin.',
     ],
     [
       'the URL of a Slack webhook',

@@ -8,6 +8,8 @@ import { configFile } from '../schema/config-schema.ts'
 
 const noHipchat = 'HipChat was shut down in 2019. Remove it.'
 const useBridge = 'There is no integration for this service. Use webhook_configs with a bridge that forwards to it.'
+const copyExample = (name: string): string =>
+  `Use webhook_configs, which needs no bridge for this service: copy config/examples/${name}.yml of Tocsin.`
 const inHttpConfig = (key: string): string => `Write it below http_config: http_config: {${key}: …}.`
 const emailHeaders = 'Write it as a header: headers: {Subject: …}.'
 
@@ -40,16 +42,16 @@ const hints: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'a receiver': {
     hipchat_configs: noHipchat,
     teams_configs: 'Use msteamsv2_configs.',
-    dingtalk_configs: useBridge,
-    feishu_configs: useBridge,
-    googlechat_configs: useBridge,
-    gotify_configs: useBridge,
+    dingtalk_configs: copyExample('dingtalk'),
+    feishu_configs: copyExample('feishu'),
+    googlechat_configs: copyExample('google-chat'),
+    gotify_configs: copyExample('gotify'),
     line_configs: useBridge,
-    matrix_configs: useBridge,
-    ntfy_configs: useBridge,
+    matrix_configs: copyExample('matrix'),
+    ntfy_configs: copyExample('ntfy'),
     signal_configs: useBridge,
     sms_configs: useBridge,
-    twilio_configs: useBridge,
+    twilio_configs: copyExample('twilio'),
     zulip_configs: useBridge,
   },
   'a route': {

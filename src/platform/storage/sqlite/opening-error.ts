@@ -13,7 +13,7 @@ export function openingErrorOf(thrown: unknown, path: string): StorageError {
   const directory = dirname(path)
   if (error.code !== 'in use' || !refusesLocks(directory)) return error
   const advice =
-    'for NFS, start the lock service (rpc.statd) or mount it with version 4; or choose another --storage.path'
+    'for NFS, start the lock service (rpc.statd) or mount it with version 4; for SMB or Azure Files, add the mount option nobrl; or choose another --storage.path'
   return new StorageError('no locks', `the file system of ${directory} cannot lock files: ${advice}`, thrown)
 }
 
@@ -23,7 +23,8 @@ function refusesLocks(directory: string): boolean {
   let database: Database.Database | undefined
   try {
     database = new Database(path, { timeout: 0 })
-    database.pragma('user_version')
+    // An SMB volume grants the lock for reading, but not that for writing.
+    database.pragma('user_version = 1')
     return false
   } catch (thrown) {
     return storageErrorOf(thrown, path).code === 'in use'

@@ -115,27 +115,14 @@ describe('configurations that come with the project', () => {
       readonly plain: readonly { name: string }[]
     }
     const theirs = new Set(recorded.plain.map(({ name }) => name))
-    const telemetry = globSync('src/**/*-{metrics,feature}.ts', { cwd: project }).map(read).join('')
+    const telemetry = read('docs/reference/metrics.gen.md')
     const asked = [...read(path).matchAll(/\b(?:alertmanager|tocsin)_\w+/g)].map(([name]) => name)
     expect(asked.length).toBeGreaterThan(5)
     expect(asked.filter((name) => !isKnown(name))).toEqual([])
 
     function isKnown(name: string): boolean {
-      return theirs.has(name.replace(/_(?:bucket|count|sum)$/, '')) || telemetry.includes(`'${name}'`)
+      return theirs.has(name.replace(/_(?:bucket|count|sum)$/, '')) || telemetry.includes(`\`${name}\``)
     }
-  })
-
-  test.each([
-    'tocsin_config_part_refused{job="tocsin"} == 1',
-    'tocsin_dead_letters{job="tocsin"} > 0',
-    'tocsin_fallback_active{job="tocsin"} == 1',
-    'increase(tocsin_notices_total{job="tocsin", result="dropped"}[10m]) > 0',
-    'tocsin_schedules{job="tocsin", state="failing"} > 0',
-  ])('a rule alerts on %s', (condition) => {
-    const [rules] = parseAllDocuments(read('config/monitoring/tocsin-alerts.yml'))
-    expect(rules?.toJS().groups[0].rules).toContainEqual(
-      expect.objectContaining({ expr: expect.stringContaining(condition) }),
-    )
   })
 
   test('one service of the demo builds the image of Tocsin, and the others wait for it', () => {

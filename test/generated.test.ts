@@ -16,6 +16,7 @@ import { demoRules } from '../scripts/generate/demo-rules.ts'
 import { flagReference } from '../scripts/generate/flag-reference.ts'
 import { keyTable } from '../scripts/generate/key-tables.ts'
 import { metricReference, metricRow } from '../scripts/generate/metric-reference.ts'
+import { monitoringRules, problemReference } from '../scripts/generate/monitoring-rules.ts'
 import { openApiDocument } from '../scripts/generate/openapi.ts'
 import { receiverReference } from '../scripts/generate/receiver-reference.ts'
 import { templateReference } from '../scripts/generate/template-reference.ts'
@@ -38,6 +39,8 @@ test.each([
   ['docs/reference/templates.gen.md', templateReference],
   ['docs/reference/metrics.gen.md', metricReference],
   ['config/alertmanager.schema.json', () => configJsonSchema()],
+  ['docs/reference/problems.gen.md', problemReference],
+  ['config/monitoring/tocsin-alerts.yml', monitoringRules],
   ['config/demo/kubernetes-rules.gen.yml', demoRules],
   ['config/part.schema.json', partJsonSchema],
   ['config/overlay.schema.json', overlayJsonSchema],

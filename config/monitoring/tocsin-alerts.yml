@@ -1,145 +1,194 @@
-# Alert rules for Tocsin itself, for a Prometheus that scrapes it as job `tocsin`. Most metrics have Alertmanager's names, so rules for
-# Alertmanager work too. Tocsin cannot notify anyone while it is down: see Watchdog at the end.
+# Alerting rules for Tocsin itself. They work under any name of the scrape job. Written by `npm run generate`.
+#
+# Tocsin cannot notify anyone while it is down, or refuses alerts. So Watchdog always fires: route it to an external service that notifies you when it
+# stops coming. If routes escalate, give its route `escalate: []`.
 
 groups:
   - name: tocsin
     rules:
-      - alert: TocsinDown
-        expr: up{job="tocsin"} == 0 or absent(up{job="tocsin"})
+      - alert: TocsinAlertsRefused
+        expr: tocsin_problem{rule="TocsinAlertsRefused"} == 1
         for: 5m
-        labels: { severity: critical }
+        labels:
+          severity: critical
         annotations:
-          summary: 'Tocsin cannot be scraped, and may not be sending notifications'
-
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Posted alerts keep being refused, so no one is notified of them{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          description: Correct the client's address, scheme or credentials, or the web configuration.
+      - alert: TocsinAlertsArriveEnded
+        expr: tocsin_problem{rule="TocsinAlertsArriveEnded"} == 1
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Firing alerts arrive after their end, so no one is notified of them{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          description: Check the time on this machine and on those that send alerts.
       - alert: TocsinConfigurationRefused
-        expr: alertmanager_config_last_reload_successful{job="tocsin"} == 0
+        expr: alertmanager_config_last_reload_successful == 0 and on (job, instance) tocsin_build_info
         for: 5m
-        labels: { severity: critical }
+        labels:
+          severity: critical
         annotations:
-          summary: 'Tocsin {{ $labels.instance }} has refused its new configuration'
-          description: 'The previous configuration stays in force. The log and `tocsin check-config FILE` list the problems.'
-
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}The new configuration was refused, and the previous one stays in force{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          description: Correct what `tocsin check-config` lists, and reload.
+      - alert: TocsinWebConfigurationRefused
+        expr: tocsin_problem{rule="TocsinWebConfigurationRefused"} == 1
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}The web configuration is invalid. The last valid one stays in force, but the next start would fail{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          description: Correct what `tocsin check-config` lists for that file.
       - alert: TocsinConfigurationPartRefused
-        expr: tocsin_config_part_refused{job="tocsin"} == 1
+        expr: tocsin_config_part_refused == 1
         for: 5m
-        labels: { severity: warning }
+        labels:
+          severity: warning
         annotations:
-          summary: 'Tocsin {{ $labels.instance }} has refused {{ $labels.part }}'
-          description: 'The Status page lists the problems, and says whether an earlier version is in force.'
-
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}A part of the configuration was refused{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          description: Correct the part. The Status tab says whether an earlier version is in force.
       - alert: TocsinKubernetesRequestsFailing
-        expr: tocsin_kubernetes_up{job="tocsin"} == 0
+        expr: tocsin_kubernetes_up == 0
         for: 15m
-        labels: { severity: warning }
+        labels:
+          severity: warning
         annotations:
-          summary: 'Tocsin {{ $labels.instance }} may be missing changes of AlertmanagerConfig resources'
-          description: 'The known resources stay in force. The log and the Status page have the reason.'
-
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Requests to Kubernetes fail, so changes of AlertmanagerConfig resources are missed{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          description: Check the API server, and the rights of the service account.
       - alert: TocsinNotificationsFailing
-        expr: |
-          sum by (instance, integration) (rate(alertmanager_notifications_failed_total{job="tocsin"}[10m]))
-            / sum by (instance, integration) (rate(alertmanager_notifications_total{job="tocsin"}[10m]))
-            > 0.01
+        expr: sum by (job, instance, integration) (rate(alertmanager_notifications_failed_total[10m])) / sum by (job, instance, integration) (rate(alertmanager_notifications_total[10m])) > 0.01 and on (job, instance) tocsin_build_info
         for: 5m
-        labels: { severity: critical }
+        labels:
+          severity: critical
         annotations:
-          summary: '{{ $value | humanizePercentage }} of {{ $labels.integration }} notifications fail'
-          description: 'The label `reason` of alertmanager_notifications_failed_total has the reasons, and the log has the details.'
-
-      - alert: TocsinNotificationsSlow
-        expr: |
-          histogram_quantile(0.9,
-            sum by (instance, integration, le) (rate(alertmanager_notification_latency_seconds_bucket{job="tocsin"}[10m]))
-          ) > 10
-        for: 15m
-        labels: { severity: warning }
-        annotations:
-          summary: 'One in ten {{ $labels.integration }} notifications takes more than ten seconds'
-
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Notifications fail{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          description: Correct the error that the Status tab shows for the receiver.
       - alert: TocsinDeadLetters
-        expr: tocsin_dead_letters{job="tocsin"} > 0
+        expr: tocsin_dead_letters > 0
         for: 5m
-        labels: { severity: critical }
+        labels:
+          severity: critical
         annotations:
-          summary: 'Tocsin {{ $labels.instance }} keeps {{ $value }} notifications that were not delivered'
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Notifications were not delivered, and are kept as dead letters{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
           description: '`tocsin dead-letter` lists them. Correct the cause, and send them again or discard them.'
-
       - alert: TocsinFallbackActive
-        expr: tocsin_fallback_active{job="tocsin"} == 1
+        expr: tocsin_fallback_active == 1
         for: 5m
-        labels: { severity: warning }
+        labels:
+          severity: warning
         annotations:
-          summary: 'The receiver {{ $labels.receiver }} fails, and its fallback stands in'
-          description: 'The log has the errors of its integrations.'
-
-      # The series begins with the first dropped notice, which `increase` does not see.
-      - alert: TocsinNoticesDropped
-        expr: |
-          increase(tocsin_notices_total{job="tocsin", result="dropped"}[10m]) > 0
-            or (
-              tocsin_notices_total{job="tocsin", result="dropped"}
-                unless last_over_time(tocsin_notices_total{job="tocsin", result="dropped"}[1h] offset 10m)
-            )
-        labels: { severity: warning }
-        annotations:
-          summary: 'Tocsin {{ $labels.instance }} has dropped notices, such as digests or reminders'
-          description: 'The log names their receivers, and the reasons.'
-
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}A receiver fails, and its fallback stands in{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          description: Correct the error that the Status tab shows for the receiver.
       - alert: TocsinScheduleFailing
-        expr: tocsin_schedules{job="tocsin", state="failing"} > 0
+        expr: tocsin_schedules{state="failing"} > 0
         for: 15m
-        labels: { severity: warning }
+        labels:
+          severity: warning
         annotations:
-          summary: '{{ $value }} schedules cannot create their silences on Tocsin {{ $labels.instance }}'
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Schedules cannot create their silences{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
           description: '`tocsin schedule` and the calendar have the reasons.'
-
       - alert: TocsinCannotWrite
-        expr: increase(tocsin_storage_failures_total{job="tocsin"}[10m]) > 0
-        labels: { severity: critical }
+        expr: increase(tocsin_storage_failures_total[10m]) > 0 or on (job, instance) tocsin_problem{rule="TocsinCannotWrite"} == 1
+        labels:
+          severity: critical
         annotations:
-          summary: 'Tocsin {{ $labels.instance }} cannot persist its state'
-          description: 'New silences are refused, and notifications may be repeated after a restart. Check the disk of --storage.path.'
-
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}The state cannot be stored. New silences are refused, and a restart may repeat notifications{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          description: Check the space and the permissions of `--storage.path`.
       - alert: TocsinDiskStalled
-        expr: tocsin_storage_stalled{job="tocsin"} == 1
+        expr: tocsin_storage_stalled == 1
         for: 1m
-        labels: { severity: critical }
+        labels:
+          severity: critical
         annotations:
-          summary: 'The disk of Tocsin {{ $labels.instance }} does not respond'
-          description: 'Notifications go on, but new silences are refused, and a restart would lose recent alerts. Check the volume of --storage.path.'
-
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}The disk does not respond. Notifications go on, but a restart would lose recent alerts{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          description: Check the volume of `--storage.path`.
       - alert: TocsinStateQuarantined
-        expr: tocsin_storage_quarantined_total{job="tocsin"} > 0
-        labels: { severity: warning }
+        expr: tocsin_storage_quarantined_total > 0
+        labels:
+          severity: warning
         annotations:
-          summary: 'Tocsin {{ $labels.instance }} has quarantined damaged state'
-          description: 'Intact rows were recovered. The damaged file is still in --storage.path.'
-
-      - alert: TocsinInvalidAlerts
-        expr: increase(alertmanager_alerts_invalid_total{job="tocsin"}[10m]) > 0
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Damaged data was quarantined{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          description: Check that no silence is missing. The damaged file is still in `--storage.path`.
+      - alert: TocsinClusterDegraded
+        expr: tocsin_problem{rule="TocsinClusterDegraded"} == 1 or on (job, instance) alertmanager_cluster_members < on (job) group_left count by (job) (alertmanager_cluster_members and on (job, instance) tocsin_build_info)
         for: 10m
-        labels: { severity: warning }
+        labels:
+          severity: critical
         annotations:
-          summary: 'Tocsin {{ $labels.instance }} receives invalid alerts'
-
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Instances do not reach each other, so notifications may be sent more than once{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          description: Check that all instances run, their `--cluster.peer` flags, and that port 9094 is open for TCP and UDP.
+      - alert: TocsinEngineDown
+        expr: tocsin_engine_up == 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}The engine of the cluster cannot be used. Without peers, notifications may be sent more than once{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          description: Check Redis or Valkey, and `--cluster.engine`.
+      - alert: TocsinConfigurationsDiffer
+        expr: tocsin_problem{rule="TocsinConfigurationsDiffer"} == 1
+        for: 10m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}The instances have different configurations, so one alert may open two incidents{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          description: Give all instances the same file, and reload each.
+      - alert: TocsinClockWrong
+        expr: tocsin_problem{rule="TocsinClockWrong"} == 1
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}The clock of this machine differs from those of the other instances{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          description: Check the time on this machine.
+      - alert: TocsinDown
+        expr: (up == 0 and on (job) last_over_time(tocsin_build_info[1d])) or on () absent(tocsin_build_info)
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Tocsin cannot be scraped, and may not be sending notifications{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          description: Check that it runs, and the scrape job's address and credentials.
       - alert: TocsinRestartsOften
-        expr: changes(process_start_time_seconds{job="tocsin"}[1h]) > 3
-        labels: { severity: warning }
+        expr: changes(process_start_time_seconds[1h]) > 3 and on (job, instance) tocsin_build_info
+        labels:
+          severity: warning
         annotations:
-          summary: 'Tocsin {{ $labels.instance }} has restarted {{ $value }} times in an hour'
-
-      - alert: PrometheusCannotReachTocsin
-        expr: |
-          rate(prometheus_notifications_errors_total[5m]) > 0
-            or prometheus_notifications_alertmanagers_discovered < 1
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Tocsin has restarted more than three times in an hour{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          description: See the end of its log, and its limit of memory.
+      - alert: TocsinNotificationsSlow
+        expr: histogram_quantile(0.9, sum by (job, instance, integration, le) (rate(alertmanager_notification_latency_seconds_bucket[10m]))) > 10 and on (job, instance) tocsin_build_info
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}One in ten notifications takes more than ten seconds{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          description: Check the service of the integration, and the network on the way.
+      - alert: TocsinNoticesDropped
+        expr: increase(tocsin_notices_total{result="dropped"}[10m]) > 0 or (tocsin_notices_total{result="dropped"} unless last_over_time(tocsin_notices_total{result="dropped"}[1h] offset 10m))
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Notices, such as digests or reminders, were dropped{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          description: The log names their receivers, and the reasons.
+      - alert: TocsinInvalidAlerts
+        expr: increase(alertmanager_alerts_invalid_total[5m]) > 0 and on (job, instance) tocsin_build_info
         for: 10m
-        labels: { severity: critical }
+        labels:
+          severity: warning
         annotations:
-          summary: 'Prometheus {{ $labels.instance }} cannot send its alerts'
-
-      # Always fires. Route it to an external service that notifies you when it stops receiving this alert. If routes escalate, give its route `escalate: []`.
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Invalid alerts arrive{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          description: The log says what is wrong with them.
+      - alert: PrometheusCannotReachTocsin
+        expr: rate(prometheus_notifications_errors_total[5m]) > 0 or prometheus_notifications_alertmanagers_discovered < 1
+        for: 10m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ with $labels.instance }}{{ . }}: {{ end }}Prometheus cannot send its alerts{{ with or $labels.part $labels.receiver $labels.integration }} ({{ . }}){{ end }}'
+          description: See Prometheus' log, and its section `alerting`.
       - alert: Watchdog
         expr: vector(1)
-        labels: { severity: none }
+        labels:
+          severity: none
         annotations:
-          summary: 'Prometheus, Tocsin and this receiver are working'
+          summary: Prometheus, Tocsin and this receiver are working

@@ -22,6 +22,7 @@ import type { LiveFeed } from './live/live-feed.ts'
 import type { TraceRequest } from './plugins/traced-requests.ts'
 import type { IntegrationRecord, NotificationResult } from './read-model/last-results.ts'
 import type { OperationalStatus } from './read-model/operational-state.ts'
+import type { RefusalWatch } from './refused-posts.ts'
 import type { WireViews } from './tocsin/views-schema.ts'
 import type { MatcherTexts, ParsedMatcherTexts } from './v2/parse-matcher-texts.ts'
 
@@ -50,6 +51,7 @@ export interface AlertSources {
   readonly memoryLimit?: number | undefined
   /** The configuration that is currently loaded. */
   config(): ApiConfig
+  readonly refusals: Pick<RefusalWatch, 'answered' | 'problem'>
   readonly alerts: Pick<AlertStore, 'put' | 'get' | 'all' | 'size' | 'version' | 'subscribe' | 'isRestored'>
   readonly silences: Pick<
     SilenceStore,

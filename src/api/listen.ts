@@ -26,11 +26,14 @@ export interface ListenOptions {
   /** Undefined when there is no web configuration file. The server then uses plain HTTP. */
   readonly webConfig: WebConfigFile | undefined
   readonly clock: Clock
-  /** Called when the web configuration file has become invalid. TLS continues with the previous configuration. */
-  readonly onInvalidConfig: (error: unknown) => void
+  /** Called when TLS keeps a client from sending its request. */
+  readonly onHandshakeFailed?: HandshakeListener
   /** Replaces some of the default limits. */
   readonly limits?: Partial<HttpLimits>
 }
+
+/** @param cause says what the client does wrong */
+type HandshakeListener = SecureServerOptions['onHandshakeFailed']
 
 /** The ports that `listen` has opened. */
 export interface Listeners {
@@ -65,13 +68,17 @@ export async function listen(server: ApiServer, options: ListenOptions): Promise
 }
 
 async function openListener(server: ApiServer, target: ListenTarget, options: ListenOptions): Promise<Listener> {
-  const { webConfig, onInvalidConfig, clock } = options
+  const { webConfig, onHandshakeFailed = () => {}, clock } = options
   const { routing } = server
   const limits = { ...httpLimits, ...options.limits }
   const tls = webConfig?.load().tls !== undefined
   const http = tls
-    ? await secureServer({ routing, webConfig, onInvalidConfig, limits, clock })
+    ? await secureServer({ routing, webConfig, onHandshakeFailed, limits, clock })
     : createHttpServer(limits, routing)
+  http.on('clientError', ({ rawPacket }: ParserError, { remoteAddress = '' }: Socket) => {
+    // The first byte of a TLS handshake (RFC 8446, 5.1).
+    if (rawPacket?.[0] === 22) onHandshakeFailed(remoteAddress, 'the client uses HTTPS, but this server does not')
+  })
   const listener = new Listener({
     http,
     retries: createHttpServer({ maxHeaderSize: limits.maxHeaderSize }, routing),

@@ -20,6 +20,7 @@ import { requestLimits } from './plugins/request-limits.ts'
 import { requestMetrics } from './plugins/request-metrics.ts'
 import { tracedRequests } from './plugins/traced-requests.ts'
 import { ReadModel } from './read-model/read-model.ts'
+import { watchedPosts } from './refused-posts.ts'
 import { PublicError, problemResponse } from './response/api-response.ts'
 import { sendTextResponse, writeApiResponse } from './response/send-response.ts'
 import { errorText, redirect } from './response/text-response.ts'
@@ -85,6 +86,7 @@ export function createServer(
 
   // The hooks of these plugins run in the order of registration, which is also the order of Alertmanager's checks.
   server.register(pipelinedRequests)
+  server.register(watchedPosts, { watch: deps.refusals })
   if (traceRequest !== undefined) server.register(tracedRequests, { traceRequest })
   if (access !== undefined) server.register(access.check, { routePrefix })
   server.register(requestLimits, deps)

@@ -17,6 +17,7 @@ import { LiveFeed } from '../api/live/live-feed.ts'
 import { ViewsFile } from '../api/page/views-file.ts'
 import { LastResults } from '../api/read-model/last-results.ts'
 import { OperationalState } from '../api/read-model/operational-state.ts'
+import { RefusalWatch } from '../api/refused-posts.ts'
 import type { ApiServer } from '../api/server.ts'
 import { createServer } from '../api/server.ts'
 import { CorrectedClock } from '../cluster/corrected-clock.ts'
@@ -103,7 +104,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   const web = await openWebAccess(options, { ...basics, records }, opened)
 
   const transports = openTransports(ports, basics, opened)
-  const membership = opened.use(new Membership())
+  const membership = opened.use(new Membership(basics))
   const installed = opened.use(new InstalledFeatures(bus))
   const readiness = new Readiness([membership.turns.settling, installed.hooks.catchingUp])
   const downtimeRecord = opened.use(new DowntimeRecord({ clock, storage, stored: alerts.includingPendingResolves() }))
@@ -140,7 +141,9 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
 
   const http = httpMetrics()
   const views = new ViewsFile(options.web.viewsFile, (err) => logger.error('The views file is invalid', { err }))
+  const refusals = opened.use(new RefusalWatch({ clock, bus, onGap: (refused) => coordinator.postRefused(refused) }))
   const api: ApiDeps = {
+    refusals,
     ...apiSources({ ...parts, lastResults, hasLogins: web.hasLogins }),
     clock,
     scheduler,
@@ -182,6 +185,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
       scheduler,
       tables: sharedTables(options, parts),
       version: build.version,
+      configHash: () => membership.configHash,
       hasLogins: web.hasLogins(),
       correctClock: (by) => clock.correct(by),
     }),
@@ -212,7 +216,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
         targets: options.web.listenAddresses,
         webConfig: web.file,
         clock,
-        onInvalidConfig: web.onInvalidConfig,
+        onHandshakeFailed: (address, cause) => refusals.handshakeFailed(address, cause),
       })
       listening.defer(() => listeners.close())
       for (const { text, tls } of listeners.addresses)

@@ -2,7 +2,7 @@
 
 import { hostname } from 'node:os'
 import type { Cluster, ClusterContext, SharedTable } from '../cluster/cluster.ts'
-import { clusterMetrics } from '../cluster/cluster-metrics.ts'
+import { type ClusterSource, clusterMetrics } from '../cluster/cluster-metrics.ts'
 import { clusterOfOne } from '../cluster/cluster-of-one.ts'
 import { expectsOtherInstances, type Membership } from '../cluster/membership.ts'
 import { announceToAll } from '../cluster/redis/announce-to-all.ts'
@@ -86,5 +86,18 @@ export function sharedTables(
 
 /** Returns the metrics of the cluster. Only one of them exists if the flags disable clustering. */
 export function membershipMetrics({ cluster, engine }: Options, membership: Membership): readonly MetricGroup[] {
-  return clusterMetrics(cluster || engine ? () => membership.cluster : undefined)
+  const read = (): ClusterSource => {
+    const { name, state, members, gossip, engine, problem, clockOffset } = membership.cluster
+    return {
+      name,
+      state,
+      members,
+      gossip,
+      engine,
+      problem,
+      clockOffset,
+      differingInstances: membership.differingInstances,
+    }
+  }
+  return clusterMetrics(cluster || engine ? read : undefined)
 }

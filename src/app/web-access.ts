@@ -13,7 +13,6 @@ export interface WebAccess {
   readonly file?: WebConfigFile
   readonly access?: AccessPlugins
   readonly hasLogins: () => boolean
-  readonly onInvalidConfig: (error: unknown) => void
 }
 
 /** Throws an Error if the file is invalid. The thread that compares passwords is added to `opened`. */
@@ -26,19 +25,18 @@ export async function openWebAccess(
   { logger, ...parts }: Pick<Services, 'clock' | 'bus' | 'logger' | 'network' | 'records' | 'externalURL'>,
   opened: AsyncDisposableStack,
 ): Promise<WebAccess> {
-  const onInvalidConfig = (err: unknown): void => logger.error('The web configuration file is invalid', { err })
-  if (configFile === '' && overlayFile === '') return { hasLogins: () => false, onInvalidConfig }
+  if (configFile === '' && overlayFile === '') return { hasLogins: () => false }
   // The module is imported only if it is needed, because Node.js' TLS is slow to load.
   const { openWebConfig } = await import('../api/access/open-web-config.ts')
   const logins = opened.use(new WorkerPool<WorkerJobs>({ clock: parts.clock, file: workerFile }))
   const { file, access } = openWebConfig(configFile, {
     ...parts,
-    onInvalidConfig,
+    onProblem: () => parts.bus.emit({ type: 'problems changed' }),
     warn: (warning) => logger.warn('A part of the web configuration file is ignored', { warning }),
     corsOrigin,
     overlayFile,
     isOverlayOptional,
     comparePassword: (input, signal) => logins.run('comparePassword', input, { signal }),
   })
-  return { file, access, hasLogins: access.hasLogins, onInvalidConfig }
+  return { file, access, hasLogins: access.hasLogins }
 }

@@ -42,6 +42,10 @@ export class ClosableClock implements Clock {
     this.#clock.onStep(listener)
   }
 
+  onSuspension(listener: (length: Duration) => void): void {
+    this.#clock.onSuspension((length) => this.#isClosed || listener(length))
+  }
+
   close(): void {
     this.#isClosed = true
     for (const timer of this.#timers) timer.cancel()

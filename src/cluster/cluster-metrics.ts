@@ -16,9 +16,11 @@ export interface ClusterSource {
   /** Undefined if the instances do not gossip. The metrics are 0 in that case. */
   readonly gossip?: { readonly failedPeers: number; readonly health: number; readonly queued: number } | undefined
   /** Undefined if the instances do not reach each other through an engine. */
-  readonly engine?: { readonly problem: string | undefined }
+  readonly engine?: { readonly problem: string | undefined } | undefined
   /** Why notifications may be sent more than once. Undefined if all is well. */
   readonly problem?: string | undefined
+  /** The instances that have another configuration. */
+  readonly differingInstances?: readonly string[]
   /** How far the other instances' clocks are ahead, in milliseconds. */
   readonly clockOffset: Duration
 }
@@ -79,8 +81,8 @@ function clusterGauges(read: () => ClusterSource): readonly Metric[] {
     }),
     gauge({
       name: 'tocsin_cluster_degraded',
-      help: 'Whether notifications may be sent more than once, because an instance or the engine cannot be reached.',
-      read: () => (read().problem === undefined ? 0 : 1),
+      help: 'Whether notifications may be sent more than once, because an instance or the engine cannot be reached, or an instance has another configuration.',
+      read: () => (read().problem === undefined && !read().differingInstances?.length ? 0 : 1),
     }),
     gauge({
       name: 'tocsin_cluster_clock_offset_seconds',

@@ -30,6 +30,8 @@ export interface ClusterContext {
   readonly tables: readonly SharedTable[]
   /** The version of this Tocsin, which the other instances show. */
   readonly version: string
+  /** Returns the hash of the configuration in force, which the other instances compare with theirs. Undefined before the first load. */
+  readonly configHash?: () => number | undefined
   /** Corrects the time by which the rest of the program decides. See MemberClocks (member-clocks.ts), which calls this function. */
   readonly correctClock: (by: Duration | undefined) => void
 }
@@ -66,6 +68,8 @@ export interface ClusterMember {
   readonly since: Instant
   /** The version of Tocsin. Undefined for an Alertmanager, and until the instance has sent its version. */
   readonly version?: string
+  /** See `ClusterContext.configHash`. Undefined for this instance, and for one that has not sent it. */
+  readonly configHash?: number | undefined
   /** How far the instance's clock is ahead of this instance's. Undefined if the instance has not sent its time. */
   readonly clockOffset?: Duration
 }

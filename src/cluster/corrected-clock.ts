@@ -40,6 +40,10 @@ export class CorrectedClock implements Clock {
     this.#listeners.push(listener)
   }
 
+  onSuspension(listener: (length: Duration) => void): void {
+    this.#clock.onSuspension(listener)
+  }
+
   /**
    * Sets the difference between the correct time and the machine's clock. If this makes the time jump, the listeners for steps are called.
    * The first correction does not call them, because it comes right after the start, before any decision was based on the wrong time.

@@ -2,6 +2,8 @@
 
 import { acknowledgementsFeature } from './acknowledgements/acknowledgements-feature.ts'
 import { alertmanagerImportFeature } from './alertmanager-import/alertmanager-import-feature.ts'
+import { backupFeature } from './backup/backup-feature.ts'
+import { conditionsFeature } from './conditions/conditions-feature.ts'
 import { deadLettersFeature } from './dead-letters/dead-letters-feature.ts'
 import { escalationFeature } from './escalation/escalation-feature.ts'
 import { eventRecorderFeature } from './event-recorder/event-recorder-feature.ts'
@@ -38,6 +40,8 @@ export const features = [
   schedulesFeature,
   simulationFeature,
   reportFeature,
+  backupFeature,
+  conditionsFeature,
   explainFeature,
 ]
 

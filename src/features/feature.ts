@@ -17,6 +17,7 @@ import type * as w from '../api/wire.ts'
 import type { Membership } from '../cluster/membership.ts'
 import type { MailTransport } from '../integrations/mail.ts'
 import type { Alert } from '../model/alert.ts'
+import type { Problems } from '../model/conditions.ts'
 import type { EventBus, Listeners } from '../model/events/event-bus.ts'
 import type { LabelSet } from '../model/labels/label-set.ts'
 import type { Instant } from '../model/time/instant.ts'
@@ -91,6 +92,8 @@ export interface Contribution {
   readonly configResources?: ListResources
   /** At most one feature has it. */
   readonly tracer?: Tracer
+  /** Returns the conditions of src/model/conditions.ts that hold, as far as only this feature knows them. */
+  problems?(): Problems
   /** Whether the alert of a notice or of a digest says something that is no longer true. It is then not sent. */
   isNoticeOutdated?(alert: Alert): boolean
   /** Resolves when what the feature makes of the last change of a silence is on disk. The response to the change waits for it. */

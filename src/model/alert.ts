@@ -64,6 +64,11 @@ export function hasExpired({ timeout, endsAt, updatedAt }: Alert): boolean {
   return timeout || endsAt.at > updatedAt.at + second
 }
 
+/** Whether an alert comes from a rule of Prometheus, which resends it for as long as it fires. Other clients may mean their alerts to time out. */
+export function isFromRule({ timeout, generatorURL }: Alert): boolean {
+  return !timeout && generatorURL !== ''
+}
+
 /** Returns a copy of an alert with further annotations, which replace those of the same names. */
 export function withAnnotations(alert: Alert, added: Iterable<readonly [string, string]>): Alert {
   return { ...alert, annotations: LabelSet.fromEntries([...alert.annotations.entries(), ...added]) }

@@ -114,6 +114,8 @@ export interface Notification {
   readonly repeated?: readonly string[]
   readonly repeatInterval: Duration
   readonly renotify?: Renotification | undefined
+  /** True if its alerts would have timed out, had their resends been able to arrive. They are not repeated, or a dead man's switch would stay quiet. */
+  readonly isUnconfirmed?: boolean
   /** On a route that escalates: when the step after this receiver is due, and how long after it. A rate limit holds no page until then. */
   readonly nextStep?: { readonly at: Instant; readonly after: Duration }
   /** Whether integrations are notified of resolved alerts even if these alerts are suppressed. */

@@ -403,6 +403,16 @@ test('while the server is down the page keeps its data, and afterwards it marks 
   expect(await linesOf(page).count()).toBe(1)
 })
 
+test('while alerts are being refused, neither the page nor the wall says that all is quiet', bulk, async () => {
+  await using deaf = await pageFixture({ configuration })
+  using _ = setInterval(() => void deaf.router.post('/api/v1/alerts', []).catch(() => undefined), 1000)
+  await using list = await deaf.open('/alerts')
+  await using wall = await deaf.open('/wall')
+  await list.page.getByRole('heading', { name: 'Alerts do not get in' }).waitFor()
+  await wall.page.getByText(/problem/).waitFor()
+  for (const { page } of [list, wall]) expect(await page.getByText('All quiet').count()).toBe(0)
+})
+
 test('below a prefix', bulk, async () => {
   await using prefixed = await pageFixture({ configuration, prefix: '/am/x' })
   await using opened = await openPage(prefixed.browser, `${prefixed.router.url}/am/x/#/alerts`)

@@ -68,6 +68,7 @@ export function apiFixture(given: ApiFixtureOptions = {}): ApiFixture {
   const config = given.config ?? fixtureConfig()
   const identities = new Map<string, object>()
   const deps: ApiDeps = {
+    refusals: { answered: () => {}, problem: undefined },
     clock,
     scheduler: new FairScheduler(clock),
     bus,

@@ -16,6 +16,7 @@ export function clockOf(process: ServerProcess, clock: Clock): Clock {
       clock.onStep((by) => {
         if (!process.hasEnded) listener(by)
       }),
+    onSuspension: (listener) => clock.onSuspension((length) => process.hasEnded || listener(length)),
     at: (when, task) =>
       clock.at(when, () => {
         if (!process.hasEnded) task()

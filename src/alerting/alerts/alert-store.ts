@@ -56,6 +56,8 @@ export class AlertStore implements AsyncDisposable {
   readonly #pendingResolves = new Set<Fingerprint>()
   /** The alerts that were loaded from disk at the start, and that no client has resent since. */
   readonly #restored = new Set<Fingerprint>()
+  /** The alerts whose ends were put off because their resends could not arrive, each with the end that it would have had. */
+  readonly #ownEnds = new Map<Fingerprint, Instant>()
   #referenceSource: ReferenceSource = () => new Set()
   #isAwaitingResends: () => boolean = () => false
   #endRetention: Duration = 0
@@ -96,7 +98,10 @@ export class AlertStore implements AsyncDisposable {
       const { fingerprint } = update.labels
       const previous = this.get(fingerprint)
       if (update.endsAt.at <= now && arrivedEnded(previous)) this.#reportEnded(previous, update, now)
-      const alert = previous === undefined ? update : mergeAlerts(previous, update, now)
+      // An end that was put off is not the client's, so like that of a timeout it never outlasts the update's.
+      const isProlonged = this.#ownEnds.size > 0 && this.#ownEnds.delete(fingerprint)
+      const base = isProlonged && previous ? { ...previous, timeout: true } : previous
+      const alert = base === undefined ? update : mergeAlerts(base, update, now)
       const alertname = alert.labels.get(alertNameLabel)
       if (this.#limit !== undefined && !this.#limit.admit({ alertname, fingerprint, endsAt: alert.endsAt.at, now })) {
         this.#bus.emit({ type: 'alert limited', alertname })
@@ -151,17 +156,45 @@ export class AlertStore implements AsyncDisposable {
   }
 
   /**
-   * Adjusts all alerts after the wall clock was changed by `by` milliseconds. Resolved alerts stay resolved, and all
-   * other alerts keep their remaining time. `updatedAt` changes, too, so that the next update of an alert is newer than
-   * the stored alert.
+   * Adjusts all alerts after the wall clock was changed by `by` milliseconds. Resolved alerts stay resolved, and the others keep at least their remaining
+   * time. No end becomes earlier, because a Prometheus whose clock was set back too resends nothing until it has caught up. `updatedAt` changes, so that
+   * the next update of an alert is newer than the stored alert.
    */
   clockStepped(by: Duration): void {
     const now = this.#clock.now()
     this.#version++
     for (const alert of this.#alerts.values()) {
-      const endsAt = alert.endsAt.at > Math.min(now, now - by) ? movedBy(alert.endsAt, by) : alert.endsAt
+      const isFiring = alert.endsAt.at > now - by
+      const isMoved = by > 0 ? isFiring : !isFiring && alert.endsAt.at > now
+      if (isFiring && (by < 0 || this.#ownEnds.has(alert.labels.fingerprint)))
+        this.#ownEnds.set(alert.labels.fingerprint, this.ownEndOf(alert) + by)
+      const endsAt = isMoved ? movedBy(alert.endsAt, by) : alert.endsAt
       this.#alerts.touch({ ...alert, endsAt, updatedAt: movedBy(alert.updatedAt, by) })
     }
+  }
+
+  /**
+   * Puts off the end of a stored alert until its client is heard again, and returns the new version. The listeners are not called.
+   * @param minOwnEnd the earliest time at which the alert counts as having reached its own end
+   */
+  prolong(alert: Alert, until: Instant, minOwnEnd: Instant = 0): Alert {
+    const prolonged = { ...alert, endsAt: timestampOf(until) }
+    this.#ownEnds.set(alert.labels.fingerprint, Math.max(this.ownEndOf(alert), minOwnEnd))
+    this.#alerts.touch(prolonged)
+    this.#version++
+    return prolonged
+  }
+
+  /** Returns the end that an alert would have if it had not been put off. */
+  ownEndOf({ labels, endsAt }: Alert): Instant {
+    return this.#ownEnds.get(labels.fingerprint) ?? endsAt.at
+  }
+
+  /** Whether some of these alerts fire, and all that do so only because their ends were put off. */
+  areUnconfirmed(alerts: readonly Alert[], now: Instant): boolean {
+    if (this.#ownEnds.size === 0) return false
+    const firing = alerts.filter((alert) => !isResolvedAt(alert, now))
+    return firing.length > 0 && firing.every(({ labels }) => (this.#ownEnds.get(labels.fingerprint) ?? now + 1) <= now)
   }
 
   /** True for an alert that was loaded from disk at the start, until a client resends it. */
@@ -206,6 +239,7 @@ export class AlertStore implements AsyncDisposable {
     for (const alert of resolved) {
       const { fingerprint } = alert.labels
       this.#restored.delete(fingerprint)
+      this.#ownEnds.delete(fingerprint)
       this.#pendingResolves.add(fingerprint)
       this.#bus.emit({ type: 'alert removed', alert })
     }

@@ -1,10 +1,11 @@
 // Loads the configuration, and replaces the generation in force without losing an alert. Alerts, silences and the notification log do not depend
 // on the configuration, so the coordinator receives them as options. Alertmanager's config/coordinator.go has the same job.
 
-import type { Alert } from '../../model/alert.ts'
+import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { errorMessage } from '../../model/error-message.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
+import { matchAll } from '../../model/matchers/matcher.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import { minute } from '../../model/time/instant.ts'
 import { every, pause } from '../../platform/event-loop/clock.ts'
@@ -25,10 +26,12 @@ import { EndedSilences } from '../silences/ended-silences.ts'
 import type { DeliveryChainOptions } from './delivery-chain.ts'
 import { DeliveryChain } from './delivery-chain.ts'
 import type { DowntimeRecord } from './downtime-record.ts'
+import { FirstRound } from './first-round.ts'
 import { FormerWays } from './former-ways.ts'
 import type { GenerationOptions } from './generation.ts'
 import { Generation } from './generation.ts'
 import { Handovers } from './handovers.ts'
+import { HearingGaps, type RefusedPosts } from './hearing-gaps.ts'
 import { isStillNeeded } from './needed-entries.ts'
 import { resendWait } from './resend-wait.ts'
 import { RestoredRoutes } from './restored-routes.ts'
@@ -67,6 +70,9 @@ export class Coordinator {
   readonly #unsubscribe: () => void
   readonly #gcTimer: Timer
   readonly #endedSilences: EndedSilences
+  readonly #gaps: HearingGaps
+  /** Undefined if the server has started with firing alerts, or has a start delay. */
+  #firstRound: FirstRound | undefined
   #startAt: Instant
   #current: Generation | undefined
   /** The widest scope that the callers who share the next load have asked for. */
@@ -125,6 +131,8 @@ export class Coordinator {
     options.notificationLog.retainWhile((entry) => !!this.#current && isStillNeeded(entry, this, options.clock.now()))
     options.alerts.setReferenceSource(() => this.#alertsInGroups())
     options.alerts.awaitResendsWhile(() => options.clock.now() < this.#startAt || !!options.turns.settling?.())
+    this.#gaps = new HearingGaps({ ...options, onProlonged: (alerts, now) => this.#alertsChanged(alerts, now) })
+    options.clock.onSuspension((length) => this.#resumed(length))
     this.#gcTimer = every(options.clock, inhibitorGcInterval, () =>
       this.#current?.inhibitor.dropResolved(options.clock.now()),
     )
@@ -197,6 +205,13 @@ export class Coordinator {
       group.clockStepped(by, (fingerprint) => alerts.find(fingerprint))
     this.escalator.clockStepped(by)
     this.#handovers.review()
+  }
+
+  /** Call this when a post of alerts was refused: see `HearingGaps.refused`. */
+  postRefused(refused: RefusedPosts): void {
+    const { clock, downtimeRecord } = this.#options
+    const isAwaiting = clock.now() < this.#startAt
+    void this.#gaps.refused(refused, isAwaiting ? downtimeRecord?.downtime.from : undefined)
   }
 
   /** Deletes the acknowledgements and escalations of alerts that no longer exist, which a crash or a reload can leave behind. */
@@ -295,6 +310,7 @@ export class Coordinator {
         handovers: this.#handovers,
         endedSilences: this.#endedSilences,
         startAt: () => this.#startAt,
+        waitsUntil: (alert: Alert) => this.#firstRound?.endFor(alert),
       }
       return new Generation(await loadConfig(scope), { ...this.#options, ...lasting })
     } catch (error) {
@@ -318,6 +334,7 @@ export class Coordinator {
     if (replaced !== undefined) this.#restoredRoutes.reloaded(replaced.config.route, next.config.route, now)
     this.rotas.configure(next.config.rotas)
     this.deliveries.configure(next.config.receivers, next.receivers)
+    if (replaced === undefined) this.#awaitFirstRound(now)
     this.escalator.regroup(() =>
       next.dispatcher.adoptGroups(replaced?.dispatcher, alerts.includingPendingResolves(), now),
     )
@@ -325,18 +342,50 @@ export class Coordinator {
     this.#handovers.review()
   }
 
+  #awaitFirstRound(now: Instant): void {
+    const { downtimeRecord, alerts, clock } = this.#options
+    if (downtimeRecord === undefined || Iterator.from(alerts.all()).some((alert) => !isResolvedAt(alert, now))) return
+    this.#firstRound = new FirstRound(clock, (labels) =>
+      this.config.inhibitRules.some(({ targetMatchers }) => matchAll(targetMatchers, labels)),
+    )
+  }
+
+  /** As after a downtime, flushes wait for the resends of the alerts that would have timed out, unless other instances have received them. */
+  #resumed(length: Duration): void {
+    const { downtimeRecord, alerts, turns, clock } = this.#options
+    if (this.#current === undefined) return
+    if (this.#startAt > clock.now() - length) this.#startAt += length
+    const timedOut = this.#gaps.suspended(length)
+    if (downtimeRecord === undefined || timedOut.length === 0) return
+    const awaitResends = (): void => {
+      const stored = timedOut.flatMap(({ labels }) => alerts.get(labels.fingerprint) ?? [])
+      const unheard = stored.filter((alert) => alerts.areUnconfirmed([alert], clock.now()))
+      this.#delayUntil(unheard.reduce((latest, { endsAt }) => Math.max(latest, endsAt.at), 0))
+    }
+    // The cluster may learn of the suspension only after this listener.
+    if (this.#options.isAlone()) awaitResends()
+    else
+      void Promise.resolve()
+        .then(() => turns.settling?.())
+        .then(awaitResends)
+  }
+
+  #delayUntil(until: Instant): void {
+    const { clock, bus } = this.#options
+    if (until <= Math.max(clock.now(), this.#startAt)) return
+    this.#startAt = until
+    bus.emit({ type: 'start delayed', until })
+  }
+
   /** Postpones the first flushes: see resend-wait.ts. Other instances may have accepted the resends, so this waits for their state. */
   #awaitResends(): void {
-    const { downtimeRecord, turns, bus, clock } = this.#options
+    const { downtimeRecord, turns, clock } = this.#options
     if (downtimeRecord === undefined) return
     const settling = turns.settling?.()
     if (settling !== undefined) return void settling.then(() => this.#awaitResends())
     const { downtime } = downtimeRecord
     const wait = resendWait(this.current.dispatcher.groups(), downtime)
     // The wall clock may have been set back since the start.
-    const until = downtimeRecord.waitUntil(Math.min(downtime.to, clock.now()) + wait)
-    if (until <= clock.now()) return
-    this.#startAt = until
-    bus.emit({ type: 'start delayed', until })
+    this.#delayUntil(downtimeRecord.waitUntil(Math.min(downtime.to, clock.now()) + wait))
   }
 }

@@ -20,7 +20,7 @@ import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-s
 import type { AlertStore } from '../alerts/alert-store.ts'
 import type { Config } from '../config/config.ts'
 import { Dispatcher } from '../dispatch/dispatcher.ts'
-import { type Group, groupKeyFor, snapshotOf } from '../dispatch/group.ts'
+import { type Group, type GroupOwner, groupKeyFor, snapshotOf } from '../dispatch/group.ts'
 import type { GroupTimers } from '../dispatch/group-timers.ts'
 import type { Escalator } from '../escalation/escalator.ts'
 import { renotifyOfNew } from '../escalation/progress.ts'
@@ -73,6 +73,7 @@ interface LastingParts {
   readonly endedSilences: EndedSilences
   /** No group is flushed before this time. */
   readonly startAt: () => Instant
+  readonly waitsUntil: GroupOwner['waitsUntil']
 }
 
 /** A forecast costs as much as a flush, does not yield to the event loop, and is asked for far more often. */
@@ -123,6 +124,7 @@ export class Generation {
       bus,
       route: config.route,
       startAt: options.startAt,
+      waitsUntil: options.waitsUntil,
       settling: () => options.turns.settling?.(),
       timers: options.groupTimers,
       hasNotified: (key, { route, labels, alert }) => {
@@ -235,7 +237,10 @@ export class Generation {
 
   /** See `PresentState.amend`. */
   amend(notification: Notification): Notification {
-    return isFromOutbox(notification.way) ? notification : amend(notification, this.#backgroundOf(notification))
+    if (isFromOutbox(notification.way)) return notification
+    const amended = amend(notification, this.#backgroundOf(notification))
+    const isUnconfirmed = this.#options.alerts.areUnconfirmed(notification.alerts, notification.now)
+    return isUnconfirmed ? { ...amended, isUnconfirmed } : amended
   }
 
   /** The names of the time intervals that mute a route at `now`. */

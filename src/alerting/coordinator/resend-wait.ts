@@ -2,7 +2,7 @@
 // accepted its resends. Reporting it as resolved would close its incident, end its acknowledgement, and page everyone again a minute later.
 // Alertmanager does not have this problem, because it starts without alerts. The functions are pure.
 
-import type { Alert } from '../../model/alert.ts'
+import { type Alert, isFromRule } from '../../model/alert.ts'
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
 import type { Group } from '../dispatch/group.ts'
 
@@ -26,19 +26,25 @@ export function resendWait(groups: Iterable<Pick<Group, 'alerts' | 'nextFlush'>>
     for (const alert of alerts) {
       const own = waitFor(alert, downtime)
       wait = Math.max(wait, own)
-      isRuleSilent ||= own > 0 && !alert.timeout && alert.generatorURL !== ''
+      isRuleSilent ||= own > 0 && isFromRule(alert)
     }
   }
   return isRuleSilent || overdue >= wait / 10 ? wait : 0
 }
 
-/**
- * Returns how long after a downtime an alert may still be resent. 0 unless the downtime may cause it to expire. Prometheus gives an alert four of
- * its intervals to live (rules/alerting.go, sendAlerts), and resends it within two.
- */
-function waitFor({ updatedAt, endsAt }: Alert, { from, to }: Downtime): Duration {
-  const longestPause = Math.floor((endsAt.at - updatedAt.at) / 2)
-  const wait = Math.min(longestPause, maxResendWait)
-  const wasBeingResent = longestPause > 0 && from <= updatedAt.at + longestPause
-  return wasBeingResent && endsAt.at < to + wait / 2 ? wait : 0
+/** Returns how long to wait for the next resend of an alert. */
+export function resendPause(alert: Alert): Duration {
+  return Math.min(longestPause(alert), maxResendWait)
+}
+
+/** Prometheus gives an alert four of its intervals to live (rules/alerting.go, sendAlerts), and resends it within two. */
+function longestPause({ updatedAt, endsAt }: Alert): Duration {
+  return Math.floor((endsAt.at - updatedAt.at) / 2)
+}
+
+/** Returns how long after a downtime an alert may still be resent. 0 unless the downtime may cause it to expire. */
+function waitFor(alert: Alert, { from, to }: Downtime): Duration {
+  const wait = resendPause(alert)
+  const wasBeingResent = wait > 0 && from <= alert.updatedAt.at + longestPause(alert)
+  return wasBeingResent && alert.endsAt.at < to + wait / 2 ? wait : 0
 }

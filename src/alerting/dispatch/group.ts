@@ -27,6 +27,8 @@ export interface GroupOwner {
   readonly settling?: (() => Promise<void> | undefined) | undefined
   /** Returns the time before which no group is flushed (--dispatch.start-delay). It changes when the wall clock is set. */
   readonly startAt: () => Instant
+  /** Returns the time until which flushes leave an alert out, because its cause may still arrive. Undefined for nearly all alerts. */
+  readonly waitsUntil?: ((alert: Alert) => Instant | undefined) | undefined
   /** Notifies the receiver. Resolves with true if nothing is left to deliver. */
   notify(notification: Notification, group: Group): Promise<boolean>
   /** Called when the `timer` of the group has changed. */
@@ -71,6 +73,8 @@ export class Group {
   readonly key: string
   /** See `GroupOptions`. */
   readonly routeRestoredAt: Instant | undefined
+  /** True until the first flush, if that was put off for an alert that waits (`GroupOwner.waitsUntil`). Other alerts then bring it forward. */
+  awaitsFirstRound = false
   readonly #clock: Clock
   readonly #retention: Duration
   readonly #alerts: GroupAlerts
@@ -187,7 +191,7 @@ export class Group {
     const { fingerprint } = alert.labels
     if (this.#alerts.get(fingerprint) === alert) return
     this.insert(alert)
-    if (this.#flushes === 0) this.#bringFlushForward(latest)
+    if (this.#flushes === 0) this.bringFlushForward(latest)
     else this.#alerts.markProcessed(fingerprint)
   }
 
@@ -210,7 +214,15 @@ export class Group {
     this.#name = name
     this.#hasForeignKey = this.key !== groupKeyFor(route, this.labels)
     this.#owner = owner
-    this.#bringFlushForward(now + (this.#flushes === 0 ? route.groupWait : route.groupInterval))
+    this.bringFlushForward(now + (this.#flushes === 0 ? route.groupWait : route.groupInterval))
+  }
+
+  /** Makes the next flush happen at `latest` or earlier. */
+  bringFlushForward(latest: Instant): void {
+    if (this.#isStopped || this.#nextFlush <= latest) return
+    this.#flushTimer?.cancel()
+    this.#flushAt(latest)
+    this.#owner.onTimerChange(this)
   }
 
   /** If the last flush was not delivered, notifies the receiver again without waiting for the next flush. */
@@ -259,13 +271,6 @@ export class Group {
 
   #runAt(at: Instant, task: (now: Instant) => void): Timer {
     return this.#clock.at(at, () => task(this.#clock.now()), this.#route.receiver)
-  }
-
-  #bringFlushForward(latest: Instant): void {
-    if (this.#isStopped || this.#nextFlush <= latest) return
-    this.#flushTimer?.cancel()
-    this.#flushAt(latest)
-    this.#owner.onTimerChange(this)
   }
 
   /**
@@ -318,8 +323,18 @@ export class Group {
   }
 
   #takeSnapshot(now: Instant): Notification {
+    const { route, key, labels, nextFlush } = this
+    const alerts: Alert[] = []
+    let firstEnd = Number.POSITIVE_INFINITY
+    for (const alert of this.#alerts) {
+      const end = this.#owner.waitsUntil?.(alert)
+      if (end === undefined) alerts.push(alert)
+      else firstEnd = Math.min(firstEnd, end)
+    }
+    if (firstEnd < nextFlush) this.#runAt(firstEnd, () => this.flushNow())
+    this.awaitsFirstRound = false
     this.#alerts.markAllProcessed()
-    return snapshotOf(this, now, ++this.#flushes)
+    return snapshotOf({ route, key, labels, nextFlush, alerts }, now, ++this.#flushes)
   }
 
   /** Removes the alerts that were resolved in a delivered notification, unless they have been updated since. */

@@ -11,7 +11,7 @@ import { isLargeRegexp } from '../../model/matchers/regexp.ts'
 import { type Silence, type SilenceState, silenceState } from '../../model/silence.ts'
 import { optionsOf, withScheduleOf } from '../../model/silence-annotations.ts'
 import type { Duration, Instant, Timestamp } from '../../model/time/instant.ts'
-import { isLater } from '../../model/time/timestamp.ts'
+import { isLater, timestampOf } from '../../model/time/timestamp.ts'
 import { ChangeQueue } from '../../platform/event-loop/change-queue.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
@@ -254,10 +254,21 @@ export class SilenceStore {
 
   /**
    * Call this method after the wall clock was changed by `by` milliseconds. If the clock was set forward by mistake, silences seem to have
-   * expired. They must not be deleted, because they apply again once the clock is corrected.
+   * expired. They must not be deleted, because they apply again once the clock is corrected. If it is set back, a silence in force stays so.
    */
   clockStepped(by: Duration): void {
+    const now = this.#options.clock.now()
+    // A silence that has begun only because the clock was ahead becomes pending again.
+    const before = now - by - Math.max(this.#clockSetBy, 0)
     this.#clockSetBy += by
+    const pending = [...this.#rows.values()].filter(
+      ({ silence }) => silenceState(silence, now) === 'pending' && silenceState(silence, before) === 'active',
+    )
+    if (pending.length === 0) return
+    // `updatedAt` stays, because the clocks of other instances may be right.
+    const rows = pending.map((row) => ({ ...row, silence: { ...row.silence, startsAt: timestampOf(now) } }))
+    for (const row of rows) this.#show(row)
+    void this.#tryWriting(() => this.#table.put(rows))
   }
 
   /**

@@ -15,11 +15,8 @@ async function setUp(text: string) {
   const directory = await scratchDirectory()
   const path = await directory.write('web.yml', text)
   const clock = new ManualClock()
-  const errors: unknown[] = []
   const file = new WebConfigFile(path)
-  const accessControl = new AccessControl(
-    accessOptions({ file, clock, onInvalidConfig: (error) => errors.push(error) }),
-  )
+  const accessControl = new AccessControl(accessOptions({ file, clock }))
   const { signal } = new AbortController()
   const check = (authorization: string | undefined, path = '/') =>
     accessControl.check({
@@ -34,7 +31,7 @@ async function setUp(text: string) {
       certificateSubject: () => undefined,
       signal,
     })
-  return { check, clock, errors, path, file, [Symbol.asyncDispose]: () => directory[Symbol.asyncDispose]() }
+  return { check, clock, path, file, [Symbol.asyncDispose]: () => directory[Symbol.asyncDispose]() }
 }
 
 test('the file is loaded again when it changes', async () => {
@@ -52,14 +49,14 @@ test('the file is loaded again when it changes', async () => {
   expect(await check(undefined)).toEqual({ headers: {} })
 })
 
-test('an invalid file refuses every request until it is repaired', async () => {
+test('while the file is invalid, the last valid one stays in force', async () => {
   await using fixture = await setUp(users)
-  const { check, path, errors } = fixture
+  const { check, path, file } = fixture
   writeFileSync(path, 'basic_auth_users: {alice: }\n')
-  expect((await check(alice)).refusal?.status).toBe(500)
-  expect(errors).toHaveLength(1)
+  expect([(await check(alice)).refusal, (await check(undefined)).refusal?.status]).toEqual([undefined, 401])
+  expect(file.problem).toContain('web.yml:1:')
   writeFileSync(path, users)
-  expect((await check(alice)).refusal).toBeUndefined()
+  expect(file.problem).toBeUndefined()
 })
 
 test('requests beyond the rate limit are refused', async () => {
@@ -88,7 +85,7 @@ test('probes need no password, even while someone edits the file', async () => {
   expect(await statuses()).toEqual([undefined, 401, 401])
   expect(await statuses()).toEqual([undefined, 429, 429])
   writeFileSync(path, `${users}basic_auth_excl`)
-  expect(await statuses()).toEqual([undefined, 500, 500])
+  expect(await statuses()).toEqual([undefined, 429, 429])
 })
 
 test('a file that does not exist', () => {

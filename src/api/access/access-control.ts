@@ -22,8 +22,6 @@ export interface AccessControlOptions
   > {
   readonly file: WebConfigFile
   readonly comparePassword: ComparePassword
-  /** Called when the web configuration file has become invalid. Every request is refused until the file is valid again. */
-  readonly onInvalidConfig: (error: unknown) => void
 }
 
 export class AccessControl implements AsyncDisposable {
@@ -34,6 +32,8 @@ export class AccessControl implements AsyncDisposable {
   readonly #rateLimiter: RateLimiter | undefined
   /** The last valid configuration. */
   #config: WebConfig
+  /** The last one that the file has returned, even if it could not be applied. */
+  #lastLoaded: WebConfig
   #authorizer: Authorizer | undefined
 
   /** @throws an Error if the certificates for an identity provider cannot be used */
@@ -43,6 +43,7 @@ export class AccessControl implements AsyncDisposable {
     this.#auth = new BasicAuth(comparePassword)
     this.#attempts = new AttemptLimiter(clock)
     this.#config = file.load().config
+    this.#lastLoaded = this.#config
     this.#authorizer = this.#createAuthorizer(this.#config)
     const { rateLimit } = this.#config
     this.#rateLimiter = rateLimit.interval === 0 ? undefined : new RateLimiter(clock, rateLimit)
@@ -61,9 +62,7 @@ export class AccessControl implements AsyncDisposable {
   /** Checks a request. Every call counts towards the rate limits. */
   async check(request: AccessRequest): Promise<AccessDecision> {
     const config = this.#loadConfig()
-    // Kubernetes restarts a server whose health probe fails, so probes must succeed even while the web configuration file is invalid.
-    if (this.#isExcluded(request) || this.#isLocalReload(request)) return { headers: headersOf(this.#config) }
-    if (config === undefined) return { headers: {}, refusal: errorText(500, 'Internal Server Error') }
+    if (this.#isExcluded(request) || this.#isLocalReload(request)) return { headers: headersOf(config) }
     if (this.#rateLimiter?.tryAcquire() === false) return { headers: {}, refusal: errorText(429, 'Too Many Requests') }
     const headers = headersOf(config)
     const decision = this.#authorizer && (await this.#authorizer.check(request))
@@ -102,21 +101,21 @@ export class AccessControl implements AsyncDisposable {
     return errorText(401, 'Unauthorized', { 'www-authenticate': 'Basic' })
   }
 
-  #loadConfig(): WebConfig | undefined {
+  /** Returns the configuration in force. */
+  #loadConfig(): WebConfig {
+    const { file } = this.#options
+    const { config } = file.load()
+    if (config === this.#lastLoaded) return this.#config
+    this.#lastLoaded = config
     try {
-      const { config } = this.#options.file.load()
-      if (config !== this.#config) this.#apply(config)
-      return config
+      this.#apply(config)
     } catch (error) {
-      this.#options.onInvalidConfig(error)
-      return undefined
+      file.refuse(error)
     }
+    return this.#config
   }
 
   #apply(config: WebConfig): void {
-    // A file is empty for a moment while an editor saves it. That must not make everyone an admin.
-    if (this.#config.tocsin?.roleBindings.length && !config.tocsin?.roleBindings.length)
-      throw new Error('tocsin.role_bindings is gone: restore it, or restart Tocsin to turn roles off')
     const replaced = this.authenticator
     this.#authorizer = this.#createAuthorizer(config)
     this.#config = config

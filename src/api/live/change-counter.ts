@@ -37,6 +37,7 @@ export const liveEvents = [
   'config loaded',
   'config refused',
   'kubernetes state changed',
+  'problems changed',
   'cluster changed',
   'cluster clocks compared',
   'rows shared',
@@ -123,6 +124,7 @@ export class ChangeCounter {
         if (event.kind !== 'notification log' || event.direction === 'sent' || event.count === 0) return false
         this.#notifications.sent += event.count
         return true
+      case 'problems changed':
       case 'cluster changed':
       case 'cluster clocks compared':
       case 'kubernetes state changed':

@@ -38,6 +38,8 @@ export interface OperationalStatus {
   /** Why requests to Kubernetes fail. */
   readonly kubernetesProblem?: string | undefined
   readonly areResourcesMissing?: boolean
+  /** Whether the disk does not respond. */
+  readonly isStalled?: boolean
   readonly quarantined: readonly QuarantinedData[]
   /**
    * The last sign that the clocks of this server and of a client differ: a firing alert that had already ended when it arrived. The clocks
@@ -64,6 +66,9 @@ export class OperationalState implements Disposable {
       }),
       bus.on('alert received ended', ({ behind, isExtended }) => {
         if (isExtended) this.#state = { ...this.#state, clockDifference: { at: clock.now(), behind } }
+      }),
+      bus.on('storage stalled', ({ isStalled }) => {
+        this.#state = { ...this.#state, isStalled }
       }),
       bus.on('storage quarantined', ({ type: _, ...data }) => this.#addQuarantined({ at: clock.now(), ...data })),
     ]

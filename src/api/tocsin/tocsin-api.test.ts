@@ -130,7 +130,7 @@ test('the live stream does not count towards the concurrency limit, and has no t
   const clock = new SystemClock()
   const { server } = apiFixture({ clock, options: { getConcurrency: 1, timeout: 50 } })
   const target = { kind: 'tcp', host: '127.0.0.1', port: 0, text: '' } as const
-  const listeners = await listen(server, { targets: [target], webConfig: undefined, clock, onInvalidConfig: () => {} })
+  const listeners = await listen(server, { targets: [target], webConfig: undefined, clock })
   const root = `http://127.0.0.1:${listeners.addresses[0]?.port}`
   const sent = request(`${root}/api/tocsin/v1/live`).end()
   const [response] = await once(sent, 'response')

@@ -19,8 +19,8 @@ import type { WebConfigFile } from './web-config-file.ts'
 export interface SecureServerOptions {
   readonly routing: RequestListener
   readonly webConfig: WebConfigFile
-  /** Called when the web configuration file has become invalid. The server continues with the previous configuration. */
-  readonly onInvalidConfig: (error: unknown) => void
+  /** Called when TLS keeps a client from sending its request. `cause` says what the client does wrong. */
+  readonly onHandshakeFailed: (address: string, cause: string) => void
   readonly limits: HttpLimits
   readonly clock: Clock
 }
@@ -32,7 +32,7 @@ export interface SecureServerOptions {
 export function createSecureServer({
   routing,
   webConfig,
-  onInvalidConfig,
+  onHandshakeFailed,
   limits,
   clock,
 }: SecureServerOptions): HttpServer | Http2SecureServer {
@@ -49,22 +49,32 @@ export function createSecureServer({
     : createHttpsServer({ ...limits, ...tlsOptions }, routing)
   // Loads the web configuration again if it has changed. This listener must run before the server's own, which starts the TLS handshake.
   secure.prependListener('connection', () => {
+    const latest = webConfig.load()
+    if (latest === current) return
+    current = latest
+    if (latest.tls === undefined) return
     try {
-      const latest = webConfig.load()
-      if (latest === current) return
-      current = latest
-      if (latest.tlsProblem !== undefined) onInvalidConfig(latest.tlsProblem)
-      if (latest.tls === undefined) return
       secure.setSecureContext(latest.tls)
-      // tls.Server reads its property `requestCert` for each connection. Changing the property is undocumented, but there is no other way.
-      Object.assign(secure, { requestCert: asksForCertificate(latest.config.tlsServerConfig) })
     } catch (error) {
-      onInvalidConfig(error)
+      webConfig.refuse(error)
     }
+    // tls.Server reads its property `requestCert` for each connection. Changing the property is undocumented, but there is no other way.
+    Object.assign(secure, { requestCert: asksForCertificate(latest.config.tlsServerConfig) })
   })
   secure.prependListener('secureConnection', (socket: TLSSocket) => {
-    if (!acceptsClient(current.config.tlsServerConfig, socket)) socket.destroy()
+    if (acceptsClient(current.config.tlsServerConfig, socket)) return
+    onHandshakeFailed(socket.remoteAddress ?? '', 'the client certificate is missing or not accepted')
+    socket.destroy()
   })
+  secure.prependListener(
+    'tlsClientError',
+    ({ code = '' }: NodeJS.ErrnoException, { remoteAddress = '' }: TLSSocket) => {
+      if (code === 'ERR_SSL_HTTP_REQUEST')
+        onHandshakeFailed(remoteAddress, 'the client uses HTTP: set its scheme to https')
+      if (/_ALERT_.*(?:CERTIFICATE|UNKNOWN_CA)/.test(code))
+        onHandshakeFailed(remoteAddress, 'the client does not trust the certificate of this server')
+    },
+  )
   secure.prependListener('tlsClientError', refusePlainHttp)
   return secure
 }

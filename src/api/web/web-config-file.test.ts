@@ -10,10 +10,9 @@ test.each([
 ])('an overlay that is emptied keeps %s', async (text, lost) => {
   await using scratch = await scratchDirectory()
   const overlayFile = await scratch.write('overlay.yml', text)
-  const warnings: string[] = []
-  const file = new WebConfigFile('', { overlayFile, warn: (warning) => warnings.push(warning) })
+  const file = new WebConfigFile('', { overlayFile })
   const { config } = file.load()
   await scratch.write('overlay.yml', '')
   expect(file.load().config).toEqual(config)
-  expect(warnings).toEqual([expect.stringContaining(`${overlayFile} has lost ${lost}`)])
+  expect(file.problem).toContain(`${overlayFile} has lost ${lost}`)
 })

@@ -6,18 +6,13 @@ import type { SecureContextOptions } from 'node:tls'
 import { errorMessage } from '../../model/error-message.ts'
 import { readConfigText, type Warn } from '../../platform/schema/decode-text.ts'
 import { tlsFiles, tlsOptions } from './tls.ts'
-import { parseWebConfig, type TlsServerConfig, type WebConfig } from './web-config.ts'
+import { parseWebConfig, type WebConfig } from './web-config.ts'
 import { parseWebSection, type WebSection } from './web-overlay.ts'
 
 export interface WebSettings {
   readonly config: WebConfig
   /** Undefined when the server uses plain HTTP. */
   readonly tls: SecureContextOptions | undefined
-  /**
-   * The error because of which the current certificate files cannot be used; undefined when they can. After an error, `tls` still contains
-   * the previous certificate. Such errors happen during a renewal, because tools replace the certificate and the key one after the other.
-   */
-  readonly tlsProblem?: unknown
 }
 
 interface LoadedSettings {
@@ -27,6 +22,11 @@ interface LoadedSettings {
   readonly files: readonly string[]
   /** The inode, size and modification time of each file when it was read. */
   readonly stamp: string
+  /**
+   * Why the files cannot be used, so that `settings` is wholly or partly that of earlier ones. For certificates, this also happens during a renewal,
+   * because tools replace the certificate and the key one after the other.
+   */
+  readonly problem?: string | undefined
 }
 
 export interface WebConfigFileOptions {
@@ -35,6 +35,8 @@ export interface WebConfigFileOptions {
   /** True if an `overlayFile` that does not exist counts as empty. */
   readonly isOverlayOptional?: boolean
   readonly warn?: Warn
+  /** Called when `problem` has changed. */
+  readonly onProblem?: () => void
 }
 
 export class WebConfigFile {
@@ -55,13 +57,36 @@ export class WebConfigFile {
   /**
    * Returns the current settings, and loads the files again if one of them has changed. This check is fast enough to run for each
    * connection and each request. A renewed certificate is therefore used immediately, as in exporter-toolkit.
+   * While a file is invalid, the last valid settings stay in force, because refusing all requests would refuse all alerts.
    * @returns the same object until one of the files changes
-   * @throws ConfigError while the configuration file is invalid
    */
   load(): WebSettings {
-    if (stampOf(this.#loaded.files) !== this.#loaded.stamp)
-      this.#loaded = loadSettings(this.#file, this.#options, this.#loaded)
+    const previous = this.#loaded
+    const stamp = stampOf(previous.files)
+    if (stamp === previous.stamp) return previous.settings
+    try {
+      this.#replace(loadSettings(this.#file, this.#options, previous))
+    } catch (error) {
+      this.#replace({ ...previous, stamp, problem: errorMessage(error) })
+    }
     return this.#loaded.settings
+  }
+
+  /** Why the present files are not in force. Undefined if they are. */
+  get problem(): string | undefined {
+    this.load()
+    return this.#loaded.problem
+  }
+
+  /** Reports that the settings that `load` has returned cannot be applied. */
+  refuse(error: unknown): void {
+    this.#replace({ ...this.#loaded, problem: errorMessage(error) })
+  }
+
+  #replace(loaded: LoadedSettings): void {
+    const hasChanged = loaded.problem !== this.#loaded.problem
+    this.#loaded = loaded
+    if (hasChanged) this.#options.onProblem?.()
   }
 }
 
@@ -71,57 +96,64 @@ function loadSettings(file: string, options: WebConfigFileOptions, previous?: Lo
   // The stamp is taken before the files are read. If one changes in between, the next call of `load` reads it again.
   const stamp = stampOf(own)
   const base = parseWebConfig(file === '' ? '' : readConfigText(file, '--web.config.file'), file, options.warn)
-  const section = loadSection(base, options, previous)
+  let problem: string | undefined
+  /** Most of the overlay is about receivers and routes. A typing error there must not keep a change of the other file from applying. */
+  function orPrevious<T>(load: () => T, keep: (previous: LoadedSettings) => T): T {
+    try {
+      return load()
+    } catch (error) {
+      if (previous === undefined) throw error
+      problem = errorMessage(error)
+      return keep(previous)
+    }
+  }
+  const section = orPrevious(
+    () => loadSection(base, options, previous),
+    (earlier) => earlier.section,
+  )
   const excluded = [...base.basicAuthExcludedPaths, ...(section?.basicAuthExcludedPaths ?? [])]
   const config = { ...base, ...section, basicAuthExcludedPaths: excluded }
   const { tlsServerConfig: tls, tocsin } = config
+  // A file is empty for a moment while an editor saves it. That must not make everyone an admin.
+  if (previous?.settings.config.tocsin?.roleBindings.length && !tocsin?.roleBindings.length)
+    throw new Error('tocsin.role_bindings is gone: restore it, or restart Tocsin to turn roles off')
   const secrets = [tocsin?.oidc?.clientSecretFile, tocsin?.oidc?.sessionSecretFile].flatMap((each) => each?.path ?? [])
   const named = [...(tls.enabled ? tlsFiles(tls) : []), ...secrets]
   return {
     section,
     files: [...own, ...named],
     stamp: [stamp, ...named.map((path) => stampOf([path]))].join(' '),
-    settings: { config, ...(tls.enabled ? loadTls(tls, previous?.settings.tls) : { tls: undefined }) },
+    settings: {
+      config,
+      tls: tls.enabled
+        ? orPrevious(
+            () => tlsOptions(tls),
+            ({ settings }) => settings.tls,
+          )
+        : undefined,
+    },
+    problem,
   }
 }
 
-/** Most of the overlay is about receivers and routes. A typing error there must not make the server refuse alerts. */
 function loadSection(
   base: WebConfig,
-  { overlayFile: file = '', isOverlayOptional, warn }: WebConfigFileOptions,
+  { overlayFile: file = '', isOverlayOptional }: WebConfigFileOptions,
   previous: LoadedSettings | undefined,
 ): WebSection | undefined {
-  try {
-    if (file === '') return undefined
-    const text = isOverlayOptional && !existsSync(file) ? '' : readConfigText(file, '--config.overlay')
-    const section = parseWebSection({ file, text }, base)
-    // A file is empty for a moment while an editor saves it, and a template may leave the section out.
-    if (hasRoles(previous?.section) && !hasRoles(section))
-      throw new Error(`${file} has lost web.tocsin.role_bindings: restore it, or restart Tocsin to turn roles off`)
-    if (previous?.section?.basicAuthUsers.size && !section?.basicAuthUsers.size && !hasRoles(section))
-      throw new Error(`${file} has lost web.basic_auth_users: restore it, or restart Tocsin to turn logins off`)
-    return section
-  } catch (error) {
-    if (previous === undefined) throw error
-    warn?.(`the previous users and roles stay in force: ${errorMessage(error)}`)
-    return previous.section
-  }
+  if (file === '') return undefined
+  const text = isOverlayOptional && !existsSync(file) ? '' : readConfigText(file, '--config.overlay')
+  const section = parseWebSection({ file, text }, base)
+  // A file is empty for a moment while an editor saves it, and a template may leave the section out.
+  if (hasRoles(previous?.section) && !hasRoles(section))
+    throw new Error(`${file} has lost web.tocsin.role_bindings: restore it, or restart Tocsin to turn roles off`)
+  if (previous?.section?.basicAuthUsers.size && !section?.basicAuthUsers.size && !hasRoles(section))
+    throw new Error(`${file} has lost web.basic_auth_users: restore it, or restart Tocsin to turn logins off`)
+  return section
 }
 
 function hasRoles(section: WebSection | undefined): boolean {
   return (section?.tocsin?.roleBindings.length ?? 0) > 0
-}
-
-function loadTls(
-  config: TlsServerConfig,
-  previous: SecureContextOptions | undefined,
-): Pick<WebSettings, 'tls' | 'tlsProblem'> {
-  try {
-    return { tls: tlsOptions(config) }
-  } catch (error) {
-    if (previous === undefined) throw error
-    return { tls: previous, tlsProblem: error }
-  }
 }
 
 function stampOf(files: readonly string[]): string {

@@ -3,20 +3,23 @@
 import type { Config } from '../../alerting/config/config.ts'
 import { type LoadOptions, loadConfigText } from '../../alerting/config/load-config.ts'
 import { readText } from '../../alerting/config/read-text.ts'
+import { errorMessage } from '../../model/error-message.ts'
 import type { MatcherMode } from '../../model/matchers/matcher-parser.ts'
 import { CommandLineError } from '../../platform/command-line/command-line.ts'
 import { SystemClock } from '../../platform/event-loop/clock.ts'
-import { ConfigError, describeProblem, type Problem } from '../../platform/schema/config-error.ts'
+import { ConfigError, describeProblem, fileProblem, type Problem } from '../../platform/schema/config-error.ts'
 import { nameFileFlags } from '../name-file-flags.ts'
 import { overlayOptions } from '../overlay-options.ts'
 import type { CliIo } from './command.ts'
 import { findYamlFiles } from './find-yaml-files.ts'
-import { recognizeFile } from './recognize-file.ts'
+import { isWebConfig, recognizeFile } from './recognize-file.ts'
 
-/** The result of checking one file. `config` is undefined if the file has errors. */
+/** The result of checking one file. */
 interface CheckedFile {
   readonly name: string
-  readonly config: Config | undefined
+  readonly isValid: boolean
+  /** Undefined if the file has errors, or is a web configuration. */
+  readonly config?: Config
   /** The errors of an invalid file, or the warnings of a valid one. */
   readonly problems: readonly Problem[]
 }
@@ -74,22 +77,39 @@ async function* checkAll(files: readonly string[], io: CliIo, options: LoadOptio
 async function check(name: string, text: Promise<string>, options: LoadOptions): Promise<CheckedFile> {
   try {
     const config = await loadConfigText(await text, name, options)
-    return { name, config, problems: config.warnings }
+    return { name, isValid: true, config, problems: config.warnings }
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error
-    const other = recognizeFile(name, await text.catch(() => ''))
+    const content = await text.catch(() => '')
+    if (isWebConfig(content)) return checkWebConfig(name, content)
+    const other = recognizeFile(name, content)
     const problems = other ? [other] : nameFileFlags(error.problems, { 'config.overlay': options.overlayFile })
-    return { name, config: undefined, problems }
+    return { name, isValid: false, problems }
+  }
+}
+
+/** Checks a file for --web.config.file, and the certificates that it names. */
+async function checkWebConfig(name: string, text: string): Promise<CheckedFile> {
+  const { parseWebConfig } = await import('../../api/web/web-config.ts')
+  const { tlsOptions } = await import('../../api/web/tls.ts')
+  try {
+    const { tlsServerConfig } = parseWebConfig(text, name)
+    if (tlsServerConfig.enabled) tlsOptions(tlsServerConfig)
+    return { name, isValid: true, problems: [] }
+  } catch (error) {
+    const hint = 'Check tls_server_config, and the files that it names.'
+    const problems = error instanceof ConfigError ? error.problems : [fileProblem(name, errorMessage(error), hint)]
+    return { name, isValid: false, problems }
   }
 }
 
 /** Prints a summary of the configuration and its warnings, or all its errors. */
-function print({ name, config, problems }: CheckedFile, io: CliIo): void {
-  if (config === undefined) {
+function print({ name, isValid, config, problems }: CheckedFile, io: CliIo): void {
+  if (!isValid) {
     io.stdout(`Checking '${name}'  FAILED:\n${new ConfigError(problems).withLines()}\n\n`)
     return
   }
-  io.stdout(`Checking '${name}'  SUCCESS\n${describe(config)}\n`)
+  io.stdout(`Checking '${name}'  SUCCESS\n${config ? describe(config) : 'Found:\n - web config\n'}\n`)
   for (const warning of problems) io.stderr(`${describeProblem(warning)}\n`)
 }
 
@@ -114,7 +134,7 @@ function plain({ severity, file, line, column, message, hint, source }: Problem)
 }
 
 function summarize(checked: readonly CheckedFile[]): string {
-  const invalid = checked.filter(({ config }) => config === undefined).length
+  const invalid = checked.filter(({ isValid }) => !isValid).length
   const warnings = countWarnings(checked)
   return `${count(checked.length, 'file')}: ${checked.length - invalid} valid, ${invalid} with errors, ${count(warnings, 'warning')}`
 }
@@ -132,7 +152,7 @@ function verdict(
   checked: readonly CheckedFile[],
   { isStrict, isJson }: { isStrict: boolean; isJson: boolean },
 ): number {
-  const invalid = checked.filter(({ config }) => config === undefined).length
+  const invalid = checked.filter(({ isValid }) => !isValid).length
   const warnings = isStrict ? countWarnings(checked) : 0
   if (invalid + warnings === 0) return 0
   if (isJson) return 1

@@ -14,6 +14,12 @@ export function recognizeFile(file: string, text: string): Problem | undefined {
   return fileProblem(file, 'this file has no route, and looks like an overlay', hint)
 }
 
+/** Whether a text has a section that only the file of --web.config.file has, and no route. */
+export function isWebConfig(text: string): boolean {
+  const hasKey = (names: string): boolean => new RegExp(`^["']?(?:${names})["']? *:`, 'm').test(text)
+  return hasKey('tls_server_config|http_server_config|basic_auth_\\w+|tocsin') && !hasKey('route|receivers')
+}
+
 function isOverlay(file: string, text: string): boolean {
   // A main file that lacks its route, and has nothing but names of receivers, would be a valid overlay too.
   if (!/^[^#\n]*\b(?!(?:global|receivers|name)\b)\w+["']?:/m.test(text)) return false

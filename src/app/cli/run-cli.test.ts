@@ -16,6 +16,8 @@ const version = readBuildInfo().version
 
 test.each<[argv: string[], code: number, stdout: RegExp, stderr: string]>([
   [['--version'], 0, new RegExp(`^tocsin, version ${version} .*Alertmanager 0\\.35\\.1`), ''],
+  [['alertmanager', '--version'], 0, new RegExp(`^alertmanager, version 0\\.35\\.1 .*\\n.*Tocsin ${version}`), ''],
+  [['amtool', '--version'], 0, new RegExp(`^amtool, version 0\\.35\\.1 .*\\n.*Tocsin ${version}`), ''],
   [['version'], 0, new RegExp(`^tocsin, version ${version} `), ''],
   [['--help'], 0, /^usage: tocsin \[serve\] \[<flags>\]\n(.|\n)*--config\.file="alertmanager\.yml"\n/, ''],
   [
@@ -182,4 +184,15 @@ test.each([
   expect(JSON.parse(outcome.stdout)).toEqual([
     { ...expected, file: '/dev/stdin', message: expect.any(String), hint: expect.any(String) },
   ])
+})
+
+test.each([
+  ['admin', 0, /SUCCESS/],
+  ['amdin', 1, /web.yml:3:.*amdin/s],
+])('check-config checks a web configuration with the role %s', async (role, code, output) => {
+  await using scratch = await scratchDirectory()
+  const tokens = `tokens: [{ name: a, sha256: ${'a'.repeat(64)} }]`
+  const file = await scratch.write('web.yml', `tocsin:\n  ${tokens}\n  role_bindings: [{ role: ${role}, tokens: [a] }]`)
+  const outcome = await run(['check-config', file])
+  expect([outcome.code, outcome.stdout + outcome.stderr]).toEqual([code, expect.stringMatching(output)])
 })

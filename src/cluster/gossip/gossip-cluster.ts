@@ -15,13 +15,13 @@ import { Memberlist } from '../memberlist/memberlist.ts'
 import { protocolVersions } from '../memberlist/message.ts'
 import type { TransportTls } from '../memberlist/tls-transport.ts'
 import { openTransport } from '../memberlist/transport.ts'
+import { onResumed } from '../on-resumed.ts'
 import { discoverAddress, isAnyAddress } from './advertised-address.ts'
 import { GossipTurns } from './gossip-turns.ts'
 import { observedTransport } from './observed-transport.ts'
 import { addressText, PeerFinder } from './peer-finder.ts'
 import { maxPacketMessage, sendDirectly } from './send-directly.ts'
 import { isGossiped, SharedState } from './shared-state.ts'
-import { SuspensionDetector } from './suspension-detector.ts'
 import { isTocsin, otherProtocolOf, TocsinChannel } from './tocsin-channel.ts'
 import { tocsinMetadata } from './tocsin-messages.ts'
 
@@ -166,16 +166,14 @@ class GossipCluster implements Cluster {
     this.#startedAt = options.clock.now()
     this.#peers = new PeerFinder({ ...options, list })
     this.#settleBy(() => this.#joinPeers())
-    const suspension = new SuspensionDetector({
-      clock: options.clock,
-      onResumed: () => this.#settleBy(() => this.#catchUp()),
-    })
+    onResumed(options.clock, () => this.#settleBy(() => this.#catchUp()))
     const log = options.tables.find(({ kind }) => kind === 'notification log')
     this.turns = new GossipTurns({
       clock: options.clock,
       self: list.self.name,
       settled: () => {
-        suspension.check()
+        // Reading the time reveals a suspension.
+        options.clock.now()
         return this.#settling
       },
       members: () =>
@@ -237,7 +235,7 @@ class GossipCluster implements Cluster {
   get problem(): string | undefined {
     const { missing } = this.#peers
     if (missing === 0) return undefined
-    return missing === 1 ? 'a member cannot be reached' : `${missing} members cannot be reached`
+    return missing === 1 ? 'an instance cannot be reached' : `${missing} instances cannot be reached`
   }
 
   get isOpenToAll(): boolean {

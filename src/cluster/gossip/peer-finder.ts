@@ -59,6 +59,8 @@ export class PeerFinder {
   readonly #joining = new Set<string>()
   /** The addresses that each peer had when its name was last resolved. */
   readonly #addresses = new Map<HostPort, readonly string[]>()
+  /** The peers whose names were looked up, and have never had an address. */
+  readonly #unresolved = new Set<HostPort>()
   readonly #timers: readonly Timer[]
 
   constructor(options: PeerFinderOptions) {
@@ -80,9 +82,9 @@ export class PeerFinder {
     return this.#lostMembers().length
   }
 
-  /** The number of members that cannot be reached, but may still run and notify. */
+  /** The number of members that cannot be reached, but may still run and notify. A peer whose name has never had an address is one of them. */
   get missing(): number {
-    return this.#lostMembers().filter(({ isGone }) => !isGone).length
+    return this.#lostMembers().filter(({ isGone }) => !isGone).length + this.#unresolved.size
   }
 
   memberJoined(member: PeerAddress): void {
@@ -181,6 +183,8 @@ export class PeerFinder {
     const addresses = await Promise.race([found, pause(clock, resolveTimeout).then(() => [])])
     const members = addresses.map(({ address: ip }) => ({ ip, port: Number(port) }))
     if (members.length > 0) this.#resolved(peer, members.map(addressText))
+    if (this.#addresses.has(peer)) this.#unresolved.delete(peer)
+    else this.#unresolved.add(peer)
     return members
   }
 

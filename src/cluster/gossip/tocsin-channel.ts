@@ -4,7 +4,7 @@
 import { type Duration, second } from '../../model/time/instant.ts'
 import { type Clock, every, pause } from '../../platform/event-loop/clock.ts'
 import { nextIteration } from '../../platform/event-loop/next-iteration.ts'
-import type { ClusterContext, SharedTable } from '../cluster.ts'
+import type { ClusterContext, ClusterMember, SharedTable } from '../cluster.ts'
 import { MemberClocks } from '../member-clocks.ts'
 import type { Member, MemberEvent } from '../memberlist/member-table.ts'
 import type { Memberlist } from '../memberlist/memberlist.ts'
@@ -16,6 +16,7 @@ import {
   decodeGreeting,
   decodeReports,
   encodeMessage,
+  type Greeting,
   greetingPart,
   reportsPart,
   tocsinMetadata,
@@ -46,8 +47,8 @@ export class TocsinChannel {
   readonly #options: TocsinChannelOptions
   readonly #offers: readonly RowOffers[]
   readonly #clocks: MemberClocks
-  /** The version of each other Tocsin that has sent a greeting. */
-  readonly #versions = new Map<string, string>()
+  /** What each other Tocsin has said of itself in its last greeting. */
+  readonly #greeted = new Map<string, Pick<Greeting, 'version' | 'configHash'>>()
   /** Reports that have not been sent yet. */
   readonly #reports: AttemptReport[] = []
   #isReporting = false
@@ -81,13 +82,12 @@ export class TocsinChannel {
   }
 
   /** Returns what is known of another Tocsin. */
-  describe(member: Member): { readonly version?: string; readonly clockOffset?: Duration } {
+  describe(member: Member): Pick<ClusterMember, 'version' | 'configHash' | 'clockOffset'> {
     const { name } = member
     const protocol = otherProtocolOf(member)
     if (protocol !== undefined) return { version: `(protocol ${protocol})` }
-    const version = this.#versions.get(name)
     const clockOffset = this.#clocks.offsetOf(name)
-    return { ...(version !== undefined && { version }), ...(clockOffset !== undefined && { clockOffset }) }
+    return { ...this.#greeted.get(name), ...(clockOffset !== undefined && { clockOffset }) }
   }
 
   memberChanged({ member, type }: MemberEvent): void {
@@ -96,7 +96,7 @@ export class TocsinChannel {
     this.#connections.get(name)?.destroy()
     this.#connections.delete(name)
     this.#clocks.forget(name)
-    this.#versions.delete(name)
+    this.#greeted.delete(name)
     if (type !== 'left' && isTocsin(member)) this.#connections.set(name, this.#connect(member))
     for (const offers of this.#offers) offers.memberChanged(name)
     this.#onProgress()
@@ -110,7 +110,7 @@ export class TocsinChannel {
   /** Resolves when this member has the time, the attempts and the rows of all other Tocsins. For one caller at a time. */
   async caughtUp(): Promise<void> {
     const isKnown = (name: string): boolean =>
-      this.#versions.has(name) && this.#offers.every((offers) => offers.isCompleteFrom(name))
+      this.#greeted.has(name) && this.#offers.every((offers) => offers.isCompleteFrom(name))
     while (![...this.#connections.keys()].every(isKnown)) {
       await new Promise<void>((resolve) => {
         this.#onProgress = resolve
@@ -134,9 +134,9 @@ export class TocsinChannel {
   receive(part: string, data: Uint8Array): void {
     if (part === reportsPart) this.#options.onReports(decodeReports(data))
     if (part === greetingPart) {
-      const { name, version, now } = decodeGreeting(data)
+      const { name, now, ...about } = decodeGreeting(data)
       if (!this.#connections.has(name)) return
-      this.#versions.set(name, version)
+      this.#greeted.set(name, about)
       this.#clocks.received(name, now)
       this.#onProgress()
     }
@@ -192,8 +192,11 @@ export class TocsinChannel {
   }
 
   #greeting(): Buffer {
-    const { list, clock, version } = this.#options
-    return partOf(greetingPart, encodeMessage({ name: list.self.name, version, now: clock.now() }))
+    const { list, clock, version, configHash } = this.#options
+    return partOf(
+      greetingPart,
+      encodeMessage({ name: list.self.name, version, now: clock.now(), configHash: configHash?.() }),
+    )
   }
 }
 

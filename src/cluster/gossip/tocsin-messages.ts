@@ -39,6 +39,7 @@ export interface Greeting {
   readonly version: string
   /** The time of the member's clock. */
   readonly now: Instant
+  readonly configHash?: number | undefined
 }
 
 /** The names of the messages. */
@@ -61,10 +62,10 @@ export function decodeReports(bytes: Uint8Array): readonly AttemptReport[] {
 
 /** Throws an Error when the bytes are not a greeting. */
 export function decodeGreeting(bytes: Uint8Array): Greeting {
-  const { name, version, now } = (parse(bytes) ?? {}) as Partial<Record<keyof Greeting, unknown>>
+  const { name, version, now, configHash } = (parse(bytes) ?? {}) as Partial<Record<keyof Greeting, unknown>>
   if (typeof name !== 'string' || typeof version !== 'string' || !isNumberUpTo(now, Number.MAX_SAFE_INTEGER))
     throw new Error('an invalid greeting')
-  return { name, version, now }
+  return { name, version, now, ...(typeof configHash === 'number' && { configHash }) }
 }
 
 function parse(bytes: Uint8Array): unknown {

@@ -11,7 +11,7 @@ import { ClosableClock } from '../closable-clock.ts'
 import type { Cluster, ClusterMember, GossipFigures, SharedTable } from '../cluster.ts'
 import { headStart } from '../cluster.ts'
 import { GossipTurns } from '../gossip/gossip-turns.ts'
-import { SuspensionDetector } from '../gossip/suspension-detector.ts'
+import { onResumed } from '../on-resumed.ts'
 import { answerInTime } from './answer-in-time.ts'
 import { ClaimedTurns } from './claimed-turns.ts'
 import { EngineMembers, type EngineMembersOptions } from './engine-members.ts'
@@ -108,7 +108,7 @@ class EngineCluster implements Cluster {
         }),
     )
     const log = tables.find(({ kind }) => kind === 'notification log') as SharedTable
-    const suspension = new SuspensionDetector({ clock, onResumed: () => void this.#catchUp() })
+    onResumed(clock, () => void this.#catchUp())
     this.turns = new ClaimedTurns({
       clock,
       holder: options,
@@ -116,7 +116,8 @@ class EngineCluster implements Cluster {
       onForgotten: () => this.#restore(),
       log,
       settling: () => {
-        suspension.check()
+        // Reading the time reveals a suspension.
+        clock.now()
         return this.#isSettled ? this.#catchingUp?.promise : this.#settled.promise
       },
       database: () => this.#database,

@@ -22,6 +22,7 @@ interface MemberDescription {
   readonly since: Instant
   /** How far the clock of the member is ahead of the engine's. Undefined until the member has compared the two. */
   readonly ahead?: Duration
+  readonly configHash?: number | undefined
 }
 
 /**
@@ -75,6 +76,7 @@ export class EngineMembers {
       address,
       version,
       since: since - (ahead ?? 0),
+      configHash: this.#options.configHash?.(),
       ...(ahead !== undefined && { ahead }),
     }
     const before = clock.now()
@@ -99,7 +101,7 @@ export class EngineMembers {
   #memberIn(name: string, text: string, now: Instant): ClusterMember | undefined {
     const description = descriptionIn(text)
     if (description === undefined) return undefined
-    const { address, version, since, ahead } = description
+    const { address, version, since, ahead, configHash } = description
     if (ahead !== undefined && this.#stableAnswers >= minStableAnswers) this.#clocks.received(name, now + ahead)
     const clockOffset = this.#clocks.offsetOf(name)
     return {
@@ -107,6 +109,7 @@ export class EngineMembers {
       address,
       version,
       since: since + (this.#ahead ?? 0),
+      ...(configHash !== undefined && { configHash }),
       ...(clockOffset !== undefined && { clockOffset }),
     }
   }
@@ -135,7 +138,13 @@ function descriptionIn(text: string): MemberDescription | undefined {
   } catch {
     return undefined
   }
-  const { address, version, since, ahead } = value ?? {}
+  const { address, version, since, ahead, configHash } = value ?? {}
   if (typeof address !== 'string' || typeof version !== 'string' || typeof since !== 'number') return undefined
-  return { address, version, since, ...(typeof ahead === 'number' && { ahead }) }
+  return {
+    address,
+    version,
+    since,
+    ...(typeof ahead === 'number' && { ahead }),
+    ...(typeof configHash === 'number' && { configHash }),
+  }
 }

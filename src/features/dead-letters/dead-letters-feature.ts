@@ -47,6 +47,10 @@ export function deadLettersFeature({ logger, coordinator, options, ...needs }: N
       'dead letter handled': ({ action, integration, groupKey, author }) =>
         logger.info(`Dead letter ${action}`, { ...integrationFields(integration), aggrGroup: groupKey, author }),
     },
+    problems() {
+      const count = store.list().length
+      return count === 0 ? {} : { TocsinDeadLetters: `${count} kept` }
+    },
     start: () => store.start(),
     dispose: () => store[Symbol.dispose](),
     explanation: {

@@ -31,12 +31,13 @@ export function schedulesFeature({ logger, api, webConfig, ports, membership, ..
   const runner = opened.use(
     new ScheduleRunner({ ...needs, store, admit, expand: expander(), settling: membership.turns.settling }),
   )
+  const countFailing = (): number => store.list().filter((schedule) => runner.problemOf(schedule) !== undefined).length
   const states = gauge({
     name: 'tocsin_schedules',
     help: 'The number of schedules, by whether they are able to create their silences.',
     read: () => {
       const all = store.list()
-      const failing = all.filter((schedule) => runner.problemOf(schedule) !== undefined).length
+      const failing = countFailing()
       const counts = all.length === 0 ? {} : { ok: all.length - failing, failing }
       return Object.entries(counts).map(([state, value]) => ({ labels: { state }, value }))
     },
@@ -59,6 +60,7 @@ export function schedulesFeature({ logger, api, webConfig, ports, membership, ..
       'schedule failed': ({ schedule: { id, comment }, error }) =>
         logger.warn('A schedule cannot create its silences', { schedule: id, comment, err: error }),
     },
+    problems: () => (countFailing() === 0 ? {} : { TocsinScheduleFailing: `${countFailing()} failing` }),
     start: () => void runner.run(),
     catchingUp: () => runner.catchingUp(),
     dispose: () => opened.disposeAsync(),

@@ -15,6 +15,7 @@ export class ManualClock implements Clock {
   /** The timer that runs next is the last one. */
   readonly #entries: Entry[] = []
   readonly #settle: () => Promise<void>
+  readonly #suspensionListeners: ((length: Duration) => void)[] = []
   readonly #listeners: ((by: Duration) => void)[] = []
 
   /** @param settled resolves when the work that a timer has started is complete */
@@ -70,6 +71,11 @@ export class ManualClock implements Clock {
   /** Moves time forward as if the process were suspended: timers that become due do not run before the next call of `advance`. */
   suspend(span: Duration): void {
     this.#now += span
+    for (const listener of this.#suspensionListeners) listener(span)
+  }
+
+  onSuspension(listener: (length: Duration) => void): void {
+    this.#suspensionListeners.push(listener)
   }
 
   onStep(listener: (by: Duration) => void): void {

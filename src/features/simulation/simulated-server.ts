@@ -202,5 +202,10 @@ export class SimulatedServer {
 }
 
 function withLateTimers(clock: Clock): Clock {
-  return { now: () => clock.now(), at: (when, task) => clock.at(when + hour, task), onStep: () => {} }
+  return {
+    now: () => clock.now(),
+    at: (when, task) => clock.at(when + hour, task),
+    onStep: () => {},
+    onSuspension: () => {},
+  }
 }

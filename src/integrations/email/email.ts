@@ -29,7 +29,17 @@ export const email = defineIntegration({
   config: emailConfig,
   globals: smtpGlobals,
   // A relay has its limits and its troubles for each sender.
-  service: (config) => [config.smarthost, config.from, config.authUsername, config.authPassword, config.authPasswordFile, config.authSecret, config.authSecretFile, config.authXoauth2, config.requireTls],
+  service: (config) => [
+    config.smarthost,
+    config.from,
+    config.authUsername,
+    config.authPassword,
+    config.authPasswordFile,
+    config.authSecret,
+    config.authSecretFile,
+    config.authXoauth2,
+    config.requireTls,
+  ],
   // Mail servers commonly allow ten to fifty connections from one client. SubmissionLimit adapts to those that allow fewer.
   maxAtOnce: 5,
   inherit(config, globals, report, inUse) {

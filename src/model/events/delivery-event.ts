@@ -62,6 +62,8 @@ export type DeliveryEvent =
       readonly reason: NotificationReason
       readonly until: Instant
     }
+  /** Emitted when a condition of src/model/conditions.ts that has no event of its own may have begun or ended. */
+  | { readonly type: 'problems changed' }
   | { readonly type: 'heartbeat changed'; readonly name: string; readonly isMissing: boolean }
   | {
       readonly type: 'outbound heartbeat attempted'

@@ -21,6 +21,11 @@ export interface Clock {
    * back. A step does not move timers: a timer that was due in a minute is still due in a minute.
    */
   onStep(listener: (by: Duration) => void): void
+  /**
+   * Registers a listener for suspensions: the process has not run for some seconds, as in a paused container or on a machine that swaps. Its parameter
+   * is their length. Like that of a step, the listener runs before any other code reads the new time.
+   */
+  onSuspension(listener: (length: Duration) => void): void
 }
 
 /**
@@ -29,7 +34,10 @@ export interface Clock {
  */
 const minStep: Duration = 1000
 
-/** How often the clock checks for a step when no code reads the time. */
+/** A process that has not read the time for this long was suspended. After some five seconds, other instances consider it dead. */
+const minSuspension: Duration = 3000
+
+/** How often the clock checks for a step or a suspension when no code reads the time. */
 const stepCheckInterval: Duration = 1000
 
 /** The two clocks of the operating system that `SystemClock` reads. Tests replace them. */
@@ -52,20 +60,29 @@ const machine: TimeSource = { wall: () => Date.now(), monotonic: () => performan
 export class SystemClock implements Clock {
   readonly #source: TimeSource
   readonly #listeners: ((by: Duration) => void)[] = []
+  readonly #suspensionListeners: ((length: Duration) => void)[] = []
   readonly #timers: TimerQueue
+  #isWatching = false
+  /** When the time was last read, by the monotonic clock. */
+  #readAt: Duration
   /** How far the wall clock is ahead of the monotonic clock. */
   #offset: Duration
 
   constructor(source: TimeSource = machine) {
     this.#source = source
     this.#timers = new TimerQueue(source.monotonic)
-    this.#offset = source.wall() - source.monotonic()
+    this.#readAt = source.monotonic()
+    this.#offset = source.wall() - this.#readAt
   }
 
   now(): Instant {
     const wall = this.#source.wall()
-    const by = wall - this.#source.monotonic() - this.#offset
+    const monotonic = this.#source.monotonic()
+    const by = wall - monotonic - this.#offset
+    const unread = monotonic - this.#readAt
+    this.#readAt = monotonic
     if (Math.abs(by) >= minStep) this.#stepped(by)
+    if (unread >= minSuspension) for (const listener of this.#suspensionListeners) listener(unread)
     return wall
   }
 
@@ -74,7 +91,19 @@ export class SystemClock implements Clock {
   }
 
   onStep(listener: (by: Duration) => void): void {
-    if (this.#listeners.push(listener) > 1) return
+    this.#listeners.push(listener)
+    this.#watch()
+  }
+
+  onSuspension(listener: (length: Duration) => void): void {
+    this.#watch()
+    this.#suspensionListeners.push(listener)
+  }
+
+  #watch(): void {
+    if (this.#isWatching) return
+    this.#isWatching = true
+    this.#readAt = this.#source.monotonic()
     // `unref` allows the process to exit although this interval never ends.
     setInterval(() => this.now(), stepCheckInterval).unref()
   }

@@ -80,6 +80,8 @@ export interface QuarantinedFile {
 export interface Storage extends AsyncDisposable {
   /** Opens the table with this name, or creates it. The name must consist of lower-case words that are joined by underscores. */
   table<T extends Row>(name: string, options: TableOptions<T>): Table<T>
+  /** Returns a copy of the file whose tables survive this, with all writes that have resolved. Rejects with a StorageError. Absent if there are no files. */
+  copy?(survives: Durability): Promise<Uint8Array>
   /** The reason why writes currently fail, or undefined when they succeed. */
   readonly problem: string | undefined
   /** Returns the quarantined files that are on the disk at the moment, newest first. */

@@ -7,6 +7,7 @@ import type { WireGroups, WireReceiverRecord, WireRoutes } from '../../api/tocsi
 import type { WireViews } from '../../api/tocsin/views-schema.ts'
 import type { WireSilence, WireStatus } from '../../api/v2/schema.ts'
 import type { WireAcknowledgementDefaults } from '../../features/acknowledgements/schema.ts'
+import type { WireProblems } from '../../features/conditions/schema.ts'
 import type { WireDeadLetter } from '../../features/dead-letters/schema.ts'
 import type { WireExplanation } from '../../features/explain/schema.ts'
 import type { WireHeartbeats } from '../../features/heartbeats/schema.ts'
@@ -195,7 +196,7 @@ export function useRoutes() {
   return useResource<WireRoutes>('routes', 'api/tocsin/v1/routes')
 }
 
-type Operation = WireOperation & WireHeartbeats & WireRotas & WireAcknowledgementDefaults
+type Operation = WireOperation & WireHeartbeats & WireRotas & WireAcknowledgementDefaults & Partial<WireProblems>
 
 /** The state of the server's configuration and storage. */
 export function useOperation() {

@@ -1,50 +1,59 @@
-// The commands of the operating guide save and restore everything that a server stores.
+// A backup of a server under load has all that cannot be recreated. test/system/production-guide.test.ts runs the guide's commands.
 
-import { readFileSync } from 'node:fs'
+import { cpSync, mkdirSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { type Installation, install, use } from '../../releases/installation.ts'
-import { mustRun, today } from '../../releases/release.ts'
+import { today } from '../../releases/release.ts'
 import { readStoredState } from '../../releases/stored-state.ts'
 import { bulk } from '../../support/bulk.ts'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
 
-const guide = readFileSync(join(today.directory, 'docs/guides/operating.md'), 'utf8')
-const [backUp = '', restore = ''] = guide.replaceAll('/var/lib/tocsin', 'data').match(/^tar .*tocsin-backup.*/gm) ?? []
-
 async function stateOf(server: Installation) {
   await expect.poll(async () => (await server.send('GET /-/ready')).status).toBe(200)
   const get = async (path: string) => (await server.send(`GET ${path}`)).body
-  const { alerts, silences, schedules, acknowledgements, escalations, overrides, deadLetters } =
-    await readStoredState(get)
-  const { entries } = (await get('/api/tocsin/v1/history?kind=alert%20firing')) as { entries: unknown }
+  const { silences, schedules, acknowledgements, overrides, deadLetters } = await readStoredState(get)
   const ids = (deadLetters as { id: string }[]).map(({ id }) => id)
-  return { alerts, silences, schedules, acknowledgements, escalations, overrides, deadLetters: ids, history: entries }
+  return { silences: silences as unknown[], schedules, acknowledgements, overrides, deadLetters: ids }
 }
 
-test('a restored server has the state of the backup, and nothing of the time after it', bulk, async () => {
+test('a restored server has everything that was confirmed before the backup began', bulk, async () => {
   await using folder = await scratchDirectory()
   await using original = await install(today, folder.path)
   await use(original, folder.path)
   const saved = await stateOf(original)
   for (const [kind, items] of Object.entries(saved)) expect(items, kind).not.toHaveLength(0)
-  await original.process.stop()
-  await mustRun(['sh', '-c', backUp], folder.path)
+  const alerts = (await original.send('GET /api/v2/alerts')).body
 
-  // A kill leaves files that the backup does not have.
-  await using later = await install(today, folder.path)
-  const posted = await later.send('POST /api/v2/alerts', [{ labels: { alertname: 'AfterTheBackup' } }])
-  expect(posted.status).toBe(200)
-  await later[Symbol.asyncDispose]()
+  const confirmed: string[] = []
+  let isLoaded = true
+  const clients = Array.from({ length: 8 }, async () => {
+    while (isLoaded) {
+      const alertname = `Load${confirmed.length}`
+      await original.send('POST /api/v2/alerts', [{ labels: { alertname, team: 'discard' } }])
+      const { body } = await original.send('POST /api/v2/silences', {
+        matchers: [{ name: 'alertname', value: alertname, isRegex: false }],
+        ...{ startsAt: new Date(), endsAt: '2100-01-01T00:00:00Z', createdBy: 'load', comment: 'x'.repeat(2000) },
+      })
+      confirmed.push((body as { silenceID: string }).silenceID)
+    }
+  })
+  await expect.poll(() => confirmed.length).toBeGreaterThan(500)
+  const before = [...confirmed]
+  const copy = await (await fetch(`${original.url}/api/tocsin/v1/backup`)).bytes()
+  isLoaded = false
+  await Promise.all(clients)
+  await original[Symbol.asyncDispose]()
 
-  await mustRun(['sh', '-c', restore], folder.path)
-  await using restored = await install(today, folder.path, { flags: ['--dispatch.start-delay=2m'] })
-  expect(await stateOf(restored)).toEqual(saved)
-})
-
-test('without an archive, the command to restore deletes nothing', async () => {
-  await using folder = await scratchDirectory()
-  await mustRun(['sh', '-c', 'mkdir data && touch data/silences.db'], folder.path)
-  await expect(mustRun(['sh', '-c', restore], folder.path)).rejects.toThrow('tocsin-backup.tar.gz')
-  expect(await mustRun(['ls', 'data'], folder.path)).toBe('silences.db\n')
+  const [data, lost] = [join(folder.path, 'data'), join(folder.path, 'lost')]
+  renameSync(data, lost)
+  mkdirSync(data)
+  writeFileSync(join(data, 'silences.db'), copy)
+  cpSync(join(lost, 'config-parts'), join(data, 'config-parts'), { recursive: true })
+  await using restored = await install(today, folder.path)
+  await expect.poll(async () => (await restored.send('POST /api/v2/alerts', alerts)).status).toBe(200)
+  expect(await stateOf(restored)).toEqual({ ...saved, silences: expect.arrayContaining(saved.silences) })
+  const { body } = await restored.send('GET /api/v2/silences')
+  expect((body as { id: string }[]).map(({ id }) => id)).toEqual(expect.arrayContaining(before))
+  expect(restored.process.output()).not.toMatch(/quarantined|damaged/i)
 })

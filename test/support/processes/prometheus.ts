@@ -1,5 +1,6 @@
 // Starts the real Prometheus with alerting rules.
 
+import { dirname } from 'node:path'
 import type { ScratchDirectory } from '../scratch-directory.ts'
 import { type ChildProcess, startProcess } from './child-process.ts'
 import { freePort } from './free-port.ts'
@@ -8,6 +9,8 @@ import { peer } from './peers.ts'
 interface Prometheus extends AsyncDisposable {
   /** The samples of /metrics, by name with labels. */
   samples(): Promise<ReadonlyMap<string, number>>
+  /** Evaluates an expression now. */
+  query(expression: string): Promise<readonly { readonly labels: Record<string, string>; readonly value: number }[]>
 }
 
 /** Evaluates a list of rules, and sends their alerts to `target`. */
@@ -24,11 +27,15 @@ rule_files: ['${rules}']
 alerting: { alertmanagers: [{ static_configs: [{ targets: ['${target}'] }] }] }
 `,
   )
-  const port = await freePort()
+  return startPrometheusWith(config, await freePort())
+}
+
+/** Starts Prometheus with a configuration file. Its data goes beside that file. */
+export async function startPrometheusWith(config: string, port: number): Promise<Prometheus> {
   const child: ChildProcess = startProcess([
     ...peer('prometheus'),
     `--config.file=${config}`,
-    `--storage.tsdb.path=${scratch.path}/tsdb`,
+    `--storage.tsdb.path=${dirname(config)}/tsdb`,
     `--web.listen-address=127.0.0.1:${port}`,
     '--rules.alert.resend-delay=2s',
   ])
@@ -43,6 +50,13 @@ alerting: { alertmanagers: [{ static_configs: [{ targets: ['${target}'] }] }] }
           return [line.slice(0, space), Number(line.slice(space + 1))]
         }),
       )
+    },
+    async query(query) {
+      const response = await fetch(`http://127.0.0.1:${port}/api/v1/query?${new URLSearchParams({ query })}`)
+      const { data } = (await response.json()) as {
+        data: { result: { metric: Record<string, string>; value: [number, string] }[] }
+      }
+      return data.result.map(({ metric, value }) => ({ labels: metric, value: Number(value[1]) }))
     },
     [Symbol.asyncDispose]: () => child[Symbol.asyncDispose](),
   }

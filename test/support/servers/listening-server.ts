@@ -34,7 +34,7 @@ export function tcp(host: string, port = 0): ListenTarget {
 /** Starts a server with real stores, by default on a free port of 127.0.0.1. */
 export async function listeningServer(options: Partial<ListenOptions> = {}) {
   const clock = new SystemClock()
-  const defaults = { targets: [tcp('127.0.0.1')], webConfig: undefined, clock, onInvalidConfig: () => {} }
+  const defaults = { targets: [tcp('127.0.0.1')], webConfig: undefined, clock }
   const given = { ...defaults, ...options }
   const access = given.webConfig && accessCheck(accessOptions({ ...given, file: given.webConfig }))
   const listeners = await listen(createServer(apiFixture({ clock }).deps, { access }), given)
@@ -43,9 +43,7 @@ export async function listeningServer(options: Partial<ListenOptions> = {}) {
 }
 
 /** Completes the options of an access check with defaults. */
-export function accessOptions(
-  given: Pick<AccessControlOptions, 'file' | 'clock' | 'onInvalidConfig'>,
-): AccessControlOptions {
+export function accessOptions(given: Pick<AccessControlOptions, 'file' | 'clock'>): AccessControlOptions {
   const records = new RecordStore({ clock: given.clock, storage: memoryStorage() })
   return {
     ...given,
@@ -74,11 +72,10 @@ export async function webServer(config = tlsConfig, limits: NonNullable<ListenOp
   write('ca.pem', authority.cert)
   write('web.yml', config)
   const errors: unknown[] = []
-  const server = await listeningServer({
-    webConfig: new WebConfigFile(join(directory.path, 'web.yml')),
-    onInvalidConfig: (error) => errors.push(error),
-    limits,
+  const webConfig: WebConfigFile = new WebConfigFile(join(directory.path, 'web.yml'), {
+    onProblem: () => webConfig.problem && errors.push(webConfig.problem),
   })
+  const server = await listeningServer({ webConfig, limits })
   return {
     ...server,
     /** What the server has reported about its web configuration. */

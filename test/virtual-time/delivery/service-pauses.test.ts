@@ -105,7 +105,10 @@ describe('Retry-After', () => {
   })
 
   test('is followed by one attempt, so that a service that still throttles gets no burst', async () => {
-    await using server = await withScriptedServices({ route, receivers: [slack('a', 'http://one/'), { name: 'b' }] }, { http: () => throttled })
+    await using server = await withScriptedServices(
+      { route, receivers: [slack('a', 'http://one/'), { name: 'b' }] },
+      { http: () => throttled },
+    )
     await server.fire('AlertA')
     await server.until(5)
     await server.fire(names(20))

@@ -82,7 +82,7 @@ describe('routes', () => {
   test('changes of the file apply at once, but an empty file does not open the server', async () => {
     await using server = await securedServer({ tocsin: roles })
     await server.configure('')
-    expect((await server.whoAmI({})).status).toBe(500)
+    expect((await server.whoAmI({})).status).toBe(401)
     await server.configure({ tocsin: { ...roles, role_bindings: roles.role_bindings.slice(1) } })
     expect((await server.whoAmI(viewer)).text).toBe('Forbidden: viewer has no role in role_bindings\n')
     expect((await server.whoAmI(admin)).json()).toEqual({ name: 'admin', source: 'tokens', role: 'admin' })

@@ -507,7 +507,9 @@ describe.each([
         '30s /a first notification: A B',
         '5m30s /a new alerts added: A B C',
         '15m30s /a some alerts resolved: A -B C',
-        '20m30s /a some alerts resolved: -A C',
+        // Setting the clock never makes an end earlier.
+        ...(seconds > 0 ? ['20m30s /a some alerts resolved: -A C'] : []),
+        ...(seconds === -60 ? ['25m30s /a some alerts resolved: -A C'] : []),
       )
   })
 })

@@ -1,4 +1,4 @@
-// The wall clock is wrong for a while, or the process stands still: what the receivers are sent meanwhile and afterwards.
+// The wall clock is wrong for a while: what the receivers are sent meanwhile and afterwards.
 
 import { describe, test } from 'vitest'
 import { timeline } from '../../support/timeline/timeline.ts'
@@ -11,7 +11,6 @@ import {
   resolved,
   setClock,
   silence,
-  suspend,
 } from '../../support/timeline/timeline-words.ts'
 
 const usual = config({ route: defaultTimings })
@@ -66,21 +65,6 @@ describe('a clock that was set while the server was down', () => {
       .until('25m')
       .sends('30s /a first notification: A', '12m10s /a repeat interval elapsed: A')
   })
-})
-
-// Clients could not resend the alert, so it reaches its end. Alertmanager does the same.
-test('a process that is stopped for ten minutes sends what is due when it continues, and nothing twice', async () => {
-  await timeline(usual)
-    .every('1m', { to: '10m' }, post('A'))
-    .every('1m', { from: '20m', to: '5h' }, post('A'))
-    .at('10m', suspend(600))
-    .until('5h')
-    .sends(
-      '30s /a first notification: A',
-      '20m /a all alerts resolved: -A',
-      '20m30s /a first notification: A',
-      '4h25m30s /a repeat interval elapsed: A',
-    )
 })
 
 test('a leap second, which repeats a second, changes nothing', async () => {

@@ -60,7 +60,7 @@ export function findUpdate(notification: Notification, context: UpdateContext): 
     firing,
     resolved,
     renotify: isQuiet ? undefined : renotify,
-    repeatInterval: isQuiet ? Number.POSITIVE_INFINITY : notification.repeatInterval,
+    repeatInterval: isQuiet || notification.isUnconfirmed ? Number.POSITIVE_INFINITY : notification.repeatInterval,
     sendResolved: sendResolved && !awaitsLastResolution(notification, context),
     now,
   })

@@ -42,7 +42,16 @@ ${preview.cases.map(({ name, messages }) => `<h2>${caseTitles[name]}</h2>\n${mes
 `
 }
 
-function introduction({ receiver, source, group, alerts, isForeign, hasCopy, missing }: WirePreview): string {
+function introduction({
+  receiver,
+  source,
+  group,
+  alerts,
+  isForeign,
+  hasCopy,
+  missing,
+  hints = [],
+}: WirePreview): string {
   return [
     `${receiver}, with ${alerts} ${sources[source]} of the group ${LabelSet.fromRecord(group)}. Nothing is sent.`,
     ...(source === 'samples' ? ['No real alert was found, so these are made up.'] : []),
@@ -51,6 +60,7 @@ function introduction({ receiver, source, group, alerts, isForeign, hasCopy, mis
     ...(missing.length > 0
       ? [`The templates read what no matching alert of this receiver has: ${missing.join(', ')}`]
       : []),
+    ...hints.map((hint) => `Hint: ${hint}`),
   ].join('\n')
 }
 

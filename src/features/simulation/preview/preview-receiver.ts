@@ -1,5 +1,6 @@
 // Shows what each integration of a receiver would send, in the four cases that a template has to get right.
 
+import { missingLinks } from '../../../alerting/config/checks/acknowledge-links.ts'
 import { groupKeyFor, snapshotOf } from '../../../alerting/dispatch/group.ts'
 import { entryKey } from '../../../alerting/notification-log/log-entry.ts'
 import { groupLabelsFor } from '../../../alerting/routing/route.ts'
@@ -71,6 +72,7 @@ export async function previewReceiver(request: PreviewRequest, externalURL: stri
     hasCopy,
     isForeign: source !== 'samples' && chosen.real.length === 0,
     missing: missingNames(read, chosen),
+    hints: missingLinks(receiver, config, now).map(({ message, hint }) => `${message}. ${hint}`),
     cases,
   }
 }

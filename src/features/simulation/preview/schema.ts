@@ -34,6 +34,7 @@ export const WirePreview = w.component('Preview', 'What a receiver would be sent
     w.list(w.text),
     'What the templates read, and no real alert of the receiver has, such as `.Labels.team`.',
   ),
+  hints: w.about(w.list(w.text), 'What is probably wrong with the messages, and what to do.'),
   cases: w.list(
     w.object({
       name: v.picklist(['several', 'one', 'partly resolved', 'resolved']),

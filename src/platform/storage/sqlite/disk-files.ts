@@ -143,6 +143,10 @@ export class DiskFiles {
     return 'written'
   }
 
+  copy(survives: Durability): Uint8Array {
+    return this.#get(survives).file.copy()
+  }
+
   quarantinedFiles(): readonly QuarantinedFile[] {
     return listQuarantinedFiles(this.#directory)
   }

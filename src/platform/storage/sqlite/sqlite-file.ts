@@ -119,6 +119,19 @@ export class SqliteFile {
     for (const row of recovered.values()) yield { row, isSound: true }
   }
 
+  /**
+   * Returns the whole database as one file, including what is still in the write-ahead log.
+   * @throws StorageError while the file cannot be used, because it may then lack rows
+   */
+  copy(): Uint8Array {
+    if (this.#connection === undefined) throw this.#problem ?? new StorageError('closed', `${this.path} is closed`)
+    try {
+      return this.#connection.database.serialize()
+    } catch (thrown) {
+      throw storageErrorOf(thrown, this.path)
+    }
+  }
+
   /** Moves damaged rows into the table `quarantine`. */
   quarantineRows(table: string, rows: readonly CorruptRow[]): void {
     const database = this.#connection?.database

@@ -61,6 +61,10 @@ class SqliteStorage implements Storage {
     return this.#databases[options.survives].table(name, options)
   }
 
+  copy(survives: Durability): Promise<Uint8Array> {
+    return this.#disk.call('copy', survives)
+  }
+
   quarantinedFiles(): readonly QuarantinedFile[] {
     return this.#disk.quarantinedFiles()
   }

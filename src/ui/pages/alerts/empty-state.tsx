@@ -2,6 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
+import { Link } from '@tanstack/react-router'
 import type { WireGroups } from '../../../api/tocsin/schema.ts'
 import { Button } from '../../components/button/button.tsx'
 import { CopyButton } from '../../components/button/copy-button.tsx'
@@ -9,6 +10,7 @@ import { Age, ShortTime } from '../../components/time/times.tsx'
 import { matchersOf } from '../../filter/chip.ts'
 import { alertCountText, alertStateNames } from '../../i18n/terms.ts'
 import { useServices } from '../../services.tsx'
+import { useIsDeaf } from '../status/use-problems.ts'
 import { alertStates } from './alerts-view.ts'
 import classes from './empty-state.module.css'
 import { filterByState, filterEntries, uniqueAlerts } from './view-model/entries.ts'
@@ -31,6 +33,16 @@ export function EmptyState({ data, control, model }: EmptyStateProps) {
 }
 
 function NoAlerts({ lastResolved }: { readonly lastResolved: string | undefined }) {
+  if (useIsDeaf()) {
+    return (
+      <section className={classes.empty}>
+        <h2>{t`Alerts do not get in`}</h2>
+        <p>
+          {t`Alerts may be firing that are not shown here.`} <Link to="/status">{t`Status`}</Link>
+        </p>
+      </section>
+    )
+  }
   return (
     <section className={classes.empty}>
       <h2>{t`All quiet`}</h2>

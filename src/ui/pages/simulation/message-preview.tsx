@@ -66,6 +66,11 @@ export function MessagePreview({ yaml }: { readonly yaml: string }) {
       {names !== '' && (
         <p className={classes.problem}>{t`The templates read what no alert of this receiver has: ${names}`}</p>
       )}
+      {preview.hints.map((hint) => (
+        <p key={hint} className={classes.problem}>
+          {hint}
+        </p>
+      ))}
       {preview.cases
         .find(({ name }) => name === shown)
         ?.messages.map((message) => (

@@ -8,6 +8,7 @@ import type { WireOperation } from '../../../api/tocsin/operation-schema.ts'
 import { useOperation } from '../../api/queries.ts'
 import { ExactTime, ShortTime } from '../../components/time/times.tsx'
 import { clockOffsetText } from './clock-offset-text.ts'
+import { conditionTexts } from './condition-texts.ts'
 import classes from './problems.module.css'
 
 export function Problems() {
@@ -16,6 +17,17 @@ export function Problems() {
   const { cluster, config, storage } = data
   return (
     <>
+      {data.problems?.map(({ rule, severity, detail }) => {
+        const text = conditionTexts()[rule]
+        return (
+          text && (
+            <Problem key={rule} severity={severity} title={text.title}>
+              <p>{text.advice}</p>
+              <Report text={detail} />
+            </Problem>
+          )
+        )
+      })}
       {config.refused !== undefined && (
         <Problem
           severity="critical"

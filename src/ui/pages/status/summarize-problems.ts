@@ -1,19 +1,28 @@
-// Counts what may keep a notification from someone: failing receivers, dead letters and rejected configuration. The function is pure.
+// Counts what may keep a notification from someone: refused alerts, failing receivers, dead letters and the like. The function is pure.
 
 import { plural, t } from '@lingui/core/macro'
 import type { WireOperation } from '../../../api/tocsin/operation-schema.ts'
 import type { WireReceiverRecord } from '../../../api/tocsin/schema.ts'
+import type { ConditionName } from '../../../model/conditions.ts'
 import { receiverRows } from './receiver-rows.ts'
 
 interface ProblemSources {
   readonly receivers: readonly WireReceiverRecord[]
   readonly deadLetters: number
   readonly ignoredOverrides?: number
+  /** The conditions that hold. */
+  readonly rules?: readonly ConditionName[]
   readonly config: Pick<WireOperation['config'], 'refused' | 'parts'>
 }
 
 /** Returns the number of problems, and a text such as `1 failing receiver, 2 dead letters`. */
-export function summarizeProblems({ receivers, deadLetters, config, ignoredOverrides = 0 }: ProblemSources): {
+export function summarizeProblems({
+  receivers,
+  deadLetters,
+  config,
+  ignoredOverrides = 0,
+  rules = [],
+}: ProblemSources): {
   readonly count: number
   readonly text: string
 } {
@@ -23,10 +32,19 @@ export function summarizeProblems({ receivers, deadLetters, config, ignoredOverr
     ),
   ).size
   const parts = config.parts?.filter(({ error }) => error !== undefined).length ?? 0
+  const has = (...some: readonly ConditionName[]): number => Number(some.some((rule) => rules.includes(rule)))
   const problems = [
+    { count: has('TocsinAlertsRefused'), text: t`alerts are being refused` },
+    { count: has('TocsinAlertsArriveEnded'), text: t`alerts arrive after their end` },
     { count: failing, text: plural(failing, { one: '# failing receiver', other: '# failing receivers' }) },
     { count: deadLetters, text: plural(deadLetters, { one: '# dead letter', other: '# dead letters' }) },
     { count: config.refused === undefined ? 0 : 1, text: t`configuration rejected` },
+    { count: has('TocsinWebConfigurationRefused'), text: t`web configuration invalid` },
+    { count: has('TocsinCannotWrite', 'TocsinDiskStalled'), text: t`storage not writable` },
+    {
+      count: has('TocsinClusterDegraded', 'TocsinEngineDown', 'TocsinConfigurationsDiffer'),
+      text: t`cluster degraded`,
+    },
     { count: parts, text: plural(parts, { one: '# rejected part', other: '# rejected parts' }) },
     {
       count: ignoredOverrides,

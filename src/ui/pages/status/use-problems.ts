@@ -5,11 +5,18 @@ import { summarizeProblems } from './summarize-problems.ts'
 
 /** Returns their number and a short text. There are none until the server has responded. */
 export function useProblems(): ReturnType<typeof summarizeProblems> {
-  const { config = {}, ignoredOverrides = [] } = useOperation().data ?? {}
+  const { config = {}, ignoredOverrides = [], problems = [] } = useOperation().data ?? {}
   return summarizeProblems({
     receivers: useReceiverRecords().data ?? [],
     deadLetters: useDeadLetters().data?.length ?? 0,
     config,
+    rules: problems.map(({ rule }) => rule),
     ignoredOverrides: ignoredOverrides.length,
   })
+}
+
+/** Whether alerts may fire of which the server does not hear. An empty list then does not mean that all is quiet. */
+export function useIsDeaf(): boolean {
+  const { problems = [] } = useOperation().data ?? {}
+  return problems.some(({ rule }) => rule === 'TocsinAlertsRefused' || rule === 'TocsinAlertsArriveEnded')
 }

@@ -1,0 +1,82 @@
+// Only time in which this instance could hear counts against an alert. Otherwise, an alert that still fires would time out while its resends cannot
+// arrive: its incident would be closed, its acknowledgement lost, and everyone paged again. This file has the gaps of a running process, and
+// resend-wait.ts the one before its start.
+
+import { type Alert, isFromRule } from '../../model/alert.ts'
+import type { Duration, Instant } from '../../model/time/instant.ts'
+import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
+import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
+import type { AlertStore } from '../alerts/alert-store.ts'
+import { maxResendWait } from './resend-wait.ts'
+
+/** The posts of one client that were refused since its last accepted one. */
+export interface RefusedPosts {
+  /** The time of the first. */
+  readonly since: Instant
+  /** False while it may be a stray request. */
+  readonly isLasting: boolean
+}
+
+interface HearingGapsOptions {
+  readonly clock: Clock
+  readonly scheduler: FairScheduler
+  readonly alerts: AlertStore
+  /** Passes alerts with new ends to the inhibitor and the groups. */
+  readonly onProlonged: (alerts: readonly Alert[], now: Instant) => void
+}
+
+export class HearingGaps {
+  readonly #options: HearingGapsOptions
+  #isProlonging = false
+
+  constructor(options: HearingGapsOptions) {
+    this.#options = options
+  }
+
+  /**
+   * Call this when the process runs again, before anything else reads the time. Each alert keeps the time that it had left, as far as a resend needs it.
+   * Returns the alerts that would have timed out.
+   */
+  suspended(length: Duration): readonly Alert[] {
+    const { alerts, clock, onProlonged } = this.#options
+    const now = clock.now()
+    const ending = [...alerts.all()].filter(({ endsAt }) => now - length < endsAt.at && endsAt.at < now + maxResendWait)
+    const prolonged = ending.map((alert) =>
+      alerts.prolong(alert, Math.min(alert.endsAt.at + length, now + maxResendWait)),
+    )
+    onProlonged(prolonged, now)
+    return ending.filter(({ endsAt }) => endsAt.at <= now)
+  }
+
+  /**
+   * Call this for a refused post. It may have been the resend of any alert that has not been heard of since the client's refusals began, so these live
+   * until the next one can come. Prometheus resends only twice in an alert's life, so for its alerts even the first refusal counts.
+   * @param deafSince the start of a downtime whose resends are still awaited
+   */
+  async refused({ since, isLasting }: RefusedPosts, deafSince: Instant = since): Promise<void> {
+    if (this.#isProlonging) return
+    this.#isProlonging = true
+    await runWithinBudget(this.#prolongUnheard(since, isLasting, deafSince), this.#options.scheduler.startJob())
+    this.#isProlonging = false
+  }
+
+  *#prolongUnheard(since: Instant, isLasting: boolean, deafSince: Instant): Generator<void, void, void> {
+    const { alerts, clock, onProlonged } = this.#options
+    const all = [...alerts.all()]
+    for (let first = 0; first < all.length; first += 500) {
+      const now = clock.now()
+      const prolonged = all.slice(first, first + 500).flatMap((alert) => {
+        const { labels, updatedAt, endsAt } = alert
+        const ownEnd = alerts.ownEndOf(alert)
+        const life = Math.min(ownEnd - updatedAt.at, 2 * maxResendWait)
+        const isUnheard = updatedAt.at <= since && ownEnd > Math.min(since, deafSince) && life > 0
+        const isEnding = endsAt.at < now + 0.75 * life && (endsAt.at > now || deafSince < since)
+        const isCurrent = isUnheard && isEnding && alerts.get(labels.fingerprint) === alert
+        return isCurrent && (isLasting || isFromRule(alert)) ? alerts.prolong(alert, now + life, since + 1) : []
+      })
+      if (prolonged.length > 0) onProlonged(prolonged, now)
+      yield
+    }
+  }
+}

@@ -1,0 +1,135 @@
+// Notices when posts of alerts keep being refused, for whatever reason. Such a server looks calm, although it hears nothing.
+
+import type { FastifyPluginCallback } from 'fastify'
+import fastifyPlugin from 'fastify-plugin'
+import { LruMap } from 'toad-cache'
+import type { RefusedPosts } from '../alerting/coordinator/hearing-gaps.ts'
+import type { EventBus } from '../model/events/event-bus.ts'
+import { type Duration, type Instant, minute, second } from '../model/time/instant.ts'
+import type { Clock, Timer } from '../platform/event-loop/clock.ts'
+
+/** Refusals within this time count as one, such as those of a person who tries a command twice. */
+const minSpan: Duration = 10 * second
+
+/** A client's refusals belong together unless they are this far apart. Prometheus resends its alerts at least every two minutes. */
+const maxPause: Duration = 5 * minute
+
+/** The refusals of one client. */
+interface Series {
+  readonly first: Instant
+  last: Instant
+  longestPause: Duration
+  cause: string
+  /** The first refusal since a post from this address was accepted. Undefined if the last one was accepted. */
+  unheardSince: Instant | undefined
+  /** When `onGap` was last called. */
+  reportedAt: Instant
+}
+
+interface RefusalWatchOptions {
+  readonly clock: Clock
+  readonly bus: EventBus
+  /** Called for a refusal, but at most once a second for each client. */
+  readonly onGap: (refused: RefusedPosts) => void
+}
+
+export class RefusalWatch implements Disposable {
+  readonly #options: RefusalWatchOptions
+  /** By the address of the client. */
+  readonly #series = new LruMap<Series>(100)
+  /** The addresses from which posts were accepted. */
+  readonly #heard = new LruMap<true>(1000)
+  #timer: Timer | undefined
+
+  constructor(options: RefusalWatchOptions) {
+    this.#options = options
+  }
+
+  /** Says whose posts keep being refused, and why. Undefined if there is no such client. */
+  get problem(): string | undefined {
+    const now = this.#options.clock.now()
+    const clients = [...this.#series.keys()].flatMap((address) => {
+      const series = this.#series.get(address)
+      return series && now < endOf(series) ? `${address}: ${series.cause}` : []
+    })
+    return clients.length === 0 ? undefined : clients.slice(0, 5).join('; ')
+  }
+
+  /** Call this for each response to a post of alerts. */
+  answered(address: string, status: number): void {
+    // After any other redirect, a client sends a GET without the alerts.
+    if (status === 307 || status === 308) return
+    if (status >= 300) {
+      this.#refused(address, `status ${status}, ${causes[status] ?? "see the client's log"}`)
+      return
+    }
+    if (this.#heard.get(address) === undefined) this.#heard.set(address, true)
+    const series = this.#series.size > 0 ? this.#series.get(address) : undefined
+    if (series !== undefined) series.unheardSince = undefined
+  }
+
+  /**
+   * Call this for a connection that TLS has kept from sending its request. That may be a browser. So it counts only if the address has posted alerts
+   * before, or if no one has.
+   */
+  handshakeFailed(address: string, cause: string): void {
+    if (this.#heard.size === 0 || this.#heard.get(address)) this.#refused(address, cause)
+  }
+
+  [Symbol.dispose](): void {
+    this.#timer?.cancel()
+  }
+
+  #refused(address: string, cause: string): void {
+    const { clock, bus, onGap } = this.#options
+    const now = clock.now()
+    const known = this.#series.get(address)
+    const series =
+      known && Math.abs(now - known.last) < maxPause
+        ? known
+        : { first: now, last: now, longestPause: 0, cause, unheardSince: now, reportedAt: 0 }
+    this.#series.set(address, series)
+    series.longestPause = Math.max(series.longestPause, now - series.last)
+    series.last = now
+    series.cause = cause
+    series.unheardSince ??= now
+    if (Math.abs(now - series.reportedAt) < second) return
+    series.reportedAt = now
+    onGap({ since: series.unheardSince, isLasting: now > series.first })
+    if (now >= endOf(series)) return
+    bus.emit({ type: 'problems changed' })
+    this.#timer?.cancel()
+    this.#timer = clock.at(endOf(series) + second, () => bus.emit({ type: 'problems changed' }))
+  }
+}
+
+/** Returns when a series stops being a problem: once the client has missed three turns. 0 while it may be a stray request. */
+function endOf({ first, last, longestPause }: Series): Instant {
+  return last - first < minSpan ? 0 : last + Math.min(Math.max(3 * longestPause, 2 * minSpan), maxPause)
+}
+
+const causes: Readonly<Record<number, string>> = {
+  400: 'the alerts are invalid',
+  401: 'the password or token is missing or wrong',
+  403: 'the client has no role binding with post_alerts',
+  404: 'the path is wrong: compare path_prefix with --web.route-prefix',
+  410: 'the client uses API v1: set api_version to v2',
+  413: 'the request is too large',
+  422: 'the alerts are invalid',
+  429: 'the client has exceeded a limit',
+  500: 'see the log',
+  503: 'the server is overloaded, or its disk does not respond',
+}
+
+const plugin: FastifyPluginCallback<{ readonly watch: Pick<RefusalWatch, 'answered'> }> = (server, { watch }, done) => {
+  server.addHook('onResponse', (request, reply, next) => {
+    // Any path with this end counts, because a wrong prefix is one of the reasons.
+    if (request.method === 'POST' && /\/api\/v[12]\/alerts\/?(?:\?|$)/.test(request.url))
+      watch.answered(request.ip ?? '', reply.statusCode)
+    next()
+  })
+  done()
+}
+
+/** Reports the responses to posts of alerts. */
+export const watchedPosts = fastifyPlugin(plugin, { name: 'watched-posts' })

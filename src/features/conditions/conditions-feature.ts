@@ -1,0 +1,92 @@
+// Announces each way in which this server is broken (src/model/conditions.ts): on the Status tab, by a metric, and once in the log.
+
+import { type ConditionName, conditions } from '../../model/conditions.ts'
+import type { TocsinEvent } from '../../model/events/event.ts'
+import { type Duration, second } from '../../model/time/instant.ts'
+import type { Timer } from '../../platform/event-loop/clock.ts'
+import { gauge } from '../../platform/telemetry/instruments.ts'
+import type { Contribution, Services } from '../feature.ts'
+import { findProblems, type ProblemSources } from './find-problems.ts'
+import { WireProblems } from './schema.ts'
+
+/** After one of these events, a condition may have begun or ended. */
+const causes = [
+  'problems changed',
+  'config loaded',
+  'config refused',
+  'kubernetes state changed',
+  'alert received ended',
+  'notification delayed',
+  'notification failed',
+  'dead letters changed',
+  'fallback started',
+  'fallback ended',
+  'schedule changed',
+  'schedule failed',
+  'storage failed',
+  'storage recovered',
+  'storage stalled',
+  'cluster changed',
+  'cluster peer missing',
+  'cluster engine changed',
+  'cluster clocks compared',
+] as const satisfies readonly TocsinEvent['type'][]
+
+/** One review covers all events of this time. */
+const reviewDelay: Duration = second
+
+const names = Object.keys(conditions) as ConditionName[]
+
+export function conditionsFeature(needs: ProblemSources & Pick<Services, 'bus' | 'logger'>): Contribution {
+  const { clock, bus, logger } = needs
+  let logged = new Set<ConditionName>()
+  let timer: Timer | undefined
+  let isRunning = false
+
+  function current(): WireProblems['problems'] {
+    const found = findProblems(needs)
+    return names.flatMap((rule) => {
+      const { severity, summary, advice } = conditions[rule]
+      const detail = found[rule]
+      return detail === undefined ? [] : { rule, severity, summary, advice, detail }
+    })
+  }
+
+  function review(): void {
+    timer = undefined
+    const problems = current()
+    for (const { rule, severity, summary, advice, detail } of problems)
+      if (!logged.has(rule)) logger.log(severity === 'critical' ? 'error' : 'warn', summary, { rule, detail, advice })
+    const now = new Set(problems.map(({ rule }) => rule))
+    for (const rule of logged.difference(now)) logger.info('A problem has ended', { rule })
+    logged = now
+  }
+
+  function reviewSoon(): void {
+    if (isRunning) timer ??= clock.at(clock.now() + reviewDelay, review)
+  }
+
+  for (const type of causes) bus.on(type, reviewSoon)
+  bus.on('notification sent', () => logged.has('TocsinNotificationsFailing') && reviewSoon())
+  return {
+    metrics: [
+      gauge({
+        name: 'tocsin_problem',
+        help: 'Whether this instance has the problem for which the shipped rule of this name exists.',
+        read() {
+          const found = findProblems(needs)
+          return names.map((rule) => ({ labels: { rule }, value: Number(found[rule] !== undefined) }))
+        },
+      }),
+    ],
+    operation: { fields: WireProblems.entries, read: () => ({ problems: current() }) },
+    start() {
+      isRunning = true
+      if (current().length > 0) reviewSoon()
+    },
+    dispose() {
+      isRunning = false
+      timer?.cancel()
+    },
+  }
+}

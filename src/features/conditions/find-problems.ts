@@ -1,0 +1,43 @@
+// Finds out which conditions hold, from the state of the server.
+
+import { operationOf } from '../../api/tocsin/operation.ts'
+import type { Problems } from '../../model/conditions.ts'
+import type { Services } from '../feature.ts'
+
+export type ProblemSources = Pick<Services, 'clock' | 'api' | 'coordinator' | 'membership' | 'webConfig' | 'installed'>
+
+/** Returns the details of each condition that holds. */
+export function findProblems({ api, coordinator, membership, webConfig, installed }: ProblemSources): Problems {
+  const { config, cluster, storage, clockDifference } = operationOf(api)
+  const { isStalled } = api.operation()
+  const receivers = [...coordinator.current.receivers]
+  const failing = receivers.filter(([receiver, integrations]) =>
+    integrations.some(({ name, index }) => {
+      const { lastSent, lastFailed } = api.integrationRecord({ receiver, name, index })
+      return lastFailed !== undefined && !lastFailed.isPartial && lastFailed.at > (lastSent?.at ?? 0)
+    }),
+  )
+  const replaced = receivers.filter(([name]) => coordinator.deliveries.fallbacks.standsInSince(name) !== undefined)
+  return {
+    TocsinAlertsRefused: api.refusals.problem,
+    TocsinAlertsArriveEnded: clockDifference === undefined ? undefined : `by at least ${clockDifference} s`,
+    TocsinConfigurationRefused: config.refused?.file,
+    TocsinWebConfigurationRefused: webConfig?.problem,
+    TocsinConfigurationPartRefused: listOf(config.parts?.flatMap(({ name, error }) => (error ? name : []))),
+    TocsinKubernetesRequestsFailing: config.kubernetesProblem,
+    TocsinNotificationsFailing: listOf(failing.map(([name]) => name)),
+    TocsinFallbackActive: listOf(replaced.map(([name]) => name)),
+    [isStalled ? 'TocsinDiskStalled' : 'TocsinCannotWrite']: isStalled ? storage.directory : storage.problem,
+    TocsinStateQuarantined: listOf(storage.quarantined.map(({ file }) => file)),
+    TocsinClusterDegraded: membership.cluster.problem,
+    TocsinEngineDown: cluster?.engine?.problem,
+    TocsinConfigurationsDiffer: listOf(membership.differingInstances),
+    TocsinClockWrong: cluster?.clockOffset === undefined ? undefined : `by ${-cluster.clockOffset} s`,
+    ...Object.assign({}, ...installed.all.map((feature) => feature.problems?.())),
+  }
+}
+
+function listOf(names: readonly string[] = []): string | undefined {
+  const more = names.length > 10 ? `, and ${names.length - 10} more` : ''
+  return names.length === 0 ? undefined : names.slice(0, 10).join(', ') + more
+}

@@ -1,0 +1,190 @@
+// The ways in which Tocsin can be broken. The Status tab, the log, the metric `tocsin_problem`, the shipped alerting rules and their table in the manual
+// all follow from this list, and test/system/drill.test.ts causes each condition.
+
+/** What is wrong, what to do, and how Prometheus finds out. */
+export interface Condition {
+  readonly severity: 'critical' | 'warning'
+  readonly summary: string
+  readonly advice: string
+  /** How long the rule waits before it fires. */
+  readonly for?: string
+  /** The rule's expression, if it is not just `tocsin_problem`. No expression names a job, because scrape jobs are often still called `alertmanager`. */
+  readonly expr?: string
+}
+
+/** Keeps the series of an expression that come from a Tocsin. An Alertmanager has metrics of the same names. */
+const ofTocsin = (expr: string): string => `${expr} and on (job, instance) tocsin_build_info`
+
+const members = 'alertmanager_cluster_members'
+
+/** What a server knows of itself, by the names of the rules. */
+export const conditions = {
+  TocsinAlertsRefused: {
+    severity: 'critical',
+    summary: 'Posted alerts keep being refused, so no one is notified of them',
+    advice: "Correct the client's address, scheme or credentials, or the web configuration.",
+    for: '5m',
+  },
+  TocsinAlertsArriveEnded: {
+    severity: 'critical',
+    summary: 'Firing alerts arrive after their end, so no one is notified of them',
+    advice: 'Check the time on this machine and on those that send alerts.',
+    for: '5m',
+  },
+  TocsinConfigurationRefused: {
+    severity: 'critical',
+    summary: 'The new configuration was refused, and the previous one stays in force',
+    advice: 'Correct what `tocsin check-config` lists, and reload.',
+    for: '5m',
+    expr: ofTocsin('alertmanager_config_last_reload_successful == 0'),
+  },
+  TocsinWebConfigurationRefused: {
+    severity: 'critical',
+    summary: 'The web configuration is invalid. The last valid one stays in force, but the next start would fail',
+    advice: 'Correct what `tocsin check-config` lists for that file.',
+    for: '5m',
+  },
+  TocsinConfigurationPartRefused: {
+    severity: 'warning',
+    summary: 'A part of the configuration was refused',
+    advice: 'Correct the part. The Status tab says whether an earlier version is in force.',
+    for: '5m',
+    expr: 'tocsin_config_part_refused == 1',
+  },
+  TocsinKubernetesRequestsFailing: {
+    severity: 'warning',
+    summary: 'Requests to Kubernetes fail, so changes of AlertmanagerConfig resources are missed',
+    advice: 'Check the API server, and the rights of the service account.',
+    for: '15m',
+    expr: 'tocsin_kubernetes_up == 0',
+  },
+  TocsinNotificationsFailing: {
+    severity: 'critical',
+    summary: 'Notifications fail',
+    advice: 'Correct the error that the Status tab shows for the receiver.',
+    for: '5m',
+    expr: ofTocsin(
+      'sum by (job, instance, integration) (rate(alertmanager_notifications_failed_total[10m])) / sum by (job, instance, integration) (rate(alertmanager_notifications_total[10m])) > 0.01',
+    ),
+  },
+  TocsinDeadLetters: {
+    severity: 'critical',
+    summary: 'Notifications were not delivered, and are kept as dead letters',
+    advice: '`tocsin dead-letter` lists them. Correct the cause, and send them again or discard them.',
+    for: '5m',
+    expr: 'tocsin_dead_letters > 0',
+  },
+  TocsinFallbackActive: {
+    severity: 'warning',
+    summary: 'A receiver fails, and its fallback stands in',
+    advice: 'Correct the error that the Status tab shows for the receiver.',
+    for: '5m',
+    expr: 'tocsin_fallback_active == 1',
+  },
+  TocsinScheduleFailing: {
+    severity: 'warning',
+    summary: 'Schedules cannot create their silences',
+    advice: '`tocsin schedule` and the calendar have the reasons.',
+    for: '15m',
+    expr: 'tocsin_schedules{state="failing"} > 0',
+  },
+  TocsinCannotWrite: {
+    severity: 'critical',
+    summary: 'The state cannot be stored. New silences are refused, and a restart may repeat notifications',
+    advice: 'Check the space and the permissions of `--storage.path`.',
+    // The counter's series begins with the first failure, which `increase` does not see.
+    expr: 'increase(tocsin_storage_failures_total[10m]) > 0 or on (job, instance) tocsin_problem{rule="TocsinCannotWrite"} == 1',
+  },
+  TocsinDiskStalled: {
+    severity: 'critical',
+    summary: 'The disk does not respond. Notifications go on, but a restart would lose recent alerts',
+    advice: 'Check the volume of `--storage.path`.',
+    for: '1m',
+    expr: 'tocsin_storage_stalled == 1',
+  },
+  TocsinStateQuarantined: {
+    severity: 'warning',
+    summary: 'Damaged data was quarantined',
+    advice: 'Check that no silence is missing. The damaged file is still in `--storage.path`.',
+    expr: 'tocsin_storage_quarantined_total > 0',
+  },
+  TocsinClusterDegraded: {
+    severity: 'critical',
+    summary: 'Instances do not reach each other, so notifications may be sent more than once',
+    advice: 'Check that all instances run, their `--cluster.peer` flags, and that port 9094 is open for TCP and UDP.',
+    for: '10m',
+    // Only Prometheus sees instances that have never heard of each other.
+    expr: `tocsin_problem{rule="TocsinClusterDegraded"} == 1 or on (job, instance) ${members} < on (job) group_left count by (job) (${ofTocsin(members)})`,
+  },
+  TocsinEngineDown: {
+    severity: 'critical',
+    summary: 'The engine of the cluster cannot be used. Without peers, notifications may be sent more than once',
+    advice: 'Check Redis or Valkey, and `--cluster.engine`.',
+    for: '5m',
+    expr: 'tocsin_engine_up == 0',
+  },
+  TocsinConfigurationsDiffer: {
+    severity: 'critical',
+    summary: 'The instances have different configurations, so one alert may open two incidents',
+    advice: 'Give all instances the same file, and reload each.',
+    for: '10m',
+  },
+  TocsinClockWrong: {
+    severity: 'warning',
+    summary: 'The clock of this machine differs from those of the other instances',
+    advice: 'Check the time on this machine.',
+    for: '15m',
+  },
+} as const satisfies Readonly<Record<string, Condition>>
+
+export type ConditionName = keyof typeof conditions
+
+/** The conditions that hold, each with its details. */
+export type Problems = Partial<Record<ConditionName, string | undefined>>
+
+/** What only Prometheus can see, because it needs a view from outside or over time. */
+export const outsideConditions = {
+  TocsinDown: {
+    severity: 'critical',
+    summary: 'Tocsin cannot be scraped, and may not be sending notifications',
+    advice: "Check that it runs, and the scrape job's address and credentials.",
+    for: '5m',
+    expr: '(up == 0 and on (job) last_over_time(tocsin_build_info[1d])) or on () absent(tocsin_build_info)',
+  },
+  TocsinRestartsOften: {
+    severity: 'warning',
+    summary: 'Tocsin has restarted more than three times in an hour',
+    advice: 'See the end of its log, and its limit of memory.',
+    expr: ofTocsin('changes(process_start_time_seconds[1h]) > 3'),
+  },
+  TocsinNotificationsSlow: {
+    severity: 'warning',
+    summary: 'One in ten notifications takes more than ten seconds',
+    advice: 'Check the service of the integration, and the network on the way.',
+    for: '15m',
+    expr: ofTocsin(
+      'histogram_quantile(0.9, sum by (job, instance, integration, le) (rate(alertmanager_notification_latency_seconds_bucket[10m]))) > 10',
+    ),
+  },
+  TocsinNoticesDropped: {
+    severity: 'warning',
+    summary: 'Notices, such as digests or reminders, were dropped',
+    advice: 'The log names their receivers, and the reasons.',
+    // The series begins with the first dropped notice, which `increase` does not see.
+    expr: 'increase(tocsin_notices_total{result="dropped"}[10m]) > 0 or (tocsin_notices_total{result="dropped"} unless last_over_time(tocsin_notices_total{result="dropped"}[1h] offset 10m))',
+  },
+  TocsinInvalidAlerts: {
+    severity: 'warning',
+    summary: 'Invalid alerts arrive',
+    advice: 'The log says what is wrong with them.',
+    for: '10m',
+    expr: ofTocsin('increase(alertmanager_alerts_invalid_total[5m]) > 0'),
+  },
+  PrometheusCannotReachTocsin: {
+    severity: 'critical',
+    summary: 'Prometheus cannot send its alerts',
+    advice: "See Prometheus' log, and its section `alerting`.",
+    for: '10m',
+    expr: 'rate(prometheus_notifications_errors_total[5m]) > 0 or prometheus_notifications_alertmanagers_discovered < 1',
+  },
+} as const satisfies Readonly<Record<string, Condition>>

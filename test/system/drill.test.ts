@@ -1,0 +1,327 @@
+// Causes each condition of src/model/conditions.ts in a real server. The real Prometheus, with the shipped rules and a job that is still called
+// `alertmanager`, must respond, and the Status tab and the log must name the problem.
+// @module-tag bulk
+// @module-tag root
+
+import { once } from 'node:events'
+import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Browser } from 'playwright-core'
+import { afterAll, beforeAll, test } from 'vitest'
+import { type ConditionName, conditions, type outsideConditions } from '../../src/model/conditions.ts'
+import { openPage } from '../support/page-fixture.ts'
+import { type AlertRouter, dataDirectory, serverCommand, startRouter } from '../support/processes/alert-router.ts'
+import { openBrowser } from '../support/processes/browser.ts'
+import { startProcess } from '../support/processes/child-process.ts'
+import { freePort } from '../support/processes/free-port.ts'
+import { startPrometheusWith } from '../support/processes/prometheus.ts'
+import { scratchDirectory } from '../support/scratch-directory.ts'
+import { mountSmallDisk } from '../support/storage/small-disk.ts'
+
+const monitoring = join(import.meta.dirname, '../../config/monitoring')
+const long = { timeout: 150_000, interval: 500 }
+
+let browser: Browser
+beforeAll(async () => {
+  browser = await openBrowser()
+})
+afterAll(() => browser.close())
+
+/** Prepares servers that Prometheus scrapes. An alert goes to the receiver of its name, which refuses it, is slow, or accepts it. */
+async function openSite(count = 1) {
+  const stack = new AsyncDisposableStack()
+  const scratch = stack.use(await scratchDirectory())
+  const receivers = createServer(({ url }, response) => {
+    setTimeout(() => response.writeHead(url === '/refusing' ? 400 : 200).end(), url === '/slow' ? 12_000 : 0)
+  })
+  await once(receivers.listen(0, '127.0.0.1'), 'listening')
+  stack.defer(() => void receivers.close().closeAllConnections())
+  const hook = (path: string) => `[{ url: 'http://127.0.0.1:${(receivers.address() as AddressInfo).port}/${path}' }]`
+  const config = `
+route:
+  receiver: team
+  group_by: [alertname]
+  group_wait: 0s
+  group_interval: 20s
+  routes: [${['refusing', 'replaced', 'slow'].map((name) => `{ matchers: [alertname=${name}], receiver: ${name} }`)}]
+receivers:
+  - { name: team, webhook_configs: ${hook('team')} }
+  - { name: slow, webhook_configs: ${hook('slow')} }
+  - { name: refusing, webhook_configs: ${hook('refusing')} }
+  - { name: replaced, webhook_configs: ${hook('refusing')}, fallback: team, fallback_after: 1s }
+silence_events: [{ receiver: refusing, events: [created] }]
+`
+  const members = await Promise.all(
+    Array.from({ length: count }, async (_, index) => ({
+      directory: join(scratch.path, `${index}`),
+      configFile: await scratch.write(`${index}.yml`, config),
+      port: await freePort(),
+      address: `127.0.0.1:${await freePort()}`,
+    })),
+  )
+  const [first = members[0]!] = members
+  const ownPort = await freePort()
+  const targets = `[{ targets: [${members.map(({ port }) => `'127.0.0.1:${port}'`)}] }]`
+  const start = async (flags: readonly string[] = [], member = first, program = serverCommand) =>
+    stack.use(await startRouter('tocsin', { ...member, flags, program }))
+  return {
+    ...{ stack, scratch, config, members, start, configFile: first.configFile },
+    data: dataDirectory('tocsin', first.directory),
+    startCluster: (programOf = (_: number) => serverCommand) =>
+      Promise.all(
+        members.map((member, index) => {
+          const peers = members.map(({ address }) => `--cluster.peer=${address}`)
+          return start([`--cluster.listen-address=${member.address}`, ...peers], member, programOf(index))
+        }),
+      ),
+    async monitor({ sendsAlerts = false } = {}) {
+      const file = await scratch.write(
+        'prometheus.yml',
+        `
+global: { scrape_interval: 1s, evaluation_interval: 1s }
+rule_files: ['${monitoring}/tocsin-alerts.yml']
+alerting: { alertmanagers: [{ static_configs: ${sendsAlerts ? targets : '[]'} }] }
+scrape_configs:
+  - { job_name: alertmanager, static_configs: ${targets} }
+  - { job_name: prometheus, static_configs: ${sendsAlerts ? `[{ targets: ['127.0.0.1:${ownPort}'] }]` : '[]'} }
+`,
+      )
+      return stack.use(await startPrometheusWith(file, ownPort))
+    },
+    [Symbol.asyncDispose]: () => stack.disposeAsync(),
+  }
+}
+
+type Site = Awaited<ReturnType<typeof openSite>>
+
+const fire = (router: AlertRouter, alertname: string, more = {}) =>
+  router.post('/api/v2/alerts', [{ labels: { alertname }, ...more }])
+
+function silence(router: AlertRouter, more = {}) {
+  const times = { startsAt: new Date(), endsAt: new Date(Date.now() + 3_600_000) }
+  const matchers = [{ name: 'alertname', value: 'Silenced', isRegex: false }]
+  return router.post('/api/v2/silences', { matchers, ...times, createdBy: 'drill', comment: 'drill', ...more })
+}
+
+/** Starts a server, and does something to it every second until the drill ends. */
+const keepDoing = (action: (router: AlertRouter) => Promise<unknown>) => async (site: Site) => {
+  const router = await site.start()
+  site.stack.use(setInterval(() => action(router).catch(() => undefined), 1000))
+  return router
+}
+
+/** Fires an alert for a receiver, and a new one of its group every second. */
+const keepFiring = (receiver: string) =>
+  keepDoing((router) => router.post('/api/v2/alerts', [{ labels: { alertname: receiver, at: `${Date.now()}` } }]))
+
+interface Drill {
+  readonly servers?: number
+  /** Of the problem on the Status tab. */
+  readonly heading: string
+  /** Returns the server that has the problem. */
+  cause(site: Site): Promise<AlertRouter>
+}
+
+// The slowest come first.
+const drills: Record<ConditionName, Drill> = {
+  TocsinConfigurationsDiffer: {
+    servers: 2,
+    heading: 'These instances have another configuration',
+    async cause(site) {
+      writeFileSync(site.configFile, site.config.replace('[alertname]', '[alertname, team]'))
+      return (await site.startCluster())[0]!
+    },
+  },
+  TocsinClusterDegraded: {
+    servers: 2,
+    heading: 'Notifications may be sent more than once',
+    async cause(site) {
+      const [first, second] = await site.startCluster()
+      second?.process.signal('SIGKILL')
+      return first!
+    },
+  },
+  TocsinClockWrong: {
+    servers: 3,
+    heading: 'The clock of this machine is wrong',
+    async cause(site) {
+      const [library] = globSync('/usr/lib/*/faketime/libfaketimeMT.so.1')
+      const ahead = ['env', `LD_PRELOAD=${library}`, 'FAKETIME=+600', 'FAKETIME_DONT_FAKE_MONOTONIC=1']
+      return (await site.startCluster((index) => [...(index === 0 ? ahead : []), ...serverCommand]))[0]!
+    },
+  },
+  TocsinKubernetesRequestsFailing: {
+    heading: 'Requests to Kubernetes fail',
+    async cause(site) {
+      const kubeconfig = await site.scratch.write(
+        'kubeconfig',
+        `current-context: test
+clusters: [{ name: test, cluster: { server: 'https://127.0.0.1:${await freePort()}' } }]
+users: [{ name: test, user: { token: none } }]
+contexts: [{ name: test, context: { cluster: test, user: test, namespace: monitoring } }]`,
+      )
+      return site.start(['--kubernetes.alertmanager-configs', `--kubernetes.kubeconfig=${kubeconfig}`])
+    },
+  },
+  TocsinEngineDown: {
+    heading: 'The engine of the cluster cannot be used',
+    cause: async (site) => site.start([`--cluster.engine=redis://127.0.0.1:${await freePort()}`]),
+  },
+  TocsinAlertsRefused: {
+    heading: 'Alerts are being refused',
+    cause: keepDoing((router) => router.post('/wrong-prefix/api/v2/alerts', [])),
+  },
+  TocsinAlertsArriveEnded: {
+    heading: 'The clocks of this server and of a client differ',
+    cause: keepDoing((router) => {
+      const times = { startsAt: '2020-01-01T00:00:00Z', endsAt: new Date(Date.now() - 600_000) }
+      return fire(router, 'Late', { ...times, generatorURL: 'http://prometheus.example/graph' })
+    }),
+  },
+  TocsinConfigurationRefused: {
+    heading: 'Configuration rejected',
+    async cause(site) {
+      const router = await site.start()
+      writeFileSync(site.configFile, 'route: a mistake')
+      await router.post('/-/reload')
+      return router
+    },
+  },
+  TocsinWebConfigurationRefused: {
+    heading: 'The web configuration is invalid',
+    async cause({ scratch, start }) {
+      const router = await start([`--web.config.file=${await scratch.write('web.yml', '')}`])
+      await scratch.write('web.yml', 'tocsin: { role_bindings: [{ role: amdin, all_users: true }] }')
+      return router
+    },
+  },
+  TocsinConfigurationPartRefused: {
+    heading: 'db.yml was rejected',
+    async cause(site) {
+      await site.scratch.write('db.yml', 'routes: a mistake')
+      writeFileSync(site.configFile, `${site.config}include: db.yml`)
+      return site.start()
+    },
+  },
+  TocsinNotificationsFailing: { heading: 'Notifications fail', cause: keepFiring('refusing') },
+  TocsinDeadLetters: { heading: 'Notifications were not delivered', cause: keepFiring('refusing') },
+  TocsinFallbackActive: { heading: 'A fallback stands in', cause: keepFiring('replaced') },
+  TocsinScheduleFailing: {
+    heading: 'Schedules cannot create their silences',
+    async cause(site) {
+      const router = await site.start(['--silences.max-silences=1'])
+      await silence(router)
+      await router.post('/api/tocsin/v1/schedules', {
+        matchers: [{ name: 'alertname', value: 'Backup', isRegex: false }],
+        ...{ cron: '0 * * * *', timeZone: 'UTC', duration: '30m', createdBy: 'drill', comment: 'drill' },
+      })
+      return router
+    },
+  },
+  TocsinCannotWrite: {
+    heading: 'Storage is not writable',
+    async cause(site) {
+      const disk = site.stack.use(await mountSmallDisk(site.data))
+      const router = await site.start()
+      disk.fill()
+      await silence(router)
+      return router
+    },
+  },
+  TocsinDiskStalled: {
+    heading: 'Storage is not writable',
+    async cause(site) {
+      const router = await site.start()
+      const delayed = ['-e', 'trace=fsync,fdatasync', '-e', 'inject=fsync,fdatasync:delay_enter=300s']
+      await site.stack
+        .use(startProcess(['strace', '-f', ...delayed, '-p', `${router.process.pid}`]))
+        .printed(/attached/)
+      void silence(router).catch(() => undefined)
+      return router
+    },
+  },
+  TocsinStateQuarantined: {
+    heading: 'Damaged data was quarantined',
+    async cause(site) {
+      mkdirSync(site.data, { recursive: true })
+      writeFileSync(join(site.data, 'silences.db'), 'garbage')
+      return site.start()
+    },
+  },
+}
+
+test.concurrent.for(Object.entries(drills))('%s', async ([rule, { servers, heading, cause }], { expect }) => {
+  await using site = await openSite(servers)
+  const prometheus = await site.monitor()
+  const router = await cause(site)
+  const instance = new URL(router.url).host
+  const found = (selector: string) => expect.poll(() => prometheus.query(selector), long).not.toHaveLength(0)
+  await found(`ALERTS{alertname="${rule}", job="alertmanager", instance="${instance}"}`)
+  await found(`tocsin_problem{rule="${rule}", instance="${instance}"} == 1`)
+
+  await using opened = await openPage(browser, `${router.url}/#/status`)
+  await opened.page.getByRole('heading', { name: heading }).waitFor()
+  const logged = () => router.process.output().match(new RegExp(`.* rule=${rule} .*advice=.*`, 'g'))
+  await expect.poll(logged).toEqual([expect.stringContaining(conditions[rule as ConditionName].summary)])
+})
+
+/** Each is called once Prometheus has scraped the healthy server. */
+const outsideDrills: Record<keyof typeof outsideConditions, (router: AlertRouter, site: Site) => Promise<unknown>> = {
+  TocsinDown: ({ process }) => process.stop(),
+  PrometheusCannotReachTocsin: ({ process }) => process.stop(),
+  TocsinInvalidAlerts: (router) => router.post('/api/v2/alerts', [{ labels: {} }]),
+  TocsinNotificationsSlow: (router) => fire(router, 'slow'),
+  TocsinNoticesDropped: (router) => silence(router),
+  async TocsinRestartsOften(first, site) {
+    for (let count = 0, router = first; count < 5; count++) {
+      await router.process.stop()
+      router = await site.start()
+      await sleep(3000)
+    }
+  },
+}
+
+test.concurrent.for(Object.entries(outsideDrills))('%s', async ([rule, cause], { expect }) => {
+  await using site = await openSite()
+  const router = await site.start()
+  const prometheus = await site.monitor({ sendsAlerts: true })
+  const active = () => prometheus.query(`ALERTS{alertname="${rule}"}`)
+  await expect.poll(() => prometheus.query('count_over_time(tocsin_build_info[1m]) > 5'), long).toHaveLength(1)
+  await expect.poll(active, long).toEqual([])
+  await cause(router, site)
+  await expect.poll(active, long).not.toEqual([])
+})
+
+test.concurrent.for([1, 3])('%s healthy servers raise nothing during a rolling reload', async (count, { expect }) => {
+  await using site = await openSite(count)
+  const routers = count === 1 ? [await site.start()] : await site.startCluster()
+  const prometheus = await site.monitor({ sendsAlerts: true })
+  const raised = async () => (await prometheus.query('ALERTS')).map(({ labels }) => labels.alertname)
+  await expect.poll(() => prometheus.query('count_over_time(tocsin_build_info[1m]) > 5'), long).toHaveLength(count)
+  await expect.poll(raised, long).toEqual(['Watchdog'])
+  const since = Date.now()
+  for (const [index, { configFile }] of site.members.entries()) {
+    writeFileSync(configFile, site.config.replace('20s', '30s'))
+    expect((await routers[index]?.post('/-/reload'))?.status).toBe(200)
+    await sleep(5000)
+  }
+  const range = `[${Date.now() - since}ms]`
+  expect(await prometheus.query(`last_over_time(ALERTS{alertname!="Watchdog"}${range})`)).toEqual([])
+  expect(await prometheus.query(`max_over_time(tocsin_problem${range}) > 0`)).toEqual([])
+
+  // Watchdog is the only alert, however many replicas have it.
+  const { panels } = JSON.parse(readFileSync(join(monitoring, 'grafana-dashboard.json'), 'utf8'))
+  const shown = async (title: string) => {
+    const { expr } = panels.find((panel: { title: string }) => panel.title === title).targets[0]
+    const filled = expr.replace(/\$(?:job|instance)/g, '.+').replace(/\$__\w+/g, '1m')
+    return (await prometheus.query(filled)).reduce(
+      (sum, { value }) => (sum ?? 0) + value,
+      undefined as number | undefined,
+    )
+  }
+  await expect.poll(() => shown('Active alerts')).toBe(1)
+  expect(await shown('Failed writes, last hour')).toBe(0)
+})

@@ -1,0 +1,78 @@
+// Prometheus is locked out, or the web configuration is broken: the server says so, and resolves nothing.
+
+import { expect, test } from 'vitest'
+import { minute, second } from '../../../src/model/time/instant.ts'
+import {
+  bearer,
+  type SecuredServer,
+  securedServer,
+  tokenEntries,
+  tokenOf,
+} from '../../support/identity/secured-server.ts'
+
+const admin = bearer(tokenOf('admin'))
+const prometheus = bearer(tokenOf('prometheus'))
+
+function webConfig(role: string, postsAlerts = true) {
+  const role_bindings = [
+    { role, tokens: ['admin'] },
+    { role: 'viewer', tokens: ['prometheus'], post_alerts: postsAlerts },
+  ]
+  return { tocsin: { tokens: tokenEntries('admin', 'prometheus'), role_bindings } }
+}
+
+/** Posts an alert as Prometheus does, and lets a minute pass. Returns the status. */
+async function resend(server: SecuredServer, headers = prometheus, path = '/api/v2/alerts') {
+  const endsAt = new Date(server.clock.now() + 4 * minute).toISOString()
+  const alert = { labels: { alertname: 'NodeDown' }, endsAt, generatorURL: 'http://prometheus.example/graph' }
+  const { status } = await server.send(`POST ${path}`, headers, [alert])
+  await server.clock.advance(minute)
+  return status
+}
+
+async function problems(server: SecuredServer) {
+  const { problems } = (await server.send('GET /api/tocsin/v1/operation', admin)).json()
+  return problems.map(({ rule, detail }: Record<string, string>) => `${rule}: ${detail}`)
+}
+
+const firing = async (server: SecuredServer) => (await server.send('GET /api/v2/alerts', admin)).json().length
+const logged = (server: SecuredServer, rule: string) => server.log.filter((line) => line.includes(`rule=${rule}`))
+
+test.each([
+  [401, bearer(tokenOf('unknown')), '/api/v2/alerts', 'the password or token is missing or wrong'],
+  [404, prometheus, '/alerts/api/v2/alerts', 'the path is wrong'],
+  [410, prometheus, '/api/v1/alerts', 'API v1'],
+])('alerts that keep getting status %s are announced, and do not time out', async (status, headers, path, cause) => {
+  await using server = await securedServer(webConfig('admin'))
+  await resend(server)
+  for (let count = 0; count < 20; count++) await resend(server, headers, path)
+  expect(await firing(server)).toBe(1)
+  expect(await problems(server)).toEqual([expect.stringMatching(`^TocsinAlertsRefused: 127.0.0.1: status .*${cause}`)])
+  expect(logged(server, 'TocsinAlertsRefused')).toEqual([expect.stringContaining(`status ${status}`)])
+
+  expect(await resend(server)).toBe(200)
+  await server.clock.advance(4 * minute)
+  expect([await problems(server), await firing(server)]).toEqual([[], 0])
+})
+
+test('a stray request is no problem', async () => {
+  await using server = await securedServer(webConfig('admin'))
+  for (let count = 0; count < 3; count++) {
+    expect((await server.send('POST /api/v2/alerts', {}, [])).status).toBe(401)
+    await server.clock.advance(2 * second)
+  }
+  expect([await problems(server), logged(server, 'TocsinAlertsRefused')]).toEqual([[], []])
+})
+
+test('a misspelled role keeps the last valid web configuration in force, and is announced', async () => {
+  await using server = await securedServer(webConfig('admin'))
+  await server.configure(webConfig('amdin', false))
+  expect([await resend(server), await resend(server)]).toEqual([200, 200])
+  expect(await problems(server)).toEqual([
+    expect.stringMatching(/^TocsinWebConfigurationRefused: .*web.yml:1:.*amdin/s),
+  ])
+  expect(logged(server, 'TocsinWebConfigurationRefused')).toHaveLength(1)
+
+  await server.configure(webConfig('admin', false))
+  expect([await resend(server), await problems(server)]).toEqual([403, []])
+})

@@ -10,7 +10,7 @@ import { protocols } from '../../support/servers/status-clients.ts'
 const examples = ['guides/security.md', 'reference/access.md'].flatMap((path) => {
   const page = readFileSync(new URL(`../../../docs/${path}`, import.meta.url), 'utf8')
   return codeBlocks(page)
-    .filter(({ language }) => language === 'yaml')
+    .filter(({ language, text }) => language === 'yaml' && !text.startsWith('scheme:'))
     .map(({ text, line }) => ({ text, heading: page.split('\n', line).findLast((each) => each.startsWith('##')) }))
 })
 

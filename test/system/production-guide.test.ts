@@ -1,0 +1,107 @@
+// Follows docs/guides/production.md with its own files and commands, and the real nginx, Prometheus and browser. Only paths and ports are replaced.
+// @module-tag bulk
+
+import { copyFileSync, mkdirSync, readFileSync } from 'node:fs'
+import { userInfo } from 'node:os'
+import { join } from 'node:path'
+import { hashSync } from 'bcryptjs'
+import { expect, test } from 'vitest'
+import { basic, clientOf } from '../support/identity/secured-server.ts'
+import { codeBlocks } from '../support/markdown.ts'
+import { openPage } from '../support/page-fixture.ts'
+import { serverCommand } from '../support/processes/alert-router.ts'
+import { openBrowser } from '../support/processes/browser.ts'
+import { run, startProcess } from '../support/processes/child-process.ts'
+import { freePort } from '../support/processes/free-port.ts'
+import { startPrometheusWith } from '../support/processes/prometheus.ts'
+import { scratchDirectory } from '../support/scratch-directory.ts'
+import { openWebhookSink } from '../support/servers/webhook-sink.ts'
+
+const project = join(import.meta.dirname, '../..')
+
+test('behind nginx and logins, Prometheus posts and scrapes, the heartbeat arrives, and a backup restores', async () => {
+  await using stack = new AsyncDisposableStack()
+  const scratch = stack.use(await scratchDirectory())
+  const sink = stack.use(await openWebhookSink())
+  const [port, proxyPort] = [await freePort(), await freePort()]
+  const external = `http://127.0.0.1:${proxyPort}/alerts`
+  const guide = readFileSync(join(project, 'docs/guides/production.md'), 'utf8')
+    .replaceAll(/\/(?:etc|var)\//g, `${scratch.path}$&`)
+    .replaceAll(/(?:localhost|127\.0\.0\.1):9093/g, `127.0.0.1:${port}`)
+    .replaceAll('https://example.org/alerts', external)
+    .replaceAll(/https:\/\/\w+\.example\.org\//g, sink.url)
+    .replaceAll(/(chown (?:-R )?)\w+/g, `$1${userInfo().username}`)
+  const [location, flags, tokens, prometheusFile, webFile, routes, backUp, restore] = codeBlocks(guide).map(
+    ({ text }) => text,
+  )
+  const shell = async (script = 'false') => {
+    const { code, stdout, stderr } = await run(['sh', '-ec', script])
+    expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
+    return stdout
+  }
+  for (const folder of ['etc/prometheus', 'etc/tocsin']) mkdirSync(join(scratch.path, folder), { recursive: true })
+
+  const folders = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((name) => `${name}_temp_path ${name};`)
+  const nginxFile = await scratch.write(
+    'nginx.conf',
+    `daemon off; master_process off; pid nginx.pid; events {}
+http { access_log off; ${folders.join(' ')} server { listen 127.0.0.1:${proxyPort}; ${location} } }`,
+  )
+  stack.use(startProcess(['/usr/sbin/nginx', '-e', 'stderr', '-p', scratch.path, '-c', nginxFile]))
+
+  const [prometheusHash = '', backupHash = ''] = (await shell(tokens)).match(/\w{64}/g) ?? []
+  const hashes = { PASSWORD_HASH: hashSync('secret', 4), PROMETHEUS_HASH: prometheusHash, BACKUP_HASH: backupHash }
+  const filled = `${webFile}`.replace(/[A-Z]+_HASH/g, (name) => hashes[name as keyof typeof hashes])
+  const checked = await run([...serverCommand, 'check-config', await scratch.write('etc/tocsin/web.yml', filled)])
+  expect(checked.code).toBe(0)
+
+  const { send } = clientOf(external)
+  const ada = basic('ada', 'secret')
+  const start = async () => {
+    const tocsin = startProcess([
+      ...serverCommand,
+      `--config.file=${await scratch.write('etc/tocsin/alertmanager.yml', `${routes}`)}`,
+      ...[`--storage.path=${scratch.path}/var/lib/tocsin`, `--web.listen-address=127.0.0.1:${port}`],
+      ...(await shell(`${flags}echo $TOCSIN_FLAGS`)).trim().split(' '),
+    ])
+    stack.use(tocsin)
+    await expect.poll(async () => (await send('GET /-/ready')).status).toBe(200)
+    return tocsin
+  }
+  const tocsin = await start()
+  const rules = 'tocsin-alerts.yml'
+  copyFileSync(join(project, 'config/monitoring', rules), join(scratch.path, 'etc/prometheus', rules))
+  const quick = `global: { scrape_interval: 1s, evaluation_interval: 1s }\n${prometheusFile}`
+  const prometheus = stack.use(
+    await startPrometheusWith(await scratch.write('etc/prometheus/prometheus.yml', quick), await freePort()),
+  )
+
+  const { path, payload } = await sink.waitFor(() => true, 60_000)
+  expect([path, payload.externalURL]).toEqual(['/ping', external])
+  const raised = async () => (await prometheus.query('ALERTS')).map(({ labels }) => labels.alertname)
+  await expect.poll(raised).toEqual(['Watchdog'])
+  expect((await send('GET /api/v2/alerts')).status).toBe(401)
+
+  const browser = stack.adopt(await openBrowser(), (opened) => opened.close())
+  const httpCredentials = { username: 'ada', password: 'secret' }
+  const { page, complaints } = stack.use(await openPage(browser, external, { httpCredentials }))
+  await page.getByText('Watchdog').first().waitFor()
+  // nginx must not hold back the stream of changes.
+  await send('POST /api/v2/alerts', ada, [{ labels: { alertname: 'DiskFull' } }])
+  await page.getByText('DiskFull').first().waitFor({ timeout: 10_000 })
+  await page.goto(`${external}/#/silences/new?filter=${encodeURIComponent('{alertname="DiskFull"}')}`)
+  await page.getByLabel('Comment').fill('Saved by the backup')
+  await page.locator('main button[type=submit]').click()
+  const silences = async () => (await send('GET /api/v2/silences', ada)).json()
+  await expect.poll(silences).toMatchObject([{ createdBy: 'ada' }])
+  expect((await send('GET /api/tocsin/v1/operation', ada)).json().problems).toEqual([])
+  expect(complaints).toEqual([])
+
+  await shell(backUp)
+  const [saved] = await silences()
+  await send(`DELETE /api/v2/silence/${saved.id}`, ada)
+  await tocsin.stop()
+  await shell(restore)
+  await start()
+  expect(await silences()).toEqual([saved])
+})

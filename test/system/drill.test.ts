@@ -52,7 +52,8 @@ receivers:
   - { name: slow, webhook_configs: ${hook('slow')} }
   - { name: refusing, webhook_configs: ${hook('refusing')} }
   - { name: replaced, webhook_configs: ${hook('refusing')}, fallback: team, fallback_after: 1s }
-silence_events: [{ receiver: refusing, events: [created] }]
+  - { name: down, webhook_configs: [{ url: 'http://127.0.0.1:1' }] }
+silence_events: [{ receiver: down, events: [created] }]
 `
   const members = await Promise.all(
     Array.from({ length: count }, async (_, index) => ({
@@ -274,7 +275,12 @@ const outsideDrills: Record<keyof typeof outsideConditions, (router: AlertRouter
   PrometheusCannotReachTocsin: ({ process }) => process.stop(),
   TocsinInvalidAlerts: (router) => router.post('/api/v2/alerts', [{ labels: {} }]),
   TocsinNotificationsSlow: (router) => fire(router, 'slow'),
-  TocsinNoticesDropped: (router) => silence(router),
+  async TocsinNoticesDropped(router, { start }) {
+    await silence(router)
+    await router.process.stop()
+    await sleep(1000)
+    await start(['--data.retention=1s'])
+  },
   async TocsinRestartsOften(first, site) {
     for (let count = 0, router = first; count < 5; count++) {
       await router.process.stop()

@@ -101,7 +101,7 @@ http { access_log off; ${folders.join(' ')} server { listen 127.0.0.1:${proxyPor
   const [saved] = await silences()
   await send(`DELETE /api/v2/silence/${saved.id}`, ada)
   await tocsin.stop()
-  await shell(restore)
+  await shell(restore?.replace('Mon', '*'))
   await start()
   expect(await silences()).toEqual([saved])
 })

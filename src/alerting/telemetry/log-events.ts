@@ -210,8 +210,10 @@ function logStorage({ logger }: LogListenerOptions): Listeners {
         logger.error('The disk does not respond. Notifications go on, but changes cannot be stored', { directory })
       else logger.info('The disk responds again', { directory })
     },
-    'storage opening': ({ directory, bytes }) =>
-      logger.info('Reading the stored state', { directory, megabytes: Math.ceil(bytes / 1_000_000) }),
+    'storage opening': ({ directory, bytes, lostFile }) => {
+      logger.info('Reading the stored state', { directory, megabytes: Math.ceil(bytes / 1_000_000) })
+      if (lostFile) logger.warn('The silences are missing from the stored state: restore a backup', { file: lostFile })
+    },
     'storage quarantined': ({ file, to, error, recoveredRows, uncertainRows }) =>
       logger.error('Damaged data quarantined', { file, to, err: error, recoveredRows, uncertainRows }),
     'quarantined file deleted': ({ file, bytes }) => logger.info('Old quarantined file deleted', { file, bytes }),

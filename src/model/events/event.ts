@@ -176,7 +176,12 @@ export type TocsinEvent =
       readonly error?: string
     }
   /** Emitted before the server reads its state from the disk, which blocks the process and may take long. `bytes` is the size of the files. */
-  | { readonly type: 'storage opening'; readonly directory: string; readonly bytes: number }
+  | {
+      readonly type: 'storage opening'
+      readonly directory: string
+      readonly bytes: number
+      readonly lostFile?: string | undefined
+    }
   | {
       readonly type: 'storage failed'
       readonly file: string

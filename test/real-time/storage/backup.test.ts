@@ -57,3 +57,15 @@ test('a restored server has everything that was confirmed before the backup bega
   expect((body as { id: string }[]).map(({ id }) => id)).toEqual(expect.arrayContaining(before))
   expect(restored.process.output()).not.toMatch(/quarantined|damaged/i)
 })
+
+test('a start says that the file with the silences is empty', bulk, async () => {
+  await using folder = await scratchDirectory()
+  await using original = await install(today, folder.path)
+  await original.process.stop()
+  writeFileSync(join(folder.path, 'data/silences.db'), '')
+  await using emptied = await install(today, folder.path)
+  expect([original, emptied].map(({ process }) => process.output().includes('silences are missing'))).toEqual([
+    false,
+    true,
+  ])
+})

@@ -73,7 +73,10 @@ export class DiskFiles {
     ])
     const bytes = paths.reduce((sum, path) => sum + sizeOf(path), 0)
     if (bytes > 0) {
-      this.#bus.emit({ type: 'storage opening', directory, bytes })
+      // The first file is created first, so it can only be missing if someone has lost it, for example in a copy.
+      const [first = ''] = paths
+      const lostFile = sizeOf(first) + sizeOf(`${first}-wal`) === 0 ? first : undefined
+      this.#bus.emit({ type: 'storage opening', directory, bytes, lostFile })
       await readAhead(paths)
     }
     const recovery = new FileRecovery(shared)

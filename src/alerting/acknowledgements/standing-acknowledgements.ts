@@ -5,7 +5,7 @@ import { hash } from 'node:crypto'
 import { isJsonObject } from '../../formats/go/json-object.ts'
 import type { Acknowledgement } from '../../model/acknowledgement.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
-import { severities, severityFrom } from '../../model/severity.ts'
+import { levelOf, rankOfValue } from '../../model/severity.ts'
 import { type Instant, isInstant } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { RecordCollection, RecordWrite } from '../../platform/records/record-collection.ts'
@@ -117,12 +117,12 @@ export class StandingAcknowledgements {
   }
 }
 
-/** A value covers itself and the lower severities. One that Tocsin does not know may be the worst, and `critical` may be worse than `error`. */
+/** A value covers itself and the lower severities. One that Tocsin does not know may be the worst, or the least. */
 function covers({ severities: values = [], within = [] }: Standing, labels: LabelSet): boolean {
   const own = labels.get('severity')
-  const rank = (value: string): number => severities.indexOf(severityFrom(value))
+  const isKnown = (value: string): boolean => levelOf(rankOfValue(value)) !== 'other'
   const isCovered = (value: string): boolean =>
-    value === own || (severityFrom(own) !== 'other' && rank(value) < rank(own))
+    value === own || (isKnown(own) && isKnown(value) && rankOfValue(value) < rankOfValue(own))
   return (
     values.some(isCovered) &&
     within.some((set) => Object.entries(set).every(([name, value]) => labels.get(name) === value))

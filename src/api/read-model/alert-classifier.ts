@@ -3,7 +3,7 @@
 
 import type { Alert } from '../../model/alert.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
-import { type Severity, severityFrom } from '../../model/severity.ts'
+import { type Severity, severityOf } from '../../model/severity.ts'
 import { type Instant, zeroTimestamp } from '../../model/time/instant.ts'
 import type { TimeBudget } from '../../platform/event-loop/time-budget.ts'
 import type { AlertSources, GroupView } from '../api-deps.ts'
@@ -70,7 +70,7 @@ export class AlertClassifier {
       startsAt,
       endsAt,
       labels,
-      severity: severityFrom(labels.get('severity')),
+      severity: severityOf(labels),
       isSilenced: this.#sources.silences.silencedBy(labels, now).length > 0,
       isInhibited: this.#sources.inhibitedBy(labels, now).length > 0,
     }

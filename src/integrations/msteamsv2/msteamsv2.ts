@@ -14,7 +14,8 @@ import { omitEmpty } from '../rendering/omit-empty.ts'
 import { optionRenderer } from '../rendering/option-renderer.ts'
 import { moodOf, payloadOf } from '../rendering/payload.ts'
 import { bytesInJson, truncateRunes, truncateToFit } from '../rendering/truncate.ts'
-import { type Msteamsv2Config, msteamsv2Config } from './schema.ts'
+import { defaultText, defaultTitle, type Msteamsv2Config, msteamsv2Config } from './schema.ts'
+import { elementsOf, isMarked, marked, runsOf } from './text-runs.ts'
 
 /** The maximum size of a message, in bytes. Microsoft documents 28 KB. */
 const maxMessageBytes = 28_000
@@ -48,9 +49,20 @@ export async function msteamsv2Request(input: RequestInput<Msteamsv2Config>): Pr
   const { config } = input
   const payload = { ...payloadOf(input), markup: markups.teams }
   const render = optionRenderer(input, payload)
-  const title = truncateToFit(render('title', config.title), (text) => text, maxMessageBytes / 4)
-  const text = render('text', config.text, { limit: bytesInJson(maxMessageBytes * 0.75) })
-  const heading = { weight: 'Bolder', size: 'Medium', wrap: true, style: 'heading', color: colors[moodOf(payload)] }
+  const max = maxMessageBytes * 0.75
+  const limit = { max, sizeOf: (text: string) => Buffer.byteLength(JSON.stringify(elementsOf(text))) }
+  // The user's own templates are Markdown.
+  const mayBeRuns = payload.isReadable && !payload.isShort && config.text === defaultText
+  const asRuns = mayBeRuns ? render('text', config.text, { limit, markup: marked }) : ''
+  const isRuns = isMarked(asRuns)
+  const text = isRuns ? asRuns : render('text', config.text, { limit: bytesInJson(max) })
+  const isTitleRuns = isRuns && config.title === defaultTitle
+  const titleMedium = isTitleRuns ? { markup: marked } : undefined
+  const title = truncateToFit(render('title', config.title, titleMedium), (text) => text, maxMessageBytes / 4)
+  const color = colors[moodOf(payload)]
+  const heading = isTitleRuns
+    ? { type: 'RichTextBlock', inlines: runsOf(title, { weight: 'Bolder', size: 'Medium', color }) }
+    : { type: 'TextBlock', text: title, weight: 'Bolder', size: 'Medium', wrap: true, style: 'heading', color }
   // Without it, a locked phone shows only "Sent a card". Which member Teams takes depends on how the workflow posts the card.
   const summary = payload.isReadable ? truncateRunes(render('title', config.title, { markup: markups.plain }), 250) : ''
   const messageWith = (text: string): JsonValue => {
@@ -58,10 +70,7 @@ export async function msteamsv2Request(input: RequestInput<Msteamsv2Config>): Pr
       $schema: 'http://adaptivecards.io/schemas/adaptive-card.json',
       type: 'AdaptiveCard',
       version: '1.2',
-      body: [
-        { type: 'TextBlock', text: title, ...heading },
-        { type: 'TextBlock', text, wrap: true },
-      ],
+      body: [heading, ...(isRuns ? elementsOf(text) : [{ type: 'TextBlock', text, wrap: true }])],
       msteams: { width: 'full' },
       ...omitEmpty({ fallbackText: summary, speak: summary }),
     }

@@ -6,6 +6,9 @@ import { templateText } from '../../platform/schema/fields/template-fields.ts'
 import { httpConfigMember, sendResolvedMember } from '../entry-members.ts'
 import { requireWebhookUrl, webhookUrlMembers } from '../http/webhook-url.ts'
 
+export const defaultTitle = '{{ template "msteamsv2.default.title" . }}'
+export const defaultText = '{{ template "msteamsv2.default.text" . }}'
+
 const members = {
   send_resolved: sendResolvedMember(true),
   http_config: {
@@ -14,9 +17,9 @@ const members = {
       'HTTP client options. Defaults to `global.http_config`; its `proxy_url` also applies when this section does not set one.',
   },
   ...webhookUrlMembers,
-  title: member(templateText, 'The heading of the card.', { initial: '{{ template "msteamsv2.default.title" . }}' }),
+  title: member(templateText, 'The heading of the card.', { initial: defaultTitle }),
   text: member(templateText, 'The text of the card, in Markdown.', {
-    initial: '{{ template "msteamsv2.default.text" . }}',
+    initial: defaultText,
   }),
 } as const
 

@@ -2,6 +2,9 @@
 
 import { alertNameLabel, type LabelSet } from './label-set.ts'
 
+/** Labels, whether of the server or of the page. */
+export type NamedValues = Pick<LabelSet, 'names' | 'get'>
+
 /**
  * Labels whose values people understand without the label's name, the most specific first. The objects of Kubernetes come before `pod` and
  * `instance`, which in their alerts are those of the exporter.
@@ -17,15 +20,7 @@ const identifyingNames: readonly string[] = [
 const identifyingRanks: ReadonlyMap<string, number> = new Map(identifyingNames.map((name, rank) => [name, rank]))
 
 /** Labels that are shown in another way, or that say little to people. So do Grafana's, which begin with `__`. */
-const minorNames: readonly string[] = [
-  'severity',
-  'endpoint',
-  'metrics_path',
-  'prometheus',
-  'prometheus_replica',
-  'id',
-  'uid',
-]
+const minorNames: readonly string[] = 'severity endpoint metrics_path prometheus prometheus_replica id uid'.split(' ')
 
 /** Whether people understand the value of a label without its name. */
 export function isIdentifying(name: string): boolean {
@@ -54,8 +49,6 @@ export interface LabelComparison {
   readonly shared: readonly string[]
   /** Enough labels to distinguish all alerts. It has `cluster` whenever that differs, because no one knows a cluster by the names of its nodes. */
   readonly distinguishing: readonly string[]
-  /** The other labels that differ, such as the `uid` of each pod. */
-  readonly redundant: readonly string[]
 }
 
 /**
@@ -63,7 +56,7 @@ export interface LabelComparison {
  * @param order sorts the names of labels, the most important first
  */
 export function compareLabels(
-  sets: readonly Pick<LabelSet, 'names' | 'get'>[],
+  sets: readonly NamedValues[],
   order: (names: ReadonlySet<string>) => readonly string[] = byImportance,
 ): LabelComparison {
   const all = new Set<string>()
@@ -82,9 +75,5 @@ export function compareLabels(
       .flatMap((some) => [...Map.groupBy(some, (labels) => labels.get(name)).values()])
       .filter((some) => some.length > 1)
   }
-  return {
-    shared,
-    distinguishing: differing.filter((name) => needed.has(name)),
-    redundant: differing.filter((name) => !needed.has(name)),
-  }
+  return { shared, distinguishing: differing.filter((name) => needed.has(name)) }
 }

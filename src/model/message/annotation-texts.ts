@@ -1,10 +1,8 @@
 // What the author of a rule has written about an alert. The functions are pure.
 
+import { sentenceNames } from '../annotation-names.ts'
 import type { LabelSet } from '../labels/label-set.ts'
 import { isLinkAnnotation } from './links.ts'
-
-/** The annotations that are sentences, and need no name. The first that an alert has is its main text. */
-const sentenceNames: readonly string[] = ['summary', 'title', 'description', 'message']
 
 /**
  * Returns the sentences, and then each other annotation as `name: value`. Grafana's internal ones, such as `__values__`, come last. Links, and
@@ -27,16 +25,4 @@ export function isInternal(text: string): boolean {
 /** Returns the summary, the description and the like, each once. */
 export function sentencesOf(annotations: LabelSet): readonly string[] {
   return [...new Set(sentenceNames.map((name) => annotations.get(name).trim()))].filter(Boolean)
-}
-
-/** Returns the beginnings of the sentences, without the dump of all labels that many rules end them with. */
-export function ownWords(annotations: LabelSet): string {
-  return sentenceNames
-    .map((name) =>
-      annotations
-        .get(name)
-        .slice(0, 1000)
-        .replace(/\bmap\[.*/, ''),
-    )
-    .join('\n')
 }

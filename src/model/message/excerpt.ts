@@ -1,10 +1,10 @@
 // Chooses as much of an outline as a message has room for, the most important first. The functions are pure.
 
 import type { Alert } from '../alert.ts'
-import type { ListedLabel } from './alert-names.ts'
 import { isInternal } from './annotation-texts.ts'
 import type { Link } from './links.ts'
 import { type Change, type Entry, fires, type Outline } from './outline.ts'
+import type { ListedLabel } from './subject.ts'
 
 /** A piece of a message. An alert is in it with its `details`, only with its `name`, or not at all. A text is cut after `max` characters. */
 export type Part =

@@ -4,7 +4,7 @@
 import { type Link, percentEncoded } from './links.ts'
 
 export interface Markup {
-  /** Takes one line of text. */
+  /** Takes one line of a label or an annotation. */
   readonly escape: (line: string) => string
   /** Takes a text that is escaped. */
   readonly bold: (text: string) => string
@@ -31,7 +31,7 @@ export function escapeHtml(text: string): string {
 }
 
 /** Punctuation at its end belongs to the sentence, but a parenthesis to the URL if that has opened one. */
-const webAddress = /https?:\/\/(?:[^\s<>"`(]*\([^\s<>"`]*[^\s<>"`.,:;!?'\]]|[^\s<>"`]*[^\s<>"`.,:;!?')\]])/
+export const webAddress = /https?:\/\/(?:[^\s<>"`(]*\([^\s<>"`]*[^\s<>"`.,:;!?'\]]|[^\s<>"`]*[^\s<>"`.,:;!?')\]])/
 
 /** Not the `@` in a mail address, though Discord takes even that for a mention of everyone. */
 const mention = /(?<![a-z\d])@\w[\w.@-]*|@(?:everyone|here)\b/
@@ -117,7 +117,7 @@ function commonMarkUrl(url: string): string {
 
 const escapeSlack: Rewrite = (text) => text.replace(/[&<>]/g, entityOf)
 const slackWords = withCodeSpans({
-  signs: new RegExp(`(?<![a-z\\d])[*_~](?!\\s|$)|:[\\w+-]+:|^>|${mention.source}`, 'i'),
+  signs: new RegExp(`(?<![a-z\\d])[*_~](?!\\s|$)|[^a-z\\d\\s][*_~]$|:[\\w+-]+:|^>|${mention.source}`, 'i'),
   text: escapeSlack,
   url: (url) => (url.includes('|') ? `<${escapeSlack(encodedUrl(url))}|${escapeSlack(url)}>` : `<${escapeSlack(url)}>`),
 })

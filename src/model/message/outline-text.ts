@@ -35,10 +35,10 @@ export function writeText(outline: Outline, markup: Markup, limit: number): Writ
       case 'link':
         return markup.link(part.link)
       case 'name':
-        return safe(briefly(part, outline, room))
+        return briefly(part, outline, { room, safe })
       case 'details': {
         const heading = bold(part.change === 'new' ? 'NEW' : 'Still firing:')
-        return `${heading} ${detailLines(part, room).map(safe).join(lineBreak)}`
+        return `${heading} ${detailLines(part, { room, safe }).join(lineBreak)}`
       }
       default:
         return part satisfies never
@@ -70,12 +70,24 @@ export function writeText(outline: Outline, markup: Markup, limit: number): Writ
   return { text: joined(lines, lineBreak), leftOut: excerpt.leftOut }
 }
 
+interface Medium {
+  readonly room: number
+  /** Escapes a piece of the user's text. Tocsin's own words and signs must stay outside its code spans. */
+  readonly safe?: Markup['escape']
+}
+
 /** Returns `critical db-7: The disk is full (since 03:12)`. A text of several lines begins on its own, so that each can be copied. */
-function detailLines({ entry, max }: Extract<Part, { kind: 'details' }>, room: number): readonly string[] {
-  const head = joined([oneLine(entry.severity, 20), nameWithin(entry.name, nameLength(room))], ' ')
-  const notes = inParentheses([entry.time, entry.answer])
-  const lines = linesOf(entry.details().texts[0] ?? '', max)
-  return lines.length > 1 ? [head + notes, ...lines] : [joined([head, ...lines], ': ') + notes]
+function detailLines(
+  { entry, max }: Extract<Part, { kind: 'details' }>,
+  { room, safe }: Required<Medium>,
+): readonly string[] {
+  const name = nameWithin(entry.name, nameLength(room))
+  const head = joined([oneLine(entry.severity, 20), name].map(safe), ' ')
+  const notes = inParentheses([entry.time, entry.answer], safe)
+  const lines = linesOf(entry.details().texts[0] ?? '', max).map(safe)
+  // Chats would take `:9100:` for an emoji.
+  const separator = /:[\w+-]{1,40}$/.test(name) ? ` ${safe('-')} ` : ': '
+  return lines.length > 1 ? [head + notes, ...lines] : [joined([head, ...lines], separator) + notes]
 }
 
 /** Returns the heading of the labels that all alerts share. */
@@ -92,20 +104,27 @@ export function headingOf(change: Change, isContinued = false): string {
 export function briefly(
   { entry, change }: Pick<Section, 'change'> & { readonly entry: Entry },
   { hasOneSeverity }: Outline,
-  room: number,
+  { room, safe = (text) => text }: Medium,
 ): string {
   const notes = [hasOneSeverity ? '' : oneLine(entry.severity, 20), change === 'new' ? '' : entry.time, entry.answer]
-  const name = nameWithin(entry.name, nameLength(room))
-  return fires({ change }) ? name + inParentheses(notes) : joined([name, ...notes], ', ')
+  const name = safe(nameWithin(entry.name, nameLength(room)))
+  return fires({ change }) ? name + inParentheses(notes, safe) : joined([name, listOf(notes, safe)], ', ')
 }
 
 function nameLength(room: number): number {
   return Math.floor(Math.min(500, Math.max(80, room / 4)))
 }
 
-function inParentheses(notes: readonly string[]): string {
-  const text = joined(notes, ', ')
-  return text && ` (${oneLine(text, 500)})`
+function inParentheses(notes: readonly string[], safe: Markup['escape']): string {
+  const text = listOf(notes, safe)
+  return text && ` ${safe('(')}${text}${safe(')')}`
+}
+
+function listOf(notes: readonly string[], safe: Markup['escape']): string {
+  return joined(
+    notes.map((note) => note && safe(oneLine(note, 500))),
+    ', ',
+  )
 }
 
 /** Joins the texts that are not empty. */

@@ -30,12 +30,11 @@ test.each<[Record<string, string>, string, string[], string]>([
   [{ ...objects, persistentvolume: 'pv-1', phase: 'Failed' }, 'pv-1 is Failed', [], 'Bad on pv-1: 1 new'],
   [{ ...objects, lease: 'lock-1' }, 'lock-1 is stale (10.42.1.3:8443)', [], 'Bad on lease=lock-1: 1 new'],
   [{ ...objects, namespace: 'orders' }, 'The quota is full', [], 'Bad in orders: 1 new'],
-  [
-    { job: 'rook-ceph-mgr', pod: 'rook-ceph-mgr-a', container: 'mgr', instance: '10.42.0.9:9283' },
-    '',
-    [],
-    'Bad: 1 new',
-  ],
+  [{ job: 'ceph-nodes', instance: 'db-7' }, '', [], 'Bad on db-7: 1 new'],
+  [{ broker_cluster: 'billing' }, 'The broker of billing is blocked', [], 'Bad on broker_cluster=billing: 1 new'],
+  [{ shard: '3', instance: 'db-7' }, 'Shard 3 lags', [], 'Bad on shard=3, db-7: 1 new'],
+  [{ vhost: 'billing', team: 'pay', severity: 'x' }, '', ['team'], 'Bad on vhost=billing: 1 new (x) - team=pay'],
+  [{ env: 'live', environment: 'live' }, '', [], 'Bad in live: 1 new'],
   [{ pod: 'search-0', instance: '10.42.0.9:9363' }, 'Slow (instance 10.42.0.9:9363)', [], 'Bad on search-0: 1 new'],
   [exporter('node-exporter'), 'Flapping on node-exporter-5d8f', [], 'Bad on db-7: 1 new'],
   [{ pod: 'probe-0', node: 'db-7' }, 'db-7 is hot', [], 'Bad on db-7: 1 new'],
@@ -61,6 +60,9 @@ test.each<[Record<string, string>, string, string[], string]>([
 test.each([
   [['warning', 'critical'], '1 new (critical), 1 still firing'],
   [['critical', 'info'], '1 new, 1 still firing (critical)'],
+  [['P0', 'info'], '1 new, 1 still firing (P0)'],
+  [['s1', 's4'], '1 new, 1 still firing (s1)'],
+  [['odd', 'info'], '1 new, 1 still firing (odd)'],
 ])('the title of %j has the highest severity', (severities, counts) => {
   const alerts = severities.map((severity) => deliveredAlert({ alertname: 'Bad', severity }))
   expect(outline(alerts, LabelSet.empty, (index) => ({ isNew: index === 1 })).counts).toBe(counts)
@@ -97,7 +99,7 @@ test('resolved alerts can be distinguished, with their places, and a short text 
     const groupLabels = commonTo(alerts.map(({ labels }) => labels))
     const resolved = outline(alerts, groupLabels, () => ({ status: 'resolved' }))
     const names = alerts.map((alert) =>
-      briefly({ entry: resolved.entryOf(alert, 'resolved'), change: 'resolved' }, resolved, 1000),
+      briefly({ entry: resolved.entryOf(alert, 'resolved'), change: 'resolved' }, resolved, { room: 1000 }),
     )
     expect(new Set(names).size, names.join('; ')).toBe(alerts.length)
     const message = titleOf(resolved) + writeText(resolved, markups.plain, 1000).text
@@ -116,4 +118,15 @@ test('a long text is whole if there is room, and otherwise leaves room for the r
 test('a text of several lines begins on its own', () => {
   const alert = deliveredAlert({ alertname: 'Bad' }, { annotations: { description: 'cd /var/old\r\n  rm -r cache\n' } })
   expect(writeText(outline([alert]), markups.plain, 1000).text).toContain(')\ncd /var/old\n  rm -r cache\n')
+})
+
+test.each([
+  ['The disk is full', '*NEW* critical db-1:9187 - The disk is full (since'],
+  ['Run `df`', '*NEW* critical db-1:9187 - ``` Run `df` ``` (since'],
+])("in Slack, Tocsin's own words stay outside the code of: %s", (summary, start) => {
+  const alert = deliveredAlert(
+    { alertname: 'Bad', severity: 'critical', instance: 'db-1:9187' },
+    { annotations: { summary } },
+  )
+  expect(writeText(outline([alert]), markups.slack, 1000).text).toContain(start)
 })

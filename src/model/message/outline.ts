@@ -3,17 +3,17 @@
 
 import type { Location } from '../../formats/go/time/location.ts'
 import { type Alert, type AlertStatus, hasExpired } from '../alert.ts'
-import { alertNameLabel, commonTo, type LabelSet } from '../labels/label-set.ts'
+import { alertNameLabel, commonTo, LabelSet } from '../labels/label-set.ts'
 import { isNoticeAlert } from '../notice.ts'
-import { type Severity, severities, severityFrom } from '../severity.ts'
+import { levelOf, type Severity, severityRank } from '../severity.ts'
 import { type Instant, minute } from '../time/instant.ts'
 import type { Way } from '../way.ts'
-import { type ListedLabel, type Naming, nameAlerts } from './alert-names.ts'
 import { sentencesOf, textsOf } from './annotation-texts.ts'
 import { type Link, linksOf, linkTo, percentEncoded, silenceURL } from './links.ts'
 import { type Circumstances, type Occasion, occasionsOf } from './occasion.ts'
 import { oneLine } from './shorten.ts'
 import { type SpokenTime, spokenDuration, spokenTimes } from './spoken-time.ts'
+import { type ListedLabel, type Naming, nameAlerts } from './subject.ts'
 
 /** An alert of a message. */
 export interface MessageAlert {
@@ -160,7 +160,7 @@ export function outlineOf(source: OutlineSource): Outline {
     changing: isOfGroup ? naming.changing : undefined,
     groupRest: naming.groupRest.filter((pair) => !isSaid(pair)),
     counts: sections.map((section) => countOf(section, section === worst)).join(', '),
-    severity: worst && severityOf(worst),
+    severity: worst && levelOf(rankOf(worst)),
     hasOneSeverity: alerts.every(({ labels }) => labels.get('severity') === first?.labels.get('severity')),
     texts,
     sentenceCount: texts.length && sentencesOf(annotations).length,
@@ -186,25 +186,20 @@ function sectionsOf(alerts: readonly MessageAlert[]): readonly Section[] {
   })
   return changes.flatMap((change) => {
     const own = byChange[change]?.map(({ alert }) => alert)
-    const bySeverity = own && Object.groupBy(own, ({ labels }) => severityIn(labels))
-    return bySeverity ? { change, alerts: severities.flatMap((severity) => bySeverity[severity] ?? []) } : []
+    const byRank = [...Map.groupBy(own ?? [], ({ labels }) => severityRank(labels))].sort(
+      ([one], [other]) => one - other,
+    )
+    return own ? { change, alerts: byRank.flatMap(([, alerts]) => alerts) } : []
   })
 }
 
-/** Users of Sloth give `severity` values of their own, but it marks its pages. */
-function severityIn(labels: LabelSet): Severity {
-  const severity = severityFrom(labels.get('severity'))
-  return severity === 'other' ? severityFrom(labels.get('sloth_severity')) : severity
-}
-
-function severityOf({ alerts: [first] }: Section): Severity {
-  return first ? severityIn(first.labels) : 'other'
+function rankOf({ alerts: [first] }: Section): number {
+  return severityRank(first?.labels ?? LabelSet.empty)
 }
 
 /** Returns the section with the most severe firing alert. */
 function worstSection(sections: readonly Section[]): Section | undefined {
-  const rank = (section: Section): number => severities.indexOf(severityOf(section))
-  return sections.filter(fires).sort((one, other) => rank(one) - rank(other))[0]
+  return sections.filter(fires).sort((one, other) => rankOf(one) - rankOf(other))[0]
 }
 
 /** Returns `2 new`, or with the highest severity `2 new (critical)` or `2 new (1 critical)`. */

@@ -3,9 +3,9 @@
 //   [ESCALATED] DiskFull on db-7 in eu-1: 1 new (critical), 2 still firing - team=storage
 
 import { LabelSet } from '../labels/label-set.ts'
-import { nameAlerts } from './alert-names.ts'
 import type { Outline } from './outline.ts'
 import { oneLine } from './shorten.ts'
+import { nameAlerts } from './subject.ts'
 
 /** A longer title fills the screen of a phone. */
 const maxLength = 200

@@ -6,6 +6,12 @@ import { compareAlerts } from './alert-comparison.ts'
 test.each<[Labels[], string[]]>([
   [[{ alertname: 'A', instance: 'i', severity: 'x' }], ['i']],
   [[{ alertname: 'A', severity: 'x' }], ['']],
+  [[{ instance: 'ip-10-20-4-69', pod: 'node-exporter-8ptwt', container: 'kube-rbac-proxy' }], ['ip-10-20-4-69']],
+  [[{ job: 'kubelet', service: 'kubelet' }], ['kubelet']],
+  [
+    [{ job: 'kube-state-metrics', instance: '10.20.3.41:8443', container: 'kube-rbac-proxy-main', namespace: 'n' }],
+    ['n'],
+  ],
   [[{ constructor: 'c' }], ['constructor=c']],
   [
     [
@@ -30,11 +36,11 @@ test.each<[Labels[], string[]]>([
   ],
   [
     ['eu', 'us'].map((cluster) => ({ pod: `db-${cluster}`, node: `ip-10-142-33-17.${cluster}.internal`, cluster })),
-    ['db-eu eu ip-10-142-33-17.eu.internal', 'db-us us ip-10-142-33-17.us.internal'],
+    ['db-eu eu', 'db-us us'],
   ],
   [
     [{ pod: 'x' }, { node: 'x' }],
-    ['x', 'node=x'],
+    ['pod=x', 'node=x'],
   ],
 ])('the lines of %j', (sets, expected) => {
   const alerts = sets.map((labels) => ({ labels }))

@@ -1,10 +1,11 @@
 // Divides what a list of alerts says between its header, which has what all of them share, and their lines, which have the rest.
 
 import { textNames } from '../../model/annotation-names.ts'
-import { byImportance, isIdentifying, isMinor, type LabelComparison } from '../../model/labels/distinguishing-labels.ts'
+import { isIdentifying, isMinor } from '../../model/labels/distinguishing-labels.ts'
+import { type NamingLabels, namingLabels } from '../../model/labels/naming-labels.ts'
 import { shortenValues } from '../../model/labels/shorten-values.ts'
 import { cached } from '../cached.ts'
-import { compareLabelSets, type Label, type Labels, labelOf, sharedLabels, summaryOf } from '../filter/labels.ts'
+import { type Label, type Labels, labelOf, namedValues, sharedLabels, summaryOf } from '../filter/labels.ts'
 
 /** A value that takes more than this share of its line loses what its neighbours have too. */
 const maxValueShare = 3 / 4
@@ -37,7 +38,7 @@ export interface ComparisonOptions {
   readonly columns?: readonly string[]
   /** Whether these are only some of the list's alerts. The header then cannot say what all of them share. */
   readonly isPartial?: boolean
-  /** A line has more labels than it needs to be distinguished only within this many characters. The default suits a phone. */
+  /** In characters. The default suits a phone. */
   readonly lineLength?: number
 }
 
@@ -69,8 +70,8 @@ export function compareAlerts(alerts: readonly ComparedAlert[], options: Compari
 
   // Alerts with different names have different kinds of labels and texts, and their names distinguish them already.
   const byName = Map.groupBy(alerts, ({ labels }) => labelOf(labels, 'alertname'))
-  const ignored = ['alertname', ...omitted, ...shared.map(([name]) => name)]
-  const kindOf = cached((name: string) => compareKind(byName.get(name) ?? [], ignored))
+  const elsewhere = [...omitted, ...inHeader.map(([name]) => name)]
+  const kindOf = cached((name: string) => compareKind(byName.get(name) ?? [], { title, hidden }))
   const shortenerOf = cached((name: string) =>
     shortenValues(
       alerts.map(({ labels }) => labelOf(labels, name)),
@@ -96,20 +97,21 @@ export function compareAlerts(alerts: readonly ComparedAlert[], options: Compari
   )
 
   const labelsOf = ({ labels }: ComparedAlert): readonly LineLabel[] => {
+    const kind = labelOf(labels, 'alertname')
+    const { names, places, partial } = kindOf(kind)
     const toLabel = (name: string): LineLabel => {
       const value = labelOf(labels, name)
-      const { width } = widthsOf(labelOf(labels, 'alertname'))(name)
-      return {
-        name,
-        value,
-        short: shortOf(name, value),
-        width,
-        isNameOptional: columns.length > 0 || isIdentifying(name),
-      }
+      const isNameOptional = columns.length > 0 || (isIdentifying(name) && !partial.includes(name))
+      return { name, value, short: shortOf(name, value), ...widthsOf(kind)(name), isNameOptional }
     }
     // An absent label leaves its column empty.
     if (columns.length > 0) return columns.filter((name) => name !== 'alertname').map(toLabel)
-    return chooseLabels(kindOf(labelOf(labels, 'alertname')), toLabel, lineLength - nameOf({ labels }).length)
+    const own = [...names, ...places].filter((name) => !elsewhere.includes(name) && labelOf(labels, name) !== '')
+    const isFirst = (name: string): boolean =>
+      name === own.find((each) => labelOf(labels, each) === labelOf(labels, name))
+    return own
+      .filter((name) => isFirst(name) || (alerts.length > 1 && !shared.some(([each]) => each === name)))
+      .map(toLabel)
   }
   return {
     sharedLabels: inHeader,
@@ -133,37 +135,17 @@ export function compareAlerts(alerts: readonly ComparedAlert[], options: Compari
 /** Compares alerts with the same name. `differingTexts` has names of annotations. */
 function compareKind(
   alerts: readonly ComparedAlert[],
-  ignored: readonly string[],
-): LabelComparison & { readonly differingTexts: readonly string[] } {
+  { title = {}, hidden }: ComparisonOptions,
+): NamingLabels & { readonly differingTexts: readonly string[] } {
+  const [first = { labels: namedValues({}), annotations: namedValues({}) }, ...others] = alerts.map(
+    ({ labels, annotations = {} }) => ({ labels: namedValues(labels, hidden), annotations: namedValues(annotations) }),
+  )
   const differs = (name: string): boolean =>
-    alerts.some(({ annotations = {} }) => labelOf(annotations, name) !== labelOf(alerts[0]?.annotations ?? {}, name))
-  return {
-    ...compareLabelSets(
-      alerts.map(({ labels }) => labels),
-      ignored,
-    ),
-    differingTexts: textNames.filter(differs),
-  }
+    others.some(({ annotations }) => annotations.get(name) !== first.annotations.get(name))
+  return { ...namingLabels([first, ...others], Object.keys(title)), differingTexts: textNames.filter(differs) }
 }
 
 /** Returns the number of characters that a label takes in each line, with its name if that is shown. */
 export function columnWidth({ name, width, isNameOptional }: LineLabel): number {
   return isNameOptional ? width : name.length + 1 + width
-}
-
-function chooseLabels(
-  { distinguishing, redundant, shared }: LabelComparison,
-  toLabel: (name: string) => LineLabel,
-  room: number,
-): readonly LineLabel[] {
-  const chosen = distinguishing.map(toLabel).filter(({ value }) => value !== '')
-  // If one of them is absent, the position of a value no longer says to which label it belongs.
-  const hasGap = chosen.length < distinguishing.length
-  for (const name of byImportance([...redundant, ...shared]).filter((each) => !isMinor(each))) {
-    const label = toLabel(name)
-    if (label.value === '') continue
-    if (chosen.length > 0 && [...chosen, label].reduce((sum, each) => sum + columnWidth(each) + 1, -1) > room) break
-    chosen.push(label)
-  }
-  return hasGap ? chosen.map((label) => ({ ...label, isNameOptional: false })) : chosen
 }

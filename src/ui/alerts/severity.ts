@@ -1,22 +1,22 @@
 // The severity of an alert as the page shows it.
 
-import { type Severity, severities, severityFrom } from '../../model/severity.ts'
+import { levelOf, type Severity, severities, severityRank } from '../../model/severity.ts'
 import { type Labels, labelOf } from '../filter/labels.ts'
 import { severityNames } from '../i18n/terms.ts'
 
 export { type Severity, severities }
 
+/** Returns a number to sort by, which is lower for a more severe alert. */
+export function rankOf(labels: Labels): number {
+  return severityRank({ get: (name) => labelOf(labels, name) })
+}
+
 export function severityOf(labels: Labels): Severity {
-  return severityFrom(labelOf(labels, 'severity'))
+  return levelOf(rankOf(labels))
 }
 
-/** Returns the text that the page shows as the severity. For an unknown severity, this is the value of the `severity` label. */
+/** Returns the value of the `severity` label, translated if it is the name of a level. */
 export function severityText(labels: Labels): string {
-  const severity = severityOf(labels)
-  return severity === 'other' ? labelOf(labels, 'severity') : severityNames[severity]
-}
-
-/** Returns a number to sort by, which is 0 for the most severe. */
-export function severityRank(severity: Severity): number {
-  return severities.indexOf(severity)
+  const [value, severity] = [labelOf(labels, 'severity'), severityOf(labels)]
+  return severity !== 'other' && value.toLowerCase() === severity ? severityNames[severity] : value
 }

@@ -1,7 +1,7 @@
 // Reads the label sets in API responses. They are plain objects, so these functions ignore inherited properties like `constructor`.
 
 import { textNames } from '../../model/annotation-names.ts'
-import { byImportance, compareLabels, type LabelComparison } from '../../model/labels/distinguishing-labels.ts'
+import { byImportance, compareLabels, type NamedValues } from '../../model/labels/distinguishing-labels.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
 
 export type Labels = Readonly<Record<string, string>>
@@ -18,20 +18,18 @@ export function sortedLabels(labels: Labels): readonly Label[] {
   return byImportance(Object.keys(labels)).map((name) => [name, labelOf(labels, name)])
 }
 
-/** Like `compareLabels`, for plain objects. @param ignored names that are left out */
-export function compareLabelSets(sets: readonly Labels[], ignored: readonly string[] = []): LabelComparison {
-  return compareLabels(
-    sets.map((labels) => ({
-      names: Object.keys(labels).filter((name) => !ignored.includes(name)),
-      get: (name) => labelOf(labels, name),
-    })),
-  )
+/** Adapts a plain object to the functions of the model. @param ignored names that are not listed */
+export function namedValues(labels: Labels, ignored: readonly string[] = []): NamedValues {
+  return { names: Object.keys(labels).filter((name) => !ignored.includes(name)), get: (name) => labelOf(labels, name) }
 }
 
 /** Returns the labels that all of the alerts have with the same value, by importance. */
 export function sharedLabels(alerts: readonly { readonly labels: Labels }[]): readonly Label[] {
   const sets = alerts.map(({ labels }) => labels)
-  return compareLabelSets(sets).shared.map((name) => [name, labelOf(sets[0] ?? {}, name)])
+  return compareLabels(sets.map((labels) => namedValues(labels))).shared.map((name) => [
+    name,
+    labelOf(sets[0] ?? {}, name),
+  ])
 }
 
 /** Whether all matchers match the labels. */

@@ -1,8 +1,9 @@
 // Chooses the matchers that the line of a silence shows. One that was made from an alert has a dozen. The functions are pure.
 
+import { compareLabels } from '../../model/labels/distinguishing-labels.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
 import { cached } from '../cached.ts'
-import { compareLabelSets } from '../filter/labels.ts'
+import { namedValues } from '../filter/labels.ts'
 import { sortedMatchers } from '../filter/matchers-for-labels.ts'
 
 /** A silence with more matchers shows only some. */
@@ -24,7 +25,7 @@ export function lineMatchers(
     const sets = lookalikes
       .get(first.join())
       ?.map((set) => Object.fromEntries(set.map((matcher) => [matcher.name, String(matcher)])))
-    const { distinguishing } = compareLabelSets(sets ?? [])
+    const { distinguishing } = compareLabels((sets ?? []).map((labels) => namedValues(labels)))
     return [...new Set([...first, ...matchers.filter(({ name }) => distinguishing.includes(name))])]
   })
 }

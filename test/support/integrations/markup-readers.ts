@@ -99,6 +99,16 @@ export const readers = {
   html,
   commonMark: markdown(true),
   teams: markdown(false),
+  /** The elements of an adaptive card, as JSON. As on iOS, emphasis, a link or a list within one run is Markdown. */
+  card: reader(JSON.parse, ({ type, text, inlines }, out) => {
+    for (const { text: label, url } of type === 'TextBlock' ? markdown(false)(text).links : []) out.link(url, label)
+    for (const run of inlines ?? []) {
+      const shown = run.text ?? run
+      if (/([*_]).*\1|\]\(|^(?:[-*+]|\d+\.) |&\w+;|\\.|\{\{/.test(shown)) out.format('markdown')
+      out.text(shown)
+    }
+    out.text('\n')
+  }),
   discord: reader(
     (source) => parseDiscord(source, 'extended'),
     ({ type, content, target, name }, out) => {

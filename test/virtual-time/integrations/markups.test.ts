@@ -1,6 +1,7 @@
 // In each markup, a text is shown with the characters and lines that it was written with, and makes no format, mention or disguised link.
 
 import { expect, test } from 'vitest'
+import { elementsOf, marked } from '../../../src/integrations/msteamsv2/text-runs.ts'
 import { type Markup, markups } from '../../../src/model/message/markup.ts'
 import { readers } from '../../support/integrations/markup-readers.ts'
 import { type Random, randomNumbers } from '../../support/random.ts'
@@ -102,6 +103,15 @@ test.each([...parsed, ['telegramHtml', readers.html], ['pushoverHtml', readers.h
     }
   },
 )
+
+test('the runs of a card for Teams', () => {
+  const random = randomNumbers(74)
+  for (let round = 0; round < 300; round++) {
+    const text = textFrom([...ordinary, ...attacks], random)
+    const shown = readers.card(JSON.stringify(elementsOf(written(marked, text))))
+    expect([linesOf(shown.text), shown.formats]).toEqual([linesOf(text), []])
+  }
+})
 
 test.each(parsed.filter(([name]) => !/plain|html|telegram/.test(name)))('a URL can be clicked in %s', (name, read) => {
   for (const url of urls) {

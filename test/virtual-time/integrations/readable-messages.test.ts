@@ -75,7 +75,7 @@ const media: readonly [string, object, (sent: Sent) => string, typeof plain][] =
   ['jira', { api_url: 'https://jira.example/rest/api/3' }, jiraText, plain],
   ['mattermost', {}, attachment, commonMark],
   ['msteams', {}, ({ json }) => json.text, teams],
-  ['msteamsv2', {}, ({ json }) => json.attachments[0].content.body[1].text, teams],
+  ['msteamsv2', {}, ({ json }) => JSON.stringify(json.attachments[0].content.body), readers.card],
   ['opsgenie', {}, ({ json }) => json.description.replaceAll('&lt;', '<'), plain],
   ['pagerduty', {}, ({ json }) => json.payload.custom_details.alerts, plain],
   ['pushover', {}, ({ form }) => `${form.message}`, plain],

@@ -2,7 +2,7 @@
 
 import type { Alert } from '../../../model/alert.ts'
 import { tryMatchAll } from '../../../model/matchers/matcher.ts'
-import { severityFrom } from '../../../model/severity.ts'
+import { severityOf } from '../../../model/severity.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { TimeBudget } from '../../../platform/event-loop/time-budget.ts'
 import type { GroupView } from '../../api-deps.ts'
@@ -117,7 +117,7 @@ async function regroup(alerts: Iterable<Alert>, names: readonly string[], budget
     const id = JSON.stringify(names.map((name) => alert.labels.get(name)))
     const section = byId.get(id) ?? new Section(id)
     byId.set(id, section)
-    section.add({ alert, startsAt: alert.startsAt.at, severity: severityFrom(alert.labels.get('severity')) })
+    section.add({ alert, startsAt: alert.startsAt.at, severity: severityOf(alert.labels) })
     if (budget.countItem()) await budget.yield()
   }
   return Array.from(byId, ([id, section]) => ({ id, section }))

@@ -2,7 +2,7 @@
 
 import { compareUtf8 } from '../../../formats/go/text/compare-utf8.ts'
 import { type Alert, compareAlerts } from '../../../model/alert.ts'
-import { severities, severityFrom } from '../../../model/severity.ts'
+import { severityRank } from '../../../model/severity.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { Classification } from '../../read-model/alert-classifier.ts'
 import type { Order } from './window-request.ts'
@@ -13,7 +13,7 @@ export class Section {
   readonly alerts: Alert[] = []
   readonly #name: string
   readonly #severities = { critical: 0, warning: 0, info: 0, other: 0 }
-  #worst: number = severities.length
+  #worst = Number.POSITIVE_INFINITY
   #newest: Instant = Number.NEGATIVE_INFINITY
   #oldest: Instant = Number.POSITIVE_INFINITY
 
@@ -23,7 +23,8 @@ export class Section {
 
   add({ alert, startsAt, severity }: Pick<Classification, 'alert' | 'startsAt' | 'severity'>): void {
     this.alerts.push(alert)
-    if (this.#severities[severity]++ === 0) this.#worst = Math.min(this.#worst, severities.indexOf(severity))
+    this.#severities[severity]++
+    this.#worst = Math.min(this.#worst, severityRank(alert.labels))
     this.#newest = Math.max(this.#newest, startsAt)
     this.#oldest = Math.min(this.#oldest, startsAt)
   }
@@ -53,7 +54,7 @@ export class Section {
 /** The order of the alerts within a group on the page. */
 export function compareAlertsBy(order: Order): (a: Alert, b: Alert) => number {
   const startOf = (alert: Alert): Instant => alert.startsAt.at
-  const rankOf = ({ labels }: Alert): number => severities.indexOf(severityFrom(labels.get('severity')))
+  const rankOf = ({ labels }: Alert): number => severityRank(labels)
   switch (order) {
     case 'severity':
       return (a, b) => rankOf(a) - rankOf(b) || startOf(b) - startOf(a)

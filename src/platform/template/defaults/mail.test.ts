@@ -86,7 +86,7 @@ describe('the colour of the status', () => {
   test.each([
     [[{ labels: { severity: 'info' } }, { labels: { severity: 'Critical' } }], severityColors.critical],
     [[{ labels: { severity: 'info' } }, { labels: { severity: 'warn' } }], severityColors.warning],
-    [[{ labels: { severity: 'info' } }, { labels: { severity: 'odd' } }], severityColors.info],
+    [[{ labels: { severity: 'info' } }, { labels: { severity: 'odd' } }], severityColors.other],
     [[{ labels: { severity: 'odd' } }, {}], severityColors.other],
     [[{ status: 'resolved', labels: { severity: 'critical' } }], severityColors.resolved],
     [[], severityColors.resolved],

@@ -2,14 +2,14 @@
 // phones and dark mode. The HTML renderer escapes all values. Most constants in this file are parts of the templates.
 
 import { acknowledgedByAnnotation, escalationAnnotations } from '../../../model/marks.ts'
+import { valuesOfLevel } from '../../../model/severity.ts'
 import { acknowledgedBy, alias, call, define, defineText, escalated, withAcknowledgeLink } from './definition.ts'
 import { darkPills, hiddenPreview, severityColors, styleSheet, styles } from './mail-style.ts'
 
-const severities = [
-  { color: severityColors.critical, pattern: 'critical|crit|page|emergency|alert|fatal|error|high|p1' },
-  { color: severityColors.warning, pattern: 'warning|warn|major|minor|medium|p2' },
-  { color: severityColors.info, pattern: 'info|information|informational|notice|low|none|p3' },
-]
+const severities = (['critical', 'warning', 'info'] as const).map((level) => ({
+  color: severityColors[level],
+  pattern: valuesOfLevel(level),
+}))
 
 /** Prints the colour for a value of the severity label. */
 const colorOf = severities
@@ -17,18 +17,18 @@ const colorOf = severities
   .concat(`{{ else }}${severityColors.other}{{ end }}`)
   .join('')
 
-/** Returns a template expression that tests whether an alert's severity matches `pattern`. */
-function isRated(pattern: string): string {
-  return `match "(?i)^(${pattern})$" .Labels.severity`
-}
+/** For each level, the most severe first, a template expression that tests whether an alert has it. */
+const [isCritical, isWarning, isInfo] = severities.map(({ pattern }) => `match "(?i)^(${pattern})$" .Labels.severity`)
+const isOfLevel = [isCritical, isWarning, `not (or (${isCritical}) (${isWarning}) (${isInfo}))`, isInfo]
 
 /** Prints the colour for the highest severity in a list of alerts. */
 const worstColor =
-  '{{ $worst := "" }}{{ $rank := 9 }}{{ range . }}{{ $severity := .Labels.severity }}' +
-  severities
-    .map(({ pattern }, rank) => {
-      return `{{ if and (lt ${rank} $rank) (match "(?i)^(${pattern})$" $severity) }}{{ $rank = ${rank} }}{{ $worst = $severity }}{{ end }}`
-    })
+  '{{ $worst := "" }}{{ $rank := 9 }}{{ range . }}' +
+  isOfLevel
+    .map(
+      (test, rank) =>
+        `{{ if and (lt ${rank} $rank) (${test}) }}{{ $rank = ${rank} }}{{ $worst = .Labels.severity }}{{ end }}`,
+    )
     .join('') +
   `{{ end }}${call('__mail_color', '$worst')}`
 
@@ -98,9 +98,7 @@ const age = '{{ humanizeDuration . | reReplaceAll "^(\\\\S+ \\\\S+) .*$" "$1" | 
 const oneAlert = call('__mail_alert', '(dict "alert" . "all" $)')
 
 /** Prints a list of alerts, the highest severity first. Alerts of equal severity keep their order. */
-const bySeverity =
-  severities.map(({ pattern }) => `{{ range . }}{{ if ${isRated(pattern)} }}${oneAlert}{{ end }}{{ end }}`).join('') +
-  `{{ range . }}{{ if not (${isRated(severities.map(({ pattern }) => pattern).join('|'))}) }}${oneAlert}{{ end }}{{ end }}`
+const bySeverity = isOfLevel.map((test) => `{{ range . }}{{ if ${test} }}${oneAlert}{{ end }}{{ end }}`).join('')
 
 function alertSection(source: { readonly list: string; readonly heading: string; readonly alerts: string }): string {
   return `{{ with ${source.list} }}

@@ -7,7 +7,7 @@ import { escapeHtml } from '../../../model/message/markup.ts'
 import type { Entry, Outline } from '../../../model/message/outline.ts'
 import { briefly, headingOf, joined, labelsHeading, type WrittenText } from '../../../model/message/outline-text.ts'
 import { linesOf, oneLine } from '../../../model/message/shorten.ts'
-import { severityFrom } from '../../../model/severity.ts'
+import { levelOf, rankOfValue } from '../../../model/severity.ts'
 import { hiddenPreview, severityColors, styles } from './mail-style.ts'
 
 /** Gmail clips a mail above 102 kB. This leaves room for the transfer encoding and the frame. */
@@ -53,7 +53,7 @@ function write(part: Part, outline: Outline): string {
       return anchor(part.link, isMain ? `style="${styles.mainPill}"` : `class="pill" style="${styles.pill}"`)
     }
     case 'name':
-      return `<li>${escapeHtml(briefly(part, outline, room))}</li>`
+      return `<li>${escapeHtml(briefly(part, outline, { room: room }))}</li>`
     case 'details':
       return alertHtml(part.entry, part.max)
     default:
@@ -64,7 +64,7 @@ function write(part: Part, outline: Outline): string {
 /** Has all labels and annotations of the alert that the card does not have for all. */
 function alertHtml({ name, severity, time, answer, details }: Entry, maxTextLength: number): string {
   const { texts, labels, links } = details()
-  const color = severityColors[severityFrom(severity)]
+  const color = severityColors[levelOf(rankOfValue(severity))]
   const chip =
     severity && `<span style="${styles.chip};background-color:${color}">${escapeHtml(oneLine(severity, 20))}</span> `
   const pairs = labels.map(({ pair }) => pair).join(', ')

@@ -2,7 +2,7 @@
 
 import type { WireAlert } from '../../../api/v2/schema.ts'
 import type { Instant } from '../../../model/time/instant.ts'
-import { severityOf, severityRank } from '../../alerts/severity.ts'
+import { rankOf, severities, severityOf } from '../../alerts/severity.ts'
 import type { NotificationSettings } from '../../settings/notification-settings.ts'
 
 interface NotificationContext {
@@ -26,10 +26,12 @@ export function alertsToNotify(
   if (!settings.isEnabled || isQuiet(settings, hour)) return []
   const isNew = ({ fingerprint, startsAt }: WireAlert): boolean =>
     !known.has(fingerprint) && Date.parse(startsAt) >= since
-  const rankOf = ({ labels }: WireAlert): number => severityRank(severityOf(labels))
+  // `other` stands for all alerts.
+  const levels =
+    settings.minSeverity === 'other' ? severities : severities.slice(0, severities.indexOf(settings.minSeverity) + 1)
   return active
-    .filter((alert) => isNew(alert) && rankOf(alert) <= severityRank(settings.minSeverity))
-    .sort((a, b) => rankOf(a) - rankOf(b))
+    .filter((alert) => isNew(alert) && levels.includes(severityOf(alert.labels)))
+    .sort((a, b) => rankOf(a.labels) - rankOf(b.labels))
 }
 
 /** The quiet hours may include midnight, such as from 22 to 7. There are none if both ends are equal. */

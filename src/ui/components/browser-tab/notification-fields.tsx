@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import { useState } from 'react'
-import { type Severity, severities } from '../../alerts/severity.ts'
+import type { Severity } from '../../alerts/severity.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
 import { type NotificationSettings, notificationsOf } from '../../settings/notification-settings.ts'
@@ -10,10 +10,9 @@ import { SelectField } from '../field/select-field.tsx'
 import classes from './notification-fields.module.css'
 import { playSound } from './play-sound.ts'
 
-const severityTexts: Readonly<Record<Severity, string>> = {
+const severityTexts: Readonly<Record<Exclude<Severity, 'info'>, string>> = {
   critical: t`critical`,
   warning: t`critical and warning`,
-  info: t`critical, warning and info`,
   other: t`all`,
 }
 
@@ -57,9 +56,12 @@ export function NotificationFields() {
           )}
           <SelectField
             label={t`Severity`}
-            value={current.minSeverity}
+            value={current.minSeverity === 'info' ? 'other' : current.minSeverity}
             onChange={(minSeverity) => change({ minSeverity })}
-            options={severities.map((value) => ({ value, text: severityTexts[value] }))}
+            options={(['critical', 'warning', 'other'] as const).map((value) => ({
+              value,
+              text: severityTexts[value],
+            }))}
           />
           <div>
             <SelectField

@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro'
 import { useEffect, useRef } from 'react'
 import type { WireAlert } from '../../../api/v2/schema.ts'
 import { type Duration, type Instant, minute } from '../../../model/time/instant.ts'
+import { compareAlerts } from '../../alerts/alert-comparison.ts'
 import { labelOf, summaryOf } from '../../filter/labels.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices, type ViewAlerts } from '../../services.tsx'
@@ -40,7 +41,8 @@ export function useDesktopNotifications(alerts: ViewAlerts | undefined): void {
 
 function notifyDesktop(first: WireAlert, count: number): void {
   if (!('Notification' in window) || Notification.permission !== 'granted') return
-  const name = labelOf(first.labels, 'alertname') || t`An alert`
+  const where = compareAlerts([first]).labelsOf(first)
+  const name = [labelOf(first.labels, 'alertname') || t`An alert`, ...where.map(({ short }) => short)].join(' ')
   const title = count === 1 ? t`${name} is firing` : t`${name} and ${count - 1} more are firing`
   try {
     // A notification replaces an earlier one with the same tag, and does so silently. Only those of other tabs about this alert should.

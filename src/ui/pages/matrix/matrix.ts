@@ -2,7 +2,7 @@
 
 import type { WireAlert } from '../../../api/v2/schema.ts'
 import { shortenValues } from '../../../model/labels/shorten-values.ts'
-import { type Severity, severityOf, severityRank } from '../../alerts/severity.ts'
+import { type Severity, severities, severityOf } from '../../alerts/severity.ts'
 import { labelOf } from '../../filter/labels.ts'
 import { naturalKey } from '../../natural-key.ts'
 
@@ -64,7 +64,7 @@ export function toMatrix(
 
 function count(cells: Map<string, MatrixCell>, value: string, severity: Severity): void {
   const known = cells.get(value)
-  const isWorse = known === undefined || severityRank(severity) < severityRank(known.worst)
+  const isWorse = known === undefined || severities.indexOf(severity) < severities.indexOf(known.worst)
   cells.set(value, { count: (known?.count ?? 0) + 1, worst: isWorse ? severity : known.worst })
 }
 
@@ -74,7 +74,7 @@ function sorted(cells: ReadonlyMap<string, MatrixCell>): readonly MatrixLine[] {
     .map(([value, cell]) => ({ value, short: shorten(value), ...cell }))
     .sort(
       (a, b) =>
-        severityRank(a.worst) - severityRank(b.worst) ||
+        severities.indexOf(a.worst) - severities.indexOf(b.worst) ||
         b.count - a.count ||
         (naturalKey(a.value) < naturalKey(b.value) ? -1 : 1),
     )

@@ -7,7 +7,7 @@ import type { WirePastAlerts } from '../../../features/history/schema.ts'
 import type { Matcher } from '../../../model/matchers/matcher.ts'
 import { matcherText } from '../../../model/matchers/typed-matchers.ts'
 import { day, type Instant } from '../../../model/time/instant.ts'
-import { severityOf, severityRank } from '../../alerts/severity.ts'
+import { rankOf, severityOf } from '../../alerts/severity.ts'
 import { matchesAll } from '../../filter/labels.ts'
 import { formatList } from '../../i18n/formats.ts'
 import { alertCountText } from '../../i18n/terms.ts'
@@ -45,7 +45,7 @@ export function createPreview(
 ): Preview {
   const sets = silences.filter(({ length }) => length > 0)
   const matching = alerts.filter(({ labels }) => sets.some((matchers) => matchesAll(matchers, labels)))
-  matching.sort((a, b) => severityRank(severityOf(a.labels)) - severityRank(severityOf(b.labels)))
+  matching.sort((a, b) => rankOf(a.labels) - rankOf(b.labels))
   const fingerprints = new Set(chosen)
   const extra = new Set(chosen && matching.filter(({ fingerprint }) => !fingerprints.has(fingerprint)))
   const countOf = (matcher: Matcher): number => alerts.filter(({ labels }) => matchesAll([matcher], labels)).length

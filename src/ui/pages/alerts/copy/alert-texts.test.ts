@@ -25,6 +25,7 @@ function groupOf(title: Readonly<Record<string, string>>, alerts: readonly WireA
   const entries = alerts.map((alert) => ({
     alert,
     severity: severityOf(alert.labels),
+    rank: 0,
     startsAt: Date.parse(alert.startsAt),
     states: [],
     mutedBy: [],

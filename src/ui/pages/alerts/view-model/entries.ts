@@ -6,7 +6,7 @@ import type { WireAlert } from '../../../../api/v2/schema.ts'
 import type { Matcher } from '../../../../model/matchers/matcher.ts'
 import { Regexp } from '../../../../model/matchers/regexp.ts'
 import type { Instant } from '../../../../model/time/instant.ts'
-import { type Severity, severityOf } from '../../../alerts/severity.ts'
+import { rankOf, type Severity, severityOf } from '../../../alerts/severity.ts'
 import { matchesAll } from '../../../filter/labels.ts'
 import type { AlertState } from '../alerts-view.ts'
 
@@ -14,6 +14,8 @@ import type { AlertState } from '../alerts-view.ts'
 export interface AlertEntry {
   readonly alert: WireAlert
   readonly severity: Severity
+  /** Lower for a more severe alert. */
+  readonly rank: number
   readonly startsAt: Instant
   readonly states: readonly AlertState[]
   /** Names of the time intervals that mute the group. */
@@ -52,6 +54,7 @@ function toEntry(alert: WireAlert, isRestored: boolean, cache: WeakMap<WireAlert
   const entry: AlertEntry = {
     alert,
     severity: severityOf(alert.labels),
+    rank: rankOf(alert.labels),
     startsAt: Date.parse(alert.startsAt),
     states: statesOf(alert, []),
     mutedBy: [],

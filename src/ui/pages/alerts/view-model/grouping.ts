@@ -3,7 +3,7 @@
 import type { WireGroup } from '../../../../api/tocsin/schema.ts'
 import type { WireAlertWindow, WireGroupWindow } from '../../../../api/tocsin/window/window-schema.ts'
 import { type Instant, second } from '../../../../model/time/instant.ts'
-import { type Severity, severities, severityRank } from '../../../alerts/severity.ts'
+import { type Severity, severities } from '../../../alerts/severity.ts'
 import { type Labels, labelOf } from '../../../filter/labels.ts'
 import { naturalKey } from '../../../natural-key.ts'
 import type { AlertSortOrder } from '../alerts-view.ts'
@@ -121,7 +121,7 @@ function toDisplayGroup(
 function entryComparator(order: AlertSortOrder): (a: AlertEntry, b: AlertEntry) => number {
   switch (order) {
     case 'severity':
-      return (a, b) => severityRank(a.severity) - severityRank(b.severity) || newestFirst(a, b)
+      return (a, b) => a.rank - b.rank || newestFirst(a, b)
     case 'newest':
       return newestFirst
     case 'oldest':
@@ -158,12 +158,17 @@ function keyOf(labels: Labels): string {
 }
 
 function sortGroups(groups: readonly DisplayGroup[], order: AlertSortOrder): readonly DisplayGroup[] {
-  const keyed = groups.map((group) => ({ group, name: naturalKey(titleText(group.title)), ...startRange(group) }))
+  const keyed = groups.map((group) => ({
+    group,
+    name: naturalKey(titleText(group.title)),
+    rank: group.entries[0]?.rank ?? 0,
+    ...startRange(group),
+  }))
   keyed.sort((a, b) => {
     const byName = compareText(a.name, b.name) || compareText(a.group.id, b.group.id)
     switch (order) {
       case 'severity':
-        return severityRank(a.group.worst) - severityRank(b.group.worst) || b.newest - a.newest || byName
+        return a.rank - b.rank || b.newest - a.newest || byName
       case 'newest':
         return b.newest - a.newest || byName
       case 'oldest':

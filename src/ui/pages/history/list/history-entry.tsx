@@ -5,8 +5,8 @@ import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
 import { memo, useState } from 'react'
 import type { WireHistoryEntry } from '../../../../features/history/schema.ts'
-import { isMinor } from '../../../../model/labels/distinguishing-labels.ts'
 import { wayOfKey } from '../../../../model/way.ts'
+import { compareAlerts } from '../../../alerts/alert-comparison.ts'
 import { entryText } from '../../../alerts/entry-text.ts'
 import { severityOf } from '../../../alerts/severity.ts'
 import { useGroups } from '../../../api/queries.ts'
@@ -19,9 +19,6 @@ import { alertCountText, moreText } from '../../../i18n/terms.ts'
 import type { TimeZone } from '../../../settings/settings.ts'
 import classes from './history-entry.module.css'
 import { SentPayload } from './sent-payload.tsx'
-
-/** How many labels an entry shows until the user opens it. */
-const maxLabels = 8
 
 interface HistoryEntryProps {
   readonly entry: WireHistoryEntry
@@ -174,7 +171,11 @@ function Subject({ entry, isOpen, onToggle, onPickLabel }: HistoryEntryProps) {
     )
   }
   const shared = sharedLabels(alerts)
-  const important = shared.filter(([name]) => name === 'severity' || !isMinor(name)).slice(0, maxLabels)
+  const whole = { labels: Object.fromEntries(shared), annotations: entry.annotations ?? {} }
+  const naming = compareAlerts([whole]).labelsOf(whole)
+  const important = ['alertname', ...naming.map(({ name }) => name), 'severity'].flatMap((name) =>
+    shared.filter(([each]) => each === name),
+  )
   const hasMore = alertCount > 1 || shared.length > important.length || hasPayload
   return (
     <>

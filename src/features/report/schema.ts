@@ -7,6 +7,7 @@ export const WireReportCounts = w.component('ReportCounts', 'A notification with
   notifications: w.number,
   previous: w.optional(w.number, 'The notifications of the period before. Absent unless the history covers that period.'),
   night: w.about(w.number, 'The notifications from 22:00 to 07:00.'),
+  wakings: w.about(w.number, 'How often a firing alert was notified at night. All notifications within 15 minutes count as one.'),
   weekend: w.number,
   escalations: w.about(w.number, 'The notifications of firing alerts by escalation steps.'),
   firings: w.about(w.number, 'How many times an alert fired. For a receiver: those of which it was notified.'),
@@ -50,10 +51,20 @@ const objections = ['one incident', 'some alerts', 'critical', 'would never fire
 /** Why a careful engineer would not take the usual advice. */
 export type Objection = (typeof objections)[number]
 
+export const WireNamedAlert = w.component('NamedAlert', undefined, {
+  name: w.about(w.text, 'What distinguishes it, as in a readable message.'),
+  labels: w.map(w.text),
+})
+export type WireNamedAlert = w.Json<typeof WireNamedAlert>
+
 export const WireFinding = w.component('Finding', 'Why an alert is noise, and what to change. The findings of one alert are alternatives.', {
   kind: v.picklist(['flapping', 'short-lived', 'standing', 'scattered', 'silenced']),
   advice: w.about(w.text, 'Such as `for: +5m`. Empty if there is an objection.'),
   objection: w.optional(v.picklist(objections), 'Why the finding has no advice.'),
+  culprits: w.optional(
+    w.object({ count: w.number, alerts: w.about(w.list(w.object({ ...WireNamedAlert.entries, notifications: w.number })), 'The worst three.') }),
+    'The alerts from which most of the noise comes.',
+  ),
   rule: w.optional(w.text, 'The line for the alerting rule. If the rule has that key, add the two durations.'),
   routes: w.list(WireRouteEdit),
   saved: w.optional(w.number, 'How many notifications fewer this report would count. Absent if the advice was not replayed.'),
@@ -75,10 +86,15 @@ export type WireReportedAlert = w.Json<typeof WireReportedAlert>
 export const WireFailures = w.component('ReportedFailures', 'The failed attempts of one integration.', {
   receiver: w.text,
   integration: w.text,
-  attempts: w.about(w.number, 'Only the latest 20,000 entries of the history are counted.'),
+  attempts: w.about(w.number, 'At most the latest 20,000 entries of the history are counted.'),
   accepted: w.about(w.number, 'The notifications that it has accepted.'),
   lastAt: w.time,
   lastError: w.text,
+  failingSince: w.optional(w.time, 'It has accepted nothing since this failure. Absent if it has recovered.'),
+  missed: w.about(
+    w.object({ count: w.number, alerts: w.about(w.list(WireNamedAlert), 'The latest ten.') }),
+    'The alerts that it has failed to send, and that reached no other integration either.',
+  ),
 })
 export type WireFailures = w.Json<typeof WireFailures>
 

@@ -18,4 +18,6 @@ export const thresholds = {
   burstGroups: 3,
   burstLength: 5 * minute,
   silencedPercent: 95,
+  /** Someone who was woken is still awake for this long. */
+  awake: 15 * minute,
 } as const

@@ -23,7 +23,8 @@ async function played(incidents: readonly Incident[], text = configuration) {
   const clock = new ManualClock(start, nextIteration)
   const sent: number[] = []
   const request = async ({ url }: { url: string }) => {
-    if (url.endsWith('/broken')) return { status: 403, headers: {}, body: 'no' }
+    if (url.endsWith('/broken') || (url.endsWith('/revoked') && clock.now() > start + 3 * day))
+      return { status: 403, headers: {}, body: 'no' }
     sent.push(clock.now())
     return { status: 200, headers: {}, body: '' }
   }
@@ -209,6 +210,70 @@ receivers:
   expect(formatReport(found, String)).toMatch(
     /Failed deliveries to pager \(webhook\): 2 failed, 0 accepted.*403: no.*\nAlert /s,
   )
+})
+
+test('the report names the alerts that make the noise, and advises where that hides nothing', async () => {
+  const { report } = await played([
+    ...every(20 * minute, 110, () => ({ labels: alert('SiteSlow', 'shop'), lasts: 12 * minute })),
+    { labels: alert('SiteSlow', 'blog'), at: 4 * day, lasts: hour },
+    ...every(2 * hour, 60, (index) => ({ labels: alert('Mixed', `calm-${index % 12}`), lasts: hour })),
+    ...[hour, 8 * hour, 15 * hour, 22 * hour].flatMap((at) =>
+      [0, 20, 40].map((minutes) => ({
+        labels: alert('Mixed', 'restless'),
+        at: at + minutes * minute,
+        lasts: 12 * minute,
+      })),
+    ),
+    ...['Busy', 'Urgent', 'Odd'].flatMap((name, index) => {
+      const labels = alert(name, 'db-7', ['warning', 'P0', 'purple'][index])
+      return [...every(day, 6, () => ({ labels, lasts: 4 * minute })), { labels, at: 6.5 * day, lasts: hour }]
+    }),
+  ])
+  const found = await report()
+  const findingOf = (name: string) => alertOf(name, found)?.findings[0]
+  expect(found.alerts[0]?.alertname).toBe('SiteSlow')
+  expect(findingOf('SiteSlow')).toMatchObject({
+    advice: 'keep_firing_for: 10m',
+    culprits: { count: 1, alerts: [{ name: 'shop', notifications: 109 }] },
+    never: { count: 0 },
+  })
+  expect(findingOf('Mixed')).toMatchObject({ kind: 'flapping', culprits: { alerts: [{ name: 'restless' }] } })
+  expect([findingOf('Urgent')?.objection, findingOf('Odd')?.objection]).toEqual(['critical', 'critical'])
+  expect(formatReport(found, String)).toMatch(
+    /Busy is short-lived.\n.*from db-7 .*\n.*also affects all its other alerts/,
+  )
+})
+
+test('two findings of one alert are alternatives in the terminal too', async () => {
+  const flapping = every(20 * minute, 60, () => ({ labels: alert('Link'), lasts: 6 * minute }))
+  const { report } = await played([...flapping, { labels: alert('Link'), at: 3 * day, lasts: hour }])
+  expect(formatReport(await report(), String)).toMatch(/\nLink is flapping.*\nOr instead: Link is short-lived/s)
+})
+
+test('a revoked webhook: since when nothing has arrived, and which alerts reached no one', async () => {
+  const { report } = await played(
+    every(day, 6, (index) => ({
+      labels: alert(`Down${index}`, 'db-7', index === 5 ? 'critical' : 'warning'),
+      lasts: hour,
+    })),
+    `route: { receiver: chat, group_by: [alertname], routes: [{ matchers: [severity=critical], receiver: both }] }
+receivers:
+  - { name: chat, webhook_configs: [{ url: 'http://receiver.example/revoked' }] }
+  - { name: both, webhook_configs: [{ url: 'http://receiver.example/revoked' }, { url: 'http://receiver.example' }] }`,
+  )
+  const found = await report('replays=0')
+  expect(found.failures.find(({ receiver }) => receiver === 'both')?.missed.count).toBe(0)
+  expect(formatReport(found, String)).toContain(
+    'Nothing has arrived since 2026-03-26T01:00:30.000Z.\n  2 alerts reached no one: Down4 on db-7; Down3 on db-7.',
+  )
+})
+
+test('a waking counts once, by however many ways it comes and ends', async () => {
+  const { report } = await played(
+    every(day, 4, () => ({ labels: alert('Down'), lasts: hour })),
+    `route: { receiver: a }\nreceivers: [{ name: a, webhook_configs: [{ url: 'http://a.example' }, { url: 'http://b.example' }] }]`,
+  )
+  expect((await report('replays=0&time_zone=UTC')).total).toMatchObject({ night: 16, wakings: 4 })
 })
 
 test('a misspelled receiver is named', async () => {

@@ -3,6 +3,7 @@
 import type {
   Objection,
   WireAffectedFirings,
+  WireFailures,
   WireFinding,
   WireReport,
   WireReportCounts,
@@ -23,7 +24,7 @@ type LocalTime = (text: string) => string
 const maxAlerts = 20
 const maxExamples = 3
 
-const countHeader = ['Sent', 'Before', 'Night', 'Weekend', 'Escalated', 'Median', 'Answered']
+const countHeader = ['Sent', 'Before', 'Wakings', 'Weekend', 'Escalated', 'Median', 'Answered']
 
 const gapTexts = {
   'no history': 'the history does not go back so far',
@@ -35,7 +36,7 @@ const gapTexts = {
 const objectionTexts: Readonly<Record<Objection, string>> = {
   'one incident': 'this may have been one incident or one maintenance, and no pattern',
   'some alerts': 'only some alerts of the rule are affected, so look for the cause there',
-  critical: 'it has fired as critical, so look for its cause',
+  critical: 'it is critical, or may be, so look for its cause',
   'would never fire': 'with a longer `for`, the rule would never have fired',
   acknowledged: 'a longer `for` would have hidden an alert that someone acknowledged',
   intended: 'its short repeat_interval looks intended',
@@ -48,11 +49,15 @@ export function formatReport(report: WireReport, localTime: LocalTime): string {
   const before = total.previous === undefined ? '' : ` (${total.previous} in the period before)`
   const alerts = report.alerts.filter(({ findings }, rank) => rank < maxAlerts || findings.length > 0)
   const changes = alerts.flatMap(({ alertname, findings }) =>
-    findings.map((finding) => changeLines(alertname, finding, localTime)),
+    findings.map((finding, index) => [
+      `${index === 0 ? '' : finding.objection ? 'Also: ' : 'Or instead: '}${alertname} is ${finding.kind}.`,
+      ...culpritLines(finding),
+      ...changeLines(finding, localTime),
+    ]),
   )
   const sections = [
     [
-      `${total.notifications} notification${total.notifications === 1 ? '' : 's'} in ${period}${before}, ${total.night} of them at night (${report.timeZone})`,
+      `${counted(total.notifications, 'notification')} in ${period}${before}, ${counted(total.wakings, 'waking')} at night (${report.timeZone})`,
       ...report.heartbeats.map(
         ({ alertname, notifications }) => `Counted apart: ${notifications} for the heartbeat ${alertname}.`,
       ),
@@ -60,10 +65,7 @@ export function formatReport(report: WireReport, localTime: LocalTime): string {
         ({ cause, from, to }) => `Not counted from ${localTime(from)} to ${localTime(to)}: ${gapTexts[cause]}.`,
       ),
     ],
-    report.failures.flatMap(({ receiver, integration, attempts, accepted, lastAt, lastError }) => [
-      `Failed deliveries to ${targetLabel(receiver, integration)}: ${attempts} failed, ${accepted} accepted.`,
-      `  The last, at ${localTime(lastAt)}: ${lastError}`,
-    ]),
+    report.failures.flatMap((failures) => failureLines(failures, localTime)),
     table(['Alert', 'Caused', ...countHeader, 'Finding', 'Advice', 'Would have meant'], alerts.flatMap(alertRows)),
     alertCount > alerts.length ? [`And ${alertCount - alerts.length} more: add matchers, or use --csv.`] : [],
     table(
@@ -107,10 +109,10 @@ function alertRows(alert: WireReportedAlert): readonly (readonly string[])[] {
 }
 
 function countCells(counts: WireReportCounts): readonly string[] {
-  const { notifications, previous = '-', night, weekend, escalations, firings, answered, medianTimeToAnswer } = counts
+  const { notifications, previous = '-', wakings, weekend, escalations, firings, answered, medianTimeToAnswer } = counts
   const soon = medianTimeToAnswer === undefined ? '' : ` in ${rounded(medianTimeToAnswer)}`
   const share = firings === 0 ? '-' : `${Math.round((100 * answered) / firings)} %${soon}`
-  return [notifications, previous, night, weekend, escalations, rounded(counts.medianDuration), share].map(String)
+  return [notifications, previous, wakings, weekend, escalations, rounded(counts.medianDuration), share].map(String)
 }
 
 function outcomeOf({ saved, later, never }: WireFinding): string {
@@ -122,9 +124,41 @@ function outcomeOf({ saved, later, never }: WireFinding): string {
   return `${saved} fewer${price(later, `up to ${rounded(later?.maxDelay)} later`)}${price(never, 'never')}`
 }
 
-function changeLines(alertname: string, finding: WireFinding, localTime: LocalTime): readonly string[] {
+function failureLines(failures: WireFailures, localTime: LocalTime): readonly string[] {
+  const { receiver, integration, attempts, accepted, lastAt, lastError, failingSince, missed } = failures
+  const names = withMore(
+    missed.alerts.map(({ name }) => name),
+    missed.count,
+  )
+  return [
+    `Failed deliveries to ${targetLabel(receiver, integration)}: ${attempts} failed, ${accepted} accepted.`,
+    ...(failingSince ? [`  Nothing has arrived since ${localTime(failingSince)}.`] : []),
+    ...(missed.count > 0 ? [`  ${counted(missed.count, 'alert')} reached no one: ${names}.`] : []),
+    `  The last, at ${localTime(lastAt)}: ${lastError}`,
+  ]
+}
+
+function culpritLines({ culprits, rule }: WireFinding): readonly string[] {
+  if (culprits === undefined) return []
+  const names = culprits.alerts.map(({ name, notifications }) => `${name} (${counted(notifications, 'notification')})`)
+  const isLocal = rule !== undefined && culprits.count === names.length
+  return [
+    `  It comes from ${withMore(names, culprits.count)}.`,
+    ...(isLocal ? ['  Look for the cause there first: a change of the rule also affects all its other alerts.'] : []),
+  ]
+}
+
+function withMore(names: readonly string[], count: number): string {
+  return [...names, ...(count > names.length ? [`and ${count - names.length} more`] : [])].join('; ')
+}
+
+function counted(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? '' : 's'}`
+}
+
+function changeLines(finding: WireFinding, localTime: LocalTime): readonly string[] {
   const { kind, rule, routes, objection } = finding
-  if (objection !== undefined) return [`${alertname} is ${kind}.`, `  No advice: ${objectionTexts[objection]}.`]
+  if (objection !== undefined) return [`  No advice: ${objectionTexts[objection]}.`]
   const examples = (['never', 'later'] as const).flatMap((when) =>
     (finding[when]?.alerts ?? [])
       .slice(0, maxExamples)
@@ -134,7 +168,6 @@ function changeLines(alertname: string, finding: WireFinding, localTime: LocalTi
       ),
   )
   return [
-    `${alertname} is ${kind}.`,
     ...(kind === 'silenced'
       ? [
           '  If no one needs it, remove its alerting rule, and then its silence. Otherwise, narrow the silence: it also hides other instances and severities.',

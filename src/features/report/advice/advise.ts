@@ -3,8 +3,9 @@
 import type { Route } from '../../../alerting/routing/route.ts'
 import { quoteMeta } from '../../../formats/go/text/quote-meta.ts'
 import { byImportance, isIdentifying } from '../../../model/labels/distinguishing-labels.ts'
-import type { LabelSet } from '../../../model/labels/label-set.ts'
+import { LabelSet } from '../../../model/labels/label-set.ts'
 import { Matcher } from '../../../model/matchers/matcher.ts'
+import { nameAlerts } from '../../../model/message/subject.ts'
 import { parseDuration } from '../../../model/time/duration.ts'
 import { type Duration, day } from '../../../model/time/instant.ts'
 import type { Diagnosis } from '../counts/symptoms.ts'
@@ -38,10 +39,11 @@ const maxValues = 5
 /** Returns undefined if the routes of the alert leave nothing to change. */
 export function advise(diagnosis: Diagnosis, { alertname, routes, text }: Subject): Advice | undefined {
   const { kind } = diagnosis
-  const without = (objection: Objection): Advice => ({ finding: { kind, advice: '', objection, routes: [] } })
+  const found = { kind, ...named(diagnosis) }
+  const without = (objection: Objection): Advice => ({ finding: { ...found, advice: '', objection, routes: [] } })
   const forRule = (rule: RuleChange, texts: Pick<WireFinding, 'advice' | 'rule'>): Advice => ({
     change: { alertname, rule },
-    finding: { kind, ...texts, routes: [] },
+    finding: { ...found, ...texts, routes: [] },
   })
   function forRoutes(
     more: readonly Matcher[],
@@ -56,7 +58,7 @@ export function advise(diagnosis: Diagnosis, { alertname, routes, text }: Subjec
       if (setting !== undefined) change.settings.set(route, setting)
     }
     const advice = [...new Set(change.settings.values().map(formatSetting))].join('; ')
-    return advice === '' ? undefined : { change, finding: { kind, advice, routes: routeEdits(change, text) } }
+    return advice === '' ? undefined : { change, finding: { ...found, advice, routes: routeEdits(change, text) } }
   }
   if (diagnosis.objection !== undefined) return without(diagnosis.objection)
   switch (kind) {
@@ -90,6 +92,21 @@ export function advise(diagnosis: Diagnosis, { alertname, routes, text }: Subjec
     default:
       return kind satisfies never
   }
+}
+
+/** Names the worst alerts of a finding. An alert that has nothing but the name of its rule needs no mention. */
+function named({ culprits = [] }: Diagnosis): Pick<WireFinding, 'culprits'> {
+  const worst = culprits.slice(0, 3)
+  const { nameOf } = nameAlerts(worst.map(withoutText), LabelSet.empty)
+  const alerts = worst
+    .map(({ labels, notifications }) => ({ name: nameOf(labels), labels: labels.toJSON(), notifications }))
+    .filter(({ name, labels }) => name !== labels.alertname)
+  return alerts.length === 0 ? {} : { culprits: { count: culprits.length, alerts } }
+}
+
+/** The report does not read annotations. */
+function withoutText({ labels }: { readonly labels: LabelSet }): Record<'labels' | 'annotations', LabelSet> {
+  return { labels, annotations: LabelSet.empty }
 }
 
 /** Narrows a route to these alerts of a rule, by what they are on and by their severity. */

@@ -3,18 +3,25 @@
 import type { Instant } from '../../../model/time/instant.ts'
 import type { Period } from '../report-source.ts'
 import type { WireReportCounts, WireReportedAlert } from '../schema.ts'
+import { thresholds } from '../thresholds.ts'
 import type { LocalHour } from './calendar.ts'
 import { Durations } from './durations.ts'
-import type { Firing } from './read-activity.ts'
+import type { Firing, SentNotification } from './read-activity.ts'
 
 /** The hours of a week. */
 const slots = 168
+
+interface CountedNotification extends Pick<SentNotification, 'at' | 'isCall'> {
+  readonly hour: LocalHour
+  readonly isEscalation: boolean
+}
 
 export class Counts {
   readonly #period: Period
   readonly #sums = {
     notifications: 0,
     night: 0,
+    wakings: 0,
     weekend: 0,
     escalations: 0,
     firings: 0,
@@ -26,6 +33,7 @@ export class Counts {
   readonly #timesToAnswer = new Durations()
   readonly #strip = { firings: new Uint32Array(slots), notifications: new Uint32Array(slots) }
   #previous = 0
+  #wokenAt = Number.NEGATIVE_INFINITY
 
   constructor(period: Period) {
     this.#period = period
@@ -36,21 +44,17 @@ export class Counts {
   }
 
   /** Counts a notification of the period, or of the one before. */
-  addNotification({
-    at,
-    hour,
-    isEscalation,
-  }: {
-    readonly at: Instant
-    readonly hour: LocalHour
-    readonly isEscalation: boolean
-  }): void {
+  addNotification({ at, hour, isEscalation, isCall }: CountedNotification): void {
     if (at < this.#period.from) {
       this.#previous++
       return
     }
     this.#sums.notifications++
     if (hour.isNight) this.#sums.night++
+    if (hour.isNight && isCall && at - this.#wokenAt >= thresholds.awake) {
+      this.#sums.wakings++
+      this.#wokenAt = at
+    }
     if (hour.isWeekend) this.#sums.weekend++
     if (isEscalation) this.#sums.escalations++
     this.#mark(this.#strip.notifications, { from: at, to: at })

@@ -31,6 +31,8 @@ export interface SentNotification {
   /** The alerts without which it would not have been sent: the new and the resolved ones, or in a repeat all. */
   readonly causes: readonly LabelSet[]
   readonly isFiring: boolean
+  /** Whether it asks for someone's attention: it has a new alert, or is a repeat. */
+  readonly isCall: boolean
 }
 
 export interface ActivityListener {
@@ -113,6 +115,7 @@ export async function readActivity(
       added,
       causes,
       isFiring: targets.length > 0,
+      isCall: isRepeat || added.length > 0,
     })
   }
 

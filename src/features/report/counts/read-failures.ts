@@ -1,6 +1,8 @@
 // Sums up the attempts that have failed, for each integration.
 
 import { isoTime } from '../../../api/tocsin/iso-time.ts'
+import { LabelSet } from '../../../model/labels/label-set.ts'
+import { nameAlerts } from '../../../model/message/subject.ts'
 import type { HistoryPosition } from '../../history/history-entry.ts'
 import { entriesPerPage } from '../../simulation/replay/history-source.ts'
 import type { ReportQuery, ReportSource } from '../report-source.ts'
@@ -10,30 +12,51 @@ import type { Tally } from './tally.ts'
 /** More would take long, and change nothing about what has to be done. */
 const maxPages = 40
 
+const maxListed = 10
+
 /** Returns the integration with the fewest accepted notifications for each failure first. */
 export async function readFailures(
   { history, config }: ReportSource,
   { from, to, receiver, matchers }: ReportQuery,
-  tally: Pick<Tally, 'acceptedBy' | 'isSelected'>,
+  tally: Pick<Tally, 'acceptedBy' | 'isSelected' | 'isUnreached'>,
 ): Promise<readonly WireFailures[]> {
-  const found = new Map<string, WireFailures>()
+  const found = new Map<string, Omit<WireFailures, 'missed'> & { readonly missed: Map<string, LabelSet> }>()
   const query = {
-    ...{ kinds: ['attempt failed', 'notification failed'] as const, from, to, limit: entriesPerPage },
+    ...{
+      kinds: ['attempt failed', 'notification failed'] as const,
+      from,
+      to,
+      limit: entriesPerPage,
+      hasAllAlerts: true,
+    },
     ...(receiver !== undefined && !config.rotas.has(receiver) && { receiver }),
     matchers: matchers.map(({ type, name, value }) => ({ type, name, value })),
   }
   let before: HistoryPosition | undefined
   for (let page = 0; page < maxPages && (page === 0 || before !== undefined); page++) {
     const { entries, next } = await history.search({ ...query, ...(before && { before }) })
-    for (const { receiver = '', integration = '', until, times, details: { error = '', isReplaced } = {} } of entries) {
+    for (const { receiver = '', integration = '', at, until, times, alerts, details = {} } of entries) {
       // The attempts of a replaced notification have entries of their own.
-      if (isReplaced || !tally.isSelected({ receiver })) continue
+      if (details.isReplaced || !tally.isSelected({ receiver })) continue
       const key = `${receiver}\n${integration}`
-      const latest = { receiver, integration, lastAt: isoTime(until), lastError: error }
-      const known = found.get(key) ?? { ...latest, attempts: 0, accepted: tally.acceptedBy(receiver, integration) }
-      found.set(key, { ...known, attempts: known.attempts + times })
+      const { count: accepted, lastAt } = tally.acceptedBy(receiver, integration)
+      const latest = { receiver, integration, lastAt: isoTime(until), lastError: details.error ?? '' }
+      const known = found.get(key) ?? { ...latest, attempts: 0, accepted, missed: new Map<string, LabelSet>() }
+      for (const { fingerprint, labels } of alerts)
+        if (tally.isUnreached(fingerprint, at)) known.missed.set(fingerprint, LabelSet.fromRecord(labels))
+      const since = until > lastAt && { failingSince: isoTime(Math.max(at, lastAt)) }
+      found.set(key, { ...known, attempts: known.attempts + times, ...since })
     }
     before = next
   }
-  return [...found.values()].sort((a, b) => a.accepted / a.attempts - b.accepted / b.attempts)
+  return Array.from(found.values(), ({ missed, ...failures }) => {
+    const alerts = [...missed.values()]
+      .slice(0, maxListed)
+      .map((labels) => ({ name: subjectOf(labels), labels: labels.toJSON() }))
+    return { ...failures, missed: { count: missed.size, alerts } }
+  }).sort((a, b) => a.accepted / a.attempts - b.accepted / b.attempts)
+}
+
+function subjectOf(labels: LabelSet): string {
+  return nameAlerts([{ labels, annotations: LabelSet.empty }], LabelSet.empty).subject
 }

@@ -2,7 +2,7 @@
 // the usual advice.
 
 import type { LabelSet } from '../../../model/labels/label-set.ts'
-import { severityFrom } from '../../../model/severity.ts'
+import { maybeSerious } from '../../../model/severity.ts'
 import { type Duration, day, type Instant } from '../../../model/time/instant.ts'
 import type { Period } from '../report-source.ts'
 import type { Objection } from '../schema.ts'
@@ -21,7 +21,14 @@ type Symptom =
   | { readonly kind: 'standing'; readonly alerts: readonly LabelSet[] }
   | { readonly kind: 'silenced' }
 
-export type Diagnosis = Symptom & { readonly objection: Objection | undefined }
+/** An alert that has a symptom, with the number of its cases, and of their notifications. */
+export interface Culprit {
+  readonly labels: LabelSet
+  cases: number
+  notifications: number
+}
+
+export type Diagnosis = Symptom & { readonly objection: Objection | undefined; readonly culprits?: readonly Culprit[] }
 
 /** The groups whose first notifications a receiver has got within a short time, each with one of its alerts. */
 interface Burst {
@@ -32,7 +39,7 @@ interface Burst {
 /** The cases of one symptom. */
 class Cases {
   count = 0
-  readonly #byAlert = new Map<string, number>()
+  readonly #byAlert = new Map<string, Culprit>()
   readonly #apart: Duration
   #occasions = 0
   #lastOccasion = Number.NEGATIVE_INFINITY
@@ -46,23 +53,26 @@ class Cases {
     return this.#occasions >= thresholds.occasions
   }
 
-  /** How many alerts have at least a fifth as many cases as the one with the most. */
-  get affectedAlerts(): number {
-    const most = this.#byAlert.values().reduce((one, other) => Math.max(one, other), 0)
-    return [...this.#byAlert.values()].filter((count) => count >= most / 5).length
+  /** The alerts whose cases have at least a fifth as many notifications as those of the worst, which comes first. */
+  get culprits(): readonly Culprit[] {
+    const all = [...this.#byAlert.values()].sort((one, other) => other.notifications - one.notifications)
+    return all.filter(({ notifications }) => 5 * notifications >= (all[0]?.notifications ?? 0))
   }
 
-  add(at: Instant, { fingerprint }: LabelSet): void {
+  add(at: Instant, labels: LabelSet, notifications = 1): void {
     this.count++
-    this.#byAlert.set(fingerprint, (this.#byAlert.get(fingerprint) ?? 0) + 1)
+    const culprit = this.#byAlert.get(labels.fingerprint) ?? { labels, cases: 0, notifications: 0 }
+    culprit.cases++
+    culprit.notifications += notifications
+    this.#byAlert.set(labels.fingerprint, culprit)
     if (at - this.#lastOccasion < this.#apart) return
     this.#occasions++
     this.#lastOccasion = at
   }
+}
 
-  isUsualAmong(all: number): boolean {
-    return this.count >= thresholds.cases && this.count >= all / 2
-  }
+function isUsual(cases: number, all: number): boolean {
+  return cases >= thresholds.cases && cases >= all / 2
 }
 
 export class Symptoms {
@@ -71,7 +81,8 @@ export class Symptoms {
   readonly #gaps = new Durations()
   readonly #shortLives = new Durations()
   readonly #firings = { all: 0, notified: 0, answered: 0, longest: 0, shortestAcknowledged: Number.POSITIVE_INFINITY }
-  readonly #notifiedAlerts = new Set<string>()
+  /** The number of notified firings, by fingerprint. */
+  readonly #notifiedAlerts = new Map<string, number>()
   readonly #standing = { longest: 0, alerts: new Map<string, LabelSet>() }
   readonly #time = { firing: 0, silenced: 0, silencedAsRule: 0, first: Number.POSITIVE_INFINITY, last: 0 }
   readonly #groups = { all: 0, varying: new Set<string>() }
@@ -90,27 +101,28 @@ export class Symptoms {
 
   addFiring(firing: Readonly<Firing>, silences: readonly SilencedPeriod[]): void {
     const { labels, from, to, gap, targets, acknowledgedAt } = firing
-    this.#hasCritical ||= severityFrom(labels.get('severity')) === 'critical'
+    this.#hasCritical ||= maybeSerious(labels)
     this.#addTime({ from: Math.max(from, this.#period.from), to }, silences)
     const firings = this.#firings
     firings.all++
     if (targets.length === 0) return
     firings.notified++
     firings.longest = Math.max(firings.longest, to - from)
-    this.#notifiedAlerts.add(labels.fingerprint)
+    this.#notifiedAlerts.set(labels.fingerprint, (this.#notifiedAlerts.get(labels.fingerprint) ?? 0) + 1)
+    const sent = targets.reduce((sum, target) => sum + target.sent, 0)
     if (acknowledgedAt !== undefined) firings.shortestAcknowledged = Math.min(firings.shortestAcknowledged, to - from)
     if (acknowledgedAt !== undefined || silences.length > 0) firings.answered++
     else if (targets.some(({ repeats }) => repeats >= thresholds.repeats)) {
-      this.#cases.standing.add(to, labels)
+      this.#cases.standing.add(to, labels, sent)
       this.#standing.alerts.set(labels.fingerprint, labels)
       this.#standing.longest = Math.max(this.#standing.longest, to - from)
     }
     if (gap <= thresholds.flapGap) {
-      this.#cases.flapping.add(to, labels)
+      this.#cases.flapping.add(to, labels, sent)
       this.#gaps.add(gap)
     }
     if (to === this.#period.to || to - from > thresholds.shortLife) return
-    this.#cases.short.add(to, labels)
+    this.#cases.short.add(to, labels, sent)
     this.#shortLives.add(to - from)
   }
 
@@ -142,14 +154,18 @@ export class Symptoms {
 
   #flapping(): Diagnosis | undefined {
     const { flapping } = this.#cases
-    if (!flapping.isUsualAmong(this.#firings.notified)) return undefined
-    const objection = flapping.isPattern ? this.#unlessOfMostAlerts(flapping) : 'one incident'
-    return { kind: 'flapping', usual: this.#gaps.quantile(0.9), objection }
+    const { culprits } = flapping
+    // The advice hides nothing, so it is enough that one alert of the rule needs it.
+    const flaps = ({ labels, cases }: Culprit): boolean =>
+      isUsual(cases, this.#notifiedAlerts.get(labels.fingerprint) ?? 0)
+    if (!isUsual(flapping.count, this.#firings.notified) && !culprits.some(flaps)) return undefined
+    const objection = flapping.isPattern ? undefined : 'one incident'
+    return { kind: 'flapping', usual: this.#gaps.quantile(0.9), objection, culprits }
   }
 
   #scattered(): Diagnosis | undefined {
     const { scattered } = this.#cases
-    if (!scattered.isUsualAmong(this.#groups.all)) return undefined
+    if (!isUsual(scattered.count, this.#groups.all)) return undefined
     return {
       kind: 'scattered',
       varying: this.#groups.varying,
@@ -163,15 +179,25 @@ export class Symptoms {
     const alerts = [...this.#standing.alerts.values()]
     const isPattern = standing.isPattern || this.#isLasting(this.#standing.longest)
     const objection = this.#hasCritical ? 'critical' : isPattern ? undefined : 'one incident'
-    return { kind: 'standing', alerts, objection }
+    return { kind: 'standing', alerts, objection, culprits: standing.culprits }
   }
 
   #shortLived(): Diagnosis | undefined {
     const { short } = this.#cases
     const { notified, answered, longest, shortestAcknowledged } = this.#firings
-    if (!short.isUsualAmong(notified) || !short.isPattern || answered > notified / 2) return undefined
-    const objection = this.#hasCritical ? 'critical' : this.#unlessOfMostAlerts(short)
-    return { kind: 'short-lived', usual: this.#shortLives.quantile(0.8), longest, shortestAcknowledged, objection }
+    if (!isUsual(short.count, notified) || !short.isPattern || answered > notified / 2) return undefined
+    const { culprits } = short
+    // A longer `for` delays all alerts of the rule.
+    const isOfMost = culprits.length > this.#notifiedAlerts.size / 2
+    const objection = this.#hasCritical ? 'critical' : isOfMost ? undefined : 'some alerts'
+    return {
+      kind: 'short-lived',
+      usual: this.#shortLives.quantile(0.8),
+      longest,
+      shortestAcknowledged,
+      objection,
+      culprits,
+    }
   }
 
   #silenced(): Diagnosis | undefined {
@@ -183,11 +209,6 @@ export class Symptoms {
     // A silence that has ended was a maintenance.
     if (this.#ruleSilencedUntil < this.#period.to) return { kind: 'silenced', objection: 'one incident' }
     return { kind: 'silenced', objection: this.#hasCritical ? 'critical' : undefined }
-  }
-
-  /** A change of the rule affects all its alerts. */
-  #unlessOfMostAlerts({ affectedAlerts }: Cases): Objection | undefined {
-    return affectedAlerts > this.#notifiedAlerts.size / 2 ? undefined : 'some alerts'
   }
 
   #isLasting(duration: Duration): boolean {

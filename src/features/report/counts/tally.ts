@@ -10,7 +10,7 @@ import { membersOf } from '../../../model/rota.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import { wayOfKey } from '../../../model/way.ts'
 import type { WireHistoryDetails } from '../../history/schema.ts'
-import type { ReportQuery } from '../report-source.ts'
+import type { Period, ReportQuery } from '../report-source.ts'
 import type { WireReport } from '../schema.ts'
 import { Calendar } from './calendar.ts'
 import { Counts } from './counts.ts'
@@ -31,6 +31,11 @@ interface AlertRow {
   caused: number
 }
 
+interface Accepted {
+  readonly count: number
+  readonly lastAt: Instant
+}
+
 export class Tally implements ActivityListener {
   readonly total: Counts
   readonly alerts = new Map<string, AlertRow>()
@@ -41,8 +46,10 @@ export class Tally implements ActivityListener {
   readonly reach: Reach
   readonly #options: TallyOptions
   readonly #silences = new PastSilences()
-  /** The numbers of notifications by receiver and integration, whatever their alerts. */
-  readonly #accepted = new Map<string, Map<string, number>>()
+  /** The notifications by receiver and integration, whatever their alerts. */
+  readonly #accepted = new Map<string, Map<string, Accepted>>()
+  /** By fingerprint, the firings of which no integration was notified. */
+  readonly #unreached = new Map<string, Period[]>()
 
   constructor(options: TallyOptions) {
     this.#options = options
@@ -61,6 +68,11 @@ export class Tally implements ActivityListener {
     const silences = this.#silences.markMatching(firing)
     this.reach.add(labels)
     if (!matchAll(matchers, labels) || this.#isHeartbeat(labels)) return
+    if (firing.targets.length === 0) {
+      const periods = this.#unreached.get(labels.fingerprint) ?? []
+      periods.push({ from: firing.from, to: firing.to })
+      this.#unreached.set(labels.fingerprint, periods)
+    }
     const targets = firing.targets.filter((target) => target.sent > 0 && this.isSelected(target))
     if (
       receiver !== undefined &&
@@ -76,10 +88,11 @@ export class Tally implements ActivityListener {
 
   addNotification(notification: SentNotification): void {
     const { from, to, matchers } = this.#options
-    const { at, receiver, integration, groupKey, added, causes, isFiring } = notification
+    const { at, receiver, integration, groupKey, added, causes, isFiring, isCall } = notification
     if (at >= from) {
-      const counts = this.#accepted.get(receiver) ?? new Map<string, number>()
-      this.#accepted.set(receiver, counts.set(integration, (counts.get(integration) ?? 0) + 1))
+      const counts = this.#accepted.get(receiver) ?? new Map<string, Accepted>()
+      const count = this.acceptedBy(receiver, integration).count + 1
+      this.#accepted.set(receiver, counts.set(integration, { count, lastAt: at }))
     }
     const { kind, step } = wayOfKey(groupKey)
     // A notice, such as the reminder of a shift, is no alert that could be noise.
@@ -91,7 +104,7 @@ export class Tally implements ActivityListener {
     for (const name of at >= from ? namesOf(heartbeats) : [])
       this.heartbeats.set(name, (this.heartbeats.get(name) ?? 0) + 1)
     if (alerts.length === 0 && matchers.length + heartbeats.length > 0) return
-    const counted = { at, hour: this.calendar.hourOf(at), isEscalation: isFiring && step !== undefined }
+    const counted = { at, isCall, hour: this.calendar.hourOf(at), isEscalation: isFiring && step !== undefined }
     this.calendar.add(at)
     this.total.addNotification(counted)
     this.#receiver(receiver).addNotification(counted)
@@ -107,9 +120,14 @@ export class Tally implements ActivityListener {
       this.#alert(labels.get('alertname')).symptoms.addFirstNotification(notification, labels)
   }
 
-  /** Returns how many notifications an integration has accepted in the period. */
-  acceptedBy(receiver: string, integration: string): number {
-    return this.#accepted.get(receiver)?.get(integration) ?? 0
+  /** Returns how many notifications an integration has accepted in the period, and when it last did. */
+  acceptedBy(receiver: string, integration: string): Accepted {
+    return this.#accepted.get(receiver)?.get(integration) ?? { count: 0, lastAt: 0 }
+  }
+
+  /** Whether an alert fired at a time, and no integration was ever notified of that firing. */
+  isUnreached(fingerprint: string, at: Instant): boolean {
+    return this.#unreached.get(fingerprint)?.some(({ from, to }) => from <= at && at <= to) ?? false
   }
 
   /** Returns what no alert has reached or matched. */

@@ -8,6 +8,7 @@ import { Matcher } from '../../../model/matchers/matcher.ts'
 import { Button, buttonClass } from '../../components/button/button.tsx'
 import { CopyButton } from '../../components/button/copy-button.tsx'
 import { formatList } from '../../i18n/formats.ts'
+import { moreText } from '../../i18n/terms.ts'
 import { AdviceOutcome } from './advice-outcome.tsx'
 import { findingTexts, objectionTexts } from './finding-texts.ts'
 import { Strip, StripAxis } from './report-charts.tsx'
@@ -42,6 +43,7 @@ export function AdviceList({ report, isRunning, onPick }: AdviceListProps) {
                 {index === 0 && <Strip report={report} alert={alert} />}
                 {index === 0 && <StripAxis report={report} />}
                 {index === 0 && alert.notifications > 0 && <Burden alert={alert} />}
+                <Culprits finding={finding} />
                 <p className="quiet">{findingTexts[finding.kind].rule}</p>
               </div>
               <Change finding={finding} />
@@ -65,14 +67,29 @@ export function AdviceList({ report, isRunning, onPick }: AdviceListProps) {
 }
 
 /** A saving means less in a chat room than on a pager, and noise that is new may be a real fault. */
-function Burden({ alert: { receivers, notifications, night, previous } }: { readonly alert: WireReportedAlert }) {
+function Burden({ alert: { receivers, notifications, wakings, previous } }: { readonly alert: WireReportedAlert }) {
   const names = formatList(receivers, 'conjunction')
   return (
     <p>
-      {t`Sent to ${names}; ${night} at night.`}{' '}
+      {t`Sent to ${names}. Wakings at night: ${wakings}.`}{' '}
       {previous !== undefined && notifications >= 2 * previous && (
         <mark>{t`The period before had only ${previous}: look for a cause first.`}</mark>
       )}
+    </p>
+  )
+}
+
+function Culprits({ finding: { culprits, rule } }: { readonly finding: WireFinding }) {
+  if (culprits === undefined) return null
+  const { alerts, count } = culprits
+  const worst = alerts.map(({ name, notifications }) => t`${name} (${notifications} sent)`)
+  const names = [...worst, ...(count > alerts.length ? [moreText(count - alerts.length)] : [])].join(', ')
+  return (
+    <p>
+      <strong>{t`It comes from ${names}.`}</strong>{' '}
+      {rule !== undefined &&
+        count === alerts.length &&
+        t`Look for the cause there first: a change of the rule also affects all its other alerts.`}
     </p>
   )
 }

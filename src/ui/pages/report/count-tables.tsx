@@ -52,7 +52,7 @@ function Table({
     t`Caused`,
     t`Sent`,
     t`Before`,
-    t`Night`,
+    t`Wakings`,
     t`Weekend`,
     t`Escalated`,
     t`Firings`,
@@ -103,7 +103,7 @@ function Row({ report, counts, caused, view, children }: RowProps) {
         </HistoryLink>
       </td>
       <td>{counts.previous ?? '–'}</td>
-      <td>{counts.night}</td>
+      <td>{counts.wakings}</td>
       <td>{counts.weekend}</td>
       <td>{counts.escalations}</td>
       <td>{counts.firings}</td>

@@ -42,7 +42,7 @@ export const findingTexts: Readonly<Record<WireFinding['kind'], Readonly<Record<
 export const objectionTexts: Readonly<Record<Objection, string>> = {
   'one incident': t`No advice: this may have been one incident or one maintenance, and no pattern.`,
   'some alerts': t`No advice: only some alerts of the rule are affected, so look for the cause there.`,
-  critical: t`No advice: the alert is critical, so look for its cause.`,
+  critical: t`No advice: the alert is critical, or may be, so look for its cause.`,
   'would never fire': t`No advice: with a longer wait, the rule would never have fired.`,
   acknowledged: t`No advice: a longer wait would have hidden an alert that someone acknowledged.`,
   intended: t`No advice: its short repeat_interval looks intended.`,

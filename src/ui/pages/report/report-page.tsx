@@ -112,7 +112,7 @@ export function ReportPage() {
 }
 
 function Headline({ report }: { readonly report: WireReport }) {
-  const { notifications, previous, night, weekend } = report.total
+  const { notifications, previous, wakings, weekend } = report.total
   return (
     <header>
       <h2>{plural(notifications, { one: '# notification', other: '# notifications' })}</h2>
@@ -121,7 +121,8 @@ function Headline({ report }: { readonly report: WireReport }) {
           ? t`The history does not cover the period before.`
           : t`${previous} in the period before`}
       </p>
-      <p>{t`${night} at night (22:00–07:00), ${weekend} at weekends`}</p>
+      <p>{t`${weekend} at weekends`}</p>
+      <p>{plural(wakings, { one: '# waking at night (22:00–07:00)', other: '# wakings at night (22:00–07:00)' })}</p>
       {report.heartbeats.map(({ alertname, notifications: count }) => (
         <p key={alertname} className="quiet">{t`Counted apart: ${count} for the heartbeat ${alertname}`}</p>
       ))}

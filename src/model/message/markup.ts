@@ -102,9 +102,12 @@ const html: Markup = {
 const markdownSign = /[\\`*~|[\]]|(?<![a-z\d])_|_(?![a-z\d])|(?<=^ {0,9})[#+=-]|(?<=^ {0,9}\d{1,9})[.)](?= |$)/
 const mentionOrEmoji = new RegExp(`(?:${mention.source}|${emoji.source})+`)
 
-/** Services look for `<…>` before they parse Markdown, so a backslash would not escape it. Markdown drops an indentation. */
+/**
+ * Services look for `<…>` before they parse Markdown, so a backslash would not escape it. Markdown drops an indentation. Mattermost's parser shows the
+ * escapes of `=`, and of a backslash before a letter (mattermost/marked, lib/marked.js).
+ */
 const commonMarkRules: readonly (readonly [RegExp, Rewrite])[] = [
-  [/[<>]|&(?=#?\w+;)|^[ \t]/, entityOf],
+  [/[<>\\]|&(?=#?\w+;)|^[ \t]|(?<=^ {0,9})=/, entityOf],
   [markdownSign, backslashed],
 ]
 const escapeCommonMark = rewriting(...commonMarkRules)
@@ -152,7 +155,15 @@ export const markups = {
   opsgenie: unformatted((line) => line.replace(/<(?=[a-z/!])/gi, entityOf)),
   /** Mattermost and Webex. */
   commonMark: {
-    ...markdown(rewriting([webAddress, commonMarkUrl], [mentionOrEmoji, codeSpan], ...commonMarkRules), '**'),
+    ...markdown(
+      rewriting(
+        [webAddress, commonMarkUrl],
+        [/\bwww\.[^\s`_*~]*[_*~][^\s`]*/, codeSpan],
+        [mentionOrEmoji, codeSpan],
+        ...commonMarkRules,
+      ),
+      '**',
+    ),
     lineBreak: '  \n',
   },
   /** A card has no code spans, and its text cannot mention anyone. `{{` begins a function, and a single line break is a space. */

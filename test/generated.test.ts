@@ -12,7 +12,6 @@ import {
   viewsJsonSchema,
 } from '../scripts/generate/config-json-schema.ts'
 import { configReference } from '../scripts/generate/config-reference.ts'
-import { demoRules } from '../scripts/generate/demo-rules.ts'
 import { flagReference } from '../scripts/generate/flag-reference.ts'
 import { keyTable } from '../scripts/generate/key-tables.ts'
 import { metricReference, metricRow } from '../scripts/generate/metric-reference.ts'
@@ -41,7 +40,6 @@ test.each([
   ['config/alertmanager.schema.json', () => configJsonSchema()],
   ['docs/reference/problems.gen.md', problemReference],
   ['config/monitoring/tocsin-alerts.yml', monitoringRules],
-  ['config/demo/kubernetes-rules.gen.yml', demoRules],
   ['config/part.schema.json', partJsonSchema],
   ['config/overlay.schema.json', overlayJsonSchema],
   ['config/views.schema.json', viewsJsonSchema],

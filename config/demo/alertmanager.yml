@@ -1,5 +1,5 @@
 # The demo: the platform and shop teams have a webhook, and the database team has a mailbox. Informational alerts cause no notifications.
-# The format is Alertmanager's, apart from `message_style`, `escalate` and `acknowledge_links`.
+# The format is Alertmanager's, apart from `message_style`, `escalate`, `rota` and `acknowledge_links`.
 # After an edit, run `docker compose kill -s HUP tocsin`, or start `npm run demo` again.
 
 global:
@@ -20,6 +20,11 @@ route:
     # A receiver without integrations: these alerts appear on the web page, and cause no notifications.
     - matchers: [severity="info"]
       receiver: blackhole
+    # Critical alerts of the databases go to whoever is on call.
+    - matchers: [team="db", severity="critical"]
+      receiver: on-call
+      escalate:
+        - { after: 10m, receiver: team-lead }
     - matchers: [team="db"]
       receiver: database-mail
       group_interval: 20s
@@ -51,6 +56,12 @@ receivers:
     email_configs:
       - to: database-team@example.org
         send_resolved: true
+  - name: on-call
+    rota:
+      rotations:
+        - { from: '2026-01-05 09:00', every: 7d, receivers: [on-call-a, on-call-b] }
+  - { name: on-call-a, acknowledge_links: true, email_configs: [{ to: on-call-a@example.org, send_resolved: true }] }
+  - { name: on-call-b, acknowledge_links: true, email_configs: [{ to: on-call-b@example.org, send_resolved: true }] }
   - name: second-line
     acknowledge_links: true
     email_configs:

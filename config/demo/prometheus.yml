@@ -13,7 +13,7 @@ alerting:
     - dns_sd_configs:
         - { names: [tocsins], type: A, port: 9093, refresh_interval: 5s }
 
-rule_files: [rules.yml, kubernetes-rules.gen.yml]
+rule_files: [rules.yml, kubernetes-rules.yml]
 
 scrape_configs:
   - job_name: tocsin

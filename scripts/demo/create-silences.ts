@@ -6,7 +6,7 @@ import type { AlertRouter } from '../../test/support/processes/alert-router.ts'
 const silences = [
   { name: 'alertname', value: 'CPUThrottlingHigh', from: 0, to: 3 * day, comment: 'The next rollout raises the limit' },
   { name: 'namespace', value: 'catalogue', from: 0, to: 2 * hour, comment: 'The search index is being rebuilt' },
-  { name: 'cluster', value: 'prod-eu-central-2', from: day, to: day + 4 * hour, comment: 'Upgrade of Kubernetes' },
+  { name: 'job', value: 'kubelet', from: day, to: day + 4 * hour, comment: 'Upgrade of Kubernetes' },
 ]
 
 /** Rejects if the server refuses one of them. */

@@ -78,7 +78,7 @@ async function runDemo(): Promise<void> {
 The first alerts and mails arrive within half a minute. Three things to try:
 
   1. Open a mail, and press Acknowledge:  ${mailbox.url}
-  2. Press Silence beside an alert:       ${tocsin.url}/#/alerts
+  2. Open an alert, and press Silence:    ${tocsin.url}/#/alerts
   3. Read which alerts were noise:        ${tocsin.url}/#/history/report
 
 Ctrl-C stops the demo, and deletes its data.`)

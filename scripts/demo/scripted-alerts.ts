@@ -8,12 +8,19 @@ import { type Instant, minute, second } from '../../src/model/time/instant.ts'
 interface Rule {
   readonly alert: string
   readonly expr: string
-  readonly labels: object
-  readonly annotations: object
+  readonly labels: Labels
+  readonly annotations: Labels
+}
+
+type Labels = Readonly<Record<string, string>>
+
+interface ScriptedAlert extends Pick<Rule, 'labels' | 'annotations'> {
+  readonly startsAt: Date
+  readonly endsAt: Date
 }
 
 /** Reads prometheus.yml and its rules from a folder. The result returns the alerts that fire at a time, as the API accepts them. */
-export function scriptedAlerts(folder: string): (now: Instant) => readonly object[] {
+export function scriptedAlerts(folder: string): (now: Instant) => readonly ScriptedAlert[] {
   const read = (name: string) => parse(readFileSync(join(folder, name), 'utf8'))
   const { global, rule_files: files } = read('prometheus.yml')
   const groups: readonly { rules: readonly Rule[] }[] = files.flatMap((name: string) => read(name).groups)

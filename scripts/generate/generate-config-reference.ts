@@ -10,7 +10,6 @@ import {
   viewsJsonSchema,
 } from './config-json-schema.ts'
 import { configReference } from './config-reference.ts'
-import { demoRules } from './demo-rules.ts'
 import { metricReference } from './metric-reference.ts'
 import { receiverReference } from './receiver-reference.ts'
 import { templateReference } from './template-reference.ts'
@@ -25,7 +24,6 @@ writeFileSync(join(project, 'config/views.schema.json'), viewsJsonSchema())
 writeFileSync(join(project, 'config/test-file.schema.json'), testFileJsonSchema())
 writeFileSync(join(project, 'config/part.schema.json'), partJsonSchema())
 writeFileSync(join(project, 'config/overlay.schema.json'), overlayJsonSchema())
-writeFileSync(join(project, 'config/demo/kubernetes-rules.gen.yml'), demoRules())
 writeFileSync(join(project, 'docs/reference/configuration.gen.md'), configReference())
 writeFileSync(join(project, 'docs/reference/templates.gen.md'), await templateReference())
 writeFileSync(join(project, 'docs/reference/metrics.gen.md'), await metricReference())

@@ -1,4 +1,4 @@
-// Takes the pictures of the web page and of mails in docs/images, from the built server with the alerts of two Kubernetes clusters:
+// Takes the pictures of the web page and of mails in docs/images, from the built server with the configuration and the alerts of the demo:
 //
 //   npm run pictures -- [NAME…]
 //
@@ -7,15 +7,17 @@
 /// <reference lib="dom" />
 
 import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { BrowserContextOptions, Page } from 'playwright-core'
 import { LabelSet } from '../../src/model/labels/label-set.ts'
-import { clusterAlerts } from '../../test/support/kubernetes/cluster-alerts.ts'
-import { clusterPage } from '../../test/support/kubernetes/cluster-page.ts'
 import { writeNoisyHistory } from '../../test/support/noisy-week.ts'
 import { pageFixture } from '../../test/support/page-fixture.ts'
 import { mailServer } from '../../test/support/servers/mail-server.ts'
+import { openWebhookSink } from '../../test/support/servers/webhook-sink.ts'
+import { createSilences } from '../demo/create-silences.ts'
+import { scriptedAlerts } from '../demo/scripted-alerts.ts'
 
 interface Picture {
   /** Of the file, before `-light`, `-dark` or `-phone`. */
@@ -27,6 +29,17 @@ interface Picture {
   /** Brings the page into the state to be shown; returns when it is there. */
   readonly prepare: (page: Page) => Promise<void>
 }
+
+const demo = join(import.meta.dirname, '../../config/demo')
+
+/** The same in every run, and of different ages. */
+const alerts = scriptedAlerts(demo)(0).map(({ labels, annotations }, index) => ({
+  labels,
+  annotations,
+  age: 4 + ((index * 17) % 50),
+  generatorURL: 'https://prometheus.example.org/graph',
+}))
+const alertsNamed = (name: string) => alerts.filter(({ labels }) => labels.alertname === name)
 
 const desktop = { viewport: { width: 1280, height: 800 } }
 /** Low, so that the first screen of the README has room for text. */
@@ -46,6 +59,21 @@ const pictures: readonly Picture[] = [
     variants: { light: readme, chinese: { ...readme, locale: 'zh-CN' } },
     url: '/alerts',
     prepare: (page) => page.getByRole('search').waitFor(),
+  },
+  {
+    name: 'alert',
+    url: '/alerts?search=postgres',
+    variants: { light: { viewport: { width: 1280, height: 560 } } },
+    prepare: async (page) => {
+      await page.getByRole('button', { name: /data-postgres-0/ }).click()
+      await page.getByRole('table').waitFor()
+    },
+  },
+  {
+    name: 'on-call',
+    url: '/on-call',
+    variants: { light: readme },
+    prepare: (page) => page.getByText('on-call-a').first().waitFor(),
   },
   {
     name: 'silence-form',
@@ -75,7 +103,7 @@ const pictures: readonly Picture[] = [
     name: 'wall',
     url: '/wall',
     variants: { dark: { viewport: { width: 1920, height: 1080 }, colorScheme: 'dark' } },
-    prepare: (page) => page.getByText('page 1 of').waitFor(),
+    prepare: (page) => page.getByText('NodeDown').waitFor(),
   },
   {
     name: 'calendar',
@@ -117,10 +145,20 @@ const pictures: readonly Picture[] = [
 if (execFileSync('fc-list', [':lang=zh']).length === 0)
   throw new Error('missing: a Chinese font, such as fonts-noto-cjk')
 const wanted = process.argv.slice(2)
-await using fixture = await clusterPage({ writeHistory: writeNoisyHistory })
+await using mailbox = await mailServer()
+await using webhook = await openWebhookSink()
+await using fixture = await pageFixture({
+  configuration: readFileSync(join(demo, 'alertmanager.yml'), 'utf8')
+    .replace('mailpit:1025', mailbox.smarthost)
+    .replace('http://webhook:5001/', webhook.url),
+  writeHistory: writeNoisyHistory,
+})
+await createSilences(fixture.router)
+await fixture.fire(...alerts)
+await webhook.waitFor(() => true)
 await fixture.router.post('/api/tocsin/v1/acknowledgements', {
-  createdBy: 'database-on-call',
-  fingerprints: clusterAlerts.slice(0, 1).map(({ labels }) => LabelSet.fromRecord(labels).fingerprint),
+  createdBy: 'on-call-b',
+  fingerprints: alertsNamed('NodeDown').map(({ labels }) => LabelSet.fromRecord(labels).fingerprint),
 })
 for (const { name, url, prepare, variants = usualVariants } of pictures) {
   if (wanted.length > 0 && !wanted.includes(name)) continue
@@ -148,7 +186,7 @@ async function showMail(page: Page, settings: object): Promise<void> {
     }),
     flags: ['--web.external-url=https://alerts.example.org'],
   })
-  await sender.fire(...clusterAlerts.slice(0, 3))
+  await sender.fire(...alertsNamed('KubePersistentVolumeFillingUp'))
   while (smtp.mails[0] === undefined) await sleep(100)
   await page.setContent(smtp.mails[0].html)
 }

@@ -75,6 +75,7 @@ export interface AlertSources {
    * these labels are stored or explained. Returns undefined if there is nothing to wait for.
    */
   computeSlowMatches(labelSets: readonly LabelSet[]): Promise<void> | undefined
+  isAcknowledged(fingerprint: Fingerprint): boolean
   /** Returns all current groups, in the order of their routes. */
   groups(budget: TimeBudget): Promise<readonly GroupView[]>
   /** Returns the fingerprints of the alerts that inhibit an alert with these labels. */

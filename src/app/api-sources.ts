@@ -30,6 +30,7 @@ export function apiSources({ clock, coordinator, notificationLog, lastResults, m
     config: () => coordinator.config,
     reload: () => coordinator.load(),
     groups: (budget) => groupViews(coordinator, clock.now(), budget),
+    isAcknowledged: (fingerprint) => coordinator.acknowledgements.find(fingerprint) !== undefined,
     computeSlowMatches: (labelSets) => coordinator.current.computeSlowMatches(labelSets),
     inhibitedBy: (labels, now) => coordinator.current.inhibitor.inhibitedBy(labels, now),
     inhibitionVersionAt: (now) => coordinator.current.inhibitor.versionAt(now),

@@ -43,6 +43,11 @@ export function levelOf(rank: number): Severity {
   return rank < 1.5 ? 'critical' : rank < unknownRank ? 'warning' : 'info'
 }
 
+/** Returns where an alert stands in a list: by its level, then before those that someone has answered, and then by its rank. */
+export function urgencyOf(rank: number, isAnswered: boolean): number {
+  return 100 * severities.indexOf(levelOf(rank)) + (isAnswered ? 50 : 0) + rank
+}
+
 /** Returns the level of an alert. */
 export function severityOf(labels: Pick<LabelSet, 'get'>): Severity {
   return levelOf(severityRank(labels))

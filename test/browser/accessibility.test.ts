@@ -76,7 +76,15 @@ const states: readonly State[] = [
   {
     name: 'alerts',
     url: '/alerts?silenced=true&inhibited=true&muted=true',
-    clicks: ['search section [aria-expanded]', opener, '[data-index] summary', '[data-index] input'],
+    clicks: [
+      viewsMenu,
+      '[role=menuitemcheckbox]',
+      viewsMenu,
+      '[role=menuitemcheckbox] >> nth=1',
+      opener,
+      '[data-index] summary',
+      '[data-index] input',
+    ],
     shows: '[data-selection-bar]',
   },
   { name: 'no-match', url: '/alerts?filter={a="b"}&filter=wrong', shows: '[data-invalid=true]' },
@@ -86,8 +94,8 @@ const states: readonly State[] = [
   {
     name: 'help',
     url: '/alerts',
-    clicks: ['header button:text-is("?")', '[role=dialog] input'],
-    shows: '[role=dialog] select >> nth=2',
+    clicks: ['header button', '[role=dialog] input'],
+    shows: '[role=dialog] select >> nth=4',
   },
   {
     name: 'palette',
@@ -203,6 +211,7 @@ test('a screen reader finds navigation, filter, group, alert and details in this
   const { page } = opened
   await page.getByRole('search').waitFor()
   await page.locator(opener).first().click()
+  await page.getByText('Times, events and routes').click()
   await page.getByText('Last received').waitFor()
   let unread = await page.locator('body').ariaSnapshot()
   for (const expected of [
@@ -211,10 +220,9 @@ test('a screen reader finds navigation, filter, group, alert and details in this
     'main:',
     'heading "Alerts" [level=1]',
     'combobox "Filter alerts"',
-    'region "Overview"',
+    'group "States"',
     'heading "DiskFull',
     'critical',
-    'Receivers:',
     'checkbox "Select DiskFull',
     '[expanded]',
     'link "Silence"',

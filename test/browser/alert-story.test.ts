@@ -44,13 +44,14 @@ test('from the question what would happen, to the history of the resolved alert'
   await page.goto(`${router.url}/#/alerts?silenced=true`)
   await page.getByRole('button', { name: '95 % full' }).click()
   const explanation = page.getByRole('region', { name: 'Notifications' })
-  await explanation.getByRole('row', { name: /^db \(webhook\) silenced by ann: new disks/ }).waitFor()
+  await explanation.getByRole('row', { name: /^db silenced · by ann: new disks/ }).waitFor()
+  await explanation.getByText('Times, events and routes').click()
   await explanation.getByText('Latest events').click()
   await explanation.getByText('The alert started firing.').waitFor()
   expect(sink.arrivals).toEqual([])
 
   await fetch(`${router.url}/api/v2/silence/${silenceID}`, { method: 'DELETE' })
-  await explanation.getByRole('row', { name: /^db \(webhook\) notified .* repetition at/ }).waitFor()
+  await explanation.getByRole('row', { name: /^db notified .* repetition at/ }).waitFor()
 
   await fixture.fire({ labels, ends: -1 })
   await sink.waitFor(({ payload }) => payload.status === 'resolved')

@@ -5,7 +5,14 @@
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { bulk } from '../support/bulk.ts'
-import { openPage, type PageFixture, pageFixture, seriousFaults } from '../support/page-fixture.ts'
+import {
+  chooseInView,
+  groupTitles,
+  openPage,
+  type PageFixture,
+  pageFixture,
+  seriousFaults,
+} from '../support/page-fixture.ts'
 import { startRouterProcess } from '../support/processes/alert-router.ts'
 import { freePort } from '../support/processes/free-port.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
@@ -73,22 +80,17 @@ afterAll(() => fixture?.[Symbol.asyncDispose]())
 
 const filterOf = (page: Page): Locator => page.getByRole('combobox', { name: 'Filter alerts' })
 const linesOf = (page: Page): Locator => page.locator('[aria-expanded][class*=opener]')
-const titlesOf = (page: Page): Promise<readonly string[]> => page.locator('h2').allInnerTexts()
 const hash = (page: Page): string => decodeURIComponent(new URL(page.url()).hash)
 
 describe('the list', () => {
-  test('shows the groups of the routes, the most severe first, with their failed notifications', async () => {
+  test('shows the alerts by their names, the most severe first, with their failed notifications', async () => {
     await using opened = await fixture.open('/alerts')
     const { page } = opened
     await linesOf(page).first().waitFor()
-    expect((await titlesOf(page)).map((title) => title.replace(/\s+/g, ' ').trim())).toEqual([
-      'DiskFull cluster eu',
-      'ClusterDown cluster ap',
-      'Lag cluster eu',
-    ])
+    expect(await groupTitles(page)).toEqual(['DiskFull cluster eu', 'ClusterDown', 'Lag'])
     expect(await page.getByText('2 critical').count()).toBe(1)
     await page
-      .getByText(/webhook is failing and being retried.*ECONNREFUSED/)
+      .getByText(/db \(webhook\) is failing: .*ECONNREFUSED/)
       .first()
       .waitFor()
     await expect.poll(() => page.title()).toBe('(4) Alerts · Tocsin')
@@ -118,7 +120,7 @@ describe('the list', () => {
     await page.getByRole('checkbox', { name: 'inhibited' }).check()
     await linesOf(page).first().click()
     await page.getByRole('link', { name: 'ClusterDown' }).click()
-    await page.locator('h2', { hasText: 'ClusterDown' }).waitFor()
+    await expect.poll(() => groupTitles(page)).toEqual(['ClusterDown'])
     expect(opened.complaints).toEqual([])
   })
 
@@ -127,6 +129,7 @@ describe('the list', () => {
     const { page } = opened
     await linesOf(page).first().click()
     await page.getByRole('link', { name: 'https://runbooks.example/disk' }).waitFor()
+    await page.getByText('Times, events and routes').click()
     await page.getByRole('region', { name: 'Notifications' }).getByText('Latest events').click()
     await page.getByText('The alert started firing.').waitFor()
     expect(hash(page)).toMatch(/open=[0-9a-f]{16}$/)
@@ -216,7 +219,7 @@ describe('the filter bar', () => {
 })
 
 test.each([
-  ['/alerts?receiver=db', ['DiskFull', 'Lag']],
+  ['/alerts?receiver=db', ['DiskFull cluster eu', 'Lag cluster eu']],
   ['/alerts?receiver=d.%7Cx&silenced=false', ['DiskFull', 'Lag']],
   ['/alerts?silenced=true&inhibited=true&muted=true&active=false', ['NodeDown', 'Backup', 'Slow']],
   ['/alerts?filter=%7Balertname%3D~%22L.%2Bg%7CSlow%22%7D&muted=true', ['Lag', 'Slow']],
@@ -224,27 +227,26 @@ test.each([
   ['/?filter={alertname="Lag"}', ['Lag']],
   ['/alerts?group=team&customGrouping=true', ['team db', 'team none']],
   ['/alerts?group=&customGrouping=true', ['All alerts']],
+  ['/alerts?byRoute=true', ['DiskFull cluster eu', 'ClusterDown cluster ap', 'Lag cluster eu']],
   ['/alerts?order=oldest', ['Lag', 'DiskFull', 'ClusterDown']],
   ['/alerts?order=name', ['ClusterDown', 'DiskFull', 'Lag']],
 ])('the URL %s', async (address, expected) => {
   await using opened = await fixture.open(address)
   const titles = async (): Promise<readonly string[]> =>
-    (await titlesOf(opened.page)).map((title, index) =>
-      title.replace(/\s+/g, ' ').trim().slice(0, expected[index]?.length),
-    )
+    (await groupTitles(opened.page)).map((title, index) => title.slice(0, expected[index]?.length))
   await expect.poll(titles).toEqual(expected)
 })
 
 test('receiver, grouping and order are stored in the URL', bulk, async () => {
   await using opened = await fixture.open('/alerts')
   const { page } = opened
-  await page.getByLabel('Receiver', { exact: true }).selectOption('db')
-  await page.getByLabel('Sort by').selectOption('newest')
-  await page.getByRole('button', { name: /Group by/ }).click()
-  await page.getByRole('menuitemcheckbox', { name: 'instance' }).click()
-  await expect.poll(() => hash(page)).toBe('#/alerts?receiver=db&group=instance&customGrouping=true&order=newest')
-  await page.keyboard.press('Escape')
-  await expect.poll(() => titlesOf(page)).toHaveLength(2)
+  await chooseInView(page, 'Receiver', 'db')
+  await chooseInView(page, 'Sort by', 'newest')
+  await chooseInView(page, 'Group by', 'instance')
+  await expect
+    .poll(() => hash(page))
+    .toBe('#/alerts?receiver=db&group=alertname,instance&customGrouping=true&order=newest')
+  await expect.poll(() => groupTitles(page)).toHaveLength(3)
 })
 
 test('keyboard shortcuts, help and command palette', bulk, async () => {
@@ -287,10 +289,12 @@ test('time zone and theme are persisted', bulk, async () => {
   await using opened = await fixture.open('/alerts', { timezoneId: 'Asia/Tokyo' })
   const { page } = opened
   await linesOf(page).first().click()
+  await page.getByRole('button', { name: 'Help and settings' }).click()
   await page.getByLabel('Time zone').selectOption('UTC')
-  await page.getByText(/^[0-9-]+ [0-9:]+ UTC \(/).waitFor()
+  await page.getByText(/^[0-9-]+ [0-9:]+ UTC \(/).waitFor({ state: 'attached' })
   await page.getByLabel('Theme').selectOption('dark')
   await page.reload()
+  await page.getByText('Times, events and routes').click()
   await page.getByText(/^[0-9-]+ [0-9:]+ UTC \(/).waitFor()
   expect(await page.locator('html').getAttribute('data-theme')).toBe('dark')
 })
@@ -307,9 +311,11 @@ test.each([
   const { page } = opened
   await linesOf(page).first().click()
   await page.getByRole('button', { name: 'Copy link' }).waitFor()
+  await page.getByText('Times, events and routes').click()
   // axe keeps the positions that it has measured, so nothing may arrive while it runs.
   await page.getByText('Way through the routes').waitFor()
   await page.getByRole('search').waitFor()
+  await page.evaluate(() => scrollTo(0, 0))
   expect(await seriousFaults(page)).toEqual([])
   await filterOf(page).click()
   await page.getByRole('listbox').getByRole('option').first().waitFor()
@@ -409,7 +415,7 @@ test('while alerts are being refused, neither the page nor the wall says that al
   await using list = await deaf.open('/alerts')
   await using wall = await deaf.open('/wall')
   await list.page.getByRole('heading', { name: 'Alerts do not get in' }).waitFor()
-  await wall.page.getByText(/problem/).waitFor()
+  await wall.page.getByText('alerts are being refused').waitFor()
   for (const { page } of [list, wall]) expect(await page.getByText('All quiet').count()).toBe(0)
 })
 

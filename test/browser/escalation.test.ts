@@ -81,12 +81,12 @@ test('the steps go on after a member is killed, until the link of a mail is used
   const { y = 0, height = 0 } = (await button.boundingBox()) ?? {}
   expect(y + height).toBeLessThan(phone.viewport.height)
   await using list = await openPage(browser, `${link.origin}/#/alerts`)
-  await list.page.getByText('escalates to lead at').waitFor()
+  await list.page.getByText(/escalates at .* to lead/).waitFor()
   expect(await other?.metric('tocsin_alerts_acknowledged')).toBe(0)
 
   await button.tap()
-  await page.getByText('acknowledged by someone at third').waitFor()
-  await list.page.getByText('acknowledged by someone at third').first().waitFor()
+  await page.getByText('acknowledged by third').waitFor()
+  await list.page.getByText('acknowledged by third').first().waitFor()
   expect(await accessibilityFaults(page)).toEqual([])
   await sleep(lastStepAt + 6000 - Date.now())
   expect(recipients()).toEqual(['on-call', 'second', 'third'])
@@ -175,10 +175,10 @@ test('a page from before a handover is escalated after it, and then acknowledged
   await page.getByLabel('Note').fill('do not restart')
   await acknowledge.tap()
   await late.page.getByText('do not restart').waitFor()
-  await page.getByText('acknowledged by someone at day until').waitFor()
+  await page.getByText('acknowledged by day until').waitFor()
   await expect.poll(() => page.locator('dl').innerText()).toMatch(/Up next\s+night at/)
   const { createdAt, endsAt } = JSON.parse(await run('ack query -o json')).find(
-    ({ createdBy }: { createdBy: string }) => createdBy === 'someone at day',
+    ({ createdBy }: { createdBy: string }) => createdBy === 'day',
   )
   expect((Date.parse(endsAt) - Date.parse(createdAt)) / 3_600_000).toBeCloseTo(1)
 
@@ -190,9 +190,9 @@ test('a page from before a handover is escalated after it, and then acknowledged
   await late.page.getByText('acknowledged by storage').waitFor()
   await late.page.unrouteAll({ behavior: 'wait' })
 
-  await page.getByRole('link', { name: 'All alerts' }).tap()
-  await page.getByRole('button', { name: 'Actions' }).first().tap()
-  await page.getByRole('menuitem', { name: 'Escalate now' }).tap()
+  await page.getByRole('link', { name: /All alerts|unanswered/ }).tap()
+  await page.locator('[class*=opener]', { hasText: 'db-1' }).first().tap()
+  await page.getByRole('button', { name: 'Escalate now' }).tap()
   await page.getByLabel('Your name').fill('second')
   await confirm.tap()
   await paged().toEqual(['day', 'night', 'second', 'third'])

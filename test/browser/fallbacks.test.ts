@@ -47,12 +47,8 @@ test('the pages show who stands in, what waits for a digest, and which heartbeat
   await page.getByText(', the fallback for pager, was notified').waitFor()
   await page.getByRole('link', { name: /^Alerts/ }).click()
   await page.getByText('operations stands in').waitFor()
-  await page
-    .getByText(/^next in 4 h/)
-    .first()
-    .waitFor()
   await page.getByRole('link', { name: 'Status 1 failing receiver' }).waitFor()
-  expect(await page.getByText('in the digest of').count()).toBe(2)
+  expect(await page.getByText('still to notify').count()).toBe(2)
   expect(await accessibilityFaults(page)).toEqual([])
   expect(opened.complaints).toEqual([])
 })

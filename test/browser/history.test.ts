@@ -190,6 +190,7 @@ describe('the search', () => {
     await page.getByLabel('Time', { exact: true }).blur()
     await page.keyboard.press('/')
     await page.keyboard.type('econnref', { delay: 15 })
+    await page.keyboard.press('Enter')
     await expect.poll(() => hash(page)).toBe('#/history?search=econnref&show=failures&receiver=broken&range=hour')
     await page.reload()
     await entry(page, 'ECONNREFUSED').waitFor()
@@ -206,7 +207,7 @@ describe('the search', () => {
     expect(await page.getByRole('button', { name: /^Search without alertname/ }).count()).toBe(0)
     await page.getByRole('button', { name: 'Search without “nonsense”' }).click()
     await entry(page, 'Disk').waitFor()
-    expect(await page.getByRole('searchbox').inputValue()).toBe('')
+    expect(await page.getByText('“nonsense”').count()).toBe(0)
   })
 
   test('explains a failure, and how to turn the history on', async () => {
@@ -225,11 +226,13 @@ describe('the search', () => {
 test('a group, an alert, a silence and a receiver lead to their history', async () => {
   await using opened = await fixture.open('/alerts?filter={alertname="Lag"}')
   const { page } = opened
+  await page.getByRole('button', { name: '47 s behind' }).click()
+  await page.getByText('Times, events and routes').click()
   await page.getByTitle('History of this group').click()
   await entry(page, 'A group for broken was opened').waitFor()
   expect(await entries(page).filter({ hasText: 'of ops' }).count()).toBe(0)
   await page.goBack()
-  await page.getByRole('button', { name: '47 s behind' }).click()
+  await page.getByText('Times, events and routes').click()
   await page.getByText('Way through the routes').click()
   await page.getByText('team="db" → broken: assigned').waitFor()
   await page.getByRole('link', { name: 'All history of this alert' }).click()

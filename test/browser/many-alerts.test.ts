@@ -4,7 +4,7 @@
 
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { manyAlerts } from '../support/many-alerts.ts'
-import { type PageFixture, pageFixture, seriousFaults } from '../support/page-fixture.ts'
+import { chooseInView, type PageFixture, pageFixture, seriousFaults } from '../support/page-fixture.ts'
 
 const configuration = `
 route: { receiver: ops, group_by: [alertname, cluster], group_wait: 1h }
@@ -23,7 +23,7 @@ beforeAll(async () => {
 afterAll(() => fixture?.[Symbol.asyncDispose]())
 
 test('the list begins with the most severe groups, and loads others when the user asks for them', async () => {
-  await using opened = await fixture.open('/alerts')
+  await using opened = await fixture.open('/alerts?byRoute=true')
   const { page } = opened
   const requests: string[] = []
   page.on('request', (request) => requests.push(request.url()))
@@ -31,7 +31,7 @@ test('the list begins with the most severe groups, and loads others when the use
   // All numbers are about all alerts.
   await expect.poll(() => page.title()).toBe('(6000) Alerts · Tocsin')
   await page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'Alerts 6,000' }).waitFor()
-  await page.getByRole('region', { name: 'Overview' }).getByRole('button', { name: '3,000 warning' }).waitFor()
+  await page.getByRole('search').getByRole('button', { name: '3,000 warning' }).waitFor()
   const first = page.locator('[data-index]').first()
   await first.getByText('30 critical').waitFor()
 
@@ -55,7 +55,7 @@ test('the list begins with the most severe groups, and loads others when the use
 test('the wall display shows the alerts of its view, even if they are not among the first of all alerts', async () => {
   await using opened = await fixture.open('/wall?filter={severity="info"}')
   await opened.page.getByText('1,500 info').waitFor()
-  expect(await opened.page.getByRole('listitem').first().innerText()).toMatch(/^30 × Alert/)
+  expect(await opened.page.getByRole('listitem').first().innerText()).toMatch(/^60 × Alert/)
 })
 
 test('the overview and a grouping by labels count all alerts', async () => {
@@ -65,7 +65,7 @@ test('the overview and a grouping by labels count all alerts', async () => {
     .poll(() => page.locator('[data-index="0"]').innerText())
     .toMatch(/500 critical\s+1,000 warning\s+500 info/)
   await page.getByRole('button', { name: 'Show 1,990 more' }).first().waitFor()
-  await page.getByRole('button', { name: 'Labels' }).click()
+  await chooseInView(page, 'Counts of labels')
   await page.getByRole('button', { name: 'postgres 2,000' }).waitFor()
 })
 
@@ -81,6 +81,15 @@ test('the page uses the response that index.html preloads', async () => {
   expect(initiators).toEqual(['link'])
 })
 
+test('words find an alert that the list has not loaded', async () => {
+  await using opened = await fixture.open('/alerts')
+  const { page } = opened
+  await page.getByRole('combobox', { name: 'Filter alerts' }).fill('WRONG on host-5999')
+  await page.keyboard.press('Enter')
+  await page.getByRole('link', { name: 'Silence this alert' }).click()
+  await page.getByText('Silences 1 of 6,000 firing alerts').waitFor()
+})
+
 test('pages that wait for the same window do not exceed --web.get-concurrency', async () => {
   const status = async () => (await fetch(`${fixture.router.url}/api/tocsin/v1/groups?window=5000&labels=true`)).status
   expect(new Set(await Promise.all(Array.from({ length: 100 }, status)))).toEqual(new Set([200]))
@@ -92,7 +101,7 @@ test('the actions of a group also cover the alerts that the list has not loaded'
   await page.getByRole('button', { name: 'Acknowledge group' }).first().click()
   await page.getByLabel('Your name').fill('storage')
   await page.keyboard.press('Enter')
-  await page.getByText('Acknowledged 30 alerts.').waitFor()
+  await page.getByText('Acknowledged 60 alerts.').waitFor()
   await page.getByRole('link', { name: 'Silence group' }).first().click()
-  await page.getByText('Silences 30 of 6,000 firing alerts').waitFor()
+  await page.getByText('Silences 60 of 6,000 firing alerts').waitFor()
 })

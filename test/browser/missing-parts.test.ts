@@ -29,7 +29,7 @@ test('the alerts stay on the screen without any of the parts, which follow when 
   await page.route('**/assets/*', (route) => route.abort())
   const alert = page.getByText('95 % full')
   await page.getByRole('checkbox', { name: /^Select/ }).check()
-  await page.getByRole('button', { name: 'Acknowledge', exact: true }).click()
+  await page.getByRole('button', { name: 'Acknowledge', exact: true }).last().click()
   await page.getByRole('link', { name: 'History', exact: true }).click()
   await alert.waitFor({ state: 'detached' })
   await page.evaluate(() => location.assign('#/alerts?filter={alertname=~"D[a-z]+Full"}'))

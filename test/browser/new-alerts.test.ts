@@ -4,7 +4,7 @@
 
 import type { Locator, Page, Route } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { type PageFixture, pageFixture } from '../support/page-fixture.ts'
+import { groupTitles, type PageFixture, pageFixture } from '../support/page-fixture.ts'
 
 const configuration = `
 route: { receiver: ops, group_by: [alertname], group_wait: 0s, group_interval: 1h }
@@ -19,8 +19,6 @@ beforeAll(async () => {
 
 afterAll(() => fixture?.[Symbol.asyncDispose]())
 
-const titlesOf = async (page: Page): Promise<readonly string[]> =>
-  (await page.locator('h2').allInnerTexts()).map((title) => title.trim())
 const pillOf = (page: Page): Locator => page.getByText(/\d (new|removed)/)
 
 /** Fires one alert that stays, and opens the page with only the alerts of the test. */
@@ -29,7 +27,7 @@ async function openWith(team: string) {
   const opened = await fixture.open(`/alerts?filter={team="${team}"}`)
   const { page } = opened
   await page.getByText('live', { exact: true }).waitFor()
-  await expect.poll(() => titlesOf(page)).toEqual(['First'])
+  await expect.poll(() => groupTitles(page)).toEqual(['First'])
   await page.clock.install()
   return opened
 }
@@ -43,7 +41,7 @@ test('new alerts show at once, and are marked as new for a minute', async () => 
     { labels: { alertname: 'Second', team: 'a', severity: 'critical' } },
     { labels: { alertname: 'Elsewhere', team: 'b', severity: 'critical' } },
   )
-  await expect.poll(() => titlesOf(page)).toEqual(['Second', 'First'])
+  await expect.poll(() => groupTitles(page)).toEqual(['Second', 'First'])
   expect(await page.getByText('new', { exact: true }).count()).toBe(1)
   // The title and the icon count the alerts that match the filter.
   await expect.poll(() => page.title()).toBe('(2) Alerts · Tocsin')
@@ -89,10 +87,10 @@ test.each<[string, (page: Page) => Promise<unknown>, (page: Page) => Promise<unk
     { labels: { alertname: 'First', team, severity: 'warning' }, ends: -1 },
   )
   await page.getByText('2 new, 1 critical, 1 removed').waitFor()
-  expect(await titlesOf(page)).toEqual(['First'])
+  expect(await groupTitles(page)).toEqual(['First'])
   await expect.poll(() => page.title()).toBe('(2) Alerts · Tocsin')
   await leave(page)
-  await expect.poll(() => titlesOf(page)).toEqual(['Second', 'Third'])
+  await expect.poll(() => groupTitles(page)).toEqual(['Second', 'Third'])
   expect(await pillOf(page).count()).toBe(0)
 })
 
@@ -109,7 +107,7 @@ test('new alerts wait while the page is scrolled down, until the user returns to
   await page.clock.fastForward(6_000)
   expect(await pillOf(page).count()).toBe(1)
   await page.evaluate(() => window.scrollTo({ top: 0 }))
-  await expect.poll(async () => (await titlesOf(page))[0]).toBe('Second')
+  await expect.poll(async () => (await groupTitles(page))[0]).toBe('Second')
 })
 
 test('an alert that arrives during the first request shows at once', async () => {
@@ -126,5 +124,5 @@ test('an alert that arrives during the first request shows at once', async () =>
   }
   await page.route('**/api/tocsin/v1/groups?*', delay, { times: 1 })
   await page.goto(`${fixture.router.url}/#/alerts?filter={team="slow"}`)
-  await expect.poll(() => titlesOf(page)).toHaveLength(2)
+  await expect.poll(() => groupTitles(page)).toHaveLength(2)
 })

@@ -4,7 +4,7 @@
 
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { type PageFixture, pageFixture, seriousFaults } from '../support/page-fixture.ts'
+import { chooseInView, type PageFixture, pageFixture, seriousFaults } from '../support/page-fixture.ts'
 
 const configuration = `
 route: { receiver: ops, group_by: [alertname], group_wait: 0s, group_interval: 1h }
@@ -40,14 +40,14 @@ const hash = (page: Page): string => decodeURIComponent(new URL(page.url()).hash
 test('severities and labels have counts, and a click filters or excludes', async () => {
   await using opened = await fixture.open('/alerts')
   const { page } = opened
-  const overview = page.getByRole('region', { name: 'Overview' })
+  const overview = page.getByRole('search')
   await overview.getByRole('button', { name: '2 critical' }).click()
   await expect.poll(() => hash(page)).toBe('#/alerts?filter={severity=~"critical|page"}')
   await overview.getByRole('button', { name: 'warning' }).waitFor({ state: 'detached' })
   await page.goBack()
   await overview.getByRole('button', { name: '1 other' }).click({ modifiers: ['Shift'] })
   await expect.poll(() => hash(page)).toBe('#/alerts?filter={severity!=""}')
-  await overview.getByRole('button', { name: 'Labels' }).click()
+  await chooseInView(page, 'Counts of labels')
   await overview.getByRole('button', { name: 'us 1' }).click({ modifiers: ['Shift'] })
   await expect.poll(() => hash(page)).toBe('#/alerts?filter={severity!="",cluster!="us"}')
   // The panel is still open after the next visit.
@@ -69,8 +69,7 @@ test('the alerts and commands for them can be copied', async () => {
     ['As CSV', 'startsAt,state,alertname,cluster,severity,summary\r\n'],
     ['Command for amtool', `amtool alert query --alertmanager.url=${fixture.router.url}/ --active 'cluster="us"'`],
   ] as const) {
-    await page.getByRole('button', { name: 'Copy the alerts' }).click()
-    await page.getByRole('menuitem', { name: item }).click()
+    await chooseInView(page, 'Copy', item)
     const copied = (): Promise<string> => page.evaluate(() => navigator.clipboard.readText())
     await expect
       .poll(async () => (await copied()).replace(/\(\d+ s\)/, '(0 s)').slice(0, expected.length))
@@ -85,8 +84,7 @@ test('the runbook is on the line of an alert, and its details begin with its own
   const runbook = page.getByRole('link', { name: 'Runbook', exact: true })
   expect(await runbook.getAttribute('href')).toBe('https://runbooks.example/e')
   await page.setViewportSize({ width: 360, height: 740 })
-  await page.getByRole('button', { name: 'Actions' }).waitFor()
-  expect(await runbook.isVisible()).toBe(true)
+  await runbook.waitFor({ state: 'hidden' })
   await page.locator('[aria-expanded][class*=opener]').click()
   expect((await page.locator('[class*=details]').first().innerText()).replace(/\s+/g, ' ')).toMatch(
     /^summary It is slow description Queries take 9 s runbook_url https:\/\/runbooks.example\/e .*team db/,
@@ -113,6 +111,7 @@ test('the command palette finds alerts by their labels', async () => {
 test('a chart of the last day leads to what happened in an hour', async () => {
   await using opened = await fixture.open('/alerts?filter={cluster="eu"}')
   const { page } = opened
+  await chooseInView(page, 'Chart of the last day')
   const chart = page.getByRole('navigation', { name: 'New alerts of the last 24 hours' })
   await expect
     .poll(async () => (await page.getByRole('figure').innerText()).replace(/\s+/g, ' '))

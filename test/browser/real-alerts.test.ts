@@ -24,7 +24,8 @@ afterEach(async () => {
   const ids = (await made()).map(({ id }) => id)
   for (const id of ids) await fetch(`${fixture.router.url}/api/v2/silence/${id}`, { method: 'DELETE' })
   // Pages share this response for a moment, so the next test could begin with these silences.
-  const shared = '/api/tocsin/v1/groups?window=500&silenced=false&inhibited=false&muted=false&order=severity'
+  const shared =
+    '/api/tocsin/v1/groups?window=500&silenced=false&inhibited=false&muted=false&order=severity&group_by=alertname'
   for (const id of ids)
     await expect.poll(async () => (await fetch(fixture.router.url + shared)).text()).not.toContain(id)
   await page.unrouteAll()
@@ -103,7 +104,7 @@ describe.each([
       ['/matrix?rows=deployment', 'tbody th', 15],
       ['/matrix?columns=persistentvolumeclaim', 'thead th', 4],
       ['/history', '[aria-label="Notifications by hour"] tbody th', 7],
-      ['/wall?group=persistentvolumeclaim', 'li bdi', 4],
+      ['/wall?group=persistentvolumeclaim', 'li bdi', 9],
     ] as const) {
       await page.goto(`${fixture.router.url}/#${address}`)
       // A phone begins with the heat map folded away.
@@ -123,6 +124,8 @@ describe.each([
     }
     await visit('/alerts', viewport)
     await page.getByRole('search').waitFor()
+    const line = page.locator('[class*=opener]').first()
+    await (viewport.width < 720 ? line.click() : line.hover())
     await expectInSight(link('Silence').first())
     await link('Silence').first().click()
     await typeComment('clicks')
@@ -178,8 +181,8 @@ test('a step and a fallback list what has reached them, and silencing such a lis
 })
 
 test('a header says once what the rows share, acts on them, and a wider silence marks the extra alerts', async () => {
-  await visit(volumes)
-  await expect.poll(() => page.getByText(`escalates to ${receivers.lead}`).count()).toBe(2)
+  await visit(`${volumes}&byRoute=true`)
+  await expect.poll(() => page.getByText(new RegExp(`escalates at .* to ${receivers.lead}`)).count()).toBe(2)
   expect(await page.getByText('A persistent volume is nearly full.').count()).toBe(2)
   await page.getByRole('button', { name: 'Acknowledge group' }).first().click()
   await page.getByLabel('Your name').fill('storage')

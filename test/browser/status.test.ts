@@ -113,7 +113,7 @@ describe('the page', () => {
     )
     expect((await router.post('/-/reload')).status).toBe(500)
     await page.getByRole('heading', { name: /Configuration rejected at \d\d:\d\d/ }).waitFor()
-    const report = await page.locator('pre').first().innerText()
+    const report = await page.locator('section', { hasText: 'Configuration rejected' }).locator('pre').innerText()
     expect(report).toMatch(/alertmanager\.yml:4:\d+: .*webhook_confgis/)
     // Lines of the file may contain secrets, so only `tocsin check-config` quotes them.
     expect(report).not.toContain('[]')

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { type PageFixture, pageFixture, seriousFaults } from '../support/page-fixture.ts'
+import { chooseInView, groupTitles, type PageFixture, pageFixture, seriousFaults } from '../support/page-fixture.ts'
 
 const configuration = `
 route: { receiver: ops, group_by: [alertname], group_wait: 0s, group_interval: 1h }
@@ -36,30 +36,30 @@ beforeAll(async () => {
 afterAll(() => fixture?.[Symbol.asyncDispose]())
 
 const hash = (page: Page): string => decodeURIComponent(new URL(page.url()).hash)
-const titlesOf = async (page: Page): Promise<readonly string[]> =>
-  (await page.locator('h2').allInnerTexts()).map((title) => title.replace(/\s+/g, ' ').trim())
 
 test('the page begins with the default view of the server, and shows the others in a menu', async () => {
   await using opened = await fixture.open('/')
   const { page } = opened
-  await expect.poll(() => titlesOf(page)).toEqual(['team db'])
+  await expect.poll(() => groupTitles(page)).toEqual(['team db'])
   expect(hash(page)).toBe('#/alerts?view=Databases')
   await expect.poll(() => page.title()).toBe('(2) Databases · Tocsin')
   await page.getByRole('button', { name: 'View: Databases' }).click()
   expect(await seriousFaults(page, ['aria-hidden-focus'])).toEqual([])
   await page.getByRole('menuitemradio', { name: '<img src=x' }).click()
-  await expect.poll(() => titlesOf(page)).toEqual(['Slow'])
+  await expect.poll(() => groupTitles(page)).toEqual(['Slow'])
   await page.getByRole('button', { name: 'View: <img' }).click()
   await page.getByRole('menuitem', { name: 'All active alerts' }).click()
-  await expect.poll(() => titlesOf(page)).toHaveLength(3)
+  await expect.poll(() => groupTitles(page)).toHaveLength(3)
   // Another filter is another view.
   await page.goto(`${fixture.router.url}/#/alerts?view=Databases`)
-  await expect.poll(() => titlesOf(page)).toEqual(['team db'])
+  await expect.poll(() => groupTitles(page)).toEqual(['team db'])
   await page.getByRole('button', { name: 'Remove team="db"' }).click()
   await expect.poll(() => hash(page)).toBe('#/alerts?group=team&customGrouping=true')
-  await page.getByRole('button', { name: 'Views' }).waitFor()
+  await page.getByRole('button', { name: 'View', exact: true }).waitFor()
   await page.goto(`${fixture.router.url}/#/wall?view=Databases`)
-  await expect.poll(() => page.getByRole('listitem').allInnerTexts()).toEqual([expect.stringMatching(/^2 × db/)])
+  await expect
+    .poll(() => page.getByRole('listitem').allInnerTexts())
+    .toEqual([expect.stringMatching(/^DiskFull db/), expect.stringMatching(/^Lag db/)])
   expect(opened.complaints).toEqual([])
 })
 
@@ -76,7 +76,7 @@ test('the user saves a view in the browser, exports, deletes and imports it', as
   await page.getByRole('button', { name: 'View: Warnings' }).waitFor()
   await page.goto(`${fixture.router.url}/#/alerts`)
   await page.reload()
-  await page.getByRole('button', { name: 'Views' }).click()
+  await page.getByRole('button', { name: 'View', exact: true }).click()
   await page.getByRole('menuitemradio', { name: 'Warnings' }).click()
   await expect.poll(() => hash(page)).toBe('#/alerts?filter={severity="warning"}&order=name')
 
@@ -88,7 +88,7 @@ test('the user saves a view in the browser, exports, deletes and imports it', as
   ])
   const exported = readFileSync(await download.path())
   expect(JSON.parse(String(exported))).toEqual({
-    views: [{ name: 'Warnings', matchers: ['severity="warning"'], order: 'name' }],
+    views: [{ name: 'Warnings', matchers: ['severity="warning"'], group_by: ['alertname'], order: 'name' }],
   })
   await page.getByRole('button', { name: 'Delete Warnings' }).click()
   await expect.poll(() => page.getByText('Warnings', { exact: true }).count()).toBe(0)
@@ -119,8 +119,7 @@ test('a view has columns, and labels have links and colours', async () => {
   // The rows below move when the details have arrived.
   await expect.poll(() => seriousFaults(page)).toEqual([])
   await page.keyboard.press('Escape')
-  await page.getByRole('button', { name: 'Display' }).click()
-  await page.getByRole('menuitemcheckbox', { name: 'severity' }).first().click()
+  await chooseInView(page, 'Columns', 'severity')
   await page.getByTitle('severity="critical"', { exact: true }).waitFor()
   expect(hash(page)).toBe('#/alerts?group=&customGrouping=true&columns=team,severity&compact=true')
   expect(opened.complaints).toEqual([])

@@ -76,6 +76,7 @@ export function apiFixture(given: ApiFixtureOptions = {}): ApiFixture {
     config: () => config,
     alerts,
     silences,
+    isAcknowledged: () => false,
     groups: async () => groupsOf(config.route, alerts, identities),
     slowMatches,
     computeSlowMatches: () => undefined,

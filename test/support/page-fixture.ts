@@ -147,3 +147,21 @@ export async function accessibilityFaults(page: Page, exceptions: readonly strin
       )
   }, exceptions)
 }
+
+/** Returns the titles of the groups on the Alerts page. That of a lone alert is the name on its line. */
+export async function groupTitles(page: Page): Promise<readonly string[]> {
+  const titles = await page.locator('h2, [data-lone=true] [class*=opener] > :first-child').allInnerTexts()
+  return titles.map((title) => title.replace(/\s+/g, ' ').trim())
+}
+
+/** Opens the menu of the Alerts page, and clicks the items that begin with these texts in turn. */
+export async function chooseInView(page: Page, ...items: readonly string[]): Promise<void> {
+  await page.getByRole('button', { name: /^View/ }).click()
+  for (const item of items)
+    await page
+      .getByRole('menu')
+      .last()
+      .locator('[role^=menuitem]', { hasText: new RegExp(`^✓?${item}`) })
+      .first()
+      .click()
+}

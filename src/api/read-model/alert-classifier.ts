@@ -3,7 +3,7 @@
 
 import type { Alert } from '../../model/alert.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
-import { type Severity, severityOf } from '../../model/severity.ts'
+import { severityRank } from '../../model/severity.ts'
 import { type Instant, zeroTimestamp } from '../../model/time/instant.ts'
 import type { TimeBudget } from '../../platform/event-loop/time-budget.ts'
 import type { AlertSources, GroupView } from '../api-deps.ts'
@@ -16,7 +16,8 @@ export interface Classification {
   /** Infinite if the alert has no end. */
   readonly endsAt: Instant
   readonly labels: LabelSet
-  readonly severity: Severity
+  /** See `severityRank`. */
+  readonly rank: number
   readonly isSilenced: boolean
   readonly isInhibited: boolean
 }
@@ -70,7 +71,7 @@ export class AlertClassifier {
       startsAt,
       endsAt,
       labels,
-      severity: severityOf(labels),
+      rank: severityRank(labels),
       isSilenced: this.#sources.silences.silencedBy(labels, now).length > 0,
       isInhibited: this.#sources.inhibitedBy(labels, now).length > 0,
     }

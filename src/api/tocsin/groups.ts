@@ -14,7 +14,7 @@ import type { CachedAlert, Suppression } from '../read-model/cached-alert.ts'
 import { commaSeparated, joinWithinBudget } from '../response/json-stream.ts'
 import { wireResult } from './integration-result.ts'
 import { isoTime } from './iso-time.ts'
-import type { WireGroup, WireGroupCounts, WireIntegrationResult } from './schema.ts'
+import type { WireGroup, WireGroupCounts, WireGroups, WireIntegrationResult } from './schema.ts'
 import { canBeInSeveralGroups } from './window/alert-counter.ts'
 import { chooseAlerts } from './window/alert-window.ts'
 import { groupId } from './window/group-id.ts'
@@ -62,13 +62,16 @@ async function windowJson(
     budget,
     now: reader.now,
     classify: reader.classifier(budget),
+    isAcknowledged: deps.isAcknowledged,
     canRepeat: canBeInSeveralGroups(deps.config().route),
   })
   const integrations = integrationsByReceiver(deps)
   const unique = new Map(groups.flatMap((group) => group.alerts).map((alert) => [alert.labels.fingerprint, alert]))
   const alerts = [...unique.values()].flatMap((alert) => reader.find(alert) ?? [])
   const isUnfiltered =
-    window.filter.matchers.length === 0 && counts.receivers.every((name) => window.receivers.matches(name))
+    window.filter.matchers.length === 0 &&
+    window.search === undefined &&
+    counts.receivers.every((name) => window.receivers.matches(name))
   const lastEnded = isUnfiltered && counts.matching === 0 ? lastEnd(deps) : undefined
   const wireGroups: WireGroup[] = []
   for (const { group, window, ...shown } of groups) {
@@ -86,7 +89,10 @@ async function windowJson(
     window: counts,
     ...(lastEnded !== undefined && { lastEnded: isoTime(lastEnded) }),
     groups: wireGroups,
-    restored: alerts.map(({ alert }) => alert.labels.fingerprint).filter((each) => deps.alerts.isRestored(each)),
+    ...marksOf(
+      alerts.map(({ alert }) => alert.labels.fingerprint),
+      deps,
+    ),
   }
   const list = alerts.map((cached) => reader.toJson(cached, reader.receivers(cached).toSorted(compareUtf8)))
   return `${JSON.stringify(head).slice(0, -1)},"alerts":[${list.join()}]}\n`
@@ -134,8 +140,14 @@ function* groupsTexts({ deps, reader, cursor, groups, withAlerts }: GroupsInput)
   yield* commaSeparated(withAlerts ? [...found.values()] : [], ({ cached, receivers }) =>
     reader.toJson(cached, receivers.sort(compareUtf8)),
   )
-  const restored = [...found.keys()].filter((fingerprint) => deps.alerts.isRestored(fingerprint))
-  yield `],"restored":${JSON.stringify(restored)}}\n`
+  yield `],${JSON.stringify(marksOf([...found.keys()], deps)).slice(1)}\n`
+}
+
+function marksOf(all: readonly Fingerprint[], deps: ApiDeps): Pick<WireGroups, 'restored' | 'acknowledged'> {
+  return {
+    restored: all.filter((each) => deps.alerts.isRestored(each)),
+    acknowledged: all.filter((each) => deps.isAcknowledged(each)),
+  }
 }
 
 /** Yields an empty text now and then, so that the time budget is checked. */

@@ -98,6 +98,7 @@ export const WireGroups = w.component(
     lastEnded: w.optional(w.text, 'When the last alert ended. Present only when `groups` is empty and the server has not yet deleted all resolved alerts.'),
     alerts: w.about(w.list(WireAlert), 'All alerts of the groups, in the format of /api/v2/alerts. Each alert appears once. The order has no meaning.'),
     restored: w.about(w.list(w.text), 'Fingerprints of the alerts that were restored when the server started, and have not been received again since.'),
+    acknowledged: w.about(w.list(w.text), 'Fingerprints of the alerts that someone has acknowledged.'),
     window: w.optional(WireAlertWindow, 'Present if the server has so many alerts that `groups` and `alerts` have only those that come first.'),
   },
 )

@@ -49,12 +49,15 @@ export function overrideRoutes(rotas: RotaStore, scheduler: FairScheduler): read
       path: '/overrides',
       permission: 'silence',
       summary: 'End an override now, or cancel one that has not begun',
-      query: { id: w.about(w.text, 'The id of the override.') },
+      query: {
+        id: w.about(w.text, 'The id of the override.'),
+        author: w.optional(w.text, 'Who ends it, for the history. A login has priority.'),
+      },
       responses: { 200: { description: 'It has ended' }, 404: refusal('There is no such override'), ...refusals },
-      async handle({ query: { id }, caller }) {
+      async handle({ query: { id, author }, caller }) {
         const bounded = refuseBounds(caller)
         if (bounded !== undefined) return bounded
-        const written = rotas.removeOverride(id, caller?.identity?.name)
+        const written = rotas.removeOverride(id, caller?.identity?.name ?? author?.slice(0, 200))
         if (written === undefined) return errorResponse(404, 'there is no such override, or it has ended')
         const error = await written
         return error === undefined ? emptyResponse : notOnDisk(error)

@@ -1,7 +1,7 @@
 // Divides what a list of alerts says between its header, which has what all of them share, and their lines, which have the rest.
 
 import { textNames } from '../../model/annotation-names.ts'
-import { isIdentifying, isMinor } from '../../model/labels/distinguishing-labels.ts'
+import { isIdentifying } from '../../model/labels/distinguishing-labels.ts'
 import { type NamingLabels, namingLabels } from '../../model/labels/naming-labels.ts'
 import { shortenValues } from '../../model/labels/shorten-values.ts'
 import { cached } from '../cached.ts'
@@ -43,7 +43,7 @@ export interface ComparisonOptions {
 }
 
 export interface AlertComparison {
-  /** The labels that all alerts share besides the title, by importance. A single alert shares nothing. */
+  /** The labels that name all alerts besides the title, by importance. A single alert shares nothing. */
   readonly sharedLabels: readonly Label[]
   /** The summary of all alerts, or '' if they have different ones. */
   readonly sharedText: string
@@ -62,16 +62,18 @@ export function compareAlerts(alerts: readonly ComparedAlert[], options: Compari
   const omitted = [...Object.keys(title), ...hidden]
   const shared = alerts.length > 1 ? sharedLabels(alerts) : []
   const hasHeader = alerts.length > 1 && !isPartial
-  const inHeader = shared.filter(([name]) => hasHeader && !omitted.includes(name) && !isMinor(name))
+  // Alerts with different names have different kinds of labels and texts, and their names distinguish them already.
+  const byName = Map.groupBy(alerts, ({ labels }) => labelOf(labels, 'alertname'))
+  const kindOf = cached((name: string) => compareKind(byName.get(name) ?? [], { title, hidden }))
+  const { host, places } = kindOf(labelOf(alerts[0]?.labels ?? {}, 'alertname'))
+  const naming = ['alertname', ...host, ...places]
+  const inHeader = shared.filter(([name]) => hasHeader && !omitted.includes(name) && naming.includes(name))
   const isNameInHeader = Object.hasOwn(title, 'alertname') || inHeader.some(([name]) => name === 'alertname')
   const nameOf = ({ labels }: ComparedAlert): string => (isNameInHeader ? '' : labelOf(labels, 'alertname'))
   const [summary = '', ...otherSummaries] = new Set(alerts.map(({ annotations = {} }) => summaryOf(annotations)))
   const sharedText = hasHeader && otherSummaries.length === 0 ? summary : ''
 
-  // Alerts with different names have different kinds of labels and texts, and their names distinguish them already.
-  const byName = Map.groupBy(alerts, ({ labels }) => labelOf(labels, 'alertname'))
   const elsewhere = [...omitted, ...inHeader.map(([name]) => name)]
-  const kindOf = cached((name: string) => compareKind(byName.get(name) ?? [], { title, hidden }))
   const shortenerOf = cached((name: string) =>
     shortenValues(
       alerts.map(({ labels }) => labelOf(labels, name)),

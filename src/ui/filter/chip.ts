@@ -52,6 +52,14 @@ export function parseTyped(typed: string, vocabulary: LabelVocabulary): readonly
   return read.ok ? read.chips : [{ text, error: read.error, position: read.position }]
 }
 
+/** Whether typed text is neither matchers, nor labels as programs print them, nor the name of an alert. */
+export function isSearch(typed: string, vocabulary: LabelVocabulary): boolean {
+  const text = typed.trim()
+  const [, label = ''] = /^([\w.]+): /.exec(text) ?? []
+  const isLabels = /[={\n]|!~|^\[(?:FIRING|RESOLVED)|^map\[/.test(text) || vocabulary.counts(label).size > 0
+  return !isLabels && !vocabulary.counts('alertname').has(text)
+}
+
 /** Parses the `filter` parameters of a URL. Alertmanager writes all matchers into one parameter, in braces. */
 export function parseFilters(filters: readonly string[]): readonly Chip[] {
   return filters.flatMap(parseChips)

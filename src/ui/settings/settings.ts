@@ -22,6 +22,8 @@ export class Settings {
   readonly notifications: Observable<NotificationsByView>
   /** Whether the overview on the Alerts page shows the labels. */
   readonly hasLabelPanel: Observable<boolean>
+  /** Whether it shows the chart of the last day. */
+  readonly hasChart: Observable<boolean>
   /** The views of the Alerts page that the user has saved. */
   readonly views: Observable<readonly WireView[]>
 
@@ -38,6 +40,7 @@ export class Settings {
       formatNotificationSettings,
     )
     this.hasLabelPanel = persisted(storage, 'tocsin-label-panel', (text) => text === 'true')
+    this.hasChart = persisted(storage, 'tocsin-chart', (text) => text === 'true')
     this.views = persisted(storage, 'tocsin-views', (text) => (text === null ? [] : parseViews(text)), formatViews)
   }
 }

@@ -116,7 +116,7 @@ const rules: readonly Rule[] = [
   },
 ]
 
-/** The alerts of the browser tests, the pictures in the documentation and the demo. */
+/** The alerts of the browser tests. */
 export const clusterAlerts = ['prod-eu-central-1', 'prod-eu-central-2'].flatMap((cluster, delay) =>
   rules.flatMap(({ labels: ofRule, summary, count, subject, describe }, position) =>
     Array.from({ length: count }, (_, index) => {

@@ -21,6 +21,7 @@ export class AlertCounter {
   readonly #statesOf: Map<Fingerprint, number> | undefined
   readonly #states = { active: 0, silenced: 0, inhibited: 0, muted: 0 }
   readonly #severities = { critical: 0, warning: 0, info: 0, other: 0 }
+  readonly #unanswered = { critical: 0, warning: 0, info: 0, other: 0 }
   #matching = 0
   #total = 0
 
@@ -29,7 +30,7 @@ export class AlertCounter {
     this.#statesOf = canRepeat ? new Map() : undefined
   }
 
-  add(labels: LabelSet, states: number, severity: Severity): void {
+  add(labels: LabelSet, states: number, severity: Severity, isAnswered: boolean): void {
     const known = this.#statesOf?.get(labels.fingerprint) ?? 0
     this.#statesOf?.set(labels.fingerprint, known | states)
     const added = states & ~known
@@ -41,9 +42,16 @@ export class AlertCounter {
     if ((states & this.#listedBits) === 0 || (known & this.#listedBits) !== 0) return
     this.#total++
     this.#severities[severity]++
+    if (!isAnswered) this.#unanswered[severity]++
   }
 
   get counts(): Omit<WireAlertWindow, 'groups' | 'receivers'> {
-    return { matching: this.#matching, total: this.#total, states: this.#states, severities: this.#severities }
+    return {
+      matching: this.#matching,
+      total: this.#total,
+      states: this.#states,
+      severities: this.#severities,
+      unanswered: this.#unanswered,
+    }
   }
 }

@@ -1,8 +1,9 @@
 // Chooses which alerts the web page receives if there are too many to send it all of them: those that it would show first.
 
 import type { Alert } from '../../../model/alert.ts'
+import type { Fingerprint } from '../../../model/labels/fingerprint.ts'
 import { tryMatchAll } from '../../../model/matchers/matcher.ts'
-import { severityOf } from '../../../model/severity.ts'
+import { levelOf, urgencyOf } from '../../../model/severity.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { TimeBudget } from '../../../platform/event-loop/time-budget.ts'
 import type { GroupView } from '../../api-deps.ts'
@@ -11,7 +12,7 @@ import type { WireGroupCounts } from '../schema.ts'
 import { AlertCounter, stateBits } from './alert-counter.ts'
 import { countLabels } from './count-labels.ts'
 import { groupId } from './group-id.ts'
-import { compareAlertsBy, Section } from './section.ts'
+import { compareAlertsBy, type Listed, Section } from './section.ts'
 import { smallest } from './smallest.ts'
 import type { WindowRequest } from './window-request.ts'
 import type { WireAlertWindow, WireGroupWindow } from './window-schema.ts'
@@ -41,9 +42,14 @@ interface ScannedGroup {
   readonly counts: WireGroupCounts
 }
 
+interface Chosen {
+  readonly alerts: readonly Listed[]
+}
+
 interface WindowContext {
   readonly window: WindowRequest
   readonly classify: Classify
+  readonly isAcknowledged: (fingerprint: Fingerprint) => boolean
   readonly now: Instant
   readonly budget: TimeBudget
   /** Whether an alert can belong to several groups. */
@@ -73,10 +79,10 @@ export async function chooseAlerts(groups: readonly GroupView[], context: Window
   // The response still has the groups of the routes, because they say who is notified. The client regroups their alerts.
   const sections = await regroup(uniqueAlerts(scanned, context), window.groupBy, budget)
   const chosen = await takeFirst(sections, ({ id }) => id, context)
-  const wanted = new Set(chosen.flatMap(({ alerts }) => alerts.map(({ labels }) => labels.fingerprint)))
+  const wanted = new Set(chosen.flatMap(({ alerts }) => alerts.map(({ labels }) => labels)))
   const routed: WindowGroup[] = []
   for (const each of scanned) {
-    const alerts = each.section.alerts.filter(({ labels }) => wanted.has(labels.fingerprint))
+    const alerts = each.section.alerts.filter(({ labels }) => wanted.has(labels))
     if (alerts.length > 0) routed.push(toWindowGroup({ ...each, alerts }))
     if (budget.isExhausted) await budget.yield()
   }
@@ -84,8 +90,8 @@ export async function chooseAlerts(groups: readonly GroupView[], context: Window
   return { groups: routed, counts: { ...counts, groups: sections.length, regrouped } }
 }
 
-function toWindowGroup({ group, counts, section, alerts }: ScannedGroup & Pick<WindowGroup, 'alerts'>): WindowGroup {
-  return { group, counts, alerts, window: section.besides(alerts) }
+function toWindowGroup({ group, counts, section, alerts }: ScannedGroup & Chosen): WindowGroup {
+  return { group, counts, alerts: alerts.map(({ alert }) => alert), window: section.besides(alerts) }
 }
 
 /** Returns as many of the first sections as fill the window, each with its first alerts. */
@@ -94,7 +100,7 @@ async function takeFirst<T extends { readonly section: Section }>(
   idOf: (item: T) => string,
   { window, budget }: WindowContext,
 ) {
-  const chosen: (T & Pick<WindowGroup, 'alerts'>)[] = []
+  const chosen: (T & Chosen)[] = []
   let size = 0
   for (const item of await smallest(all, {
     count: window.size,
@@ -111,19 +117,25 @@ async function takeFirst<T extends { readonly section: Section }>(
 }
 
 /** Groups alerts by other labels than their routes do. The id of such a group is the JSON array of its values. */
-async function regroup(alerts: Iterable<Alert>, names: readonly string[], budget: TimeBudget) {
-  const byId = new Map<string, Section>()
+async function regroup(alerts: Iterable<Listed>, names: readonly string[], budget: TimeBudget) {
+  const idOf = ({ labels }: Listed): string => JSON.stringify(names.map((name) => labels.get(name)))
+  const [only] = names.length === 1 ? names : []
+  const byKey = new Map<string, { readonly id: string; readonly section: Section }>()
   for (const alert of alerts) {
-    const id = JSON.stringify(names.map((name) => alert.labels.get(name)))
-    const section = byId.get(id) ?? new Section(id)
-    byId.set(id, section)
-    section.add({ alert, startsAt: alert.startsAt.at, severity: severityOf(alert.labels) })
+    // A single value needs no JSON, which would take most of the time.
+    const key = only === undefined ? idOf(alert) : alert.labels.get(only)
+    let found = byKey.get(key)
+    if (found === undefined) {
+      found = { id: idOf(alert), section: new Section(idOf(alert)) }
+      byKey.set(key, found)
+    }
+    found.section.add(alert)
     if (budget.countItem()) await budget.yield()
   }
-  return Array.from(byId, ([id, section]) => ({ id, section }))
+  return [...byKey.values()]
 }
 
-function* uniqueAlerts(scanned: readonly ScannedGroup[], { canRepeat }: WindowContext): Generator<Alert> {
+function* uniqueAlerts(scanned: readonly ScannedGroup[], { canRepeat }: WindowContext): Generator<Listed> {
   const seen = canRepeat ? new Set<string>() : undefined
   for (const { section } of scanned) {
     for (const alert of section.alerts) {
@@ -141,7 +153,7 @@ function* uniqueAlerts(scanned: readonly ScannedGroup[], { canRepeat }: WindowCo
 async function scan(
   group: GroupView,
   counter: AlertCounter,
-  { window, classify, now, budget }: WindowContext,
+  { window, classify, isAcknowledged, now, budget }: WindowContext,
 ): Promise<ScannedGroup | undefined> {
   const isOwn = window.receivers.matches(group.receiver)
   const furtherReceiversOf = isOwn ? undefined : group.furtherReceivers()
@@ -152,17 +164,20 @@ async function scan(
   const counts = { active: 0, silenced: 0, inhibited: 0 }
   const section = new Section(group.labels.get('alertname'))
   for (const classification of await classify(group)) {
-    const { labels, endsAt, severity, isSilenced, isInhibited } = classification
+    const { alert, labels, startsAt, endsAt, rank, isSilenced, isInhibited } = classification
     if (budget.countItem()) await budget.yield()
     if (endsAt < now || tryMatchAll(matchers, labels) !== true) continue
-    if (furtherReceiversOf && !window.receivers.matchesSome(furtherReceiversOf(classification.alert))) continue
+    if (window.search?.(labels.values, alert.annotations) === false) continue
+    if (furtherReceiversOf && !window.receivers.matchesSome(furtherReceiversOf(alert))) continue
     if (isSilenced) counts.silenced++
     if (isInhibited) counts.inhibited++
     if (!isSilenced && !isInhibited) counts.active++
     const suppression = muted | (isSilenced ? stateBits.silenced : 0) | (isInhibited ? stateBits.inhibited : 0)
     const states = suppression === 0 ? stateBits.active : suppression
-    counter.add(labels, states, severity)
-    if ((states & listedBits) !== 0) section.add(classification)
+    const isAnswered = suppression !== 0 || isAcknowledged(labels.fingerprint)
+    counter.add(labels, states, levelOf(rank), isAnswered)
+    if ((states & listedBits) !== 0)
+      section.add({ alert, labels, startsAt, rank, urgency: urgencyOf(rank, isAnswered) })
   }
   return section.alerts.length === 0 ? undefined : { group, section, counts }
 }

@@ -11,7 +11,10 @@ const maxNames = 200
 const maxValues = 100
 
 /** Returns the most frequent values of each label. */
-export async function countLabels(alerts: Iterable<Alert>, budget: TimeBudget): Promise<readonly WireLabelCounts[]> {
+export async function countLabels(
+  alerts: Iterable<Pick<Alert, 'labels'>>,
+  budget: TimeBudget,
+): Promise<readonly WireLabelCounts[]> {
   const byName = new Map<string, { count: number; readonly values: Map<string, number> }>()
   for (const { labels } of alerts) {
     for (const [name, value] of labels) {

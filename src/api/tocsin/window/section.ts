@@ -1,16 +1,22 @@
 // The alerts below one heading of the web page's list, and the order in which the page shows headings and alerts.
 
 import { compareUtf8 } from '../../../formats/go/text/compare-utf8.ts'
-import { type Alert, compareAlerts } from '../../../model/alert.ts'
-import { severityRank } from '../../../model/severity.ts'
+import { compareAlerts } from '../../../model/alert.ts'
+import { levelOf } from '../../../model/severity.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { Classification } from '../../read-model/alert-classifier.ts'
 import type { Order } from './window-request.ts'
 import type { WireGroupWindow } from './window-schema.ts'
 
+/** An alert that a window may list. */
+export interface Listed extends Pick<Classification, 'alert' | 'labels' | 'startsAt' | 'rank'> {
+  /** See `urgencyOf`. */
+  readonly urgency: number
+}
+
 /** A group of a route, or the alerts that have the same values of labels which the user has chosen. */
 export class Section {
-  readonly alerts: Alert[] = []
+  readonly alerts: Listed[] = []
   readonly #name: string
   readonly #severities = { critical: 0, warning: 0, info: 0, other: 0 }
   #worst = Number.POSITIVE_INFINITY
@@ -21,16 +27,17 @@ export class Section {
     this.#name = name
   }
 
-  add({ alert, startsAt, severity }: Pick<Classification, 'alert' | 'startsAt' | 'severity'>): void {
-    this.alerts.push(alert)
-    this.#severities[severity]++
-    this.#worst = Math.min(this.#worst, severityRank(alert.labels))
+  add(listed: Listed): void {
+    const { startsAt, rank, urgency } = listed
+    this.alerts.push(listed)
+    this.#severities[levelOf(rank)]++
+    this.#worst = Math.min(this.#worst, urgency)
     this.#newest = Math.max(this.#newest, startsAt)
     this.#oldest = Math.min(this.#oldest, startsAt)
   }
 
   /** Describes the section to a client that receives only these of its alerts. */
-  besides(sent: readonly Alert[]): WireGroupWindow {
+  besides(sent: readonly Listed[]): WireGroupWindow {
     return { more: this.alerts.length - sent.length, severities: this.#severities }
   }
 
@@ -52,18 +59,16 @@ export class Section {
 }
 
 /** The order of the alerts within a group on the page. */
-export function compareAlertsBy(order: Order): (a: Alert, b: Alert) => number {
-  const startOf = (alert: Alert): Instant => alert.startsAt.at
-  const rankOf = ({ labels }: Alert): number => severityRank(labels)
+export function compareAlertsBy(order: Order): (a: Listed, b: Listed) => number {
   switch (order) {
     case 'severity':
-      return (a, b) => rankOf(a) - rankOf(b) || startOf(b) - startOf(a)
+      return (a, b) => a.urgency - b.urgency || b.startsAt - a.startsAt
     case 'newest':
-      return (a, b) => startOf(b) - startOf(a)
+      return (a, b) => b.startsAt - a.startsAt
     case 'oldest':
-      return (a, b) => startOf(a) - startOf(b)
+      return (a, b) => a.startsAt - b.startsAt
     case 'name':
-      return compareAlerts
+      return (a, b) => compareAlerts(a.alert, b.alert)
     default:
       return order satisfies never
   }

@@ -1,5 +1,6 @@
 // The parameters with which a client asks for a window of the alerts.
 
+import { type TextSearch, textSearch } from '../../../model/text-search.ts'
 import type { TimeBudget } from '../../../platform/event-loop/time-budget.ts'
 import { invalid, type Parsed } from '../../response/api-response.ts'
 import { type AlertFilter, parseAlertFilter } from '../../v2/alerts/alert-filter.ts'
@@ -20,6 +21,7 @@ export interface WindowRequest {
   /** No group is added to a window that has this many alerts. */
   readonly size: number
   readonly filter: AlertFilter
+  readonly search: TextSearch | undefined
   readonly receivers: ReceiverFilter
   /** Whether alerts of groups that a time interval mutes are listed. */
   readonly listsMuted: boolean
@@ -43,6 +45,10 @@ export const windowParameters = {
     'About how many alerts to send if there are more than 5,000: the first ones in the order of the web page. The other parameters only have an effect in that case.',
   ),
   ...alertParameters,
+  search: w.optional(
+    w.text,
+    'Words, each of which must be in the value of a label, or in the summary or description. Case does not matter.',
+  ),
   muted: w.flag('Whether to include alerts that a time interval mutes.'),
   order: w.optional(w.text, 'What comes first: `severity`, `newest`, `oldest` or `name`. By default, `severity`.'),
   group_by: w.optional(
@@ -72,6 +78,7 @@ export async function parseWindow(
       size: query.window,
       filter: filter.value,
       receivers: await ReceiverFilter.create(filter.value, deps, budget),
+      search: textSearch(query.search ?? ''),
       listsMuted: query.muted,
       order: orders.find((order) => order === query.order) ?? 'severity',
       groupBy,

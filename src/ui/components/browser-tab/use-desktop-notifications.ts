@@ -42,12 +42,13 @@ export function useDesktopNotifications(alerts: ViewAlerts | undefined): void {
 function notifyDesktop(first: WireAlert, count: number): void {
   if (!('Notification' in window) || Notification.permission !== 'granted') return
   const where = compareAlerts([first]).labelsOf(first)
-  const name = [labelOf(first.labels, 'alertname') || t`An alert`, ...where.map(({ short }) => short)].join(' ')
+  const name = labelOf(first.labels, 'alertname') || t`An alert`
+  const body = [where.map(({ short }) => short).join(' '), summaryOf(first.annotations)].filter(Boolean).join(': ')
   const title = count === 1 ? t`${name} is firing` : t`${name} and ${count - 1} more are firing`
   try {
     // A notification replaces an earlier one with the same tag, and does so silently. Only those of other tabs about this alert should.
     const tag = `${first.fingerprint} ${first.startsAt}`
-    const notification = new Notification(title, { body: summaryOf(first.annotations), tag })
+    const notification = new Notification(title, { body, tag })
     notification.onclick = () => {
       window.focus()
       notification.close()

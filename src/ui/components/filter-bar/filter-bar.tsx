@@ -10,7 +10,7 @@ import type { LabelVocabulary } from '../../filter/vocabulary.ts'
 import { moreText } from '../../i18n/terms.ts'
 import { Button } from '../button/button.tsx'
 import classes from './filter-bar.module.css'
-import { FilterChip } from './filter-chip.tsx'
+import { FilterChip, SearchChip } from './filter-chip.tsx'
 import { MatcherInput } from './matcher-input.tsx'
 
 export interface FilterBarHandle {
@@ -34,6 +34,8 @@ interface FilterBarProps {
   readonly counts?: ReadonlyMap<Matcher, number>
   /** Less important chips are folded away until the user asks for them or changes one. Those that match nothing always show. */
   readonly maxChips?: number
+  /** With it, words alone are searched for, unless they are the name of an alert. */
+  readonly search?: { readonly text: string; readonly onChange: (text: string) => void }
   readonly ref?: Ref<FilterBarHandle>
   /** Content at the end of the bar. */
   readonly children?: ReactNode
@@ -46,7 +48,8 @@ export function FilterBar(props: FilterBarProps) {
     maxChips = chips.length,
     vocabulary,
     label,
-    placeholder = t`Add a matcher…`,
+    search,
+    placeholder = search ? t`Search, or add a matcher…` : t`Add a matcher…`,
     addsOnBlur = false,
     ref,
     children,
@@ -82,6 +85,7 @@ export function FilterBar(props: FilterBarProps) {
           {moreText(folded.length)}
         </Button>
       )}
+      {search?.text && <SearchChip {...search} />}
       <MatcherInput
         inputRef={input}
         vocabulary={vocabulary}
@@ -89,8 +93,13 @@ export function FilterBar(props: FilterBarProps) {
         placeholder={placeholder}
         addsOnBlur={addsOnBlur}
         onAdd={(added) => onChange(added.reduce(props.isOneAlert ? addChip : addValue, chips))}
+        onSearch={search && ((words) => search.onChange(`${search.text} ${words}`.trim()))}
         onType={props.onType}
         onTakeBackLast={() => {
+          if (search?.text) {
+            search.onChange('')
+            return search.text
+          }
           onChange(chips.slice(0, -1))
           return chips.at(-1)?.text
         }}

@@ -59,6 +59,26 @@ export function FilterChip({ chip, count, vocabulary, onReplace }: FilterChipPro
   )
 }
 
+/** The words of a search, in quotation marks. */
+export function SearchChip({ text, onChange }: { readonly text: string; readonly onChange: (text: string) => void }) {
+  const [isEditing, setEditing] = useState(false)
+  const finish = (edited: string): void => {
+    setEditing(false)
+    if (edited !== text) onChange(edited.trim())
+  }
+  if (isEditing) return <ChipInput text={text} onDone={finish} />
+  return (
+    <span className={classes.chip} data-invalid={false}>
+      <button type="button" className={classes.text} onClick={() => setEditing(true)}>
+        <span>“{text}”</span>
+      </button>
+      <button type="button" className={classes.remove} aria-label={t`Remove ${text}`} onClick={() => onChange('')}>
+        ×
+      </button>
+    </span>
+  )
+}
+
 interface ChipInputProps {
   readonly text: string
   /** Called with the new text, or with the old text when the user presses Escape. */

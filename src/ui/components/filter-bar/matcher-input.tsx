@@ -2,7 +2,7 @@
 
 import { type ClipboardEvent, type KeyboardEvent, type Ref, useContext, useMemo, useState } from 'react'
 import { ComboBox, ComboBoxStateContext, Input, ListBox, ListBoxItem } from 'react-aria-components'
-import { type Chip, parseTyped } from '../../filter/chip.ts'
+import { type Chip, isSearch, parseTyped } from '../../filter/chip.ts'
 import { type Suggestion, suggest } from '../../filter/completion.ts'
 import type { LabelVocabulary } from '../../filter/vocabulary.ts'
 import { formatNumber } from '../../i18n/formats.ts'
@@ -17,6 +17,7 @@ interface MatcherInputProps {
   readonly addsOnBlur: boolean
   readonly inputRef: Ref<HTMLInputElement>
   readonly onType: ((text: string) => void) | undefined
+  readonly onSearch: ((words: string) => void) | undefined
   readonly onAdd: (chips: readonly Chip[]) => void
   /** Removes the last chip and returns its text, so the user can edit it. Returns undefined when there is no chip. */
   readonly onTakeBackLast: () => string | undefined
@@ -37,13 +38,20 @@ export function MatcherInput(props: MatcherInputProps) {
     props.onType?.(next)
     setHasSuggestions(true)
   }
-  const add = (chips: readonly Chip[]): void => {
-    onAdd(chips)
+  const clear = (): void => {
     setText('')
     setHasSuggestions(false)
   }
-  const addText = (written: string): void =>
-    whenCompilable(written, (compilable) => add(parseTyped(compilable, vocabulary)))
+  const add = (chips: readonly Chip[]): void => {
+    onAdd(chips)
+    clear()
+  }
+  const addText = (written: string): void => {
+    if (props.onSearch !== undefined && isSearch(written, vocabulary)) {
+      props.onSearch(written.trim())
+      clear()
+    } else whenCompilable(written, (compilable) => add(parseTyped(compilable, vocabulary)))
+  }
   const accept = (suggestion: Suggestion | undefined): void => {
     if (suggestion === undefined) return
     if (suggestion.isComplete) addText(suggestion.text)

@@ -5,10 +5,7 @@ import { Link } from '@tanstack/react-router'
 import { useGroups, useOperation } from '../../api/queries.ts'
 import { formatNumber } from '../../i18n/formats.ts'
 import { AccountMenu } from '../../identity/account-menu.tsx'
-import { useObservable } from '../../observable.ts'
-import { useServices } from '../../services.tsx'
 import { Button } from '../button/button.tsx'
-import { SelectField } from '../field/select-field.tsx'
 import classes from './header.module.css'
 import { LiveIndicator } from './live-indicator.tsx'
 import { ProblemBadge } from './problem-badge.tsx'
@@ -43,10 +40,8 @@ export function Header({ isPainted, onHelp }: HeaderProps) {
         </nav>
         <div className={classes.settings}>
           <LiveIndicator />
-          <TimeZoneSelect />
-          <ThemeSelect />
           <Button variant="icon" aria-label={t`Help and settings`} onClick={onHelp}>
-            ?
+            {t`Settings`}
           </Button>
           <AccountMenu />
         </div>
@@ -83,37 +78,4 @@ function AlertCount() {
 function SilenceCount() {
   const { data } = useGroups()
   return data === undefined ? null : <span className={classes.count}>{formatNumber(data.activeSilences)}</span>
-}
-
-function TimeZoneSelect() {
-  const { timeZone } = useServices().settings
-  return (
-    <SelectField
-      label={t`Time zone`}
-      isLabelHidden
-      value={useObservable(timeZone)}
-      onChange={(zone) => timeZone.set(zone)}
-      options={[
-        { value: 'local', text: t`local` },
-        { value: 'UTC', text: 'UTC' },
-      ]}
-    />
-  )
-}
-
-function ThemeSelect() {
-  const { theme } = useServices().settings
-  return (
-    <SelectField
-      label={t`Theme`}
-      isLabelHidden
-      value={useObservable(theme)}
-      onChange={(chosen) => theme.set(chosen)}
-      options={[
-        { value: 'auto', text: t`◐ auto` },
-        { value: 'light', text: t`☀ light` },
-        { value: 'dark', text: t`☾ dark` },
-      ]}
-    />
-  )
 }

@@ -10,7 +10,9 @@ import {
   Header,
   Menu,
   MenuTrigger,
+  SubmenuTrigger,
 } from 'react-aria-components'
+import { useMediaQuery } from '../../use-media-query.ts'
 import { type ButtonVariant, buttonClass } from '../button/button.tsx'
 import { Popover } from '../popover/popover.tsx'
 import classes from './menu.module.css'
@@ -37,6 +39,33 @@ export function MenuButton({ label, button, variant = 'text', children }: MenuBu
         </Menu>
       </Popover>
     </MenuTrigger>
+  )
+}
+
+/** An item that opens another menu. @param props.value what is chosen there */
+export function Submenu({
+  label,
+  value,
+  children,
+}: {
+  readonly label: string
+  readonly value?: string
+  readonly children: ReactNode
+}) {
+  // A phone has no room beside a menu.
+  const isNarrow = useMediaQuery('(max-width: 720px)')
+  return (
+    <SubmenuTrigger>
+      <AriaMenuItem className={classes.item ?? ''} textValue={label}>
+        {label} <span className={classes.value}>{value}</span>
+        <span aria-hidden="true">›</span>
+      </AriaMenuItem>
+      <Popover placement={isNarrow ? 'bottom end' : 'end top'}>
+        <Menu aria-label={label} className={classes.menu ?? ''}>
+          {children}
+        </Menu>
+      </Popover>
+    </SubmenuTrigger>
   )
 }
 

@@ -1,4 +1,4 @@
-// Lists the keyboard shortcuts of the open page, and contains the settings that do not fit into the header.
+// Has the settings of this browser, and lists the keyboard shortcuts of the open page.
 
 import { t } from '@lingui/core/macro'
 import { language, languages, switchLanguage } from '../../i18n/language.ts'
@@ -14,6 +14,13 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
   const shortcuts = useObservable(useServices().shortcuts.active)
   return (
     <Dialog label={t`Help and settings`} onClose={onClose}>
+      <h2 className={classes.heading}>{t`Settings`}</h2>
+      <div className={classes.settings}>
+        <TimeZoneSelect />
+        <ThemeSelect />
+        <SelectField label={t`Language`} value={language} onChange={switchLanguage} options={languages} />
+      </div>
+      <NotificationFields />
       <h2 className={classes.heading}>{t`Keyboard shortcuts`}</h2>
       <dl className={classes.keys}>
         {shortcuts.map(({ key, label }) => (
@@ -31,12 +38,40 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
           <dd>{t`Command palette`}</dd>
         </div>
       </dl>
-      <h2 className={classes.heading}>{t`Settings`}</h2>
-      <SelectField label={t`Language`} value={language} onChange={switchLanguage} options={languages} />
-      <NotificationFields />
       <div className={classes.foot}>
         <Button onClick={onClose}>{t`Close`}</Button>
       </div>
     </Dialog>
+  )
+}
+
+function TimeZoneSelect() {
+  const { timeZone } = useServices().settings
+  return (
+    <SelectField
+      label={t`Time zone`}
+      value={useObservable(timeZone)}
+      onChange={(zone) => timeZone.set(zone)}
+      options={[
+        { value: 'local', text: t`local` },
+        { value: 'UTC', text: 'UTC' },
+      ]}
+    />
+  )
+}
+
+function ThemeSelect() {
+  const { theme } = useServices().settings
+  return (
+    <SelectField
+      label={t`Theme`}
+      value={useObservable(theme)}
+      onChange={(chosen) => theme.set(chosen)}
+      options={[
+        { value: 'auto', text: t`◐ auto` },
+        { value: 'light', text: t`☀ light` },
+        { value: 'dark', text: t`☾ dark` },
+      ]}
+    />
   )
 }

@@ -32,7 +32,8 @@ export function AcknowledgeForm({ unacknowledged: fingerprints, onRequest }: Wir
   const choices = useDurationChoices([1, 4])
   const { mutate, error, isPending } = useMutation({ mutationFn: useAcknowledgementChanges().save })
   if (!useMaySilence()) return <p>{t`Viewers cannot acknowledge alerts. Ask an admin for the role silencer.`}</p>
-  const unnamed = receiver && t`someone at ${receiver}`
+  // Without a name, the receiver that was paged answers.
+  const unnamed = receiver
   const createdBy = identityName ?? (name.trim() || unnamed)
   const escalate = (
     <EscalateButton

@@ -3,13 +3,18 @@
 import { plural, t } from '@lingui/core/macro'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
+import { useMemo } from 'react'
 import type { WireLinkedGroup, WireResolvedAlert } from '../../../features/escalation/schema.ts'
+import { isHeartbeatName } from '../../../model/heartbeat-name.ts'
 import { minute } from '../../../model/time/instant.ts'
 import { failureText } from '../../api/failure-text.ts'
+import { useGroups } from '../../api/queries.ts'
 import type { QueryName } from '../../api/query-names.ts'
 import { FieldError } from '../../components/field/field-error.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
+import { labelOf } from '../../filter/labels.ts'
 import { useServices } from '../../services.tsx'
+import { isAnswered, toEntries } from '../alerts/view-model/entries.ts'
 import { AcknowledgeForm } from './acknowledge-form.tsx'
 import classes from './acknowledge-page.module.css'
 import { DeliveryFacts } from './delivery-facts.tsx'
@@ -42,8 +47,28 @@ export function AcknowledgePage() {
       )}
       {resolved.length > 0 && <ResolvedAlerts alerts={resolved} />}
       <FieldError text={error === null ? undefined : failureText(error)} />
-      <Link to="/alerts">{t`All alerts`}</Link>
+      <OtherGroups own={data?.unacknowledged ?? []} />
     </div>
+  )
+}
+
+/** Leads to the Alerts page, and says how many of its groups need someone too. @param props.own the fingerprints of this page's unanswered alerts */
+function OtherGroups({ own }: { readonly own: readonly string[] }) {
+  const { data } = useGroups()
+  const count = useMemo(() => {
+    const here = new Set(own)
+    const groups = data === undefined ? [] : toEntries(data, new WeakMap())
+    const notified = groups.flatMap(({ group, entries }) => (group.integrations.length > 0 ? entries : []))
+    const open = notified.filter((entry) => !isAnswered(entry) && !here.has(entry.alert.fingerprint))
+    const names = new Set(open.map(({ alert }) => labelOf(alert.labels, 'alertname')))
+    return [...names].filter((name) => !isHeartbeatName(name)).length
+  }, [data, own])
+  return (
+    <Link to="/alerts">
+      {count === 0
+        ? t`All alerts`
+        : plural(count, { one: '# other group is unanswered', other: '# other groups are unanswered' })}
+    </Link>
   )
 }
 

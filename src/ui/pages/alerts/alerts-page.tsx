@@ -86,7 +86,7 @@ export function AlertsPage() {
   const acknowledgeGroup = async ({ id, entries, more }: DisplayGroup): Promise<void> => {
     try {
       const alerts =
-        more === 0 ? entries.map(({ alert }) => alert) : listedAlerts(await fetchAllGroups(services), view, id)
+        more === 0 ? entries.map(({ alert }) => alert) : listedAlerts(await fetchAllGroups(services), view, id).alerts
       acknowledge(alerts.map(({ fingerprint }) => fingerprint))
     } catch (error) {
       services.toasts.failed(failureText(error))

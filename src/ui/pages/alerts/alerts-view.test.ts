@@ -3,7 +3,7 @@ import { parseUrlSearch } from '../../url-search.ts'
 import { readAlertsView, writeAlertsView } from './alerts-view.ts'
 
 const bare = {
-  ...{ chips: [], receiver: '', states: ['active'], groupBy: undefined, order: 'severity', open: [] },
+  ...{ chips: [], search: '', receiver: '', states: ['active'], groupBy: ['alertname'], order: 'severity', open: [] },
   ...{ columns: [], hidden: [], isCompact: false },
 }
 
@@ -18,7 +18,7 @@ test.each([
   ['?silenced=false&inhibited=false&muted=false&active=true', {}],
   ['?silenced=true&inhibited=TRUE&active=false', { states: ['silenced', 'inhibited'] }],
   ['?filter={a="b",c=~"d"}', { chips: ['a="b"', 'c=~"d"'] }],
-  ['?filter=%7Ba%3D%22b%22%7D&receiver=team%5C.a', { chips: ['a="b"'], receiver: 'team\\.a' }],
+  ['?filter=%7Ba%3D%22b%22%7D&receiver=team%5C.a', { chips: ['a="b"'], receiver: 'team\\.a', groupBy: undefined }],
   ['?group=cluster,team&customGrouping=true', { groupBy: ['cluster', 'team'] }],
   ['?group=&customGrouping=true', { groupBy: [] }],
   // Parameters and values that Alertmanager's page does not have, or that are invalid.
@@ -34,6 +34,8 @@ test.each([
   '',
   '?filter={a="b",c!~"d|e"}&receiver=x&silenced=true&active=false&group=a,b&customGrouping=true&order=name&open=1',
   '?columns=a,b&hidden=c&compact=true',
+  '?search=a b&byRoute=true',
+  '?receiver=x&group=alertname&customGrouping=true',
   '?filter={a="b"}&filter={c',
 ])('is written as it was read: %s', (text) => {
   const view = readAlertsView(parseUrlSearch(text))

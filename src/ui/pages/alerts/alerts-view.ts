@@ -14,6 +14,8 @@ export type AlertSortOrder = (typeof alertSortOrders)[number]
 
 export interface AlertsView {
   readonly chips: readonly Chip[]
+  /** See `textSearch`. */
+  readonly search: string
   /** A regular expression for the whole name of a receiver, as in the links of Alertmanager's templates. '' selects all receivers. */
   readonly receiver: string
   readonly states: ReadonlySet<AlertState>
@@ -31,17 +33,22 @@ export interface AlertsView {
 
 export const defaultStates: ReadonlySet<AlertState> = new Set(['active'])
 
+export const byName: readonly string[] = ['alertname']
+
 export function readAlertsView(params: SearchParams): AlertsView {
   const last = (name: string): string | undefined => params[name]?.at(-1)
   const order = last('order')
-  const groupBy = last('group')
+  const [groupBy, receiver = ''] = [last('group'), last('receiver')]
+  // The link in a notification names its receiver, and shows that receiver's groups.
+  const isByRoute = receiver !== '' || last('byRoute') === 'true'
   return {
     chips: parseFilters(params.filter ?? []),
-    receiver: last('receiver') ?? '',
+    search: last('search') ?? '',
+    receiver,
     states: alertStates.some((state) => state in params)
       ? new Set(alertStates.filter((state) => isShown(state, last(state))))
       : defaultStates,
-    groupBy: groupBy === undefined ? undefined : splitNames(groupBy),
+    groupBy: groupBy === undefined ? (isByRoute ? undefined : byName) : splitNames(groupBy),
     order: alertSortOrders.find((known) => known === order) ?? 'severity',
     columns: splitNames(last('columns') ?? ''),
     hidden: splitNames(last('hidden') ?? ''),
@@ -55,12 +62,14 @@ export function writeAlertsView(view: AlertsView): SearchParams {
   const params: Record<string, readonly string[]> = {}
   const filters = formatFilters(view.chips)
   if (filters.length > 0) params.filter = filters
+  if (view.search !== '') params.search = [view.search]
   if (view.receiver !== '') params.receiver = [view.receiver]
   for (const state of alertStates) {
     const isShown = view.states.has(state)
     if (isShown !== defaultStates.has(state)) params[state] = [String(isShown)]
   }
-  if (view.groupBy !== undefined) {
+  if (view.groupBy === undefined && view.receiver === '') params.byRoute = ['true']
+  if (view.groupBy !== undefined && !(isByName(view) && view.receiver === '')) {
     params.group = [view.groupBy.join(',')]
     params.customGrouping = ['true']
   }
@@ -70,6 +79,10 @@ export function writeAlertsView(view: AlertsView): SearchParams {
   if (view.isCompact) params.compact = ['true']
   if (view.open.length > 0) params.open = [view.open.join(',')]
   return params
+}
+
+export function isByName({ groupBy }: Pick<AlertsView, 'groupBy'>): boolean {
+  return groupBy?.join() === 'alertname'
 }
 
 function isShown(state: AlertState, text: string | undefined): boolean {

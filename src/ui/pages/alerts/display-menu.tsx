@@ -1,7 +1,7 @@
 // A menu to choose what each line of the list shows: labels in columns, and which labels it leaves out.
 
 import { t } from '@lingui/core/macro'
-import { MenuButton, MenuItem, MenuSection } from '../../components/menu/menu.tsx'
+import { MenuItem, MenuSection, Submenu } from '../../components/menu/menu.tsx'
 import type { LabelVocabulary } from '../../filter/vocabulary.ts'
 import type { AlertsView } from './alerts-view.ts'
 
@@ -23,15 +23,7 @@ export function DisplayMenu({ view, vocabulary, onChange }: DisplayMenuProps) {
     { heading: t`Hidden labels`, selected: hidden, change: (names: readonly string[]) => onChange({ hidden: names }) },
   ]
   return (
-    <MenuButton
-      label={t`Display`}
-      variant="icon"
-      button={
-        <>
-          {t`Display`} <span aria-hidden="true">▾</span>
-        </>
-      }
-    >
+    <Submenu label={t`Columns`}>
       <MenuSection
         aria-label={t`Density`}
         selectionMode="multiple"
@@ -57,6 +49,6 @@ export function DisplayMenu({ view, vocabulary, onChange }: DisplayMenuProps) {
           ))}
         </MenuSection>
       ))}
-    </MenuButton>
+    </Submenu>
   )
 }

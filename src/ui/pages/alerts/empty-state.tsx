@@ -26,7 +26,7 @@ interface EmptyStateProps {
 export function EmptyState({ data, control, model }: EmptyStateProps) {
   if ((data.window?.matching ?? data.alerts.length) === 0) return <NoAlerts lastResolved={data.lastEnded} />
   const { view } = control
-  const isFiltered = view.chips.length > 0 || view.receiver !== ''
+  const isFiltered = view.chips.length > 0 || view.search + view.receiver !== ''
   if (isFiltered && alertStates.every((state) => model.counts[state] === 0))
     return <NoMatch control={control} model={model} />
   return <NoneInState control={control} model={model} />
@@ -78,7 +78,7 @@ function FirstAlert() {
 function NoMatch({ control: { view, change }, model }: Omit<EmptyStateProps, 'data'>) {
   const offers = view.chips.map((removed) => {
     const chips = view.chips.filter((chip) => chip !== removed)
-    const matching = filterEntries(model.all, { matchers: matchersOf(chips), receiver: view.receiver })
+    const matching = filterEntries(model.all, { ...view, matchers: matchersOf(chips) })
     return { removed, chips, count: uniqueAlerts(filterByState(matching, view.states)).length }
   })
   return (
@@ -87,6 +87,11 @@ function NoMatch({ control: { view, change }, model }: Omit<EmptyStateProps, 'da
       {view.receiver !== '' && (
         <p>
           <Button onClick={() => change({ receiver: '' })}>{t`Show all receivers`}</Button>
+        </p>
+      )}
+      {view.search !== '' && (
+        <p>
+          <Button onClick={() => change({ search: '' })}>{t`Search without “${{ search: view.search }}”`}</Button>
         </p>
       )}
       {offers.map(({ removed, chips, count }) => (

@@ -1,7 +1,7 @@
 // A menu to choose how the page groups the alerts: like the routes, not at all, or by labels.
 
 import { t } from '@lingui/core/macro'
-import { MenuButton, MenuItem, MenuSection } from '../../components/menu/menu.tsx'
+import { MenuItem, MenuSection, Submenu } from '../../components/menu/menu.tsx'
 import type { LabelVocabulary } from '../../filter/vocabulary.ts'
 
 interface GroupByMenuProps {
@@ -16,15 +16,7 @@ const maxLabels = 40
 export function GroupByMenu({ groupBy, vocabulary, onChange }: GroupByMenuProps) {
   const current = groupBy === undefined ? t`route` : groupBy.length === 0 ? t`none` : groupBy.join(', ')
   return (
-    <MenuButton
-      label={t`Group by: ${current}`}
-      variant="icon"
-      button={
-        <>
-          <span className="quiet">{t`Group by`}</span> {current} <span aria-hidden="true">▾</span>
-        </>
-      }
-    >
+    <Submenu label={t`Group by`} value={current}>
       <MenuSection
         aria-label={t`Grouping`}
         selectionMode="single"
@@ -38,7 +30,7 @@ export function GroupByMenu({ groupBy, vocabulary, onChange }: GroupByMenuProps)
         aria-label={t`Labels`}
         selectionMode="multiple"
         selectedKeys={groupBy ?? []}
-        onSelectionChange={(keys) => onChange(keys === 'all' || keys.size === 0 ? undefined : [...keys].map(String))}
+        onSelectionChange={(keys) => onChange(keys === 'all' || keys.size === 0 ? [] : [...keys].map(String))}
       >
         {offeredNames(groupBy ?? [], vocabulary).map((name) => (
           <MenuItem key={name} id={name}>
@@ -46,12 +38,12 @@ export function GroupByMenu({ groupBy, vocabulary, onChange }: GroupByMenuProps)
           </MenuItem>
         ))}
       </MenuSection>
-    </MenuButton>
+    </Submenu>
   )
 }
 
 /** Returns the label names for the menu. They include the chosen names even when no alert has these labels. */
 function offeredNames(chosen: readonly string[], vocabulary: LabelVocabulary): readonly string[] {
   const frequent = vocabulary.names().slice(0, maxLabels)
-  return [...new Set([...chosen, ...frequent.map(({ text }) => text)])]
+  return [...new Set(['alertname', ...chosen, ...frequent.map(({ text }) => text)])]
 }

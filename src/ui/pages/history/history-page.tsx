@@ -6,6 +6,7 @@ import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useMemo, useRef, useState } from 'react'
 import { Matcher } from '../../../model/matchers/matcher.ts'
 import { ApiError } from '../../api/client.ts'
+import type { FilterBarHandle } from '../../components/filter-bar/filter-bar.tsx'
 import { PageTitle } from '../../components/frame/page-title.tsx'
 import type { PickLabel } from '../../components/labels/label-button.tsx'
 import { useShortcuts } from '../../components/shortcuts/use-shortcuts.ts'
@@ -29,14 +30,12 @@ export function HistoryPage() {
   const isAtTop = useIsAtTop()
   const history = useHistory(view, isAtTop && open.size === 0)
   const { entries, error, hasOlder } = history
-  const searchField = useRef<HTMLInputElement>(null)
+  const searchField = useRef<FilterBarHandle>(null)
   const change = (part: Partial<HistoryView>): void => {
     setOpen(new Set())
     void navigate({
       to: '/history',
       search: writeHistoryView({ ...view, ...part }),
-      // Without `replace`, the browser's history would have an entry for each typed letter.
-      replace: part.search !== undefined,
       resetScroll: true,
     })
   }

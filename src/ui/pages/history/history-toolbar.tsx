@@ -9,14 +9,12 @@ import { useGroups, useReceiverRecords } from '../../api/queries.ts'
 import { Button } from '../../components/button/button.tsx'
 import { ChoiceGroup } from '../../components/field/choice-group.tsx'
 import { SelectField } from '../../components/field/select-field.tsx'
-import { useSearchField } from '../../components/field/use-search-field.ts'
-import { FilterBar } from '../../components/filter-bar/filter-bar.tsx'
+import { FilterBar, type FilterBarHandle } from '../../components/filter-bar/filter-bar.tsx'
 import { DateTimeField } from '../../components/time/date-time-field.tsx'
 import { labelOf } from '../../filter/labels.ts'
 import { LabelVocabulary } from '../../filter/vocabulary.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
-import type { SearchParams } from '../../url-search.ts'
 import { useMediaQuery } from '../../use-media-query.ts'
 import classes from './history-toolbar.module.css'
 import {
@@ -25,7 +23,6 @@ import {
   type HistoryTopic,
   type HistoryView,
   historyTopics,
-  readHistoryView,
   type TimeRange,
   timeRanges,
   topicNames,
@@ -36,7 +33,7 @@ interface HistoryToolbarProps {
   /** The entries that have been loaded. The filter suggests their labels. */
   readonly entries: readonly WireHistoryEntry[]
   readonly onChange: (change: Partial<HistoryView>) => void
-  readonly searchRef: Ref<HTMLInputElement>
+  readonly searchRef: Ref<FilterBarHandle>
 }
 
 const rangeText: Readonly<Record<TimeRange, string>> = {
@@ -53,11 +50,6 @@ export function HistoryToolbar({ view, entries, onChange, searchRef }: HistoryTo
   const { clock } = useServices()
   const { data: groups } = useGroups()
   const { data: receivers } = useReceiverRecords()
-  const [search, setSearch] = useSearchField({
-    shown: view.search,
-    readSearch,
-    onChange: (text) => onChange({ search: text }),
-  })
   const vocabulary = useMemo(
     () =>
       new LabelVocabulary(() => {
@@ -77,7 +69,9 @@ export function HistoryToolbar({ view, entries, onChange, searchRef }: HistoryTo
   return (
     <search className={classes.toolbar} aria-label={t`History`}>
       <FilterBar
-        label={t`Filter by labels`}
+        ref={searchRef}
+        label={t`Search the history`}
+        search={{ text: view.search, onChange: (search) => onChange({ search }) }}
         chips={view.chips}
         vocabulary={vocabulary}
         onChange={(chips) => onChange({ chips })}
@@ -108,26 +102,13 @@ export function HistoryToolbar({ view, entries, onChange, searchRef }: HistoryTo
               checked={view.hasUnchanged}
               onChange={() => onChange({ hasUnchanged: !view.hasUnchanged })}
             />
-            {t`“nothing had changed”`}
+            {t`Also checks that sent nothing`}
           </label>
         )}
-        <input
-          ref={searchRef}
-          type="search"
-          className={classes.search}
-          aria-label={t`Search the history`}
-          placeholder={t`Search errors, comments, labels…`}
-          value={search}
-          onChange={(event) => setSearch(event.currentTarget.value)}
-        />
       </div>
       <Subject view={view} entries={entries} onChange={onChange} />
     </search>
   )
-}
-
-function readSearch(params: SearchParams): string {
-  return readHistoryView(params).search
 }
 
 /** Returns an option for each receiver. The receiver in the URL has an option even when the configuration no longer contains it. */

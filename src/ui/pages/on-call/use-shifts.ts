@@ -30,7 +30,7 @@ export function useColleagues(): (member: string) => readonly string[] {
 
 /** Returns functions that change overrides. They reject with an ApiError. */
 export function useOverrideChanges() {
-  const { client, queries } = useServices()
+  const { client, queries, settings } = useServices()
   const change = <T>(path: string, options: RequestOptions): Promise<T> =>
     client.request<T>(path, options).finally(() => {
       for (const name of ['rotas', 'operation'] satisfies QueryName[])
@@ -38,7 +38,8 @@ export function useOverrideChanges() {
     })
   return {
     add: (body: WirePostableOverride) => change<WireOverride>(overridesPath, { method: 'POST', body }),
-    remove: (id: string) => change(`${overridesPath}?${new URLSearchParams({ id })}`, { method: 'DELETE' }),
+    remove: (id: string) =>
+      change(`${overridesPath}?${new URLSearchParams({ id, author: settings.creator.value })}`, { method: 'DELETE' }),
   }
 }
 

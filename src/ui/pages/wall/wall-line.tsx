@@ -33,9 +33,11 @@ export function WallLine({ group, title }: { readonly group: DisplayGroup; reado
       <span className={classes.title}>
         {count > 1 && <span className={`figures ${classes.count}`}>{formatNumber(count)} × </span>}
         <bdi>
-          <WholeWords text={title.text || t`All alerts`} />
+          <WholeWords text={title.text || t`Unnamed alert`} />
         </bdi>{' '}
-        <span className={classes.names}>{title.subject}</span>
+        <span className={classes.names}>
+          <WholeWords text={title.subject} />
+        </span>
       </span>
       <span className={classes.summary}>
         {isAcknowledged && (

@@ -34,11 +34,16 @@ import { WallWarning } from './wall-warning.tsx'
 const refetchInterval: Duration = 15 * second
 
 export function WallPage() {
-  const { view, isLoading } = useUrlView()
+  const { view: inUrl, isLoading } = useUrlView()
+  // A line has one name and one colour, so it counts only alerts that have both in common.
+  const view = useMemo(
+    () => ({ ...inUrl, groupBy: [...new Set(['alertname', ...(inUrl.groupBy ?? []), 'severity'])] }),
+    [inUrl],
+  )
   const parameters = windowParameters(view, { size: windowStep, expanded: new Set() })
   const { data } = useGroupsWindow(parameters, { refetchInterval })
   const model = useAlertsViewModel(isLoading ? undefined : data, view)
-  useViewAlerts(model, useCurrentView(view)?.name)
+  useViewAlerts(model, useCurrentView(inUrl)?.name)
   useReloadAfterUpgrade()
   const now = useNow()
   const { items, lines, number, count } = wallPage(model.groups, now)

@@ -11,7 +11,9 @@ export function useDurationChoices(offered: readonly number[]): readonly Choice<
   const seconds = useOperation().data?.acknowledgementSeconds
   const duration = seconds && formatDuration(seconds * second)
   return [
-    ...offered.map((hours) => ({ value: String(hours), text: t`${hours} h` })),
+    ...offered
+      .filter((hours) => hours * hour !== (seconds ?? 0) * second)
+      .map((hours) => ({ value: String(hours), text: t`${hours} h` })),
     { value: 'resolved', text: duration ? t`Default (${duration})` : t`Until resolved` },
   ]
 }

@@ -47,7 +47,7 @@ export function NextStepBadge({ next, reached }: WireEscalation) {
         t`escalated to ${receiver}`
       ) : (
         <Trans>
-          escalates to {receiver} at <ShortTime at={next.at} />
+          escalates at <ShortTime at={next.at} /> to {receiver}
         </Trans>
       )}
     </span>

@@ -26,6 +26,7 @@ function groupOf(title: Readonly<Record<string, string>>, alerts: readonly WireA
     alert,
     severity: severityOf(alert.labels),
     rank: 0,
+    isAcknowledged: false,
     startsAt: Date.parse(alert.startsAt),
     states: [],
     mutedBy: [],
@@ -40,7 +41,7 @@ function groupOf(title: Readonly<Record<string, string>>, alerts: readonly WireA
     counts,
     routed: [],
     more: 0,
-    receivers: [],
+    sources: [],
   }
 }
 

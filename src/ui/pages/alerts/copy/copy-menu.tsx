@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import { useCopy } from '../../../components/button/use-copy.ts'
-import { MenuButton, MenuItem, MenuSection } from '../../../components/menu/menu.tsx'
+import { MenuItem, MenuSection, Submenu } from '../../../components/menu/menu.tsx'
 import { useServices } from '../../../services.tsx'
 import type { AlertsView } from '../alerts-view.ts'
 import type { AlertsViewModel } from '../view-model/use-alerts-view-model.ts'
@@ -19,15 +19,7 @@ export function CopyMenu({ view, model: { groups, alerts } }: CopyMenuProps) {
   const copy = useCopy()
   const server = client.urlOf('.').href
   return (
-    <MenuButton
-      label={t`Copy the alerts`}
-      variant="icon"
-      button={
-        <>
-          {t`Copy`} <span aria-hidden="true">▾</span>
-        </>
-      }
-    >
+    <Submenu label={t`Copy`}>
       <MenuSection aria-label={t`The alerts`}>
         <MenuItem onAction={() => copy(toPlainText(groups, clock.now()))}>{t`As text`}</MenuItem>
         <MenuItem onAction={() => copy(toMarkdown(groups, clock.now()))}>{t`As Markdown`}</MenuItem>
@@ -38,6 +30,6 @@ export function CopyMenu({ view, model: { groups, alerts } }: CopyMenuProps) {
         <MenuItem onAction={() => copy(amtoolCommand(view, server))}>{t`Command for amtool`}</MenuItem>
         <MenuItem onAction={() => copy(curlCommand(view, server))}>{t`Command for curl`}</MenuItem>
       </MenuSection>
-    </MenuButton>
+    </Submenu>
   )
 }

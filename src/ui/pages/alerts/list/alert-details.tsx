@@ -1,4 +1,4 @@
-// Everything about one alert: its own text and runbook, what suppresses it, who is notified, its labels and times, and its actions.
+// Everything about one alert: its text, its actions, its labels, and then what suppresses it and who is notified.
 
 import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
@@ -41,37 +41,9 @@ export function AlertDetails({ alert, mutedBy, group, styles, onPickLabel }: Ale
   return (
     <div className={classes.details}>
       <FactList>
-        <AnnotationFacts annotations={annotations} part="leading" />
+        <AnnotationFacts annotations={annotations} />
       </FactList>
       <AcknowledgementNote fingerprint={alert.fingerprint} />
-      <Suppression alert={alert} mutedBy={mutedBy} />
-      <AlertExplanation fingerprint={alert.fingerprint} />
-      <div className={classes.labels}>
-        <LabelButtons labels={Object.entries(labels)} styles={styles} onPick={onPickLabel} variant="chip" />
-      </div>
-      <FactList>
-        <AnnotationFacts annotations={annotations} part="other" />
-        <Fact name={t`Started`}>
-          <Trans>
-            <ExactTime at={alert.startsAt} /> (<Age at={alert.startsAt} /> ago)
-          </Trans>
-        </Fact>
-        <Fact name={t`Last received`}>
-          <ExactTime at={alert.updatedAt} />
-        </Fact>
-        <Fact name={t`Expires`}>
-          <Trans>
-            <ExactTime at={alert.endsAt} /> unless resent
-          </Trans>
-        </Fact>
-        <Fact name={t`Receivers`}>{alert.receivers.map(({ name }) => name).join(', ')}</Fact>
-        {[...new Set(group.routed.map(({ groupKey }) => groupKey))].map((groupKey) => (
-          <Fact key={groupKey} name={t`Group key`}>
-            <span className="mono">{groupKey}</span>
-          </Fact>
-        ))}
-        {generatorURL !== '' && safeHref(generatorURL) === undefined && <Fact name={t`Source`}>{generatorURL}</Fact>}
-      </FactList>
       <div className={classes.actions}>
         <Link className={buttonClass()} to="/silences/new" search={silenceSearch([alert])}>{t`Silence`}</Link>
         <AcknowledgementButtons fingerprint={alert.fingerprint} />
@@ -88,6 +60,42 @@ export function AlertDetails({ alert, mutedBy, group, styles, onPickLabel }: Ale
           </SafeLink>
         ))}
       </div>
+      <div className={classes.labels}>
+        <LabelButtons labels={Object.entries(labels)} styles={styles} onPick={onPickLabel} variant="chip" />
+      </div>
+      <Suppression alert={alert} mutedBy={mutedBy} />
+      <AlertExplanation fingerprint={alert.fingerprint}>
+        <FactList>
+          <Fact name={t`Started`}>
+            <Trans>
+              <ExactTime at={alert.startsAt} /> (<Age at={alert.startsAt} /> ago)
+            </Trans>
+          </Fact>
+          <Fact name={t`Last received`}>
+            <ExactTime at={alert.updatedAt} />
+          </Fact>
+          <Fact name={t`Expires`}>
+            <Trans>
+              <ExactTime at={alert.endsAt} /> unless resent
+            </Trans>
+          </Fact>
+          <Fact name={t`Receivers`}>{alert.receivers.map(({ name }) => name).join(', ')}</Fact>
+          {[
+            ...new Set(
+              group.sources.flatMap(({ group, entries }) =>
+                entries.some((each) => each.alert.fingerprint === alert.fingerprint) ? group.groupKey : [],
+              ),
+            ),
+          ].map((groupKey) => (
+            <Fact key={groupKey} name={t`Group key`}>
+              <Link className="mono" to="/history" search={{ group_key: [groupKey] }} title={t`History of this group`}>
+                {groupKey}
+              </Link>
+            </Fact>
+          ))}
+          {generatorURL !== '' && safeHref(generatorURL) === undefined && <Fact name={t`Source`}>{generatorURL}</Fact>}
+        </FactList>
+      </AlertExplanation>
     </div>
   )
 }

@@ -1,14 +1,16 @@
-// Says who was notified of an alert, who was not and why, and what comes next. Below that is what has happened to the alert so far.
+// Says who was notified of an alert, who was not and why, and what comes next. What has happened to the alert so far is folded away.
 
 import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
+import type { ReactNode } from 'react'
 import type { WireExplanation, WireOutcome } from '../../../../features/explain/schema.ts'
 import { entryText } from '../../../alerts/entry-text.ts'
-import { gapSentence, outcomeCells } from '../../../alerts/outcome-text.ts'
+import { gapSentence } from '../../../alerts/outcome-text.ts'
 import { useExplanation } from '../../../api/queries.ts'
 import { TextWithTimes } from '../../../components/time/text-with-times.tsx'
 import { ShortTime } from '../../../components/time/times.tsx'
+import { outcomeRows } from '../view-model/outcome-rows.ts'
 import classes from './alert-explanation.module.css'
 import { ExplanationTree } from './explanation-tree.tsx'
 import { LifeAxis } from './life-axis.tsx'
@@ -16,19 +18,36 @@ import { LifeAxis } from './life-axis.tsx'
 /** How many entries of the history are shown. */
 const maxEntries = 10
 
-export function AlertExplanation({ fingerprint }: { readonly fingerprint: string }) {
+/** @param props.children further facts, which are folded away */
+export function AlertExplanation({
+  fingerprint,
+  children,
+}: {
+  readonly fingerprint: string
+  readonly children: ReactNode
+}) {
   const { data, error } = useExplanation(fingerprint)
-  // The section has a minimum height even when it is empty, so the details below it move less when the response arrives.
+  // The section has a minimum height even when it is empty, so the list below it moves less when the response arrives.
   return (
     <section className={classes.explanation} aria-label={t`Notifications`}>
       {error !== null && <p>{t`The notifications of this alert could not be loaded: ${error.message}`}</p>}
       {data !== undefined && <Explanation explanation={data} />}
+      <details className={classes.more}>
+        <summary>{t`Times, events and routes`}</summary>
+        <div>
+          {children}
+          {data !== undefined && <LifeAxis explanation={data} />}
+          {data !== undefined && data.history.length > 0 && <Events history={data.history} />}
+          {data !== undefined && <ExplanationTree explanation={data} />}
+          <Link to="/history" search={{ fingerprint: [fingerprint] }}>{t`All history of this alert`}</Link>
+        </div>
+      </details>
     </section>
   )
 }
 
 function Explanation({ explanation }: { readonly explanation: WireExplanation }) {
-  const { fingerprint, outcomes, gaps = [], flapping, history, assumes } = explanation
+  const { outcomes, gaps = [], flapping, assumes } = explanation
   return (
     <>
       {assumes === undefined && outcomes.length > 0 && <OutcomeTable explanation={explanation} />}
@@ -43,12 +62,6 @@ function Explanation({ explanation }: { readonly explanation: WireExplanation })
             <strong>Flapping:</strong> it began to fire {flapping} times within an hour.
           </Trans>
         </p>
-      )}
-      <LifeAxis explanation={explanation} />
-      {history.length > 0 && <Events history={history} />}
-      <ExplanationTree explanation={explanation} />
-      {history.length > 0 && (
-        <Link to="/history" search={{ fingerprint: [fingerprint] }}>{t`All history of this alert`}</Link>
       )}
     </>
   )
@@ -67,7 +80,7 @@ const marks: Partial<Record<WireOutcome['state'], string>> = {
 function OutcomeTable({ explanation: { outcomes, config } }: { readonly explanation: WireExplanation }) {
   return (
     <table className={classes.outcomes}>
-      <thead>
+      <thead className="visually-hidden">
         <tr>
           <th scope="col">{t`Receiver`}</th>
           <th scope="col">{t`State`}</th>
@@ -75,8 +88,7 @@ function OutcomeTable({ explanation: { outcomes, config } }: { readonly explanat
         </tr>
       </thead>
       <tbody>
-        {outcomes.map((outcome) => {
-          const { target, state, details, next } = outcomeCells(outcome, config?.file)
+        {outcomeRows(outcomes, config?.file).map(({ outcome, target, state, details, next }) => {
           return (
             <tr key={`${outcome.routeId} ${target}`} data-state={outcome.state}>
               <th scope="row">{target}</th>
@@ -87,12 +99,13 @@ function OutcomeTable({ explanation: { outcomes, config } }: { readonly explanat
                 </strong>{' '}
                 {outcome.at !== undefined && <ShortTime at={outcome.at} />}
                 {details.map((text) => (
-                  <div key={text} className="quiet">
+                  <span key={text} className="quiet">
+                    {' · '}
                     <TextWithTimes text={text} />
-                  </div>
+                  </span>
                 ))}
               </td>
-              <td data-label={next === '' ? undefined : t`Next`}>
+              <td>
                 <TextWithTimes text={next} />
               </td>
             </tr>

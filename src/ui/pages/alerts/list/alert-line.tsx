@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
-import { memo, type ReactNode, Suspense, useEffect, useRef } from 'react'
+import { memo, useEffect, useRef } from 'react'
 import type { WireAcknowledgement } from '../../../../features/acknowledgements/schema.ts'
 import type { WireEscalation } from '../../../../features/escalation/schema.ts'
 import type { Instant } from '../../../../model/time/instant.ts'
@@ -11,29 +11,24 @@ import { LineLabels } from '../../../alerts/line-labels.tsx'
 import { severityText } from '../../../alerts/severity.ts'
 import { useSilences } from '../../../api/queries.ts'
 import type { PickLabel } from '../../../components/labels/label-button.tsx'
-import { safeHref } from '../../../components/text/safe-href.ts'
 import { SafeLink } from '../../../components/text/safe-link.tsx'
 import { Age, ShortTime, useNow } from '../../../components/time/times.tsx'
 import { silenceSearch } from '../../../filter/alert-links.ts'
 import { labelOf } from '../../../filter/labels.ts'
-import { lazyPart } from '../../../loading/lazy-part.ts'
 import { NewSilenceLink } from '../../../silences/new-silence-link.tsx'
 import { AcknowledgedBadge } from '../acknowledge/acknowledgement.tsx'
 import { NextStepBadge } from '../acknowledge/next-step.tsx'
 import type { Acknowledge } from '../acknowledge/use-acknowledge.tsx'
-import { useEscalate } from '../acknowledge/use-escalate.tsx'
 import { StateBadge } from '../state-badge.tsx'
+import { isAnswered } from '../view-model/entries.ts'
 import type { DisplayGroup } from '../view-model/grouping.ts'
 import type { StableEntry } from '../view-model/stable-order.ts'
 import { newFor } from '../view-model/use-stable-order.ts'
 import { AlertDetails } from './alert-details.tsx'
 import classes from './alert-line.module.css'
+import { DeliveryNews } from './delivery-news.tsx'
 import type { LineLayout } from './line-layout.ts'
-import type { LinksProps } from './link-menu.tsx'
 import type { GroupFacts } from './use-group-facts.ts'
-
-// The code for menus is large. The browser loads it separately, so the page can show the alerts earlier.
-const LinkMenu = lazyPart(async () => (await import('./link-menu.tsx')).LinkMenu)
 
 export interface AlertLineActions {
   readonly toggleOpen: (fingerprint: string) => void
@@ -53,7 +48,6 @@ interface AlertLineProps {
   readonly isSelected: boolean
   /** The line takes the focus when this property becomes true. */
   readonly isFocused: boolean
-  readonly isNarrow: boolean
   readonly layout: LineLayout
   /** When the alert was added to the list. Undefined if it was in the list from the beginning. */
   readonly addedAt: Instant | undefined
@@ -64,8 +58,7 @@ interface AlertLineProps {
 }
 
 export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
-  const { rowKey, line, group, isOpen, isSelected, isFocused, isNarrow, layout, addedAt, acknowledgement, actions } =
-    props
+  const { rowKey, line, group, isOpen, isSelected, isFocused, layout, addedAt, acknowledgement, actions } = props
   const { alert, severity, mutedBy } = line.entry
   const { fingerprint, labels } = alert
   const opener = useRef<HTMLButtonElement>(null)
@@ -74,7 +67,7 @@ export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
   }, [isFocused])
 
   const name = labelOf(labels, 'alertname')
-  const { comparison } = props.facts
+  const { comparison, isLone } = props.facts
   const shown = comparison.labelsOf(alert)
   const [silencedBy] = alert.status.silencedBy
   const silence =
@@ -83,20 +76,14 @@ export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
     ) : (
       <a href={`#/silences/${silencedBy}`}>{t`Its silence`}</a>
     )
-  const isAcknowledgeable = props.mayAcknowledge && acknowledgement === undefined && !line.isRemoved
-  const onRequest = (props.mayAcknowledge && props.escalation?.onRequest) || []
-  const { escalate, dialog } = useEscalate({ alerts: { fingerprints: [fingerprint] }, onRequest })
-  const runbook = <SafeLink href={runbookHref(alert.annotations) ?? ''}>{t`Runbook`}</SafeLink>
-  const links = {
-    source: safeHref(alert.generatorURL ?? ''),
-    onAcknowledge: isAcknowledgeable ? () => actions.acknowledge([fingerprint]) : undefined,
-  }
+  const isAcknowledgeable = props.mayAcknowledge && !isAnswered(line.entry) && !line.isRemoved
   return (
     <div
       className={classes.alert}
-      data-severity={group.worst}
+      data-severity={severity}
+      data-lone={isLone}
       data-removed={line.isRemoved}
-      data-suppressed={!line.entry.states.includes('active')}
+      data-answered={isAnswered(line.entry)}
       data-selected={isSelected}
       data-compact={layout.isCompact}
     >
@@ -125,7 +112,8 @@ export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
         </button>
         <Badges
           line={line}
-          hasSeverity={group.worst !== severity || group.counts[severity] < group.entries.length}
+          hasSeverity={isLone || group.counts[severity] < group.entries.length}
+          news={isLone ? props.facts : undefined}
           addedAt={addedAt}
           acknowledgement={acknowledgement}
           escalation={props.facts.escalation ? undefined : props.escalation}
@@ -133,21 +121,19 @@ export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
         <span className={classes.age}>
           <Age at={alert.startsAt} />
         </span>
-        {isNarrow && (
-          <span className={classes.touch}>
-            {runbook}
-            {silence}
+        <span className={classes.links}>
+          <span className={classes.others}>
+            <SafeLink href={runbookHref(alert.annotations) ?? ''}>{t`Runbook`}</SafeLink>
+            <SafeLink href={alert.generatorURL ?? ''}>{t`Source`}</SafeLink>
+            {isAcknowledgeable && silence}
           </span>
-        )}
-        {isNarrow ? (
-          <Suspense fallback={<span />}>
-            <LinkMenu {...links} onEscalate={escalate} />
-          </Suspense>
-        ) : (
-          <Links {...links} runbook={runbook} silence={silence} />
-        )}
+          {isAcknowledgeable ? (
+            <button type="button" onClick={() => actions.acknowledge([fingerprint])}>{t`Acknowledge`}</button>
+          ) : (
+            silence
+          )}
+        </span>
       </div>
-      {dialog}
       {isOpen && (
         <AlertDetails
           alert={alert}
@@ -163,7 +149,7 @@ export const AlertLine = memo(function AlertLine(props: AlertLineProps) {
 
 /** Whether the user clicked the line itself. The controls on the line handle their own clicks. */
 function isOwnClick({ target }: { readonly target: EventTarget }): boolean {
-  return target instanceof Element && target.closest('button, a, label, [role=menu]') === null
+  return target instanceof Element && target.closest('button, a, label') === null
 }
 
 interface BadgesProps {
@@ -173,9 +159,11 @@ interface BadgesProps {
   readonly acknowledgement: WireAcknowledgement | undefined
   readonly escalation: WireEscalation | undefined
   readonly addedAt: Instant | undefined
+  /** Present if the line stands for its group. */
+  readonly news: GroupFacts | undefined
 }
 
-function Badges({ line: { entry, isRemoved }, hasSeverity, addedAt, acknowledgement, escalation }: BadgesProps) {
+function Badges({ line: { entry, isRemoved }, hasSeverity, news, addedAt, acknowledgement, escalation }: BadgesProps) {
   const suppressed = entry.states.filter((state) => state !== 'active')
   const isPlain = !isRemoved && !entry.isRestored && !hasSeverity && suppressed.length === 0 && addedAt === undefined
   if (isPlain && (acknowledgement ?? escalation) === undefined) return <span />
@@ -189,6 +177,7 @@ function Badges({ line: { entry, isRemoved }, hasSeverity, addedAt, acknowledgem
           title={t`Read from disk after a restart, and not received again yet`}
         >{t`restored`}</span>
       )}
+      {news && (acknowledgement === undefined || news.deliveries.failures.length > 0) && <DeliveryNews facts={news} />}
       {acknowledgement !== undefined && <AcknowledgedBadge {...acknowledgement} />}
       {acknowledgement === undefined && !isRemoved && escalation && <NextStepBadge {...escalation} />}
       {hasSeverity && (
@@ -227,20 +216,4 @@ function SilencedUntil({ ids }: { readonly ids: readonly string[] }) {
 /** Marks an alert for a minute after it was added to the list. The CSS of the line highlights it meanwhile. */
 function NewBadge({ addedAt }: { readonly addedAt: Instant }) {
   return useNow() - addedAt < newFor && <strong className={classes.new}>{t`new`}</strong>
-}
-
-function Links({
-  runbook,
-  source,
-  silence,
-  onAcknowledge,
-}: LinksProps & Readonly<Record<'runbook' | 'silence', ReactNode>>) {
-  return (
-    <span className={classes.links}>
-      {onAcknowledge !== undefined && <button type="button" onClick={onAcknowledge}>{t`Acknowledge`}</button>}
-      {runbook}
-      {source !== undefined && <a href={source} target="_blank" rel="noopener noreferrer">{t`Source`}</a>}
-      {silence}
-    </span>
-  )
 }

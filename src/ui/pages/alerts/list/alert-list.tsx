@@ -127,7 +127,6 @@ export function AlertList(props: AlertListProps) {
                 isOpen={open.has(row.line.entry.alert.fingerprint)}
                 isSelected={selected.has(row.line.entry.alert.fingerprint)}
                 isFocused={cursor.target === row.key}
-                isNarrow={isNarrow}
                 layout={layout}
                 addedAt={addedAt.get(row.line.entry.alert.fingerprint)}
                 acknowledgement={acknowledgements?.get(row.line.entry.alert.fingerprint)}
@@ -156,7 +155,7 @@ function estimatedHeight(
   kind: Row['kind'] | undefined,
   { isNarrow, isCompact }: { readonly isNarrow: boolean; readonly isCompact: boolean },
 ): number {
-  if (kind === 'group') return isNarrow ? 160 : 92
+  if (kind === 'group') return isNarrow ? 84 : 40
   if (isNarrow) return 57
   return isCompact ? 25 : 33
 }

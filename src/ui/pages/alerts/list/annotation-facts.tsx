@@ -7,17 +7,11 @@ import { Fact } from '../../../components/fact-list/fact-list.tsx'
 import { TextWithLinks } from '../../../components/text/safe-link.tsx'
 import { type Labels, labelOf } from '../../../filter/labels.ts'
 
-interface AnnotationFactsProps {
-  readonly annotations: Labels
-  /** `leading`: those that say what is wrong and what to do, and those that the views file puts first. */
-  readonly part: 'leading' | 'other'
-}
-
-/** Renders the facts of a `FactList`. */
-export function AnnotationFacts({ annotations, part }: AnnotationFactsProps) {
+/** Renders the facts of a `FactList`, first those that say what is wrong and what to do. */
+export function AnnotationFacts({ annotations }: { readonly annotations: Labels }) {
   const { first = [], hidden = [] } = useSharedViews().data?.annotations ?? {}
-  const leading = new Set([...first, ...textNames, ...runbookNames].filter((name) => Object.hasOwn(annotations, name)))
-  const names = part === 'leading' ? [...leading] : Object.keys(annotations).filter((name) => !leading.has(name))
+  const all = new Set([...first, ...textNames, ...runbookNames, ...Object.keys(annotations)])
+  const names = [...all].filter((name) => Object.hasOwn(annotations, name))
   return names.map((name) => {
     const text = <TextWithLinks text={labelOf(annotations, name)} />
     return (

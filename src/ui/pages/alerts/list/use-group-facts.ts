@@ -9,8 +9,8 @@ import { type AlertComparison, compareAlerts } from '../../../alerts/alert-compa
 import { cached } from '../../../cached.ts'
 import { useMediaQuery } from '../../../use-media-query.ts'
 import { sharedEscalation, useEscalations } from '../acknowledge/next-step.tsx'
-import { useAcknowledgements } from '../acknowledge/use-acknowledgements.ts'
-import type { Row } from '../view-model/rows.ts'
+import { type Deliveries, deliveriesOf } from '../view-model/deliveries.ts'
+import { isLone, type Row } from '../view-model/rows.ts'
 import type { StableGroup } from '../view-model/stable-order.ts'
 import type { LineLayout } from './line-layout.ts'
 
@@ -22,6 +22,8 @@ export interface GroupFacts {
   readonly isUnacknowledged: boolean
   /** The escalation of all those alerts. Undefined if they have none, or different ones. */
   readonly escalation: WireEscalation | undefined
+  readonly isLone: boolean
+  readonly deliveries: Deliveries
   /** The integrations whose failure this group spells out, because it is their first group. */
   readonly firstFailures: ReadonlySet<WireIntegrationResult>
 }
@@ -32,15 +34,17 @@ export function useGroupFacts(
   { columns, hidden }: LineLayout,
   isNarrow: boolean,
 ): (group: StableGroup) => GroupFacts {
-  const acknowledgements = useAcknowledgements()
   const escalations = useEscalations()
   const isWide = useMediaQuery('(min-width: 1200px)')
   const firstFailures = useMemo(() => findFirstFailures(rows), [rows])
   // biome-ignore lint/correctness/useExhaustiveDependencies: the cache must not keep the groups of earlier rows
   return useMemo(
     () =>
-      cached(({ group: { title, more, entries: firing }, entries }: StableGroup) => {
-        const open = firing.map(({ alert }) => alert.fingerprint).filter((each) => !acknowledgements?.has(each))
+      cached((stable: StableGroup) => {
+        const { group, entries } = stable
+        const { more, entries: firing } = group
+        const title = isLone(stable) ? {} : group.title
+        const open = firing.flatMap(({ alert, isAcknowledged }) => (isAcknowledged ? [] : alert.fingerprint))
         const shown = entries.flatMap(({ entry, isRemoved }) => (isRemoved ? [] : entry.alert))
         return {
           onlyShown: more === 0 && shown.length < firing.length ? shown : undefined,
@@ -49,19 +53,20 @@ export function useGroupFacts(
             { title, columns, hidden, isPartial: more > 0, ...(!isNarrow && { lineLength: isWide ? 72 : 64 }) },
           ),
           firstFailures,
+          isLone: isLone(stable),
+          deliveries: deliveriesOf(group),
           isUnacknowledged: open.length + more > 0,
           escalation: sharedEscalation(open.map((each) => escalations?.get(each))),
         }
       }),
-    [rows, isNarrow, isWide, columns, hidden, acknowledgements, escalations],
+    [rows, isNarrow, isWide, columns, hidden, escalations],
   )
 }
 
 function findFirstFailures(rows: readonly Row[]): ReadonlySet<WireIntegrationResult> {
   const byTarget = new Map<string, WireIntegrationResult>()
-  for (const { receiver, integrations } of rows.flatMap((row) =>
-    row.kind === 'group' ? row.group.group.routed : [],
-  )) {
+  const groups = [...new Set(rows.map(({ group }) => group.group))]
+  for (const { receiver, integrations } of groups.flatMap(({ sources }) => sources.map(({ group }) => group))) {
     for (const integration of integrations) {
       const { last } = integration
       if (last === undefined || last.result === 'sent') continue

@@ -8,12 +8,9 @@ import type { WireAlert } from '../../../../api/v2/schema.ts'
 import { shortenValues } from '../../../../model/labels/shorten-values.ts'
 import { Matcher } from '../../../../model/matchers/matcher.ts'
 import { severities, severityOf } from '../../../alerts/severity.ts'
-import { Button } from '../../../components/button/button.tsx'
 import { LabelVocabulary } from '../../../filter/vocabulary.ts'
 import { formatNumber } from '../../../i18n/formats.ts'
 import { moreText, severityNames } from '../../../i18n/terms.ts'
-import { useObservable } from '../../../observable.ts'
-import { useServices } from '../../../services.tsx'
 import { rankLabels } from './label-ranking.ts'
 import classes from './overview.module.css'
 import { severityMatcher } from './severity-matcher.ts'
@@ -34,38 +31,13 @@ interface LabelPanelProps extends SeveritiesProps {
   readonly counted: LabelVocabulary | undefined
 }
 
-/**
- * @param props.chart a chart in the middle of the first line
- * @param props.children a menu at its end
- */
-export function Overview({
+/** @param props.unanswered those of `counts` that need someone */
+export function Severities({
   alerts,
   counts,
+  unanswered,
   onPick,
-  counted,
-  chart,
-  children,
-}: LabelPanelProps & { readonly chart: ReactNode; readonly children: ReactNode }) {
-  const { hasLabelPanel } = useServices().settings
-  const isOpen = useObservable(hasLabelPanel)
-  return (
-    <section aria-label={t`Overview`}>
-      <div className={classes.strip}>
-        <Severities alerts={alerts} counts={counts} onPick={onPick} />
-        {chart}
-        <span className={classes.actions}>
-          <Button variant="icon" aria-expanded={isOpen} onClick={() => hasLabelPanel.set(!isOpen)}>
-            {t`Labels`} <span aria-hidden="true">{isOpen ? '▴' : '▾'}</span>
-          </Button>
-          {children}
-        </span>
-      </div>
-      {isOpen && <LabelPanel alerts={alerts} counts={counts} counted={counted} onPick={onPick} />}
-    </section>
-  )
-}
-
-function Severities({ alerts, counts, onPick }: SeveritiesProps) {
+}: SeveritiesProps & { readonly unanswered: WireSeverityCounts }) {
   const bySeverity = useMemo(() => Map.groupBy(alerts, ({ labels }) => severityOf(labels)), [alerts])
   return (
     <span className={classes.severities}>
@@ -77,6 +49,9 @@ function Severities({ alerts, counts, onPick }: SeveritiesProps) {
         return (
           <PickButton key={severity} matcher={matcher} onPick={onPick} severity={severity}>
             <strong className="figures">{formatNumber(counts[severity])}</strong> {severityNames[severity]}
+            {unanswered[severity] < counts[severity] && (
+              <>, {t`${{ count: formatNumber(unanswered[severity]) }} unanswered`}</>
+            )}
           </PickButton>
         )
       })}
@@ -86,7 +61,7 @@ function Severities({ alerts, counts, onPick }: SeveritiesProps) {
 
 const maxValueLength = 28
 
-function LabelPanel({ alerts, counts, counted, onPick }: LabelPanelProps) {
+export function LabelPanel({ alerts, counts, counted, onPick }: LabelPanelProps) {
   const total = severities.reduce((sum, severity) => sum + counts[severity], 0)
   const labels = useMemo(
     () => rankLabels(counted ?? new LabelVocabulary(() => alerts.map(({ labels }) => labels)), total),
@@ -94,7 +69,7 @@ function LabelPanel({ alerts, counts, counted, onPick }: LabelPanelProps) {
   )
   if (labels.length === 0) return <p className="quiet">{t`No label divides these alerts.`}</p>
   return (
-    <dl className={classes.panel}>
+    <dl className={classes.panel} aria-label={t`Counts of labels`}>
       {labels.map(({ name, values, hidden }) => {
         const shorten = shortenValues(
           values.map(({ text }) => text),

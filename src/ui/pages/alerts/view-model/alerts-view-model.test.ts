@@ -51,7 +51,7 @@ function groupOf(id: string, alerts: readonly string[], more: Partial<WireGroup>
 }
 
 function entriesOf(alerts: readonly WireAlert[], groups: readonly WireGroup[]) {
-  const data: WireGroups = { now: '', cursor: '', activeSilences: 0, groups, alerts, restored: [] }
+  const data: WireGroups = { now: '', cursor: '', activeSilences: 0, groups, alerts, restored: [], acknowledged: [] }
   return toEntries(data, new WeakMap())
 }
 
@@ -114,14 +114,14 @@ test('groups by labels: an alert of several groups is there once, and muted only
   )
   const shown = groupAndSort(groups, { groupBy: ['team'], order: 'severity' })
   expect(
-    shown.map(({ title, entries, receivers }) => [
+    shown.map(({ title, entries, sources }) => [
       title.team,
       entries.map(({ alert, states }) => `${alert.fingerprint} ${states}`).sort(),
-      receivers,
+      [...new Set(sources.map(({ group }) => group.receiver))].sort(),
     ]),
   ).toEqual([
-    ['', ['3 muted'], ['team']],
     ['a', ['1 active', '2 muted'], ['other', 'team']],
+    ['', ['3 muted'], ['team']],
   ])
   expect(groupAndSort(groups, { groupBy: [], order: 'severity' })).toHaveLength(1)
 })
@@ -202,7 +202,11 @@ test.each<[string, Partial<WireGroup>, string[]]>([
     ['chat', 'pager'],
   ],
 ])('groups that differ in their receivers and in %s', (_, difference, expected) => {
-  expect(cardsOf(toPager, { ...toChat, ...difference }).map(({ receivers }) => receivers.join(' '))).toEqual(expected)
+  expect(
+    cardsOf(toPager, { ...toChat, ...difference }).map(({ routed }) =>
+      [...new Set(routed.map(({ receiver }) => receiver))].join(' '),
+    ),
+  ).toEqual(expected)
 })
 
 test('an alert is not marked as removed because its group merges with another one', () => {

@@ -5,9 +5,10 @@ import type { WireSeverityCounts } from '../../../../api/tocsin/window/window-sc
 import type { WireAlert } from '../../../../api/v2/schema.ts'
 import type { Matcher } from '../../../../model/matchers/matcher.ts'
 import { Regexp } from '../../../../model/matchers/regexp.ts'
+import { textSearch } from '../../../../model/text-search.ts'
 import type { Instant } from '../../../../model/time/instant.ts'
 import { rankOf, type Severity, severityOf } from '../../../alerts/severity.ts'
-import { matchesAll } from '../../../filter/labels.ts'
+import { labelOf, matchesAll } from '../../../filter/labels.ts'
 import type { AlertState } from '../alerts-view.ts'
 
 /** One alert in one group. An alert that matches several routes has an entry in each of their groups. */
@@ -16,6 +17,7 @@ export interface AlertEntry {
   readonly severity: Severity
   /** Lower for a more severe alert. */
   readonly rank: number
+  readonly isAcknowledged: boolean
   readonly startsAt: Instant
   readonly states: readonly AlertState[]
   /** Names of the time intervals that mute the group. */
@@ -35,22 +37,30 @@ const active: readonly AlertState[] = ['active']
 /** @param cache the entries of earlier responses. An unchanged alert keeps its entry, so its line does not render again */
 export function toEntries(data: WireGroups, cache: WeakMap<WireAlert, AlertEntry>): readonly GroupEntries[] {
   const alerts = new Map(data.alerts.map((alert) => [alert.fingerprint, alert]))
-  const restored = new Set(data.restored)
+  const [restored, acknowledged] = [new Set(data.restored), new Set(data.acknowledged)]
   return data.groups.map((group) => {
     const entries: AlertEntry[] = []
     for (const fingerprint of group.alerts) {
       const alert = alerts.get(fingerprint)
       if (alert === undefined) continue
-      const entry = toEntry(alert, restored.has(fingerprint), cache)
+      const entry = toEntry(
+        alert,
+        { isRestored: restored.has(fingerprint), isAcknowledged: acknowledged.has(fingerprint) },
+        cache,
+      )
       entries.push(group.mutedBy.length === 0 ? entry : withMuting(entry, group.mutedBy))
     }
     return { group, entries }
   })
 }
 
-function toEntry(alert: WireAlert, isRestored: boolean, cache: WeakMap<WireAlert, AlertEntry>): AlertEntry {
+function toEntry(
+  alert: WireAlert,
+  marks: Pick<AlertEntry, 'isRestored' | 'isAcknowledged'>,
+  cache: WeakMap<WireAlert, AlertEntry>,
+): AlertEntry {
   const cached = cache.get(alert)
-  if (cached?.isRestored === isRestored) return cached
+  if (cached?.isRestored === marks.isRestored && cached.isAcknowledged === marks.isAcknowledged) return cached
   const entry: AlertEntry = {
     alert,
     severity: severityOf(alert.labels),
@@ -58,7 +68,7 @@ function toEntry(alert: WireAlert, isRestored: boolean, cache: WeakMap<WireAlert
     startsAt: Date.parse(alert.startsAt),
     states: statesOf(alert, []),
     mutedBy: [],
-    isRestored,
+    ...marks,
   }
   cache.set(alert, entry)
   return entry
@@ -76,8 +86,15 @@ function statesOf({ status }: WireAlert, mutedBy: readonly string[]): readonly A
   return states.length === 0 ? active : states
 }
 
+/** Whether an alert needs no one, because someone has taken it or it is suppressed. */
+export function isAnswered({ isAcknowledged, states }: AlertEntry): boolean {
+  return isAcknowledged || !states.includes('active')
+}
+
 export interface EntryFilter {
   readonly matchers: readonly Matcher[]
+  /** See `textSearch`. */
+  readonly search?: string
   /** A regular expression for a receiver that the alert reaches: by its route, as a step or as a fallback. '' selects all. */
   readonly receiver: string
 }
@@ -85,14 +102,21 @@ export interface EntryFilter {
 /** Returns the entries that match the filter. Omits groups without such entries. */
 export function filterEntries(
   groups: readonly GroupEntries[],
-  { matchers, receiver }: EntryFilter,
+  { matchers, search = '', receiver }: EntryFilter,
 ): readonly GroupEntries[] {
-  if (matchers.length === 0 && receiver === '') return groups.filter(({ entries }) => entries.length > 0)
+  const finds = textSearch(search)
+  if (matchers.length === 0 && receiver === '' && finds === undefined)
+    return groups.filter(({ entries }) => entries.length > 0)
   const pattern = receiverRegexp(receiver)
   const reaches = ({ fingerprint }: WireAlert, group: WireGroup): boolean =>
     pattern === undefined ||
     [group.receiver, ...(group.furtherReceivers?.[fingerprint] ?? [])].some((name) => pattern.matches(name))
-  return filterGroups(groups, ({ alert }, group) => reaches(alert, group) && matchesAll(matchers, alert.labels))
+  const isFound = ({ labels, annotations }: WireAlert): boolean =>
+    finds?.(Object.values(labels), { get: (name) => labelOf(annotations, name) }) ?? true
+  return filterGroups(
+    groups,
+    ({ alert }, group) => reaches(alert, group) && matchesAll(matchers, alert.labels) && isFound(alert),
+  )
 }
 
 /** An invalid regular expression matches no receiver, as in Alertmanager. */
@@ -118,7 +142,7 @@ export function filterByState(
   return filterGroups(groups, (entry) => entry.states.some((state) => states.has(state)))
 }
 
-function filterGroups(
+export function filterGroups(
   groups: readonly GroupEntries[],
   matches: (entry: AlertEntry, group: WireGroup) => boolean,
 ): readonly GroupEntries[] {

@@ -2,12 +2,13 @@
 
 import type { WireGroup } from '../../../../api/tocsin/schema.ts'
 import type { WireAlertWindow, WireGroupWindow } from '../../../../api/tocsin/window/window-schema.ts'
+import { urgencyOf } from '../../../../model/severity.ts'
 import { type Instant, second } from '../../../../model/time/instant.ts'
 import { type Severity, severities } from '../../../alerts/severity.ts'
 import { type Labels, labelOf } from '../../../filter/labels.ts'
 import { naturalKey } from '../../../natural-key.ts'
 import type { AlertSortOrder } from '../alerts-view.ts'
-import type { AlertEntry, GroupEntries } from './entries.ts'
+import { type AlertEntry, type GroupEntries, isAnswered } from './entries.ts'
 
 /** A group as the page shows it. */
 export interface DisplayGroup {
@@ -22,7 +23,8 @@ export interface DisplayGroup {
   readonly more: number
   /** The groups in the server's response, which differ only in their receivers. Empty when the user has chosen to group by labels. */
   readonly routed: readonly WireGroup[]
-  readonly receivers: readonly string[]
+  /** The groups of the server that have its alerts, each with only these. */
+  readonly sources: readonly GroupEntries[]
 }
 
 export interface Grouping {
@@ -46,7 +48,7 @@ export function groupAndSort(
   )
 }
 
-type GroupContent = Pick<DisplayGroup, 'id' | 'title' | 'entries' | 'routed' | 'receivers'>
+type GroupContent = Pick<DisplayGroup, 'id' | 'title' | 'entries' | 'routed' | 'sources'>
 
 /** Groups with the same labels and alerts become one, because they would look the same. */
 function mergeEqualGroups(groups: readonly GroupEntries[]): readonly GroupContent[] {
@@ -56,10 +58,9 @@ function mergeEqualGroups(groups: readonly GroupEntries[]): readonly GroupConten
       (a, b) => compareText(a.group.receiver, b.group.receiver) || compareText(a.group.id, b.group.id),
     )
     const routed = sorted.map(({ group }) => group)
-    const receivers = [...new Set(routed.map(({ receiver }) => receiver))]
     return sorted
       .slice(0, 1)
-      .map(({ group, entries }) => ({ id: group.id, title: group.labels, entries, routed, receivers }))
+      .map(({ group, entries }) => ({ id: group.id, title: group.labels, entries, routed, sources: sorted }))
   })
 }
 
@@ -70,7 +71,10 @@ function contentKey({ group, entries }: GroupEntries): string {
 }
 
 function groupByLabels(groups: readonly GroupEntries[], names: readonly string[]): readonly GroupContent[] {
-  const byId = new Map<string, { title: Labels; entries: Map<string, AlertEntry>; receivers: Set<string> }>()
+  const byId = new Map<
+    string,
+    { title: Labels; entries: Map<string, AlertEntry>; sources: Map<WireGroup, AlertEntry[]> }
+  >()
   for (const { group, entries } of groups) {
     for (const entry of entries) {
       const title: Record<string, string> = Object.create(null)
@@ -78,20 +82,22 @@ function groupByLabels(groups: readonly GroupEntries[], names: readonly string[]
       const id = JSON.stringify(names.map((name) => title[name]))
       let found = byId.get(id)
       if (found === undefined) {
-        found = { title, entries: new Map(), receivers: new Set() }
+        found = { title, entries: new Map(), sources: new Map() }
         byId.set(id, found)
       }
       const { fingerprint } = entry.alert
       found.entries.set(fingerprint, leastMuted(found.entries.get(fingerprint), entry))
-      found.receivers.add(group.receiver)
+      const own = found.sources.get(group) ?? []
+      own.push(entry)
+      found.sources.set(group, own)
     }
   }
-  return [...byId].map(([id, { title, entries, receivers }]) => ({
+  return [...byId].map(([id, { title, entries, sources }]) => ({
     id,
     title,
     entries: [...entries.values()],
     routed: [],
-    receivers: [...receivers].sort(),
+    sources: Array.from(sources, ([group, entries]) => ({ group, entries })),
   }))
 }
 
@@ -121,7 +127,7 @@ function toDisplayGroup(
 function entryComparator(order: AlertSortOrder): (a: AlertEntry, b: AlertEntry) => number {
   switch (order) {
     case 'severity':
-      return (a, b) => a.rank - b.rank || newestFirst(a, b)
+      return (a, b) => urgency(a) - urgency(b) || newestFirst(a, b)
     case 'newest':
       return newestFirst
     case 'oldest':
@@ -131,6 +137,10 @@ function entryComparator(order: AlertSortOrder): (a: AlertEntry, b: AlertEntry) 
     default:
       return order satisfies never
   }
+}
+
+function urgency(entry: AlertEntry): number {
+  return urgencyOf(entry.rank, isAnswered(entry))
 }
 
 function newestFirst(a: AlertEntry, b: AlertEntry): number {
@@ -161,14 +171,14 @@ function sortGroups(groups: readonly DisplayGroup[], order: AlertSortOrder): rea
   const keyed = groups.map((group) => ({
     group,
     name: naturalKey(titleText(group.title)),
-    rank: group.entries[0]?.rank ?? 0,
+    urgency: group.entries[0] ? urgency(group.entries[0]) : 0,
     ...startRange(group),
   }))
   keyed.sort((a, b) => {
     const byName = compareText(a.name, b.name) || compareText(a.group.id, b.group.id)
     switch (order) {
       case 'severity':
-        return a.rank - b.rank || b.newest - a.newest || byName
+        return a.urgency - b.urgency || b.newest - a.newest || byName
       case 'newest':
         return b.newest - a.newest || byName
       case 'oldest':

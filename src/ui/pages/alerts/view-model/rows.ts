@@ -1,4 +1,4 @@
-// Converts the groups to rows for the virtualizer. Each group has a header row, then a row per alert. Long groups show only their first
+// Converts the groups to rows for the virtualizer. A group has a header row, then a row per alert. Long groups show only their first
 // alerts. The functions are pure.
 
 import type { StableEntry, StableGroup, StableOrder } from './stable-order.ts'
@@ -30,13 +30,18 @@ export function toRows({ groups }: StableOrder, expanded: Expansion): readonly R
     // The server has not sent all alerts of a large group. It does so when the group is shown in full.
     const hidden = entries.length - count + group.group.more
     return [
-      { kind: 'group', key: `g ${id}`, group },
+      ...(isLone(group) ? [] : [{ kind: 'group', key: `g ${id}`, group } as const]),
       ...entries.slice(0, count).map((line): Row => {
         return { kind: 'alert', key: `a ${line.entry.alert.fingerprint} ${id}`, group, line }
       }),
       ...(hidden === 0 ? [] : [{ kind: 'more', key: `m ${id}`, group, hidden } as const]),
     ]
   })
+}
+
+/** Whether the line of a group's only alert says all that its header would. */
+export function isLone({ group: { title, more, routed }, entries }: StableGroup): boolean {
+  return entries.length + more === 1 && routed.length === 0 && Object.keys(title).join() === 'alertname'
 }
 
 function visibleCount(

@@ -1,7 +1,7 @@
 // Keeps groups and alerts in place while the user reads the list. New alerts stay hidden until the user asks for them. Alerts that
 // would disappear stay visible, and are marked as removed. The functions are pure.
 
-import type { AlertEntry } from './entries.ts'
+import { type AlertEntry, isAnswered } from './entries.ts'
 import type { DisplayGroup } from './grouping.ts'
 
 export interface StableEntry {
@@ -21,6 +21,8 @@ export interface StableOrder {
   readonly added: readonly AlertEntry[]
   /** Number of alerts that are still visible but marked as removed. */
   readonly removed: number
+  /** Whether an alert that needs someone would now stand elsewhere, or one that no longer does. */
+  readonly isOutdated: boolean
 }
 
 /** Returns the groups and alerts in the order of `current`. No alert is hidden or marked as removed. */
@@ -29,7 +31,7 @@ export function inFreshOrder(current: readonly DisplayGroup[]): StableOrder {
     group,
     entries: group.entries.map((entry) => ({ entry, isRemoved: false })),
   }))
-  return { groups, added: [], removed: 0 }
+  return { groups, added: [], removed: 0, isOutdated: false }
 }
 
 /** Returns the groups and alerts in the order of `shown`, but with the latest data, which is in `current`. */
@@ -39,6 +41,7 @@ export function keepOrder(shown: readonly DisplayGroup[], current: readonly Disp
   const notShown = new Set(current)
   const added = new Map<string, AlertEntry>()
   let removed = 0
+  let isOutdated = false
   const groups = shown.map((old): StableGroup => {
     const [group] = idsOf(old).flatMap((id) => currentGroups.get(id) ?? [])
     if (group !== undefined) notShown.delete(group)
@@ -51,6 +54,7 @@ export function keepOrder(shown: readonly DisplayGroup[], current: readonly Disp
       remaining.delete(fingerprint)
       const isRemoved = entry === undefined && isComplete
       if (isRemoved) removed++
+      isOutdated ||= entry !== undefined && isAnswered(entry) !== isAnswered(oldEntry)
       return { entry: entry ?? oldEntry, isRemoved }
     })
     for (const [fingerprint, entry] of remaining) added.set(fingerprint, entry)
@@ -59,7 +63,7 @@ export function keepOrder(shown: readonly DisplayGroup[], current: readonly Disp
   for (const { entries } of notShown) {
     for (const entry of entries) added.set(entry.alert.fingerprint, entry)
   }
-  return { groups, added: [...added.values()], removed }
+  return { groups, added: [...added.values()], removed, isOutdated }
 }
 
 /** A group is known by the id of each group of the server in it, because these merge and part as their alerts change. */

@@ -13,7 +13,9 @@ import {
   countStates,
   filterByState,
   filterEntries,
+  filterGroups,
   type GroupEntries,
+  isAnswered,
   receiversOf,
   type StateCounts,
   toEntries,
@@ -45,6 +47,8 @@ export interface AlertsViewModel {
   readonly total: number
   /** The number of these alerts by severity. */
   readonly severities: WireSeverityCounts
+  /** Those of them that need someone. */
+  readonly unanswered: WireSeverityCounts
   /** The active alerts that match the filter, each only once. */
   readonly active: readonly WireAlert[]
   /** The label names and values that the filter suggests. */
@@ -55,13 +59,13 @@ export function useAlertsViewModel(data: LoadedGroups | undefined, view: AlertsV
   const cache = useRef(new WeakMap<WireAlert, AlertEntry>())
   // useDeferredValue gives user input priority, so typing stays responsive while the page processes a large response.
   const latest = useDeferredValue(data)
-  const { chips, receiver, states, groupBy, order } = view
+  const { chips, search, receiver, states, groupBy, order } = view
   const all = useMemo(() => (latest === undefined ? [] : toEntries(latest, cache.current)), [latest])
   // The server has filtered a window already.
   const window = latest?.window
   const filtered = useMemo(
-    () => (window ? all : filterEntries(all, { matchers: matchersOf(chips), receiver })),
-    [all, window, chips, receiver],
+    () => (window ? all : filterEntries(all, { matchers: matchersOf(chips), search, receiver })),
+    [all, window, chips, search, receiver],
   )
   const counts = useMemo(() => window?.states ?? countStates(filtered), [filtered, window])
   const shown = useMemo(() => (window ? filtered : filterByState(filtered, states)), [filtered, window, states])
@@ -71,6 +75,10 @@ export function useAlertsViewModel(data: LoadedGroups | undefined, view: AlertsV
   )
   const alerts = useMemo(() => uniqueAlerts(shown), [shown])
   const severities = useMemo(() => window?.severities ?? countSeverities(alerts), [alerts, window])
+  const unanswered = useMemo(
+    () => window?.unanswered ?? countSeverities(uniqueAlerts(filterGroups(shown, (entry) => !isAnswered(entry)))),
+    [shown, window],
+  )
   const active = useMemo(() => uniqueAlerts(filterByState(filtered, new Set(['active']))), [filtered])
   const vocabulary = useMemo(() => {
     const source = filtered.length > 0 ? filtered : all
@@ -90,9 +98,10 @@ export function useAlertsViewModel(data: LoadedGroups | undefined, view: AlertsV
       receivers: [...new Set([...(window?.receivers ?? []), ...receiversOf(all)])],
       total: window?.total ?? alerts.length,
       severities,
+      unanswered,
       active,
       vocabulary,
     }),
-    [latest, window, all, filtered, counts, groups, alerts, severities, active, vocabulary],
+    [latest, window, all, filtered, counts, groups, alerts, severities, unanswered, active, vocabulary],
   )
 }

@@ -67,7 +67,7 @@ export function useStableOrder({ current, viewKey, isPinned, list }: StableOrder
 
   const idleSince = useIdleSince(list)
   const isEmpty = order.groups.length === 0
-  const hasChanges = order.added.length + order.removed > 0
+  const hasChanges = order.added.length + order.removed > 0 || order.isOutdated
   useEffect(() => {
     if (!hasChanges) return
     const updateIfUnread = (): void => {

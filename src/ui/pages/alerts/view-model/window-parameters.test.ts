@@ -8,7 +8,11 @@ const first = { size: windowStep, expanded: new Set<string>() }
 test.each([
   ['', first, undefined],
   ['?columns=a&open=1', first, undefined],
-  ['', { ...first, size: 1000 }, 'window=1000&order=severity&active=true&silenced=false&inhibited=false&muted=false'],
+  [
+    '',
+    { ...first, size: 1000 },
+    'window=1000&order=severity&group_by=alertname&active=true&silenced=false&inhibited=false&muted=false',
+  ],
   [
     '?filter={a="b",c!="d"}&receiver=x.*&silenced=true&order=oldest',
     { ...first, expanded: new Set(['g 1']) },

@@ -1,7 +1,7 @@
 // The parameters with which the page requests the alerts of a view, if the server has too many to send them all.
 
 import { matchersOf } from '../../../filter/chip.ts'
-import { type AlertsView, alertStates } from '../alerts-view.ts'
+import { type AlertsView, alertStates, isByName } from '../alerts-view.ts'
 
 export interface WindowOptions {
   /** About how many alerts to request. */
@@ -18,17 +18,18 @@ export const maxWindow = 5000
 
 /** @returns undefined if the parameters would be `firstAlerts` (queries.ts), which the page has requested already */
 export function windowParameters(view: AlertsView, { size, expanded }: WindowOptions): string | undefined {
-  const { chips, receiver, states, order, groupBy } = view
+  const { chips, search, receiver, states, order, groupBy } = view
   const matchers = matchersOf(chips)
   const isActiveOnly = states.size === 1 && states.has('active')
-  const isFirst = matchers.length === 0 && receiver === '' && isActiveOnly && order === 'severity'
-  if (isFirst && groupBy === undefined && size === windowStep && expanded.size === 0) return undefined
+  const isFirst = matchers.length === 0 && search + receiver === '' && isActiveOnly && order === 'severity'
+  if (isFirst && isByName(view) && size === windowStep && expanded.size === 0) return undefined
   return new URLSearchParams([
     ['window', String(size)],
     ['order', order],
     ...(groupBy === undefined ? [] : [['group_by', groupBy.join(',')]]),
     ...alertStates.map((state) => [state, String(states.has(state))]),
     ...(receiver === '' ? [] : [['receiver', receiver]]),
+    ...(search === '' ? [] : [['search', search]]),
     ...matchers.map((matcher) => ['filter', String(matcher)]),
     ...[...expanded].map((id) => ['expand', id]),
   ]).toString()

@@ -8,6 +8,7 @@ export function toAlertsView(named: WireView): AlertsView {
   const { matchers, receiver = '', states, groupBy, order, columns = [], hidden = [], density } = named
   return {
     chips: parseFilters(matchers),
+    search: '',
     receiver,
     states: states === undefined ? defaultStates : new Set(alertStates.filter((state) => states.includes(state))),
     groupBy,
@@ -19,7 +20,7 @@ export function toAlertsView(named: WireView): AlertsView {
   }
 }
 
-/** Returns the view without its default values. Leaves out matchers with a syntax error. */
+/** Returns the view without its default values. Leaves out the search, and matchers with a syntax error. */
 export function toNamedView(name: string, view: AlertsView): WireView {
   const { chips, receiver, states, groupBy, order, columns, hidden, isCompact } = view
   return {
@@ -38,7 +39,7 @@ export function toNamedView(name: string, view: AlertsView): WireView {
 /** Returns the first view that shows the same as the page, regardless of which alerts are open. */
 export function findCurrentView(views: readonly WireView[], current: AlertsView): WireView | undefined {
   const key = keyOf(toNamedView('', current))
-  return views.find((view) => keyOf(view) === key)
+  return current.search !== '' ? undefined : views.find((view) => keyOf(view) === key)
 }
 
 /**

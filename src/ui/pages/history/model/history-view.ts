@@ -199,7 +199,7 @@ export function relaxationsOf(view: HistoryView): readonly Relaxation[] {
       change: { topic: 'everything' },
     },
     !view.hasUnchanged &&
-      canHaveUnchanged(topic) && { text: t`Include “nothing had changed”`, change: { hasUnchanged: true } },
+      canHaveUnchanged(topic) && { text: t`Include checks that sent nothing`, change: { hasUnchanged: true } },
     range !== 'all' && { text: t`Search the whole time`, change: anyTime },
   ]
   return relaxations.filter((each) => each !== false)

@@ -18,6 +18,7 @@ const alerts = [
 const groups = Object.entries({ db: ['0', '1', '2'], web: ['3', '4'] }).map(([id, alerts]) => ({
   id,
   receiver: id,
+  groupKey: `{}/{team="${id}"}:{}`,
   labels: {},
   mutedBy: [],
   alerts,
@@ -29,8 +30,9 @@ test.each([
   ['listed=all&filter={team="db"}', 'team="db",pod!="p2"'],
   ['listed=all&filter={team="db"}&active=false&silenced=true', 'alertname="A",pod="p2",team="db"'],
   ['listed=all&receiver=web', 'alertname=~"B|C",pod=~"p3|p4",team="web"'],
-  ['listed=db&silenced=true', 'alertname="A",team="db"'],
-  ['listed=web', 'alertname=~"B|C",pod=~"p3|p4",team="web"'],
+  ['listed=db&silenced=true', 'team="db",alertname="A"'],
+  ['listed=web', 'team="web",alertname=~"B|C"'],
+  ['listed=["A"]&silenced=true', 'alertname="A"'],
   ['listed=gone&filter={team="db"}', ''],
   ['alerts=gone&filter={pod="p9"}', 'pod="p9"'],
 ])('%s', (search, matchers) => {

@@ -3,9 +3,11 @@
 
 import type { WireGroups } from '../../../../api/tocsin/schema.ts'
 import type { WireAlert } from '../../../../api/v2/schema.ts'
-import { Matcher } from '../../../../model/matchers/matcher.ts'
+import type { Matcher } from '../../../../model/matchers/matcher.ts'
+import { matcherForValues } from '../../../../model/matchers/matcher-sets.ts'
 import { addChip, chipOf, matchersOf, parseFilters } from '../../../filter/chip.ts'
-import { matchesAll, sharedLabels } from '../../../filter/labels.ts'
+import { labelOf, matchesAll } from '../../../filter/labels.ts'
+import { matchersForLabels } from '../../../filter/matchers-for-labels.ts'
 import type { SearchParams } from '../../../url-search.ts'
 import { readAlertsView } from '../../alerts/alerts-view.ts'
 import { listedAlerts } from '../../alerts/view-model/listed-alerts.ts'
@@ -22,7 +24,7 @@ export function chosenDraft(
   params: SearchParams,
   data: WireGroups,
 ): Pick<SilenceDraft, 'chips' | 'variants' | 'chosen'> {
-  const { alerts, filter } = readChoice(params, data)
+  const { alerts, filter, isGroup } = readChoice(params, data)
   const chosen = alerts.map(({ fingerprint }) => fingerprint)
   // The labels of a single alert still say what was meant. The filter of a list may match far more.
   if (alerts.length === 0)
@@ -37,7 +39,7 @@ export function chosenDraft(
   const others = unchosen.map(({ labels }) => labels)
   // A list hides suppressed alerts. If it lacks an active one that the filter matches, the filter is not what the user means.
   const isMeant = !unchosen.some(({ labels, status }) => status.state === 'active' && matchesAll(filter, labels))
-  const one = isMeant ? withExceptions(filter, sets, others) : undefined
+  const one = isMeant ? (isGroup ? filter : withExceptions(filter, sets, others)) : undefined
   const silences = one === undefined ? exactMatchers(sets, others) : [one]
   const isCommon = (matcher: Matcher): boolean => silences.every((all) => all.some((each) => each.equals(matcher)))
   return {
@@ -51,6 +53,8 @@ interface Choice {
   readonly alerts: readonly WireAlert[]
   /** Matches the alerts, and the later ones that the user means as well. Empty if no matchers can say that. */
   readonly filter: readonly Matcher[]
+  /** A group stands for a problem, so its silence needs no exceptions for those of its alerts that are suppressed already. */
+  readonly isGroup?: boolean
 }
 
 function readChoice(params: SearchParams, data: WireGroups): Choice {
@@ -60,14 +64,13 @@ function readChoice(params: SearchParams, data: WireGroups): Choice {
     return { alerts: data.alerts.filter(({ fingerprint }) => fingerprints.has(fingerprint)), filter: [] }
   }
   const view = readAlertsView(params)
-  const alerts = listedAlerts(data, view, listed === 'all' ? undefined : listed)
-  // Without the receiver, the filter would match the future alerts of other teams.
-  if (view.receiver !== '') return { alerts, filter: [] }
-  if (listed === 'all') return { alerts, filter: matchersOf(view.chips) }
-  const shared = sharedLabels(alerts).map(([name, value]) => chipOf(new Matcher('=', name, value)))
-  // What alerts of several names share, such as their cluster, is shared by those of other groups too.
-  const hasName = shared.some(({ matcher }) => matcher?.name === 'alertname')
-  return { alerts, filter: hasName ? matchersOf(view.chips.reduce(addChip, shared)) : [] }
+  const { alerts, title } = listedAlerts(data, view, listed === 'all' ? undefined : listed)
+  // No matcher says what words have found. Without the receiver, a filter alone would match the future alerts of other teams.
+  if (view.search !== '' || (title === undefined && view.receiver !== '')) return { alerts, filter: [] }
+  if (title === undefined) return { alerts, filter: matchersOf(view.chips) }
+  const names = matcherForValues('=', 'alertname', new Set(alerts.map(({ labels }) => labelOf(labels, 'alertname'))))
+  const own = [...matchersForLabels(title), names].map(chipOf)
+  return { alerts, filter: matchersOf([...own, ...view.chips].reduce(addChip, [])), isGroup: true }
 }
 
 function fingerprintsIn(params: SearchParams): readonly string[] {

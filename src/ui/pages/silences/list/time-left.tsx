@@ -2,7 +2,13 @@
 
 import { t } from '@lingui/core/macro'
 import { type Duration, minute, second } from '../../../../model/time/instant.ts'
-import { formatAge, formatDuration, formatExactTime, formatShortTime } from '../../../components/time/format-time.ts'
+import {
+  formatAge,
+  formatDuration,
+  formatExactTime,
+  formatShortTime,
+  formatWeekday,
+} from '../../../components/time/format-time.ts'
 import { useNow } from '../../../components/time/times.tsx'
 import { useObservable } from '../../../observable.ts'
 import { useServices } from '../../../services.tsx'
@@ -24,9 +30,10 @@ export function TimeLeft({ item }: { readonly item: SilenceItem }) {
         {state === 'expired' && t`expired ${formatAge(now - endsAt)} ago`}
       </span>
       {state === 'pending' && (
-        <span
-          className={classes.period}
-        >{t`${formatShortTime(startsAt, now, zone)}, for ${formatDuration(endsAt - startsAt)}`}</span>
+        <span className={classes.period}>
+          {formatWeekday(startsAt, zone)}{' '}
+          {t`${formatShortTime(startsAt, now, zone)}, for ${formatDuration(endsAt - startsAt)}`}
+        </span>
       )}
       <span className={classes.track} aria-hidden="true">
         <span className={classes.bar} data-state={state} style={{ width: `${Math.round(share * 100)}%` }} />

@@ -1,0 +1,23 @@
+// Finds alerts by words, in the server and in the web page alike.
+
+import { sentenceNames } from './annotation-names.ts'
+import type { LabelSet } from './labels/label-set.ts'
+
+/** Further words are ignored, so that a search takes little time. */
+const maxWords = 12
+
+/** Whether an alert has what was searched for. */
+export type TextSearch = (labelValues: readonly string[], annotations: Pick<LabelSet, 'get'>) => boolean
+
+/** Each word must be in a label's value or in the alert's text, in any case. Returns undefined if there is no word. */
+export function textSearch(text: string): TextSearch | undefined {
+  const words = (text.match(/\S{1,200}/g) ?? []).slice(0, maxWords)
+  const patterns = words.map((word) => new RegExp(word.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'), 'i'))
+  if (patterns.length === 0) return undefined
+  return (values, annotations) =>
+    patterns.every(
+      (pattern) =>
+        values.some((value) => pattern.test(value)) ||
+        sentenceNames.some((name) => pattern.test(annotations.get(name))),
+    )
+}

@@ -1,0 +1,121 @@
+// The one menu of the Alerts page: saved views, the grouping, the order, the receiver, the columns, other displays, and copying.
+
+import { t } from '@lingui/core/macro'
+import { useNavigate } from '@tanstack/react-router'
+import { useState } from 'react'
+import { quoteRegexp } from '../../../model/matchers/matcher-sets.ts'
+import { MenuButton, MenuItem, MenuSection, Submenu } from '../../components/menu/menu.tsx'
+import type { LabelVocabulary } from '../../filter/vocabulary.ts'
+import { useObservable } from '../../observable.ts'
+import { useServices } from '../../services.tsx'
+import { type AlertSortOrder, alertSortOrders, writeAlertsView } from './alerts-view.ts'
+import { CopyMenu } from './copy/copy-menu.tsx'
+import { DisplayMenu } from './display-menu.tsx'
+import { GroupByMenu } from './group-by-menu.tsx'
+import type { ViewControl } from './view-model/use-alerts-view.ts'
+import type { AlertsViewModel } from './view-model/use-alerts-view-model.ts'
+import { useCurrentView } from './views/use-views.ts'
+import { ViewsDialog } from './views/views-dialog.tsx'
+import { SavedViews } from './views/views-menu.tsx'
+
+interface ViewMenuProps {
+  readonly control: ViewControl
+  readonly model: AlertsViewModel
+  readonly vocabulary: LabelVocabulary
+}
+
+const orderTexts: Readonly<Record<AlertSortOrder, string>> = {
+  severity: t`severity`,
+  newest: t`newest`,
+  oldest: t`oldest`,
+  name: t`name`,
+}
+
+export function ViewMenu({ control: { view, change }, model, vocabulary }: ViewMenuProps) {
+  const current = useCurrentView(view)
+  const [isDialogOpen, setDialogOpen] = useState(false)
+  const navigate = useNavigate()
+  const search = writeAlertsView({ ...view, columns: [], open: [] })
+  const receivers = model.receivers.toSorted().map((name) => ({ value: quoteRegexp(name), text: name }))
+  return (
+    <>
+      <MenuButton
+        label={current === undefined ? t`View` : t`View: ${current.name}`}
+        variant="icon"
+        button={
+          <>
+            {current?.name ?? t`View`} <span aria-hidden="true">▾</span>
+          </>
+        }
+      >
+        <SavedViews current={current} />
+        <MenuSection aria-label={t`The list`}>
+          <GroupByMenu
+            groupBy={view.groupBy}
+            vocabulary={vocabulary}
+            onChange={(groupBy) => change({ groupBy, open: [] })}
+          />
+          <Choices
+            label={t`Sort by`}
+            value={view.order}
+            options={alertSortOrders.map((value) => ({ value, text: orderTexts[value] }))}
+            onChange={(order) => change({ order })}
+          />
+          <Choices
+            label={t`Receiver`}
+            value={view.receiver}
+            options={[{ value: '', text: t`all` }, ...receivers]}
+            onChange={(receiver) => change({ receiver, open: [] })}
+          />
+          <DisplayMenu view={view} vocabulary={vocabulary} onChange={change} />
+        </MenuSection>
+        <Panels />
+        <MenuSection aria-label={t`Actions`}>
+          <MenuItem onAction={() => void navigate({ to: '/matrix', search })}>{t`Show as a matrix`}</MenuItem>
+          <MenuItem onAction={() => void navigate({ to: '/wall', search })}>{t`Show on a wall display`}</MenuItem>
+          <CopyMenu view={view} model={model} />
+          <MenuItem onAction={() => setDialogOpen(true)}>{t`Save or delete views…`}</MenuItem>
+        </MenuSection>
+      </MenuButton>
+      {isDialogOpen && <ViewsDialog view={view} onClose={() => setDialogOpen(false)} />}
+    </>
+  )
+}
+
+interface ChoicesProps<Value> {
+  readonly label: string
+  readonly value: Value
+  readonly options: readonly { readonly value: Value; readonly text: string }[]
+  readonly onChange: (value: Value) => void
+}
+
+function Choices<Value extends string>({ label, value, options, onChange }: ChoicesProps<Value>) {
+  return (
+    <Submenu label={label} value={options.find((option) => option.value === value)?.text ?? value}>
+      <MenuSection aria-label={label} selectionMode="single" selectedKeys={[`is ${value}`]}>
+        {options.map((option) => (
+          <MenuItem key={option.value} id={`is ${option.value}`} onAction={() => onChange(option.value)}>
+            {option.text}
+          </MenuItem>
+        ))}
+      </MenuSection>
+    </Submenu>
+  )
+}
+
+/** What the user can show above the list. The browser remembers it. */
+function Panels() {
+  const { hasChart, hasLabelPanel } = useServices().settings
+  const [chart, labels] = [useObservable(hasChart), useObservable(hasLabelPanel)]
+  return (
+    <MenuSection
+      aria-label={t`Overview`}
+      selectionMode="multiple"
+      shouldCloseOnSelect
+      selectedKeys={[...(chart ? ['chart'] : []), ...(labels ? ['labels'] : [])]}
+    >
+      <MenuItem id="chart" onAction={() => hasChart.set(!chart)}>{t`Chart of the last day`}</MenuItem>
+      <MenuItem id="labels" onAction={() => hasLabelPanel.set(!labels)}>{t`Counts of labels`}</MenuItem>
+    </MenuSection>
+  )
+}

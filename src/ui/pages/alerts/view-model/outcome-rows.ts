@@ -1,0 +1,26 @@
+// Shortens the explanation of an alert to one row for each receiver, and says each cause once. The function is pure.
+
+import type { OutcomeCells } from '../../../../features/explain/explanation-text.ts'
+import type { WireOutcome } from '../../../../features/explain/schema.ts'
+import { outcomeCells } from '../../../alerts/outcome-text.ts'
+
+/** The integrations of a receiver have rows of their own only if they have fared differently. */
+export function outcomeRows(
+  outcomes: readonly WireOutcome[],
+  file: string | undefined,
+): readonly (OutcomeCells & { readonly outcome: WireOutcome })[] {
+  const ofReceiver = ({ integration: _, ...outcome }: WireOutcome): OutcomeCells => outcomeCells(outcome, file)
+  const said = new Set<string>()
+  return [...Map.groupBy(outcomes, (outcome) => `${outcome.routeId} ${ofReceiver(outcome).target}`).values()]
+    .flatMap((own) => {
+      const isAlike = new Set(own.map(ofReceiver).map(({ state, details }) => [state, ...details].join())).size === 1
+      return isAlike
+        ? own.slice(0, 1).map((outcome) => ({ outcome, ...ofReceiver(outcome) }))
+        : own.map((outcome) => ({ outcome, ...outcomeCells(outcome, file) }))
+    })
+    .map((row) => {
+      const details = row.outcome.suppression ? row.details.filter((text) => !said.has(text)) : row.details
+      for (const text of details) said.add(text)
+      return { ...row, details }
+    })
+}

@@ -17,6 +17,15 @@ const minGrowth = 8 * mebibyte
 /** Compacting a larger heap could stop the server for more than 100 ms. */
 const maxCompactedHeap = 40 * mebibyte
 
+/** The server is busy if its event loop is in use for more than this share of the time. */
+const busyUtilization = 0.7
+
+/** By how many percent the heap grows between two full collections. */
+const usualGrowth = 40
+
+/** A small heap of a busy server may grow by this much instead. Otherwise, full collections take a third of its CPU time. */
+const busyGrowth = 48 * mebibyte
+
 /**
  * Call this when the code of the start is loaded, because code that is loaded later is compiled without a cache.
  * @param limit the memory limit in bytes; 0 if there is none
@@ -24,27 +33,28 @@ const maxCompactedHeap = 40 * mebibyte
 export function applyV8Settings(clock: Clock, limit: number): Timer {
   const { setFlagsFromString } = process.getBuiltinModule('node:v8')
   const { runInNewContext } = process.getBuiltinModule('node:vm')
-  if (!isLowMemoryLimit(limit)) setFlagsFromString('--heap-growing-percent=40')
+  let growth = 0
+  const setGrowth = (percent: number): void => {
+    if (percent !== growth && !isLowMemoryLimit(limit)) setFlagsFromString(`--heap-growing-percent=${percent}`)
+    growth = percent
+  }
+  setGrowth(usualGrowth)
   for (const flag of ['--no-wasm-dynamic-tiering', '--no-wasm-tier-up', '--expose-gc']) setFlagsFromString(flag)
   let collect: ((options: object) => void) | undefined
   const utilization = utilizationMeter()
   let compactedTo = 0
-  const compactIfIdle = (): void => {
-    const rss = process.memoryUsage.rss()
+  const followLoad = (): void => {
+    const [use, { rss, heapUsed }] = [utilization(), process.memoryUsage()]
+    setGrowth(use > busyUtilization ? Math.max(usualGrowth, Math.round((100 * busyGrowth) / heapUsed)) : usualGrowth)
     compactedTo = Math.min(compactedTo, rss)
-    if (
-      utilization() >= maxUtilization ||
-      rss < compactedTo + minGrowth ||
-      process.memoryUsage().heapUsed > maxCompactedHeap
-    )
-      return
+    if (use >= maxUtilization || rss < compactedTo + minGrowth || heapUsed > maxCompactedHeap) return
     collect ??= runInNewContext('gc')
     collect?.({ type: 'major', execution: 'sync', flavor: 'last-resort' })
     compactedTo = rss
   }
   return every(clock, checkInterval, () => {
     try {
-      compactIfIdle()
+      followLoad()
     } catch {
       // Without /proc, or without a free file descriptor, Node.js cannot read the size of the process. The server then only keeps its memory.
     }

@@ -7,7 +7,7 @@ import { day } from './scenarios/day.ts'
 import { ingest } from './scenarios/ingest.ts'
 import { memory } from './scenarios/memory.ts'
 import { noiseReport } from './scenarios/noise-report.ts'
-import { notificationLatency, notificationsDue } from './scenarios/notifications.ts'
+import { notificationLatency, notificationsDue, notificationsSustained } from './scenarios/notifications.ts'
 import { ordinary } from './scenarios/ordinary.ts'
 import { reads } from './scenarios/reads.ts'
 import { ready } from './scenarios/ready.ts'
@@ -22,6 +22,7 @@ export const scenarios: readonly Scenario[] = [
   ingest,
   reads,
   notificationsDue,
+  notificationsSustained,
   notificationLatency,
   ...storms,
   silencesMade,

@@ -49,7 +49,10 @@ function wholePage(result: BenchResult): string {
       ]),
     ])
   const ordinary = measuresOf(isOrdinary)
-  const load = measuresOf((each) => !isOrdinary(each) && !/^(?:memory|page|report|month-.*|storm-.*)$/.test(each.name))
+  const { own = [], load = [] } = Object.groupBy(
+    measuresOf((each) => !isOrdinary(each) && !/^(?:memory|page|report|month-.*|storm-.*)$/.test(each.name)),
+    ({ key }) => (key === 'allocated' ? 'own' : 'load'),
+  )
   const { ahead = [], level = [], behind = [] } = Object.groupBy(load, standing)
   writeFileSync(join(docs, 'images/ratios.svg'), ratioChart([...ordinary, ...load]))
   writeFileSync(join(docs, 'images/memory.svg'), memoryPlot(memory))
@@ -83,6 +86,7 @@ Matchers are found through an index, and alerts are kept as JSON between reads, 
 ${table([...level, ...behind])}
 
 A silence is flushed to the disk before it is confirmed. A reload parses YAML in JavaScript, and checks more. One thread makes all decisions, so more cores gain little.
+In \`notifications-sustained\`, that thread allocates ${withUnit(own[0]?.of.tocsin?.values ?? [], 'kB')} for each notification, which hardly depends on the machine.
 
 ### Memory with many alerts
 

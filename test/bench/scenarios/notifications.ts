@@ -1,5 +1,7 @@
-// How fast many groups are notified that are due at the same time, and how soon a single one is.
+// How fast many groups are notified that are due at the same time, or all the time, and how soon a single one is.
 
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Connection } from '../load/connection.ts'
 import { send } from '../load/load.ts'
@@ -75,6 +77,63 @@ export const notificationsDue = defineScenario<Due, Prepared & { readonly stage:
   },
 })
 
+interface Sustained {
+  readonly groups: number
+  /** Of the warm-up, and then of the measurement. */
+  readonly seconds: number
+}
+
+export const notificationsSustained = defineScenario<
+  Sustained,
+  Omit<Prepared, 'requests'> & { readonly meter: string }
+>({
+  name: 'notifications-sustained',
+  title: 'Groups that are repeated as often as the server can, with a group_interval of 100 ms',
+  sizes: { full: { groups: 1_000, seconds: 5 }, short: { groups: 200, seconds: 1 } },
+  measures: () => [
+    {
+      key: 'rate',
+      title: 'webhooks, sustained',
+      unit: 'notifications/s',
+      better: 'more',
+      cpu: { per: 'notification' },
+    },
+    { key: 'allocated', title: 'allocated by the main thread for each of them', unit: 'kB', better: 'less' },
+  ],
+  async prepare(stage, { groups, seconds }) {
+    const sink = await stage.sink()
+    const configuration = groupForEachPod(sink, '0s', 'group_interval: 100ms, repeat_interval: 1ms')
+    const meter = join((await stage.files(configuration, 'meter')).path, 'allocated')
+    const preload = join(import.meta.dirname, '../stage/processes/allocation-meter.ts')
+    const program = ['env', `ALLOCATION_FILE=${meter}`, `NODE_OPTIONS=--import=${preload}`, ...stage.program]
+    const server = await stage.start({ configuration, program })
+    const requests = alertBatches({ count: groups, batchSize: 100, endsAt: Date.now() + 600_000 })
+    await send({ port: server.port, requests, connections: 1 })
+    await sleep(seconds * 1000)
+    return { server, sink, meter }
+  },
+  async run({ server, sink, meter }, { seconds }) {
+    const read = async () => {
+      const now = { at: monotonic(), cpu: server.cpu() }
+      if (server.kind !== 'tocsin') return { ...now, allocated: undefined }
+      process.kill(server.pid, 'SIGUSR2')
+      await sleep(300)
+      return { ...now, allocated: Number(readFileSync(meter, 'utf8')) }
+    }
+    const from = await read()
+    await sleep(seconds * 1000)
+    const to = await read()
+    const { length } = (await sink.arrivals()).filter(({ at }) => from.at <= at && at < to.at)
+    return {
+      rate: { value: (1000 * length) / (to.at - from.at), cpu: (to.cpu - from.cpu) / length },
+      ...(to.allocated && from.allocated && { allocated: { value: (to.allocated - from.allocated) / length / 1000 } }),
+    }
+  },
+  async check({ sink }, { groups }) {
+    return [expectCount('groups', new Set((await sink.arrivals()).map(({ group }) => group)).size, groups)]
+  },
+})
+
 interface Single {
   readonly groups: number
   /** The warm-up: this many at once, and then this many one by one. */
@@ -134,9 +193,9 @@ export const notificationLatency = defineScenario<Single, Prepared>({
   },
 })
 
-function groupForEachPod(sink: Sink, groupWait: string): string {
+function groupForEachPod(sink: Sink, groupWait: string, intervals = 'group_interval: 5m'): string {
   return `
-route: { receiver: team, group_by: [pod], group_wait: ${groupWait}, group_interval: 5m }
+route: { receiver: team, group_by: [pod], group_wait: ${groupWait}, ${intervals} }
 receivers: [{ name: team, webhook_configs: [{ url: '${sink.url}/team', send_resolved: false }] }]
 `
 }

@@ -20,7 +20,8 @@ export async function sendRequests(
 ): Promise<void> {
   const network = new HttpNetwork({ ...system, version })
   const owners = new Map<number, Owner>()
-  const underWay = new Map<number, AbortController>()
+  // A Map would keep ended requests in memory for longer: see docs/HAZARDS.md.
+  const underWay: Partial<Record<number, AbortController>> = {}
   const closed = once(port, 'close')
   await network.prepare()
   const main = new BatchedPort<Reply, Command>(port, (command) => void execute(command))
@@ -35,14 +36,14 @@ export async function sendRequests(
         const { id, request } = command
         const owner = owners.get(command.owner) as Owner
         const abort = new AbortController()
-        underWay.set(id, abort)
+        underWay[id] = abort
         const outcome = await network.request(request, { owner, http: owner.http, signal: abort.signal })
-        underWay.delete(id)
+        delete underWay[id]
         main.send({ id, outcome })
         break
       }
       case 'abort':
-        underWay.get(command.request)?.abort(new DOMException('', command.isTimeout ? 'TimeoutError' : 'AbortError'))
+        underWay[command.request]?.abort(new DOMException('', command.isTimeout ? 'TimeoutError' : 'AbortError'))
         break
       case 'release':
         await network.release(owners.get(command.owner) as Owner)

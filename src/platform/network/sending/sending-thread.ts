@@ -38,8 +38,8 @@ export class SendingThread {
   readonly #port: BatchedPort<Command, Reply>
   readonly #termination = new AbortController()
   readonly #owners = new Map<object, number>()
-  /** Resolves the commands that have no reply yet, by their ids. */
-  readonly #pending = new Map<number, (outcome: Reply['outcome']) => void>()
+  /** Resolves the commands that have no reply yet, by their ids. A Map would keep ended ones in memory for longer: see docs/HAZARDS.md. */
+  #pending: Partial<Record<number, (outcome: Reply['outcome']) => void>> = {}
   #lastId = 0
   #unansweredPings = 0
   #timer: Timer | undefined
@@ -79,10 +79,10 @@ export class SendingThread {
     }
     this.#port.send({ type: 'request', id, owner: ownerId, request })
     signal.addEventListener('abort', abort)
-    this.#pending.set(id, (reply) => {
+    this.#pending[id] = (reply) => {
       signal.removeEventListener('abort', abort)
       resolve(reply ?? { error: 'the thread that sent the request has ended' })
-    })
+    }
     return outcome
   }
 
@@ -93,7 +93,9 @@ export class SendingThread {
     this.#owners.delete(owner)
     const id = ++this.#lastId
     this.#port.send({ type: 'release', id, owner: ownerId })
-    const released = new Promise<void>((resolve) => this.#pending.set(id, () => resolve()))
+    const released = new Promise<void>((resolve) => {
+      this.#pending[id] = () => resolve()
+    })
     await withTimeout(maxReplyTime, released, this.#options.clock)
   }
 
@@ -117,8 +119,8 @@ export class SendingThread {
 
   /** Does nothing if the command is already settled. */
   #settle({ id, outcome }: Reply): void {
-    this.#pending.get(id)?.(outcome)
-    this.#pending.delete(id)
+    this.#pending[id]?.(outcome)
+    delete this.#pending[id]
   }
 
   #ping(): void {
@@ -127,7 +129,7 @@ export class SendingThread {
     this.#port.send({ type: 'ping', id: ++this.#lastId })
     this.#timer = clock.at(clock.now() + pingInterval, () => {
       if (this.#unansweredPings >= maxUnansweredPings) this.#end('the worker thread does not answer')
-      else if (this.#pending.size === 0 && !isNeeded()) this.stop()
+      else if (Object.keys(this.#pending).length === 0 && !isNeeded()) this.stop()
       else this.#ping()
     })
   }
@@ -138,8 +140,8 @@ export class SendingThread {
     this.#timer?.cancel()
     this.#port.close()
     this.#termination.abort()
-    for (const resolve of this.#pending.values()) resolve(undefined)
-    this.#pending.clear()
+    for (const resolve of Object.values(this.#pending)) resolve?.(undefined)
+    this.#pending = {}
     this.#options.onEnd(failure)
   }
 }

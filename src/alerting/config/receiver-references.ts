@@ -2,7 +2,7 @@
 
 import type { RouteConfig } from '../routing/route-schema.ts'
 import type { ConfigFile } from './schema/config-schema.ts'
-import { passesTo, type ReceiverConfig } from './schema/receiver-schema.ts'
+import { passesTo, type ReceiverConfig, rotaMembers } from './schema/receiver-schema.ts'
 
 /** The name of a receiver, as the value of `key` in the decoded object `owner`. An empty name refers to no receiver. */
 export interface ReceiverReference {
@@ -31,7 +31,7 @@ export function receiversInUse(file: ConfigFile): ReadonlySet<string> {
   if (file.include.length > 0) return new Set(file.receivers.map(({ name }) => name))
   const named = Array.from(receiverReferences(file), ({ name }) => name)
   // An override can put the member of one rota on call in another.
-  const members = file.receivers.flatMap(({ rota }) => rota?.rotations.flatMap(({ receivers }) => receivers) ?? [])
+  const members = file.receivers.flatMap(rotaMembers)
   return receiversReachedBy(
     [...named, ...members].filter((name) => name !== ''),
     file.receivers.map((receiver) => ({ name: receiver.name, passesTo: passesTo(receiver) })),

@@ -3,6 +3,7 @@
 import { member } from '../../platform/schema/field.ts'
 import { workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
 import { secretHttpUrl } from '../../platform/schema/fields/url-fields.ts'
+import { checkOnlyOne } from '../../platform/schema/only-one.ts'
 import type { Secret } from '../../platform/schema/secret.ts'
 import type { RequestInput } from '../contract.ts'
 
@@ -21,7 +22,7 @@ export interface WebhookUrl {
   readonly webhookUrlFile: string
 }
 
-type ReportWebhookIssue = (key: 'webhook_url_file' | undefined, message: string, hint: string) => void
+type ReportWebhookIssue = (key: 'webhook_url' | 'webhook_url_file' | undefined, message: string, hint: string) => void
 
 /** Reports an error unless exactly one of `webhook_url` and `webhook_url_file` is set. */
 export function requireWebhookUrl(value: WebhookUrl, report: ReportWebhookIssue): void {
@@ -34,9 +35,8 @@ export function requireWebhookUrl(value: WebhookUrl, report: ReportWebhookIssue)
  * Reports an error if both `webhook_url` and `webhook_url_file` are set. Integrations that can inherit the URL from
  * `global` call this instead of requireWebhookUrl.
  */
-export function checkWebhookUrl({ webhookUrl, webhookUrlFile }: WebhookUrl, report: ReportWebhookIssue): void {
-  if (webhookUrl !== undefined && webhookUrlFile !== '')
-    report('webhook_url_file', 'only one of webhook_url and webhook_url_file can be set', 'Remove one of the two.')
+export function checkWebhookUrl(value: WebhookUrl, report: ReportWebhookIssue): void {
+  checkOnlyOne(value, ['webhook_url', 'webhook_url_file'], report)
 }
 
 /** Returns the webhook URL. Reads `webhook_url_file` on every call, so the URL can be rotated. */

@@ -7,6 +7,7 @@ import { templateText } from '../../platform/schema/fields/template-fields.ts'
 import { secret, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
 import { httpUrl } from '../../platform/schema/fields/url-fields.ts'
 import type { HttpClientConfig } from '../../platform/schema/http-client/http-client.ts'
+import { checkOnlyOne } from '../../platform/schema/only-one.ts'
 import { httpConfigMember, maxAlertsMember, sendResolvedMember, timeoutMember } from '../entry-members.ts'
 
 const members = {
@@ -54,18 +55,11 @@ export function withTokenAuthorization(config: IncidentioConfig): IncidentioConf
 }
 
 function finish(value: DecodedIncidentio, report: ReportIssueIn<typeof members>): IncidentioConfig {
-  const { url, urlFile, httpConfig, alertSourceToken, alertSourceTokenFile } = value
+  const { url, urlFile, httpConfig } = value
   if (url === undefined && urlFile === '')
     report(undefined, 'this incidentio integration has no url', 'Add url or url_file.')
-  if (url !== undefined && urlFile !== '')
-    report('url_file', 'only one of url and url_file can be set', 'Remove one of the two.')
-  if (alertSourceToken !== undefined && alertSourceTokenFile !== '') {
-    report(
-      'alert_source_token_file',
-      'only one of alert_source_token and alert_source_token_file can be set',
-      'Remove one of the two.',
-    )
-  }
+  checkOnlyOne(value, ['url', 'url_file'], report)
+  checkOnlyOne(value, ['alert_source_token', 'alert_source_token_file'], report)
   if (httpConfig === undefined) return value
   if (httpConfig.authorization !== undefined && hasToken(value)) {
     report(

@@ -8,6 +8,7 @@ import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/
 import { templateText } from '../../platform/schema/fields/template-fields.ts'
 import { secret, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
 import { httpUrl } from '../../platform/schema/fields/url-fields.ts'
+import { checkOnlyOne } from '../../platform/schema/only-one.ts'
 import { syntaxProblem } from '../../platform/template/check-syntax.ts'
 import { httpConfigMember, sendResolvedMember } from '../entry-members.ts'
 
@@ -62,8 +63,7 @@ function finish(
   report: ReportIssueIn<typeof members>,
   context: DecodeContext,
 ): Decoded<typeof members> {
-  if (value.apiKey !== undefined && value.apiKeyFile !== '')
-    report('api_key_file', 'only one of api_key and api_key_file can be set', 'Remove one of the two.')
+  checkOnlyOne(value, ['api_key', 'api_key_file'], report)
   for (const [index, { id, name, username, type }] of value.responders.entries()) {
     const position = context.positionOfItem(value, 'responders', index)
     if (id === '' && name === '' && username === '')

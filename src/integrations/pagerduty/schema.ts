@@ -8,6 +8,7 @@ import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/
 import { templateText, withTemplates } from '../../platform/schema/fields/template-fields.ts'
 import { secret, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
 import { httpUrl } from '../../platform/schema/fields/url-fields.ts'
+import { checkOnlyOne } from '../../platform/schema/only-one.ts'
 import { yamlText } from '../../platform/schema/yaml/yaml-value.ts'
 import { httpConfigMember, sendResolvedMember, timeoutMember } from '../entry-members.ts'
 
@@ -84,10 +85,8 @@ function finish(value: DecodedPagerduty, report: ReportIssueIn<typeof members>):
   const { routingKey, routingKeyFile, serviceKey, serviceKeyFile } = value
   if (routingKey === undefined && serviceKey === undefined && routingKeyFile === '' && serviceKeyFile === '')
     report(undefined, 'this pagerduty integration has no key', 'Add routing_key, or service_key for the old API.')
-  if (routingKey !== undefined && routingKeyFile !== '')
-    report('routing_key_file', 'only one of routing_key and routing_key_file can be set', 'Remove one of the two.')
-  if (serviceKey !== undefined && serviceKeyFile !== '')
-    report('service_key_file', 'only one of service_key and service_key_file can be set', 'Remove one of the two.')
+  checkOnlyOne(value, ['routing_key', 'routing_key_file'], report)
+  checkOnlyOne(value, ['service_key', 'service_key_file'], report)
   return { ...value, ...completeDetails(value.details), source: value.source || value.client }
 }
 

@@ -6,6 +6,7 @@ import { boolean } from '../../platform/schema/fields/number-fields.ts'
 import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/fields/object.ts'
 import { templateText } from '../../platform/schema/fields/template-fields.ts'
 import { goDurationText, secret, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
+import { checkOnlyOne } from '../../platform/schema/only-one.ts'
 import { httpConfigMember, sendResolvedMember } from '../entry-members.ts'
 
 const members = {
@@ -51,13 +52,10 @@ export type PushoverConfig = Infer<typeof pushoverConfig>
 function finish(value: Decoded<typeof members>, report: ReportIssueIn<typeof members>): Decoded<typeof members> {
   if (value.userKey === undefined && value.userKeyFile === '')
     report('user_key', 'this pushover integration has no user', 'Add user_key or user_key_file.')
-  if (value.userKey !== undefined && value.userKeyFile !== '')
-    report('user_key_file', 'only one of user_key and user_key_file can be set', 'Remove one of the two.')
+  checkOnlyOne(value, ['user_key', 'user_key_file'], report)
   if (value.token === undefined && value.tokenFile === '')
     report('token', 'this pushover integration has no token', 'Add token or token_file.')
-  if (value.token !== undefined && value.tokenFile !== '')
-    report('token_file', 'only one of token and token_file can be set', 'Remove one of the two.')
-  if (value.html && value.monospace)
-    report('monospace', 'only one of html and monospace can be set', 'Remove one of the two.')
+  checkOnlyOne(value, ['token', 'token_file'], report)
+  checkOnlyOne(value, ['html', 'monospace'], report)
   return value
 }

@@ -7,6 +7,7 @@ import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/
 import { templateText } from '../../platform/schema/fields/template-fields.ts'
 import { nullableSecret, text, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
 import { httpUrl } from '../../platform/schema/fields/url-fields.ts'
+import { checkOnlyOne } from '../../platform/schema/only-one.ts'
 import { httpConfigMember, sendResolvedMember } from '../entry-members.ts'
 
 // Unlike elsewhere, the keys of fields and actions have no underscores, and empty values are printed. The reason is that
@@ -91,9 +92,7 @@ export const rocketchatConfig = object('a rocketchat integration', members, { fi
 export type RocketchatConfig = Infer<typeof rocketchatConfig>
 
 function finish(value: Decoded<typeof members>, report: ReportIssueIn<typeof members>): Decoded<typeof members> {
-  if (value.token !== undefined && value.tokenFile !== '')
-    report('token_file', 'only one of token and token_file can be set', 'Remove one of the two.')
-  if (value.tokenId !== undefined && value.tokenIdFile !== '')
-    report('token_id_file', 'only one of token_id and token_id_file can be set', 'Remove one of the two.')
+  checkOnlyOne(value, ['token', 'token_file'], report)
+  checkOnlyOne(value, ['token_id', 'token_id_file'], report)
   return value
 }

@@ -8,6 +8,7 @@ import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/
 import { templateText } from '../../platform/schema/fields/template-fields.ts'
 import { filePath, secret, text, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
 import { httpUrl, secretHttpUrl } from '../../platform/schema/fields/url-fields.ts'
+import { checkOnlyOne } from '../../platform/schema/only-one.ts'
 import { httpConfigMember, sendResolvedMember, timeoutMember } from '../entry-members.ts'
 import { attachmentField } from '../rendering/attachment-field.ts'
 
@@ -128,10 +129,8 @@ function finish(value: Decoded<typeof members>, report: ReportIssueIn<typeof mem
   const { apiUrl, apiUrlFile, appToken, appTokenFile } = value
   const hasWebhook = apiUrl !== undefined || apiUrlFile !== ''
   const hasApp = appToken !== undefined || appTokenFile !== ''
-  if (apiUrl !== undefined && apiUrlFile !== '')
-    report('api_url_file', 'only one of api_url and api_url_file can be set', 'Remove one of the two.')
-  if (appToken !== undefined && appTokenFile !== '')
-    report('app_token_file', 'only one of app_token and app_token_file can be set', 'Remove one of the two.')
+  checkOnlyOne(value, ['api_url', 'api_url_file'], report)
+  checkOnlyOne(value, ['app_token', 'app_token_file'], report)
   if (hasWebhook && hasApp)
     report(
       appToken === undefined ? 'app_token_file' : 'app_token',

@@ -7,7 +7,7 @@ import { boolean } from '../../platform/schema/fields/number-fields.ts'
 import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/fields/object.ts'
 import { templateText } from '../../platform/schema/fields/template-fields.ts'
 import { secret, text } from '../../platform/schema/fields/text-fields.ts'
-import { countSet } from '../../platform/schema/http-client/tls.ts'
+import { countSet } from '../../platform/schema/only-one.ts'
 import { httpConfigMember, sendResolvedMember } from '../entry-members.ts'
 
 const sigv4 = object(

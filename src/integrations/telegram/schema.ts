@@ -6,6 +6,7 @@ import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/
 import { templateText } from '../../platform/schema/fields/template-fields.ts'
 import { secret, text, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
 import { httpUrl } from '../../platform/schema/fields/url-fields.ts'
+import { checkOnlyOne } from '../../platform/schema/only-one.ts'
 import { httpConfigMember, sendResolvedMember, timeoutMember } from '../entry-members.ts'
 
 const parseModes: readonly string[] = ['', 'Markdown', 'MarkdownV2', 'HTML']
@@ -46,8 +47,7 @@ export const telegramConfig = object('a telegram integration', members, { finish
 export type TelegramConfig = Infer<typeof telegramConfig>
 
 function finish(value: Decoded<typeof members>, report: ReportIssueIn<typeof members>): Decoded<typeof members> {
-  if (value.botToken !== undefined && value.botTokenFile !== '')
-    report('bot_token_file', 'only one of bot_token and bot_token_file can be set', 'Remove one of the two.')
+  checkOnlyOne(value, ['bot_token', 'bot_token_file'], report)
   if (value.chatId === '0' && value.chatIdFile === '')
     report('chat_id', 'this telegram integration has no chat', 'Add chat_id or chat_id_file.')
   if (value.chatId !== '0' && value.chatIdFile !== '')

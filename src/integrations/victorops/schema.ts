@@ -6,6 +6,7 @@ import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/
 import { templateText } from '../../platform/schema/fields/template-fields.ts'
 import { secret, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
 import { httpUrl } from '../../platform/schema/fields/url-fields.ts'
+import { checkOnlyOne } from '../../platform/schema/only-one.ts'
 import { httpConfigMember, sendResolvedMember } from '../entry-members.ts'
 
 /** Names that custom fields must not have. */
@@ -57,8 +58,7 @@ export type VictoropsConfig = Infer<typeof victoropsConfig>
 function finish(value: Decoded<typeof members>, report: ReportIssueIn<typeof members>): Decoded<typeof members> {
   if (value.routingKey === '')
     report('routing_key', 'this victorops integration has no routing key', 'Add routing_key.')
-  if (value.apiKey !== undefined && value.apiKeyFile !== '')
-    report('api_key_file', 'only one of api_key and api_key_file can be set', 'Remove one of the two.')
+  checkOnlyOne(value, ['api_key', 'api_key_file'], report)
   for (const name of reservedFields) {
     if (!value.customFields.has(name)) continue
     report(

@@ -9,6 +9,7 @@ import { integer } from '../../platform/schema/fields/number-fields.ts'
 import { type Decoded, object, type ReportIssueIn } from '../../platform/schema/fields/object.ts'
 import { templateText, templateUrl, withTemplates } from '../../platform/schema/fields/template-fields.ts'
 import { choice, masked, secret, text, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
+import { checkOnlyOne } from '../../platform/schema/only-one.ts'
 import { secretStandIn } from '../../platform/schema/secret.ts'
 import { httpConfigMember, maxAlertsMember, sendResolvedMember, timeoutMember } from '../entry-members.ts'
 import { signingKey, signingSchemes } from './signature.ts'
@@ -130,8 +131,7 @@ export const webhookConfig = object<typeof members, WebhookConfig>('a webhook', 
 function finish(decoded: DecodedWebhook, report: ReportIssueIn<typeof members>): WebhookConfig {
   const { url, urlFile } = decoded
   if (url === undefined && urlFile === '') report(undefined, 'this webhook has no url', 'Add url or url_file.')
-  if (url !== undefined && urlFile !== '')
-    report('url_file', 'only one of url and url_file can be set', 'Remove one of the two.')
+  checkOnlyOne(decoded, ['url', 'url_file'], report)
   const config = { ...decoded, payload: decoded.payload?.json, body: decoded.body?.json, original: decoded }
   checkBody(config, report)
   checkSigning(config, report)
@@ -142,12 +142,7 @@ function checkSigning(
   { signingSecret, signingSecretFile, signingScheme, body, payload, form, method }: WebhookConfig,
   report: ReportIssueIn<typeof members>,
 ): void {
-  if (signingSecret !== undefined && signingSecretFile !== '')
-    report(
-      'signing_secret_file',
-      'only one of signing_secret and signing_secret_file can be set',
-      'Remove one of the two.',
-    )
+  checkOnlyOne({ signingSecret, signingSecretFile }, ['signing_secret', 'signing_secret_file'], report)
   if (signingScheme !== '' && signingSecret === undefined && signingSecretFile === '')
     report(
       'signing_scheme',

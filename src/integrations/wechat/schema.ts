@@ -5,6 +5,7 @@ import { object } from '../../platform/schema/fields/object.ts'
 import { templateText } from '../../platform/schema/fields/template-fields.ts'
 import { secret, text, workingDirectoryPath } from '../../platform/schema/fields/text-fields.ts'
 import { httpUrl } from '../../platform/schema/fields/url-fields.ts'
+import { checkOnlyOne } from '../../platform/schema/only-one.ts'
 import { httpConfigMember, sendResolvedMember } from '../entry-members.ts'
 
 const members = {
@@ -42,8 +43,7 @@ export const wechatConfig = object('a wechat integration', members, {
     const messageType = value.messageType || 'text'
     if (messageType !== 'text' && messageType !== 'markdown')
       report('message_type', `${JSON.stringify(messageType)} is not a message type`, 'Use text or markdown.')
-    if (value.apiSecret !== undefined && value.apiSecretFile !== '')
-      report('api_secret_file', 'only one of api_secret and api_secret_file can be set', 'Remove one of the two.')
+    checkOnlyOne(value, ['api_secret', 'api_secret_file'], report)
     return { ...value, messageType }
   },
 })

@@ -8,6 +8,7 @@ import { checkLabelName, matchers } from '../../../platform/schema/fields/label-
 import { type Decoded, object } from '../../../platform/schema/fields/object.ts'
 import { duration, text, workingDirectoryPath } from '../../../platform/schema/fields/text-fields.ts'
 import { secretHttpUrl } from '../../../platform/schema/fields/url-fields.ts'
+import { checkOnlyOne } from '../../../platform/schema/only-one.ts'
 
 const expected = {
   name: member(text, 'A unique name, which becomes the label `heartbeat` of the alert TocsinHeartbeatMissing.'),
@@ -64,8 +65,7 @@ export const outboundHeartbeatConfig = object<typeof outbound, OutboundHeartbeat
     finish(value, report) {
       if (value.url === undefined && value.urlFile === '')
         report(undefined, 'the outbound heartbeat has no url', 'Add url or url_file.')
-      if (value.url !== undefined && value.urlFile !== '')
-        report('url_file', 'only one of url and url_file can be set', 'Remove one of the two.')
+      checkOnlyOne(value, ['url', 'url_file'], report)
       if (value.interval < second) report('interval', 'interval must be at least 1s', 'Set interval, such as 1m.')
       return value
     },

@@ -145,8 +145,12 @@ export function sectionOf(receiver: DecodedReceiver, key: string): readonly unkn
 
 /** See `ReceiverConfig.passesTo`. */
 export function passesTo({ fallback, rota }: DecodedReceiver): readonly string[] {
-  const members = rota?.rotations.flatMap(({ receivers }) => receivers) ?? []
-  return [fallback, rota?.nextIn ?? '', ...members].filter((name) => name !== '')
+  return [fallback, rota?.nextIn ?? '', ...rotaMembers({ rota })].filter((name) => name !== '')
+}
+
+/** Returns the names in all rotations of a receiver's rota. */
+export function rotaMembers({ rota }: Pick<DecodedReceiver, 'rota'>): readonly string[] {
+  return rota?.rotations.flatMap(({ receivers }) => receivers) ?? []
 }
 
 /** Whether a receiver can notify anyone. The members of a valid rota have integrations. */

@@ -6,10 +6,11 @@ import { type Infer, member, optional } from '../field.ts'
 import { boolean } from '../fields/number-fields.ts'
 import { type Decoded, object, type ReportIssueIn } from '../fields/object.ts'
 import { filePath, masked, secret, text } from '../fields/text-fields.ts'
+import { checkOnlyOne, countSet } from '../only-one.ts'
 import { httpHeaders } from './http-headers.ts'
 import { checkOAuth2, oauth2 } from './oauth2.ts'
 import { checkProxy, proxyMembers } from './proxy.ts'
-import { countSet, secretReference, tlsConfig } from './tls.ts'
+import { secretReference, tlsConfig } from './tls.ts'
 
 const basicAuth = object('basic_auth', {
   username: member(text, 'User name.'),
@@ -66,8 +67,7 @@ function finish(
   context: DecodeContext,
 ): DecodedHttpClient {
   const bearer = countSet(value.bearerToken, value.bearerTokenFile)
-  if (bearer > 1)
-    report('bearer_token_file', 'only one of bearer_token and bearer_token_file can be set', 'Remove one of them.')
+  checkOnlyOne(value, ['bearer_token', 'bearer_token_file'], report, 'Remove one of them.')
   const methodCount =
     [value.basicAuth, value.authorization, value.oauth2].filter((method) => method !== undefined).length +
     Math.min(bearer, 1)
@@ -97,22 +97,8 @@ function finish(
 
 function checkBasicAuth(value: BasicAuthConfig | undefined, context: DecodeContext): void {
   if (value === undefined) return
-  if (countSet(value.username, value.usernameFile, value.usernameRef) > 1) {
-    context.reportAt(
-      value,
-      'username_file',
-      'only one of username, username_file and username_ref can be set',
-      'Remove the others.',
-    )
-  }
-  if (countSet(value.password, value.passwordFile, value.passwordRef) > 1) {
-    context.reportAt(
-      value,
-      'password_file',
-      'only one of password, password_file and password_ref can be set',
-      'Remove the others.',
-    )
-  }
+  checkOnlyOne(value, ['username', 'username_file', 'username_ref'], (...issue) => context.reportAt(value, ...issue))
+  checkOnlyOne(value, ['password', 'password_file', 'password_ref'], (...issue) => context.reportAt(value, ...issue))
 }
 
 function finishAuthorization(
@@ -120,14 +106,9 @@ function finishAuthorization(
   context: DecodeContext,
 ): AuthorizationConfig | undefined {
   if (value === undefined) return undefined
-  if (countSet(value.credentials, value.credentialsFile, value.credentialsRef) > 1) {
-    context.reportAt(
-      value,
-      'credentials_file',
-      'only one of credentials, credentials_file and credentials_ref can be set',
-      'Remove the others.',
-    )
-  }
+  checkOnlyOne(value, ['credentials', 'credentials_file', 'credentials_ref'], (...issue) =>
+    context.reportAt(value, ...issue),
+  )
   const type = value.type.trim()
   if (type.toLowerCase() === 'basic') {
     context.reportAt(

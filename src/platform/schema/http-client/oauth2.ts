@@ -6,9 +6,10 @@ import { anyMap } from '../fields/any-value.ts'
 import { listOrEmpty, mapOf } from '../fields/collection-fields.ts'
 import { object } from '../fields/object.ts'
 import { filePath, masked, secret, text, workingDirectoryPath } from '../fields/text-fields.ts'
+import { checkOnlyOne, countSet } from '../only-one.ts'
 import type { Secret } from '../secret.ts'
 import { checkProxy, proxyMembers } from './proxy.ts'
-import { countSet, secretReference, tlsConfig } from './tls.ts'
+import { secretReference, tlsConfig } from './tls.ts'
 
 /** The grant type that uses a signed JWT in place of a client secret (RFC 7523). */
 export const jwtBearerGrant = 'urn:ietf:params:oauth:grant-type:jwt-bearer'
@@ -71,12 +72,7 @@ export const xoauth2 = object(
       // The keys are those of `members`.
       checkOAuth2(value, (key, message, hint) => report(key as keyof typeof members | undefined, message, hint))
       const count = countSet(value.refreshToken, value.refreshTokenFile)
-      if (count > 1)
-        report(
-          'refresh_token_file',
-          'only one of refresh_token and refresh_token_file can be set',
-          'Remove one of the two.',
-        )
+      checkOnlyOne(value, ['refresh_token', 'refresh_token_file'], report)
       if (count > 0 && !['', 'refresh_token'].includes(value.grantType))
         report('grant_type', 'a refresh token excludes this grant_type', 'Remove grant_type, or the refresh token.')
       if (count === 0 && value.grantType === 'refresh_token')
@@ -110,13 +106,7 @@ export function checkOAuth2(
     )
     return
   }
-  if (countSet(value.clientCertificateKey, value.clientCertificateKeyFile, value.clientCertificateKeyRef) > 1) {
-    report(
-      'client_certificate_key_file',
-      'only one of client_certificate_key, client_certificate_key_file and client_certificate_key_ref can be set',
-      'Remove the others.',
-    )
-  }
+  checkOnlyOne(value, ['client_certificate_key', 'client_certificate_key_file', 'client_certificate_key_ref'], report)
   if (value.signatureAlgorithm !== '' && !signatureAlgorithms.includes(value.signatureAlgorithm)) {
     report(
       'signature_algorithm',

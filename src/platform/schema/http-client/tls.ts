@@ -4,6 +4,7 @@ import { type Field, type Infer, member } from '../field.ts'
 import { boolean } from '../fields/number-fields.ts'
 import { object } from '../fields/object.ts'
 import { choice, filePath, masked, secret, text, workingDirectoryPath } from '../fields/text-fields.ts'
+import { checkOnlyOne, countSet } from '../only-one.ts'
 
 /** The TLS versions, from the oldest to the newest. */
 export const tlsVersions = ['TLS10', 'TLS11', 'TLS12', 'TLS13'] as const
@@ -38,23 +39,17 @@ function tlsConfigWith(path: Field<string>) {
     },
     {
       finish(value, report) {
-        if (countSet(value.ca, value.caFile, value.caRef) > 1)
-          report('ca_file', 'only one of ca, ca_file and ca_ref can be set', 'Remove the others.')
+        checkOnlyOne(value, ['ca', 'ca_file', 'ca_ref'], report)
         const certs = countSet(value.cert, value.certFile, value.certRef)
         const keys = countSet(value.key, value.keyFile, value.keyRef)
-        if (certs > 1) report('cert_file', 'only one of cert, cert_file and cert_ref can be set', 'Remove the others.')
-        if (keys > 1) report('key_file', 'only one of key, key_file and key_ref can be set', 'Remove the others.')
+        checkOnlyOne(value, ['cert', 'cert_file', 'cert_ref'], report)
+        checkOnlyOne(value, ['key', 'key_file', 'key_ref'], report)
         if (certs > 0 && keys === 0) report(undefined, 'a client certificate needs its key', 'Add key_file (or key).')
         if (keys > 0 && certs === 0) report(undefined, 'a client key needs its certificate', 'Add cert_file (or cert).')
         return value
       },
     },
   )
-}
-
-/** Returns how many of the values are set. Undefined and '' do not count. */
-export function countSet(...values: readonly unknown[]): number {
-  return values.filter((value) => value !== undefined && value !== '').length
 }
 
 /** TLS settings. Relative paths are resolved against the folder of the configuration file. */

@@ -1,20 +1,22 @@
 // Keeps the acknowledgements by the fingerprints of their alerts, and ends them when a flush finds these resolved. Until then, no receiver knows
 // of the end, so an alert that fires again is still the problem that its acknowledgement is about. standing-acknowledgements.ts has what outlasts that.
 
+import * as v from 'valibot'
 import { type Acknowledgement, appliesTo, isSameEpisode } from '../../model/acknowledgement.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
-import { day, type Instant, isInstant } from '../../model/time/instant.ts'
+import { day, type Instant } from '../../model/time/instant.ts'
 import type { RecordCollection, RecordWrite } from '../../platform/records/record-collection.ts'
 import type { WriteOptions } from '../../platform/records/record-row.ts'
+import { storedInstant } from '../../platform/records/stored-fields.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
 import type { Group } from '../dispatch/group.ts'
 import {
   type Answer,
-  decodeAnswer,
+  answerFields,
   StandingAcknowledgements,
   type StandingSources,
 } from './standing-acknowledgements.ts'
@@ -54,13 +56,13 @@ export class AcknowledgementStore {
   constructor(options: AcknowledgementStoreOptions) {
     this.#options = options
     const { bus, records } = options
-    this.#records = records.collection({ name: 'acknowledgements', decode })
+    this.#records = records.collection({ name: 'acknowledgements', decode: v.parser(storedAcknowledgement) })
     this.#standing = new StandingAcknowledgements(options)
     this.#passedOn = records.collection({ name: 'passed on', tombstoneAge, decode: () => true as const })
     this.#withdrawn = records.collection({
       name: 'withdrawn acknowledgements',
       tombstoneAge,
-      decode: (json) => (isInstant(json) ? json : undefined),
+      decode: v.parser(storedInstant),
     })
     this.#records.subscribe(({ key: fingerprint, value, previous, isReplicated }) => {
       if (value !== undefined && !isReplicated) void this.#passedOn.delete(fingerprint)
@@ -240,8 +242,4 @@ export class AcknowledgementStore {
   }
 }
 
-function decode(json: unknown): Acknowledgement | undefined {
-  const answer = decodeAnswer(json)
-  const { alertStartsAt } = json as Partial<Acknowledgement> // checked below
-  return answer && isInstant(alertStartsAt) ? { ...answer, alertStartsAt } : undefined
-}
+const storedAcknowledgement = v.object({ ...answerFields, alertStartsAt: storedInstant })

@@ -2,14 +2,16 @@
 // on a route that escalates, the acknowledgement of an alert outlasts every gap that the escalation timer outlasts.
 
 import { hash } from 'node:crypto'
+import * as v from 'valibot'
 import { isJsonObject } from '../../formats/go/json-object.ts'
 import type { Acknowledgement } from '../../model/acknowledgement.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { levelOf, rankOfValue } from '../../model/severity.ts'
-import { type Instant, isInstant } from '../../model/time/instant.ts'
+import type { Instant } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { RecordCollection, RecordWrite } from '../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
+import { storedInstant, storedInstantOrNone } from '../../platform/records/stored-fields.ts'
 import { groupLabelsFor, type Route } from '../routing/route.ts'
 
 /** An acknowledgement without its alert. */
@@ -40,7 +42,10 @@ export class StandingAcknowledgements {
 
   constructor(sources: StandingSources) {
     this.#sources = sources
-    this.#records = sources.records.collection({ name: 'standing acknowledgements', decode })
+    this.#records = sources.records.collection<Standing>({
+      name: 'standing acknowledgements',
+      decode: v.parser(storedStanding),
+    })
   }
 
   /** Returns the answer that covers an alert that begins to fire now. */
@@ -129,17 +134,17 @@ function covers({ severities: values = [], within = [] }: Standing, labels: Labe
   )
 }
 
-/** Restores an answer from its JSON. Returns undefined if the value has another form. */
-export function decodeAnswer(json: unknown): Answer | undefined {
-  if (!isJsonObject(json)) return undefined
-  const { createdBy, comment, createdAt, endsAt } = json
-  if (typeof createdBy !== 'string' || typeof comment !== 'string' || !isInstant(createdAt)) return undefined
-  return { createdBy, comment, createdAt, endsAt: isInstant(endsAt) ? endsAt : undefined }
+/** The fields of a stored `Answer`. */
+export const answerFields = {
+  createdBy: v.string(),
+  comment: v.string(),
+  createdAt: storedInstant,
+  endsAt: storedInstantOrNone,
 }
 
-function decode(json: unknown): Standing | undefined {
-  const { answer: stored, until, severities = [], within = [] } = json as Standing // checked below
-  const answer = decodeAnswer(stored)
-  const isValid = isInstant(until) && severities.every((each) => typeof each === 'string') && within.every(isJsonObject)
-  return answer && isValid ? { answer, until, severities, within } : undefined
-}
+const storedStanding = v.object({
+  answer: v.object(answerFields),
+  until: storedInstant,
+  severities: v.optional(v.array(v.string()), []),
+  within: v.optional(v.array(v.custom<Record<string, string>>(isJsonObject)), []),
+})

@@ -1,9 +1,11 @@
 // Remembers on disk when this instance's downtime began, until it has listened long enough for all clients to resend their alerts. The alerts
 // cannot say that: the first resend after a start would hide the downtime from the next start.
 
+import * as v from 'valibot'
 import type { Alert } from '../../model/alert.ts'
 import { type Duration, type Instant, minute, second } from '../../model/time/instant.ts'
 import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
+import { storedInstant } from '../../platform/records/stored-fields.ts'
 import type { Row, Storage, Table } from '../../platform/storage/storage.ts'
 import { type Downtime, maxResendWait } from './resend-wait.ts'
 
@@ -20,6 +22,12 @@ interface DowntimeRow extends Row {
   /** True once a process has listened for `maxResendWait`, which it had done at `from`. */
   readonly isOver: boolean
 }
+
+const storedDowntime = v.object({
+  from: storedInstant,
+  waited: v.optional(v.number(), 0),
+  isOver: v.optional(v.boolean(), false),
+})
 
 interface DowntimeRecordOptions {
   readonly clock: Clock
@@ -40,7 +48,10 @@ export class DowntimeRecord implements Disposable {
   /** Must be called before the first alert is accepted. */
   constructor({ clock, storage, stored }: DowntimeRecordOptions) {
     this.#clock = clock
-    this.#table = storage.table('downtime', { survives: 'process crash', decode: (value) => value as DowntimeRow })
+    this.#table = storage.table('downtime', {
+      survives: 'process crash',
+      decode: (row) => ({ ...(row as Row), ...v.parse(storedDowntime, row) }),
+    })
     const [last] = this.#table.all()
     const lastReceived = Iterator.from(stored).reduce((latest, { updatedAt }) => Math.max(latest, updatedAt.at), 0)
     const from = last?.isOver === false ? last.from : Math.max(last?.from ?? 0, lastReceived)

@@ -1,11 +1,12 @@
 // Where one alert stands in the escalation of its group. The functions are pure.
 
-import { isJsonObject } from '../../formats/go/json-object.ts'
+import * as v from 'valibot'
 import { type EpisodeMark, isSameEpisode } from '../../model/acknowledgement.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { Renotification } from '../../model/notification.ts'
-import { type Duration, type Instant, isInstant, minute } from '../../model/time/instant.ts'
-import { decodeWait, paused, resumedSince, runningSince, shiftedWait, type Wait } from './wait.ts'
+import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
+import { storedInstant } from '../../platform/records/stored-fields.ts'
+import { paused, resumedSince, runningSince, shiftedWait, type Wait, waitFields } from './wait.ts'
 
 /** How a person has answered an alert. */
 export type Answer = 'acknowledgement' | 'silence'
@@ -174,11 +175,16 @@ export function shiftedProgress({ createdAt, renotify, ...progress }: Progress, 
   }
 }
 
-/** Restores a progress from its JSON. Throws or returns undefined if the value has another form. */
-export function decodeProgress(json: unknown): Progress | undefined {
-  if (!isJsonObject(json)) return undefined
-  const { createdAt, alertStartsAt, answer, renotify, reached } = json as Partial<Progress> // checked below
-  if (!isInstant(createdAt) || !isInstant(alertStartsAt) || (renotify && !isInstant(renotify.at))) return undefined
-  if (!reached?.every((step) => typeof step.id === 'string' && isInstant(step.since))) return undefined
-  return { ...decodeWait(json), createdAt, alertStartsAt, answer, renotify, reached }
+const storedProgress = v.object({
+  ...waitFields,
+  createdAt: storedInstant,
+  alertStartsAt: storedInstant,
+  answer: v.optional(v.any()),
+  renotify: v.optional(v.looseObject({ at: storedInstant })),
+  reached: v.array(v.looseObject({ id: v.string(), since: storedInstant })),
+})
+
+/** Restores a progress from its JSON. Throws if the value has another form. */
+export function decodeProgress(json: unknown): Progress {
+  return v.parse(storedProgress, json) as Progress
 }

@@ -3,9 +3,10 @@
 //   first notification     a gap below group_interval
 //   ├─────── 10m ────────┤ ⋯⋯⋯⋯⋯⋯ paused ⋯⋯⋯⋯⋯⋯ ├── 5m ──┤ the step with `after: 15m`
 
-import { isJsonObject } from '../../formats/go/json-object.ts'
+import * as v from 'valibot'
 import type { Requester } from '../../model/escalation.ts'
-import { type Duration, type Instant, isInstant } from '../../model/time/instant.ts'
+import type { Duration, Instant } from '../../model/time/instant.ts'
+import { storedInstant, storedInstantOrNone } from '../../platform/records/stored-fields.ts'
 
 /** The names of the fields must not change, because they are stored. */
 export interface Wait {
@@ -76,16 +77,19 @@ export function shiftedWait<W extends Wait>(wait: W, by: Duration): W {
   return { ...wait, since: wait.since && wait.since + by, pausedAt: wait.pausedAt && wait.pausedAt + by }
 }
 
-/** Reads the times of a wait from its JSON. */
-export function decodeWait({ since, pausedAt }: Readonly<Record<string, unknown>>): Wait {
-  return { since: isInstant(since) ? since : undefined, pausedAt: isInstant(pausedAt) ? pausedAt : undefined }
-}
+/** The fields of a stored `Wait`. */
+export const waitFields = { since: storedInstantOrNone, pausedAt: storedInstantOrNone }
 
-/** Restores the wait of a group from its JSON. Returns undefined if the value has another form. */
-export function decodeGroupWait(json: unknown): GroupWait | undefined {
-  if (!isJsonObject(json) || !isInstant(json.changedAt) || !isInstant(json.requestedAt)) return undefined
-  const requests = Array.isArray(json.requests)
-    ? json.requests.filter((each) => typeof each?.author === 'string' && typeof (each.comment ?? '') === 'string')
-    : undefined
-  return { ...decodeWait(json), changedAt: json.changedAt, requestedAt: json.requestedAt, requests }
-}
+const storedRequests = v.array(
+  v.object({ step: v.optional(v.string(), ''), author: v.string(), comment: v.exactOptional(v.string()) }),
+)
+
+/** Restores the wait of a group from its JSON. Throws if the value has another form. */
+export const decodeGroupWait: (json: unknown) => GroupWait = v.parser(
+  v.object({
+    ...waitFields,
+    changedAt: storedInstant,
+    requestedAt: storedInstant,
+    requests: v.fallback(v.undefinedable(storedRequests), () => undefined),
+  }),
+)

@@ -2,7 +2,7 @@
 // is on call asks here.
 
 import { randomUUID } from 'node:crypto'
-import { isJsonObject } from '../../formats/go/json-object.ts'
+import * as v from 'valibot'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import {
   changesRota,
@@ -16,10 +16,11 @@ import {
   type Shift,
   shiftsFrom,
 } from '../../model/rota.ts'
-import { type Duration, day, type Instant, isInstant, second } from '../../model/time/instant.ts'
+import { type Duration, day, type Instant, second } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { RecordCollection, RecordWrite } from '../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
+import { storedInstant } from '../../platform/records/stored-fields.ts'
 import { findCircle, findMismatch, type Mismatch } from './override-rules.ts'
 
 /** How long an override is kept after its end, so that a team can look up who was on call in the last year. */
@@ -250,12 +251,11 @@ function computeDuty({ rota, overrides, duties }: RotaView, at: Instant): Shift 
   return duty
 }
 
-function decode(json: unknown): StoredOverride | undefined {
-  if (!isJsonObject(json)) return undefined
-  const { id, receiver, by, createdBy, comment = '', madeFor = [], removedBy = '', startsAt, endsAt, createdAt } = json
-  const isValid =
-    [id, receiver, by, createdBy, comment, removedBy].every((text) => typeof text === 'string') &&
-    [startsAt, endsAt, createdAt].every(isInstant) &&
-    Array.isArray(madeFor)
-  return isValid ? (json as unknown as StoredOverride) : undefined
-}
+const decode: (json: unknown) => StoredOverride = v.parser(
+  v.looseObject({
+    ...v.entriesFromList(['id', 'receiver', 'by', 'createdBy'], v.string()),
+    ...v.entriesFromList(['comment', 'removedBy'], v.exactOptional(v.string())),
+    ...v.entriesFromList(['startsAt', 'endsAt', 'createdAt'], storedInstant),
+    madeFor: v.exactOptional(v.array(v.string())),
+  }),
+)

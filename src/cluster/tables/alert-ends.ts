@@ -4,15 +4,17 @@
 // Most alerts would have ended within minutes anyway. For them, it is enough that the alert store keeps the resolved alert for a while. The end of
 // any other alert becomes a record, which lasts for as long as the alert would have fired.
 
+import * as v from 'valibot'
 import type { AlertStore } from '../../alerting/alerts/alert-store.ts'
 import type { Alert } from '../../model/alert.ts'
 import type { EventOf } from '../../model/events/event.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
-import { type Duration, day, type Instant, isInstant, minute, second } from '../../model/time/instant.ts'
+import { type Duration, day, type Instant, minute, second } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { RecordCollection } from '../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
+import { storedInstant } from '../../platform/records/stored-fields.ts'
 
 /** Prometheus lets an alert fire for four evaluation intervals or four minutes after each request. */
 export const shortLifetime: Duration = 15 * minute
@@ -113,7 +115,4 @@ export class AlertEnds {
   }
 }
 
-function decode(json: unknown): AlertEnd | undefined {
-  const { at, endsAt } = json as Record<string, unknown> // For null, this throws, and the record is ignored.
-  return isInstant(at) && isInstant(endsAt) ? { at, endsAt } : undefined
-}
+const decode = v.parser(v.object({ at: storedInstant, endsAt: storedInstant }))

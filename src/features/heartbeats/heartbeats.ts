@@ -1,5 +1,6 @@
 // Runs the heartbeats of the configuration in force: those that Tocsin expects, and the one that it sends.
 
+import * as v from 'valibot'
 import type { AlertStore } from '../../alerting/alerts/alert-store.ts'
 import type { Config } from '../../alerting/config/config.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
@@ -7,9 +8,10 @@ import { type HeartbeatStates, missingHeartbeatName } from '../../model/heartbea
 import { alertNameLabel } from '../../model/labels/label-set.ts'
 import { matchAll } from '../../model/matchers/matcher.ts'
 import { MatcherIndex } from '../../model/matchers/matcher-index.ts'
-import { type Instant, isInstant } from '../../model/time/instant.ts'
+import type { Instant } from '../../model/time/instant.ts'
 import type { RecordCollection } from '../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
+import { storedInstant } from '../../platform/records/stored-fields.ts'
 import {
   type AwaitedSince,
   ExpectedHeartbeat,
@@ -102,7 +104,4 @@ function isAboutHeartbeat({ labels }: Alert): boolean {
   return labels.get(alertNameLabel) === missingHeartbeatName
 }
 
-function decodeAwaitedSince(json: unknown): AwaitedSince | undefined {
-  const { at, isReceipt } = json as Record<string, unknown> // For null, this throws, and the record is ignored.
-  return isInstant(at) ? { at, isReceipt: isReceipt === true } : undefined
-}
+const decodeAwaitedSince = v.parser(v.object({ at: storedInstant, isReceipt: v.fallback(v.boolean(), false) }))

@@ -1,11 +1,13 @@
 // A schedule creates a silence for each occurrence of its recurrence. Schedules and skips are plain data, and are stored as they are, so
 // their field names must not change.
 
+import * as v from 'valibot'
 import type { MatcherInput } from '../../alerting/silences/silence-rules.ts'
 import type { Identity } from '../../api/identity/identity.ts'
 import type { ScheduleRef } from '../../model/events/event.ts'
 import { isMatchType, Matcher } from '../../model/matchers/matcher.ts'
 import { type Instant, isInstant } from '../../model/time/instant.ts'
+import { storedInstant } from '../../platform/records/stored-fields.ts'
 import type { Recurrence } from './recurrence/recurrence.ts'
 
 /** What a user says about a schedule. */
@@ -61,10 +63,7 @@ export function decodeSchedule(json: unknown): Schedule | undefined {
   return isValid ? schedule : undefined
 }
 
-/** Checks a stored skip. For any other value, returns undefined or throws. */
-export function decodeSkip(json: unknown): Skip | undefined {
-  // The fields are checked below.
-  const skip = json as Skip
-  const hasTimes = [skip.startsAt, skip.updatedAt].every(isInstant)
-  return hasTimes && typeof skip.scheduleId === 'string' && typeof skip.isSkipped === 'boolean' ? skip : undefined
-}
+/** Checks a stored skip. Throws for any other value. */
+export const decodeSkip: (json: unknown) => Skip = v.parser(
+  v.looseObject({ scheduleId: v.string(), startsAt: storedInstant, isSkipped: v.boolean(), updatedAt: storedInstant }),
+)

@@ -2,6 +2,7 @@
 // sends at the end of the window. admission.ts has the rule; this file keeps the counts.
 
 import { hash } from 'node:crypto'
+import * as v from 'valibot'
 import type { Alert } from '../../../model/alert.ts'
 import type { DeliveryPolicy, DeliveryState, RateLimit } from '../../../model/delivery-policy.ts'
 import type { EventOf } from '../../../model/events/event.ts'
@@ -176,7 +177,4 @@ function withNoticeLabel(alert: Alert, { groupKey }: Notification): Alert {
   return { ...alert, labels: LabelSet.fromEntries([...alert.labels, [noticeLabel, id]]) }
 }
 
-function decodeCounted(json: unknown): CountedNotification | undefined {
-  const { groupKey, dueAt } = json as Record<string, unknown> // For null, this throws, and the record is ignored.
-  return typeof groupKey === 'string' && typeof dueAt === 'number' ? { groupKey, dueAt } : undefined
-}
+const decodeCounted = v.parser(v.object({ groupKey: v.string(), dueAt: v.number() }))

@@ -2,6 +2,7 @@
 // matter whether an integration fails, refuses or hangs, or which instance of the cluster has made the attempts. The receiver itself is retried as
 // usual, so it takes over again as soon as it works.
 
+import * as v from 'valibot'
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { Fallback } from '../../../model/delivery-policy.ts'
 import { addressedTo, firingIn, type Notification } from '../../../model/notification.ts'
@@ -86,7 +87,7 @@ export class Fallbacks {
 
   constructor(options: FallbacksOptions) {
     this.#options = options
-    const decode = (json: unknown) => (typeof json === 'number' ? json : undefined)
+    const decode = v.parser(v.number())
     this.#saved = options.records.collection({ name: 'undelivered', decode })
     this.#failingSince = options.records.collection({ name: 'failing receivers', decode })
     options.clock.onStep((by) => {

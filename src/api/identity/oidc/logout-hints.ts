@@ -2,6 +2,7 @@
 // proxies accept. It is stored and shared with the cluster instead, encrypted with a key that only the cookie of its session has.
 
 import { createCipheriv, createDecipheriv, hash, randomBytes } from 'node:crypto'
+import * as v from 'valibot'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../../platform/records/record-store.ts'
@@ -22,7 +23,7 @@ export class LogoutHints {
   constructor({ records }: { readonly records: RecordStore }) {
     this.#hints = records.collection({
       name: 'logout hints',
-      decode: (text) => (typeof text === 'string' ? text : undefined),
+      decode: v.parser(v.string()),
     })
   }
 

@@ -2,6 +2,7 @@
 
 import { hash } from 'node:crypto'
 import { LruMap } from 'toad-cache'
+import * as v from 'valibot'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { Clock } from '../../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
@@ -32,7 +33,7 @@ export class Logouts {
 
   constructor({ clock, records }: { readonly clock: Clock; readonly records: RecordStore }) {
     this.#clock = clock
-    this.#times = records.collection({ name: 'logouts', decode: (at) => (typeof at === 'number' ? at : undefined) })
+    this.#times = records.collection({ name: 'logouts', decode: v.parser(v.number()) })
   }
 
   /** Whether a genuine session has been ended since its login. */

@@ -7,7 +7,7 @@ import { boolean } from '../../../platform/schema/fields/number-fields.ts'
 import { object } from '../../../platform/schema/fields/object.ts'
 import { choice, duration, secret, text } from '../../../platform/schema/fields/text-fields.ts'
 import { httpClient } from '../../../platform/schema/http-client/http-client.ts'
-import { countSet } from '../../../platform/schema/http-client/tls.ts'
+import { countSet } from '../../../platform/schema/only-one.ts'
 import { Secret } from '../../../platform/schema/secret.ts'
 import { providerUrl, secretFile } from './credential-fields.ts'
 

@@ -6,7 +6,7 @@ import { labelNames } from '../../../platform/schema/fields/label-fields.ts'
 import { integer, number } from '../../../platform/schema/fields/number-fields.ts'
 import { object } from '../../../platform/schema/fields/object.ts'
 import { duration, parsedText, text } from '../../../platform/schema/fields/text-fields.ts'
-import { countSet } from '../../../platform/schema/http-client/tls.ts'
+import { countSet } from '../../../platform/schema/only-one.ts'
 
 const searchPattern = parsedText<{ readonly source: string; occursIn(text: string): boolean } | undefined>({
   format: 'regexp',

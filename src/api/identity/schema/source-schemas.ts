@@ -6,7 +6,7 @@ import { listOfEntries } from '../../../platform/schema/fields/list-of-entries.t
 import { object } from '../../../platform/schema/fields/object.ts'
 import { secret, text } from '../../../platform/schema/fields/text-fields.ts'
 import { httpClient } from '../../../platform/schema/http-client/http-client.ts'
-import { countSet } from '../../../platform/schema/http-client/tls.ts'
+import { countSet } from '../../../platform/schema/only-one.ts'
 import { providerUrl } from './credential-fields.ts'
 
 export const token = object(

@@ -8,8 +8,14 @@ export default defineConfig({
   sourceLocale: 'en',
   locales: ['en', 'zh-CN'],
   catalogs: [
-    { path: '<rootDir>/src/ui/i18n/catalogues/{locale}', include: ['<rootDir>/src/ui'], exclude: ['**/*.test.ts'] },
+    {
+      path: '<rootDir>/src/ui/i18n/catalogues/{locale}',
+      include: ['<rootDir>/src/ui', '<rootDir>/src/features/*/*-text.ts'],
+      exclude: ['**/*.test.ts'],
+    },
   ],
+  // Tests run the texts that the page shares with the server as the server does.
+  macro: { corePackage: ['@lingui/core/macro', ...(process.env.VITEST ? [] : ['#translate'])] },
   // Sorted messages without references to the code change only when a text changes, so branches rarely conflict.
   orderBy: 'message',
   format: formatter({ origins: false, printPlaceholdersInComments: false, foldLength: 0 }),

@@ -155,7 +155,8 @@ await using fixture = await pageFixture({
 })
 await createSilences(fixture.router)
 await fixture.fire(...alerts)
-await webhook.waitFor(() => true)
+await webhook.waitFor(({ payload }) => payload.groupLabels.alertname === 'NodeMemoryHighUtilization')
+await sleep(2000)
 await fixture.router.post('/api/tocsin/v1/acknowledgements', {
   createdBy: 'on-call-b',
   fingerprints: alertsNamed('NodeDown').map(({ labels }) => LabelSet.fromRecord(labels).fingerprint),

@@ -87,7 +87,7 @@ describe('the list', () => {
     await using opened = await fixture.open('/alerts')
     const { page } = opened
     await linesOf(page).first().waitFor()
-    expect(await groupTitles(page)).toEqual(['DiskFull cluster eu', 'ClusterDown', 'Lag'])
+    expect(await groupTitles(page)).toEqual(['DiskFull eu', 'ClusterDown', 'Lag'])
     expect(await page.getByText('2 critical').count()).toBe(1)
     await page
       .getByText(/db \(webhook\) is failing: .*ECONNREFUSED/)

@@ -1,6 +1,6 @@
 // Formats a response of GET /api/tocsin/v1/explain as text: a row for each receiver, the alert's way through the route tree, and its history.
 
-import { alertSentences, outcomeCells } from '../../features/explain/explanation-text.ts'
+import { alertSentences, plainCells } from '../../features/explain/explanation-text.ts'
 import type { WireExplainedGroup, WireExplanation, WireRouteTrace } from '../../features/explain/schema.ts'
 import { formatOrigin } from '../../model/config-origin.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
@@ -45,7 +45,7 @@ function outcomeLines(
   printable: (text: string) => string,
 ): readonly string[] {
   if (outcomes.length === 0) return []
-  const rows = outcomes.map((outcome) => ({ ...outcomeCells(outcome, config?.file), when: outcome.at ?? '' }))
+  const rows = outcomes.map((outcome) => ({ ...plainCells(outcome, config?.file), when: outcome.at ?? '' }))
   const cells = [
     ['Receiver', 'State', 'When', 'Next'],
     ...rows.map(({ target, state, when, next }) => [target, state, when, next]),

@@ -281,17 +281,18 @@ async function summarize(
 export function wireEntry(entry: StoredEntry): WireHistoryEntry {
   const { id, at, until, times, integration, details, hasPayload, ...fields } = entry
   const escalatedFrom = wayOfKey(entry.groupKey).step?.from
-  return {
+  const wire = {
     id,
     at: isoTime(at),
     ...(times > 1 && { until: isoTime(until), times }),
-    text: historyText(entry),
+    text: '',
     ...fields,
     ...(integration !== undefined && { integration }),
     ...details,
     ...(escalatedFrom !== undefined && { escalatedFrom }),
     ...(hasPayload && { hasPayload }),
   }
+  return { ...wire, text: historyText(wire) }
 }
 
 /** Like `wireEntry`, for a person to read. @param names a result of `nameCauses` */

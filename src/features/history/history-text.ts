@@ -1,167 +1,185 @@
-// Says what an entry of the history means, in one sentence. The command line and explanations show these sentences.
+// Says what an entry of the history means, in one sentence: in English on the server, and in the user's language on the web page.
 
+import { plural, t } from '#translate'
 import { targetLabel } from '../../model/integration-name.ts'
-import { wayOfKey } from '../../model/way.ts'
-import { endedUnsent, type StoredEntry, sentByOther } from './history-entry.ts'
-import type { WireHistoryDetails } from './schema.ts'
+import { endedUnsent, sentByOther } from './history-entry.ts'
+import type { WireHistoryDetails, WireHistoryEntry } from './schema.ts'
+
+const reasons = new Map([
+  ['first notification', t`first notification`],
+  ['new alerts added', t`new alerts added`],
+  ['some alerts resolved', t`some alerts resolved`],
+  ['all alerts resolved', t`all alerts resolved`],
+  ['acknowledgement ended', t`acknowledgement ended`],
+  ['suppression ended', t`suppression ended`],
+  ['shift began', t`shift began`],
+  ['silence ended', t`silence ended`],
+  ['repeat interval elapsed', t`repeat interval elapsed`],
+])
 
 /** Returns a sentence in the past tense, such as `team (webhook) was notified: first notification.` */
-export function historyText({ kind, receiver = '', integration, times, groupKey, details = {} }: StoredEntry): string {
-  const { reason, by = [], error, comment, createdBy, file, attempts, insteadOf, author, overrideReason } = details
-  const { schedule, startsAt = '', idleFor } = details
-  const override = overrideReason === undefined ? '' : `, overriding the silence policy (${overrideReason})`
-  const { fallback = '', fallbackFor } = details
+export function historyText(entry: Pick<WireHistoryEntry, 'kind'> & Partial<WireHistoryEntry>): string {
+  const { receiver = '', integration, reason = '', by = [], times = 1, attempts = 1, insteadOf } = entry
+  const { createdBy = '', comment = '', author, overrideReason, file = '' } = entry
+  const { fallback = '', fallbackFor, escalatedFrom } = entry
   const name = targetLabel(receiver, integration)
-  const someone = author || 'Someone'
-  const from = wayOfKey(groupKey).step?.from
-  const role = fallbackFor === undefined ? from && `by escalation from ${from}` : `the fallback for ${fallbackFor}`
-  const target = role === undefined ? name : `${name}, ${role},`
-  const why = error === undefined ? '' : `: ${error}`
-  const { endsAt = '', replacedBy = '', rota = '' } = details
-  switch (kind) {
+  const someone = author || t`Someone`
+  const own = escalatedFrom === undefined ? name : t`${name}, by escalation from ${escalatedFrom},`
+  const target = fallbackFor === undefined ? own : t`${name}, the fallback for ${fallbackFor},`
+  const error = entry.error === undefined ? '' : `: ${entry.error}`
+  const { schedule, startsAt = '', endsAt = '', idleFor, replacedBy = '', rota = '' } = entry
+  const override = overrideReason === undefined ? '' : t`, overriding the silence policy (${overrideReason})`
+  switch (entry.kind) {
     case 'alert firing':
-      return 'The alert started firing.'
+      return t`The alert started firing.`
     case 'alert changed':
-      return 'The annotations of the alert changed.'
+      return t`The annotations of the alert changed.`
     case 'alert resolved':
-      return details.hasArrivedEnded ? 'The alert arrived as resolved.' : 'The alert resolved.'
+      return entry.hasArrivedEnded ? t`The alert arrived as resolved.` : t`The alert resolved.`
     case 'alert expired':
-      return 'The alert ended, because no client sent it again.'
+      return t`The alert ended, because no client sent it again.`
     case 'alert acknowledged':
-      return acknowledgedText(details)
+      return acknowledgedText(entry)
     case 'acknowledgement ended':
       return author === undefined
-        ? `The acknowledgement by ${createdBy} ended.`
-        : `${author} removed the acknowledgement by ${createdBy}.`
+        ? t`The acknowledgement by ${createdBy} ended.`
+        : t`${author} removed the acknowledgement by ${createdBy}.`
     case 'escalation requested':
-      return `${someone} escalated to ${receiver}${comment ? `: ${comment}` : '.'}`
+      return comment ? t`${someone} escalated to ${receiver}: ${comment}` : t`${someone} escalated to ${receiver}.`
     case 'override created':
-      return `${createdBy} let ${replacedBy} replace ${receiver} from ${startsAt} until ${endsAt}${comment ? `: ${comment}` : '.'}`
+      return comment
+        ? t`${createdBy} let ${replacedBy} replace ${receiver} from ${startsAt} until ${endsAt}: ${comment}`
+        : t`${createdBy} let ${replacedBy} replace ${receiver} from ${startsAt} until ${endsAt}.`
     case 'override removed':
-      return `${someone} removed the override in which ${replacedBy} replaces ${receiver}.`
+      return t`${someone} removed the override in which ${replacedBy} replaces ${receiver}.`
     case 'shift began':
-      return `${receiver} came on call in the rota ${rota}.`
+      return t`${receiver} came on call in the rota ${rota}.`
     case 'dead letter resent':
-      return `${someone} asked to send a dead letter to ${target} again.`
+      return t`${someone} asked to send a dead letter to ${target} again.`
     case 'dead letter discarded':
-      return `${someone} discarded a dead letter for ${target}.`
+      return t`${someone} discarded a dead letter for ${target}.`
     case 'receiver tested':
-      return why === ''
-        ? `${someone} tested ${target} successfully.`
-        : `${someone} tested ${target}, which failed${why}`
+      return error === ''
+        ? t`${someone} tested ${target} successfully.`
+        : t`${someone} tested ${target}, which failed${error}`
     case 'group opened':
-      return `A group for ${receiver} was opened.`
+      return t`A group for ${receiver} was opened.`
     case 'group closed':
-      return 'The group was closed, because all of its alerts had resolved.'
+      return t`The group was closed, because all of its alerts had resolved.`
     case 'alerts suppressed':
-      return `${receiver} was not notified: ${suppressionText(reason, by)}.`
+      return t`${receiver} was not notified: ${causeText(reason, (entry.byNames ?? by).join(', '))}.`
     case 'notification unnecessary':
       if (reason === endedUnsent.first)
-        return `${target} was not notified, because the alerts had ended before group_wait had passed.`
+        return t`${target} was not notified, because the alerts had ended before group_wait had passed.`
       if (reason === endedUnsent.later)
-        return `${target} was not notified, because the alerts had ended before any of them was sent.`
+        return t`${target} was not notified, because the alerts had ended before any of them was sent.`
       if (reason === 'acknowledged')
-        return `${target} was not notified again, because all firing alerts were acknowledged.`
+        return t`${target} was not notified again, because all firing alerts were acknowledged.`
       return reason === sentByOther
-        ? `${target} was not notified, because ${otherInstance(by[0])} had sent the notification.`
-        : `${target} was not notified again, because nothing had changed and the repeat interval had not elapsed.`
-    case 'notification sent':
-      if (details.isSentByOther) return `${target} was notified by ${otherInstance(by[0])}.`
-      if (error !== undefined) return `${target} was notified only in part${why}`
-      return `${target} was notified: ${reason}.${insteadOf === undefined ? '' : ` It was the turn of ${otherInstance(insteadOf)}, which had not notified.`}`
+        ? t`${target} was not notified, because ${instanceText(by[0])} had sent the notification.`
+        : t`${target} was not notified again, because nothing had changed and the repeat interval had not elapsed.`
+    case 'notification sent': {
+      if (entry.isSentByOther) return t`${target} was notified by ${instanceText(by[0])}.`
+      if (error !== '') return t`${target} was notified only in part${error}`
+      const sent = t`${target} was notified: ${reasonText(reason)}.`
+      return insteadOf === undefined
+        ? sent
+        : t`${sent} It was the turn of ${instanceText(insteadOf)}, which had not notified.`
+    }
     case 'alerts left out':
-      return `The message to ${target} had no room for these alerts, because of max_alerts or a size limit.`
+      return t`The message to ${target} had no room for these alerts, because of max_alerts or a size limit.`
     case 'notification held':
-      return `${target} had reached its rate limit, so the notification went into a digest.`
+      return t`${target} had reached its rate limit, so the notification went into a digest.`
     case 'notice queued':
-      return `Tocsin queued a notice for ${receiver}.`
+      return t`Tocsin queued a notice for ${receiver}.`
     case 'fallback started':
-      return `${fallback} began to stand in for ${receiver}, which had not accepted a notification in time.`
+      return t`${fallback} began to stand in for ${receiver}, which had not accepted a notification in time.`
     case 'fallback ended':
-      return `${fallback} stopped standing in for ${receiver}.`
+      return t`${fallback} stopped standing in for ${receiver}.`
     case 'end not sent':
-      return `${target} got no resolved notification, because it has send_resolved: false.`
+      return t`${target} got no resolved notification, because it has send_resolved: false.`
     case 'attempt unanswered':
-      return `An attempt to notify ${target} began, and had no answer for 10 seconds.`
+      return t`An attempt to notify ${target} began, and had no answer for 10 seconds.`
     case 'attempt failed':
-      return `${times === 1 ? 'An attempt' : `${times} attempts`} to notify ${target} failed${why}`
+      return t`${plural(times, { one: 'An attempt', other: '# attempts' })} to notify ${target} failed${error}`
     case 'notification failed':
-      return `${target} could not be notified after ${attempts === 1 ? 'an attempt' : `${attempts} attempts`}${why}`
+      return t`${target} could not be notified after ${plural(attempts, { one: 'an attempt', other: '# attempts' })}${error}`
     case 'schedule created':
-      return `${createdBy} created a schedule: ${comment}`
+      return t`${createdBy} created a schedule: ${comment}`
     case 'schedule changed':
-      return `${someone} changed a schedule of ${createdBy}: ${comment}`
+      return t`${someone} changed a schedule of ${createdBy}: ${comment}`
     case 'schedule deleted':
-      return `${someone} deleted a schedule: ${comment}`
+      return t`${someone} deleted a schedule: ${comment}`
     case 'schedule skipped':
-      return `${someone} skipped the occurrence at ${startsAt}: ${comment}`
+      return t`${someone} skipped the occurrence at ${startsAt}: ${comment}`
     case 'schedule restored':
-      return `${someone} restored the occurrence at ${startsAt}: ${comment}`
+      return t`${someone} restored the occurrence at ${startsAt}: ${comment}`
     case 'schedule failed':
-      return `A schedule of ${createdBy} could not create its silences${why}`
+      return t`A schedule of ${createdBy} could not create its silences${error}`
     case 'silence created':
-      if (schedule !== undefined) return `A schedule of ${createdBy} created a silence${override}: ${comment}`
-      if (details.replaces !== undefined)
-        return `${someone} replaced a silence of ${changeText(details)}${override}: ${comment}`
+      if (schedule !== undefined) return t`A schedule of ${createdBy} created a silence${override}: ${comment}`
+      if (entry.replaces !== undefined)
+        return t`${someone} replaced a silence of ${changeText(entry)}${override}: ${comment}`
       if (author !== undefined && author !== createdBy)
-        return `${someone} created a silence for ${createdBy}${override}: ${comment}`
-      return `${createdBy} created a silence${override}: ${comment}`
+        return t`${someone} created a silence for ${createdBy}${override}: ${comment}`
+      return t`${createdBy} created a silence${override}: ${comment}`
     case 'silence changed':
-      return `${someone} changed a silence of ${changeText(details)}${override}: ${comment}`
+      return t`${someone} changed a silence of ${changeText(entry)}${override}: ${comment}`
     case 'silence expired':
       if (idleFor !== undefined)
-        return `A silence of ${createdBy} expired, because no alert had matched it for ${idleFor}: ${comment}`
-      if (author !== undefined) return `${someone} expired a silence of ${createdBy}: ${comment}`
-      return `A silence of ${createdBy} expired: ${comment}`
+        return t`A silence of ${createdBy} expired, because no alert had matched it for ${idleFor}: ${comment}`
+      return author === undefined
+        ? t`A silence of ${createdBy} expired: ${comment}`
+        : t`${someone} expired a silence of ${createdBy}: ${comment}`
     case 'config loaded':
-      return `The configuration ${file} was loaded.`
+      return t`The configuration ${file} was loaded.`
     case 'config refused':
-      return `The configuration ${file} was refused${why}`
+      return t`The configuration ${file} was refused${error}`
     case 'server started':
-      return 'The server started.'
+      return t`The server started.`
     case 'server stopped':
-      return 'The server was shut down.'
+      return t`The server was shut down.`
     case 'history incomplete':
-      return `Entries since ${startsAt} are missing, because they could not be written.`
+      return t`Entries since ${startsAt} are missing, because they could not be written.`
     default:
-      return kind satisfies never
+      // The server may be newer than an open page.
+      return entry.text ?? (entry.kind satisfies never)
   }
 }
 
-/** Says who has acknowledged an alert, until when, and with which note. */
-export function acknowledgedText({ createdBy, comment, endsAt }: WireHistoryDetails): string {
-  return `${createdBy} acknowledged the alert${endsAt === undefined ? '' : ` until ${endsAt}`}${comment ? `: ${comment}` : '.'}`
-}
-
-/** @param name undefined if it is not known */
-export function otherInstance(name: string | undefined): string {
-  return name === undefined ? 'another instance of the cluster' : `the instance ${name} of the cluster`
-}
-
 /** Says whose silence it was, and what has changed. */
-function changeText({ previous = {}, createdBy, startsAt, endsAt }: WireHistoryDetails): string {
+function changeText({ previous = {}, createdBy, startsAt = '', endsAt = '' }: Partial<WireHistoryEntry>): string {
   const changes = [
-    previous.matchers !== undefined && `matchers were ${previous.matchers.join(', ')}`,
-    previous.startsAt !== undefined && `start from ${previous.startsAt} to ${startsAt}`,
-    previous.endsAt !== undefined && `end from ${previous.endsAt} to ${endsAt}`,
-    previous.comment !== undefined && `comment was “${previous.comment}”`,
+    previous.matchers !== undefined && t`matchers were ${previous.matchers.join(', ')}`,
+    previous.startsAt !== undefined && t`start from ${previous.startsAt} to ${startsAt}`,
+    previous.endsAt !== undefined && t`end from ${previous.endsAt} to ${endsAt}`,
+    previous.comment !== undefined && t`comment was “${previous.comment}”`,
   ].filter((text) => text !== false)
   return `${previous.createdBy ?? createdBy}${changes.length === 0 ? '' : ` (${changes.join('; ')})`}`
 }
 
-/** Says what suppresses an alert. @param by the silences, alerts or time intervals */
-function suppressionText(reason: string | undefined, by: readonly string[]): string {
-  const causes = by.join(', ')
-  switch (reason) {
-    case 'silenced':
-      return `silenced by ${causes}`
-    case 'inhibited':
-      return `inhibited by the alert ${causes}`
-    case 'muted':
-      return `muted by the time interval ${causes}`
-    case 'inactive':
-      return `outside of the active time intervals ${causes}`
-    default:
-      return reason ?? 'suppressed'
-  }
+/** Says who has acknowledged an alert, until when, and with which note. */
+export function acknowledgedText({ createdBy = '', comment, endsAt }: WireHistoryDetails): string {
+  const until = endsAt === undefined ? '' : t` until ${endsAt}`
+  return comment
+    ? t`${createdBy} acknowledged the alert${until}: ${comment}`
+    : t`${createdBy} acknowledged the alert${until}.`
+}
+
+/** Translates the reason of a notification. */
+function reasonText(reason: string): string {
+  return reasons.get(reason) ?? reason
+}
+
+/** @param name undefined if it is not known */
+export function instanceText(name: string | undefined): string {
+  return name === undefined ? t`another instance of the cluster` : t`the instance ${name} of the cluster`
+}
+
+/** Says what suppresses an alert. `causes` lists the silences, alerts or time intervals. */
+function causeText(reason: string, causes: string): string {
+  if (reason === 'silenced') return t`silenced by ${causes}`
+  if (reason === 'inhibited') return t`inhibited by the alert ${causes}`
+  if (reason === 'muted') return t`muted by the time interval ${causes}`
+  return reason === 'inactive' ? t`outside of the active time intervals ${causes}` : reason || t`suppressed`
 }

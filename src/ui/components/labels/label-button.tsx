@@ -12,7 +12,7 @@ export interface LabelButtonProps {
   readonly value: string
   readonly onPick: PickLabel
   /** `title` shows the value in bold, and omits the name of the `alertname` label. */
-  readonly variant: 'chip' | 'text' | 'title'
+  readonly variant: 'chip' | 'text' | 'title' | 'value'
   /** The colour behind the value. By default it has none. */
   readonly color?: WireColor | undefined
 }
@@ -25,11 +25,13 @@ export function LabelButton({ name, value, onPick, variant, color }: LabelButton
   return (
     <button
       type="button"
-      className={`${classes.label} ${classes[variant]}`}
+      className={`${classes.label} ${classes[variant === 'value' ? 'text' : variant]}`}
       title={t`Click to filter by ${name}="${value}", Shift-click to exclude it`}
       onClick={pick}
     >
-      {variant === 'title' && name === 'alertname' ? null : <span className={classes.name}>{name} </span>}
+      {variant === 'value' || (variant === 'title' && name === 'alertname') ? null : (
+        <span className={classes.name}>{name} </span>
+      )}
       <span className={classes.value} data-color={color}>
         {value === '' ? t`none` : value}
       </span>

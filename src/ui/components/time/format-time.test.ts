@@ -3,7 +3,6 @@ import { day, hour, minute, second } from '../../../model/time/instant.ts'
 import {
   formatAge,
   formatAgeInWords,
-  formatCountdown,
   formatDay,
   formatDuration,
   formatExactTime,
@@ -12,16 +11,16 @@ import {
 } from './format-time.ts'
 
 test.each([
-  [-5 * second, '0 s', '0 s', '0 s'],
-  [0, '0 s', '0 s', '0 s'],
-  [47 * second, '47 s', '47 s', '47 s'],
-  [130 * second, '2 m', '2 m 10 s', '2 m 10 s'],
-  [hour, '1 h', '1 h', '1 h'],
-  [90 * minute + 5 * second, '1 h', '1 h 30 m', '1 h 30 m'],
-  [27 * hour, '1 d', '1 d 3 h', '1 d 3 h'],
-  [400 * day, '1 y', '1 y 35 d', '1 y 35 d'],
-])('%d ms', (span, age, text, countdown) => {
-  expect([formatAge(span), formatDuration(span), formatCountdown(span)]).toEqual([age, text, countdown])
+  [-5 * second, '0 s', '0 s'],
+  [0, '0 s', '0 s'],
+  [47 * second, '47 s', '47 s'],
+  [130 * second, '2 m', '2 m 10 s'],
+  [hour, '1 h', '1 h'],
+  [90 * minute + 5 * second, '1 h', '1 h 30 m'],
+  [27 * hour, '1 d', '1 d 3 h'],
+  [400 * day, '1 y', '1 y 35 d'],
+])('%d ms', (span, age, text) => {
+  expect([formatAge(span), formatDuration(span)]).toEqual([age, text])
 })
 
 test.each([

@@ -46,11 +46,6 @@ export function formatDuration(duration: Duration): string {
   return next === undefined || rest < next.length ? formatAge(duration) : `${formatAge(duration)} ${formatAge(rest)}`
 }
 
-/** Like `formatDuration`, rounded up to seconds. Negative durations become `0 s`. */
-export function formatCountdown(duration: Duration): string {
-  return formatDuration(Math.max(0, Math.ceil(duration / second)) * second)
-}
-
 /** Formats a time as `2026-11-21 14:03:21`. Appends `UTC` when `zone` is UTC. */
 export function formatExactTime(at: Instant, zone: TimeZone): string {
   if (!isValid(at)) return t`unknown`

@@ -3,7 +3,7 @@
 import type { Instant } from '../../../model/time/instant.ts'
 import { useObservable } from '../../observable.ts'
 import { useServices } from '../../services.tsx'
-import { formatAge, formatCountdown, formatExactTime, formatShortTime } from './format-time.ts'
+import { formatAge, formatExactTime, formatShortTime } from './format-time.ts'
 
 /** Returns the server's time, rounded down to the second. The calling component renders again every second. */
 export function useNow(): Instant {
@@ -23,16 +23,6 @@ export function Age({ at }: TimeProps) {
   return (
     <time className="figures" dateTime={at} title={formatExactTime(instant, zone)}>
       {formatAge(now - instant)}
-    </time>
-  )
-}
-
-/** The time that is left until `at`, such as `2:10`. */
-export function Countdown({ at }: TimeProps) {
-  const now = useNow()
-  return (
-    <time className="figures" dateTime={at}>
-      {formatCountdown(Date.parse(at) - now)}
     </time>
   )
 }

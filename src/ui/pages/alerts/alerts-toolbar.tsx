@@ -83,7 +83,7 @@ export const AlertsToolbar = memo(function AlertsToolbar({ control, model, focus
         )}
         <ViewMenu control={control} model={model} vocabulary={vocabulary} />
       </FilterBar>
-      <div className={classes.options}>
+      <div className={classes.options} data-toolbar>
         <Severities {...overview} unanswered={model.unanswered} />
         <fieldset className={classes.states}>
           <legend className="visually-hidden">{t`States`}</legend>

@@ -76,7 +76,7 @@ export function HistoryToolbar({ view, entries, onChange, searchRef }: HistoryTo
         vocabulary={vocabulary}
         onChange={(chips) => onChange({ chips })}
       />
-      <div className={classes.options}>
+      <div className={classes.options} data-toolbar>
         {isNarrow ? (
           <SelectField label={t`Show`} {...topicChoice} options={topics} />
         ) : (

@@ -60,7 +60,7 @@ export function RoutesPage() {
   return (
     <>
       <PageTitle isHidden>{t`Routes`}</PageTitle>
-      <div className={classes.toolbar}>
+      <div className={classes.toolbar} data-toolbar>
         <div className={classes.labels}>
           <FilterBar
             ref={filterBar}

@@ -42,7 +42,7 @@ export function SilencesToolbar({ view, counts, creators, onChange, searchRef }:
     onChange: (text) => onChange({ search: text }),
   })
   return (
-    <search className={classes.toolbar} aria-label={t`Silences`}>
+    <search className={classes.toolbar} data-toolbar aria-label={t`Silences`}>
       <ChoiceGroup
         label={t`State`}
         isLabelHidden

@@ -94,7 +94,7 @@ function SimulationForm({
     <>
       <p className="quiet">{t`This is a copy of the configuration in force, without its secrets and comments. Nothing here is saved, loaded or sent to receivers.`}</p>
       {hasAdvice && <p>{t`The change from the report has been made in this copy.`}</p>}
-      <div className={classes.toolbar}>
+      <div className={classes.toolbar} data-toolbar>
         <FileTrigger
           onSelect={(files) => void files?.[0]?.text().then((uploaded) => editor.current?.replace(uploaded))}
         >

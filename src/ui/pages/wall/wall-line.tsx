@@ -6,7 +6,7 @@ import { formatAgeInWords } from '../../components/time/format-time.ts'
 import { useNow } from '../../components/time/times.tsx'
 import { summaryOf } from '../../filter/labels.ts'
 import { formatNumber } from '../../i18n/formats.ts'
-import { severityNames } from '../../i18n/terms.ts'
+import { moreText, severityNames } from '../../i18n/terms.ts'
 import { useAcknowledgements } from '../alerts/acknowledge/use-acknowledgements.ts'
 import type { DisplayGroup } from '../alerts/view-model/grouping.ts'
 import classes from './wall-line.module.css'
@@ -27,6 +27,8 @@ export function WallLine({ group, title }: { readonly group: DisplayGroup; reado
   const newest = Math.max(...entries.map(({ startsAt }) => startsAt))
   const people = [...new Set(entries.map(({ alert }) => acknowledgements?.get(alert.fingerprint)?.createdBy))]
   const isAcknowledged = group.more === 0 && !people.includes(undefined)
+  const taken = entries.filter((entry) => entry.isAcknowledged).length
+  const summary = summaryOf(first.alert.annotations)
   const createdBy = people.join(', ')
   return (
     <li className={classes.line} data-severity={worst} title={severityNames[worst]}>
@@ -45,7 +47,9 @@ export function WallLine({ group, title }: { readonly group: DisplayGroup; reado
             ✓ {createdBy}{' '}
           </span>
         )}
-        {summaryOf(first.alert.annotations)}
+        {!isAcknowledged && taken > 0 && <span className={classes.acknowledged}>{`✓ ${taken}/${count} `}</span>}
+        {summary}
+        {entries.some(({ alert }) => summaryOf(alert.annotations) !== summary) && ` ${moreText(count - 1)}`}
       </span>
       {now - newest < newFor ? <strong className={classes.new}>{t`new`}</strong> : <span />}
       <span className={classes.age}>{formatAgeInWords(now - newest)}</span>

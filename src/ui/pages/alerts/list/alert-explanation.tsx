@@ -4,9 +4,9 @@ import { t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
+import { gapSentence } from '../../../../features/explain/outcome-text.ts'
 import type { WireExplanation, WireOutcome } from '../../../../features/explain/schema.ts'
-import { entryText } from '../../../alerts/entry-text.ts'
-import { gapSentence } from '../../../alerts/outcome-text.ts'
+import { historyText } from '../../../../features/history/history-text.ts'
 import { useExplanation } from '../../../api/queries.ts'
 import { TextWithTimes } from '../../../components/time/text-with-times.tsx'
 import { ShortTime } from '../../../components/time/times.tsx'
@@ -135,7 +135,7 @@ function Events({ history }: Pick<WireExplanation, 'history'>) {
                 </>
               )}{' '}
               <span>
-                <TextWithTimes text={entryText(entry)} />
+                <TextWithTimes text={historyText(entry)} />
                 {times > 1 && kind !== 'attempt failed' && ` (${t`${times} times`})`}
               </span>
             </li>

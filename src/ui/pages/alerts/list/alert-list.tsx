@@ -1,12 +1,11 @@
 // The list of alerts. It renders only the visible rows, so it stays fast with thousands of alerts.
 
 import { t } from '@lingui/core/macro'
-import { useWindowVirtualizer } from '@tanstack/react-virtual'
-import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { useCallback, useEffect, useRef, useState } from 'react'
 import { useShortcuts } from '../../../components/shortcuts/use-shortcuts.ts'
 import { useMaySilence } from '../../../identity/use-identity.ts'
 import { useMediaQuery } from '../../../use-media-query.ts'
-import { useOverscan } from '../../../use-overscan.ts'
+import { useWindowList } from '../../../use-window-list.ts'
 import { useEscalations } from '../acknowledge/next-step.tsx'
 import { useAcknowledgements } from '../acknowledge/use-acknowledgements.ts'
 import type { AlertsView } from '../alerts-view.ts'
@@ -18,9 +17,6 @@ import { type GroupActions, GroupHeader } from './group-header.tsx'
 import type { LineLayout } from './line-layout.ts'
 import { useGroupFacts } from './use-group-facts.ts'
 import { useRowCursor } from './use-row-cursor.ts'
-
-/** Height in pixels of the page's sticky header, which covers rows that scroll below it. */
-const headerHeight = 56
 
 type ListActions = AlertLineActions & GroupActions
 
@@ -40,20 +36,11 @@ interface AlertListProps {
 
 export function AlertList(props: AlertListProps) {
   const { rows, view, open, selected, addedAt, layout, actions, onExpandGroup, onSilence } = props
-  const list = useRef<HTMLDivElement>(null)
-  const [listTop, setListTop] = useState(0)
-  useLayoutEffect(() => {
-    const measure = (): void => setListTop((list.current?.getBoundingClientRect().top ?? 0) + window.scrollY)
-    measure()
-    const observer = new ResizeObserver(measure)
-    observer.observe(document.body)
-    return () => observer.disconnect()
-  }, [])
 
   const isNarrow = useMediaQuery('(max-width: 720px)')
   const estimateSize = (index: number): number =>
     estimatedHeight(rows[index]?.kind, { isNarrow, isCompact: layout.isCompact })
-  const virtualizer = useWindowVirtualizer({
+  const { virtualizer, listProps, rowProps } = useWindowList({
     count: rows.length,
     estimateSize,
     // Takes the size only from the ResizeObserver, which reports it soon after the first rendering. Measuring each new row
@@ -63,11 +50,9 @@ export function AlertList(props: AlertListProps) {
       return entry?.borderBoxSize[0]?.blockSize ?? measurementsCache[index]?.size ?? estimateSize(index)
     },
     getItemKey: useCallback((index: number) => rows[index]?.key ?? index, [rows]),
-    overscan: useOverscan(5),
+    overscan: 5,
     // Without a size, the first rendering would have no rows.
     initialRect: { width: window.innerWidth, height: window.innerHeight },
-    scrollMargin: listTop,
-    scrollPaddingStart: headerHeight,
     scrollPaddingEnd: 64,
   })
 
@@ -96,18 +81,12 @@ export function AlertList(props: AlertListProps) {
 
   const stableActions = useStableActions({ ...actions, onFocus: cursor.onFocus })
   return (
-    <div ref={list} className={classes.list} data-virtual-list style={{ height: virtualizer.getTotalSize() }}>
+    <div {...listProps} className={classes.list}>
       {virtualizer.getVirtualItems().map(({ index, key, start }) => {
         const row = rows[index]
         if (row === undefined) return null
         return (
-          <div
-            key={key}
-            ref={virtualizer.measureElement}
-            data-index={index}
-            className={classes.row}
-            style={{ transform: `translateY(${start - listTop}px)` }}
-          >
+          <div key={key} {...rowProps({ index, start })} className={classes.row}>
             {row.kind === 'group' && (
               <GroupHeader
                 group={row.group.group}

@@ -54,7 +54,7 @@ export const GroupHeader = memo(function GroupHeader({
         {labels.length === 0 && <strong>{t`All alerts`}</strong>}
         <LabelButtons labels={labels} styles={styles} onPick={actions.pickLabel} variant="title" />
         <span className={classes.shared}>
-          <LabelButtons labels={sharedLabels} styles={styles} onPick={actions.pickLabel} variant="text" />
+          <LabelButtons labels={sharedLabels} styles={styles} onPick={actions.pickLabel} variant="value" />
         </span>
       </h2>
       <span className={classes.severities}>

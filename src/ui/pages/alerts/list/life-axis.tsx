@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro'
 import type { WireExplanation } from '../../../../features/explain/schema.ts'
-import { entryText } from '../../../alerts/entry-text.ts'
+import { historyText } from '../../../../features/history/history-text.ts'
 import { ShortTime } from '../../../components/time/times.tsx'
 import { lifeOf, type MarkKind } from '../view-model/alert-life.ts'
 import classes from './life-axis.module.css'
@@ -34,7 +34,7 @@ export function LifeAxis({ explanation }: { readonly explanation: WireExplanatio
               <i
                 key={mark.entry?.id ?? `at ${mark.from}`}
                 data-mark={mark.kind}
-                title={mark.entry ? entryText(mark.entry) : markNames[mark.kind]}
+                title={mark.entry ? historyText(mark.entry) : markNames[mark.kind]}
                 style={{ left: share(mark.from - from), width: share(mark.to - mark.from) }}
               />
             ))}

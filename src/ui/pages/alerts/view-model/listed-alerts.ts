@@ -2,6 +2,7 @@
 
 import type { WireGroups } from '../../../../api/tocsin/schema.ts'
 import type { WireAlert } from '../../../../api/v2/schema.ts'
+import { placeNames } from '../../../../model/labels/naming-labels.ts'
 import { matchersOf } from '../../../filter/chip.ts'
 import { type Labels, sharedLabels } from '../../../filter/labels.ts'
 import type { SearchParams } from '../../../url-search.ts'
@@ -31,8 +32,11 @@ export function listedAlerts(
   const routes = (group.routed.length > 0 || view.receiver !== '' ? group.sources : []).map(({ group }) =>
     group.groupKey.replace(/:\{.*/s, ''),
   )
-  const routing = sharedLabels(alerts).filter(([name]) =>
-    routes.some((route) => route.split(/[{,]/).some((matcher) => matcher.startsWith(`${name}=`))),
+  // So does any group for the places that its header shows, such as its cluster.
+  const routing = sharedLabels(alerts).filter(
+    ([name]) =>
+      placeNames.includes(name) ||
+      routes.some((route) => route.split(/[{,]/).some((matcher) => matcher.startsWith(`${name}=`))),
   )
   return { alerts, title: { ...Object.fromEntries(routing), ...group.title } }
 }

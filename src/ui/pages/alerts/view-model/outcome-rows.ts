@@ -1,8 +1,7 @@
 // Shortens the explanation of an alert to one row for each receiver, and says each cause once. The function is pure.
 
-import type { OutcomeCells } from '../../../../features/explain/explanation-text.ts'
+import { type OutcomeCells, outcomeCells } from '../../../../features/explain/outcome-text.ts'
 import type { WireOutcome } from '../../../../features/explain/schema.ts'
-import { outcomeCells } from '../../../alerts/outcome-text.ts'
 
 /** The integrations of a receiver have rows of their own only if they have fared differently. */
 export function outcomeRows(

@@ -1,12 +1,16 @@
 // Converts the groups to rows for the virtualizer. A group has a header row, then a row per alert. Long groups show only their first
 // alerts. The functions are pure.
 
+import { isAnswered } from './entries.ts'
 import type { StableEntry, StableGroup, StableOrder } from './stable-order.ts'
 
 const maxAlertsPerGroup = 25
 
 /** When the list has more than `minAlerts` alerts, each group shows fewer alerts, so the next group is not too far away. */
 const longList = { minAlerts: 1000, maxAlertsPerGroup: 10 }
+
+/** Of the alerts that are less urgent than the first of their group, more would bury the next group. */
+const maxLessUrgent = 5
 
 export type Row =
   | { readonly kind: 'group'; readonly key: string; readonly group: StableGroup }
@@ -26,7 +30,12 @@ export function toRows({ groups }: StableOrder, expanded: Expansion): readonly R
   return groups.flatMap((group): readonly Row[] => {
     const { id } = group.group
     const { entries } = group
-    const count = expanded.groups.has(id) ? entries.length : visibleCount(entries, { limit, open: expanded.alerts })
+    const count = expanded.groups.has(id)
+      ? entries.length
+      : visibleCount(entries, {
+          limit: groups.length > 1 ? Math.min(limit, urgentCount(entries) + maxLessUrgent) : limit,
+          open: expanded.alerts,
+        })
     // The server has not sent all alerts of a large group. It does so when the group is shown in full.
     const hidden = entries.length - count + group.group.more
     return [
@@ -42,6 +51,10 @@ export function toRows({ groups }: StableOrder, expanded: Expansion): readonly R
 /** Whether the line of a group's only alert says all that its header would. */
 export function isLone({ group: { title, more, routed }, entries }: StableGroup): boolean {
   return entries.length + more === 1 && routed.length === 0 && Object.keys(title).join() === 'alertname'
+}
+
+function urgentCount(entries: readonly StableEntry[]): number {
+  return entries.filter(({ entry }) => !isAnswered(entry) && entry.severity === entries[0]?.entry.severity).length
 }
 
 function visibleCount(

@@ -4,10 +4,10 @@ import { plural, t } from '@lingui/core/macro'
 import { Trans } from '@lingui/react/macro'
 import { Link } from '@tanstack/react-router'
 import { memo, useState } from 'react'
+import { historyText } from '../../../../features/history/history-text.ts'
 import type { WireHistoryEntry } from '../../../../features/history/schema.ts'
 import { wayOfKey } from '../../../../model/way.ts'
 import { compareAlerts } from '../../../alerts/alert-comparison.ts'
-import { entryText } from '../../../alerts/entry-text.ts'
 import { severityOf } from '../../../alerts/severity.ts'
 import { useGroups } from '../../../api/queries.ts'
 import { LabelButton, type PickLabel } from '../../../components/labels/label-button.tsx'
@@ -75,7 +75,7 @@ function EarlierFailures({
             <time className="figures" dateTime={entry.at}>
               {formatTimeOfDay(Date.parse(entry.at), zone)}
             </time>{' '}
-            {entryText(entry)}
+            {historyText(entry)}
             <Repetitions entry={entry} />
           </p>
         ))}
@@ -86,7 +86,7 @@ function EarlierFailures({
 /** What has happened, in a sentence in which the ids of silences and the fingerprints of alerts are links. */
 function Sentence({ entry }: { readonly entry: WireHistoryEntry }) {
   const { by = [], byNames = by, reason } = entry
-  const text = entryText(entry)
+  const text = historyText(entry)
   const list = byNames.join(', ')
   const start = text.lastIndexOf(list)
   if ((reason !== 'silenced' && reason !== 'inhibited') || list === '' || start < 0)

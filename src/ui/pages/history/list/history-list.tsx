@@ -1,8 +1,7 @@
 // The list of entries, with a heading for each day. It renders only the visible rows, and loads older entries while the user scrolls.
 
 import { t } from '@lingui/core/macro'
-import { useWindowVirtualizer } from '@tanstack/react-virtual'
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { useEffect, useMemo } from 'react'
 import { Button } from '../../../components/button/button.tsx'
 import type { PickLabel } from '../../../components/labels/label-button.tsx'
 import { useShortcuts } from '../../../components/shortcuts/use-shortcuts.ts'
@@ -11,7 +10,7 @@ import { useNow } from '../../../components/time/times.tsx'
 import { useObservable } from '../../../observable.ts'
 import { useServices } from '../../../services.tsx'
 import { useMediaQuery } from '../../../use-media-query.ts'
-import { useOverscan } from '../../../use-overscan.ts'
+import { useWindowList } from '../../../use-window-list.ts'
 import { toRows } from '../model/rows.ts'
 import type { History } from '../model/use-history.ts'
 import { HistoryEntry } from './history-entry.tsx'
@@ -19,9 +18,6 @@ import classes from './history-list.module.css'
 
 /** Older entries are loaded when fewer rows than this follow the visible ones. */
 const rowsAhead = 50
-
-/** Height in pixels of the page's sticky header, which covers rows that scroll below it. */
-const headerHeight = 56
 
 interface HistoryListProps {
   readonly history: History
@@ -35,23 +31,12 @@ export function HistoryList({ history, open, onToggle, onPickLabel }: HistoryLis
   const { entries = [], error, hasOlder, isLoading, loadOlder } = history
   const zone = useObservable(useServices().settings.timeZone)
   const rows = useMemo(() => toRows(entries, zone), [entries, zone])
-  const list = useRef<HTMLDivElement>(null)
-  const [listTop, setListTop] = useState(0)
-  useLayoutEffect(() => {
-    const measure = (): void => setListTop((list.current?.getBoundingClientRect().top ?? 0) + window.scrollY)
-    measure()
-    const observer = new ResizeObserver(measure)
-    observer.observe(document.body)
-    return () => observer.disconnect()
-  }, [])
   const isNarrow = useMediaQuery('(max-width: 720px)')
-  const virtualizer = useWindowVirtualizer({
+  const { list, virtualizer, listProps, rowProps } = useWindowList({
     count: rows.length,
     estimateSize: (index) => (rows[index]?.kind === 'day' ? 48 : isNarrow ? 72 : 33),
     getItemKey: (index) => rows[index]?.key ?? index,
-    overscan: useOverscan(15),
-    scrollMargin: listTop,
-    scrollPaddingStart: headerHeight,
+    overscan: 15,
   })
   const items = virtualizer.getVirtualItems()
   const lastIndex = items.at(-1)?.index ?? 0
@@ -78,27 +63,13 @@ export function HistoryList({ history, open, onToggle, onPickLabel }: HistoryLis
   return (
     <>
       {/* biome-ignore lint/a11y/useSemanticElements: the entries are positioned by the virtualizer, which needs plain elements */}
-      <div
-        ref={list}
-        role="list"
-        aria-label={t`History`}
-        className={classes.list}
-        data-virtual-list
-        style={{ height: virtualizer.getTotalSize() }}
-      >
+      <div {...listProps} role="list" aria-label={t`History`} className={classes.list}>
         {items.map(({ index, key, start }) => {
           const row = rows[index]
           if (row === undefined) return null
           return (
             // biome-ignore lint/a11y/useSemanticElements: the virtualizer needs plain elements
-            <div
-              key={key}
-              ref={virtualizer.measureElement}
-              data-index={index}
-              role="listitem"
-              className={classes.row}
-              style={{ transform: `translateY(${start - listTop}px)` }}
-            >
+            <div key={key} {...rowProps({ index, start })} role="listitem" className={classes.row}>
               {row.kind === 'day' ? (
                 <Day date={row.date} />
               ) : (

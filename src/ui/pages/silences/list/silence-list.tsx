@@ -1,12 +1,11 @@
 // The list of silences. It renders only the visible lines, so it stays fast with many silences.
 
 import { t } from '@lingui/core/macro'
-import { useWindowVirtualizer } from '@tanstack/react-virtual'
-import { useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { useMemo, useState } from 'react'
 import { useShortcuts } from '../../../components/shortcuts/use-shortcuts.ts'
 import { lineMatchers } from '../../../silences/line-matchers.ts'
 import { useMediaQuery } from '../../../use-media-query.ts'
-import { useOverscan } from '../../../use-overscan.ts'
+import { useWindowList } from '../../../use-window-list.ts'
 import type { SilenceItem } from '../model/silence-item.ts'
 import type { SilenceState } from '../model/silences-view.ts'
 import type { SilenceActions } from '../model/use-silence-actions.ts'
@@ -27,18 +26,14 @@ interface SilenceListProps {
 const lineHeight = 49
 
 export function SilenceList({ items, state, alertCounts, selected, actions, onSelect }: SilenceListProps) {
-  const list = useRef<HTMLDivElement>(null)
   const [open, setOpen] = useState<ReadonlySet<string>>(new Set())
-  const [listTop, setListTop] = useState(0)
   const matchersOnLine = useMemo(() => lineMatchers(items.map(({ matchers }) => matchers)), [items])
   const isNarrow = useMediaQuery('(max-width: 900px)')
-  useLayoutEffect(() => setListTop(list.current?.offsetTop ?? 0), [])
-  const virtualizer = useWindowVirtualizer({
+  const { list, virtualizer, listProps, rowProps } = useWindowList({
     count: items.length,
     estimateSize: () => lineHeight,
     getItemKey: (index) => items[index]?.silence.id ?? index,
-    overscan: useOverscan(12),
-    scrollMargin: listTop,
+    overscan: 12,
   })
   // useState keeps the function the same in each rendering, so the memoized lines do not render again.
   const [toggle] = useState(() => (id: string) => setOpen((open) => open.symmetricDifference(new Set([id]))))
@@ -77,14 +72,7 @@ export function SilenceList({ items, state, alertCounts, selected, actions, onSe
 
   return (
     // biome-ignore lint/a11y/useSemanticElements: the lines are positioned by the virtualizer, which needs plain elements
-    <div
-      ref={list}
-      role="list"
-      aria-label={t`Silences`}
-      className={classes.list}
-      data-virtual-list
-      style={{ height: virtualizer.getTotalSize() }}
-    >
+    <div {...listProps} role="list" aria-label={t`Silences`} className={classes.list}>
       {virtualizer.getVirtualItems().map(({ index, key, start }) => {
         const item = items[index]
         if (item === undefined) return null
@@ -93,13 +81,11 @@ export function SilenceList({ items, state, alertCounts, selected, actions, onSe
           // biome-ignore lint/a11y/useSemanticElements: the virtualizer needs plain elements
           <div
             key={key}
-            ref={virtualizer.measureElement}
-            data-index={index}
+            {...rowProps({ index, start })}
             role="listitem"
             aria-setsize={items.length}
             aria-posinset={index + 1}
             className={classes.row}
-            style={{ transform: `translateY(${start - listTop}px)` }}
           >
             <SilenceLine
               item={item}

@@ -1,14 +1,21 @@
-// Says in the user's language what became of an alert at a receiver. The server's own texts are always in English. A test keeps the two equal in
-// that language.
+// Says what became of an alert at a receiver: in English on the server, and in the user's language on the web page.
 
-import { t } from '@lingui/core/macro'
-import type { OutcomeCells } from '../../features/explain/explanation-text.ts'
-import type { Outcome } from '../../features/explain/outcome.ts'
-import type { WireGap, WireSuppression } from '../../features/explain/schema.ts'
+import { t } from '#translate'
 import { formatOrigin } from '../../model/config-origin.ts'
 import { targetLabel } from '../../model/integration-name.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
-import { instanceText } from './entry-text.ts'
+import { instanceText } from '../history/history-text.ts'
+import type { Outcome } from './outcome.ts'
+import type { WireGap, WireSuppression } from './schema.ts'
+
+/** The cells of a row, apart from its time. Those that have nothing to say are empty. */
+export interface OutcomeCells {
+  readonly target: string
+  readonly state: string
+  /** Phrases without full stops. */
+  readonly details: readonly string[]
+  readonly next: string
+}
 
 const states: Readonly<Record<string, string>> = {
   notified: t`notified`,
@@ -41,7 +48,7 @@ const causes: Readonly<Record<NonNullable<Outcome['cause']>, string>> = {
 }
 
 /**
- * Returns the texts of a row. Times are in ISO format, for `TextWithTimes`.
+ * Returns the texts of a row. Times are in ISO format.
  * @param file the path of the configuration file, if it is known
  */
 export function outcomeCells(outcome: Outcome, file: string | undefined): OutcomeCells {

@@ -11,7 +11,7 @@ import type { Notification } from '../../model/notification.ts'
 import { day, type Instant } from '../../model/time/instant.ts'
 import type { RecordCollection, RecordWrite } from '../../platform/records/record-collection.ts'
 import type { WriteOptions } from '../../platform/records/record-row.ts'
-import { storedInstant } from '../../platform/records/stored-fields.ts'
+import { decoderOf, storedInstant } from '../../platform/records/stored-fields.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
 import type { Group } from '../dispatch/group.ts'
 import {
@@ -56,13 +56,13 @@ export class AcknowledgementStore {
   constructor(options: AcknowledgementStoreOptions) {
     this.#options = options
     const { bus, records } = options
-    this.#records = records.collection({ name: 'acknowledgements', decode: v.parser(storedAcknowledgement) })
+    this.#records = records.collection({ name: 'acknowledgements', decode: decoderOf(storedAcknowledgement) })
     this.#standing = new StandingAcknowledgements(options)
     this.#passedOn = records.collection({ name: 'passed on', tombstoneAge, decode: () => true as const })
     this.#withdrawn = records.collection({
       name: 'withdrawn acknowledgements',
       tombstoneAge,
-      decode: v.parser(storedInstant),
+      decode: decoderOf(storedInstant),
     })
     this.#records.subscribe(({ key: fingerprint, value, previous, isReplicated }) => {
       if (value !== undefined && !isReplicated) void this.#passedOn.delete(fingerprint)

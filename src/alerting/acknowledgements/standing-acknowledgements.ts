@@ -11,7 +11,7 @@ import type { Instant } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { RecordCollection, RecordWrite } from '../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
-import { storedInstant, storedInstantOrNone } from '../../platform/records/stored-fields.ts'
+import { decoderOf, storedInstant, storedInstantOrNone } from '../../platform/records/stored-fields.ts'
 import { groupLabelsFor, type Route } from '../routing/route.ts'
 
 /** An acknowledgement without its alert. */
@@ -44,7 +44,7 @@ export class StandingAcknowledgements {
     this.#sources = sources
     this.#records = sources.records.collection<Standing>({
       name: 'standing acknowledgements',
-      decode: v.parser(storedStanding),
+      decode: decoderOf(storedStanding),
     })
   }
 

@@ -1,11 +1,10 @@
 // Remembers when a reload has brought back a route, or its `group_by`, as a rollback does. The notification log may still list alerts of that route
 // as firing, although they have resolved in the meantime.
 
-import * as v from 'valibot'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { RecordCollection } from '../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
-import { storedInstant } from '../../platform/records/stored-fields.ts'
+import { decoderOf, storedInstant } from '../../platform/records/stored-fields.ts'
 import type { NotificationLog } from '../notification-log/notification-log.ts'
 import { type Route, walkRoutes } from '../routing/route.ts'
 
@@ -25,7 +24,7 @@ export class RestoredRoutes {
     this.#options = options
     this.#times = options.records.collection({
       name: 'restored routes',
-      decode: v.parser(storedInstant),
+      decode: decoderOf(storedInstant),
     })
   }
 

@@ -5,7 +5,7 @@ import { type EpisodeMark, isSameEpisode } from '../../model/acknowledgement.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { Renotification } from '../../model/notification.ts'
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
-import { storedInstant } from '../../platform/records/stored-fields.ts'
+import { decoderOf, storedInstant } from '../../platform/records/stored-fields.ts'
 import { paused, resumedSince, runningSince, shiftedWait, type Wait, waitFields } from './wait.ts'
 
 /** How a person has answered an alert. */
@@ -184,7 +184,5 @@ const storedProgress = v.object({
   reached: v.array(v.looseObject({ id: v.string(), since: storedInstant })),
 })
 
-/** Restores a progress from its JSON. Throws if the value has another form. */
-export function decodeProgress(json: unknown): Progress {
-  return v.parse(storedProgress, json) as Progress
-}
+/** Restores a progress from its JSON. Returns undefined if the value has another form. */
+export const decodeProgress = decoderOf(storedProgress) as (json: unknown) => Progress | undefined

@@ -6,7 +6,7 @@
 import * as v from 'valibot'
 import type { Requester } from '../../model/escalation.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
-import { storedInstant, storedInstantOrNone } from '../../platform/records/stored-fields.ts'
+import { decoderOf, storedInstant, storedInstantOrNone } from '../../platform/records/stored-fields.ts'
 
 /** The names of the fields must not change, because they are stored. */
 export interface Wait {
@@ -84,8 +84,8 @@ const storedRequests = v.array(
   v.object({ step: v.optional(v.string(), ''), author: v.string(), comment: v.exactOptional(v.string()) }),
 )
 
-/** Restores the wait of a group from its JSON. Throws if the value has another form. */
-export const decodeGroupWait: (json: unknown) => GroupWait = v.parser(
+/** Restores the wait of a group from its JSON. Returns undefined if the value has another form. */
+export const decodeGroupWait: (json: unknown) => GroupWait | undefined = decoderOf(
   v.object({
     ...waitFields,
     changedAt: storedInstant,

@@ -20,7 +20,7 @@ import { type Duration, day, type Instant, second } from '../../model/time/insta
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { RecordCollection, RecordWrite } from '../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
-import { storedInstant } from '../../platform/records/stored-fields.ts'
+import { decoderOf, storedInstant } from '../../platform/records/stored-fields.ts'
 import { findCircle, findMismatch, type Mismatch } from './override-rules.ts'
 
 /** How long an override is kept after its end, so that a team can look up who was on call in the last year. */
@@ -251,7 +251,7 @@ function computeDuty({ rota, overrides, duties }: RotaView, at: Instant): Shift 
   return duty
 }
 
-const decode: (json: unknown) => StoredOverride = v.parser(
+const decode: (json: unknown) => StoredOverride | undefined = decoderOf(
   v.looseObject({
     ...v.entriesFromList(['id', 'receiver', 'by', 'createdBy'], v.string()),
     ...v.entriesFromList(['comment', 'removedBy'], v.exactOptional(v.string())),

@@ -14,7 +14,7 @@ import { timestampOf } from '../../model/time/timestamp.ts'
 import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { RecordCollection } from '../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
-import { storedInstant } from '../../platform/records/stored-fields.ts'
+import { decoderOf, storedInstant } from '../../platform/records/stored-fields.ts'
 
 /** Prometheus lets an alert fire for four evaluation intervals or four minutes after each request. */
 export const shortLifetime: Duration = 15 * minute
@@ -115,4 +115,4 @@ export class AlertEnds {
   }
 }
 
-const decode = v.parser(v.object({ at: storedInstant, endsAt: storedInstant }))
+const decode = decoderOf(v.object({ at: storedInstant, endsAt: storedInstant }))

@@ -11,7 +11,7 @@ import { MatcherIndex } from '../../model/matchers/matcher-index.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { RecordCollection } from '../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
-import { storedInstant } from '../../platform/records/stored-fields.ts'
+import { decoderOf, storedInstant } from '../../platform/records/stored-fields.ts'
 import {
   type AwaitedSince,
   ExpectedHeartbeat,
@@ -104,4 +104,4 @@ function isAboutHeartbeat({ labels }: Alert): boolean {
   return labels.get(alertNameLabel) === missingHeartbeatName
 }
 
-const decodeAwaitedSince = v.parser(v.object({ at: storedInstant, isReceipt: v.fallback(v.boolean(), false) }))
+const decodeAwaitedSince = decoderOf(v.object({ at: storedInstant, isReceipt: v.fallback(v.boolean(), false) }))

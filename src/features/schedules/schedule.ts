@@ -7,7 +7,7 @@ import type { Identity } from '../../api/identity/identity.ts'
 import type { ScheduleRef } from '../../model/events/event.ts'
 import { isMatchType, Matcher } from '../../model/matchers/matcher.ts'
 import { type Instant, isInstant } from '../../model/time/instant.ts'
-import { storedInstant } from '../../platform/records/stored-fields.ts'
+import { decoderOf, storedInstant } from '../../platform/records/stored-fields.ts'
 import type { Recurrence } from './recurrence/recurrence.ts'
 
 /** What a user says about a schedule. */
@@ -63,7 +63,7 @@ export function decodeSchedule(json: unknown): Schedule | undefined {
   return isValid ? schedule : undefined
 }
 
-/** Checks a stored skip. Throws for any other value. */
-export const decodeSkip: (json: unknown) => Skip = v.parser(
+/** Checks a stored skip. Returns undefined for any other value. */
+export const decodeSkip: (json: unknown) => Skip | undefined = decoderOf(
   v.looseObject({ scheduleId: v.string(), startsAt: storedInstant, isSkipped: v.boolean(), updatedAt: storedInstant }),
 )

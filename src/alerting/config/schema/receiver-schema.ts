@@ -53,7 +53,7 @@ function sectionMembers(): Record<string, Member<readonly unknown[]>> {
   const members: Record<string, Member<readonly unknown[]>> = {}
   for (const [key, definition] of definitions) {
     const field = listOrEmpty(optional(definition.config))
-    members[key] = member(field, `Sends notifications by ${definition.name}. Each entry is one integration.`)
+    members[key] = member(field, `Sends notifications by ${definition.name}.`)
   }
   return members
 }

@@ -12,6 +12,7 @@ import { noticeLabel } from '../../../model/notice.ts'
 import type { DeliveryData, Notification } from '../../../model/notification.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
+import { decoderOf } from '../../../platform/records/stored-fields.ts'
 import { withHold } from '../../notification-log/last-notification.ts'
 import type { NotificationUpdate } from '../delivery/notification-update.ts'
 import { firingMessage, type Receipts, type ReceiptsOptions } from '../delivery/receipts.ts'
@@ -177,4 +178,4 @@ function withNoticeLabel(alert: Alert, { groupKey }: Notification): Alert {
   return { ...alert, labels: LabelSet.fromEntries([...alert.labels, [noticeLabel, id]]) }
 }
 
-const decodeCounted = v.parser(v.object({ groupKey: v.string(), dueAt: v.number() }))
+const decodeCounted = decoderOf(v.object({ groupKey: v.string(), dueAt: v.number() }))

@@ -10,6 +10,7 @@ import { type Duration, hour, type Instant, second } from '../../../model/time/i
 import { type Address, fallbackFor, idOf, isFromOutbox, keyOf, toFallbackOf } from '../../../model/way.ts'
 import type { Timer } from '../../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
+import { decoderOf } from '../../../platform/records/stored-fields.ts'
 import type { DeliveryLoops, GroupHandle, Recipient } from '../delivery/delivery-loops.ts'
 import { sendResolutions } from '../delivery/owed-resolutions.ts'
 import { prepareWithGroup, presentNotification } from '../delivery/present-notification.ts'
@@ -87,7 +88,7 @@ export class Fallbacks {
 
   constructor(options: FallbacksOptions) {
     this.#options = options
-    const decode = v.parser(v.number())
+    const decode = decoderOf(v.number())
     this.#saved = options.records.collection({ name: 'undelivered', decode })
     this.#failingSince = options.records.collection({ name: 'failing receivers', decode })
     options.clock.onStep((by) => {

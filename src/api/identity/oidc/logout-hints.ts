@@ -6,6 +6,7 @@ import * as v from 'valibot'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../../platform/records/record-store.ts'
+import { decoderOf } from '../../../platform/records/stored-fields.ts'
 import type { Session } from './sessions.ts'
 
 /** In characters. The hint is part of a URL, and servers refuse those beyond 8 kB. */
@@ -23,7 +24,7 @@ export class LogoutHints {
   constructor({ records }: { readonly records: RecordStore }) {
     this.#hints = records.collection({
       name: 'logout hints',
-      decode: v.parser(v.string()),
+      decode: decoderOf(v.string()),
     })
   }
 

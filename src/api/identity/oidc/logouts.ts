@@ -7,6 +7,7 @@ import type { Instant } from '../../../model/time/instant.ts'
 import type { Clock } from '../../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../../platform/records/record-store.ts'
+import { decoderOf } from '../../../platform/records/stored-fields.ts'
 import { longestSession } from '../schema/oidc-schema.ts'
 
 /** What a logout ends: one session of Tocsin, those that stem from one session at the provider (`sid`), or all of one user (`sub`). */
@@ -33,7 +34,7 @@ export class Logouts {
 
   constructor({ clock, records }: { readonly clock: Clock; readonly records: RecordStore }) {
     this.#clock = clock
-    this.#times = records.collection({ name: 'logouts', decode: v.parser(v.number()) })
+    this.#times = records.collection({ name: 'logouts', decode: decoderOf(v.number()) })
   }
 
   /** Whether a genuine session has been ended since its login. */

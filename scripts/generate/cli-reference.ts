@@ -1,5 +1,6 @@
 // Formats docs/reference/cli.md from the definitions of the commands.
 
+import { isDeepStrictEqual } from 'node:util'
 import { commandTree } from '../../src/app/cli/command-tree.ts'
 import { sharedFlags } from '../../src/app/cli/shared-flags.ts'
 import { describeOperands, listCommands, type NamedCommand } from '../../src/app/cli/usage.ts'
@@ -7,6 +8,7 @@ import { flagTable } from './flag-reference.ts'
 
 /** The page, in Markdown. */
 export function cliReference(): string {
+  const commands = listCommands(commandTree)
   return `<!-- Written by \`npm run generate\` from src/app/cli. The text is in scripts/generate/cli-reference.ts. -->
 # Commands
 
@@ -33,7 +35,7 @@ Defaults for all flags can be in a YAML file, with lines such as \`alertmanager.
 one that has a flag counts: \`$HOME/.config/amtool/config.yml\`, \`$HOME/.config/prometheus/amtool.yml\`, \`/etc/amtool/config.yml\` and
 \`/etc/prometheus/amtool.yml\`.
 
-${listCommands(commandTree).map(commandSection).join('\n')}
+${commands.map(commandSection).join('\n')}
 ## Completion
 
 \`\`\`sh
@@ -63,8 +65,19 @@ tocsin --completion-script-fish > ~/.config/fish/completions/tocsin.fish
 `
 }
 
-function commandSection({ path, command }: NamedCommand): string {
-  const { summary, details, flags } = command
+/** Flags that an earlier command has too are described only there. */
+function commandSection({ path, command }: NamedCommand, index: number, all: readonly NamedCommand[]): string {
+  const { summary, details } = command
+  const firstWith = ([name, flag]: readonly [string, unknown]): string =>
+    all.slice(0, index).find((other) => isDeepStrictEqual(other.command.flags[name], flag))?.path ?? path
+  const byCommand = Map.groupBy(Object.entries(command.flags), firstWith)
+  const flags = Object.fromEntries(byCommand.get(path) ?? [])
+  const others = [...byCommand]
+    .filter(([other]) => other !== path)
+    .map(
+      ([other, same]) =>
+        `As for [${other}](#${other.replaceAll(' ', '-')}): ${same.map(([name]) => `\`--${name}\``).join(', ')}.`,
+    )
   const example = details?.replace(/^ {2}(?=tocsin )/gm, '')
   return [
     `## ${path}`,
@@ -73,9 +86,10 @@ function commandSection({ path, command }: NamedCommand): string {
     '',
     '```',
     `tocsin ${path} ${describeOperands(command)}`,
-    ...(example === undefined ? [] : ['', example]),
+    ...(example === undefined ? [] : [example]),
     '```',
     ...(Object.keys(flags).length === 0 ? [] : ['', flagTable(flags)]),
+    ...(others.length === 0 ? [] : ['', others.join(' ')]),
     '',
   ].join('\n')
 }

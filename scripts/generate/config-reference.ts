@@ -15,7 +15,7 @@ const introduction = `<!-- Written by \`npm run generate\` from the fields in sr
 All keys of [the main file](#the-main-file), of [an included file](#an-included-file) and of [the overlay](#the-overlay). The keys of each integration,
 such as \`slack_configs\`, are in [Receivers](receivers.md). \`tocsin check-config FILE\` checks a file.
 
-- **Only in Tocsin** marks a key that Alertmanager refuses, with all keys below it. If Alertmanager must read the same file, put the key into [the overlay](../guides/overlay.md).
+- **Tocsin only** marks a key that Alertmanager refuses, with all keys below it. If Alertmanager must read the same file, put the key into [the overlay](../guides/overlay.md).
 - **Inherited** means that a route without this key has the value of its parent route.
 
 | Type | How to write it |
@@ -26,6 +26,7 @@ such as \`slack_configs\`, are in [Receivers](receivers.md). \`tocsin check-conf
 | regexp | a regular expression in the syntax of RE2. It must match the whole value |
 | range | one value, or the first and the last value with a colon between them, such as \`monday:friday\` |
 | location | the name of a time zone, such as \`Europe/Berlin\` |
+| file | a path. Unless its row says otherwise, the file of a secret is read for each notification |
 | secret | a text that Tocsin hides when it shows the configuration |
 | template | a text that can contain [data and functions](templates.gen.md) |
 | list, map | a YAML list such as \`[a, b]\`; names with values, such as \`{ team: db }\` |

@@ -51,7 +51,10 @@ export function objectsIn(shape: Shape, found: Map<Members, string> = new Map())
 /** The table of one object. */
 export function keyTable(members: Members, links: Links = new Map()): string[] {
   const rows = Object.entries(members).map(([key, member]) => {
-    const meaning = meaningOf(key, member).replace('Only in Tocsin.', '**$&**')
+    // The introductions say once when files are read.
+    const meaning = meaningOf(key, member)
+      .replace('Only in Tocsin.', '**Tocsin only.**')
+      .replace(', read for each notification', '')
     // A default that is inherited or computed is not the initial value of the key, so only the documentation has it.
     const [sentence = '', stated] = / Defaults to ((?:`[^`]*`|[^`.,;])+)\.(?= |$)/.exec(meaning) ?? []
     const deprecation = member.deprecated === undefined ? '' : ` *Deprecated: ${member.deprecated}.*`

@@ -69,6 +69,13 @@ export async function metricRow(metric: Metric): Promise<readonly string[]> {
   const [sample] = await metric.samples()
   const labels = metric.labels ?? (sample ? Object.keys(sample.labels ?? {}) : idleGauges[name])
   ok(labels, `${name} has no series: add its labels to idleGauges`)
-  const meaning = alwaysZero.test(name) ? `${help} *Always 0 in Tocsin.*` : help
+  const meaning = alwaysZero.test(name) ? '*Always 0 in Tocsin.*' : withoutPreamble(help)
   return [`\`${name}\``, type, labels.map((label) => `\`${label}\``).join(', '), meaning]
+}
+
+/** The type already says that a metric counts. */
+function withoutPreamble(help: string): string {
+  return help.replace(/^(?:The )?(?:total )?number of (?!times|seconds)(\w)/i, (_, letter: string) =>
+    letter.toUpperCase(),
+  )
 }

@@ -6,7 +6,6 @@
 //   npm run bench -- hostile                      attacks, and how long each server keeps its other clients waiting
 //   npm run bench -- --json out.json              also writes the figures as JSON
 //   npm run bench -- --write                      every scenario, and docs/performance.md with its plots
-//   npm run bench -- --write storm                only the page's section about storms
 //   npm run bench -- --write --from out.json      the page, from an earlier run
 //   npm run bench -- --alertmanager PATH --tocsin dist/main.js
 //   npm run bench -- --only tocsin --flag=--storage.sync=always ingest      only Tocsin, with other flags

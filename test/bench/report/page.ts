@@ -1,6 +1,6 @@
 // Writes docs/performance.md and its plots from one run.
 
-import { readFileSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { markdownTable } from '../../../scripts/generate/markdown-table.ts'
 import { retentionDays } from '../month/installation.ts'
@@ -23,15 +23,12 @@ const isOrdinary = ({ name }: ScenarioResult): boolean => /^(?:day|ready|ordinar
 
 const isStorm = ({ name }: { readonly name: string }): boolean => name.startsWith('storm-')
 
-/** Writes the whole page, or from a run of only the storms, their section. Throws an Error unless these have run in full size, for both servers. */
+/** Throws an Error unless all scenarios have run in full size, for both servers. */
 export function writePage(result: BenchResult): void {
   const { scenarios, form, circumstances } = result
-  const wanted = scenarios.every(isStorm) ? allScenarios.filter(isStorm) : allScenarios
-  if (form !== 'full' || scenarios.length !== wanted.length || circumstances.alertmanager === '')
-    throw new Error('--write needs a run of all scenarios or of all storms, in full size, with both servers')
-  const file = join(docs, 'performance.md')
-  const withStorms = (page: string) => page.replace(/^## A storm\n.*?(?=\n\n## )/ms, () => stormSection(result))
-  writeFileSync(file, wanted === allScenarios ? wholePage(result) : withStorms(readFileSync(file, 'utf8')))
+  if (form !== 'full' || scenarios.length !== allScenarios.length || circumstances.alertmanager === '')
+    throw new Error('--write needs a run of all scenarios, in full size, with both servers')
+  writeFileSync(join(docs, 'performance.md'), wholePage(result))
 }
 
 /** Also writes the plots. */
@@ -124,23 +121,21 @@ ${method(result)}
 `
 }
 
-function stormSection({ scenarios, circumstances }: BenchResult): string {
+function stormSection({ scenarios }: BenchResult): string {
   const rows = scenarios
     .filter(isStorm)
     .map(({ title, measures }) => [
       title,
       ...measures.map(({ unit, of }) =>
-        [of.tocsin, of.alertmanager].map((each) => withUnit(each?.values ?? [], unit)).join(' / '),
+        [of.tocsin, of.alertmanager].map((each) => withUnit([median(each?.values ?? [])], unit)).join(' / '),
       ),
     ])
   return `## A storm
 
-One team's alerts arrive at once, each in a group of its own, while another team gets a new alert every 250 ms. Each cell has Tocsin's figure, and then Alertmanager's.
-Alertmanager has the same integration, without Tocsin's options, so its rows also show how much a single round varies.
+One team's alerts arrive at once, each in a group of its own, while another team gets a new alert every 250 ms. Each cell has Tocsin's median, and then Alertmanager's.
+Alertmanager has the same integration, without Tocsin's options, so its rows also show how much the figures vary.
 
-${tableOf([["The storm's receiver", "The other team's page is late by", 'CPU time', 'Peak of memory'], ...rows])}
-
-These figures are from one round of \`npm run bench -- storm\` on ${circumstances.date}, on ${circumstances.processor} with ${circumstances.cores} cores.`
+${tableOf([["The storm's receiver", "The other team's page is late by", 'CPU time', 'Peak of memory'], ...rows])}`
 }
 
 function standing(measure: MeasureResult): 'ahead' | 'level' | 'behind' {
@@ -164,7 +159,7 @@ function monthTable({ title, measures }: ScenarioResult): string {
     [title, ...days.map((day) => `Day ${day}`)],
     ...dailyMeasures.map(({ key, title, unit }) => [
       title,
-      ...days.map((day) => withUnit(valuesOf(`${key} ${day}`), unit)),
+      ...days.map((day) => withUnit([median(valuesOf(`${key} ${day}`))], unit)),
     ]),
   ])
 }
@@ -193,7 +188,7 @@ function method({ circumstances, scenarios }: BenchResult): string {
   const { date, processor, cores, memory, system, node, tocsin, alertmanager } = circumstances
   return `## Method
 
-Unless a section says otherwise, the figures are from one run of \`npm run bench -- --write\` on ${date}: Tocsin ${tocsin} on Node.js ${node}, and Alertmanager ${alertmanager}, on ${processor} with ${cores} cores and
+All figures are from one run of \`npm run bench -- --write\` on ${date}: Tocsin ${tocsin} on Node.js ${node}, and Alertmanager ${alertmanager}, on ${processor} with ${cores} cores and
 ${figure(memory / 2 ** 30)} GiB, under ${system.split(' ')[0]}. \`npm run bench -- SCENARIO\` repeats one scenario.
 
 The servers are measured over HTTP, in turn, with their defaults, the same configuration and the same requests. The load, the server and the webhook share the cores.

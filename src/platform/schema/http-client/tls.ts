@@ -10,8 +10,7 @@ import { checkOnlyOne, countSet } from '../only-one.ts'
 export const tlsVersions = ['TLS10', 'TLS11', 'TLS12', 'TLS13'] as const
 
 /** The description of all keys that end in `_ref`. */
-export const secretReference =
-  'Reference to a secret in a secret manager. There is none, so receivers in use cannot set it.'
+export const secretReference = 'Not supported: it needs a secret manager.'
 
 function tlsConfigWith(path: Field<string>) {
   return object(

@@ -78,8 +78,10 @@ export class LastResults implements Disposable {
       bus.on('notification failed', (failed) =>
         this.#failed('failed', { ...failed, error: failed.lastError }, failed.reason),
       ),
-      bus.on('notification attempted', ({ error, retry, ...attempt }) => {
-        if (error !== undefined && retry === true) this.#failed('retrying', { ...attempt, error }, undefined)
+      bus.on('notification attempted', ({ error, retry, isRemainder, ...attempt }) => {
+        // While only some recipients are retried, the mail stays one that was sent in part.
+        if (error !== undefined && retry === true && !isRemainder)
+          this.#failed('retrying', { ...attempt, error }, undefined)
       }),
     ]
   }

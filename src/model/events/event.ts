@@ -116,6 +116,8 @@ export type TocsinEvent =
       readonly retry?: boolean
       /** True if nothing was sent, because the service is paused. */
       readonly isSkipped?: true
+      /** True if the attempt was only for the recipients that a mail server has deferred. */
+      readonly isRemainder?: true
     }
   | (Sent & { readonly type: 'notification sent' })
   /** A mail has reached recipients that had been refused for now. It says nothing about what the other recipients have. */

@@ -42,6 +42,7 @@ const statuses: Readonly<Record<string, readonly number[]>> = {
   '/api/tocsin/v1/dead-letters/resend': [405, 405, 415, 405, 405, 405, 200],
   '/api/tocsin/v1/routes': [200, 405, 405, 405, 405, 405, 200],
   '/api/tocsin/v1/operation': [200, 405, 405, 405, 405, 405, 200],
+  '/api/tocsin/v1/backup': [200, 405, 405, 405, 405, 405, 200],
   '/api/tocsin/v1/views': [200, 405, 405, 405, 405, 405, 200],
   '/api/tocsin/v1/history': [404, 405, 405, 405, 405, 405, 200],
   '/api/tocsin/v1/history/payload': [404, 405, 405, 405, 405, 405, 200],

@@ -54,6 +54,13 @@ test.each([
   expect(await server.deadLetters()).toEqual([])
 })
 
+test('counts as sent in part while it is retried, and not as a failing receiver', async () => {
+  await using server = await greylisting()
+  await server.until(600)
+  const receivers = await server.call('GET', '/api/tocsin/v1/receivers')
+  expect(receivers).toMatchObject([{ integrations: [{ lastFailed: { isPartial: true } }] }])
+})
+
 test('waits while its alert is silenced', async () => {
   await using server = await greylisting()
   await server.silence('AlertA', 600)

@@ -90,6 +90,7 @@ export class Sender {
       attempt,
       took,
       ...(result.sent ? {} : { error: result.error, retry: result.retry }),
+      ...(delivery.doneRecipients && { isRemainder: true }),
     })
     return result
   }

@@ -39,7 +39,7 @@ test('shows the alerts of the filter with their age in words, and marks new ones
   const { page } = opened
   await page.getByRole('listitem').first().waitFor()
   expect((await page.getByRole('listitem').allInnerTexts()).map((text) => text.replace(/\s+/g, ' '))).toEqual([
-    '2 × DiskFull 95 % 14 minutes',
+    '2 × DiskFull 95 % and 1 more 14 minutes',
     'Lag c new 1 minute',
   ])
   await expect.poll(() => page.title()).toBe('(3) Wall · Tocsin')

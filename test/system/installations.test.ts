@@ -74,9 +74,9 @@ async function succeed(command: readonly string[], cwd = project): Promise<strin
 async function install(name: string, source: string): Promise<string> {
   const cwd = folder(name)
   await scratch.write(`${name}/package.json`, '{"private":true}')
-  expect(
-    await succeed([...withOldNode, 'npm', 'install', '--prefer-offline', '--no-audit', source], cwd),
-  ).not.toContain('EBADENGINE')
+  const printed = await succeed([...withOldNode, 'npm', 'install', '--prefer-offline', '--no-audit', source], cwd)
+  // These three ask for Node.js 22. They run on the Node.js that Tocsin brings.
+  expect(printed).not.toMatch(/EBADENGINE +package: '(?!(?:undici|p-queue|cookie)@)/)
   return cwd
 }
 

@@ -152,6 +152,8 @@ await using fixture = await pageFixture({
     .replace('mailpit:1025', mailbox.smarthost)
     .replace('http://webhook:5001/', webhook.url),
   writeHistory: writeNoisyHistory,
+  // The alerts are older than the server, so its first start would wait for the causes of the warnings.
+  flags: ['--dispatch.start-delay=1ms'],
 })
 await createSilences(fixture.router)
 await fixture.fire(...alerts)

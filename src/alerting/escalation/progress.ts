@@ -175,12 +175,13 @@ export function shiftedProgress({ createdAt, renotify, ...progress }: Progress, 
   }
 }
 
+/** A missing field becomes undefined, as in a new progress, because the two are compared. */
 const storedProgress = v.object({
   ...waitFields,
   createdAt: storedInstant,
   alertStartsAt: storedInstant,
-  answer: v.optional(v.any()),
-  renotify: v.optional(v.looseObject({ at: storedInstant })),
+  answer: v.optional(v.any(), () => undefined),
+  renotify: v.optional(v.looseObject({ at: storedInstant }), () => undefined),
   reached: v.array(v.looseObject({ id: v.string(), since: storedInstant })),
 })
 

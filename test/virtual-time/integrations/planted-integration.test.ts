@@ -41,7 +41,7 @@ test('the configuration rejects an unknown key in its section', () => {
 
 test('the reference documents it', () => {
   const page = receiverReference()
-  expect(page).toContain('- [`planted_configs`](#planted_configs)\n')
+  expect(page).toContain('[planted](#planted_configs)')
   expect(page).toContain('| `text` | template | `{{ template "__subject" . }}` | The text. |\n')
   expect(page).toContain('| `planted_url` | URL |  | The URL of the planted service. |\n')
 })

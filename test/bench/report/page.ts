@@ -76,7 +76,7 @@ These rows follow a warm-up.
 
 ${table(ahead)}
 
-Matchers are found through an index, and alerts are kept as JSON between reads, so the cost follows what has changed, and not how much there is.
+The rate of new alerts leaves out the history's deferred indexing; with it, Tocsin is behind (\`ordinary-new\`). Reads reuse cached JSON.
 
 ### Where Tocsin is behind${level.length > 0 ? ', or level' : ''}
 

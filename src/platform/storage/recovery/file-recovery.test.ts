@@ -4,6 +4,7 @@ import { readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import Database from 'better-sqlite3'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { NoteDirectory, note } from '../../../../test/support/storage/note-directory.ts'
+import { EventBus } from '../../../model/events/event-bus.ts'
 import { dataFiles } from '../sqlite/data-files.ts'
 import type { Durability } from '../storage.ts'
 
@@ -87,6 +88,17 @@ describe('a recovery that was interrupted', () => {
         .filter((name) => name.includes('corrupt'))
         .sort(),
     ).toEqual([quarantined, `${quarantined}-wal`])
+  })
+
+  it('before the new file was created does not count as a lost file', async () => {
+    writeFileSync(directory.file(`${quarantined}-recovering`), 'damaged')
+    renameSync(file(), directory.file(quarantined))
+    const bus = new EventBus()
+    const lostFiles: unknown[] = []
+    bus.on('storage opening', ({ lostFile }) => lostFiles.push(lostFile))
+    await using storage = await directory.open({ bus })
+    expect(await directory.notes(storage).all()).toEqual(rows)
+    expect(lostFiles).toEqual([undefined])
   })
 })
 

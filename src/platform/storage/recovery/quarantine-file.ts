@@ -49,15 +49,20 @@ export interface MarkedDatabase {
 
 /** Returns the marked databases that were at `path` before they were quarantined. Completes a renaming that was interrupted. */
 export function markedDatabases(path: string): readonly MarkedDatabase[] {
+  return marksOf(path).map((mark) => {
+    const quarantined = mark.slice(0, -markSuffix.length)
+    renameDatabase(path, quarantined)
+    return { path: quarantined, damage: readFileSync(mark, 'utf8') }
+  })
+}
+
+/** Returns the paths of the marks of the databases that were at `path`. There are none unless a recovery is unfinished. */
+export function marksOf(path: string): readonly string[] {
   const directory = dirname(path)
   if (!existsSync(directory)) return []
   const prefix = `${basename(path)}.corrupt-`
   const names = readdirSync(directory).filter((name) => name.startsWith(prefix) && name.endsWith(markSuffix))
-  return names.map((name) => {
-    const quarantined = join(directory, name.slice(0, -markSuffix.length))
-    renameDatabase(path, quarantined)
-    return { path: quarantined, damage: readFileSync(join(directory, name), 'utf8') }
-  })
+  return names.map((name) => join(directory, name))
 }
 
 /** Removes the mark of a quarantined database. Call this function when all rows are in the new database. */

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import type { EventBus } from '../../../model/events/event-bus.ts'
 import type { Clock } from '../../event-loop/clock.ts'
 import { FileRecovery } from '../recovery/file-recovery.ts'
+import { marksOf } from '../recovery/quarantine-file.ts'
 import { listQuarantinedFiles } from '../recovery/quarantined-files.ts'
 import type { Durability, QuarantinedFile } from '../storage.ts'
 import { storageErrorOf } from '../storage-error.ts'
@@ -73,10 +74,7 @@ export class DiskFiles {
     ])
     const bytes = paths.reduce((sum, path) => sum + sizeOf(path), 0)
     if (bytes > 0) {
-      // The first file is created first, so it can only be missing if someone has lost it, for example in a copy.
-      const [first = ''] = paths
-      const lostFile = sizeOf(first) + sizeOf(`${first}-wal`) === 0 ? first : undefined
-      this.#bus.emit({ type: 'storage opening', directory, bytes, lostFile })
+      this.#bus.emit({ type: 'storage opening', directory, bytes, lostFile: lostFileIn(directory) })
       await readAhead(paths)
     }
     const recovery = new FileRecovery(shared)
@@ -187,4 +185,14 @@ export class DiskFiles {
       intervalSync: isSynced ? undefined : new IntervalSync({ clock, sync: () => syncLog(path) }),
     })
   }
+}
+
+/**
+ * Returns the path of the silences' file if someone has lost it, for example in a copy of the directory. That file is created first, so in
+ * a directory with data it is otherwise empty only while it is being recovered.
+ */
+function lostFileIn(directory: string): string | undefined {
+  const path = join(directory, dataFiles['power loss'].name)
+  const isEmpty = sizeOf(path) + sizeOf(`${path}-wal`) === 0
+  return isEmpty && marksOf(path).length === 0 ? path : undefined
 }

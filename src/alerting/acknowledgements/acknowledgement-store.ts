@@ -88,14 +88,16 @@ export class AcknowledgementStore {
   }
 
   /** Returns the acknowledgement that applies to an alert now, or at a later time. */
-  find(fingerprint: Fingerprint, at: Instant = this.#options.clock.now()): Acknowledgement | undefined {
+  find(fingerprint: Fingerprint, later?: Instant): Acknowledgement | undefined {
     const acknowledgement = this.#records.get(fingerprint)
     const alert = acknowledgement && this.#options.alerts.get(fingerprint)
+    // Most alerts have none, and for a list of them the clock would cost more than the lookup.
+    if (!alert) return undefined
+    const now = this.#options.clock.now()
+    const at = later ?? now
     // Clients keep moving the end of an alert, so one that fires now is taken to fire at a later time too.
-    const now = Math.min(at, this.#options.clock.now())
-    return acknowledgement && alert && appliesTo(acknowledgement, alert, now) && (acknowledgement.endsAt ?? at + 1) > at
-      ? acknowledgement
-      : undefined
+    const isInForce = appliesTo(acknowledgement, alert, Math.min(at, now)) && (acknowledgement.endsAt ?? at + 1) > at
+    return isInForce ? acknowledgement : undefined
   }
 
   /** Returns when the acknowledgement of an alert runs out, if that is after `at`. */

@@ -9,17 +9,21 @@ import type { TimeBudget } from '../../platform/event-loop/time-budget.ts'
 import type { AlertSources, GroupView } from '../api-deps.ts'
 import type { InputVersions } from './cached-alert.ts'
 
-/** What a window needs to know of an alert. The times are copies, because alerts are scattered in memory, and slow to read in bulk. */
+/** What a window needs to know of an alert. The times and the name are copies, because alerts are scattered in memory, and slow to read in bulk. */
 export interface Classification {
   readonly alert: Alert
   readonly startsAt: Instant
   /** Infinite if the alert has no end. */
   readonly endsAt: Instant
   readonly labels: LabelSet
+  /** The label `alertname`, by which the page groups by default. */
+  readonly name: string
   /** See `severityRank`. */
   readonly rank: number
   readonly isSilenced: boolean
   readonly isInhibited: boolean
+  /** See `urgencyOf`. It depends on acknowledgements, so each window sets it anew. An object of its own for each alert would double the time. */
+  urgency: number
 }
 
 type Sources = Pick<AlertSources, 'silences' | 'inhibitedBy'>
@@ -71,9 +75,11 @@ export class AlertClassifier {
       startsAt,
       endsAt,
       labels,
+      name: labels.get('alertname'),
       rank: severityRank(labels),
       isSilenced: this.#sources.silences.silencedBy(labels, now).length > 0,
       isInhibited: this.#sources.inhibitedBy(labels, now).length > 0,
+      urgency: 0,
     }
   }
 }

@@ -30,7 +30,8 @@ export class AlertCounter {
     this.#statesOf = canRepeat ? new Map() : undefined
   }
 
-  add(labels: LabelSet, states: number, severity: Severity, isAnswered: boolean): void {
+  /** @returns whether the alert is to be listed, and was not so far */
+  add(labels: LabelSet, states: number, severity: Severity, isAnswered: boolean): boolean {
     const known = this.#statesOf?.get(labels.fingerprint) ?? 0
     this.#statesOf?.set(labels.fingerprint, known | states)
     const added = states & ~known
@@ -39,10 +40,11 @@ export class AlertCounter {
     if ((added & stateBits.inhibited) !== 0) this.#states.inhibited++
     if ((added & stateBits.muted) !== 0) this.#states.muted++
     if (known === 0) this.#matching++
-    if ((states & this.#listedBits) === 0 || (known & this.#listedBits) !== 0) return
+    if ((states & this.#listedBits) === 0 || (known & this.#listedBits) !== 0) return false
     this.#total++
     this.#severities[severity]++
     if (!isAnswered) this.#unanswered[severity]++
+    return true
   }
 
   get counts(): Omit<WireAlertWindow, 'groups' | 'receivers'> {

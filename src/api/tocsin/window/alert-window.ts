@@ -7,12 +7,13 @@ import { levelOf, urgencyOf } from '../../../model/severity.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { TimeBudget } from '../../../platform/event-loop/time-budget.ts'
 import type { GroupView } from '../../api-deps.ts'
-import type { Classify } from '../../read-model/alert-classifier.ts'
+import type { Classification, Classify } from '../../read-model/alert-classifier.ts'
 import type { WireGroupCounts } from '../schema.ts'
 import { AlertCounter, stateBits } from './alert-counter.ts'
 import { countLabels } from './count-labels.ts'
 import { groupId } from './group-id.ts'
-import { compareAlertsBy, type Listed, Section } from './section.ts'
+import { Regrouping } from './regrouping.ts'
+import { compareAlertsBy, Section } from './section.ts'
 import { smallest } from './smallest.ts'
 import type { WindowRequest } from './window-request.ts'
 import type { WireAlertWindow, WireGroupWindow } from './window-schema.ts'
@@ -43,7 +44,7 @@ interface ScannedGroup {
 }
 
 interface Chosen {
-  readonly alerts: readonly Listed[]
+  readonly alerts: readonly Classification[]
 }
 
 interface WindowContext {
@@ -60,16 +61,18 @@ interface WindowContext {
 export async function chooseAlerts(groups: readonly GroupView[], context: WindowContext): Promise<AlertWindow> {
   const { window, budget } = context
   const counter = new AlertCounter(listedBitsOf(window), context.canRepeat)
+  const tally = { counter, regrouping: new Regrouping(window.groupBy ?? []) }
   const scanned: ScannedGroup[] = []
   for (const group of groups) {
-    const found = await scan(group, counter, context)
+    const found = await scan(group, tally, context)
     if (budget.countItem()) await budget.yield()
     if (found !== undefined) scanned.push(found)
   }
+  const { sections } = tally.regrouping
   const counts = {
     ...counter.counts,
     receivers: [...new Set(groups.map(({ receiver }) => receiver))],
-    ...(window.countsLabels && { labels: await countLabels(uniqueAlerts(scanned, context), budget) }),
+    ...(window.countsLabels && { labels: await countLabels(alertsOf(sections), budget) }),
   }
   if (window.groupBy === undefined) {
     const chosen = await takeFirst(scanned, ({ group }) => groupId(group), context)
@@ -77,14 +80,15 @@ export async function chooseAlerts(groups: readonly GroupView[], context: Window
   }
 
   // The response still has the groups of the routes, because they say who is notified. The client regroups their alerts.
-  const sections = await regroup(uniqueAlerts(scanned, context), window.groupBy, budget)
   const chosen = await takeFirst(sections, ({ id }) => id, context)
-  const wanted = new Set(chosen.flatMap(({ alerts }) => alerts.map(({ labels }) => labels)))
+  // Each group has its own classification of an alert. Its labels are shared, but slower to look up.
+  const identityOf = (each: Classification): object => (context.canRepeat ? each.labels : each)
+  const wanted = new Set(chosen.flatMap(({ alerts }) => alerts.map(identityOf)))
   const routed: WindowGroup[] = []
   for (const each of scanned) {
-    const alerts = each.section.alerts.filter(({ labels }) => wanted.has(labels))
+    const alerts = each.section.alerts.filter((alert) => wanted.has(identityOf(alert)))
     if (alerts.length > 0) routed.push(toWindowGroup({ ...each, alerts }))
-    if (budget.isExhausted) await budget.yield()
+    if (budget.countItem()) await budget.yield()
   }
   const regrouped = Object.fromEntries(chosen.map(({ id, section, alerts }) => [id, section.besides(alerts)]))
   return { groups: routed, counts: { ...counts, groups: sections.length, regrouped } }
@@ -116,34 +120,8 @@ async function takeFirst<T extends { readonly section: Section }>(
   return chosen
 }
 
-/** Groups alerts by other labels than their routes do. The id of such a group is the JSON array of its values. */
-async function regroup(alerts: Iterable<Listed>, names: readonly string[], budget: TimeBudget) {
-  const idOf = ({ labels }: Listed): string => JSON.stringify(names.map((name) => labels.get(name)))
-  const [only] = names.length === 1 ? names : []
-  const byKey = new Map<string, { readonly id: string; readonly section: Section }>()
-  for (const alert of alerts) {
-    // A single value needs no JSON, which would take most of the time.
-    const key = only === undefined ? idOf(alert) : alert.labels.get(only)
-    let found = byKey.get(key)
-    if (found === undefined) {
-      found = { id: idOf(alert), section: new Section(idOf(alert)) }
-      byKey.set(key, found)
-    }
-    found.section.add(alert)
-    if (budget.countItem()) await budget.yield()
-  }
-  return [...byKey.values()]
-}
-
-function* uniqueAlerts(scanned: readonly ScannedGroup[], { canRepeat }: WindowContext): Generator<Listed> {
-  const seen = canRepeat ? new Set<string>() : undefined
-  for (const { section } of scanned) {
-    for (const alert of section.alerts) {
-      if (seen?.has(alert.labels.fingerprint)) continue
-      seen?.add(alert.labels.fingerprint)
-      yield alert
-    }
-  }
+function* alertsOf(sections: readonly { readonly section: Section }[]): Generator<Classification> {
+  for (const { section } of sections) yield* section.alerts
 }
 
 /**
@@ -152,7 +130,7 @@ function* uniqueAlerts(scanned: readonly ScannedGroup[], { canRepeat }: WindowCo
  */
 async function scan(
   group: GroupView,
-  counter: AlertCounter,
+  { counter, regrouping }: { readonly counter: AlertCounter; readonly regrouping: Regrouping },
   { window, classify, isAcknowledged, now, budget }: WindowContext,
 ): Promise<ScannedGroup | undefined> {
   const isOwn = window.receivers.matches(group.receiver)
@@ -164,7 +142,7 @@ async function scan(
   const counts = { active: 0, silenced: 0, inhibited: 0 }
   const section = new Section(group.labels.get('alertname'))
   for (const classification of await classify(group)) {
-    const { alert, labels, startsAt, endsAt, rank, isSilenced, isInhibited } = classification
+    const { alert, labels, endsAt, rank, isSilenced, isInhibited } = classification
     if (budget.countItem()) await budget.yield()
     if (endsAt < now || tryMatchAll(matchers, labels) !== true) continue
     if (window.search?.(labels.values, alert.annotations) === false) continue
@@ -175,9 +153,9 @@ async function scan(
     const suppression = muted | (isSilenced ? stateBits.silenced : 0) | (isInhibited ? stateBits.inhibited : 0)
     const states = suppression === 0 ? stateBits.active : suppression
     const isAnswered = suppression !== 0 || isAcknowledged(labels.fingerprint)
-    counter.add(labels, states, levelOf(rank), isAnswered)
-    if ((states & listedBits) !== 0)
-      section.add({ alert, labels, startsAt, rank, urgency: urgencyOf(rank, isAnswered) })
+    classification.urgency = urgencyOf(rank, isAnswered)
+    if (counter.add(labels, states, levelOf(rank), isAnswered)) regrouping.add(classification)
+    if ((states & listedBits) !== 0) section.add(classification)
   }
   return section.alerts.length === 0 ? undefined : { group, section, counts }
 }

@@ -8,15 +8,9 @@ import type { Classification } from '../../read-model/alert-classifier.ts'
 import type { Order } from './window-request.ts'
 import type { WireGroupWindow } from './window-schema.ts'
 
-/** An alert that a window may list. */
-export interface Listed extends Pick<Classification, 'alert' | 'labels' | 'startsAt' | 'rank'> {
-  /** See `urgencyOf`. */
-  readonly urgency: number
-}
-
 /** A group of a route, or the alerts that have the same values of labels which the user has chosen. */
 export class Section {
-  readonly alerts: Listed[] = []
+  readonly alerts: Classification[] = []
   readonly #name: string
   readonly #severities = { critical: 0, warning: 0, info: 0, other: 0 }
   #worst = Number.POSITIVE_INFINITY
@@ -27,7 +21,7 @@ export class Section {
     this.#name = name
   }
 
-  add(listed: Listed): void {
+  add(listed: Classification): void {
     const { startsAt, rank, urgency } = listed
     this.alerts.push(listed)
     this.#severities[levelOf(rank)]++
@@ -37,7 +31,7 @@ export class Section {
   }
 
   /** Describes the section to a client that receives only these of its alerts. */
-  besides(sent: readonly Listed[]): WireGroupWindow {
+  besides(sent: readonly Classification[]): WireGroupWindow {
     return { more: this.alerts.length - sent.length, severities: this.#severities }
   }
 
@@ -59,7 +53,7 @@ export class Section {
 }
 
 /** The order of the alerts within a group on the page. */
-export function compareAlertsBy(order: Order): (a: Listed, b: Listed) => number {
+export function compareAlertsBy(order: Order): (a: Classification, b: Classification) => number {
   switch (order) {
     case 'severity':
       return (a, b) => a.urgency - b.urgency || b.startsAt - a.startsAt

@@ -59,10 +59,10 @@ export class RefusalWatch implements Disposable {
   answered(address: string, status: number): void {
     // After any other redirect, a client sends a GET without the alerts.
     if (status === 307 || status === 308) return
-    if (status >= 300) {
-      this.#refused(address, `status ${status}, ${causes[status] ?? "see the client's log"}`)
-      return
-    }
+    // With 400, the valid alerts of the post are stored, so the client is still heard.
+    const isHeard = status < 300 || status === 400
+    if (status >= 300) this.#refused(address, `status ${status}, ${causes[status] ?? "see the client's log"}`, isHeard)
+    if (!isHeard) return
     if (this.#heard.get(address) === undefined) this.#heard.set(address, true)
     const series = this.#series.size > 0 ? this.#series.get(address) : undefined
     if (series !== undefined) series.unheardSince = undefined
@@ -80,7 +80,7 @@ export class RefusalWatch implements Disposable {
     this.#timer?.cancel()
   }
 
-  #refused(address: string, cause: string): void {
+  #refused(address: string, cause: string, isHeard = false): void {
     const { clock, bus, onGap } = this.#options
     const now = clock.now()
     const known = this.#series.get(address)
@@ -95,7 +95,7 @@ export class RefusalWatch implements Disposable {
     series.unheardSince ??= now
     if (Math.abs(now - series.reportedAt) < second) return
     series.reportedAt = now
-    onGap({ since: series.unheardSince, isLasting: now > series.first })
+    if (!isHeard) onGap({ since: series.unheardSince, isLasting: now > series.first })
     if (now >= endOf(series)) return
     bus.emit({ type: 'problems changed' })
     this.#timer?.cancel()
@@ -109,7 +109,7 @@ function endOf({ first, last, longestPause }: Series): Instant {
 }
 
 const causes: Readonly<Record<number, string>> = {
-  400: 'the alerts are invalid',
+  400: 'some or all of the alerts are invalid',
   401: 'the password or token is missing or wrong',
   403: 'the client has no role binding with post_alerts',
   404: 'the path is wrong: compare path_prefix with --web.route-prefix',

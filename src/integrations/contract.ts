@@ -150,7 +150,7 @@ export type SendResult =
        * the stored data does not change.
        */
       readonly data?: DeliveryData
-      /** What did not arrive with the message. It is reported as a failure, but nothing is sent again. */
+      /** What did not arrive with the message. It is reported as a failure. Only a `deferral` is sent again. */
       readonly problems?: readonly DeliveryProblem[]
       /** Present if recipients of a mail were refused for now. They get an attempt of their own. */
       readonly deferral?: Deferral

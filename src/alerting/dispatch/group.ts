@@ -93,6 +93,8 @@ export class Group {
   #isDelivered: boolean
   /** The number of flushes that are being delivered. There can be several while a receiver is slow or down. */
   #inFlight = 0
+  /** True if the last flush has left alerts out (`GroupOwner.waitsUntil`). */
+  #holdsAlerts = false
   #isStopped = false
 
   constructor(options: GroupOptions) {
@@ -324,13 +326,16 @@ export class Group {
 
   #takeSnapshot(now: Instant): Notification {
     const { route, key, labels, nextFlush } = this
-    const alerts: Alert[] = []
+    let alerts: Alert[] = []
     let firstEnd = Number.POSITIVE_INFINITY
     for (const alert of this.#alerts) {
       const end = this.#owner.waitsUntil?.(alert)
       if (end === undefined) alerts.push(alert)
       else firstEnd = Math.min(firstEnd, end)
     }
+    // Resolutions wait too. Without the alert that still fires, they would close its incident.
+    this.#holdsAlerts = alerts.length < this.#alerts.size
+    if (this.#holdsAlerts) alerts = alerts.filter((alert) => !isResolvedAt(alert, now))
     if (firstEnd < nextFlush) this.#runAt(firstEnd, () => this.flushNow())
     this.awaitsFirstRound = false
     this.#alerts.markAllProcessed()
@@ -342,7 +347,7 @@ export class Group {
     // `now - 1` excludes alerts that resolve after the flush, but in the same millisecond. It also excludes alerts that
     // resolved in this millisecond before the flush, so these may be flushed again after a restart. The notification
     // log then prevents a second notification.
-    this.#resolvedNotifiedThrough = Math.max(this.#resolvedNotifiedThrough, now - 1)
+    if (!this.#holdsAlerts) this.#resolvedNotifiedThrough = Math.max(this.#resolvedNotifiedThrough, now - 1)
     const resolved = alerts.filter((alert) => isResolvedAt(alert, now))
     if (resolved.length === 0) return
     for (const alert of resolved) this.#removeUnlessUpdated(alert)

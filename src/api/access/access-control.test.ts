@@ -15,7 +15,7 @@ async function setUp(text: string) {
   const directory = await scratchDirectory()
   const path = await directory.write('web.yml', text)
   const clock = new ManualClock()
-  const file = new WebConfigFile(path)
+  const file = new WebConfigFile(path, { clock })
   const accessControl = new AccessControl(accessOptions({ file, clock }))
   const { signal } = new AbortController()
   const check = (authorization: string | undefined, path = '/') =>
@@ -89,5 +89,7 @@ test('probes need no password, even while someone edits the file', async () => {
 })
 
 test('a file that does not exist', () => {
-  expect(() => new WebConfigFile('/nowhere/web.yml')).toThrow('/nowhere/web.yml:1:1: cannot read this file')
+  expect(() => new WebConfigFile('/nowhere/web.yml', { clock: new ManualClock(0) })).toThrow(
+    '/nowhere/web.yml:1:1: cannot read this file',
+  )
 })

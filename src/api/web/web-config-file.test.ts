@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { scratchDirectory } from '../../../test/support/scratch-directory.ts'
 import { WebConfigFile } from './web-config-file.ts'
 
@@ -10,7 +11,7 @@ test.each([
 ])('an overlay that is emptied keeps %s', async (text, lost) => {
   await using scratch = await scratchDirectory()
   const overlayFile = await scratch.write('overlay.yml', text)
-  const file = new WebConfigFile('', { overlayFile })
+  const file = new WebConfigFile('', { overlayFile, clock: new ManualClock(0) })
   const { config } = file.load()
   await scratch.write('overlay.yml', '')
   expect(file.load().config).toEqual(config)

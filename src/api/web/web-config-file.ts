@@ -4,10 +4,14 @@
 import { existsSync, statSync } from 'node:fs'
 import type { SecureContextOptions } from 'node:tls'
 import { errorMessage } from '../../model/error-message.ts'
+import { type Duration, type Instant, second } from '../../model/time/instant.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
 import { readConfigText, type Warn } from '../../platform/schema/decode-text.ts'
 import { tlsFiles, tlsOptions } from './tls.ts'
 import { parseWebConfig, type WebConfig } from './web-config.ts'
 import { parseWebSection, type WebSection } from './web-overlay.ts'
+
+const retryPause: Duration = second
 
 export interface WebSettings {
   readonly config: WebConfig
@@ -30,6 +34,7 @@ interface LoadedSettings {
 }
 
 export interface WebConfigFileOptions {
+  readonly clock: Clock
   /** The value of --config.overlay, or ''. */
   readonly overlayFile?: string
   /** True if an `overlayFile` that does not exist counts as empty. */
@@ -43,12 +48,14 @@ export class WebConfigFile {
   readonly #file: string
   readonly #options: WebConfigFileOptions
   #loaded: LoadedSettings
+  /** When the files were last loaded, if that has failed. */
+  #failedAt: Instant | undefined
 
   /**
    * @param file '' if there is only an overlay
    * @throws ConfigError, or an Error for a certificate that cannot be used
    */
-  constructor(file: string, options: WebConfigFileOptions = {}) {
+  constructor(file: string, options: WebConfigFileOptions) {
     this.#options = options
     this.#file = file
     this.#loaded = loadSettings(file, options)
@@ -61,14 +68,21 @@ export class WebConfigFile {
    * @returns the same object until one of the files changes
    */
   load(): WebSettings {
+    const { clock } = this.#options
     const previous = this.#loaded
     const stamp = stampOf(previous.files)
-    if (stamp === previous.stamp) return previous.settings
+    const hasChanged = stamp !== previous.stamp
+    // The cause of a failure may end unnoticed by the stamp: a missing secret appears, or its permissions are corrected.
+    const isRetryDue = this.#failedAt !== undefined && Math.abs(clock.now() - this.#failedAt) >= retryPause
+    if (!hasChanged && !isRetryDue) return previous.settings
+    let next: LoadedSettings
     try {
-      this.#replace(loadSettings(this.#file, this.#options, previous))
+      next = loadSettings(this.#file, hasChanged ? this.#options : { ...this.#options, warn: () => {} }, previous)
     } catch (error) {
-      this.#replace({ ...previous, stamp, problem: errorMessage(error) })
+      next = { ...previous, stamp, problem: errorMessage(error) }
     }
+    this.#failedAt = next.problem === undefined ? undefined : clock.now()
+    if (hasChanged || next.problem !== previous.problem) this.#replace(next)
     return this.#loaded.settings
   }
 
@@ -97,7 +111,7 @@ function loadSettings(file: string, options: WebConfigFileOptions, previous?: Lo
   const stamp = stampOf(own)
   const base = parseWebConfig(file === '' ? '' : readConfigText(file, '--web.config.file'), file, options.warn)
   let problem: string | undefined
-  /** Most of the overlay is about receivers and routes. A typing error there must not keep a change of the other file from applying. */
+  /** A mistake in the overlay, which is mostly about routes, or a half-renewed certificate must not keep other changes from applying. */
   function orPrevious<T>(load: () => T, keep: (previous: LoadedSettings) => T): T {
     try {
       return load()

@@ -73,6 +73,7 @@ export async function webServer(config = tlsConfig, limits: NonNullable<ListenOp
   write('web.yml', config)
   const errors: unknown[] = []
   const webConfig: WebConfigFile = new WebConfigFile(join(directory.path, 'web.yml'), {
+    clock: new SystemClock(),
     onProblem: () => webConfig.problem && errors.push(webConfig.problem),
   })
   const server = await listeningServer({ webConfig, limits })

@@ -55,6 +55,17 @@ test.each([
   expect([await problems(server), await firing(server)]).toEqual([[], 0])
 })
 
+test('an invalid alert beside valid ones is announced, but keeps no other alert firing', async () => {
+  await using server = await securedServer(webConfig('admin'))
+  await resend(server)
+  for (let count = 0; count < 5; count++) {
+    const alerts = [{ labels: {} }, { labels: { alertname: 'Valid' } }]
+    expect((await server.send('POST /api/v2/alerts', prometheus, alerts)).status).toBe(400)
+    await server.clock.advance(minute)
+  }
+  expect([await firing(server), await problems(server)]).toEqual([1, [expect.stringContaining('status 400')]])
+})
+
 test('a stray request is no problem', async () => {
   await using server = await securedServer(webConfig('admin'))
   for (let count = 0; count < 3; count++) {
@@ -74,5 +85,21 @@ test('a misspelled role keeps the last valid web configuration in force, and is 
   expect(logged(server, 'TocsinWebConfigurationRefused')).toHaveLength(1)
 
   await server.configure(webConfig('admin', false))
+  expect([await resend(server), await problems(server)]).toEqual([403, []])
+})
+
+test('a refused web configuration applies once the file that it names is there', async () => {
+  await using server = await securedServer(webConfig('admin'))
+  const { tocsin } = webConfig('admin', false)
+  const oidc = {
+    issuer: 'http://127.0.0.1:1',
+    client_id: 'tocsin',
+    client_secret_file: 'secret',
+    session_secret: 'ab'.repeat(32),
+  }
+  await server.configure({ tocsin: { ...tocsin, oidc } })
+  expect([await resend(server), await problems(server)]).toEqual([200, [expect.stringContaining('ENOENT')]])
+  await server.directory.write('secret', 'now it is there')
+  await server.clock.advance(second)
   expect([await resend(server), await problems(server)]).toEqual([403, []])
 })

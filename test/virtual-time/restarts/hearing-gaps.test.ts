@@ -6,6 +6,7 @@ import { timeline } from '../../support/timeline/timeline.ts'
 import {
   alert,
   config,
+  crashAndSetClock,
   defaultTimings,
   post,
   setClock,
@@ -76,6 +77,17 @@ describe('a start without alerts', () => {
 
   test('pages an old symptom without a cause after one round', () =>
     started.every('1m', ...old('Symptom', '5s')).sends('2m5s /a first notification: Symptom'))
+
+  test('closes no incident for a resolved alert while a symptom of its group waits', () => {
+    const on = (instance: string) =>
+      post(alert('Symptom', { labels: { instance }, startsAt: start, endsAt: 'now+4m', generatorURL }))
+    return started
+      .every('1m', { to: '3m' }, on('x'))
+      .every('1m', { to: '3m' }, on('y'))
+      .at('3m10s', crashAndSetClock(600))
+      .every('1m', { from: '4m', to: '10m' }, on('x'))
+      .sends('30s /a first notification: Symptom@x Symptom@y', '7m10s /a some alerts resolved: Symptom@x -Symptom@y')
+  })
 
   test('delays no symptom that has begun since', () =>
     started

@@ -172,7 +172,7 @@ export class DeliveryLoop {
     if (dropped !== undefined && dropped !== this.#current) this.#giveUp(dropped)
   }
 
-  /** Stops all retries. If the loop is in the state `waiting`, its notification still gets one attempt. */
+  /** Stops all retries. If the loop is in the state `waiting`, its notification still gets one attempt, unless its service is paused. */
   cancel(): void {
     this.#isCancelled = true
     if (this.#state.name !== 'waiting') this.drop()

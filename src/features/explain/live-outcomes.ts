@@ -166,8 +166,11 @@ function deliveryProgress(context: LiveContext, row: Row): Progress {
     const next = nextOf('attempt', isRefused ? group.nextFlush : nextAttempt)
     return { state: 'failing', at: isoTime(failure.at), error: failure.error, ...known, ...next }
   }
-  const member = hasAlert(latest) ? context.awaitedInstance(groupKey, integration) : undefined
-  return member === undefined ? received : { ...received, next: { event: 'turn', member } }
+  if (!hasAlert(latest)) return received
+  const member = context.awaitedInstance(groupKey, integration)
+  if (member !== undefined) return { ...received, next: { event: 'turn', member } }
+  // No one knows when a busy service has room, but the notification does not wait for a flush.
+  return row.activity?.isQueued && received.state === 'waiting' ? { ...received, ...nextOf('attempt') } : received
 }
 
 /** Returns the last failure, unless it is from before the last flush, and nothing is being retried. */

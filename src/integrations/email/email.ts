@@ -57,8 +57,9 @@ export const email = defineIntegration({
 async function send(attempt: Attempt<EmailConfig>, mail: OutgoingMail): Promise<SendResult> {
   const { doneRecipients = [] } = attempt.delivery
   const to = mail.to.filter((recipient) => !doneRecipients.includes(recipient))
-  if (to.length === 0 && mail.to.length > 0)
-    throw new IntegrationError('the recipients that were refused for now are no longer in to')
+  // Entries are identified by their position. If no recipient is the same, a reload may have put another entry in this place.
+  if (doneRecipients.length > 0 && (to.length === 0 || to.length === mail.to.length))
+    throw new IntegrationError('to has changed before the recipients that were refused for now had the mail')
   const result = await attempt.submitMail({ ...mail, to }, serverWithTokens(attempt))
   if (!result.sent) {
     const { retry, error, refused } = result

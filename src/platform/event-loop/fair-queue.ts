@@ -35,6 +35,12 @@ export class FairQueue<T> {
     }
   }
 
+  /** Lets all other parties go before this one. */
+  moveToBack(party: Party): void {
+    const line = this.#lines.get(party)
+    if (line !== undefined && this.#lines.delete(party)) this.#lines.set(party, line)
+  }
+
   /** Removes and returns the oldest item of the party whose turn it is. Undefined if there is none. */
   take(): T | undefined {
     const line = this.#lines.values().next().value

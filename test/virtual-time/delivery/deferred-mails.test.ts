@@ -78,6 +78,14 @@ test('goes to the address that a reload has corrected', async () => {
   expect(server.mails()).toEqual(['a@x AlertA', 'c@x AlertA'])
 })
 
+test('is a dead letter, and goes to no one else, if a reload has put another entry in its place', async () => {
+  await using server = await greylisting()
+  await server.reload(configWith({ to: 'boss@x' }))
+  await server.until(100)
+  expect(server.mails()).toEqual(['a@x AlertA'])
+  expect(await server.deadLetters()).toMatchObject([{ error: expect.stringContaining('to has changed') }])
+})
+
 test('never calls an alert firing that has resolved', async () => {
   await using server = await greylisting({ send_resolved: true })
   await server.resolve('AlertA')

@@ -116,6 +116,20 @@ describe('Retry-After', () => {
     expect(server.attempts.map((line) => Number.parseInt(line, 10))).toEqual([0, 30, 60])
   })
 
+  test("lets another team's page overtake a storm, if the service takes one message at a time", async () => {
+    let requests = 0
+    const everyThird = () => (requests++ % 3 ? { status: 429, headers: { 'retry-after': '1' } } : undefined)
+    await using server = await withScriptedServices(
+      { route, receivers: [slack('a', 'http://one/'), slack('b', 'http://one/')] },
+      { http: everyThird },
+    )
+    await server.fire(names(60))
+    await server.until(5.5)
+    await server.fire('AlertB', { team: 'b' })
+    await server.until(8)
+    expect(server.accepted).toContain('6 one/ AlertB')
+  })
+
   test('for one message again and again lets the others through', async () => {
     await using server = await withScriptedServices(
       { route, receivers: [slack('a', 'http://one/'), { name: 'b' }] },
@@ -127,6 +141,18 @@ describe('Retry-After', () => {
     await server.until(40)
     expect(server.accepted).toEqual(['30 one/ AlertB'])
   })
+})
+
+test('a notification that queues for a busy service is explained without the time of a later flush', async () => {
+  await using server = await withScriptedServices(
+    { route: { receiver: 'a' }, receivers: [webhook('a', 'http://one/')] },
+    { http: () => 'hang' },
+  )
+  await server.fire(names(100))
+  await server.fire('AlertB')
+  await server.until(2)
+  const { outcomes } = await server.call('GET', '/api/tocsin/v1/explain?labels=alertname="AlertB"')
+  expect([outcomes[0].state, outcomes[0].next]).toEqual(['waiting', { event: 'attempt' }])
 })
 
 test.each([

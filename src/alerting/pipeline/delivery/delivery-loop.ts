@@ -115,6 +115,8 @@ export interface LoopActivity {
   readonly attempt: { readonly notification: Notification; readonly since: Instant } | undefined
   /** The time at which the loop retries after a failed attempt. Undefined unless the loop is backing off, or its service is paused. */
   readonly nextAttempt: Instant | undefined
+  /** Whether the notification is sent as soon as there is room for it. */
+  readonly isQueued: boolean
   /** Whether the loop waits for another instance's turn, and knows of no failed attempt. */
   readonly awaitsFirstTurn: boolean
   /** Whether the last attempt has failed, here or at another instance. */
@@ -194,6 +196,7 @@ export class DeliveryLoop {
           ? { notification: state.current.outgoing.notification, since: state.since }
           : undefined,
       nextAttempt: this.#nextAttempt,
+      isQueued: state.name === 'waiting',
       awaitsFirstTurn: state.name === 'awaiting its turn' && state.isFirst,
       isFailing: this.#isFailing,
     }

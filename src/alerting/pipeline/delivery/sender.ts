@@ -80,7 +80,7 @@ export class Sender {
     this.#underWay.splice(this.#underWay.indexOf(sending), 1)
     stopTimers()
     if (result.sent && took < slowAfter) this.queue.isUnresponsive = false
-    this.queue.report(result.sent ? undefined : result)
+    this.queue.report(this.ref.receiver, result.sent ? undefined : result)
     place.leave()
     this.#bus.emit({
       type: 'notification attempted',

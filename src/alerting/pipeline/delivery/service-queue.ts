@@ -28,7 +28,10 @@ export class ServiceQueue {
   readonly #clock: Clock
   readonly #limit: number
   readonly #backoff: Backoff
+  readonly #tasks = new FairQueue<Task>()
   readonly #queue: PQueue<FairOrder, TaskOptions>
+  /** The receiver whose attempt has last succeeded since the last pause. */
+  #served: Party
   /** The waiting places that have not been woken for a pause. */
   readonly #unaware = new Set<Place>()
   #pause: Pause | undefined
@@ -41,7 +44,7 @@ export class ServiceQueue {
     this.#clock = clock
     this.#limit = limit
     this.#backoff = new Backoff(random)
-    this.#queue = new PQueue({ concurrency: limit, queueClass: FairOrder })
+    this.#queue = new PQueue({ concurrency: limit, queueClass: FairOrder.bind(undefined, this.#tasks) })
   }
 
   /** The present pause. After a refused login, it lasts until an attempt gets past the login. */
@@ -65,10 +68,13 @@ export class ServiceQueue {
    * Learns the state of the service from an attempt. Call this before the attempt's place is left.
    * @param failure undefined after a success
    */
-  report(failure: FailedAttempt | undefined): void {
+  report(receiver: string, failure: FailedAttempt | undefined): void {
     if (this.#isClosed) return
     const { isPaused } = this.#queue
-    if (failure === undefined) this.#backoff.reset()
+    if (failure === undefined) {
+      this.#backoff.reset()
+      this.#served = receiver
+    }
     if (failure?.isLoginRefused) {
       if (!isPaused) this.#begin(failure, this.#backoff.next())
     } else if (failure?.retry && failure.after && !failure.isOwnPause) {
@@ -102,6 +108,9 @@ export class ServiceQueue {
     this.#timer?.cancel()
     this.#timer = this.#clock.at(until, () => {
       if (!isLoginRefused) this.#pause = undefined
+      // A service may take only one message between two pauses. That one must not always be the same receiver's.
+      this.#tasks.moveToBack(this.#served)
+      this.#served = undefined
       this.#queue.start()
     })
     // Timers spread the work of thousands of waiting groups over several event loop iterations.
@@ -167,12 +176,16 @@ interface TaskOptions extends QueueAddOptions {
 
 /** The order of a p-queue in which the receivers take turns. */
 class FairOrder implements Queue<Task, TaskOptions> {
-  readonly #tasks = new FairQueue<Task>()
+  readonly #tasks: FairQueue<Task>
   size = 0
   // p-queue needs these only for priorities and signals, which no task has.
   readonly filter = unsupported
   readonly setPriority = unsupported
   readonly remove = unsupported
+
+  constructor(tasks: FairQueue<Task>) {
+    this.#tasks = tasks
+  }
 
   enqueue(task: Task, options?: TaskOptions): void {
     this.#tasks.add(task, options?.party)

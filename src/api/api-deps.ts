@@ -193,6 +193,8 @@ export interface GroupView {
   alerts(): Iterable<Alert>
   /** When the receiver is notified next if no alert changes. Undefined if that cannot be predicted. It costs as much as a flush. */
   nextNotification(): Instant | undefined
+  /** Returns those of its alerts that the receiver has not been sent. */
+  unsent(alerts: readonly Alert[]): readonly Alert[]
   /** Returns a function that names the escalation steps and fallbacks which an alert has reached. Undefined if the group has none. */
   furtherReceivers(): ((alert: Alert) => readonly string[]) | undefined
 }

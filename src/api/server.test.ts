@@ -274,6 +274,7 @@ describe('additions of Alertmanager 0.34, which the recorded 0.33 does not have'
             routeId: '{}',
             nextFlush: 0,
             nextNotification: () => undefined,
+            unsent: () => [],
             furtherReceivers: () => undefined,
             version: 0,
             alerts: () => [...store.all()],

@@ -62,6 +62,7 @@ async function groupViews(coordinator: Coordinator, now: Instant, budget: TimeBu
       routeId: group.route.id,
       nextFlush: generation.flushesOf(group).first,
       nextNotification: () => generation.nextNotification(group, now),
+      unsent: (alerts) => generation.unsent(group, alerts, now),
       furtherReceivers: () => furtherReceivers(group, coordinator, now),
       version: group.version,
       alerts: () => group.alerts,

@@ -196,6 +196,7 @@ function groupsOf(root: Route, alerts: AlertStore, identities: Map<string, objec
     routeId: group.route.id,
     nextFlush: 0,
     nextNotification: () => undefined,
+    unsent: () => [],
     // The fixture does not escalate, so a label says which step an alert has reached.
     furtherReceivers:
       () =>

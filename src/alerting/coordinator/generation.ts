@@ -28,6 +28,7 @@ import { Inhibitor } from '../inhibition/inhibitor.ts'
 import type { InhibitRuleConfig } from '../inhibition/rule-schema.ts'
 import { amend, type Background } from '../pipeline/amend.ts'
 import type { DeliveryOptions } from '../pipeline/delivery/delivery-loops.ts'
+import { firingMessage } from '../pipeline/delivery/receipts.ts'
 import { Pipeline } from '../pipeline/pipeline.ts'
 import type { ReviewedAlert, ReviewScope } from '../pipeline/present-state.ts'
 import { isShift, startOfShift } from '../pipeline/shifts.ts'
@@ -219,6 +220,12 @@ export class Generation {
     }
     const handover = rotas.dutyAt(snapshot.receiver, now)?.endsAt
     return firstMessageAt(now) ?? (handover && Number.isFinite(handover) ? firstMessageAt(handover) : undefined)
+  }
+
+  /** Returns those of a group's alerts that no integration of its receiver has been sent as firing. */
+  unsent({ route, key, labels }: Group, alerts: readonly Alert[], now: Instant): readonly Alert[] {
+    const [own] = this.#options.deliveries.delivery.addressesOf(snapshotOf({ route, key, labels, alerts: [] }, now))
+    return alerts.filter((alert) => !own?.targets.some(({ receiptOf }) => firingMessage(receiptOf(alert.labels))))
   }
 
   /** See `PresentState.review`. */

@@ -57,15 +57,16 @@ async function windowJson(
 ): Promise<string> {
   const { reader, budget, window } = options
   const cursor = deps.live.cursor()
+  const integrations = integrationsByReceiver(deps)
   const { groups, counts } = await chooseAlerts(await deps.groups(budget), {
     window,
     budget,
     now: reader.now,
     classify: reader.classifier(budget),
     isAcknowledged: deps.isAcknowledged,
+    isFailing: (group) => integrations(group).some(({ last }) => last !== undefined && last.result !== 'sent'),
     canRepeat: canBeInSeveralGroups(deps.config().route),
   })
-  const integrations = integrationsByReceiver(deps)
   const unique = new Map(groups.flatMap((group) => group.alerts).map((alert) => [alert.labels.fingerprint, alert]))
   const alerts = [...unique.values()].flatMap((alert) => reader.find(alert) ?? [])
   const isUnfiltered =
@@ -75,10 +76,9 @@ async function windowJson(
   const lastEnded = isUnfiltered && counts.matching === 0 ? lastEnd(deps) : undefined
   const wireGroups: WireGroup[] = []
   for (const { group, window, ...shown } of groups) {
-    const nextNotification = group.nextNotification()
     const further = await runWithinBudget(furtherReceiversOf(group, shown.alerts), budget)
     wireGroups.push({
-      ...wireGroup(group, { ...shown, nextNotification, integrations: integrations(group) }),
+      ...wireGroup(group, { ...shown, isPredicted: true, integrations: integrations(group) }),
       ...further,
       window,
     })
@@ -129,8 +129,7 @@ function* groupsTexts({ deps, reader, cursor, groups, withAlerts }: GroupsInput)
       count(reader.suppression(cached), counts)
     }
     if (listed.length === 0) continue
-    const nextNotification = isPredicted ? group.nextNotification() : undefined
-    const wire = wireGroup(group, { alerts: listed, counts, nextNotification, integrations: integrations(group) })
+    const wire = wireGroup(group, { alerts: listed, counts, isPredicted, integrations: integrations(group) })
     yield separator + JSON.stringify({ ...wire, ...(yield* furtherReceiversOf(group, listed)) })
     separator = ','
   }
@@ -219,11 +218,14 @@ function wireGroup(
   shown: {
     readonly alerts: readonly Alert[]
     readonly counts: WireGroupCounts
-    readonly nextNotification: Instant | undefined
+    /** Whether to say what the receiver has yet to get, and when. */
+    readonly isPredicted: boolean
     readonly integrations: readonly WireIntegrationResult[]
   },
 ): WireGroup {
   const { groupKey, routeId, receiver, labels, routeLabels, mutedBy, nextFlush, onCall } = group
+  const nextNotification = shown.isPredicted ? group.nextNotification() : undefined
+  const unsent = shown.isPredicted ? group.unsent(shown.alerts) : []
   return {
     id: groupId(group),
     groupKey,
@@ -234,9 +236,10 @@ function wireGroup(
     routeLabels: routeLabels.toJSON(),
     mutedBy,
     nextFlush: isoTime(nextFlush),
-    ...(shown.nextNotification !== undefined && { nextNotification: isoTime(shown.nextNotification) }),
+    ...(nextNotification !== undefined && { nextNotification: isoTime(nextNotification) }),
     counts: shown.counts,
     alerts: shown.alerts.toSorted(compareAlerts).map(({ labels }) => labels.fingerprint),
+    ...(unsent.length > 0 && { unsent: unsent.map(({ labels }) => labels.fingerprint) }),
     integrations: shown.integrations,
   }
 }

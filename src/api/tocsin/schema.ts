@@ -78,6 +78,10 @@ export const WireGroup = w.component('Group', 'An alert group with at least one 
   ),
   counts: WireGroupCounts,
   alerts: w.about(w.list(w.text), "The fingerprints of the group's alerts, without the alerts that have ended."),
+  unsent: w.optional(
+    w.list(w.text),
+    'Those of `alerts` that no integration of the receiver has been sent. Absent if there are none, and in a response with more than 5,000 alerts that is not a window.',
+  ),
   furtherReceivers: w.optional(
     w.map(w.list(w.text)),
     'By the fingerprint of an alert: the receivers that it has reached as escalation steps or fallbacks. Absent if there are none.',

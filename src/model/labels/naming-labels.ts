@@ -13,6 +13,9 @@ export const placeNames: readonly string[] = 'namespace cluster zone site datace
 /** Labels that say little without the host, even if a text names them. */
 const partNames: readonly string[] = 'container mountpoint device volume job state status phase reason'.split(' ')
 
+/** Only so many labels are looked for in the text, because thousands would block the event loop. */
+const maxSought = 100
+
 export interface Described {
   readonly labels: NamedValues
   readonly annotations: Pick<NamedValues, 'get'>
@@ -48,7 +51,7 @@ export function namingLabels(
         .replace(/\bmap\[.*/, ''),
     )
     .join('\n')
-  const ranks = new Map(labels.names.map((name) => [name, rankOf(name, labels, text)]))
+  const ranks = new Map(labels.names.map((name, index) => [name, rankOf(name, labels, index < maxSought ? text : '')]))
   const rank = (name: string): number => ranks.get(name) ?? rankOf(name, labels, '')
   const order: NamingLabels['order'] = (names) => byImportance(names).toSorted((one, other) => rank(one) - rank(other))
   const isName = (name: string): boolean => name !== alertNameLabel && name !== 'severity' && !placeNames.includes(name)

@@ -158,7 +158,7 @@ export const markups = {
     ...markdown(
       rewriting(
         [webAddress, commonMarkUrl],
-        [/\bwww\.[^\s`_*~]*[_*~][^\s`]*/, codeSpan],
+        [/\bwww\.[^\s`<>_*~]{0,200}[_*~][^\s`<>]*/, codeSpan],
         [mentionOrEmoji, codeSpan],
         ...commonMarkRules,
       ),

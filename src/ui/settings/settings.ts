@@ -20,7 +20,7 @@ export class Settings {
   /** The creator of the last silence that the user saved in this browser. '' when there is none. */
   readonly creator: Observable<string>
   readonly notifications: Observable<NotificationsByView>
-  /** Whether the overview on the Alerts page shows the labels. */
+  /** Whether the Alerts page shows the counts of labels. */
   readonly hasLabelPanel: Observable<boolean>
   /** Whether it shows the chart of the last day. */
   readonly hasChart: Observable<boolean>

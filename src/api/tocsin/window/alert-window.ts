@@ -24,6 +24,9 @@ const maxPerGroup = 10
 /** How many alerts are listed of a group that the client has asked for. */
 const maxPerExpandedGroup = 2000
 
+/** How many groups of the routes are added to a regrouped window because their notifications fail. */
+const maxFailing = 50
+
 /** A group with those of its alerts that are in the window. */
 export interface WindowGroup {
   readonly group: GroupView
@@ -51,6 +54,8 @@ interface WindowContext {
   readonly window: WindowRequest
   readonly classify: Classify
   readonly isAcknowledged: (fingerprint: Fingerprint) => boolean
+  /** Whether the last notification of a group has failed. */
+  readonly isFailing: (group: GroupView) => boolean
   readonly now: Instant
   readonly budget: TimeBudget
   /** Whether an alert can belong to several groups. */
@@ -80,7 +85,11 @@ export async function chooseAlerts(groups: readonly GroupView[], context: Window
   }
 
   // The response still has the groups of the routes, because they say who is notified. The client regroups their alerts.
-  const chosen = await takeFirst(sections, ({ id }) => id, context)
+  const failing = Map.groupBy(await firstOfFailing(scanned, context), (alert) => tally.regrouping.idOf(alert))
+  const chosen = (await takeFirst(sections, ({ id }) => id, context)).map((each) => {
+    const alerts = [...each.alerts, ...(failing.get(each.id) ?? [])]
+    return { ...each, alerts: [...new Map(alerts.map((alert) => [alert.labels, alert])).values()] }
+  })
   // Each group has its own classification of an alert. Its labels are shared, but slower to look up.
   const identityOf = (each: Classification): object => (context.canRepeat ? each.labels : each)
   const wanted = new Set(chosen.flatMap(({ alerts }) => alerts.map(identityOf)))
@@ -92,6 +101,16 @@ export async function chooseAlerts(groups: readonly GroupView[], context: Window
   }
   const regrouped = Object.fromEntries(chosen.map(({ id, section, alerts }) => [id, section.besides(alerts)]))
   return { groups: routed, counts: { ...counts, groups: sections.length, regrouped } }
+}
+
+/** Returns one alert of each group whose notifications fail. Without it, the client would not get that group, and so not learn of the failure. */
+async function firstOfFailing(scanned: readonly ScannedGroup[], { isFailing, budget }: WindowContext) {
+  const alerts: Classification[] = []
+  for (const { group, section } of scanned) {
+    if (alerts.length < maxFailing && isFailing(group)) alerts.push(...section.alerts.slice(0, 1))
+    if (budget.countItem()) await budget.yield()
+  }
+  return alerts
 }
 
 function toWindowGroup({ group, counts, section, alerts }: ScannedGroup & Chosen): WindowGroup {

@@ -26,22 +26,23 @@ export class Regrouping {
     const key = this.#keyOf(alert)
     let found = this.#byKey.get(key)
     if (found === undefined) {
-      const id = this.#idOf(alert)
+      const id = this.idOf(alert)
       found = { id, section: new Section(id) }
       this.#byKey.set(key, found)
     }
     found.section.add(alert)
   }
 
+  /** Returns the id of the section to which an alert belongs. */
+  idOf({ labels }: Classification): string {
+    return JSON.stringify(this.#names.map((name) => labels.get(name)))
+  }
+
   /** Avoids JSON where it can, which would take most of the time. */
   #keyOf(alert: Classification): string {
-    if (this.#names.length > 1) return this.#idOf(alert)
+    if (this.#names.length > 1) return this.idOf(alert)
     const name = this.#names[0]
     if (name === undefined) return ''
     return name === 'alertname' ? alert.name : alert.labels.get(name)
-  }
-
-  #idOf({ labels }: Classification): string {
-    return JSON.stringify(this.#names.map((name) => labels.get(name)))
   }
 }

@@ -18,6 +18,8 @@ export function CopyMenu({ view, model: { groups, alerts } }: CopyMenuProps) {
   const { client, clock } = useServices()
   const copy = useCopy()
   const server = client.urlOf('.').href
+  // The API cannot search for words, so a command would list other alerts.
+  const isSearch = view.search !== ''
   return (
     <Submenu label={t`Copy`}>
       <MenuSection aria-label={t`The alerts`}>
@@ -27,8 +29,14 @@ export function CopyMenu({ view, model: { groups, alerts } }: CopyMenuProps) {
         <MenuItem onAction={() => copy(JSON.stringify(alerts, undefined, 2))}>{t`As JSON`}</MenuItem>
       </MenuSection>
       <MenuSection aria-label={t`A command`}>
-        <MenuItem onAction={() => copy(amtoolCommand(view, server))}>{t`Command for amtool`}</MenuItem>
-        <MenuItem onAction={() => copy(curlCommand(view, server))}>{t`Command for curl`}</MenuItem>
+        <MenuItem
+          isDisabled={isSearch}
+          onAction={() => copy(amtoolCommand(view, server))}
+        >{t`Command for amtool`}</MenuItem>
+        <MenuItem
+          isDisabled={isSearch}
+          onAction={() => copy(curlCommand(view, server))}
+        >{t`Command for curl`}</MenuItem>
       </MenuSection>
     </Submenu>
   )

@@ -12,19 +12,25 @@ import type { GroupFacts } from './use-group-facts.ts'
 
 export function DeliveryNews({ facts: { deliveries, escalation, firstFailures } }: { readonly facts: GroupFacts }) {
   const { failures, notified, notifiedAt, waiting } = deliveries
-  const [failure] = failures
+  const isFailing = failures.length > 0
   const [names, awaited] = [notified.join(', '), waiting.join(', ')]
   return (
     <span className={classes.news}>
-      {failure && <FailureText {...failure} isFirst={firstFailures.has(failure.integration)} />}
-      {!failure && notifiedAt !== undefined && (
+      {failures.map((failure) => (
+        <FailureText
+          key={`${failure.receiver} ${integrationLabel(failure.integration)}`}
+          {...failure}
+          isFirst={firstFailures.has(failure.integration)}
+        />
+      ))}
+      {!isFailing && notifiedAt !== undefined && (
         <span className="quiet">
           <Trans>
             notified <Age at={notifiedAt} /> ago: {names}
           </Trans>
         </span>
       )}
-      {!failure && awaited !== '' && <span className="quiet">{t`still to notify: ${awaited}`}</span>}
+      {!isFailing && awaited !== '' && <span className="quiet">{t`still to notify: ${awaited}`}</span>}
       {escalation && <NextStepBadge {...escalation} />}
     </span>
   )

@@ -3,6 +3,7 @@ import type { WireGroup, WireGroups } from '../../../../api/tocsin/schema.ts'
 import type { WireAlert } from '../../../../api/v2/schema.ts'
 import { Matcher } from '../../../../model/matchers/matcher.ts'
 import type { AlertSortOrder } from '../alerts-view.ts'
+import { deliveriesOf } from './deliveries.ts'
 import { countStates, filterByState, filterEntries, toEntries, uniqueAlerts } from './entries.ts'
 import { groupAndSort } from './grouping.ts'
 import { toRows } from './rows.ts'
@@ -184,6 +185,36 @@ test('cuts off a long group, but not before an alert with open details', () => {
   expect(countRows([], [])).toEqual([25, 15])
   expect(countRows([], ['a30'])).toEqual([31, 9])
   expect(countRows(['A'], [])).toEqual([40, 0])
+})
+
+test.each<AlertSortOrder>(['severity', 'newest'])('by %s, no cut hides the most urgent unanswered alerts', (order) => {
+  const alerts = Array.from({ length: 20 }, (_, age) =>
+    alertOf(`${age}`, { age, labels: age < 7 ? critical : warning }),
+  )
+  const names = alerts.map(({ fingerprint }) => fingerprint)
+  const groups = [groupOf('A', names), groupOf('B', ['0'])]
+  const data = { now: '', cursor: '', activeSilences: 0, groups, alerts, restored: [], acknowledged: names.slice(0, 7) }
+  const arranged = groupAndSort(toEntries(data, new WeakMap()), { groupBy: undefined, order })
+  const rows = toRows(inFreshOrder(arranged), { groups: new Set(), alerts: new Set() })
+  expect(rows.filter(({ kind }) => kind === 'alert')).toHaveLength(21)
+})
+
+const sent = (digestAt?: string) => [
+  { name: 'slack', index: 0, last: { result: 'sent', at: '1', ...(digestAt && { digestAt }) } as const },
+]
+
+test.each<[string, Partial<WireGroup>, object]>([
+  [
+    'a repeat is due',
+    { integrations: sent(), nextFlush: '3', nextNotification: '3' },
+    { notifiedAt: '1', waiting: [] },
+  ],
+  ['another alert is unsent', { integrations: sent(), unsent: ['2'] }, { notifiedAt: '1', waiting: [] }],
+  ['it is unsent', { integrations: sent(), unsent: ['1'] }, { notifiedAt: undefined, waiting: ['team'] }],
+  ['its digest has left', { integrations: sent('2'), nextNotification: '3' }, { notifiedAt: '2', waiting: [] }],
+  ['a digest waits', { integrations: sent('2'), nextNotification: '2' }, { notifiedAt: undefined, waiting: [] }],
+])('the deliveries of an alert if %s', (_, group, expected) => {
+  expect(deliveriesOf({ sources: entriesOf([alertOf('1')], [groupOf('A', ['1'], group)]) })).toMatchObject(expected)
 })
 
 const toPager = groupOf('P', ['1'], { labels: { alertname: 'A' }, receiver: 'pager' })

@@ -1,6 +1,7 @@
 // Sums up the notifications about the alerts of a group on the page, which may be in several groups of the routes. The function is pure.
 
 import type { WireGroup, WireIntegrationResult } from '../../../../api/tocsin/schema.ts'
+import { integrationLabel } from '../../../../model/integration-name.ts'
 import type { DisplayGroup } from './grouping.ts'
 
 export interface Failure {
@@ -10,6 +11,7 @@ export interface Failure {
 }
 
 export interface Deliveries {
+  /** One for each integration that fails. */
   readonly failures: readonly Failure[]
   /** The receivers that know of all the active alerts for which they are responsible, and when the last of them was notified. */
   readonly notified: readonly string[]
@@ -20,7 +22,7 @@ export interface Deliveries {
 
 export function deliveriesOf({ sources }: Pick<DisplayGroup, 'sources'>): Deliveries {
   const [notified, waiting] = [new Set<string>(), new Set<string>()]
-  const failures: Failure[] = []
+  const failures = new Map<string, Failure>()
   let notifiedAt: string | undefined
   for (const { group, entries } of sources) {
     const active = entries.filter(({ states }) => states.includes('active'))
@@ -28,33 +30,32 @@ export function deliveriesOf({ sources }: Pick<DisplayGroup, 'sources'>): Delive
     const receiver = group.onCall ?? group.receiver
     for (const integration of group.integrations) {
       const { last } = integration
-      if (last !== undefined && last.result !== 'sent') failures.push({ receiver, integration, error: last.error })
+      const key = `${receiver} ${integrationLabel(integration)}`
+      if (last !== undefined && last.result !== 'sent' && !failures.has(key))
+        failures.set(key, { receiver, integration, error: last.error })
     }
     const sentAt = lastSentAt(group)
-    // A notification with the next flush has an alert that has joined, or is no longer suppressed.
-    const hasNews = group.nextNotification !== undefined && group.nextNotification <= group.nextFlush
-    if (sentAt === undefined || hasNews || active.some(({ startsAt }) => startsAt > Date.parse(sentAt)))
-      waiting.add(receiver)
-    else {
+    const unsent = new Set(group.unsent)
+    if (active.some(({ alert }) => unsent.has(alert.fingerprint))) waiting.add(receiver)
+    else if (sentAt !== undefined) {
       notified.add(receiver)
       if (sentAt > (notifiedAt ?? '')) notifiedAt = sentAt
     }
   }
   const informed = [...notified.difference(waiting)].sort()
   return {
-    failures,
+    failures: [...failures.values()],
     notified: informed,
     notifiedAt: informed.length > 0 ? notifiedAt : undefined,
     waiting: [...waiting].sort(),
   }
 }
 
-/** A notification that waits in a digest has reached no one. Times in ISO format can be compared as texts. */
-function lastSentAt({ integrations }: WireGroup): string | undefined {
+/** A notification that was held counts from when its digest has left. Times in ISO format can be compared as texts. */
+function lastSentAt({ integrations, nextNotification }: WireGroup): string | undefined {
   return integrations
-    .flatMap(({ last }) =>
-      last?.result === 'sent' && Date.parse(last.digestAt ?? last.at) <= Date.parse(last.at) ? last.at : [],
-    )
+    .flatMap(({ last }) => (last?.result === 'sent' ? (last.digestAt ?? last.at) : []))
+    .filter((at) => nextNotification === undefined || at < nextNotification)
     .sort()
     .at(-1)
 }

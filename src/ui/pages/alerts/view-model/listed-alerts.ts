@@ -2,6 +2,7 @@
 
 import type { WireGroups } from '../../../../api/tocsin/schema.ts'
 import type { WireAlert } from '../../../../api/v2/schema.ts'
+import { isMinor } from '../../../../model/labels/distinguishing-labels.ts'
 import { placeNames } from '../../../../model/labels/naming-labels.ts'
 import { matchersOf } from '../../../filter/chip.ts'
 import { type Labels, sharedLabels } from '../../../filter/labels.ts'
@@ -28,15 +29,15 @@ export function listedAlerts(
   const group = groupAndSort(shown, grouping).find((each) => idsOf(each).includes(groupId))
   if (group === undefined) return { alerts: [] }
   const alerts = group.entries.map(({ alert }) => alert)
-  // A receiver's group also stands for the labels by which its route has selected it. Its key begins with the matchers of that route.
-  const routes = (group.routed.length > 0 || view.receiver !== '' ? group.sources : []).map(({ group }) =>
-    group.groupKey.replace(/:\{.*/s, ''),
-  )
-  // So does any group for the places that its header shows, such as its cluster.
+  // A group of the routes also stands for the labels by which its route has selected it. Its key begins with the matchers of that route.
+  const routes = group.routed.map(({ groupKey }) => groupKey.replace(/:\{.*/s, '').split(/[{,]/))
+  const isRouting = (name: string): boolean => routes.flat().some((matcher) => matcher.startsWith(`${name}=`))
+  // No matcher names a receiver, and any label that the alerts share may keep them apart from those of other teams. But a pod may be replaced.
+  const isOfReceiver = (name: string): boolean =>
+    view.receiver !== '' && (name === 'severity' || !(isMinor(name) || ['pod', 'instance'].includes(name)))
+  // Any group stands for the places that its header shows, such as its cluster.
   const routing = sharedLabels(alerts).filter(
-    ([name]) =>
-      placeNames.includes(name) ||
-      routes.some((route) => route.split(/[{,]/).some((matcher) => matcher.startsWith(`${name}=`))),
+    ([name]) => placeNames.includes(name) || isRouting(name) || isOfReceiver(name),
   )
   return { alerts, title: { ...Object.fromEntries(routing), ...group.title } }
 }

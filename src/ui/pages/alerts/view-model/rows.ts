@@ -1,6 +1,7 @@
 // Converts the groups to rows for the virtualizer. A group has a header row, then a row per alert. Long groups show only their first
 // alerts. The functions are pure.
 
+import { type Severity, severities } from '../../../alerts/severity.ts'
 import { isAnswered } from './entries.ts'
 import type { StableEntry, StableGroup, StableOrder } from './stable-order.ts'
 
@@ -9,7 +10,7 @@ const maxAlertsPerGroup = 25
 /** When the list has more than `minAlerts` alerts, each group shows fewer alerts, so the next group is not too far away. */
 const longList = { minAlerts: 1000, maxAlertsPerGroup: 10 }
 
-/** Of the alerts that are less urgent than the first of their group, more would bury the next group. */
+/** How many lines follow the last urgent alert of a group. More would bury the next group. */
 const maxLessUrgent = 5
 
 export type Row =
@@ -53,8 +54,11 @@ export function isLone({ group: { title, more, routed }, entries }: StableGroup)
   return entries.length + more === 1 && routed.length === 0 && Object.keys(title).join() === 'alertname'
 }
 
+/** Returns how many lines it takes, in any order, to show the unanswered alerts of the highest severity that has some. */
 function urgentCount(entries: readonly StableEntry[]): number {
-  return entries.filter(({ entry }) => !isAnswered(entry) && entry.severity === entries[0]?.entry.severity).length
+  const lastOf = (severity: Severity): number =>
+    entries.findLastIndex(({ entry }) => !isAnswered(entry) && entry.severity === severity)
+  return (severities.map(lastOf).find((index) => index >= 0) ?? -1) + 1
 }
 
 function visibleCount(

@@ -33,6 +33,7 @@ test.each([
   ['listed=db&silenced=true', 'team="db",alertname="A"'],
   ['listed=web', 'team="web",alertname=~"B|C"'],
   ['listed=["A"]&silenced=true', 'alertname="A"'],
+  ['listed=["B"]&receiver=web&group=alertname', 'alertname="B",team="web"'],
   ['listed=gone&filter={team="db"}', ''],
   ['alerts=gone&filter={pod="p9"}', 'pod="p9"'],
 ])('%s', (search, matchers) => {

@@ -19,7 +19,7 @@ export function hasChoice(params: SearchParams): boolean {
   return params.alerts !== undefined || params.listed !== undefined
 }
 
-/** Returns the part of a draft that silences exactly the alerts of a URL. @param data a response with all alerts */
+/** Returns the part of a draft that silences the alerts of a URL, and for a list or a group also later ones. @param data a response with all alerts */
 export function chosenDraft(
   params: SearchParams,
   data: WireGroups,

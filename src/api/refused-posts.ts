@@ -1,5 +1,6 @@
 // Notices when posts of alerts keep being refused, for whatever reason. Such a server looks calm, although it hears nothing.
 
+import { hash } from 'node:crypto'
 import type { FastifyPluginCallback } from 'fastify'
 import fastifyPlugin from 'fastify-plugin'
 import { LruMap } from 'toad-cache'
@@ -14,13 +15,21 @@ const minSpan: Duration = 10 * second
 /** A client's refusals belong together unless they are this far apart. Prometheus resends its alerts at least every two minutes. */
 const maxPause: Duration = 5 * minute
 
+/** Who has posted. */
+interface Client {
+  readonly address: string
+  /** What distinguishes clients with one address, as behind a proxy: their path and credentials. */
+  readonly request?: string
+}
+
 /** The refusals of one client. */
 interface Series {
+  readonly address: string
   readonly first: Instant
   last: Instant
   longestPause: Duration
   cause: string
-  /** The first refusal since a post from this address was accepted. Undefined if the last one was accepted. */
+  /** The first refusal since a post of this client was accepted. Undefined if the last one was accepted. */
   unheardSince: Instant | undefined
   /** When `onGap` was last called. */
   reportedAt: Instant
@@ -35,7 +44,7 @@ interface RefusalWatchOptions {
 
 export class RefusalWatch implements Disposable {
   readonly #options: RefusalWatchOptions
-  /** By the address of the client. */
+  /** By `keyOf` the client. */
   readonly #series = new LruMap<Series>(100)
   /** The addresses from which posts were accepted. */
   readonly #heard = new LruMap<true>(1000)
@@ -48,23 +57,23 @@ export class RefusalWatch implements Disposable {
   /** Says whose posts keep being refused, and why. Undefined if there is no such client. */
   get problem(): string | undefined {
     const now = this.#options.clock.now()
-    const clients = [...this.#series.keys()].flatMap((address) => {
-      const series = this.#series.get(address)
-      return series && now < endOf(series) ? `${address}: ${series.cause}` : []
+    const texts = [...this.#series.keys()].flatMap((key) => {
+      const series = this.#series.get(key)
+      return series && now < endOf(series) ? `${series.address}: ${series.cause}` : []
     })
-    return clients.length === 0 ? undefined : clients.slice(0, 5).join('; ')
+    return texts.length === 0 ? undefined : [...new Set(texts)].slice(0, 5).join('; ')
   }
 
   /** Call this for each response to a post of alerts. */
-  answered(address: string, status: number): void {
+  answered(client: Client, status: number): void {
     // After any other redirect, a client sends a GET without the alerts.
     if (status === 307 || status === 308) return
     // With 400, the valid alerts of the post are stored, so the client is still heard.
     const isHeard = status < 300 || status === 400
-    if (status >= 300) this.#refused(address, `status ${status}, ${causes[status] ?? "see the client's log"}`, isHeard)
+    if (status >= 300) this.#refused(client, `status ${status}, ${causes[status] ?? "see the client's log"}`, isHeard)
     if (!isHeard) return
-    if (this.#heard.get(address) === undefined) this.#heard.set(address, true)
-    const series = this.#series.size > 0 ? this.#series.get(address) : undefined
+    if (this.#heard.get(client.address) === undefined) this.#heard.set(client.address, true)
+    const series = this.#series.size > 0 ? this.#series.get(keyOf(client)) : undefined
     if (series !== undefined) series.unheardSince = undefined
   }
 
@@ -73,22 +82,23 @@ export class RefusalWatch implements Disposable {
    * before, or if no one has.
    */
   handshakeFailed(address: string, cause: string): void {
-    if (this.#heard.size === 0 || this.#heard.get(address)) this.#refused(address, cause)
+    if (this.#heard.size === 0 || this.#heard.get(address)) this.#refused({ address }, cause)
   }
 
   [Symbol.dispose](): void {
     this.#timer?.cancel()
   }
 
-  #refused(address: string, cause: string, isHeard = false): void {
+  #refused(client: Client, cause: string, isHeard = false): void {
     const { clock, bus, onGap } = this.#options
     const now = clock.now()
-    const known = this.#series.get(address)
+    const key = keyOf(client)
+    const known = this.#series.get(key)
     const series =
       known && Math.abs(now - known.last) < maxPause
         ? known
-        : { first: now, last: now, longestPause: 0, cause, unheardSince: now, reportedAt: 0 }
-    this.#series.set(address, series)
+        : { address: client.address, first: now, last: now, longestPause: 0, cause, unheardSince: now, reportedAt: 0 }
+    this.#series.set(key, series)
     series.longestPause = Math.max(series.longestPause, now - series.last)
     series.last = now
     series.cause = cause
@@ -101,6 +111,11 @@ export class RefusalWatch implements Disposable {
     this.#timer?.cancel()
     this.#timer = clock.at(endOf(series) + second, () => bus.emit({ type: 'problems changed' }))
   }
+}
+
+/** A hash, so that no credentials are kept. */
+function keyOf({ address, request = '' }: Client): string {
+  return hash('sha256', `${address} ${request}`)
 }
 
 /** Returns when a series stops being a problem: once the client has missed three turns. 0 while it may be a stray request. */
@@ -125,7 +140,10 @@ const plugin: FastifyPluginCallback<{ readonly watch: Pick<RefusalWatch, 'answer
   server.addHook('onResponse', (request, reply, next) => {
     // Any path with this end counts, because a wrong prefix is one of the reasons.
     if (request.method === 'POST' && /\/api\/v[12]\/alerts\/?(?:\?|$)/.test(request.url))
-      watch.answered(request.ip ?? '', reply.statusCode)
+      watch.answered(
+        { address: request.ip ?? '', request: `${request.url} ${request.headers.authorization}` },
+        reply.statusCode,
+      )
     next()
   })
   done()

@@ -55,6 +55,16 @@ test.each([
   expect([await problems(server), await firing(server)]).toEqual([[], 0])
 })
 
+test('a client that is accepted does not hide a refused one with the same address', async () => {
+  await using server = await securedServer(webConfig('admin'))
+  await resend(server)
+  for (let count = 0; count < 20; count++) {
+    expect((await server.send('POST /api/v2/alerts', admin, [])).status).toBe(200)
+    await resend(server, bearer(tokenOf('unknown')))
+  }
+  expect(await firing(server)).toBe(1)
+})
+
 test('an invalid alert beside valid ones is announced, but keeps no other alert firing', async () => {
   await using server = await securedServer(webConfig('admin'))
   await resend(server)

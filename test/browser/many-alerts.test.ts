@@ -27,7 +27,7 @@ test('the list begins with the most severe groups, and loads others when the use
   const { page } = opened
   const requests: string[] = []
   page.on('request', (request) => requests.push(request.url()))
-  await page.getByText('The list has the first 50 of 200 groups.').waitFor({ state: 'attached' })
+  await page.getByText('The list has the first 25 of 200 groups.').waitFor({ state: 'attached' })
   // All numbers are about all alerts.
   await expect.poll(() => page.title()).toBe('(6000) Alerts · Tocsin')
   await page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'Alerts 6,000' }).waitFor()
@@ -42,7 +42,7 @@ test('the list begins with the most severe groups, and loads others when the use
 
   await page.keyboard.press('End')
   await page.getByRole('button', { name: 'Show more', exact: true }).click()
-  await page.getByText('The list has the first 98 of 200 groups.').waitFor({ state: 'attached' })
+  await page.getByText('The list has the first 48 of 200 groups.').waitFor({ state: 'attached' })
 
   await page.goto(`${fixture.router.url}/#/alerts?filter={instance="host-5999:9100"}`)
   await page.getByRole('button', { name: 'Something is wrong on host-5999' }).waitFor()

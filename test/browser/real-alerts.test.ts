@@ -25,7 +25,7 @@ afterEach(async () => {
   for (const id of ids) await fetch(`${fixture.router.url}/api/v2/silence/${id}`, { method: 'DELETE' })
   // Pages share this response for a moment, so the next test could begin with these silences.
   const shared =
-    '/api/tocsin/v1/groups?window=500&silenced=false&inhibited=false&muted=false&order=severity&group_by=alertname'
+    '/api/tocsin/v1/groups?window=250&silenced=false&inhibited=false&muted=false&order=severity&group_by=alertname'
   for (const id of ids)
     await expect.poll(async () => (await fetch(fixture.router.url + shared)).text()).not.toContain(id)
   await page.unrouteAll()

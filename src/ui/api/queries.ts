@@ -30,7 +30,7 @@ interface GroupsOptions {
  * The parameters of a window: the first active alerts. If the server has few enough alerts, it ignores the parameters, and sends all alerts in all
  * states.
  */
-export const firstAlerts = 'window=500&silenced=false&inhibited=false&muted=false&order=severity&group_by=alertname'
+export const firstAlerts = 'window=250&silenced=false&inhibited=false&muted=false&order=severity&group_by=alertname'
 
 /** The groups with their alerts: all of them, or only the first if there are too many. */
 export function useGroups(options: GroupsOptions = {}) {

@@ -16,7 +16,7 @@ test.each([
   [
     '?filter={a="b",c!="d"}&receiver=x.*&silenced=true&order=oldest',
     { ...first, expanded: new Set(['g 1']) },
-    'window=500&order=oldest&active=true&silenced=true&inhibited=false&muted=false&receiver=x.*&filter=a%3D%22b%22&filter=c%21%3D%22d%22&expand=g+1',
+    'window=250&order=oldest&active=true&silenced=true&inhibited=false&muted=false&receiver=x.*&filter=a%3D%22b%22&filter=c%21%3D%22d%22&expand=g+1',
   ],
 ])('%s', (search, options, expected) => {
   expect(windowParameters(readAlertsView(parseUrlSearch(search)), options)).toBe(expected)

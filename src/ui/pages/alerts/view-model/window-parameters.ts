@@ -11,7 +11,7 @@ export interface WindowOptions {
 }
 
 /** How many alerts the page requests at first, and how many more whenever the user asks for more. */
-export const windowStep = 500
+export const windowStep = 250
 
 /** The server sends no larger window. */
 export const maxWindow = 5000

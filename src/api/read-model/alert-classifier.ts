@@ -22,7 +22,7 @@ export interface Classification {
   readonly rank: number
   readonly isSilenced: boolean
   readonly isInhibited: boolean
-  /** See `urgencyOf`. It depends on acknowledgements, so each window sets it anew. An object of its own for each alert would double the time. */
+  /** See `urgencyOf`. It depends on acknowledgements, so each window sets it again. An object of its own for each alert would double the time. */
   urgency: number
 }
 

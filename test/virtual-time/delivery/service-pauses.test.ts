@@ -116,7 +116,7 @@ describe('Retry-After', () => {
     expect(server.attempts.map((line) => Number.parseInt(line, 10))).toEqual([0, 30, 60])
   })
 
-  test("lets another team's page overtake a storm, if the service takes one message at a time", async () => {
+  test("lets another team's page go before a storm, if the service takes one message at a time", async () => {
     let requests = 0
     const everyThird = () => (requests++ % 3 ? { status: 429, headers: { 'retry-after': '1' } } : undefined)
     await using server = await withScriptedServices(

@@ -51,7 +51,9 @@ export const noiseReport: Scenario = {
         )
         figures[key] = { value: performance.now() - startedAt, cpu: server.cpu() - cpu }
         faults.push(expectCount('notifications', total.notifications, 2 * firings))
-        faults.push(expectCount('saved', alerts[0]?.findings[0]?.saved ?? 0, replays * 2 * Math.ceil(firings / names)))
+        faults.push(
+          expectCount('saved', alerts[0]?.findings[0]?.saved ?? 0, replays * 2 * (Math.ceil(firings / names) - 1)),
+        )
       }
     })
     return {
@@ -82,7 +84,9 @@ function* batches(firings: number): Generator<HistoryBatch> {
       instance: `node-${Math.floor(index / names) % instances}`,
     })
     const at = start + Math.round((index * length) / firings)
-    const [endsAt, closedAt] = [at + 2 * minute, at + 330 * second]
+    // The first firing of each rule is long. Otherwise, the report would advise nothing, because the rule would never fire again.
+    const longer = index < names ? 30 * minute : 0
+    const [endsAt, closedAt] = [at + longer + 2 * minute, at + longer + 330 * second]
     const alerts = [{ fingerprint: labels.fingerprint, labels }]
     const details = { startsAt: new Date(at).toISOString(), endsAt: new Date(endsAt).toISOString() }
     const group = { groupKey: `{}:${labels}`, receiver: 'hook' }

@@ -6,6 +6,9 @@ const minOrdinaryLimit = 512 * 2 ** 20
 /** In bytes. Up to this limit, the young generation of the main thread must not grow: it would leave too little for the alerts. */
 const maxLimitForFixedYoung = 256 * 2 ** 20
 
+/** In bytes. Up to this limit, V8 must compact its heaps and give free pages back at once, or the history's thread would not fit. */
+const maxLimitForCompactHeaps = 160 * 2 ** 20
+
 /** @param limit in bytes; 0 or undefined if there is none */
 export function isLowMemoryLimit(limit: number | undefined): boolean {
   return limit !== undefined && limit > 0 && limit < minOrdinaryLimit
@@ -25,4 +28,5 @@ export function adaptToMemoryLimit(limit: number): void {
   setFlagsFromString('--no-allocation-site-pretenuring')
   // The largest size of this thread's young generation is fixed by now, but it can be kept from growing to that.
   if (limit <= maxLimitForFixedYoung) setFlagsFromString('--semi-space-growth-factor=1')
+  if (limit <= maxLimitForCompactHeaps) setFlagsFromString('--optimize-for-size')
 }

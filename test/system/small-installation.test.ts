@@ -26,15 +26,21 @@ const postSilence = (router: AlertRouter, comment: string) =>
 test.for([
   [100, 1000],
   [128, 5000],
-] as const)('in %i MiB, all of %i alerts are notified', async ([mebibytes, alerts], { skip }) => {
-  using limit = createMemoryLimit(mebibytes)
-  if (limit === undefined) return skip('a cgroup cannot be created here: that needs root on Linux')
-  const round = await (async () => {
-    await using stage = new Stage({ kind: 'tocsin', program: [...limit.prefix, ...serverCommand], form: 'short' })
-    return await day(alerts).round(stage)
-  })().catch((error: Error) => ({ faults: [error.message] }))
-  expect({ kills: limit.kills(), faults: round.faults }).toEqual({ kills: 0, faults: [] })
-})
+] as const)(
+  'in %i MiB, all of %i alerts are notified, and their history is read',
+  async ([mebibytes, alerts], { skip }) => {
+    using limit = createMemoryLimit(mebibytes)
+    if (limit === undefined) return skip('a cgroup cannot be created here: that needs root on Linux')
+    const round = await (async () => {
+      await using stage = new Stage({ kind: 'tocsin', program: [...limit.prefix, ...serverCommand], form: 'short' })
+      const result = await day(alerts).round(stage)
+      // This starts the thread that indexes the history. Otherwise, the speed of the machine would decide whether it runs before the test ends.
+      for (const server of stage.servers) await server.get('/api/tocsin/v1/history?limit=1')
+      return result
+    })().catch((error: Error) => ({ faults: [error.message] }))
+    expect({ kills: limit.kills(), faults: round.faults }).toEqual({ kills: 0, faults: [] })
+  },
+)
 
 test.each(['recovers', 'is killed'])(
   'while the disk stalls, the server notifies and answers, and loses nothing if it %s',

@@ -6,7 +6,7 @@ import { bulkIf } from '../../../test/support/bulk.ts'
 import { ManualClock } from '../../../test/support/manual-clock.ts'
 import { randomNumbers } from '../../../test/support/random.ts'
 import { hour, minute } from '../../model/time/instant.ts'
-import { ReadModel } from './read-model.ts'
+import { ReadModel, reservedMemory } from './read-model.ts'
 
 const filters = ['', '?silenced=false', '?filter=team%3Ddb', `?filter=${encodeURIComponent('team=~"db|web"')}`]
 
@@ -76,7 +76,7 @@ for (const rounds of [1, 8])
   })
 
 test('the caches are dropped when the alerts have become too many for the memory', async () => {
-  const { server, deps } = apiFixture({ deps: { memoryLimit: 20_000 } })
+  const { server, deps } = apiFixture({ deps: { memoryLimit: reservedMemory + 20_000 } })
   const add = (alertname: string) =>
     server.inject({ method: 'POST', url: '/api/v2/alerts', payload: [{ labels: { alertname } }] })
   const listed = async () => (await server.inject('/api/v2/alerts')).json().length

@@ -20,8 +20,11 @@ import { AlertSerializer } from './alert-serializer.ts'
  */
 const idleTimeout: Duration = 5 * minute
 
+/** The part of the memory limit that is not available for alerts, in bytes. The process needs it under load, while the history's thread runs. */
+export const reservedMemory = 128 * 2 ** 20
+
 /**
- * Alerts are cached only if the memory limit has this many bytes for each alert. An alert and its JSON take about a third of that.
+ * Alerts are cached only if the rest of the limit has this many bytes for each alert. An alert and its JSON take about a third of that.
  * Responses are slower without the cache, but a single request cannot double the memory and get the process killed.
  */
 const minMemoryPerAlert = 8192
@@ -86,7 +89,7 @@ export class ReadModel implements Disposable {
 
   #touchCaches(): ReadModelCaches {
     const { clock, alerts, memoryLimit = Number.POSITIVE_INFINITY } = this.#sources
-    const cachesAlerts = alerts.size * minMemoryPerAlert <= memoryLimit
+    const cachesAlerts = reservedMemory + alerts.size * minMemoryPerAlert <= memoryLimit
     if (cachesAlerts !== this.#cachesAlerts) this.#evict()
     this.#cachesAlerts = cachesAlerts
     this.#lastRead = clock.now()

@@ -97,6 +97,11 @@ export class Stage implements AsyncDisposable {
     this.loopDelays.push(...(await this.#loopDelay()))
   }
 
+  /** The servers that were started, oldest first. */
+  get servers(): readonly Server[] {
+    return this.#servers
+  }
+
   /** The highest resident size of a server, in bytes. */
   get peakMemory(): number {
     return this.#peakMemory

@@ -56,6 +56,8 @@ export class AlertStore implements AsyncDisposable {
   readonly #pendingResolves = new Set<Fingerprint>()
   /** The alerts that were loaded from disk at the start, and that no client has resent since. */
   readonly #restored = new Set<Fingerprint>()
+  /** The alerts whose present version has come from another instance. */
+  readonly #copies = new Set<Fingerprint>()
   /** The alerts whose ends were put off because their resends could not arrive, each with the end that it would have had. */
   readonly #ownEnds = new Map<Fingerprint, Instant>()
   #referenceSource: ReferenceSource = () => new Set()
@@ -89,7 +91,7 @@ export class AlertStore implements AsyncDisposable {
    *
    * Follows Alertmanager's provider/mem/mem.go (Put).
    */
-  async put(alerts: readonly Alert[]): Promise<void> {
+  async put(alerts: readonly Alert[], from: 'client' | 'other instance' = 'client'): Promise<void> {
     const now = this.#clock.now()
     const hasListeners = this.#bus.hasListeners('alert changed')
     const stored: Alert[] = []
@@ -114,6 +116,8 @@ export class AlertStore implements AsyncDisposable {
         this.#alerts.set(alert)
         mustWait = true
       }
+      if (from === 'other instance') this.#copies.add(fingerprint)
+      else if (this.#copies.size > 0) this.#copies.delete(fingerprint)
       if (this.#pendingResolves.size > 0) this.#pendingResolves.delete(fingerprint)
       const isConfirmedAfterRestart = this.#restored.size > 0 && this.#restored.delete(fingerprint)
       if (hasListeners) this.#bus.emit({ type: 'alert changed', alert, previous, now, isConfirmedAfterRestart })
@@ -202,6 +206,11 @@ export class AlertStore implements AsyncDisposable {
     return this.#restored.has(fingerprint)
   }
 
+  /** True for an alert that has come from another instance, until a client resends it to this one. */
+  isCopy(fingerprint: Fingerprint): boolean {
+    return this.#copies.has(fingerprint)
+  }
+
   /**
    * Sets the function that returns the alerts that groups still hold. These alerts stay on disk, even after the garbage
    * collection has removed them.
@@ -239,6 +248,7 @@ export class AlertStore implements AsyncDisposable {
     for (const alert of resolved) {
       const { fingerprint } = alert.labels
       this.#restored.delete(fingerprint)
+      this.#copies.delete(fingerprint)
       this.#ownEnds.delete(fingerprint)
       this.#pendingResolves.add(fingerprint)
       this.#bus.emit({ type: 'alert removed', alert })

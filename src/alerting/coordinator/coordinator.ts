@@ -343,11 +343,15 @@ export class Coordinator {
   }
 
   #awaitFirstRound(now: Instant): void {
-    const { downtimeRecord, alerts, clock } = this.#options
+    const { downtimeRecord, alerts, notificationLog, clock } = this.#options
     if (downtimeRecord === undefined || Iterator.from(alerts.all()).some((alert) => !isResolvedAt(alert, now))) return
-    this.#firstRound = new FirstRound(clock, (labels) =>
-      this.config.inhibitRules.some(({ targetMatchers }) => matchAll(targetMatchers, labels)),
-    )
+    const isEmpty = alerts.size === 0
+    this.#firstRound = new FirstRound({
+      clock,
+      mayBeInhibited: (labels) =>
+        this.config.inhibitRules.some(({ targetMatchers }) => matchAll(targetMatchers, labels)),
+      hasUnknownIncidents: () => isEmpty && notificationLog.openReceivers('all ways').size > 0,
+    })
   }
 
   /** As after a downtime, flushes wait for the resends of the alerts that would have timed out, unless other instances have received them. */

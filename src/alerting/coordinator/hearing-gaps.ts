@@ -70,7 +70,9 @@ export class HearingGaps {
         const { labels, updatedAt, endsAt } = alert
         const ownEnd = alerts.ownEndOf(alert)
         const life = Math.min(ownEnd - updatedAt.at, 2 * maxResendWait)
-        const isUnheard = updatedAt.at <= since && ownEnd > Math.min(since, deafSince) && life > 0
+        // Prometheus posts to every instance. So the copies stand for its refused posts, and cease when the other instances stop or refuse it too.
+        const isCopied = alerts.isCopy(labels.fingerprint) && isFromRule(alert)
+        const isUnheard = (updatedAt.at <= since || isCopied) && ownEnd > Math.min(since, deafSince) && life > 0
         const isEnding = endsAt.at < now + 0.75 * life && (endsAt.at > now || deafSince < since)
         const isCurrent = isUnheard && isEnding && alerts.get(labels.fingerprint) === alert
         return isCurrent && (isLasting || isFromRule(alert)) ? alerts.prolong(alert, now + life, since + 1) : []

@@ -113,7 +113,7 @@ export class SharedAlerts implements SharedTable {
     })
     this.#isMerging = true
     // `put` emits its events before it returns the promise, so the flag is needed only during the call.
-    const stored = alerts.put(newer)
+    const stored = alerts.put(newer, 'other instance')
     this.#isMerging = false
     await stored
     return newer.map(({ labels }) => labels.fingerprint)

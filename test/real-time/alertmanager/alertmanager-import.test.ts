@@ -32,6 +32,13 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url}hook' }] }]
   )
   const at = (seconds: number): string => new Date(Date.now() + seconds * 1000).toISOString()
   const alert = (name: string, endsAt = at(3600)) => ({ labels: { alertname: name, ü: 'x' }, startsAt: at(-1), endsAt })
+  const startsAt = at(-1)
+  const fromRule = (instance: string, endsAt = at(240)) => ({
+    labels: { alertname: 'Pair', instance },
+    startsAt,
+    endsAt,
+    generatorURL: 'http://prometheus.example/graph',
+  })
   let before: ListedSilence[]
   {
     await using old = await startRouter('alertmanager', { configFile, directory: scratch.path })
@@ -49,8 +56,8 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url}hook' }] }]
       }
       expect((await old.post('/api/v2/silences', silence)).status).toBe(200)
     }
-    await old.post('/api/v2/alerts', [alert('Notified'), alert('Ends'), alert('Quiet')])
-    await expect.poll(() => sink.arrivals.length, { timeout: 10_000 }).toBe(2)
+    await old.post('/api/v2/alerts', [alert('Notified'), alert('Ends'), alert('Quiet'), fromRule('x'), fromRule('y')])
+    await expect.poll(() => sink.arrivals.length, { timeout: 10_000 }).toBe(3)
     await new Promise((resolve) => setTimeout(resolve, 500))
     before = (await old.get('/api/v2/silences')) as ListedSilence[]
     await old.process.stop()
@@ -59,10 +66,11 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url}hook' }] }]
 
   await using router = await startRouter('tocsin', { configFile, directory: scratch.path })
   expect(await router.get('/api/v2/silences')).toEqual(before)
-  await router.post('/api/v2/alerts', [alert('Notified'), alert('Quiet'), alert('Ends', at(0))])
-  await expect.poll(() => sink.arrivals.length, { timeout: 10_000 }).toBe(3)
+  // The other alert of the pair is not resent yet, so their incident must stay open.
+  await router.post('/api/v2/alerts', [alert('Notified'), alert('Quiet'), alert('Ends', at(0)), fromRule('x', at(0))])
+  await expect.poll(() => sink.arrivals.length, { timeout: 10_000 }).toBe(4)
   await new Promise((resolve) => setTimeout(resolve, 2000))
-  expect(sink.arrivals.slice(2).map(({ payload }) => [payload.groupLabels.alertname, payload.status])).toEqual([
+  expect(sink.arrivals.slice(3).map(({ payload }) => [payload.groupLabels.alertname, payload.status])).toEqual([
     ['Ends', 'resolved'],
   ])
 })

@@ -83,11 +83,18 @@ export interface DeliveryProblem {
   readonly error: string
 }
 
+/** How far a mail has got with its recipients. */
+export interface MailProgress {
+  /** Those that need no further attempt, because they were accepted or refused permanently. */
+  readonly done: readonly string[]
+  /** Those that were refused for now. */
+  readonly deferred: readonly string[]
+}
+
 /** Says that a mail server has accepted a mail for some recipients, and has refused others for now. */
 export interface Deferral {
-  /** The recipients that need no further attempt, because they were accepted or refused permanently. */
-  readonly done: readonly string[]
-  /** The replies for the other recipients. */
+  readonly progress: MailProgress
+  /** The replies for the deferred recipients. */
   readonly error: string
 }
 
@@ -151,8 +158,8 @@ export interface Delivery {
   readonly style?: MessageStyle | undefined
   /** Identifies the group and the integration: the key of their entry in the notification log. */
   readonly logKey: string
-  /** The recipients that a mail leaves out (`Deferral.done`). */
-  readonly doneRecipients?: readonly string[] | undefined
+  /** Present if a mail is retried for some of its recipients. */
+  readonly progress?: MailProgress | undefined
   /** The page on which the alerts can be acknowledged. Absent unless the receiver has `acknowledge_links`, and an alert fires. */
   readonly acknowledgeURL?: string | undefined
   /** Who has acknowledged firing alerts, such as `day-shift (2 of 3 alerts)`. Absent if no one has. */

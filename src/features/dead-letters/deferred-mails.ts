@@ -6,6 +6,7 @@
 import { prepareWithGroup, scopeOf } from '../../alerting/pipeline/delivery/present-notification.ts'
 import { isResolvedAt } from '../../model/alert.ts'
 import type { EventOf } from '../../model/events/event.ts'
+import type { MailProgress } from '../../model/notification.ts'
 import { type Duration, hour, minute, second } from '../../model/time/instant.ts'
 import type { Timer } from '../../platform/event-loop/clock.ts'
 import type { Row, Table } from '../../platform/storage/storage.ts'
@@ -39,8 +40,7 @@ export interface DeferredMailsOptions extends Pick<Services, 'clock' | 'bus' | '
 interface WaitingMail extends Row {
   /** What would become a dead letter. All of its alerts are owed. */
   readonly letter: DeadLetter
-  /** See `Deferral.done`. */
-  readonly done: readonly string[]
+  readonly progress: MailProgress
 }
 
 export class DeferredMails {
@@ -85,9 +85,9 @@ export class DeferredMails {
     const rest = known && notification.way.kind === 'group' ? withoutAlerts(known.letter, alerts) : undefined
     const now = this.#options.clock.now()
     if (deferral !== undefined) {
-      const { done, error } = deferral
+      const { progress, error } = deferral
       const letter = withOwedOf(rest, newLetter({ ...notification, alerts }, { integration, error, owed: alerts, now }))
-      const mail = { key, letter, done, updatedAt: now, expiresAt: known?.expiresAt ?? now + maxDeferral }
+      const mail = { key, letter, progress, updatedAt: now, expiresAt: known?.expiresAt ?? now + maxDeferral }
       if (known !== undefined || this.#waiting.size < maxDeadLetters) this.#store(mail)
       else this.#giveUp(mail, `too many mails wait for their recipients: ${error}`)
     } else if (known && rest) this.#store({ ...known, letter: rest })
@@ -114,9 +114,9 @@ export class DeferredMails {
 
   async #deliver(mail: WaitingMail): Promise<void> {
     const { clock, deliveries } = this.#options
-    const { key, letter, done, expiresAt } = mail
+    const { key, letter, progress, expiresAt } = mail
     const { notification } = letter
-    const delivery = deliveries.loops.deliverRemainder({ ...letter, done }, expiresAt)
+    const delivery = deliveries.loops.deliverRemainder({ ...letter, progress }, expiresAt)
     this.#waiting.set(key, { mail, timer: delivery })
     const result = await delivery.result
     await prepareWithGroup(notification, deliveries.present)
@@ -152,5 +152,5 @@ export class DeferredMails {
 function decodeWaitingMail(value: unknown): WaitingMail | undefined {
   const row = value as WaitingMail // the storage has checked the fields of `Row`, and the others are checked here
   const letter = letterFormat.decode(row.letter)
-  return letter && Array.isArray(row.done) ? { ...row, letter } : undefined
+  return letter && [row.progress?.done, row.progress?.deferred].every(Array.isArray) ? { ...row, letter } : undefined
 }

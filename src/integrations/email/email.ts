@@ -4,6 +4,7 @@
 import { randomBytes } from 'node:crypto'
 import { hostname } from 'node:os'
 import { markups } from '../../model/message/markup.ts'
+import type { Deferral } from '../../model/notification.ts'
 import { abortReason } from '../../platform/network/abort-reason.ts'
 import type { WriteText } from '../../platform/template/execute.ts'
 import {
@@ -14,7 +15,7 @@ import {
   type RequestInput,
   type SendResult,
 } from '../contract.ts'
-import type { MailCredentials, MailServer, OutgoingMail } from '../mail.ts'
+import type { MailCredentials, MailServer, OutgoingMail, RefusedRecipient } from '../mail.ts'
 import { reportLeftOut } from '../rendering/fit-outline.ts'
 import { namingOption, optionRenderer } from '../rendering/option-renderer.ts'
 import { type Payload, payloadOf } from '../rendering/payload.ts'
@@ -55,10 +56,11 @@ export const email = defineIntegration({
 
 /** Submits a mail. Each recipient that the server refuses while it accepts others is a problem of a sent notification. */
 async function send(attempt: Attempt<EmailConfig>, mail: OutgoingMail): Promise<SendResult> {
-  const { doneRecipients = [] } = attempt.delivery
-  const to = mail.to.filter((recipient) => !doneRecipients.includes(recipient))
+  const { done = [], deferred = mail.to } = attempt.delivery.progress ?? {}
+  const to = mail.to.filter((recipient) => !done.includes(recipient))
   // Entries are identified by their position. If no recipient is the same, a reload may have put another entry in this place.
-  if (doneRecipients.length > 0 && (to.length === 0 || to.length === mail.to.length))
+  const isSameEntry = to.length < mail.to.length || to.some((recipient) => deferred.includes(recipient))
+  if (done.length > 0 && (to.length === 0 || !isSameEntry))
     throw new IntegrationError('to has changed before the recipients that were refused for now had the mail')
   const result = await attempt.submitMail({ ...mail, to }, serverWithTokens(attempt))
   if (!result.sent) {
@@ -72,10 +74,18 @@ async function send(attempt: Attempt<EmailConfig>, mail: OutgoingMail): Promise<
     reason: isPermanent ? ('clientError' as const) : ('other' as const),
     error,
   }))
-  const deferred = refusals.filter(({ isPermanent }) => !isPermanent)
-  const done = mail.to.filter((address) => !deferred.some(({ recipient }) => recipient === address))
-  const deferral = { done, error: deferred.map(({ error }) => error).join('; ') }
-  return { sent: true, problems, ...(deferred.length > 0 && { deferral }) }
+  const deferral = deferralOf(
+    mail,
+    refusals.filter(({ isPermanent }) => !isPermanent),
+  )
+  return { sent: true, problems, ...(deferral && { deferral }) }
+}
+
+function deferralOf({ to }: OutgoingMail, temporary: readonly RefusedRecipient[]): Deferral | undefined {
+  if (temporary.length === 0) return undefined
+  const deferred = temporary.map(({ recipient }) => recipient)
+  const done = to.filter((address) => !deferred.includes(address))
+  return { progress: { done, deferred }, error: temporary.map(({ error }) => error).join('; ') }
 }
 
 function serverWithTokens(input: MailServerInput<EmailConfig>): MailServer {

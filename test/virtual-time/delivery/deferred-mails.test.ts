@@ -78,6 +78,14 @@ test('goes to the address that a reload has corrected', async () => {
   expect(server.mails()).toEqual(['a@x AlertA', 'c@x AlertA'])
 })
 
+test('reaches that recipient even if the others are no longer in `to`', async () => {
+  await using server = await greylisting()
+  await server.reload(configWith({ to: 'b@x' }))
+  delete server.state.reply
+  await server.until(100)
+  expect(server.mails()).toEqual(['a@x AlertA', 'b@x AlertA'])
+})
+
 test('is a dead letter, and goes to no one else, if a reload has put another entry in its place', async () => {
   await using server = await greylisting()
   await server.reload(configWith({ to: 'boss@x' }))

@@ -390,7 +390,7 @@ export class DeliveryLoop {
       reason,
       added,
       logKey: outgoing.key,
-      ...(outgoing.doneRecipients && { doneRecipients: outgoing.doneRecipients }),
+      ...(outgoing.progress && { progress: outgoing.progress }),
       ...(previous && { previous }),
       ...(lastNotified !== undefined && { lastNotified }),
     }
@@ -409,7 +409,7 @@ export class DeliveryLoop {
     const { insteadOf } = this.#turn
     const took = this.#options.clock.now() - startedAt
     this.#options.bus.emit({
-      type: outgoing.doneRecipients ? 'remainder sent' : 'notification sent',
+      type: outgoing.progress ? 'remainder sent' : 'notification sent',
       integration,
       notification,
       reason,
@@ -519,7 +519,7 @@ export class DeliveryLoop {
     this.#settle(pending, false)
     const { integration, findSender } = this.#ties
     // Failures of an integration that a reload has removed are not reported, and that of a remainder is reported by whoever has asked for it.
-    if (pending.lastFailure === undefined || findSender() === undefined || pending.outgoing.doneRecipients) return
+    if (pending.lastFailure === undefined || findSender() === undefined || pending.outgoing.progress) return
     const { reason, error, payload } = pending.lastFailure
     const { attempts } = pending
     const { notification } = pending.outgoing

@@ -4,6 +4,7 @@
 import type { AttemptResult } from '../../../integrations/integration.ts'
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
+import type { MailProgress } from '../../../model/notification.ts'
 import { type DeliveryData, firingIn, type Notification } from '../../../model/notification.ts'
 import { type Duration, second } from '../../../model/time/instant.ts'
 import { isFromOutbox } from '../../../model/way.ts'
@@ -70,8 +71,8 @@ export class Outgoing {
   readonly key: string
   /** Whether the loop retries after a temporary failure. */
   readonly mayRetry: boolean = true
-  /** The recipients that a mail leaves out. */
-  readonly doneRecipients: readonly string[] | undefined
+  /** Defined if a mail is retried for some of its recipients. */
+  readonly progress: MailProgress | undefined
   readonly #sources: OutgoingSources
   #notification: Notification
   #followsAlerts: boolean

@@ -3,7 +3,7 @@
 
 import type { AttemptResult } from '../../../integrations/integration.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
-import type { Notification } from '../../../model/notification.ts'
+import type { MailProgress, Notification } from '../../../model/notification.ts'
 import { findUpdate } from './notification-update.ts'
 import { type Comparison, Outgoing, type OutgoingSources } from './outgoing.ts'
 import type { Sender } from './sender.ts'
@@ -13,20 +13,19 @@ export interface DeferredMail {
   readonly integration: IntegrationRef
   /** Has the alerts that they need. */
   readonly notification: Notification
-  /** See `Deferral.done`. */
-  readonly done: readonly string[]
+  readonly progress: MailProgress
 }
 
 export class Remainder extends Outgoing {
-  override readonly doneRecipients: readonly string[]
+  override readonly progress: MailProgress
   /** That of the last attempt. */
   result: AttemptResult | undefined
   readonly #owed: ReadonlySet<string>
   #attempt: PromiseWithResolvers<void> | undefined
 
-  constructor({ integration, notification, done }: DeferredMail, sources: OutgoingSources) {
+  constructor({ integration, notification, progress }: DeferredMail, sources: OutgoingSources) {
     super(notification, integration, sources)
-    this.doneRecipients = done
+    this.progress = progress
     this.#owed = new Set(notification.alerts.map(({ labels }) => labels.fingerprint))
     this.followAlerts()
   }

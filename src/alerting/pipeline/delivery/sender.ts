@@ -90,7 +90,7 @@ export class Sender {
       attempt,
       took,
       ...(result.sent ? {} : { error: result.error, retry: result.retry }),
-      ...(delivery.doneRecipients && { isRemainder: true }),
+      ...(delivery.progress && { isRemainder: true }),
     })
     return result
   }

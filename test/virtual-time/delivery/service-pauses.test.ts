@@ -130,6 +130,23 @@ describe('Retry-After', () => {
     expect(server.accepted).toContain('6 one/ AlertB')
   })
 
+  test('and before the storms of three teams', async () => {
+    const teams = ['a', 'b', 'c', 'd']
+    let requests = 0
+    await using server = await withScriptedServices(
+      {
+        route: { receiver: 'a', routes: teams.map((team) => ({ receiver: team, matchers: [`team="${team}"`] })) },
+        receivers: teams.map((team) => slack(team, 'http://one/')),
+      },
+      { http: () => (requests++ % 3 ? { status: 429, headers: { 'retry-after': '1' } } : undefined) },
+    )
+    for (const team of ['a', 'c', 'd']) await server.fire(names(60), { team })
+    await server.until(5.5)
+    await server.fire('AlertB', { team: 'b' })
+    await server.until(10)
+    expect(server.accepted.join()).toContain('AlertB')
+  })
+
   test('for one message again and again lets the others through', async () => {
     await using server = await withScriptedServices(
       { route, receivers: [slack('a', 'http://one/'), { name: 'b' }] },

@@ -30,8 +30,8 @@ export class ServiceQueue {
   readonly #backoff: Backoff
   readonly #tasks = new FairQueue<Task>()
   readonly #queue: PQueue<FairOrder, TaskOptions>
-  /** The receiver whose attempt has last succeeded since the last pause. */
-  #served: Party
+  /** The receivers that have had a success, the most recent last. */
+  readonly #served = new Set<Party>()
   /** The waiting places that have not been woken for a pause. */
   readonly #unaware = new Set<Place>()
   #pause: Pause | undefined
@@ -73,7 +73,8 @@ export class ServiceQueue {
     const { isPaused } = this.#queue
     if (failure === undefined) {
       this.#backoff.reset()
-      this.#served = receiver
+      this.#served.delete(receiver)
+      this.#served.add(receiver)
     }
     if (failure?.isLoginRefused) {
       if (!isPaused) this.#begin(failure, this.#backoff.next())
@@ -108,9 +109,8 @@ export class ServiceQueue {
     this.#timer?.cancel()
     this.#timer = this.#clock.at(until, () => {
       if (!isLoginRefused) this.#pause = undefined
-      // A service may take only one message between two pauses. That one must not always be the same receiver's.
-      this.#tasks.moveToBack(this.#served)
-      this.#served = undefined
+      // A service may take only one message between two pauses. That one goes to the receiver that has gone longest without.
+      for (const receiver of this.#served) this.#tasks.moveToBack(receiver)
       this.#queue.start()
     })
     // Timers spread the work of thousands of waiting groups over several event loop iterations.

@@ -93,8 +93,8 @@ export class Group {
   #isDelivered: boolean
   /** The number of flushes that are being delivered. There can be several while a receiver is slow or down. */
   #inFlight = 0
-  /** True if the last flush has left alerts out (`GroupOwner.waitsUntil`). */
-  #holdsAlerts = false
+  /** True if the last flush has left its resolved alerts out (`GroupOwner.waitsUntil`). */
+  #holdsResolutions = false
   #isStopped = false
 
   constructor(options: GroupOptions) {
@@ -330,12 +330,12 @@ export class Group {
     let firstEnd = Number.POSITIVE_INFINITY
     for (const alert of this.#alerts) {
       const end = this.#owner.waitsUntil?.(alert)
-      if (end === undefined) alerts.push(alert)
-      else firstEnd = Math.min(firstEnd, end)
+      if (end === undefined || isResolvedAt(alert, now)) alerts.push(alert)
+      if (end !== undefined) firstEnd = Math.min(firstEnd, end)
     }
-    // Resolutions wait too. Without the alert that still fires, they would close its incident.
-    this.#holdsAlerts = alerts.length < this.#alerts.size
-    if (this.#holdsAlerts) alerts = alerts.filter((alert) => !isResolvedAt(alert, now))
+    // Alone, resolutions would close the incident of alerts that still fire. Beside a firing alert they must go, or the log would count them as old.
+    this.#holdsResolutions = Number.isFinite(firstEnd) && alerts.every((alert) => isResolvedAt(alert, now))
+    if (this.#holdsResolutions) alerts = []
     if (firstEnd < nextFlush) this.#runAt(firstEnd, () => this.flushNow())
     this.awaitsFirstRound = false
     this.#alerts.markAllProcessed()
@@ -347,7 +347,7 @@ export class Group {
     // `now - 1` excludes alerts that resolve after the flush, but in the same millisecond. It also excludes alerts that
     // resolved in this millisecond before the flush, so these may be flushed again after a restart. The notification
     // log then prevents a second notification.
-    if (!this.#holdsAlerts) this.#resolvedNotifiedThrough = Math.max(this.#resolvedNotifiedThrough, now - 1)
+    if (!this.#holdsResolutions) this.#resolvedNotifiedThrough = Math.max(this.#resolvedNotifiedThrough, now - 1)
     const resolved = alerts.filter((alert) => isResolvedAt(alert, now))
     if (resolved.length === 0) return
     for (const alert of resolved) this.#removeUnlessUpdated(alert)

@@ -1,6 +1,6 @@
 // Only time in which Tocsin could hear counts against an alert. As from Prometheus, alerts keep their start, and have four minutes to live.
 
-import { describe, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { ack } from '../../support/timeline/intervention-words.ts'
 import { timeline } from '../../support/timeline/timeline.ts'
 import {
@@ -78,15 +78,25 @@ describe('a start without alerts', () => {
   test('pages an old symptom without a cause after one round', () =>
     started.every('1m', ...old('Symptom', '5s')).sends('2m5s /a first notification: Symptom'))
 
-  test('closes no incident for a resolved alert while a symptom of its group waits', () => {
-    const on = (instance: string) =>
-      post(alert('Symptom', { labels: { instance }, startsAt: start, endsAt: 'now+4m', generatorURL }))
-    return started
-      .every('1m', { to: '3m' }, on('x'))
-      .every('1m', { to: '3m' }, on('y'))
-      .at('3m10s', crashAndSetClock(600))
-      .every('1m', { from: '4m', to: '10m' }, on('x'))
-      .sends('30s /a first notification: Symptom@x Symptom@y', '7m10s /a some alerts resolved: Symptom@x -Symptom@y')
+  const on = (instance: string, startsAt: string = start) =>
+    post(alert('Symptom', { labels: { instance }, startsAt: startsAt as typeof start, endsAt: 'now+4m', generatorURL }))
+  const onlyOneIsResent = started
+    .every('1m', { to: '3m' }, on('x'))
+    .every('1m', { to: '3m' }, on('y'))
+    .at('3m10s', crashAndSetClock(600))
+    .every('1m', { from: '4m', to: '10m' }, on('x'))
+
+  test('closes no incident for a resolved alert while a symptom of its group waits', () =>
+    onlyOneIsResent.sends(
+      '30s /a first notification: Symptom@x Symptom@y',
+      '7m10s /a some alerts resolved: Symptom@x -Symptom@y',
+    ))
+
+  test('loses no resolution if a new alert joins that group', async () => {
+    const lines = await onlyOneIsResent
+      .every('1m', { from: '4m', to: '10m' }, on('z', '2026-01-05T12:14:00Z'))
+      .accepted()
+    expect(lines.join()).toContain('-Symptom@y')
   })
 
   test('delays no symptom that has begun since', () =>

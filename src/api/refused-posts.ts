@@ -22,15 +22,19 @@ interface Client {
   readonly request?: string
 }
 
-/** The refusals of one client. */
+/** How many refused clients are remembered for one address. */
+const maxClients = 10
+
+/** The refusals of one address. */
 interface Series {
-  readonly address: string
   readonly first: Instant
   last: Instant
   longestPause: Duration
   cause: string
-  /** The first refusal since a post of this client was accepted. Undefined if the last one was accepted. */
-  unheardSince: Instant | undefined
+  /** The clients whose last post was refused, by `keyOf`. */
+  readonly unheard: Set<string>
+  /** When `unheard` has last been empty. */
+  unheardSince: Instant
   /** When `onGap` was last called. */
   reportedAt: Instant
 }
@@ -38,16 +42,16 @@ interface Series {
 interface RefusalWatchOptions {
   readonly clock: Clock
   readonly bus: EventBus
-  /** Called for a refusal, but at most once a second for each client. */
+  /** Called for a refusal, but at most once a second for each address. */
   readonly onGap: (refused: RefusedPosts) => void
 }
 
 export class RefusalWatch implements Disposable {
   readonly #options: RefusalWatchOptions
-  /** By `keyOf` the client. */
+  /** By address. */
   readonly #series = new LruMap<Series>(100)
-  /** The addresses from which posts were accepted. */
-  readonly #heard = new LruMap<true>(1000)
+  /** When a post was last accepted from each address. */
+  readonly #heardAt = new LruMap<Instant>(1000)
   #timer: Timer | undefined
 
   constructor(options: RefusalWatchOptions) {
@@ -57,24 +61,27 @@ export class RefusalWatch implements Disposable {
   /** Says whose posts keep being refused, and why. Undefined if there is no such client. */
   get problem(): string | undefined {
     const now = this.#options.clock.now()
-    const texts = [...this.#series.keys()].flatMap((key) => {
-      const series = this.#series.get(key)
-      return series && now < endOf(series) ? `${series.address}: ${series.cause}` : []
+    const texts = [...this.#series.keys()].flatMap((address) => {
+      const series = this.#series.get(address)
+      return series && now < endOf(series) ? `${address}: ${series.cause}` : []
     })
-    return texts.length === 0 ? undefined : [...new Set(texts)].slice(0, 5).join('; ')
+    return texts.length === 0 ? undefined : texts.slice(0, 5).join('; ')
   }
 
-  /** Call this for each response to a post of alerts. */
-  answered(client: Client, status: number): void {
+  /**
+   * Call this for each response to a post of alerts.
+   * @param isHeard whether its valid alerts were stored
+   */
+  answered(client: Client, status: number, isHeard: boolean): void {
     // After any other redirect, a client sends a GET without the alerts.
     if (status === 307 || status === 308) return
-    // With 400, the valid alerts of the post are stored, so the client is still heard.
-    const isHeard = status < 300 || status === 400
     if (status >= 300) this.#refused(client, `status ${status}, ${causes[status] ?? "see the client's log"}`, isHeard)
     if (!isHeard) return
-    if (this.#heard.get(client.address) === undefined) this.#heard.set(client.address, true)
-    const series = this.#series.size > 0 ? this.#series.get(keyOf(client)) : undefined
-    if (series !== undefined) series.unheardSince = undefined
+    const { address } = client
+    this.#heardAt.set(address, this.#options.clock.now())
+    const unheard = this.#series.get(address)?.unheard
+    // A failed handshake has no request.
+    if (unheard?.size) for (const each of [client, { address }]) unheard.delete(keyOf(each))
   }
 
   /**
@@ -82,7 +89,7 @@ export class RefusalWatch implements Disposable {
    * before, or if no one has.
    */
   handshakeFailed(address: string, cause: string): void {
-    if (this.#heard.size === 0 || this.#heard.get(address)) this.#refused({ address }, cause)
+    if (this.#heardAt.size === 0 || this.#heardAt.get(address) !== undefined) this.#refused({ address }, cause)
   }
 
   [Symbol.dispose](): void {
@@ -92,20 +99,22 @@ export class RefusalWatch implements Disposable {
   #refused(client: Client, cause: string, isHeard = false): void {
     const { clock, bus, onGap } = this.#options
     const now = clock.now()
-    const key = keyOf(client)
-    const known = this.#series.get(key)
-    const series =
+    const { address } = client
+    const known = this.#series.get(address)
+    const series: Series =
       known && Math.abs(now - known.last) < maxPause
         ? known
-        : { address: client.address, first: now, last: now, longestPause: 0, cause, unheardSince: now, reportedAt: 0 }
-    this.#series.set(key, series)
+        : { first: now, last: now, longestPause: 0, cause, unheard: new Set(), unheardSince: now, reportedAt: 0 }
+    this.#series.set(address, series)
     series.longestPause = Math.max(series.longestPause, now - series.last)
     series.last = now
     series.cause = cause
-    series.unheardSince ??= now
+    if (series.unheard.size === 0) series.unheardSince = now
+    if (!isHeard && series.unheard.size < maxClients) series.unheard.add(keyOf(client))
     if (Math.abs(now - series.reportedAt) < second) return
     series.reportedAt = now
-    if (!isHeard) onGap({ since: series.unheardSince, isLasting: now > series.first })
+    if (!isHeard)
+      onGap({ since: series.unheardSince, heardAt: this.#heardAt.get(address), isLasting: now > series.first })
     if (now >= endOf(series)) return
     bus.emit({ type: 'problems changed' })
     this.#timer?.cancel()
@@ -114,8 +123,8 @@ export class RefusalWatch implements Disposable {
 }
 
 /** A hash, so that no credentials are kept. */
-function keyOf({ address, request = '' }: Client): string {
-  return hash('sha256', `${address} ${request}`)
+function keyOf({ request = '' }: Client): string {
+  return hash('sha256', request)
 }
 
 /** Returns when a series stops being a problem: once the client has missed three turns. 0 while it may be a stray request. */
@@ -137,13 +146,14 @@ const causes: Readonly<Record<number, string>> = {
 }
 
 const plugin: FastifyPluginCallback<{ readonly watch: Pick<RefusalWatch, 'answered'> }> = (server, { watch }, done) => {
-  server.addHook('onResponse', (request, reply, next) => {
+  server.addHook('onSend', (request, { statusCode }, payload, next) => {
     // Any path with this end counts, because a wrong prefix is one of the reasons.
-    if (request.method === 'POST' && /\/api\/v[12]\/alerts\/?(?:\?|$)/.test(request.url))
-      watch.answered(
-        { address: request.ip ?? '', request: `${request.url} ${request.headers.authorization}` },
-        reply.statusCode,
-      )
+    if (request.method === 'POST' && /\/api\/v[12]\/alerts\/?(?:\?|$)/.test(request.url)) {
+      // The API answers with a JSON string if it has stored the valid alerts, and with an object if it could not read the body.
+      const isHeard = statusCode < 300 || (statusCode === 400 && String(payload).startsWith('"'))
+      const client = { address: request.ip ?? '', request: `${request.url} ${request.headers.authorization}` }
+      watch.answered(client, statusCode, isHeard)
+    }
     next()
   })
   done()

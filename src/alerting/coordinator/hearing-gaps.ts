@@ -10,10 +10,12 @@ import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
 import { maxResendWait } from './resend-wait.ts'
 
-/** The posts of one client that were refused since its last accepted one. */
+/** The posts from one address that were refused, and whose clients have not been accepted since. */
 export interface RefusedPosts {
   /** The time of the first. */
   readonly since: Instant
+  /** When a post from the address was last accepted, perhaps with other credentials. */
+  readonly heardAt?: Instant | undefined
   /** False while it may be a stray request. */
   readonly isLasting: boolean
 }
@@ -54,14 +56,15 @@ export class HearingGaps {
    * until the next one can come. Prometheus resends only twice in an alert's life, so for its alerts even the first refusal counts.
    * @param deafSince the start of a downtime whose resends are still awaited
    */
-  async refused({ since, isLasting }: RefusedPosts, deafSince: Instant = since): Promise<void> {
+  async refused(posts: RefusedPosts, deafSince: Instant = posts.since): Promise<void> {
     if (this.#isProlonging) return
     this.#isProlonging = true
-    await runWithinBudget(this.#prolongUnheard(since, isLasting, deafSince), this.#options.scheduler.startJob())
+    await runWithinBudget(this.#prolongUnheard(posts, deafSince), this.#options.scheduler.startJob())
     this.#isProlonging = false
   }
 
-  *#prolongUnheard(since: Instant, isLasting: boolean, deafSince: Instant): Generator<void, void, void> {
+  *#prolongUnheard(posts: RefusedPosts, deafSince: Instant): Generator<void, void, void> {
+    const { since, isLasting } = posts
     const { alerts, clock, onProlonged } = this.#options
     const all = [...alerts.all()]
     for (let first = 0; first < all.length; first += 500) {
@@ -70,9 +73,7 @@ export class HearingGaps {
         const { labels, updatedAt, endsAt } = alert
         const ownEnd = alerts.ownEndOf(alert)
         const life = Math.min(ownEnd - updatedAt.at, 2 * maxResendWait)
-        // Prometheus posts to every instance. So the copies stand for its refused posts, and cease when the other instances stop or refuse it too.
-        const isCopied = alerts.isCopy(labels.fingerprint) && isFromRule(alert)
-        const isUnheard = (updatedAt.at <= since || isCopied) && ownEnd > Math.min(since, deafSince) && life > 0
+        const isUnheard = ownEnd > Math.min(since, deafSince) && life > 0 && this.#mayBeResentIn(posts, alert, life)
         const isEnding = endsAt.at < now + 0.75 * life && (endsAt.at > now || deafSince < since)
         const isCurrent = isUnheard && isEnding && alerts.get(labels.fingerprint) === alert
         return isCurrent && (isLasting || isFromRule(alert)) ? alerts.prolong(alert, now + life, since + 1) : []
@@ -80,5 +81,14 @@ export class HearingGaps {
       if (prolonged.length > 0) onProlonged(prolonged, now)
       yield
     }
+  }
+
+  /** Whether the refused posts may be from the alert's own client. */
+  #mayBeResentIn({ since, heardAt = 0 }: RefusedPosts, alert: Alert, life: Duration): boolean {
+    const { at } = alert.updatedAt
+    // The address was not heard any more when the resend was due, as when a client is back at credentials that were refused before.
+    if (at <= since || (at <= heardAt && heardAt < at + life / 2)) return true
+    // Prometheus posts to every instance. Copies cease when the other instances stop, or refuse it too.
+    return isFromRule(alert) && this.#options.alerts.isCopy(alert.labels.fingerprint)
   }
 }

@@ -65,6 +65,38 @@ test('a client that is accepted does not hide a refused one with the same addres
   expect(await firing(server)).toBe(1)
 })
 
+test.each([
+  ['tries another wrong token', (count: number) => (count < 6 ? 'old' : 'typo')],
+  ['has a new wrong token each time', (count: number) => `token${count}`],
+  ['is accepted once in between', (count: number) => (count === 2 ? 'prometheus' : 'old')],
+])('an alert does not time out if its client %s', async (_, tokenAt) => {
+  await using server = await securedServer(webConfig('admin'))
+  await resend(server)
+  for (let count = 0; count < 14; count++) await resend(server, bearer(tokenOf(tokenAt(count))))
+  expect([await firing(server), await problems(server)]).toEqual([1, [expect.stringContaining('status 401')]])
+})
+
+test('nor if the body of its posts cannot be read', async () => {
+  await using server = await securedServer(webConfig('admin'))
+  await resend(server)
+  for (let count = 0; count < 10; count++) {
+    expect((await server.send('POST /api/v2/alerts', prometheus, 'no list')).status).toBe(400)
+    await server.clock.advance(minute)
+  }
+  expect(await firing(server)).toBe(1)
+})
+
+test('an alert times out if its client is still heard, although another one with its address is refused', async () => {
+  await using server = await securedServer(webConfig('admin'))
+  await resend(server, bearer(tokenOf('unknown')))
+  await resend(server)
+  for (let count = 0; count < 6; count++) {
+    expect((await server.send('POST /api/v2/alerts', prometheus, [])).status).toBe(200)
+    await resend(server, bearer(tokenOf('unknown')))
+  }
+  expect(await firing(server)).toBe(0)
+})
+
 test('an invalid alert beside valid ones is announced, but keeps no other alert firing', async () => {
   await using server = await securedServer(webConfig('admin'))
   await resend(server)

@@ -121,7 +121,7 @@ export class Forecaster {
     const isAcknowledged = about && this.#sources.acknowledgements.find(about.fingerprint)
     const waits = this.#playWaits(isStep && !isAcknowledged ? about : undefined)
     const dutyStartsAt = this.#flushes.duty?.startsAt ?? 0
-    // An earlier flush has reported the resolved alerts to another instance.
+    // An earlier flush has reported the resolved alerts to another member.
     let [scheduled, last, hasResolved] = [
       firstFlushFrom(dutyStartsAt, this.#flushes),
       target.last,

@@ -7,6 +7,7 @@ import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import { withMarks } from '../../model/marks.ts'
 import { addressedTo, firingIn, type Notification, namedReceiver } from '../../model/notification.ts'
+import type { Instant } from '../../model/time/instant.ts'
 import { type Address, idOf, isDetour } from '../../model/way.ts'
 import { snapshotOf } from '../dispatch/group.ts'
 import type { InForce } from '../escalation/escalation-sources.ts'
@@ -65,6 +66,13 @@ export class FormerWays {
       rest: hasNewcomers ? this.#withoutOthersResolutions(flushed, { all, group }) : flushed,
       isDone: Promise.all(results).then((each) => each.every(Boolean)),
     }
+  }
+
+  /** For a forecast: returns the alerts of a rota's group that `close` would leave to the member that is on call at `at`. */
+  leftToMember(snapshot: Notification, group: GroupHandle, at: Instant): Notification {
+    if (!snapshot.alerts.some((alert) => isResolvedAt(alert, snapshot.now))) return snapshot
+    const flushed = { ...snapshot, now: at }
+    return { ...this.#withoutOthersResolutions(flushed, { all: this.#incidentsOf(flushed), group }), now: snapshot.now }
   }
 
   /** Returns the integrations on the former ways of a group. */

@@ -210,10 +210,11 @@ export class Generation {
   nextNotification(group: Group, now: Instant): Instant | undefined {
     if (group.size > maxForecastAlerts) return undefined
     const snapshot = snapshotOf(group, now)
-    const { deliveries, rotas } = this.#options
+    const { deliveries, rotas, formerWays } = this.#options
     const firstMessageAt = (at: Instant): Instant | undefined => {
       const duty = rotas.dutyAt(snapshot.receiver, at)
-      const forecaster = new Forecaster(snapshot, { ...this.flushesOf(group), duty }, this.#forecastSources)
+      const played = duty ? formerWays.leftToMember(snapshot, group, at) : snapshot
+      const forecaster = new Forecaster(played, { ...this.flushesOf(group), duty }, this.#forecastSources)
       const [own] = deliveries.delivery.addressesOf({ ...snapshot, now: at }, group)
       const times = own?.targets.flatMap((target) => forecaster.next(target)?.at ?? []) ?? []
       return times.length === 0 ? undefined : Math.min(...times)

@@ -14,7 +14,7 @@ import {
 } from './api.ts'
 import type { Member } from './member.ts'
 import type { Receivers } from './receivers.ts'
-import { configuredName, originalName, type Scenario, type Step, scheduleOf, teams } from './scenario.ts'
+import { configuredName, originalName, rotaOf, type Scenario, type Step, scheduleOf, teams } from './scenario.ts'
 import type { Fact, TraceEvent } from './trace.ts'
 import type { World } from './world.ts'
 
@@ -155,7 +155,7 @@ export class Clients {
     const body = { fingerprints: [found.fingerprint], createdBy: 'on-call' }
     const steps = await member.call<{ receiver: string }[]>(`POST ${own}/escalations`, body)
     if (steps === undefined) return
-    const receivers = steps.map(({ receiver }) => receiver)
+    const receivers = steps.map(({ receiver }) => rotaOf(receiver))
     this.#options.events.push({ at, type: 'escalated', alert, member: member.index, receivers })
     if (acknowledged.some((each) => nameOf(each) === alert))
       this.#confirm([member], { kind: 'acknowledgement', id: alert, alert, until: at }, at)

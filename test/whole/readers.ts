@@ -13,7 +13,7 @@ import {
 } from './api.ts'
 import type { Member } from './member.ts'
 import type { Receivers } from './receivers.ts'
-import { type Step, teams } from './scenario.ts'
+import { rotaOf, type Step, teams } from './scenario.ts'
 import { type Countdown, type Explanation, endpointOf, type LinkPage, type Look, type Trace } from './trace.ts'
 import type { World } from './world.ts'
 
@@ -119,11 +119,6 @@ export class Readers {
     const others = ['groups', 'operation', 'dead-letters', 'acknowledgements'].map((path) => `${own}/${path}`)
     for (const path of [explain, ...others, '/api/v2/alerts/groups', '/metrics']) await member.call(`GET ${path}`)
   }
-}
-
-/** Returns the rota of a member, and any other receiver as it is. */
-function rotaOf(receiver: string): string {
-  return receiver.replace(/-\w$/, '')
 }
 
 function explainPath(alert: string, at: number): string {

@@ -171,6 +171,11 @@ export function originalName(receiver: string): string {
   return receiver.replace(/\d+$/, '')
 }
 
+/** Returns the rota of a member or of a `configuredName`, and any other receiver as it is. */
+export function rotaOf(receiver: string): string {
+  return receiver.replace(/-\w$/, '')
+}
+
 /** Whether a receiver is a rota in any configuration. */
 export function hasRotas(scenario: Scenario): boolean {
   return setupsIn(scenario).some(({ receivers }) => receivers.some(({ rota }) => rota))

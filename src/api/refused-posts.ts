@@ -31,10 +31,8 @@ interface Series {
   last: Instant
   longestPause: Duration
   cause: string
-  /** The clients whose last post was refused, by `keyOf`. */
-  readonly unheard: Set<string>
-  /** When `unheard` has last been empty. */
-  unheardSince: Instant
+  /** The clients whose last post was refused, by `keyOf`, each with its first refusal since it was accepted. */
+  readonly unheard: Map<string, Instant>
   /** When `onGap` was last called. */
   reportedAt: Instant
 }
@@ -104,17 +102,19 @@ export class RefusalWatch implements Disposable {
     const series: Series =
       known && Math.abs(now - known.last) < maxPause
         ? known
-        : { first: now, last: now, longestPause: 0, cause, unheard: new Set(), unheardSince: now, reportedAt: 0 }
+        : { first: now, last: now, longestPause: 0, cause, unheard: new Map(), reportedAt: 0 }
     this.#series.set(address, series)
     series.longestPause = Math.max(series.longestPause, now - series.last)
     series.last = now
     series.cause = cause
-    if (series.unheard.size === 0) series.unheardSince = now
-    if (!isHeard && series.unheard.size < maxClients) series.unheard.add(keyOf(client))
+    const key = keyOf(client)
+    const clientSince = series.unheard.get(key) ?? now
+    if (!isHeard && series.unheard.size < maxClients) series.unheard.set(key, clientSince)
     if (Math.abs(now - series.reportedAt) < second) return
     series.reportedAt = now
-    if (!isHeard)
-      onGap({ since: series.unheardSince, heardAt: this.#heardAt.get(address), isLasting: now > series.first })
+    const starts = [clientSince, ...series.unheard.values()]
+    const [since, latestSince] = [Math.min(...starts), Math.max(...starts)]
+    if (!isHeard) onGap({ since, latestSince, heardAt: this.#heardAt.get(address), isLasting: now > series.first })
     if (now >= endOf(series)) return
     bus.emit({ type: 'problems changed' })
     this.#timer?.cancel()

@@ -19,6 +19,7 @@ import { newlyRefused, statusOf } from '../config/parts/part-snapshots.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
 import { Escalator, type EscalatorOptions } from '../escalation/escalator.ts'
 import { stepsOf } from '../escalation/steps.ts'
+import { LastNotification } from '../notification-log/last-notification.ts'
 import type { Recipient } from '../pipeline/delivery/delivery-loops.ts'
 import { RotaStore } from '../rotas/rota-store.ts'
 import { matchRoutes } from '../routing/route.ts'
@@ -132,6 +133,12 @@ export class Coordinator {
     options.alerts.setReferenceSource(() => this.#alertsInGroups())
     options.alerts.awaitResendsWhile(() => options.clock.now() < this.#startAt || !!options.turns.settling?.())
     this.#gaps = new HearingGaps({ ...options, onProlonged: (alerts, now) => this.#alertsChanged(alerts, now) })
+    options.notificationLog.onMerge((entry) => {
+      if (entry.resolved.length === 0) return
+      const last = new LastNotification(entry)
+      for (const { alerts } of this.#current?.dispatcher.groupsWithKey(last.way.group) ?? [])
+        this.#gaps.notifiedElsewhere(alerts, last)
+    })
     options.clock.onSuspension((length) => this.#resumed(length))
     this.#gcTimer = every(options.clock, inhibitorGcInterval, () =>
       this.#current?.inhibitor.dropResolved(options.clock.now()),
@@ -344,8 +351,10 @@ export class Coordinator {
 
   #awaitFirstRound(now: Instant): void {
     const { downtimeRecord, alerts, notificationLog, clock } = this.#options
-    if (downtimeRecord === undefined || Iterator.from(alerts.all()).some((alert) => !isResolvedAt(alert, now))) return
-    const isEmpty = alerts.size === 0
+    // The instances that have sent copies may be in their own first round.
+    const own = [...alerts.all()].filter(({ labels }) => !alerts.isCopy(labels.fingerprint))
+    if (downtimeRecord === undefined || own.some((alert) => !isResolvedAt(alert, now))) return
+    const isEmpty = own.length === 0
     this.#firstRound = new FirstRound({
       clock,
       mayBeInhibited: (labels) =>

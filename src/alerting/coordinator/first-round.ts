@@ -35,14 +35,15 @@ export class FirstRound {
   /** Returns the time until which no flush may include an alert. Undefined if it need not wait. */
   endFor(alert: Alert): Instant | undefined {
     const { clock, mayBeInhibited, hasUnknownIncidents } = this.#options
-    if (alert.startsAt.at >= this.#startedAt || alert.updatedAt.at < this.#startedAt || !isFromRule(alert))
-      return undefined
+    if (alert.startsAt.at >= this.#startedAt || !isFromRule(alert)) return undefined
     const now = clock.now()
+    const isResolved = isResolvedAt(alert, now)
+    // An alert from the disk begins no round.
+    if (isResolved && alert.updatedAt.at < this.#startedAt) return undefined
     if (this.#beganAt === undefined) {
       this.#beganAt = now
       this.#resolutionsWait = hasUnknownIncidents()
     }
-    const isResolved = isResolvedAt(alert, now)
     // A resolved alert does not show how often its Prometheus resends.
     const end = this.#beganAt + (isResolved ? maxResendWait : resendPause(alert))
     return now < end && (isResolved ? this.#resolutionsWait : mayBeInhibited(alert.labels)) ? end : undefined

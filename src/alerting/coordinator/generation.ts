@@ -126,6 +126,7 @@ export class Generation {
       route: config.route,
       startAt: options.startAt,
       waitsUntil: options.waitsUntil,
+      unsuppressed: (notification) => this.pipeline.unsuppressed(notification),
       settling: () => options.turns.settling?.(),
       timers: options.groupTimers,
       hasNotified: (key, { route, labels, alert }) => {

@@ -9,6 +9,7 @@ import { hour, minute } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import { AlertStore } from '../alerts/alert-store.ts'
+import { LastNotification } from '../notification-log/last-notification.ts'
 import { HearingGaps } from './hearing-gaps.ts'
 
 const labels = LabelSet.fromRecord({ alertname: 'A' })
@@ -45,7 +46,17 @@ test.each([
   if (isHeardHere) await here.alerts.put([alert])
   for (let count = 0; count < 10; count++) {
     await clock.advance(minute)
-    await gaps.refused({ since, isLasting: true })
+    await gaps.refused({ since, latestSince: since, isLasting: true })
   }
   expect(!isResolvedAt(here.alerts.get(labels.fingerprint)!, clock.now())).toBe(keepsFiring)
+
+  const notified = (firing: string[], resolved: string[]) => {
+    gaps.notifiedElsewhere(
+      here.alerts.all(),
+      new LastNotification({ groupKey: '{}:{}', at: clock.now(), firing, resolved }),
+    )
+    return !isResolvedAt(here.alerts.get(labels.fingerprint)!, clock.now())
+  }
+  expect(notified([], []), 'after a message without it').toBe(keepsFiring)
+  expect(notified([], [labels.fingerprint]), 'after another instance has reported its end').toBe(false)
 })

@@ -8,12 +8,15 @@ import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
+import type { LastNotification } from '../notification-log/last-notification.ts'
 import { maxResendWait } from './resend-wait.ts'
 
 /** The posts from one address that were refused, and whose clients have not been accepted since. */
 export interface RefusedPosts {
   /** The time of the first. */
   readonly since: Instant
+  /** If several clients share the address: when the refusals of the last one began. Otherwise equal to `since`. */
+  readonly latestSince: Instant
   /** When a post from the address was last accepted, perhaps with other credentials. */
   readonly heardAt?: Instant | undefined
   /** False while it may be a stray request. */
@@ -63,6 +66,20 @@ export class HearingGaps {
     this.#isProlonging = false
   }
 
+  /**
+   * Call this with the alerts of a group that another instance has notified. An alert that has timed out there ends here too, if it only fires
+   * because its end was put off. Otherwise, this instance would page it as new.
+   */
+  notifiedElsewhere(group: Iterable<Alert>, last: Pick<LastNotification, 'statusOf' | 'postdates'>): void {
+    const { alerts, clock, onProlonged } = this.#options
+    const now = clock.now()
+    const ended = [...group]
+      .filter((alert) => alerts.areUnconfirmed([alert], now))
+      .filter((alert) => last.statusOf(alert.labels) === 'resolved' && last.postdates(alert))
+      .map((alert) => alerts.prolong(alert, now))
+    if (ended.length > 0) onProlonged(ended, now)
+  }
+
   *#prolongUnheard(posts: RefusedPosts, deafSince: Instant): Generator<void, void, void> {
     const { since, isLasting } = posts
     const { alerts, clock, onProlonged } = this.#options
@@ -84,10 +101,10 @@ export class HearingGaps {
   }
 
   /** Whether the refused posts may be from the alert's own client. */
-  #mayBeResentIn({ since, heardAt = 0 }: RefusedPosts, alert: Alert, life: Duration): boolean {
+  #mayBeResentIn({ latestSince, heardAt = 0 }: RefusedPosts, alert: Alert, life: Duration): boolean {
     const { at } = alert.updatedAt
     // The address was not heard any more when the resend was due, as when a client is back at credentials that were refused before.
-    if (at <= since || (at <= heardAt && heardAt < at + life / 2)) return true
+    if (at <= latestSince || (at <= heardAt && heardAt < at + life / 2)) return true
     // Prometheus posts to every instance. Copies cease when the other instances stop, or refuse it too.
     return isFromRule(alert) && this.#options.alerts.isCopy(alert.labels.fingerprint)
   }

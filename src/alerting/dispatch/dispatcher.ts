@@ -15,7 +15,7 @@ import type { GroupTimer, GroupTimers } from './group-timers.ts'
 import { type HasNotified, movedTimers } from './moved-timers.ts'
 import { type AdoptedGroup, type GroupAssignment, type PlannedGroup, planAdoption } from './plan-adoption.ts'
 
-export interface DispatcherOptions extends Pick<GroupOwner, 'settling' | 'startAt' | 'waitsUntil'> {
+export interface DispatcherOptions extends Pick<GroupOwner, 'settling' | 'startAt' | 'waitsUntil' | 'unsuppressed'> {
   readonly clock: Clock
   readonly bus: EventBus
   /** The root of the route tree. */
@@ -58,6 +58,7 @@ export class Dispatcher {
       settling: options.settling,
       startAt: options.startAt,
       waitsUntil: options.waitsUntil,
+      unsuppressed: options.unsuppressed,
       onStop: options.onGroupStop,
     }
   }

@@ -27,8 +27,10 @@ export interface GroupOwner {
   readonly settling?: (() => Promise<void> | undefined) | undefined
   /** Returns the time before which no group is flushed (--dispatch.start-delay). It changes when the wall clock is set. */
   readonly startAt: () => Instant
-  /** Returns the time until which flushes leave an alert out, because its cause may still arrive. Undefined for nearly all alerts. */
+  /** Returns the time until which flushes leave an alert out, because its cause or the rest of its group may still arrive. Undefined for nearly all alerts. */
   readonly waitsUntil?: ((alert: Alert) => Instant | undefined) | undefined
+  /** Returns the alerts of a notification that are not suppressed. By default, all. */
+  readonly unsuppressed?: ((notification: Notification) => readonly Alert[]) | undefined
   /** Notifies the receiver. Resolves with true if nothing is left to deliver. */
   notify(notification: Notification, group: Group): Promise<boolean>
   /** Called when the `timer` of the group has changed. */
@@ -326,20 +328,23 @@ export class Group {
 
   #takeSnapshot(now: Instant): Notification {
     const { route, key, labels, nextFlush } = this
-    let alerts: Alert[] = []
+    const alerts: Alert[] = []
     let firstEnd = Number.POSITIVE_INFINITY
     for (const alert of this.#alerts) {
       const end = this.#owner.waitsUntil?.(alert)
       if (end === undefined || isResolvedAt(alert, now)) alerts.push(alert)
       if (end !== undefined) firstEnd = Math.min(firstEnd, end)
     }
+    const snapshot = snapshotOf({ route, key, labels, nextFlush, alerts }, now, ++this.#flushes)
     // Alone, resolutions would close the incident of alerts that still fire. Beside a firing alert they must go, or the log would count them as old.
-    this.#holdsResolutions = Number.isFinite(firstEnd) && alerts.every((alert) => isResolvedAt(alert, now))
-    if (this.#holdsResolutions) alerts = []
+    this.#holdsResolutions =
+      Number.isFinite(firstEnd) &&
+      (this.#owner.unsuppressed?.(snapshot) ?? alerts).every((alert) => isResolvedAt(alert, now))
     if (firstEnd < nextFlush) this.#runAt(firstEnd, () => this.flushNow())
     this.awaitsFirstRound = false
     this.#alerts.markAllProcessed()
-    return snapshotOf({ route, key, labels, nextFlush, alerts }, now, ++this.#flushes)
+    if (!this.#holdsResolutions) return snapshot
+    return { ...snapshot, alerts: snapshot.alerts.filter((alert) => !isResolvedAt(alert, now)) }
   }
 
   /** Removes the alerts that were resolved in a delivered notification, unless they have been updated since. */

@@ -42,6 +42,8 @@ export interface Delivered {
   readonly data?: DeliveryData | undefined
 }
 
+type MergeListener = (entry: LogEntry, known: LogEntry | undefined) => void
+
 export interface NotificationLogOptions {
   readonly clock: Clock
   readonly bus: EventBus
@@ -60,7 +62,7 @@ export class NotificationLog implements AsyncDisposable {
   readonly #entries: WriteBehindTable<LogEntry>
   /** The addresses of the entries whose ways pass a step, a rota or a fallback: by the key of the group, and by that of the entry. */
   readonly #detours = new Map<string, Map<string, Address>>()
-  #onMerge: (entry: LogEntry, known: LogEntry | undefined) => void = () => undefined
+  readonly #mergeListeners: MergeListener[] = []
   #listener: (key: string) => void = () => undefined
   #isNeeded: (entry: LogEntry) => boolean = () => false
 
@@ -169,9 +171,9 @@ export class NotificationLog implements AsyncDisposable {
     return () => this.subscribe(() => undefined)
   }
 
-  /** Calls `listener` with each entry that `merge` adds, and the entry that it replaces. There is one listener. */
-  onMerge(listener: (entry: LogEntry, known: LogEntry | undefined) => void): void {
-    this.#onMerge = listener
+  /** Calls `listener` with each entry that `merge` adds, and the entry that it replaces. */
+  onMerge(listener: MergeListener): void {
+    this.#mergeListeners.push(listener)
   }
 
   /**
@@ -197,7 +199,7 @@ export class NotificationLog implements AsyncDisposable {
       const replaced = known && (known.receivedAt ?? known.sender) !== undefined && { replacedFiring: known.firing }
       const received = { ...entry, ...times, ...replaced, receivedAt: now }
       this.#set(received)
-      this.#onMerge(received, known)
+      for (const listener of this.#mergeListeners) listener(received, known)
     }
     return newer
   }

@@ -76,6 +76,16 @@ test.each([
   expect([await firing(server), await problems(server)]).toEqual([1, [expect.stringContaining('status 401')]])
 })
 
+test('nor if another client with its address was refused first, and is heard again', async () => {
+  await using server = await securedServer(webConfig('admin'))
+  for (let count = 0; count < 15; count++) {
+    await server.send('POST /api/v2/alerts', count < 5 ? bearer(tokenOf('first')) : admin, [])
+    await server.clock.advance(2 * second)
+    await resend(server, count < 3 ? prometheus : bearer(tokenOf('second')))
+  }
+  expect(await firing(server)).toBe(1)
+})
+
 test('nor if the body of its posts cannot be read', async () => {
   await using server = await securedServer(webConfig('admin'))
   await resend(server)

@@ -99,6 +99,14 @@ describe('a start without alerts', () => {
     expect(lines.join()).toContain('-Symptom@y')
   })
 
+  test('nor closes the incident if that new alert is silenced', async () => {
+    const lines = await onlyOneIsResent
+      .at('3m30s', silence('s', 'instance="z"'))
+      .every('1m', { from: '4m', to: '10m' }, on('z', '2026-01-05T12:14:00Z'))
+      .accepted()
+    expect(lines.slice(1)).toEqual([expect.stringContaining('some alerts resolved: Symptom@x -Symptom@y')])
+  })
+
   test('delays no symptom that has begun since', () =>
     started
       .every('1m', { from: '5s', to: '10m' }, evaluate('Symptom', '2026-01-05T12:00:05Z'))

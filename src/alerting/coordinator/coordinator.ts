@@ -134,8 +134,8 @@ export class Coordinator {
     options.alerts.awaitResendsWhile(() => options.clock.now() < this.#startAt || !!options.turns.settling?.())
     this.#gaps = new HearingGaps({ ...options, onProlonged: (alerts, now) => this.#alertsChanged(alerts, now) })
     options.notificationLog.onMerge((entry) => {
-      if (entry.resolved.length === 0) return
       const last = new LastNotification(entry)
+      if (!last.has('resolved')) return
       for (const { alerts } of this.#current?.dispatcher.groupsWithKey(last.way.group) ?? [])
         this.#gaps.notifiedElsewhere(alerts, last)
     })

@@ -127,7 +127,7 @@ describe('refused recipients', () => {
     async (reply) => {
       const { smarthost } = await serve(refusing({ 'b@x': [reply] }))
       const error = `${smarthost}: RCPT for b@x was refused: ${reply}`
-      const deferral = { done: ['a@x', 'c@x'], error }
+      const deferral = { progress: { done: ['a@x', 'c@x'], deferred: ['b@x'] }, error }
       expect(await connect({ smarthost }).send()).toEqual({
         sent: true,
         problems: [{ reason: 'other', error }],

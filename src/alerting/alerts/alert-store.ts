@@ -90,6 +90,7 @@ export class AlertStore implements AsyncDisposable {
    * write. Until a retry succeeds, the alerts would not survive a crash.
    *
    * Follows Alertmanager's provider/mem/mem.go (Put).
+   * @param from who has sent the alerts: see `isCopy`
    */
   async put(alerts: readonly Alert[], from: 'client' | 'other instance' = 'client'): Promise<void> {
     const now = this.#clock.now()

@@ -72,7 +72,7 @@ export class Coordinator {
   readonly #gcTimer: Timer
   readonly #endedSilences: EndedSilences
   readonly #gaps: HearingGaps
-  /** Undefined if the server has started with firing alerts, or has a start delay. */
+  /** Undefined if the server has started with firing alerts of its own, or has a start delay. */
   #firstRound: FirstRound | undefined
   #startAt: Instant
   #current: Generation | undefined

@@ -100,7 +100,7 @@ export class HearingGaps {
     }
   }
 
-  /** Whether the refused posts may be from the alert's own client. */
+  /** Whether the refused posts may be from the alert's own client. @param life the time that a resend gives the alert, which is resent within half of it */
   #mayBeResentIn({ latestSince, heardAt = 0 }: RefusedPosts, alert: Alert, life: Duration): boolean {
     const { at } = alert.updatedAt
     // The address was not heard any more when the resend was due, as when a client is back at credentials that were refused before.

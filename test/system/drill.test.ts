@@ -254,10 +254,12 @@ contexts: [{ name: test, context: { cluster: test, user: test, namespace: monito
   },
 }
 
-test.concurrent.for(Object.entries(drills))('%s', async ([rule, { servers, heading, cause }], { expect }) => {
+test.concurrent.for(Object.entries(drills))('%s', async ([rule, { servers, heading, cause }], context) => {
+  const { expect, onTestFailed } = context
   await using site = await openSite(servers)
   const prometheus = await site.monitor()
   const router = await cause(site)
+  onTestFailed(() => {})
   const instance = new URL(router.url).host
   const found = (selector: string) => expect.poll(() => prometheus.query(selector), long).not.toHaveLength(0)
   await found(`ALERTS{alertname="${rule}", job="alertmanager", instance="${instance}"}`)

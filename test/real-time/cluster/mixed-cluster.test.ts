@@ -1,6 +1,7 @@
 // Clusters of Tocsins and real Alertmanagers. Every alert is posted to all members, as Prometheus does, and every notification is sent once.
 // @module-tag bulk
 
+import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { writeClusterTlsConfig } from '../../support/cluster/tls-config.ts'
 import { type AlertRouter, type RouterKind, startRouter } from '../../support/processes/alert-router.ts'
@@ -97,16 +98,21 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url}' }] }]
       .filter(({ payload }) => payload.groupLabels.alertname === group)
       .map(({ payload }) => `${payload.status} ${payload.alerts.length}`)
   const everyGroup = (expected: readonly string[]) => groups.map(() => expected)
+  // The other members flush just after the one that has notified. A flush amid a request would see, and send, half of its changes.
+  const postBetweenFlushes = async (body: unknown) => {
+    await sleep(2000)
+    await all((router) => router.post('/api/v2/alerts', body))
+  }
   await all((router) => router.post('/api/v2/alerts', [...alerts('1'), { labels: { alertname: 'Silenced' }, endsAt }]))
   await expect.poll(() => groups.map(arrivedOf), { timeout: 20_000 }).toEqual(everyGroup(['firing 1']))
-  await all((router) => router.post('/api/v2/alerts', alerts('2')))
+  await postBetweenFlushes(alerts('2'))
   await expect.poll(() => groups.map(arrivedOf), { timeout: 20_000 }).toEqual(everyGroup(['firing 1', 'firing 2']))
   const now = new Date().toISOString()
-  await all((router) => router.post('/api/v2/alerts', [...alerts('1', now), ...alerts('2', now)]))
+  await postBetweenFlushes([...alerts('1', now), ...alerts('2', now)])
   const complete = everyGroup(['firing 1', 'firing 2', 'resolved 2'])
   await expect.poll(() => groups.map(arrivedOf), { timeout: 20_000 }).toEqual(complete)
   // The last member in the order waits for six seconds.
-  await new Promise((resolve) => setTimeout(resolve, 7000))
+  await sleep(7000)
   expect(groups.map(arrivedOf)).toEqual(complete)
   expect(arrivedOf('Silenced')).toEqual([])
 

@@ -1,21 +1,25 @@
 // What the commands say to a person, against a real server with its real limits.
 
-import { afterAll, expect, test } from 'vitest'
-import { startRouter } from '../../support/processes/alert-router.ts'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { type AlertRouter, startRouter } from '../../support/processes/alert-router.ts'
 import { runCommand } from '../../support/run-command.ts'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
 
 const opened = new AsyncDisposableStack()
+let router: AlertRouter
+
+beforeAll(async () => {
+  const scratch = opened.use(await scratchDirectory())
+  const configFile = await scratch.write('a.yml', '{ route: { receiver: none }, receivers: [{ name: none }] }')
+  router = opened.use(
+    await startRouter('tocsin', { configFile, directory: scratch.path, flags: ['--web.get-concurrency=2'] }),
+  )
+  await router.post(
+    '/api/v2/alerts',
+    Array.from({ length: 20 }, (_, node) => ({ labels: { alertname: 'NodeDown', node: `${node}` } })),
+  )
+})
 afterAll(() => opened.disposeAsync())
-const scratch = opened.use(await scratchDirectory())
-const configFile = await scratch.write('a.yml', '{ route: { receiver: none }, receivers: [{ name: none }] }')
-const router = opened.use(
-  await startRouter('tocsin', { configFile, directory: scratch.path, flags: ['--web.get-concurrency=2'] }),
-)
-await router.post(
-  '/api/v2/alerts',
-  Array.from({ length: 20 }, (_, node) => ({ labels: { alertname: 'NodeDown', node: `${node}` } })),
-)
 
 const run = (line: string, isTerminal = true) =>
   runCommand([...line.split(' '), `--alertmanager.url=${router.url}`], undefined, { isTerminal })

@@ -353,12 +353,14 @@ export class Coordinator {
     const { downtimeRecord, alerts, notificationLog, clock } = this.#options
     // The instances that have sent copies may be in their own first round.
     const own = [...alerts.all()].filter(({ labels }) => !alerts.isCopy(labels.fingerprint))
-    if (downtimeRecord === undefined || own.some((alert) => !isResolvedAt(alert, now))) return
+    const hasFiring = own.some((alert) => !isResolvedAt(alert, now))
+    if (downtimeRecord === undefined || (hasFiring && !downtimeRecord.isAmidFirstRound)) return
     const isEmpty = own.length === 0
     this.#firstRound = new FirstRound({
       clock,
+      record: downtimeRecord,
       mayBeInhibited: (labels) =>
-        this.config.inhibitRules.some(({ targetMatchers }) => matchAll(targetMatchers, labels)),
+        !hasFiring && this.config.inhibitRules.some(({ targetMatchers }) => matchAll(targetMatchers, labels)),
       hasUnknownIncidents: () => isEmpty && notificationLog.openReceivers('all ways').size > 0,
     })
   }

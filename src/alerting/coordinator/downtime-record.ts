@@ -21,12 +21,15 @@ interface DowntimeRow extends Row {
   readonly waited: Duration
   /** True once a process has listened for `maxResendWait`, which it had done at `from`. */
   readonly isOver: boolean
+  /** See `noteFirstRound`. Every other write leaves it out, so resolutions do not wait forever in a process that keeps crashing. */
+  readonly firstRoundUntil?: Instant | undefined
 }
 
 const storedDowntime = v.object({
   from: storedInstant,
   waited: v.optional(v.number(), 0),
   isOver: v.optional(v.boolean(), false),
+  firstRoundUntil: v.optional(storedInstant),
 })
 
 interface DowntimeRecordOptions {
@@ -39,6 +42,8 @@ interface DowntimeRecordOptions {
 export class DowntimeRecord implements Disposable {
   /** The downtime that this start ends. */
   readonly downtime: Downtime
+  /** Whether the last process has ended before its first round of resends was complete. */
+  readonly isAmidFirstRound: boolean
   readonly #clock: Clock
   readonly #table: Table<DowntimeRow>
   readonly #overTimer: Timer
@@ -56,6 +61,7 @@ export class DowntimeRecord implements Disposable {
     const lastReceived = Iterator.from(stored).reduce((latest, { updatedAt }) => Math.max(latest, updatedAt.at), 0)
     const from = last?.isOver === false ? last.from : Math.max(last?.from ?? 0, lastReceived)
     this.downtime = { from, to: clock.now() }
+    this.isAmidFirstRound = lastReceived > 0 && lastReceived < (last?.firstRoundUntil ?? 0)
     this.#waited = last?.waited ?? 0
     if (lastReceived > 0) this.#write({ from, waited: this.#waited, isOver: false })
     this.#overTimer = clock.at(clock.now() + maxResendWait, () => {
@@ -70,6 +76,13 @@ export class DowntimeRecord implements Disposable {
     const until = Math.min(wanted, now + maxTotalWait - this.#waited)
     this.#recordWait(until - now)
     return until
+  }
+
+  /** Tells the next start when the first round of resends ends (first-round.ts). */
+  noteFirstRound(until: Instant): void {
+    // A process that has started without alerts has no downtime to remember.
+    const [{ from, waited, isOver } = { from: 0, waited: 0, isOver: true }] = this.#table.all()
+    this.#write({ from, waited, isOver, firstRoundUntil: until })
   }
 
   [Symbol.dispose](): void {

@@ -8,7 +8,12 @@ import { FirstRound } from './first-round.ts'
 function setUp(hasUnknownIncidents: boolean) {
   const clock = new ManualClock()
   const startsAt = timestampOf(clock.now() - hour)
-  const round = new FirstRound({ clock, mayBeInhibited: () => false, hasUnknownIncidents: () => hasUnknownIncidents })
+  const round = new FirstRound({
+    clock,
+    record: { isAmidFirstRound: false, noteFirstRound() {} },
+    mayBeInhibited: () => false,
+    hasUnknownIncidents: () => hasUnknownIncidents,
+  })
   /** Returns how long an old alert waits that arrives now. */
   const waitOf = (endsIn: number) => {
     const now = clock.now()

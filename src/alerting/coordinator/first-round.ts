@@ -6,6 +6,7 @@ import { type Alert, isFromRule, isResolvedAt } from '../../model/alert.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
+import type { DowntimeRecord } from './downtime-record.ts'
 import { maxResendWait, resendPause } from './resend-wait.ts'
 
 interface FirstRoundOptions {
@@ -13,6 +14,8 @@ interface FirstRoundOptions {
   readonly mayBeInhibited: (labels: LabelSet) => boolean
   /** Whether incidents are open whose alerts this instance does not have. It is asked once, when the round begins. */
   readonly hasUnknownIncidents: () => boolean
+  /** Carries the wait of resolutions over a restart. Firing alerts do not wait again, because a short one would never be paged. */
+  readonly record: Pick<DowntimeRecord, 'isAmidFirstRound' | 'noteFirstRound'>
 }
 
 export class FirstRound {
@@ -34,15 +37,18 @@ export class FirstRound {
 
   /** Returns the time until which no flush may include an alert. Undefined if it need not wait. */
   endFor(alert: Alert): Instant | undefined {
-    const { clock, mayBeInhibited, hasUnknownIncidents } = this.#options
+    const { clock, mayBeInhibited, hasUnknownIncidents, record } = this.#options
     if (alert.startsAt.at >= this.#startedAt || !isFromRule(alert)) return undefined
     const now = clock.now()
     const isResolved = isResolvedAt(alert, now)
+    const endAfterRestart = this.#startedAt + maxResendWait
+    if (isResolved && record.isAmidFirstRound && now < endAfterRestart) return endAfterRestart
     // An alert from the disk begins no round.
     if (isResolved && alert.updatedAt.at < this.#startedAt) return undefined
     if (this.#beganAt === undefined) {
       this.#beganAt = now
       this.#resolutionsWait = hasUnknownIncidents()
+      if (this.#resolutionsWait) record.noteFirstRound(now + maxResendWait)
     }
     // A resolved alert does not show how often its Prometheus resends.
     const end = this.#beganAt + (isResolved ? maxResendWait : resendPause(alert))

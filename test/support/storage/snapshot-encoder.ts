@@ -25,11 +25,18 @@ export interface SilenceFields {
   readonly now: number
 }
 
-/** A log entry of a webhook for a group. */
-export function entryMessage({ groupKey, now }: { readonly groupKey: string; readonly now: number }): Buffer {
+/** A log entry of a webhook for a group. `firing` has Alertmanager's hashes of alerts. */
+export function entryMessage({ groupKey, now, firing = [1n, 2n, 3n] }: EntryFields): Buffer {
   const receiver = message([1, 'team'], [2, 'webhook'], [3, 0])
-  const entry = message([1, Buffer.from(groupKey)], [2, receiver], [5, timestamp(now)], [6, Buffer.from([1, 2, 3])])
+  const hashes = Buffer.concat(firing.map(varint))
+  const entry = message([1, Buffer.from(groupKey)], [2, receiver], [5, timestamp(now)], [6, hashes])
   return delimited(message([1, entry], [2, timestamp(now + 7200)]))
+}
+
+interface EntryFields {
+  readonly groupKey: string
+  readonly now: number
+  readonly firing?: readonly bigint[]
 }
 
 function timestamp(seconds: number): Buffer {
@@ -49,10 +56,10 @@ function delimited(bytes: Buffer): Buffer {
   return Buffer.concat([varint(bytes.length), bytes])
 }
 
-function varint(value: number): Buffer {
+function varint(value: number | bigint): Buffer {
   const bytes: number[] = []
-  for (let rest = value; bytes.length === 0 || rest > 0; rest = Math.floor(rest / 128)) {
-    bytes.push((rest % 128) + (rest >= 128 ? 128 : 0))
+  for (let rest = BigInt(value); bytes.length === 0 || rest > 0n; rest /= 128n) {
+    bytes.push(Number(rest % 128n) + (rest >= 128n ? 128 : 0))
   }
   return Buffer.from(bytes)
 }

@@ -38,7 +38,7 @@ export const signals = ['SIGTERM', 'SIGKILL'] as const
 /** How many alerts `Burst` a server gets at the end. Their entries are not yet indexed in its history. */
 export const burstSize = 120
 
-/** The port of the mail server in the recorded configurations. A stored mail names it. No system gives out this port as a free one. */
+/** The port of the mail server in the recorded configurations. A stored mail names it. Neither a system nor `freePort` gives it out. */
 export const mailPort = 20_025
 
 /** The file `SIGNAL.json` beside the archive `SIGNAL.tar.gz`, which has the configuration and the data directory. */

@@ -106,8 +106,8 @@ test(
     await sink.waitFor(({ payload }) => payload.groupLabels.alertname === 'After')
     // Alerts that could not be written are retried every ten seconds.
     await sleep(11_000)
-    expect(await problem(first)).toBeUndefined()
-    expect(first.process.output()).toMatch(/level=INFO msg="Storage recovered"/)
+    await expect.poll(() => problem(first)).toBeUndefined()
+    await expect.poll(() => first.process.output()).toMatch(/level=INFO msg="Storage recovered"/)
     first.process.signal('SIGKILL')
     await first.process.exited
 
@@ -143,7 +143,8 @@ test('a read-only disk: it starts with the state on it, and writes as soon as it
   await fire(first, 'Before')
   await silence(first, 'before')
   await sink.waitFor(({ payload }) => payload.groupLabels.alertname === 'Before')
-  await sleep(500)
+  // The server records a notification after the response.
+  await sleep(2500)
   first.process.signal('SIGKILL')
   await first.process.exited
 

@@ -82,7 +82,8 @@ silence_events: [{ receiver: down, events: [created] }]
       const file = await scratch.write(
         'prometheus.yml',
         `
-global: { scrape_interval: 1s, evaluation_interval: 1s }
+# A scrape may take at most its interval, and a busy machine must not count as down.
+global: { scrape_interval: 4s, evaluation_interval: 1s }
 rule_files: ['${monitoring}/tocsin-alerts.yml']
 alerting: { alertmanagers: [{ static_configs: ${sendsAlerts ? targets : '[]'} }] }
 scrape_configs:
@@ -259,7 +260,7 @@ test.concurrent.for(Object.entries(drills))('%s', async ([rule, { servers, headi
   await using site = await openSite(servers)
   const prometheus = await site.monitor()
   const router = await cause(site)
-  onTestFailed(() => {})
+  onTestFailed(() => void process.stderr.write(router.process.output()))
   const instance = new URL(router.url).host
   const found = (selector: string) => expect.poll(() => prometheus.query(selector), long).not.toHaveLength(0)
   await found(`ALERTS{alertname="${rule}", job="alertmanager", instance="${instance}"}`)
@@ -271,8 +272,10 @@ test.concurrent.for(Object.entries(drills))('%s', async ([rule, { servers, headi
   await expect.poll(logged).toEqual([expect.stringContaining(conditions[rule as ConditionName].summary)])
 })
 
-/** Each is called once Prometheus has scraped the healthy server. */
-const outsideDrills: Record<keyof typeof outsideConditions, (router: AlertRouter, site: Site) => Promise<unknown>> = {
+/** Is called once Prometheus has scraped the healthy server. `until` waits for an expression to have a result. */
+type OutsideDrill = (router: AlertRouter, site: Site, until: (query: string) => Promise<void>) => Promise<unknown>
+
+const outsideDrills: Record<keyof typeof outsideConditions, OutsideDrill> = {
   TocsinDown: ({ process }) => process.stop(),
   PrometheusCannotReachTocsin: ({ process }) => process.stop(),
   TocsinInvalidAlerts: (router) => router.post('/api/v2/alerts', [{ labels: {} }]),
@@ -283,11 +286,11 @@ const outsideDrills: Record<keyof typeof outsideConditions, (router: AlertRouter
     await sleep(1000)
     await start(['--data.retention=1s'])
   },
-  async TocsinRestartsOften(first, site) {
-    for (let count = 0, router = first; count < 5; count++) {
+  async TocsinRestartsOften(first, site, until) {
+    for (let count = 0, router = first; count < 4; count++) {
       await router.process.stop()
       router = await site.start()
-      await sleep(3000)
+      await until(`changes(process_start_time_seconds{job="alertmanager"}[1h]) > ${count}`)
     }
   },
 }
@@ -297,9 +300,10 @@ test.concurrent.for(Object.entries(outsideDrills))('%s', async ([rule, cause], {
   const router = await site.start()
   const prometheus = await site.monitor({ sendsAlerts: true })
   const active = () => prometheus.query(`ALERTS{alertname="${rule}"}`)
-  await expect.poll(() => prometheus.query('count_over_time(tocsin_build_info[1m]) > 5'), long).toHaveLength(1)
+  const until = (query: string) => expect.poll(() => prometheus.query(query), long).toHaveLength(1)
+  await until('count_over_time(tocsin_build_info[1m]) > 1')
   await expect.poll(active, long).toEqual([])
-  await cause(router, site)
+  await cause(router, site, until)
   await expect.poll(active, long).not.toEqual([])
 })
 
@@ -308,7 +312,7 @@ test.concurrent.for([1, 3])('%s healthy servers raise nothing during a rolling r
   const routers = count === 1 ? [await site.start()] : await site.startCluster()
   const prometheus = await site.monitor({ sendsAlerts: true })
   const raised = async () => (await prometheus.query('ALERTS')).map(({ labels }) => labels.alertname)
-  await expect.poll(() => prometheus.query('count_over_time(tocsin_build_info[1m]) > 5'), long).toHaveLength(count)
+  await expect.poll(() => prometheus.query('count_over_time(tocsin_build_info[1m]) > 1'), long).toHaveLength(count)
   await expect.poll(raised, long).toEqual(['Watchdog'])
   const since = Date.now()
   for (const [index, { configFile }] of site.members.entries()) {

@@ -26,13 +26,13 @@ test('silences and the notification log of Alertmanager are imported', async () 
   const configFile = await scratch.write(
     'alertmanager.yml',
     `
-route: { receiver: team, group_by: [alertname], group_wait: 500ms, group_interval: 1s, repeat_interval: 4h }
+route: { receiver: team, group_by: [alertname], group_wait: 2s, group_interval: 1s, repeat_interval: 4h }
 receivers: [{ name: team, webhook_configs: [{ url: '${sink.url}hook' }] }]
 `,
   )
   const at = (seconds: number): string => new Date(Date.now() + seconds * 1000).toISOString()
   const alert = (name: string, endsAt = at(3600)) => ({ labels: { alertname: name, ü: 'x' }, startsAt: at(-1), endsAt })
-  const startsAt = at(-1)
+  let startsAt: string
   const fromRule = (instance: string, endsAt = at(240)) => ({
     labels: { alertname: 'Pair', instance },
     startsAt,
@@ -56,6 +56,8 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url}hook' }] }]
       }
       expect((await old.post('/api/v2/silences', silence)).status).toBe(200)
     }
+    // An older alert would be flushed at once, perhaps before the other one of the pair has joined it.
+    startsAt = at(0)
     await old.post('/api/v2/alerts', [alert('Notified'), alert('Ends'), alert('Quiet'), fromRule('x'), fromRule('y')])
     await expect.poll(() => sink.arrivals.length, { timeout: 10_000 }).toBe(3)
     await new Promise((resolve) => setTimeout(resolve, 500))

@@ -1,6 +1,7 @@
 // A cluster whose members receive different alerts, for example because a load balancer distributes the requests.
 // @module-tag bulk
 
+import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { startTocsinCluster } from '../../support/processes/tocsin-cluster.ts'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
@@ -12,7 +13,7 @@ test('alerts of one group that arrive at different members are in one notificati
   const configFile = await scratch.write(
     'alertmanager.yml',
     `
-route: { receiver: team, group_by: [alertname], group_wait: 1s, group_interval: 4s }
+route: { receiver: team, group_by: [alertname], group_wait: 5s, group_interval: 8s }
 receivers: [{ name: team, webhook_configs: [{ url: '${sink.url}' }] }]
 `,
   )
@@ -35,9 +36,10 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url}' }] }]
         .map(({ payload }) => `${payload.status} ${payload.alerts.length}`),
     )
   await post()
-  await expect.poll(arrived, { timeout: 10_000 }).toEqual(groups.map(() => ['firing 3']))
+  await expect.poll(arrived).toEqual(groups.map(() => ['firing 3']))
   for (const router of routers) expect(await router.get('/api/v2/alerts')).toHaveLength(3 * groups.length)
-  // The next flush is almost group_interval away, so all members learn of the resolved alerts before it.
+  // All members have flushed by then, and learn of the resolved alerts long before their next flush.
+  await sleep(2000)
   await post(new Date().toISOString())
-  await expect.poll(arrived, { timeout: 10_000 }).toEqual(groups.map(() => ['firing 3', 'resolved 3']))
+  await expect.poll(arrived).toEqual(groups.map(() => ['firing 3', 'resolved 3']))
 })

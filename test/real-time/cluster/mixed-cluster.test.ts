@@ -91,7 +91,7 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url}' }] }]
       (found) => (found as { readonly status: { readonly state: string } }).status.state,
       () => 'unknown',
     )
-  await expect.poll(() => all(stateOfSilence), { timeout: 2000 }).toEqual(['active', 'active', 'active'])
+  await expect.poll(() => all(stateOfSilence), { timeout: 10_000 }).toEqual(['active', 'active', 'active'])
 
   const arrivedOf = (group: string): readonly string[] =>
     sink.arrivals

@@ -19,7 +19,7 @@ receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url}' }] }]
   )
   await using router = await startRouter(routerUnderTest, { configFile, directory: scratch.path })
   // Prometheus needs some of this time to start.
-  const firesUntil = Date.now() / 1000 + 15
+  const firesUntil = Date.now() / 1000 + 25
   await using prometheus = await startPrometheus(scratch, {
     target: new URL(router.url).host,
     rule: `
@@ -29,13 +29,13 @@ receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url}' }] }]
         annotations: { summary: 'stuck at {{ $value }}' }`,
   })
 
-  const first = await sink.waitFor(({ payload }) => payload.status === 'firing')
+  const first = await sink.waitFor(({ payload }) => payload.status === 'firing', 60_000)
   expect(first.payload).toMatchObject({
     groupLabels: { alertname: 'QueueStuck' },
     commonLabels: { alertname: 'QueueStuck', severity: 'page', monitor: 'e2e' },
     commonAnnotations: { summary: 'stuck at 42' },
   })
-  const last = await sink.waitFor(({ payload }) => payload.status === 'resolved')
+  const last = await sink.waitFor(({ payload }) => payload.status === 'resolved', 60_000)
   expect(last.payload.alerts).toHaveLength(1)
   expect(last.payload.alerts[0]).toMatchObject({ status: 'resolved', startsAt: first.payload.alerts[0]?.startsAt })
   expect(sink.arrivals).toHaveLength(2)

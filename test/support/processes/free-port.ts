@@ -7,9 +7,9 @@
 import { randomInt } from 'node:crypto'
 import { createServer, type Server } from 'node:net'
 
-/** A cluster of Redis also uses each port plus 10,000, which is still below the kernel's range. */
+// The blocks end below the mail port of the releases' recordings. A cluster of Redis also uses each port plus 10,000.
 const lowest = 12_000
-const blocks = 200
+const blocks = 160
 const blockSize = 50
 
 const unused: number[] = []

@@ -1,7 +1,7 @@
 // Webhooks on loopback that can be unavailable for a while, in different ways.
 
 import { createServer, type Server, type ServerResponse } from 'node:http'
-import type { AddressInfo } from 'node:net'
+import { freePort } from '../processes/free-port.ts'
 import type { WebhookPayload } from './webhook-sink.ts'
 
 /** How an unavailable receiver behaves. */
@@ -23,10 +23,10 @@ export async function openAbsentReceiver(absence: Absence): Promise<AbsentReceiv
   const heard: WebhookPayload[] = []
   let turnedAway = 0
   let isAway = false
-  let server = await listenOn(0)
-  const { port } = server.address() as AddressInfo // listening on TCP, so it is one
+  const port = await freePort()
+  let server = await listen()
 
-  async function listenOn(port: number): Promise<Server> {
+  async function listen(): Promise<Server> {
     const server = createServer((request, response) => {
       let body = ''
       request.setEncoding('utf8').on('data', (text: string) => {
@@ -69,7 +69,7 @@ export async function openAbsentReceiver(absence: Absence): Promise<AbsentReceiv
     },
     async comeBack() {
       isAway = false
-      if (absence === 'refuses') server = await listenOn(port)
+      if (absence === 'refuses') server = await listen()
     },
     [Symbol.asyncDispose]: close,
   }

@@ -286,6 +286,9 @@ test('an alert that begins to fire meanwhile is not silenced unseen', async () =
   await page.goBack()
   await link('Silence these 3').click()
   await page.getByRole('button', { name: 'Refresh', disabled: false }).waitFor()
+  // Pages share the first window for a moment, so it may still lack the next alert.
+  const shared = await (await fetch(`${fixture.router.url}/api/tocsin/v1/groups`)).json()
+  await page.route(/\/groups\?window=/, (route) => route.fulfill({ json: shared }))
   await fixture.fire(late('d'))
   await submit().click()
   await page.getByText('1 more alert has begun to fire').waitFor()

@@ -32,16 +32,26 @@ interface GroupsOptions {
  */
 export const firstAlerts = 'window=250&silenced=false&inhibited=false&muted=false&order=severity&group_by=alertname'
 
+const firstGroups = { queryKey: [], parameters: firstAlerts }
+const allGroups = { queryKey: ['all'], parameters: '' }
+
 /** The groups with their alerts: all of them, or only the first if there are too many. */
 export function useGroups(options: GroupsOptions = {}) {
-  return useGroupsQuery({ ...options, queryKey: [], parameters: firstAlerts })
+  return useGroupsQuery({ ...options, ...firstGroups })
 }
-
-const allGroups = { queryKey: ['all'], parameters: '' }
 
 /** Like `useAllGroups`, for an action that needs them once. Rejects with an ApiError. */
 export function fetchAllGroups(services: Services): Promise<WireGroups> {
   return services.queries.fetchQuery(groupsQuery(services, allGroups))
+}
+
+/** Makes a complete response the result of `useAllGroups`. Fetching again may bring an older one, because pages share each window for a moment. */
+export async function setAllGroups({ queries }: Services, groups: WireGroups): Promise<void> {
+  const isWindow = queries.getQueryData<WireGroups>(['groups'])?.window !== undefined
+  const { queryKey: own, parameters } = isWindow ? allGroups : firstGroups
+  const queryKey = ['groups' satisfies QueryName, ...own]
+  await queries.cancelQueries({ queryKey, exact: true })
+  queries.setQueryData<LoadedGroups>(queryKey, { ...groups, parameters })
 }
 
 /** All groups with all of their alerts. This is slow with many alerts, so only pages that cannot do without it should use it. */
@@ -103,7 +113,7 @@ interface GroupsQuery extends GroupsOptions {
 export function prefetchGroups(services: Services, parameters?: string): void {
   const { queries } = services
   const isOther = parameters !== undefined && queries.getQueryData<WireGroups>(['groups'])?.window !== undefined
-  const query = isOther ? { queryKey: [parameters], parameters } : { queryKey: [], parameters: firstAlerts }
+  const query = isOther ? { queryKey: [parameters], parameters } : firstGroups
   void queries.prefetchQuery(groupsQuery(services, query))
 }
 

@@ -3,6 +3,7 @@
 import { plural } from '@lingui/core/macro'
 import { useRef } from 'react'
 import type { WireGroups } from '../../../api/tocsin/schema.ts'
+import { setAllGroups } from '../../api/queries.ts'
 import { useServices } from '../../services.tsx'
 import { createPreview, type Preview } from './preview.ts'
 
@@ -11,16 +12,17 @@ import { createPreview, type Preview } from './preview.ts'
  * only once, and not if the alerts cannot be read, because neither may keep the user from silencing a storm.
  */
 export function useRecount({ sets, matching }: Preview): () => Promise<string | undefined> {
-  const { client, queries } = useServices()
+  const services = useServices()
   const hasWarned = useRef(false)
   return async () => {
     if (hasWarned.current) return undefined
-    const present = await client.request<WireGroups>('api/tocsin/v1/groups').catch(() => undefined)
+    const present = await services.client.request<WireGroups>('api/tocsin/v1/groups').catch(() => undefined)
+    if (present === undefined) return undefined
     const chosen = matching.map(({ fingerprint }) => fingerprint)
-    const added = createPreview(sets, present?.alerts ?? [], { chosen }).extra.size
+    const added = createPreview(sets, present.alerts, { chosen }).extra.size
     if (added === 0) return undefined
     hasWarned.current = true
-    await queries.invalidateQueries({ queryKey: ['groups'] })
+    await setAllGroups(services, present)
     return plural(added, {
       one: 'Not saved yet: # more alert has begun to fire that this matches. Check the preview, and submit again.',
       other: 'Not saved yet: # more alerts have begun to fire that this matches. Check the preview, and submit again.',

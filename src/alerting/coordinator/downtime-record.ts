@@ -78,7 +78,7 @@ export class DowntimeRecord implements Disposable {
     return until
   }
 
-  /** Tells the next start when the first round of resends ends (first-round.ts). */
+  /** Records for the next start when the first round of resends ends (first-round.ts). */
   noteFirstRound(until: Instant): void {
     // A process that has started without alerts has no downtime to remember.
     const [{ from, waited, isOver } = { from: 0, waited: 0, isOver: true }] = this.#table.all()

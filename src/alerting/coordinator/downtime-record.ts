@@ -42,7 +42,7 @@ interface DowntimeRecordOptions {
 export class DowntimeRecord implements Disposable {
   /** The downtime that this start ends. */
   readonly downtime: Downtime
-  /** Whether the last process has ended before its first round of resends was complete. */
+  /** Whether the last process may have ended amid its first round of resends: it has received no alert after that round. */
   readonly isAmidFirstRound: boolean
   readonly #clock: Clock
   readonly #table: Table<DowntimeRow>

@@ -31,15 +31,15 @@ export interface Installation extends AsyncDisposable {
    * other body as JSON.
    */
   send(line: string, body?: unknown): Promise<{ readonly status: number; readonly body: unknown }>
-  /** Shuts the server down, and starts it again. The receivers keep running. */
-  restart(): Promise<void>
+  /** Shuts the server down, and starts it again at a time. The receivers keep running. */
+  restart(at: number): Promise<void>
 }
 
 /** How each receiver responds, unless it is with 200. */
 const statuses: Readonly<Record<string, number>> = { '/refusing': 400, '/down': 503 }
 
-/** In milliseconds. A start waits half as long for the resend of `Interrupted`. */
-const interruptedLife = 4000
+/** In milliseconds. Version 0.6.0 waits half as long for the resend of `Interrupted`, and `use` must fit in that. */
+const interruptedLife = 60_000
 
 interface InstallOptions {
   readonly flags?: readonly string[]
@@ -113,8 +113,9 @@ export async function install(
     hasOverrides,
     received,
     send,
-    async restart() {
+    async restart(at) {
       await process.stop()
+      await setTimeout(Math.max(0, at - Date.now()))
       process = startProcess(command, { cwd: folder })
       await listens()
     },
@@ -283,9 +284,8 @@ export async function use(installation: Installation, folder: string): Promise<v
 }
 
 /**
- * Restarts a server, and lets `Interrupted` time out, a notified alert of a rule that no one resends. The stored record
- * of the downtime stays open for two minutes. Once other alerts have arrived, only that record shows the next start
- * that the resend may still come.
+ * Stops a server until `Interrupted` has timed out, a notified alert of a rule that no one resends. After the start,
+ * the alert is unconfirmed.
  */
 export async function interrupt({ send, received, restart }: Installation): Promise<void> {
   const endsAt = Date.now() + interruptedLife
@@ -297,9 +297,7 @@ export async function interrupt({ send, received, restart }: Installation): Prom
     },
   ])
   await until('/interrupted is notified', async () => received.some(({ path }) => path === '/interrupted'))
-  // If the alert timed out before the start, this process would wait for it, and would then report it as resolved.
-  await restart()
-  await setTimeout(Math.max(0, endsAt - Date.now()))
+  await restart(endsAt)
 }
 
 /** Waits for a condition. Rejects after half a minute. */

@@ -43,11 +43,11 @@ async function recordDataDirectory(checkout: Checkout, signal: NodeJS.Signals): 
   const state = await readStoredState(get)
   const page = (await get('/api/tocsin/v1/history?limit=1000')) as { entries: Record<string, unknown>[] } | undefined
   if (page !== undefined) await postBurst(server)
+  if (!JSON.stringify(await get('/api/v2/alerts')).includes('"Interrupted"'))
+    throw new Error('the server was so slow that Interrupted is no longer unconfirmed: record it again')
   server.process.signal(signal)
   await server.process.exited
   if (signal === 'SIGKILL') assertHistoryLog(join(scratch.path, 'data'))
-  if (server.received.filter(({ path }) => path === '/interrupted').length > 1)
-    throw new Error('the restart was so slow that Interrupted was reported as resolved: record it again')
 
   const groupKeysAt = (paths: RegExp) =>
     Object.fromEntries(

@@ -73,16 +73,19 @@ for (const release of recordedReleases())
           const named = async (name: string) =>
             (await server.get(`/api/v2/alerts?filter=alertname=${name}`)).map(fingerprintOf)
           const burst = new Set(await named('Burst'))
-          // This alert had timed out, and is now listed while its resend is awaited.
+          // This alert is unconfirmed, so each start gives it a later end.
           const added = burst.union(new Set(await named('Interrupted')))
-          const state = await readStoredState(async (path) => {
-            const body = await server.get(path)
-            return Array.isArray(body) ? body.filter((item) => !added.has(fingerprintOf(item))) : body
-          })
+          expect(added.size - burst.size).toBe(recording.endedUnreported ? 1 : 0)
+          const withoutAdded = (body: unknown) =>
+            Array.isArray(body) ? body.filter((item) => !added.has(fingerprintOf(item))) : body
+          const state = await readStoredState(async (path) => withoutAdded(await server.get(path)))
           // After a start, group_wait counts from the arrival of the alert, which may be a millisecond before its group
           // was opened.
           const timers = Object.entries(recording.state.timers).map(([group, at]) => [group, expect.closeTo(at, -1)])
-          expect(state).toMatchObject({ ...recording.state, timers: Object.fromEntries(timers) })
+          expect(state).toMatchObject({
+            ...Object.fromEntries(Object.entries(recording.state).map(([kind, body]) => [kind, withoutAdded(body)])),
+            timers: Object.fromEntries(timers),
+          })
           // The recorded configurations have an unused receiver, a heartbeat on a route with steps, or a part with a
           // mistake.
           expect(
@@ -166,6 +169,17 @@ for (const release of recordedReleases())
           '/member-a': expect.stringContaining('{tocsin_member="member-a"}'),
           '/member-b': expect.stringContaining('{tocsin_member="member-b"}'),
         })
+      })
+
+      test('notifies the alert that has resolved under a silence when it fires again', async () => {
+        await using folder = await unpack()
+        await using server = await start(folder.path, folder.clock)
+        const [{ id }] = await server.get('/api/v2/silences?filter=alertname=~"Hushed"')
+        await server.app.server.inject({ method: 'DELETE', url: `/api/v2/silence/${id}` })
+        await folder.clock.advance(2 * hour)
+        await server.post({ labels: { alertname: 'Hushed', team: 'brisk', severity: 'critical' } })
+        await folder.clock.advance(minute)
+        expect(server.sentTo('/brisk')).toEqual(['/brisk Hushed firing'])
       })
 
       test('has an entry that lists the alert as firing that has resolved under a silence', async () => {

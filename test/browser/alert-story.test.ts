@@ -2,6 +2,7 @@
 // The whole story of one alert in Chromium: what would happen to it, why its receiver is not notified, when the
 // receiver was notified, and what the history says after the alert has resolved.
 // @module-tag bulk
+// @module-tag browser
 
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { type PageFixture, pageFixture, seriousFaults } from '../support/page-fixture.ts'

@@ -1,5 +1,6 @@
 /// <reference lib="dom" />
 // The Alerts page is a table, and its lines and the previews of silences name what an alert is about.
+// @module-tag browser
 
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'

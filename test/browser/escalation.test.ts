@@ -2,6 +2,7 @@
 // An escalation among real processes: three members, a mail server, and the link of a mail in Chromium at the size of a
 // phone.
 // @module-tag bulk
+// @module-tag browser
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'

@@ -1,6 +1,7 @@
 /// <reference lib="dom" />
 // Fallbacks, digests and heartbeats on the pages Status, Alerts and History.
 // @module-tag bulk
+// @module-tag browser
 
 import { expect, test } from 'vitest'
 import { accessibilityFaults, pageFixture } from '../support/page-fixture.ts'

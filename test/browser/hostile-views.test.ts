@@ -2,6 +2,7 @@
 // Hostile texts in a views file and in the alerts that its views show. All of them stay text, also within translated
 // messages.
 // @module-tag bulk
+// @module-tag browser
 
 import { expect, test } from 'vitest'
 import { pageFixture } from '../support/page-fixture.ts'

@@ -2,6 +2,7 @@
 // The Silences page with 10,000 silences: it renders only the visible ones, and finds one among all. `npm run bench --
 // page` measures how fast.
 // @module-tag bulk
+// @module-tag browser
 
 import { expect, test } from 'vitest'
 import { pageFixture } from '../support/page-fixture.ts'

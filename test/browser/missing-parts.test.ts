@@ -2,6 +2,7 @@
 // The page in Chromium when the code that it loads on demand does not arrive, as during a restart or a rolling upgrade
 // of the server.
 // @module-tag bulk
+// @module-tag browser
 
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'

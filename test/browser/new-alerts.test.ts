@@ -2,6 +2,7 @@
 // When the Alerts page shows new alerts, in Chromium against the built server. The tests advance the clock of the
 // browser.
 // @module-tag bulk
+// @module-tag browser
 
 import type { Locator, Page, Route } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'

@@ -1,19 +1,24 @@
 /// <reference lib="dom" />
 // The example's rotas on a real server: the tab On call on a phone, the commands, and the calendar.
 // @module-tag bulk
+// @module-tag browser
 
 import { readFileSync } from 'node:fs'
 import ICAL from 'ical.js'
-import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import type { WireShift } from '../../src/features/rotas/schema.ts'
-import { accessibilityFaults, pageFixture } from '../support/page-fixture.ts'
+import { accessibilityFaults, type PageFixture, pageFixture } from '../support/page-fixture.ts'
 import { runCommand } from '../support/run-command.ts'
 
 const configuration = readFileSync(new URL('../../config/examples/on-call.yml', import.meta.url), 'utf8')
-const fixture = await pageFixture({ configuration })
-afterAll(() => fixture[Symbol.asyncDispose]())
+let fixture: PageFixture
+let url: string
+beforeAll(async () => {
+  fixture = await pageFixture({ configuration })
+  url = fixture.router.url
+})
+afterAll(() => fixture?.[Symbol.asyncDispose]())
 
-const { url } = fixture.router
 const run = (line: string) => runCommand([...line.split(' '), `--alertmanager.url=${url}`])
 const shifts = (query: string) => fetch(`${url}/api/tocsin/v1/shifts?${query}`)
 const onCall = async (rota: string) =>

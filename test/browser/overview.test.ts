@@ -2,6 +2,7 @@
 // The overview of the Alerts page, and the ways that lead from it to other places and programs, in Chromium against the
 // built server.
 // @module-tag bulk
+// @module-tag browser
 
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'

@@ -2,6 +2,7 @@
 // The page with the alerts of two Kubernetes clusters: every row differs from its neighbours, and every action covers
 // what it names.
 // @module-tag bulk
+// @module-tag browser
 
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'

@@ -2,6 +2,7 @@
 // The silence form in Chromium, against the built server: creating, editing and recreating silences, and failures on
 // the way.
 // @module-tag bulk
+// @module-tag browser
 
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'

@@ -1,6 +1,7 @@
 /// <reference lib="dom" />
 // The Status page in Chromium: failing receivers, a rejected configuration, and the state of the server.
 // @module-tag bulk
+// @module-tag browser
 
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'

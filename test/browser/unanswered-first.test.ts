@@ -1,6 +1,7 @@
 /// <reference lib="dom" />
 // After a storm, the Alerts page begins with what needs a person, and typing finds the rest.
 // @module-tag bulk
+// @module-tag browser
 
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'

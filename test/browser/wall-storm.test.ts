@@ -3,6 +3,7 @@
 //
 //   WALL_MINUTES=60 npx vitest run test/browser/wall-storm.test.ts --reporter=verbose
 // @module-tag bulk
+// @module-tag browser
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { CDPSession } from 'playwright-core'

@@ -1,6 +1,7 @@
 /// <reference lib="dom" />
 // The wall display in Chromium, against the built server. The tests advance the clock of the browser.
 // @module-tag bulk
+// @module-tag browser
 
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { type PageFixture, pageFixture, seriousFaults } from '../support/page-fixture.ts'

@@ -2,6 +2,7 @@
 // Alertmanager. All four have to print the same, after ids and times are replaced by relative ones. Each command
 // depends on those before it.
 // @module-tag bulk
+// @module-tag alertmanager
 
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'

@@ -1,5 +1,7 @@
 // Three Tocsins notify while their engine, a real Redis or Valkey, is stopped, killed or emptied.
 // @module-tag bulk
+// @module-tag redis
+// @module-tag valkey
 
 import { expect, test } from 'vitest'
 import { freePort } from '../../support/processes/free-port.ts'

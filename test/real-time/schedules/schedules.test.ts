@@ -1,6 +1,8 @@
 // Schedules and notices about silences with real processes: the command line, other clients, kill -9, clusters, and
 // hostile rules.
 // @module-tag bulk
+// @module-tag alertmanager
+// @module-tag redis
 
 import { expect, test } from 'vitest'
 import type { WireSilence } from '../../../src/api/v2/schema.ts'

@@ -14,7 +14,7 @@ export function findBrowser(): string | undefined {
   const { CHROMIUM, PATH = '' } = process.env
   // Playwright needs a whole path.
   const onPath = names.flatMap((name) => PATH.split(delimiter).map((folder) => join(folder, name)))
-  return CHROMIUM ?? findProgram([...onPath, ...onMacOs].map((path) => [path]))?.[0]
+  return CHROMIUM || findProgram([...onPath, ...onMacOs].map((path) => [path]))?.[0]
 }
 
 /** @throws if Chromium is not installed */

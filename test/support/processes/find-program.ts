@@ -8,6 +8,8 @@ import { spawnSync } from 'node:child_process'
  * @param oldest the oldest version that will do, such as `0.33`
  */
 export function findProgram(commands: readonly (readonly string[])[], oldest = '0'): readonly string[] | undefined {
+  // With this variable, .ci/run checks that tests are skipped on a machine that lacks their programs.
+  if (process.env.HIDE_PROGRAMS === '1') return undefined
   return commands.find(([program = '', ...args]) => {
     const { status, stdout, stderr } = spawnSync(program, [...args, '--version'], { encoding: 'utf8' })
     const version = status === 0 ? /\d+\.\d+/.exec(stdout || stderr)?.[0] : undefined

@@ -9,6 +9,13 @@ import { type Duration, minute, second } from './time/instant.ts'
 export const maxResendWait: Duration = 2 * minute
 
 /**
+ * How long an alert from Prometheus does not time out after a downtime. It delays a resolved notification, and no
+ * firing one. A Prometheus that has restarted keeps an alert pending for up to ten minutes
+ * (--rules.alert.for-grace-period). The rest is for its start and its first evaluations.
+ */
+export const maxUnconfirmedTime: Duration = 15 * minute
+
+/**
  * For a paused service, whatever `Retry-After` asks. One answer, perhaps a proxy's, must not hold back later alerts.
  */
 export const maxPause: Duration = minute

@@ -1,6 +1,7 @@
 // The clients of a scenario: Prometheus, people and their tools. What a member confirms to them becomes a fact of the
 // trace.
 
+import { randomNumbers } from '../support/random.ts'
 import {
   activeSilences,
   alertOf,
@@ -14,9 +15,10 @@ import {
   type WireSilence,
 } from './api.ts'
 import type { Member } from './member.ts'
+import { Prometheus } from './prometheus.ts'
 import type { Receivers } from './receivers.ts'
 import { configuredName, originalName, rotaOf, type Scenario, type Step, scheduleOf, teams } from './scenario.ts'
-import type { Fact, TraceEvent } from './trace.ts'
+import type { Fact, Fault, TraceEvent } from './trace.ts'
 import type { World } from './world.ts'
 
 interface ClientsOptions {
@@ -30,14 +32,47 @@ interface ClientsOptions {
 export class Clients {
   readonly #posted = new Map<string, { isFiring: boolean; startsAt: number | undefined; until: number }>()
   readonly #options: ClientsOptions
+  readonly #prometheus: Prometheus | undefined
+  readonly #latency = randomNumbers(2)
   #schedule: { readonly id: string; readonly alert: string } | undefined
 
   constructor(options: ClientsOptions) {
+    const { prometheus } = options.scenario
     this.#options = options
+    this.#prometheus = prometheus && new Prometheus(prometheus, this.#now)
+  }
+
+  get faults(): readonly Fault[] {
+    return this.#prometheus?.faults ?? []
+  }
+
+  /** Lets time pass, in which Prometheus evaluates its rules. Each request takes some milliseconds. */
+  async until(instant: number): Promise<void> {
+    const { world, members, scenario } = this.#options
+    const prometheus = this.#prometheus
+    while (prometheus && prometheus.nextEvaluation < instant) {
+      const evaluatedAt = prometheus.nextEvaluation
+      const post = prometheus.evaluate()
+      if (post === undefined) continue
+      const { alert, startsAt, endsAt } = post
+      await world.until(Math.max(this.#now, evaluatedAt) + 1 + this.#latency(30))
+      const reached = members.filter(({ isUp, index }) => isUp && index === (scenario.prometheus?.reaches ?? index))
+      this.#confirm(reached, { kind: 'alert', id: alert, alert, until: endsAt, startsAt })
+      for (const member of this.#latency(2) === 0 ? reached : reached.toReversed()) {
+        await send(member, alert, { startsAt: iso(startsAt), endsAt: iso(endsAt) })
+        await world.until(this.#now + 1 + this.#latency(3))
+      }
+    }
+    await world.until(prometheus ? Math.max(instant, this.#now) : instant)
   }
 
   /** @param isConnected false during a partition */
   async take(step: Step, member: Member, isConnected: boolean): Promise<void> {
+    const prometheus = this.#prometheus
+    if (step.do === 'stop prometheus') return prometheus?.stop()
+    if (step.do === 'start prometheus') return prometheus?.start(this.#now)
+    if (prometheus && step.do === 'fire') return prometheus.beginFault(step.alert, this.#now, (step.age ?? 0) * 1000)
+    if (prometheus && step.do === 'resolve') return prometheus.endFault(step.alert, this.#now)
     if (step.do === 'fire' || step.do === 'resolve' || step.do === 'post again') return this.#post(step.alert, step.do)
     if (!member.isUp) return
     // No promise says which of two concurrent changes of a schedule and its silences wins.
@@ -84,14 +119,7 @@ export class Clients {
     const times = { ...start, ...(!(isFiring && isUntimed) && { endsAt: iso(until) }) }
     this.#posted.set(alert, { isFiring, startsAt, until })
     this.#confirm(members, { kind: 'alert', id: alert, alert, until }, at)
-    for (const member of members)
-      await member.call('POST /api/v2/alerts', [
-        {
-          labels: { alertname: alert, team: teams[alert] ?? 'none' },
-          generatorURL: 'http://prometheus.example',
-          ...times,
-        },
-      ])
+    for (const member of members) await send(member, alert, times)
   }
 
   #silence(member: Member, { alert, for: seconds }: { alert: string; for: number }): Promise<void> {
@@ -202,6 +230,11 @@ export class Clients {
       await member.call(`POST ${own}/dead-letters/resend`, { id }, 1000)
     }
   }
+}
+
+function send(member: Member, alert: string, times: object): Promise<unknown> {
+  const labels = { alertname: alert, team: teams[alert] ?? 'none' }
+  return member.call('POST /api/v2/alerts', [{ labels, generatorURL: 'http://prometheus.example', ...times }])
 }
 
 type WireOverride = Readonly<Record<'id' | 'receiver' | 'by', string>>

@@ -19,6 +19,7 @@ export function isOrdinaryNight(scenario: Scenario): boolean {
   const { heartbeat, hasLinks, renotifies, notifyResolvedWhenMuted } = setup
   return (
     featuresOf(scenario).length === 0 &&
+    scenario.prometheus === undefined &&
     ![isCut, heartbeat, hasLinks, renotifies, notifyResolvedWhenMuted, scenario.startDelay].some(Boolean) &&
     steps.every((step) => nightlySteps.includes(step.do))
   )

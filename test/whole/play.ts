@@ -1,6 +1,7 @@
 // Plays a scenario with the real server, through its HTTP API, and records the trace. At the end, everything is
 // repaired and all alerts resolve, so that whatever is still owed must arrive.
 
+import { maxUnconfirmedTime } from '../../src/model/longest-waits.ts'
 import { randomNumbers } from '../support/random.ts'
 import { memoryDirectory, scratchDirectory } from '../support/scratch-directory.ts'
 import { Clients } from './clients.ts'
@@ -61,7 +62,8 @@ class Player implements Disposable {
   }
 
   async run({ skipsReads, calm }: PlayOptions): Promise<Trace> {
-    const { scenario, world, receivers, errors } = this.#around
+    const { scenario, receivers, errors } = this.#around
+    const clients = this.#clients
     const start = this.#now
     for (const member of this.#members) await this.#start(member)
     for (const member of this.#members) await this.#lookWhenReady(member)
@@ -69,14 +71,16 @@ class Player implements Disposable {
       // Steps that have waited for a slow one share a millisecond, in which the oracle could not say what a reader has
       // seen.
       const isCrowded = (step.do === 'explain' || step.do === 'glance') && this.#now > start + step.at * 1000
-      await world.until(isCrowded ? this.#now + 1 : start + step.at * 1000)
+      await clients.until(isCrowded ? this.#now + 1 : start + step.at * 1000)
       if (!(skipsReads && (step.do === 'read' || step.do === 'glance'))) await this.#take(step)
-      if (isCrowded) await world.until(this.#now + 1)
+      if (isCrowded) await clients.until(this.#now + 1)
     }
     await this.#repair()
+    // An alert that no one resends times out only then.
+    if (scenario.prometheus) await clients.until(this.#now + maxUnconfirmedTime)
     for (const alerts of [[], postedIn(scenario)]) {
       for (const alert of alerts) await this.#take({ at: 0, do: 'resolve', alert })
-      await world.until(this.#now + (calm ?? longestWait(this.#setup) + (scenario.startDelay ?? 0)) * 1000)
+      await clients.until(this.#now + (calm ?? longestWait(this.#setup) + (scenario.startDelay ?? 0)) * 1000)
       await this.#take({ at: 0, do: 'look' })
     }
     const deadLetters = await this.#readers.deadLetters()
@@ -88,6 +92,7 @@ class Player implements Disposable {
       start,
       end: this.#now,
       events: this.#events,
+      faults: clients.faults,
       looks: this.#looks,
       ...{ explanations, countdowns, pages, histories },
       messages,
@@ -105,7 +110,7 @@ class Player implements Disposable {
   }
 
   async #take(step: Step): Promise<void> {
-    const { world, receivers } = this.#around
+    const { scenario, world, receivers } = this.#around
     const member = this.#members[step.member ?? 0]
     if (member === undefined) return
     const at = this.#now
@@ -120,13 +125,15 @@ class Player implements Disposable {
         this.#events.push({ at, type: 'refused', member: member.index })
         return void (await member.call('POST /api/v1/alerts', []))
       case 'stop':
-      case 'kill':
+      case 'kill': {
         if (!member.isUp) return
         // An alert that was only sent again may take a second to reach the disk, and a change a moment to reach the
         // others.
-        if (this.#events.findLast(({ type }) => type === 'accepted')?.at === at) await world.until(at + 1500)
+        const acceptedAt = this.#events.findLast(({ type }) => type === 'accepted')?.at ?? 0
+        if (acceptedAt >= at - (scenario.prometheus ? 1500 : 0)) await world.until(acceptedAt + 1500)
         this.#events.push({ at: this.#now, type: 'stopped', member: member.index, isKilled: step.do === 'kill' })
         return step.do === 'kill' ? member.kill() : member.stop()
+      }
       case 'isolate':
         if (this.#isolated !== undefined || this.#members.length === 1) return
         await world.until(at + 1500)
@@ -181,6 +188,7 @@ class Player implements Disposable {
 
   async #repair(): Promise<void> {
     await this.#take({ at: 0, do: 'heal' })
+    await this.#take({ at: 0, do: 'start prometheus' })
     for (const { index } of this.#members) await this.#take({ at: 0, do: 'start', member: index })
     if (this.#members.some(({ setup }) => setup !== this.#setup))
       await this.#take({ at: 0, do: 'reload', setup: this.#setup })

@@ -9,11 +9,22 @@ export interface Scenario {
   readonly lifetime: number
   /** Whether clients post no times. `lifetime` is then the `resolve_timeout`. */
   readonly isUntimed?: boolean
+  /** If present, `fire` and `resolve` begin and end a fault, and this Prometheus posts the alerts. */
+  readonly prometheus?: PrometheusSetup
   /** The value of --dispatch.start-delay. */
   readonly startDelay?: number
   /** Whether the members of a rota have one account at each service, and so one list of incidents. */
   readonly sharesAccounts?: boolean
   readonly steps: readonly Step[]
+}
+
+export interface PrometheusSetup {
+  /** The value of `evaluation_interval`. */
+  readonly interval: number
+  /** The value of `for` in the rule of each alert. */
+  readonly holds: Readonly<Record<string, number>>
+  /** The only member to which it sends. By default, it sends to all. */
+  readonly reaches?: number
 }
 
 /** A configuration. Fallbacks have no routes. */
@@ -104,7 +115,10 @@ export type Step = {
   readonly at: number
   readonly member?: number
 } /** `post again` repeats the last post as Prometheus does: with the same start, and if the alert has resolved, the same end. */ & (
-  | { readonly do: 'fire' | 'resolve' | 'post again' | 'expire silence' | 'schedule'; readonly alert: string }
+  | { readonly do: 'resolve' | 'post again' | 'expire silence' | 'schedule'; readonly alert: string }
+  /** With `age`, the alert has been firing in Prometheus for that long. */
+  | { readonly do: 'fire'; readonly alert: string; readonly age?: number }
+  | { readonly do: 'stop prometheus' | 'start prometheus' }
   | { readonly do: 'silence' | 'extend silence'; readonly alert: string; readonly for: number }
   /**
    * `follow link` acknowledges what the page of the alert's last message offers. Without `for`, an acknowledgement has

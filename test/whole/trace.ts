@@ -8,6 +8,8 @@ export interface Trace {
   readonly start: number
   readonly end: number
   readonly events: readonly TraceEvent[]
+  /** Empty unless the scenario has a Prometheus. */
+  readonly faults: readonly Fault[]
   readonly messages: readonly Message[]
   readonly looks: readonly Look[]
   readonly explanations: readonly Explanation[]
@@ -19,6 +21,13 @@ export interface Trace {
   readonly deadLetters: readonly { readonly endpoint: string; readonly alerts: readonly string[] }[]
   /** Responses and log lines that only a fault in Tocsin explains. */
   readonly errors: readonly string[]
+}
+
+/** A time in which the expression of an alert's rule is true. */
+export interface Fault {
+  readonly alert: string
+  readonly from: number
+  to: number
 }
 
 export type TraceEvent = { readonly at: number } & (
@@ -46,6 +55,8 @@ export interface Fact {
   /** For an override: the two members, as `chat-a chat-b`. */
   readonly alert: string
   readonly until: number
+  /** For an alert that the model of Prometheus has posted. */
+  readonly startsAt?: number
 }
 
 export interface AnswerRule {

@@ -1,4 +1,4 @@
-// Every reason for which the oracle accepts a firing notification that is missing or late. Each is a numbered row of
+// Every reason for which the oracle accepts a notification that is missing, late or false. Each is a numbered row of
 // docs/reference/guarantees.md, and allowances.test.ts compares the two.
 
 export interface Allowance {
@@ -17,18 +17,20 @@ export const allowances = {
   'back while the receiver fails': { row: 'exception 3', says: 'receiver is down', isAlertmanagers: true },
   'route removed': { row: 'exception 7', says: 'that a reload has removed', isAlertmanagers: true },
   'route restored by a restart': { row: 'exception 10', says: 'restore it with a restart', isAlertmanagers: true },
+  'not resent after a downtime': { row: 'exception 11', says: 'is not resent within 15 minutes' },
   'no room in the message': { row: 'exception 13', says: 'at most `max_alerts`' },
   'suppressed when its digest is due': { row: 'exception 18', says: 'A digest leaves out' },
   'resolved when its dead letter is sent': { row: 'exception 19', says: 'A dead letter that you send again' },
   'acknowledged before the handover': { row: 'exception 20', says: 'comes on call again' },
   'killed during the request': { row: 'exception 23', says: 'does not become a dead letter' },
-  'an instance decides alone': { row: 'exception 32', says: 'decides alone' },
+  'an instance decides alone': { row: 'exception 33', says: 'decides alone' },
   'rate limit': { row: 'delay 3', says: 'rate limit' },
   'the receiver fails': { row: 'delay 4', says: 'fails' },
   'the receiver has just failed': { row: 'delay 5', says: 'has just failed' },
   'the service is paused': { row: 'delay 6', says: 'paused' },
   'reload or restart': { row: 'delay 8', says: 'reload' },
   'an unconfirmed cause': { row: 'delay 11', says: 'inhibits' },
+  'its cause may yet arrive': { row: 'delay 12', says: 'its cause may arrive' },
   "the first line's head start": { row: 'delay 13', says: 'escalation step' },
   "another instance's turn": { row: 'delay 14', says: 'peer-timeout', isAlertmanagers: true },
 } as const satisfies Record<string, Allowance>

@@ -180,7 +180,7 @@ function deadlineFor(evidence: Evidence, message: Message, alerts: readonly stri
 }
 
 /**
- * Exception 33. A notification that is held beyond a partition replaces the entry too, without any message. That takes
+ * Exception 34. A notification that is held beyond a partition replaces the entry too, without any message. That takes
  * a step whose rate limit may be used up, and a member that has not sent it these alerts itself.
  */
 function mayBeHeldElsewhere(evidence: Evidence, { endpoint, member, at, firing, isDigest }: Message): boolean {

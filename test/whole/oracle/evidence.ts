@@ -34,8 +34,8 @@ export class Evidence {
   /** How long members may wait for each other's turns, and for each other's changes. */
   readonly lag: number
   /**
-   * When a single server is first stopped, reloaded or refuses a post, or has its first handover in a rota. 0 for a
-   * cluster.
+   * When a single server is first stopped, reloaded, refuses a post or gets an alert from before its start, or has its
+   * first handover in a rota. 0 for a cluster.
    */
   readonly undisturbedUntil: number
   /** The allowances without which a check would have failed. */
@@ -49,7 +49,11 @@ export class Evidence {
     this.alerts = [...postedIn(trace.scenario), missingHeartbeat]
     this.setups = setupsIn(trace.scenario)
     this.lag = trace.scenario.members === 1 ? 1000 : 50_000
-    const disturbance = trace.events.find(({ type }) => ['stopped', 'reloaded', 'refused'].includes(type))
+    const disturbance = trace.events.find(
+      (event) =>
+        ['stopped', 'reloaded', 'refused'].includes(event.type) ||
+        (event.type === 'accepted' && (event.startsAt ?? event.at) < trace.start),
+    )
     const [first, ...later] = this.views[0] ?? []
     const handover = later.find(({ onCall }) =>
       [...onCall].some(([rota, person]) => person !== first?.onCall.get(rota)),

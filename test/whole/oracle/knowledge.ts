@@ -1,9 +1,10 @@
 // What each member should know at each time, by the guides: what it has confirmed to clients, and what the members that
 // it has reached knew. Nothing here depends on what the members have sent.
 
-import { maxResendWait } from '../../../src/model/longest-waits.ts'
+import { maxResendWait, maxUnconfirmedTime } from '../../../src/model/longest-waits.ts'
 import { missingHeartbeat, quietTimes, type Route, type Setup, scheduleOf } from '../scenario.ts'
 import type { AnswerRule, Fact, Trace, TraceEvent } from '../trace.ts'
+import type { AllowanceName } from './allowances.ts'
 import { routesOf } from './answers.ts'
 
 /** What a member knows, and what is around it, from `from` until before `to`. */
@@ -26,8 +27,8 @@ export interface View {
    * in which an alert is unconfirmed.
    */
   readonly mayFire: ReadonlySet<string>
-  /** Whether an unconfirmed DatabaseDown may inhibit DiskFull. */
-  readonly mayInhibit: boolean
+  /** Why DiskFull may wait although DatabaseDown, which inhibits it, does not certainly fire. */
+  readonly waitForCause: AllowanceName | undefined
   readonly silenced: ReadonlySet<string>
   readonly acknowledged: ReadonlySet<string>
   /**
@@ -50,8 +51,10 @@ interface MemberState {
   facts: Map<string, KnownFact>
   isUp: boolean
   activeFrom: number
-  /** Until when the ends of alerts may be put off. */
-  putOff: Map<KnownFact, number>
+  /** Until when alerts may be extended. */
+  extended: Map<KnownFact, number>
+  /** The alerts that the member has only from another one. */
+  copies: Set<KnownFact>
   startedAt: number
   stoppedAt: number
   setup: Setup
@@ -59,6 +62,9 @@ interface MemberState {
 
 /** The longest `group_interval` of any scenario. */
 const longestInterval = 300_000
+
+/** How long the members may take to notice that one has joined or left. */
+const detectionTime = 90_000
 
 /** How long after a start, a receipt or a partition a heartbeat may be judged either way. */
 const heartbeatDoubt = 150_000
@@ -71,7 +77,8 @@ export function viewsOf(trace: Trace): readonly (readonly View[])[] {
       facts: new Map(),
       isUp: false,
       activeFrom: 0,
-      putOff: new Map(),
+      extended: new Map(),
+      copies: new Set(),
       startedAt: 0,
       stoppedAt: 0,
       setup: trace.scenario.setup,
@@ -81,6 +88,8 @@ export function viewsOf(trace: Trace): readonly (readonly View[])[] {
   const around: Around = {
     setup: trace.scenario.setup,
     startDelay: (trace.scenario.startDelay ?? 0) * 1000,
+    unconfirmedTime: unconfirmedTimeOf(trace),
+    membersChangedAt: 0,
     rules: [],
     isolated: undefined,
     facts: 0,
@@ -102,7 +111,9 @@ export function viewsOf(trace: Trace): readonly (readonly View[])[] {
       // A message may have been sent between two changes of one millisecond, or an inhibition have paused.
       if (isSentAt(from) || endsDipOfSource(pending[0], members)) addViews(from, from)
       apply(pending.shift() as TraceEvent, members, around)
-      share(members.filter(({ isUp }, member) => isUp && member !== around.isolated))
+      const connected = members.filter(({ isUp }, member) => isUp && member !== around.isolated)
+      share(connected, from)
+      if (!trace.scenario.isUntimed) for (const state of members) extendCopies(state, around.membersChangedAt, from)
     }
     addViews(from, times[index + 1] ?? trace.end + 1)
   }
@@ -127,7 +138,7 @@ export function isSuppressedOn(view: View, alert: string, route: Omit<Route, 'te
 
 /** Like `isSuppressedOn`, but also if the cause is unconfirmed. */
 export function mayBeSuppressedOn(view: View, alert: string, route: Omit<Route, 'team'>): boolean {
-  return (alert === 'DiskFull' && view.mayInhibit) || isSuppressedOn(view, alert, route)
+  return (alert === 'DiskFull' && view.waitForCause !== undefined) || isSuppressedOn(view, alert, route)
 }
 
 /** Whether the end of an alert is sent on a route although the alert is suppressed. */
@@ -176,6 +187,10 @@ interface Around {
   /** The latest configuration, which each start loads. */
   setup: Setup
   startDelay: number
+  /** How long after a start an alert may wait for its resend. */
+  unconfirmedTime: number
+  /** When a member last started or stopped, or a partition began or ended. */
+  membersChangedAt: number
   rules: readonly AnswerRule[]
   isolated: number | undefined
   /** How many facts the members have accepted. */
@@ -198,11 +213,12 @@ function apply(event: TraceEvent, members: readonly MemberState[], around: Aroun
       startedAt: event.at,
     })
     // No flush may have seen the last ends before the stop.
-    putOffEnds(state, state.stoppedAt - longestInterval, event.at + (around.startDelay || maxResendWait))
+    extend(state, state.stoppedAt - longestInterval, event.at + around.unconfirmedTime)
     if (event.hasEmptyDisk) state.facts = new Map()
     if (event.hasEmptyDisk) around.emptySince = event.at
   }
-  if (state && event.type === 'refused') putOffEnds(state, event.at, event.at + 2 * maxResendWait)
+  if (state && event.type === 'refused') extend(state, event.at, event.at + 2 * maxResendWait)
+  if (changesMembers(event)) around.membersChangedAt = event.at
   if (state && event.type === 'stopped') Object.assign(state, { isUp: false, stoppedAt: event.at })
   if (event.type === 'isolated') around.isolated = event.member
   if (event.type === 'healed') around.isolated = undefined
@@ -214,11 +230,32 @@ function apply(event: TraceEvent, members: readonly MemberState[], around: Aroun
 }
 
 /** Notes that the alerts which would time out in a period may fire until its end. */
-function putOffEnds({ facts, putOff }: MemberState, from: number, until: number): void {
-  for (const fact of facts.values()) {
-    const end = putOff.get(fact) ?? fact.until
-    if (fact.kind === 'alert' && fact.at < fact.until && from < end && end < until) putOff.set(fact, until)
+function extend(
+  { facts, extended }: MemberState,
+  from: number,
+  until: number,
+  some: Iterable<KnownFact> = facts.values(),
+): void {
+  for (const fact of some) {
+    const end = extended.get(fact) ?? fact.until
+    if (fact.kind === 'alert' && fact.at < fact.until && from < end && end < until) extended.set(fact, until)
   }
+}
+
+/** The member that has passed a copy on may have left, or may have restarted together with Prometheus. */
+function extendCopies(state: MemberState, changedAt: number, now: number): void {
+  const older = [...state.facts.values()].filter(
+    (fact) => state.copies.has(fact) && fact.at < changedAt + detectionTime,
+  )
+  if (state.isUp) extend(state, now, changedAt + detectionTime + maxUnconfirmedTime, older)
+}
+
+function unconfirmedTimeOf({ scenario: { startDelay = 0, isUntimed } }: Trace): number {
+  return startDelay * 1000 || (isUntimed ? maxResendWait : maxUnconfirmedTime)
+}
+
+function changesMembers({ type }: TraceEvent): boolean {
+  return ['started', 'stopped', 'isolated', 'healed'].includes(type)
 }
 
 /** Whether the alert that inhibits is posted in the millisecond in which it has ended. */
@@ -231,7 +268,10 @@ function castsDoubt({ type }: TraceEvent): boolean {
   return type === 'started' || type === 'healed'
 }
 
-function learn({ facts, setup, activeFrom, putOff }: MemberState, fact: Fact & Pick<KnownFact, 'at' | 'order'>): void {
+function learn(
+  { facts, setup, activeFrom, extended }: MemberState,
+  fact: Fact & Pick<KnownFact, 'at' | 'order'>,
+): void {
   const key = `${fact.kind}/${fact.id}`
   const known = facts.get(key)
   const since = known !== undefined && known.until > fact.at ? known.since : fact.at
@@ -239,28 +279,30 @@ function learn({ facts, setup, activeFrom, putOff }: MemberState, fact: Fact & P
   // No flush reports an end during the start delay, and a client that posts it again moves it.
   const isMovedEnd = fact.until <= fact.at && fact.at < activeFrom
   const sinceDips =
-    known !== undefined && (isMovedEnd || (putOff.get(known) ?? known.until) + longestDip >= fact.at)
+    known !== undefined && (isMovedEnd || (extended.get(known) ?? known.until) + longestDip >= fact.at)
       ? known.sinceDips
       : fact.at
   facts.set(key, { ...fact, since, sinceDips })
 }
 
 /** Of two facts about the same thing, the later one wins. */
-function share(connected: readonly MemberState[]): void {
+function share(connected: readonly MemberState[], now: number): void {
   for (const { facts: from } of connected)
-    for (const { facts: to, putOff } of connected)
+    for (const { facts: to, extended, copies } of connected)
       for (const [key, fact] of from) {
         const known = to.get(key)
         if (fact.order <= (known?.order ?? -1)) continue
-        // The others do not send an alert that has long ended, so this member still awaits its resend.
-        const until = known && putOff.get(known)
-        if (until !== undefined && fact.until < until) putOff.set(fact, until)
+        // The others do not send an alert that has timed out or has long ended, so this member still awaits its resend.
+        const isSent = fact.until > now || (fact.until <= fact.at && fact.until > now - maxUnconfirmedTime + 60_000)
+        const until = known && extended.get(known)
+        if (until !== undefined && fact.until < until && !isSent) extended.set(fact, until)
+        copies.add(fact)
         to.set(key, fact)
       }
 }
 
 function viewOf(
-  { facts, isUp, activeFrom, setup, putOff, startedAt }: MemberState,
+  { facts, isUp, activeFrom, setup, extended, startedAt }: MemberState,
   { trace, around, from, to }: { trace: Trace; around: Around; from: number; to: number },
 ): Omit<View, 'isRolling'> {
   const active = [...facts.values()].filter(({ until }) => until > from)
@@ -270,11 +312,14 @@ function viewOf(
   const occurrence = from - (from % (every * 1000))
   const isScheduled = from < occurrence + duration * 1000 && !facts.has(`expired occurrence/${occurrence}`)
   const firing = alertsOf(ofKind('alert'))
-  const unconfirmed = [...facts.values()].filter((fact) => fact.until <= from && from < (putOff.get(fact) ?? 0))
+  const unconfirmed = [...facts.values()].filter((fact) => fact.until <= from && from < (extended.get(fact) ?? 0))
   const mayFire = firing.union(alertsOf(unconfirmed))
   const [cause, target] = [unconfirmed.find(({ alert }) => alert === 'DatabaseDown'), facts.get('alert/DiskFull')]
-  // A target that has been heard waits for an unconfirmed cause for `maxResendWait` at most.
-  const waitsFrom = target && putOff.has(target) ? from : Math.max(cause?.until ?? 0, startedAt, target?.since ?? 0)
+  // A confirmed target waits for an unconfirmed cause for `maxResendWait` at most.
+  const waitsFrom =
+    target && unconfirmed.includes(target) ? from : Math.max(cause?.until ?? 0, startedAt, target?.since ?? 0)
+  const isOld = (target?.startsAt ?? startedAt) < startedAt
+  const waitForCause = cause ? 'an unconfirmed cause' : isOld ? 'its cause may yet arrive' : undefined
   const { rules, isolated, doubtUntil, emptySince } = around
   if (setup.heartbeat !== undefined) {
     const beat = facts.get('alert/Watchdog')?.at
@@ -288,7 +333,7 @@ function viewOf(
     (facts.get(`alert/${alert}`)?.since ?? Number.POSITIVE_INFINITY) < at
   return {
     ...{ from, to, isUp, setup, rules, firing, mayFire },
-    mayInhibit: setup.inhibits === true && cause !== undefined && from < waitsFrom + maxResendWait,
+    waitForCause: setup.inhibits && from < waitsFrom + maxResendWait ? waitForCause : undefined,
     isActive: isUp && from >= activeFrom,
     isPartitioned: isolated !== undefined,
     isQuiet: quietTimes.some(([first, last]) => first <= minuteOfDay && minuteOfDay < last),
@@ -328,16 +373,19 @@ function onCallIn({ receivers }: Setup, at: number, overrides: readonly KnownFac
 }
 
 /** Returns all times at which a view may change. */
-function changeTimes({ scenario, events, start, end }: Trace): readonly number[] {
+function changeTimes(trace: Trace): readonly number[] {
+  const { scenario, events, start, end } = trace
   const expectEvery = (scenario.setup.heartbeat ?? 0) * 1000
   const times = [start]
-  const hasGaps = events.some(({ type }) => type === 'stopped' || type === 'refused')
+  const hasGaps = !!scenario.prometheus || events.some(({ type }) => ['stopped', 'refused', 'isolated'].includes(type))
   for (const event of events) {
     times.push(event.at)
     if (event.type === 'accepted') times.push(event.until)
     if (event.type === 'accepted' && hasGaps && ['DatabaseDown', 'DiskFull'].includes(event.alert))
       times.push(event.at + maxResendWait, event.until + maxResendWait)
-    if (event.type === 'started' && hasGaps) times.push(event.at + maxResendWait)
+    if (event.type === 'started' && hasGaps) times.push(event.at + maxResendWait, event.at + unconfirmedTimeOf(trace))
+    if (changesMembers(event) && hasGaps && scenario.members > 1)
+      times.push(event.at + detectionTime + maxUnconfirmedTime)
     if (event.type === 'refused') times.push(event.at + 2 * maxResendWait)
     if (event.type === 'started') times.push(event.at + (scenario.startDelay ?? 0) * 1000)
     if (expectEvery > 0 && castsDoubt(event)) times.push(event.at + heartbeatDoubt, event.at + expectEvery)

@@ -3,7 +3,7 @@
 // receiver has not accepted.
 
 import { retryInterval } from '../../../src/model/longest-waits.ts'
-import { stepReceivers, teams } from '../scenario.ts'
+import { missingHeartbeat, stepReceivers, teams } from '../scenario.ts'
 import { healingTime, isAccepted, type Message } from '../trace.ts'
 import { chainOf, receiverOf, routesOf } from './answers.ts'
 import { changesRotas, type Evidence, longestBackoff, names } from './evidence.ts'
@@ -44,6 +44,7 @@ function findFalsehood(message: Message, views: readonly View[], evidence: Evide
   const isKnown = (alert: string) => alert in teams
   for (const alert of firing.filter(isKnown))
     if (!views.some(({ mayFire }) => mayFire.has(alert))) return `calls ${alert} firing`
+  if (isOnlyUnconfirmed(message, views, evidence)) return 'has only alerts that were not resent'
   for (const alert of resolved.filter(isKnown))
     if (views.every((view) => view.firing.has(alert))) return `calls ${alert} resolved`
   for (const alert of [...firing, ...resolved].filter(isKnown)) {
@@ -67,6 +68,22 @@ function findFalsehood(message: Message, views: readonly View[], evidence: Evide
   if (isDigest && isFiring && firing.length === 0 && !message.isCut)
     return 'opens an incident, but names no firing alert'
   return undefined
+}
+
+/** An unconfirmed alert causes no message, unless posts are being rejected or a person asks for one. */
+function isOnlyUnconfirmed(message: Message, views: readonly View[], evidence: Evidence): boolean {
+  const { at, firing, resolved, isCut, isFiring } = message
+  return (
+    isFiring &&
+    !isCut &&
+    resolved.length === 0 &&
+    firing.length > 0 &&
+    firing.every((alert) => alert in teams && alert !== missingHeartbeat) &&
+    views.every((view) => !firing.some((alert) => view.firing.has(alert))) &&
+    !evidence.hasEvent(['refused'], at - 2 * retryInterval, at) &&
+    !evidence.hasEvent(['escalated'], 0, at) &&
+    !evidence.isResent(message)
+  )
 }
 
 /** A digest does not say for each alert by which route or step it has come. */

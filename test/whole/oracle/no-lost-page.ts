@@ -32,7 +32,7 @@ export function* noLostPage(evidence: Evidence): Generator<string> {
       }
     }
     yield* reminded(evidence, member, views)
-    if (views.some((view) => view.mayInhibit && view.firing.has('DiskFull'))) evidence.allow('an unconfirmed cause')
+    for (const view of views) if (view.firing.has('DiskFull')) evidence.allow(view.waitForCause)
   }
 }
 

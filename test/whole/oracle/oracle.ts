@@ -9,6 +9,7 @@ import { configuredTimes } from './configured-times.ts'
 import { Evidence } from './evidence.ts'
 import { exactFlushes } from './exact-flushes.ts'
 import { noFalsePage } from './no-false-page.ts'
+import { noFalseResolution } from './no-false-resolution.ts'
 import { noLostPage } from './no-lost-page.ts'
 import { nothingTwice } from './nothing-twice.ts'
 import { promptRecovery } from './prompt-recovery.ts'
@@ -31,6 +32,7 @@ type Checks = Readonly<Record<string, (evidence: Evidence) => Iterable<string>>>
 const graveChecks: Checks = {
   'no error': ({ trace }) => trace.errors,
   'no false page': noFalsePage,
+  'no false "resolved"': noFalseResolution,
   'no lost page': noLostPage,
   'a flush sends its news, and nothing is sent between flushes': exactFlushes,
   'the times and limits of the configuration hold': configuredTimes,

@@ -1,0 +1,67 @@
+// Invariant 13. No message calls an alert resolved while its fault lasts, unless Alertmanager would have timed the alert
+// out too. Only scenarios with a model of Prometheus know the faults.
+
+import { maxUnconfirmedTime } from '../../../src/model/longest-waits.ts'
+import type { Message, TraceEvent } from '../trace.ts'
+import type { Evidence } from './evidence.ts'
+
+type Post = Extract<TraceEvent, { type: 'accepted' }>
+
+export function* noFalseResolution(evidence: Evidence): Generator<string> {
+  const { faults, events, messages } = evidence.trace
+  for (const message of messages) {
+    const flushedAt = message.at - evidence.flushTime(evidence.setupAt(message.at, message.member))
+    for (const { alert, from, to } of faults) {
+      if (!message.resolved.includes(alert) || to <= message.at) continue
+      const posts = events.filter(
+        (event): event is Post =>
+          event.type === 'accepted' &&
+          event.kind === 'alert' &&
+          event.alert === alert &&
+          event.members.length > 0 &&
+          Math.max(from, event.at) < event.until &&
+          from <= event.at &&
+          event.at <= message.at,
+      )
+      // Until the fault has been reported, a message may be about the end of an earlier one.
+      if (!posts.some(({ at }) => at < flushedAt) || posts.some((post) => timesOut(evidence, post, posts, message)))
+        continue
+      if (!evidence.allow(isNotResentInTime(evidence, posts, message) ? 'not resent after a downtime' : undefined))
+        yield `${evidence.describe(message)} is sent although the fault of ${alert} has lasted since ${evidence.time(from)}`
+    }
+  }
+}
+
+/** Whether a member has got a post from Prometheus, has kept running, and has got no further one before its end. */
+function timesOut(
+  { trace }: Evidence,
+  { at, until, members }: Post,
+  posts: readonly Post[],
+  message: Message,
+): boolean {
+  const isMeanwhile = (event: TraceEvent): boolean => at < event.at && event.at < until
+  return (
+    until <= message.at &&
+    members.some(
+      (member) =>
+        !posts.some((later) => isMeanwhile(later) && later.members.includes(member)) &&
+        !trace.events.some((event) => event.type === 'stopped' && event.member === member && isMeanwhile(event)),
+    )
+  )
+}
+
+/** Whether the sender has been running for the whole wait since a member started or stopped, and no post has come. */
+function isNotResentInTime({ trace }: Evidence, posts: readonly Post[], { at, member }: Message): boolean {
+  const changes = trace.events.filter(({ type }) => type === 'started' || type === 'stopped')
+  return changes.some((change) => {
+    const isMeanwhile = (event: TraceEvent) => change.at < event.at && event.at < change.at + maxUnconfirmedTime
+    const isOwn = (event: TraceEvent) => 'member' in event && event.member === member
+    return (
+      change.at + maxUnconfirmedTime <= at &&
+      !(isOwn(change) && change.type === 'stopped') &&
+      posts.some((post) => post.at < change.at) &&
+      !posts.some(isMeanwhile) &&
+      !changes.some((other) => isOwn(other) && isMeanwhile(other))
+    )
+  })
+}

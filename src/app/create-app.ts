@@ -138,7 +138,7 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
 
   const http = httpMetrics()
   const views = new ViewsFile(options.web.viewsFile, (err) => logger.error('The views file is invalid', { err }))
-  const refusals = opened.use(new RefusalWatch({ clock, bus, onGap: () => void coordinator.unconfirmed.refused() }))
+  const refusals = opened.use(new RefusalWatch({ clock, bus, onGap: () => void coordinator.unconfirmed.rejected() }))
   const api: ApiDeps = {
     refusals,
     ...apiSources({ ...parts, lastResults, hasLogins: web.hasLogins }),
@@ -192,7 +192,8 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
   const maintenance = every(clock, options.maintenanceInterval, () => {
     for (const store of [silences, records, coordinator]) void store.gc()
     // After a long downtime, the first flushes need the expired entries to send the ends of their alerts.
-    if (clock.now() > coordinator.unconfirmed.awaitedUntil + second) void notificationLog.gc()
+    const resumedAt = Math.max(coordinator.unconfirmed.receivingSince, startedAt + options.dispatch.startDelay)
+    if (clock.now() > resumedAt + second) void notificationLog.gc()
     installed.announce('maintain')
   })
   opened.defer(() => maintenance.cancel())

@@ -71,18 +71,22 @@ async function openRequestedCluster(
 /** Returns the tables through which the instances share the stores. */
 export function sharedTables(
   { cluster, engine }: Options,
-  parts: Pick<Services, 'clock' | 'bus' | 'scheduler' | 'records' | 'silences' | 'notificationLog' | 'alerts'>,
+  parts: Pick<
+    Services,
+    'clock' | 'bus' | 'scheduler' | 'records' | 'silences' | 'notificationLog' | 'alerts' | 'coordinator'
+  >,
 ): readonly SharedTable[] {
-  const { bus, scheduler, records, alerts } = parts
+  const { bus, scheduler, records, alerts, coordinator } = parts
   // The others have forgotten what has replaced an entry that has expired here, which would cause the end of its alerts
   // to be sent again.
   bus.on('running cluster joined', () => void parts.notificationLog.gc())
   const hasOthers = expectsOtherInstances({ cluster, engine })
+  const groupsWithKey = (key: string) => coordinator.groupsWithKey(key)
   return [
     sharedRecords(records, scheduler),
     sharedSilences({ ...parts, onProblem: (error) => bus.emit({ type: 'gossip invalid', error }) }),
     sharedNotificationLog({ ...parts, labelsOf: (fingerprint) => alerts.find(fingerprint)?.labels }),
-    new SharedAlerts({ ...parts, ends: new AlertEnds({ ...parts, hasOthers }) }),
+    new SharedAlerts({ ...parts, ends: new AlertEnds({ ...parts, hasOthers, groupsWithKey }) }),
   ]
 }
 

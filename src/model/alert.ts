@@ -22,20 +22,18 @@ export interface Alert {
   readonly updatedAt: Timestamp
   /** True if the client sent no end. In that case, endsAt is updatedAt + resolve_timeout. */
   readonly timeout: boolean
-  /** Present if `endsAt` is not the client's, because its resends may not have been able to arrive. */
-  readonly putOff?: PutOff | undefined
+  /** Present if Tocsin has extended `endsAt`, because resends may not have been able to arrive. */
+  readonly extension?: Extension | undefined
   /** Only the copy in a message has them. */
   readonly marks?: Marks | undefined
 }
 
-/** See put-off.ts. */
-export interface PutOff {
-  /** The end that the client has given the alert. */
-  readonly ownEnd: Instant
-  /** After a downtime or a freeze: until when the resend is awaited. Otherwise 0. */
-  readonly awaitedUntil: Instant
-  /** How much time downtimes and freezes have added. */
-  readonly waited: Duration
+/** See extension.ts. */
+export interface Extension {
+  /** The end that the client has posted. */
+  readonly originalEnd: Instant
+  /** When a Prometheus that has kept running resends the alert after a downtime. 0 if there was no downtime. */
+  readonly resendDueAt: Instant
 }
 
 /** See marks.ts. */
@@ -76,6 +74,11 @@ export function hasExpired({ timeout, endsAt, updatedAt }: Alert): boolean {
   return timeout || endsAt.at > updatedAt.at + second
 }
 
+/** Whether an alert is resolved at `now` only because no resend has come. */
+export function isTimedOutAt(alert: Alert, now: Instant): boolean {
+  return isResolvedAt(alert, now) && hasExpired(alert)
+}
+
 /**
  * Whether an alert comes from a rule of Prometheus, which resends it for as long as it fires. Other clients may mean
  * their alerts to time out.
@@ -109,7 +112,7 @@ function mergeInto(older: Alert, younger: Alert, now: Instant): Alert {
   const olderEndsLater = older.endsAt.at > younger.endsAt.at
   const keepsOlderEnd = isResolvedAt(younger, now)
     ? isResolvedAt(older, now) && olderEndsLater
-    : olderEndsLater && !older.timeout && older.putOff === undefined
+    : olderEndsLater && !older.timeout && older.extension === undefined
   return { ...younger, startsAt, endsAt: keepsOlderEnd ? older.endsAt : younger.endsAt }
 }
 

@@ -1,10 +1,13 @@
-// Each release and today's server take turns in one data directory.
+// Each release and today's server take turns in one data directory, and the last one forms a cluster with it.
 // @module-tag bulk
 
+import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'
+import { type AlertRouter, startRouter } from '../support/processes/alert-router.ts'
 import { startProcess } from '../support/processes/child-process.ts'
 import { freePort } from '../support/processes/free-port.ts'
 import { scratchDirectory } from '../support/scratch-directory.ts'
+import { openWebhookSink } from '../support/servers/webhook-sink.ts'
 import { install, use } from './installation.ts'
 import { hasCommit, recordedReleases, sourcesOf, today } from './release.ts'
 import { readStoredState } from './stored-state.ts'
@@ -52,3 +55,59 @@ test.for(recordedReleases())(
     expect(await stateOf(today.program)).toMatchObject(state)
   },
 )
+
+test('a cluster of the last release and today loses no page, also after both were down', async ({ skip }) => {
+  const commit = recordedReleases().at(-1)?.split('-').at(-1) ?? ''
+  skip(!(await hasCommit(commit)), 'the clone does not have the commit of the release')
+  await using scratch = await scratchDirectory()
+  await using sink = await openWebhookSink()
+  await using started = new AsyncDisposableStack()
+  const configFile = await scratch.write(
+    'alertmanager.yml',
+    `
+route: { receiver: hook, group_by: [alertname], group_wait: 2s, group_interval: 2s }
+receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url}' }] }]
+`,
+  )
+  const [programs, ports] = [
+    [(await sourcesOf(commit)).program, today.program],
+    [await freePort(), await freePort()],
+  ]
+  const start = async (index: number) => {
+    const peers = ports.map((port) => `--cluster.peer=127.0.0.1:${port}`)
+    const flags = [`--cluster.listen-address=127.0.0.1:${ports[index]}`, ...peers]
+    const options = { configFile, directory: `${scratch.path}/${index}`, flags, program: programs[index] ?? [] }
+    return started.use(await startRouter('tocsin', options))
+  }
+  const startsAt = new Date()
+  const post = (router: AlertRouter, alertname: string, validity = 3_600_000) => {
+    const times = {
+      startsAt: alertname.startsWith('Brief') ? new Date() : startsAt,
+      endsAt: new Date(Date.now() + validity),
+    }
+    return router.post('/api/v2/alerts', [{ labels: { alertname }, generatorURL: 'http://p.example', ...times }])
+  }
+  const lastOf = (name: string) =>
+    sink.arrivals.findLast(({ payload }) => payload.groupLabels.alertname === name)?.payload.status
+  const hasAll = (status: string, ...names: string[]) =>
+    expect.poll(() => names.map(lastOf)).toEqual(names.map(() => status))
+
+  let [old, current] = await Promise.all([start(0), start(1)])
+  await Promise.all([
+    post(old, 'ToOld'),
+    post(current, 'ToNew'),
+    post(old, 'BriefToOld', 8000),
+    post(current, 'BriefToNew', 8000),
+  ])
+  await hasAll('firing', 'ToOld', 'ToNew', 'BriefToOld', 'BriefToNew')
+  await Promise.all([old.process.stop(), current.process.stop()])
+  await sleep(8000)
+
+  ;[current, old] = [await start(1), await start(0)]
+  await Promise.all([post(current, 'ToOld', 0), post(old, 'ToNew', 0)])
+  await hasAll('resolved', 'ToOld', 'ToNew')
+  // The release waits only seconds for the resends of these two, and may so have resolved them.
+  await sleep(8000)
+  await Promise.all([post(current, 'BriefToOld'), post(old, 'BriefToNew'), post(old, 'ToOld'), post(current, 'ToNew')])
+  await hasAll('firing', 'ToOld', 'ToNew', 'BriefToOld', 'BriefToNew')
+})

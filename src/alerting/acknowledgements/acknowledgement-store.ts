@@ -6,10 +6,10 @@ import * as v from 'valibot'
 import { type Acknowledgement, appliesTo, isSameEpisode } from '../../model/acknowledgement.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
+import { asPosted } from '../../model/extension.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
-import { withOwnEnd } from '../../model/put-off.ts'
 import { day, type Instant } from '../../model/time/instant.ts'
 import type { RecordCollection, RecordWrite } from '../../platform/records/record-collection.ts'
 import type { WriteOptions } from '../../platform/records/record-row.ts'
@@ -123,11 +123,13 @@ export class AcknowledgementStore {
     }
   }
 
-  /** Whether a notification has firing alerts, and all of them are acknowledged. */
-  covers({ alerts, now }: Notification): boolean {
+  /** Whether a notification has acknowledged alerts, and its other firing alerts only wait for their resends. */
+  covers({ alerts, now, notDue, way }: Notification): boolean {
     if (this.#records.isEmpty) return false
-    const firing = alerts.filter((alert) => !isResolvedAt(alert, now))
-    return firing.length > 0 && firing.every(({ labels }) => this.find(labels.fingerprint, now) !== undefined)
+    const waiting = new Set(way.step ? [] : notDue)
+    const firing = alerts.flatMap((alert) => (isResolvedAt(alert, now) ? [] : alert.labels.fingerprint))
+    const isAcknowledged = (fingerprint: Fingerprint): boolean => this.find(fingerprint, now) !== undefined
+    return firing.every((each) => waiting.has(each) || isAcknowledged(each)) && firing.some(isAcknowledged)
   }
 
   /** Whether the alerts that join the groups of this alert are acknowledged too. */
@@ -231,7 +233,7 @@ export class AcknowledgementStore {
       // Only a downtime lets a longer gap pass without a flush.
       const maxGap = Math.max(group.route.groupWait, group.route.groupInterval)
       if (before === undefined || !isSameEpisode(acknowledgement, before)) return false
-      return alert.startsAt.at - withOwnEnd(before).endsAt.at <= maxGap
+      return alert.startsAt.at - asPosted(before).endsAt.at <= maxGap
     })
     if (isDip) void this.#set(alert, acknowledgement, { isDerived: true })
     else this.#endIfOutdated(fingerprint)

@@ -39,8 +39,8 @@ type StoredAlert = readonly [
   updatedAt: number,
   generatorURL: StoredText,
   timeout: 0 | 1,
-  /** Versions before 0.6 ignore this. */
-  putOff?: readonly [ownEnd: number, awaitedUntil: number, waited: number],
+  /** Versions before 0.6 ignore this, and 0.6 needs a third number. */
+  extension?: readonly [originalEnd: number, resendDueAt: number, unused: number],
 ]
 
 type StoredPatch = readonly [endsAt: number, updatedAt: number, fingerprints: string]
@@ -70,7 +70,7 @@ function encode({ rows, patches, deleted }: Segment<Alert>): StoredSegment {
   const times = new Dictionary<string>()
   let previous: Alert | undefined
   const alerts = rows.map((alert): StoredAlert => {
-    const { labels, annotations, startsAt, endsAt, updatedAt, generatorURL, timeout, putOff } = alert
+    const { labels, annotations, startsAt, endsAt, updatedAt, generatorURL, timeout, extension } = alert
     const stored = [
       names.indexOf(labels.names),
       changedValues(labels, previous?.labels),
@@ -83,7 +83,7 @@ function encode({ rows, patches, deleted }: Segment<Alert>): StoredSegment {
       timeout ? 1 : 0,
     ] as const
     previous = alert
-    return putOff ? [...stored, [putOff.ownEnd, putOff.awaitedUntil, putOff.waited]] : stored
+    return extension ? [...stored, [extension.originalEnd, extension.resendDueAt, 0]] : stored
   })
   return { n: names.entries, t: times.entries, v: alerts, m: encodePatches(patches, times), g: deleted.join('') }
 }
@@ -170,9 +170,9 @@ class SegmentDecoder {
     if (!isText(generatorURL) || (timeout !== 0 && timeout !== 1)) return undefined
     this.#previous = { labels, annotations, startsAt, endsAt, updatedAt, generatorURL, timeout: timeout === 1 }
     if (later === undefined) return this.#previous
-    const [ownEnd, awaitedUntil, waited] = later
-    return [ownEnd, awaitedUntil, waited].every(Number.isFinite)
-      ? { ...this.#previous, putOff: { ownEnd, awaitedUntil, waited } }
+    const [originalEnd, resendDueAt] = later
+    return [originalEnd, resendDueAt].every(Number.isFinite)
+      ? { ...this.#previous, extension: { originalEnd, resendDueAt } }
       : undefined
   }
 

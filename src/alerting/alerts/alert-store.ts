@@ -2,9 +2,9 @@
 
 import { type Alert, isFromRule, isResolvedAt, mergeAlerts } from '../../model/alert.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
+import { asSeenBy } from '../../model/extension.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import { alertNameLabel } from '../../model/labels/label-set.ts'
-import { asSeenBy } from '../../model/put-off.ts'
 import { type Duration, type Instant, second, type Timestamp } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import { type Clock, every, type Timer } from '../../platform/event-loop/clock.ts'
@@ -98,7 +98,8 @@ export class AlertStore implements AsyncDisposable {
     for (const update of alerts) {
       const { fingerprint } = update.labels
       const previous = asSeenBy(update, this.get(fingerprint), now)
-      if (update.endsAt.at <= now && arrivedEnded(previous)) this.#reportEnded(previous, update, now)
+      if (from === 'client' && update.endsAt.at <= now && arrivedEnded(previous))
+        this.#reportEnded(previous, update, now)
       const alert = previous === undefined ? update : mergeAlerts(previous, update, now)
       const alertname = alert.labels.get(alertNameLabel)
       if (this.#limit !== undefined && !this.#limit.admit({ alertname, fingerprint, endsAt: alert.endsAt.at, now })) {
@@ -157,7 +158,7 @@ export class AlertStore implements AsyncDisposable {
 
   /**
    * Adjusts all alerts after the wall clock was changed by `by` milliseconds. Resolved alerts stay resolved, and those
-   * of scripts keep at least their remaining time. `UnconfirmedAlerts` has already put off the ends of the others.
+   * of scripts keep at least their remaining time. `UnconfirmedAlerts` has already extended the others.
    * `updatedAt` changes, so that the next update of an alert is newer than the stored alert.
    */
   clockStepped(by: Duration): void {
@@ -165,7 +166,7 @@ export class AlertStore implements AsyncDisposable {
     this.#version++
     for (const alert of this.#alerts.values()) {
       const isFiring = alert.endsAt.at > now - by
-      const isMoved = by > 0 ? isFiring && !isFromRule(alert) && !alert.putOff : !isFiring && alert.endsAt.at > now
+      const isMoved = by > 0 ? isFiring && !isFromRule(alert) : !isFiring && alert.endsAt.at > now
       const endsAt = isMoved ? movedBy(alert.endsAt, by) : alert.endsAt
       this.#alerts.touch({ ...alert, endsAt, updatedAt: movedBy(alert.updatedAt, by) })
     }
@@ -216,7 +217,7 @@ export class AlertStore implements AsyncDisposable {
   /** Removes resolved alerts. They stay on disk until their groups have notified of their end. */
   collectGarbage(): void {
     const referenced = this.#referenceSource()
-    // An alert that has expired during the downtime may yet be put off.
+    // An alert that has expired during the downtime may yet be extended.
     if (referenced === undefined) return
     const now = this.#clock.now()
     const resolved = [...this.all()].filter((alert) => isResolvedAt(alert, now))
@@ -309,7 +310,7 @@ function isPlainResend(previous: Alert, alert: Alert, now: Instant): boolean {
     isResolvedAt(previous, now) === isResolvedAt(alert, now) &&
     previous.startsAt.at === alert.startsAt.at &&
     previous.timeout === alert.timeout &&
-    previous.putOff === undefined &&
+    previous.extension === undefined &&
     previous.generatorURL === alert.generatorURL &&
     previous.annotations.equals(alert.annotations)
   )

@@ -99,7 +99,10 @@ export class Coordinator {
         review: (alerts, scopeOf) => this.current.review(alerts, scopeOf),
         amend: (notification) => this.current.amend(notification),
         groupOf: (notification) => alertsInGroupOf(notification, this.current.dispatcher),
-        waitsUntil: (alerts) => this.unconfirmed.allWaitUntil(alerts),
+        awaitsResend: ({ labels }) => {
+          const [alert, now] = [alerts.get(labels.fingerprint), clock.now()]
+          return alert !== undefined && this.unconfirmed.waitsUntil(alert, now) > now
+        },
         isOutdated: (alert) => options.isNoticeOutdated?.(alert) === true,
       },
     })
@@ -195,6 +198,11 @@ export class Coordinator {
   /** The configuration in force. Throws an Error before the first load. */
   get config(): Config {
     return this.current.config
+  }
+
+  /** Returns the open groups with this key. There are none before the first load. */
+  groupsWithKey(key: string): readonly Group[] {
+    return this.#current?.dispatcher.groupsWithKey(key) ?? []
   }
 
   /**

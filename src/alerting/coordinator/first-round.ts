@@ -5,9 +5,9 @@
 
 import * as v from 'valibot'
 import { type Alert, isFromRule, isResolvedAt } from '../../model/alert.ts'
+import { resendPause } from '../../model/extension.ts'
 import { maxResendWait } from '../../model/longest-waits.ts'
 import { matchAll } from '../../model/matchers/matcher.ts'
-import { resendPause } from '../../model/put-off.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import { storedInstant } from '../../platform/records/stored-fields.ts'

@@ -12,11 +12,11 @@ import {
 import { budgetFor } from '../../integrations/rendering/renderers.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
+import { isUnconfirmed } from '../../model/extension.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Matcher } from '../../model/matchers/matcher.ts'
 import type { MatcherIndex } from '../../model/matchers/matcher-index.ts'
 import { type Notification, namedReceiver } from '../../model/notification.ts'
-import { isUnconfirmed } from '../../model/put-off.ts'
 import { type Duration, hour, type Instant } from '../../model/time/instant.ts'
 import type { TimeSpan } from '../../model/time/zoned-time.ts'
 import { isFromOutbox } from '../../model/way.ts'
@@ -159,7 +159,7 @@ export class Generation {
         formerWays.isOwed(snapshotOf({ route, key: groupKeyFor(route, labels), labels, alerts: [alert] }, clock.now())),
       retention: options.retention,
       notify: (notification, group) => {
-        group.bringFlushForward(options.unconfirmed.firstWaitEnd(notification.alerts, notification.now))
+        options.unconfirmed.flushed(group, notification)
         return escalator.flush(notification, group, () =>
           traceFlush(notification, () => this.notify(notification, group)),
         )
@@ -279,11 +279,16 @@ export class Generation {
   /** See `PresentState.amend`. */
   amend(notification: Notification): Notification {
     if (isFromOutbox(notification.way)) return notification
-    const { alerts, now, notDue = [] } = notification
-    const amended = amend(notification, this.#backgroundOf(notification))
-    const waiting = alerts.filter((alert) => !isResolvedAt(alert, now) && this.#waits(alert, now))
-    const areUnconfirmed = alerts.every((alert) => isResolvedAt(alert, now) || isUnconfirmed(alert, now))
-    if (waiting.length === 0 && !(areUnconfirmed && alerts.some(({ putOff }) => putOff))) return amended
+    const { alerts, now, notDue = [], way } = notification
+    const background = this.#backgroundOf(notification)
+    const amended = amend(notification, background)
+    // A person who asks for a step knows better than a missing resend.
+    const isRequested = way.step !== undefined && background.escalation?.requested.includes(way.step.id)
+    const waiting = isRequested ? [] : alerts.filter((alert) => !isResolvedAt(alert, now) && this.#waits(alert, now))
+    if (waiting.length === 0 && !alerts.some(({ extension }) => extension)) return amended
+    // A forecast assumes that the alerts which are confirmed now go on being resent.
+    const present = Math.min(now, this.#options.clock.now())
+    const areUnconfirmed = alerts.every((alert) => isResolvedAt(alert, now) || isUnconfirmed(alert, present))
     const fingerprints = waiting.map(({ labels }) => labels.fingerprint)
     return { ...amended, isUnconfirmed: areUnconfirmed, notDue: [...new Set([...notDue, ...fingerprints])] }
   }
@@ -326,7 +331,7 @@ export class Generation {
   }
 
   #waits(alert: Alert, now: Instant): boolean {
-    return this.#options.unconfirmed.waitsUntil(alert, now) !== undefined
+    return this.#options.unconfirmed.waitsUntil(alert, now) > now
   }
 
   /**

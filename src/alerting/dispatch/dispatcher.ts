@@ -1,6 +1,6 @@
 // Adds alerts to the groups of the routes that they match, and opens and closes these groups.
 
-import type { Alert } from '../../model/alert.ts'
+import { type Alert, isTimedOutAt } from '../../model/alert.ts'
 import type { GroupRef } from '../../model/events/event.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
@@ -48,6 +48,8 @@ export class Dispatcher {
     this.#owner = {
       notify: (notification, group) => {
         options.bus.assert(this.#groups.find(group.route, group.labels) === group, 'only an open group is flushed')
+        const timedOut = notification.alerts.filter((alert) => isTimedOutAt(alert, notification.now))
+        if (timedOut.length > 0) options.bus.emit({ type: 'alerts timed out', alerts: timedOut })
         options.bus.emit({ type: 'group flushed', notification })
         return options.notify(notification, group)
       },

@@ -325,16 +325,18 @@ export class EscalatingGroup {
 
   /**
    * Records that the unanswered alerts have reached a step that is due. Skips alerts that have no progress yet, because
-   * no flush has included them. Returns the alerts that this instance has yet to hand to the step.
+   * no flush has included them, and those that await their resends. Returns the alerts that this instance has yet to
+   * hand to the step.
    */
   *#reach(step: Step, since: Instant): Generator<void, readonly Alert[], void> {
-    const { bus } = this.#sources
+    const { bus, present } = this.#sources
     const delivery = this.#deliveryOf(step)
+    const isRequested = this.waits.wait.requests?.some((request) => request.step === step.id)
     const added: Alert[] = []
     let first = 0
     for (const alert of this.waits.unanswered.values()) {
       const progress = this.waits.progressOf(alert)
-      if (progress === undefined) continue
+      if (progress === undefined || (alert.extension && !isRequested && present.awaitsResend(alert))) continue
       if (!isDueAt(progress, step.id)) {
         first++
         this.waits.reach(alert, step, since)

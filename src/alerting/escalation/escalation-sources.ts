@@ -37,7 +37,7 @@ export interface EscalationSources {
   readonly acknowledgements: Pick<AcknowledgementStore, 'find' | 'endOf' | 'passOn' | 'wasPassedOn'>
   readonly delivery: Pick<RotaDelivery, 'addressesOf' | 'recipientsOf' | 'drop' | 'release'>
   readonly rotas: Pick<RotaStore, 'leadsTo'>
-  readonly present: Pick<PresentState, 'prepare'>
+  readonly present: Pick<PresentState, 'prepare' | 'awaitsResend'>
   /** No step is sent before this time. */
   readonly startAt: () => Instant
   /** --cluster.peer-timeout. Undefined without a cluster. */

@@ -20,7 +20,7 @@ import { type GroupWait, noWait, paused, runningSince, type Wait } from './wait.
 const sliceSize = 100
 
 export interface WaitSources
-  extends Pick<EscalationSources, 'current' | 'acknowledgements' | 'clock' | 'startAt' | 'bus'> {
+  extends Pick<EscalationSources, 'current' | 'acknowledgements' | 'clock' | 'startAt' | 'bus' | 'present'> {
   readonly records: EscalationRecords
 }
 
@@ -240,7 +240,7 @@ export class GroupWaits {
   }
 
   #observeSlice(alerts: readonly Alert[], now: Instant, flushed: Notification | undefined): readonly ObservedAlert[] {
-    const { current, acknowledgements } = this.#sources
+    const { current, acknowledgements, present } = this.#sources
     const { key, labels, route } = this.#group
     const slice = { ...snapshotOf({ route, key, labels, alerts: [] }, now), alerts }
     const { pipeline, inhibitor } = current()
@@ -249,6 +249,8 @@ export class GroupWaits {
     return alerts.map((alert) => {
       const { fingerprint } = alert.labels
       const known = this.progressOf(alert)
+      // The first line has not got an alert that awaits resends, so its wait must not begin.
+      const isFlushed = flushed && !this.#group.isUnprocessed(fingerprint) && (known || !present.awaitsResend(alert))
       return {
         alert,
         known,
@@ -257,7 +259,7 @@ export class GroupWaits {
         isInhibited: () => inhibitor.findInhibition(alert.labels, now) !== undefined,
         answer: answerOf(acknowledgements.find(fingerprint), silenced.has(fingerprint)),
         wasPassedOn: known?.answer !== undefined && acknowledgements.wasPassedOn(fingerprint),
-        flushedAt: this.#group.isUnprocessed(fingerprint) ? undefined : flushed?.now,
+        flushedAt: isFlushed ? flushed.now : undefined,
       }
     })
   }

@@ -1,10 +1,10 @@
 // The firing source alerts of one inhibition rule that have the same values in the rule's `equal` labels.
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import { inhibitsAllUntil } from '../../model/extension.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import { matchAll } from '../../model/matchers/matcher.ts'
-import { inhibitsAllUntil } from '../../model/put-off.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { InhibitRule } from './rule-schema.ts'
 
@@ -59,7 +59,7 @@ export class RuleSources {
     if (!matchAll(targetMatchers, labels)) return undefined
     const firstOf = (alerts: FiringAlerts): Alert | undefined => {
       const first = alerts.first(at)
-      return first?.putOff === undefined || at < waitsUntil(labels) ? first : alerts.firstInhibitingAll(at)
+      return first?.extension === undefined || at < waitsUntil(labels) ? first : alerts.firstInhibitingAll(at)
     }
     const source =
       firstOf(this.#onlySources) ?? (matchAll(sourceMatchers, labels) ? undefined : firstOf(this.#alsoTargets))
@@ -114,14 +114,14 @@ class FiringAlerts {
     if (!isResent) this.#alerts.delete(fingerprint)
     this.#alerts.set(fingerprint, alert)
     const first = this.#dropUntilFiring(now)
-    return (first === alert && !isResent) || (first?.putOff ?? known?.putOff) !== undefined
+    return (first === alert && !isResent) || (first?.extension ?? known?.extension) !== undefined
   }
 
   /** Removes an alert. Returns true if this changes which alert is the first. */
   delete(fingerprint: Fingerprint, now: Instant): boolean {
     const first = this.#dropUntilFiring(now)
     this.#alerts.delete(fingerprint)
-    return first?.labels.fingerprint === fingerprint || first?.putOff !== undefined
+    return first?.labels.fingerprint === fingerprint || first?.extension !== undefined
   }
 
   dropResolved(now: Instant): void {

@@ -4,7 +4,6 @@
 
 import type { Alert } from '../../model/alert.ts'
 import type { Notification } from '../../model/notification.ts'
-import type { Instant } from '../../model/time/instant.ts'
 
 /** An alert as a flush would find it now. */
 export interface ReviewedAlert {
@@ -53,8 +52,8 @@ export interface PresentState {
   amend(notification: Notification): Notification
   /** Returns the alerts of the notification's group, or no alerts if the group no longer exists. */
   groupOf(notification: Notification): Iterable<Alert>
-  /** Returns until when all of these alerts wait for their resends after a downtime. 0 if one of them does not wait. */
-  waitsUntil(alerts: readonly Alert[]): Instant
+  /** Whether an alert causes no notification for now, because resends are still to come after a downtime. */
+  awaitsResend(alert: Pick<Alert, 'labels'>): boolean
   /** Whether the alert of a notice or of a digest says something that is no longer true. */
   isOutdated(alert: Alert): boolean
 }

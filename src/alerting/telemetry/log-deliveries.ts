@@ -31,7 +31,7 @@ export function logDeliveries({ logger }: { readonly logger: Logger }): Listener
       })
     },
     'resends awaited': ({ alerts }) =>
-      logger.info('Alerts have timed out during the downtime, waiting up to two minutes for their resends', { alerts }),
+      logger.info('Alerts have timed out during the downtime, waiting up to 15 minutes for their resends', { alerts }),
     'notification held': ({ integration: { receiver }, until }) => {
       if (loggedDigests.get(receiver) === until) return
       loggedDigests.set(receiver, until)

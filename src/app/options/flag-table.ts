@@ -107,7 +107,7 @@ export const serverFlags = {
   }),
   'dispatch.start-delay': duration({
     default: '0s',
-    help: 'Minimum time between the start and the first notification. Set it to --rules.alert.resend-delay of Prometheus plus its evaluation interval, so that all firing alerts have been received again. With 0s, only alerts that have timed out during a downtime wait, for up to 2m.',
+    help: 'Minimum time between the start and the first notification. No alert times out during it. With 0s, new alerts are notified at once, and stored alerts of Prometheus do not time out for 15 minutes; any other value replaces that wait.',
   }),
   'web.systemd-socket': toggle({
     help: 'Listen on the sockets that systemd passes (socket activation) instead of --web.listen-address.',

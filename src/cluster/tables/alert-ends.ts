@@ -4,14 +4,21 @@
 // Most alerts would have ended within minutes anyway. For them, it is enough that the alert store keeps the resolved
 // alert for a while. The end of any other alert becomes a record, which lasts for as long as the alert would have
 // fired.
+//
+// A timeout becomes a record too. Another instance may have extended the alert, and would page it again.
 
 import * as v from 'valibot'
 import type { AlertStore } from '../../alerting/alerts/alert-store.ts'
-import type { Alert } from '../../model/alert.ts'
+import type { Group } from '../../alerting/dispatch/group.ts'
+import { LastNotification } from '../../alerting/notification-log/last-notification.ts'
+import type { NotificationLog } from '../../alerting/notification-log/notification-log.ts'
+import { type Alert, isFromRule, isResolvedAt } from '../../model/alert.ts'
 import type { EventOf } from '../../model/events/event.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
+import { asPosted, isUnconfirmed } from '../../model/extension.ts'
 import { type Duration, day, type Instant, minute, second } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { RecordCollection } from '../../platform/records/record-collection.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
@@ -19,6 +26,12 @@ import { decoderOf, storedInstant } from '../../platform/records/stored-fields.t
 
 /** Prometheus lets an alert fire for four evaluation intervals or four minutes after each request. */
 export const shortLifetime: Duration = 15 * minute
+
+/**
+ * A client's request reaches all instances within this time. An alert without an end of its own ends that much later on
+ * one of them.
+ */
+export const maxDeliveryGap: Duration = 5 * second
 
 /** Shorter than the minute after which Prometheus repeats an end. */
 const recently: Duration = 30 * second
@@ -34,9 +47,12 @@ interface AlertEnd {
 
 export interface AlertEndsOptions {
   readonly bus: EventBus
+  readonly clock: Clock
   readonly scheduler: FairScheduler
   readonly records: RecordStore
   readonly alerts: Pick<AlertStore, 'get' | 'put' | 'retainEnds'>
+  readonly notificationLog: Pick<NotificationLog, 'onMerge'>
+  readonly groupsWithKey: (key: string) => readonly Pick<Group, 'alerts'>[]
   /** Whether the flags name other instances. Otherwise, nothing is remembered until one has joined. */
   readonly hasOthers: boolean
 }
@@ -48,12 +64,17 @@ export class AlertEnds {
   readonly #unwritten = new Map<string, AlertEnd & { readonly expiresAt: Instant }>()
 
   constructor(options: AlertEndsOptions) {
-    const { bus, records, hasOthers } = options
+    const { bus, records, notificationLog, hasOthers } = options
     this.#options = options
     this.#ends = records.collection({ name: 'alert ends', decode })
     this.#ends.subscribe(({ key, isReplicated }) => {
       if (isReplicated) this.#endOwn(key)
     })
+    // A record that has arrived during the start has found its alert not yet extended.
+    bus.on('config loaded', () => {
+      for (const [fingerprint] of this.#ends.entries()) this.#endOwn(fingerprint)
+    })
+    notificationLog.onMerge((entry) => this.#notifiedElsewhere(new LastNotification(entry)))
     if (hasOthers) this.#remember()
     else {
       const stop = bus.on('cluster changed', () => {
@@ -67,19 +88,47 @@ export class AlertEnds {
   apply(alert: Alert): Alert {
     const end = this.#ends.isEmpty ? undefined : this.#ends.get(alert.labels.fingerprint)
     if (end === undefined || end.at <= alert.updatedAt.at || end.endsAt >= alert.endsAt.at) return alert
-    return { ...alert, endsAt: timestampOf(end.endsAt), updatedAt: timestampOf(end.at) }
+    return { ...alert, endsAt: timestampOf(end.endsAt), updatedAt: timestampOf(end.at), extension: undefined }
   }
 
   #endOwn(fingerprint: string): void {
     const own = this.#options.alerts.get(fingerprint)
     const ended = own && this.apply(own)
+    if (ended !== undefined && ended !== own) this.#put([ended])
+  }
+
+  /** Ends the unconfirmed alerts that another instance has notified as resolved. An Alertmanager shares no records. */
+  #notifiedElsewhere(last: LastNotification): void {
+    const now = this.#options.clock.now()
+    const ended = (last.has('resolved') ? this.#options.groupsWithKey(last.way.group) : [])
+      .flatMap(({ alerts }) => [...alerts])
+      .filter((alert) => isUnconfirmed(alert, now) && !isResolvedAt(alert, now))
+      .filter((alert) => last.statusOf(alert.labels) === 'resolved' && last.postdates(alert))
+    this.#put(ended.map(asPosted))
+  }
+
+  #put(ended: readonly Alert[]): void {
     // The store retries a write that fails.
-    if (ended !== undefined && ended !== own) this.#options.alerts.put([ended]).catch(() => undefined)
+    this.#options.alerts.put(ended, 'other instance').catch(() => undefined)
   }
 
   #remember(): void {
     this.#options.alerts.retainEnds(shortLifetime)
     this.#options.bus.on('alert changed', (event) => this.#changed(event))
+    this.#options.bus.on('alerts timed out', ({ alerts }) => this.#timedOut(alerts))
+  }
+
+  /**
+   * Writes at once, so that the others learn of the end before they learn that the flush has removed the
+   * acknowledgement. The end of an extended alert is not shared, because this instance may have missed its resends.
+   */
+  #timedOut(alerts: readonly Alert[]): void {
+    for (const { labels, updatedAt, endsAt } of alerts.filter((alert) => isFromRule(alert) && !alert.extension)) {
+      const known = this.#ends.get(labels.fingerprint)
+      if (known !== undefined && known.at >= updatedAt.at) continue
+      const at = Math.min(updatedAt.at + maxDeliveryGap, endsAt.at)
+      void this.#ends.set(labels.fingerprint, { at, endsAt: endsAt.at }, { expiresAt: at + (known ? maxAge : day) })
+    }
   }
 
   #changed({ alert: { labels, endsAt, updatedAt }, previous, now }: EventOf<'alert changed'>): void {

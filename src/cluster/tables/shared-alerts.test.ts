@@ -81,7 +81,7 @@ test('an alert that one instance receives is at the other one after 300 ms, as i
   expect(transferred).toEqual([0.3, 1.3, 2.3])
 })
 
-test('nothing is transferred while a client sends everything to both, and an end is announced only now and then', async () => {
+test('nothing is transferred while a client sends everything to both', async () => {
   const { clock, here, there, post, announced, transferred } = setUp()
   for (let minutes = 0; minutes < 10; minutes++) {
     post([here])
@@ -89,11 +89,13 @@ test('nothing is transferred while a client sends everything to both, and an end
     post([there])
     await clock.advance(minute - 0.1 * second)
   }
-  post([here, there], { endsIn: 0 })
-  await clock.advance(minute)
+  for (const _ of ['resolved', 'resent']) {
+    post([here, there], { endsIn: 0 })
+    await clock.advance(minute)
+  }
   expect(transferred).toEqual([])
-  // Each of the two instances announces the new alert, an end in every two minutes, and the resolved alert.
-  expect(announced).toHaveLength(2 * 6)
+  // Each of the two instances announces each post of the firing alert, and its end once.
+  expect(announced).toHaveLength(2 * 11)
 })
 
 test('an end that moves by more than usual is announced before the previous end', async () => {
@@ -126,14 +128,33 @@ test('an offer of an older version of Tocsin, which has no start, is understood'
   expect(there.table.needs(fingerprint, `${endsAt} changed`)).toBe(true)
 })
 
-test('an alert stays firing everywhere while only one instance receives it', async () => {
-  const { clock, here, there, post, transferred } = setUp()
-  for (let minutes = 0; minutes < 20; minutes++) {
-    post([here])
-    await clock.advance(minute)
-    expect(there.alerts.get(fingerprint)?.endsAt.at).toBeGreaterThan(clock.now())
+test('an old alert has the same end everywhere while only one instance receives it, at uneven times', async () => {
+  const { clock, here, there, post } = setUp()
+  const startsAt = clock.now() - 72 * hour
+  for (let count = 0; count < 100; count++) {
+    post([here], { startsAt, endsIn: 4 * minute - ((count * count) % 41) })
+    await clock.advance(75 * second)
+    expect(there.alerts.get(fingerprint)?.endsAt).toEqual(here.alerts.get(fingerprint)?.endsAt)
   }
-  expect(transferred.length).toBeLessThanOrEqual(10)
+})
+
+test('a copy that has timed out is not offered, and ends no alert', async () => {
+  const { clock, here, there, post, unsubscribe } = setUp()
+  for (const stop of unsubscribe) stop()
+  post([there], { endsIn: hour })
+  await clock.advance(3)
+  post([here])
+  const copy = here.table.find(fingerprint)!.bytes
+  await clock.advance(10 * minute)
+  expect(here.table.find(fingerprint)).toBeUndefined()
+  expect(await there.table.merge(copy)).toEqual([])
+})
+
+test('the end of an unknown alert is stored, because its incident may be open', async () => {
+  const { clock, here, there, post } = setUp()
+  post([here], { endsIn: 0 })
+  await clock.advance(second)
+  expect(there.alerts.get(fingerprint)).toEqual(here.alerts.get(fingerprint))
 })
 
 test('a firing alert that arrives late does not replace the resolved one', async () => {

@@ -3,28 +3,22 @@
 // that only missing alerts are transferred.
 
 import type { AlertStore } from '../../alerting/alerts/alert-store.ts'
-import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import { type Alert, isResolvedAt, isTimedOutAt } from '../../model/alert.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
+import { asPosted, isUnconfirmed } from '../../model/extension.ts'
 import { LabelSetParser } from '../../model/labels/label-set-parser.ts'
-import { withOwnEnd } from '../../model/put-off.ts'
-import { type Duration, hour, type Instant, millisecond, second } from '../../model/time/instant.ts'
+import { type Duration, hour, type Instant, millisecond } from '../../model/time/instant.ts'
 import { parseTimestamp, timestampOf } from '../../model/time/timestamp.ts'
 import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
 import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { SharedRow, SharedTable } from '../cluster.ts'
-import { type AlertEnds, shortLifetime } from './alert-ends.ts'
+import { type AlertEnds, maxDeliveryGap, shortLifetime } from './alert-ends.ts'
 
 /**
  * How long the table waits before it announces a change. In this time, the client usually sends the alert to the other
  * instances, too.
  */
 const announcementDelay: Duration = 300 * millisecond
-
-/**
- * A client's request reaches all instances within this time. An alert without an end of its own ends that much later on
- * one of them.
- */
-const maxDeliveryGap: Duration = 5 * second
 
 /** How long after its end a resolved alert may still be of use for an instance that considers it firing. */
 const resolvedRetention: Duration = hour
@@ -53,11 +47,6 @@ export class SharedAlerts implements SharedTable {
   readonly #parser = new LabelSetParser()
   /** The fingerprints of changed alerts that are still to be announced. */
   readonly #changed = new Set<string>()
-  /**
-   * When clients last sent the alerts that this instance has only got as resolved. An instance that returns may still
-   * bring them as firing.
-   */
-  readonly #ended = new Map<string, Instant>()
   #timer: Timer | undefined
   /** True while alerts of another instance are stored. They are not announced again. */
   #isMerging = false
@@ -71,10 +60,12 @@ export class SharedAlerts implements SharedTable {
   }
 
   find(key: string): SharedRow | undefined {
-    const stored = this.#options.alerts.find(key)
-    if (stored === undefined) return undefined
-    // The others may have heard that an unconfirmed alert is over, and would take it for a new one.
-    const alert = withOwnEnd(stored)
+    const { alerts, clock } = this.#options
+    const stored = alerts.find(key)
+    // Version 0.6 would take such a copy for the end of the alert.
+    if (stored === undefined || isUnconfirmed(stored, clock.now()) || isTimedOutAt(stored, clock.now()))
+      return undefined
+    const alert = asPosted(stored)
     return {
       key,
       version: versionOf(alert),
@@ -91,17 +82,18 @@ export class SharedAlerts implements SharedTable {
    * if this instance would let it expire earlier than the other: it has then missed a request of the client. And it is
    * needed if it started earlier on the other instance, because an alert that a client posts without a start begins
    * when an instance receives it. One that started after this instance has last received it is a new episode, and the
-   * end of the previous one may be on its way. The recent end of an unknown alert is needed once.
+   * end of the previous one may be on its way. The recent end of an unknown alert is needed too, because
+   * its incident may still be open.
    */
   needs(key: string, version: string, known?: string): boolean {
     const { alerts, clock } = this.#options
     const alert = known === undefined ? alerts.find(key) : undefined
-    const [offered, own] = [version, known ?? (alert && versionOf(alert)) ?? '0'].map((text) => {
+    const [offered, own] = [version, known ?? (alert && versionOf(asPosted(alert))) ?? '0'].map((text) => {
       const [endsAt, annotations, startsAt] = text.split(' ')
       return { remaining: Number(endsAt) - clock.now(), annotations, startsAt: Number(startsAt) }
     }) as [AlertVersion, AlertVersion]
-    if ((known ?? alert) === undefined && !this.#ended.has(key)) return offered.remaining > -shortLifetime
-    if (own.remaining <= 0) return offered.remaining > 0
+    if ((known ?? alert) === undefined) return offered.remaining > -shortLifetime
+    if (alert ? isResolvedAt(alert, clock.now()) : own.remaining <= 0) return offered.remaining > 0
     if (alert !== undefined && offered.startsAt > alert.updatedAt.at && offered.remaining > 0) return true
     if (offered.remaining <= 0 || own.annotations !== offered.annotations || offered.startsAt < own.startsAt)
       return true
@@ -116,14 +108,11 @@ export class SharedAlerts implements SharedTable {
       if (line !== '') received.push(this.#decode(JSON.parse(line), clock.now()))
       if (budget.countItem()) await budget.yield()
     }
-    for (const [key, sentAt] of this.#ended) {
-      if (sentAt > clock.now() - 2 * shortLifetime) break
-      this.#ended.delete(key)
-    }
     const newer = received.flatMap((offered) => {
+      // The other instance may have been down, or Redis may have had no update. `AlertEnds` shares real timeouts.
+      if (isTimedOutAt(offered, clock.now())) return []
       const alert = ends?.apply(offered) ?? offered
-      const known = alerts.find(alert.labels.fingerprint)
-      return (known === undefined ? this.#unlessEnded(alert) : newerAlert(alert, known)) ?? []
+      return newerAlert(alert, alerts.find(alert.labels.fingerprint)) ?? []
     })
     this.#isMerging = true
     // `put` emits its events before it returns the promise, so the flag is needed only during the call.
@@ -140,8 +129,8 @@ export class SharedAlerts implements SharedTable {
       listener([...this.#changed])
       this.#changed.clear()
     }
-    const unsubscribe = bus.on('alert changed', ({ alert, previous }) => {
-      if (this.#isMerging || !isAnnounced(alert, previous)) return
+    const unsubscribe = bus.on('alert changed', ({ alert, previous, now }) => {
+      if (this.#isMerging || !isAnnounced(alert, previous, now)) return
       this.#changed.add(alert.labels.fingerprint)
       this.#timer ??= clock.at(clock.now() + announcementDelay, announce)
     })
@@ -151,18 +140,6 @@ export class SharedAlerts implements SharedTable {
       this.#timer = undefined
       this.#changed.clear()
     }
-  }
-
-  /** Returns an alert that the store does not have, unless this version or a later one is resolved. */
-  #unlessEnded(alert: Alert): Alert | undefined {
-    const { clock } = this.#options
-    const { fingerprint } = alert.labels
-    if (alert.updatedAt.at < (this.#ended.get(fingerprint) ?? 0)) return undefined
-    if (!isResolvedAt(alert, clock.now())) return alert
-    // The oldest entries come first.
-    this.#ended.delete(fingerprint)
-    this.#ended.set(fingerprint, alert.updatedAt.at)
-    return undefined
   }
 
   /** Throws an Error when the value is not an alert. */
@@ -235,22 +212,7 @@ function encodeAlert({ labels, annotations, startsAt, endsAt, updatedAt, generat
   return Buffer.from(`${JSON.stringify(stored)}\n`)
 }
 
-/**
- * Whether a change of an alert is announced. Prometheus moves the end of a firing alert every minute. If nothing else
- * has changed, the alert is announced less often: after about half of the time that it would still fire without an
- * update.
- */
-function isAnnounced(alert: Alert, previous: Alert | undefined): boolean {
-  if (previous === undefined) return true
-  const now = alert.updatedAt.at
-  const isResolved = isResolvedAt(alert, now)
-  if (isResolved !== isResolvedAt(previous, now)) return true
-  if (!previous.annotations.equals(alert.annotations)) return true
-  if (isResolved) return false
-  const interval = (alert.endsAt.at - now) / 2
-  // The client has prolonged the alert by more than usual, so the end that the others know may come before the next
-  // announcement.
-  if (previous.endsAt.at - now < interval) return true
-  const intervalAt = (instant: Instant): number => Math.floor((instant - alert.startsAt.at) / interval)
-  return intervalAt(now) !== intervalAt(previous.updatedAt.at)
+/** Every change is announced, also a later end: Prometheus may reach only this instance. A repeated end is no change. */
+function isAnnounced(alert: Alert, previous: Alert | undefined, now: Instant): boolean {
+  return previous === undefined || !isResolvedAt(alert, now) || !isResolvedAt(previous, now)
 }

@@ -2,6 +2,7 @@
 
 import type { AlertExplanation } from '../../alerting/coordinator/explain-alert.ts'
 import type { ApiDeps } from '../../api/api-deps.ts'
+import type { Alert } from '../../model/alert.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { ExplanationSection } from '../feature.ts'
@@ -14,6 +15,8 @@ export interface ExplainDeps extends ApiDeps, Pick<PastDeps, 'routePast'> {
   readonly history: HistoryReader | undefined
   /** What other features add. */
   readonly sections: readonly ExplanationSection[]
+  /** See `PresentState.awaitsResend`. */
+  awaitsResend(alert: Alert): boolean
   /** See `Generation.explain`. The alert need not exist. */
   explain(labels: LabelSet, at: Instant): AlertExplanation
 }

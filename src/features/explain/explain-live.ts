@@ -3,7 +3,8 @@
 
 import type { ExplainedGroup } from '../../alerting/coordinator/explain-alert.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
-import { isResolvedAt } from '../../model/alert.ts'
+import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import { isUnconfirmed } from '../../model/extension.ts'
 import { type Duration, second } from '../../model/time/instant.ts'
 import type { ExplainDeps, Findings, Subject } from './explain-deps.ts'
 import { explainFromHistory } from './explain-from-history.ts'
@@ -37,11 +38,18 @@ export async function explainLive(
     groups: explained.groups.map((group) => wireGroup(context, group)),
     additions: [
       ...deps.sections.map((section) => section.explain(labels, at)),
+      { sentences: alert && !endedAt && isUnconfirmed(alert, clock.now()) ? [unconfirmedSentence(alert, deps)] : [] },
       { sentences: refusedPartsSummary(labels, parts) },
     ],
     // This comes last, because it waits for the history, and the state above must be that of one moment.
     ...(await find(deps, { ...subject, context, endedAt, groups: explained.groups })),
   }
+}
+
+function unconfirmedSentence(alert: Alert, { awaitsResend }: ExplainDeps): string {
+  const [since, until] = [alert.updatedAt, alert.endsAt].map(({ at }) => isoTime(at))
+  const effect = awaitsResend(alert) ? 'causes no notification' : 'is not repeated'
+  return `The alert has not been resent since ${since}. Until it is, it ${effect}. Without a resend, it resolves at ${until}.`
 }
 
 interface LiveSubject extends Subject {

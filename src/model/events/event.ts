@@ -93,6 +93,8 @@ export type TocsinEvent =
   | { readonly type: 'resolved alerts removed'; readonly alerts: readonly Alert[]; readonly group: GroupRef }
   /** See `EventBus.assert`. */
   | { readonly type: 'assertion failed'; readonly claim: string }
+  /** Emitted before `group flushed`, with those of its resolved alerts whose clients have not reported an end. */
+  | { readonly type: 'alerts timed out'; readonly alerts: readonly Alert[] }
   | { readonly type: 'group flushed'; readonly notification: Notification }
   | { readonly type: 'route label failed'; readonly groupKey: string; readonly label: string; readonly error: string }
   | { readonly type: 'alerts routed'; readonly alerts: number; readonly took: Duration }

@@ -108,10 +108,10 @@ describe('a second start', () => {
 
   test('does not wait again for an alert that the first one has waited for', () =>
     onlyOneIsResent
-      .every('1m', { from: '6m20s', to: '10m' }, evaluate('A'))
-      .at('7m15s', restart(), fire('C'))
-      .until('10m')
-      .sends(...pages, '7m10s /a all alerts resolved: -B', '7m45.1s /a first notification: C'))
+      .every('1m', { from: '6m20s', to: '25m' }, evaluate('A'))
+      .at('20m15s', restart(), fire('C'))
+      .until('25m')
+      .sends(...pages, '20m10s /a all alerts resolved: -B', '20m45.1s /a first notification: C'))
 
   test('and many more put no new page off', async () => {
     const sent = await onlyOneIsResent

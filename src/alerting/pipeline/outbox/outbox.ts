@@ -7,7 +7,7 @@ import type { IntegrationRef } from '../../../model/integration-name.ts'
 import { retryInterval } from '../../../model/longest-waits.ts'
 import type { Notice } from '../../../model/notice.ts'
 import type { Notification } from '../../../model/notification.ts'
-import type { Instant } from '../../../model/time/instant.ts'
+import { type Duration, type Instant, second } from '../../../model/time/instant.ts'
 import { directWay } from '../../../model/way.ts'
 import type { Timer } from '../../../platform/event-loop/clock.ts'
 import type { DeliveryLoops } from '../delivery/delivery-loops.ts'
@@ -21,6 +21,9 @@ import type { Fallbacks } from '../fallbacks/fallbacks.ts'
 import type { RotaDelivery } from '../rotas/rota-delivery.ts'
 import { digestEnvelope, digestNotification, noticeEntry, noticeNotification } from './outbox-entry.ts'
 import type { QueuedEntry, QueuedNotice, QueuedNotices } from './queued-notices.ts'
+
+/** How often a digest whose alerts are all unconfirmed checks whether one has been resent. */
+const resendCheckInterval: Duration = 5 * second
 
 export interface OutboxOptions extends DeliverySources {
   readonly queue: QueuedNotices
@@ -147,8 +150,8 @@ export class Outbox {
     if (preparing !== undefined) await preparing
     if (this.#schedules.get(notice) !== schedule) return
     const now = clock.now()
-    const waitsUntil = Math.max(this.#options.startAt(), present.waitsUntil(alerts))
-    if (now < waitsUntil) return this.#flushAt(notice, waitsUntil)
+    if (now < this.#options.startAt()) return this.#flushAt(notice, now)
+    if (alerts.length > 0 && alerts.every(present.awaitsResend)) return this.#flushAt(notice, now + resendCheckInterval)
     const { receiver, digestOf, dueAt } = notice.envelope
     this.#flushAt(notice, now + retryInterval)
     const isKnown = digestOf

@@ -1,5 +1,5 @@
-// Only time in which Tocsin could hear counts against an alert. As from Prometheus, alerts keep their start, and have
-// four minutes to live.
+// Freezes, changes of the clock and rejected posts. As from Prometheus, alerts keep their start, and are valid for four
+// minutes.
 
 import { describe, expect, test } from 'vitest'
 import { ack } from '../../support/timeline/intervention-words.ts'
@@ -42,7 +42,7 @@ describe('a frozen process', () => {
   )
 
   test('resolves an alert that is not resent afterwards', () =>
-    frozen.at('10m', suspend(600)).until('1h').sends(first, '22m /a all alerts resolved: -A'))
+    frozen.at('10m', suspend(600)).until('1h').sends(first, '35m /a all alerts resolved: -A'))
 
   test('repeats on time an alert without an end', () =>
     timeline(config({ route: defaultTimings }))
@@ -88,17 +88,18 @@ describe('a start without alerts', () => {
     .every('1m', { to: '3m' }, on('x'))
     .every('1m', { to: '3m' }, on('y'))
     .at('3m10s', crashAndSetClock(600))
-    .every('1m', { from: '4m', to: '10m' }, on('x'))
+    .every('1m', { from: '4m', to: '20m' }, on('x'))
+    .until('20m')
 
   test('closes no incident for a resolved alert while a symptom of its group waits', () =>
     onlyOneIsResent.sends(
       '30s /a first notification: Symptom@x Symptom@y',
-      '5m10s /a some alerts resolved: Symptom@x -Symptom@y',
+      '18m10s /a some alerts resolved: Symptom@x -Symptom@y',
     ))
 
   test('loses no resolution if a new alert joins that group', async () => {
     const lines = await onlyOneIsResent
-      .every('1m', { from: '4m', to: '10m' }, on('z', '2026-01-05T12:14:00Z'))
+      .every('1m', { from: '4m', to: '20m' }, on('z', '2026-01-05T12:14:00Z'))
       .accepted()
     expect(lines.join()).toContain('-Symptom@y')
   })
@@ -106,7 +107,7 @@ describe('a start without alerts', () => {
   test('nor closes the incident if that new alert is silenced', async () => {
     const lines = await onlyOneIsResent
       .at('3m30s', silence('s', 'instance="z"'))
-      .every('1m', { from: '4m', to: '10m' }, on('z', '2026-01-05T12:14:00Z'))
+      .every('1m', { from: '4m', to: '20m' }, on('z', '2026-01-05T12:14:00Z'))
       .accepted()
     expect(lines.slice(1)).toEqual([expect.stringContaining('some alerts resolved: Symptom@x -Symptom@y')])
   })
@@ -222,10 +223,10 @@ describe('doubt delays a page only if it concerns it', () => {
     expect(lines).toContainEqual(expect.stringMatching(/^[1-6]m.* first notification: Symptom/))
   })
 
-  test('an abandoned alert ends two minutes after a clock that was an hour behind is corrected', () =>
+  test('an abandoned alert ends 15 minutes after a clock that was an hour behind is corrected', () =>
     timeline(config({ route }))
       .at('0s', evaluate('A'))
       .at('1m', setClock(3600))
       .until('2h')
-      .sends(first, '3m /a all alerts resolved: -A'))
+      .sends(first, '16m /a all alerts resolved: -A'))
 })

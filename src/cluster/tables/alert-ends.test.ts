@@ -1,0 +1,75 @@
+import { expect, test } from 'vitest'
+import { replicate } from '../../../test/support/cluster/replicate-records.ts'
+import { ManualClock } from '../../../test/support/manual-clock.ts'
+import { memoryStorage } from '../../../test/support/storage/memory-storage.ts'
+import { AlertStore } from '../../alerting/alerts/alert-store.ts'
+import type { LogEntry } from '../../alerting/notification-log/log-entry.ts'
+import { NotificationLog } from '../../alerting/notification-log/notification-log.ts'
+import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import { EventBus } from '../../model/events/event-bus.ts'
+import { withEnd } from '../../model/extension.ts'
+import { LabelSet } from '../../model/labels/label-set.ts'
+import { hour, minute } from '../../model/time/instant.ts'
+import { timestampOf } from '../../model/time/timestamp.ts'
+import { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
+import { RecordStore } from '../../platform/records/record-store.ts'
+import { AlertEnds } from './alert-ends.ts'
+
+const labels = LabelSet.fromRecord({ alertname: 'A' })
+
+/** Two instances. An alert was valid for four minutes, and `here` has extended it. Five minutes have passed. */
+async function setUp({ postedLater = 0 } = {}) {
+  const clock = new ManualClock()
+  const instance = () => {
+    const shared = { clock, scheduler: new FairScheduler(clock), bus: new EventBus(), storage: memoryStorage() }
+    const alerts = new AlertStore({ ...shared, gcInterval: hour, perAlertnameLimit: 0 })
+    const notificationLog = new NotificationLog({ ...shared, retention: hour })
+    const parts = { ...shared, alerts, notificationLog, records: new RecordStore(shared) }
+    new AlertEnds({ ...parts, hasOthers: true, groupsWithKey: () => [{ alerts: alerts.all() }] })
+    return parts
+  }
+  const [here, there] = [instance(), instance()]
+  const postedAt = (at: number): Alert => ({
+    ...{ labels, annotations: LabelSet.empty, generatorURL: 'http://prometheus', timeout: false },
+    ...{ startsAt: timestampOf(clock.now()), updatedAt: timestampOf(at), endsAt: timestampOf(at + 4 * minute) },
+  })
+  const alert = postedAt(clock.now())
+  here.alerts.replace([withEnd(postedAt(clock.now() + postedLater), clock.now() + 15 * minute)])
+  await clock.advance(5 * minute)
+  return {
+    alert,
+    fires: () => !isResolvedAt(here.alerts.get(labels.fingerprint)!, clock.now()),
+    async timesOutThere(copy: Alert) {
+      there.bus.emit({ type: 'alerts timed out', alerts: [copy] })
+      await replicate(there.records, here.records)
+    },
+    notifiedThere(resolved: string[]) {
+      const entry = { key: 'key', groupKey: '{}:{}', at: clock.now(), expiresAt: clock.now() + hour, firing: [] }
+      here.notificationLog.merge([{ ...entry, resolved } as unknown as LogEntry])
+    },
+  }
+}
+
+test.each([
+  ['ends the extended copy of the same post', 3, false],
+  ['does not end a later post', minute, true],
+])('a timeout at another instance %s', async (_, postedLater, expected) => {
+  const { alert, timesOutThere, fires } = await setUp({ postedLater })
+  await timesOutThere(alert)
+  expect(fires()).toBe(expected)
+})
+
+test('a timeout ends nothing if the other instance had to extend the alert too', async () => {
+  const { alert, timesOutThere, fires } = await setUp()
+  await timesOutThere(withEnd(alert, alert.endsAt.at + minute))
+  expect(fires()).toBe(true)
+})
+
+test.each([
+  ['lists it as resolved', [labels.fingerprint], false],
+  ['is about other alerts', ['0123456789abcdef'], true],
+])('an unconfirmed alert and a notification of an Alertmanager that %s', async (_, resolved, expected) => {
+  const { notifiedThere, fires } = await setUp()
+  notifiedThere(resolved)
+  expect(fires()).toBe(expected)
+})

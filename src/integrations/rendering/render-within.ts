@@ -18,7 +18,7 @@ export function renderWithin(
 ): string {
   if (template === '') return ''
   const fits = (text: string): boolean => limit.sizeOf(text) <= limit.max
-  const message = fitAlerts(whole, {
+  const { message } = fitAlerts(whole, {
     max: limit.max,
     render: (payload) => optionRenderer(input, payload)(option, template) + leftOutNotice(payload, template),
     fits,

@@ -45,7 +45,7 @@ export function messageText(input: RequestInput<TelegramConfig>): {
     text.length <= maxVisibleLength ||
     (Buffer.byteLength(text) <= maxBytes && [...visible(text)].length <= maxVisibleLength)
   const fits = (text: string): boolean => hasRoom(text) && (!payload.isReadable || hasFewEntities(text))
-  const text = fitAlerts(
+  const { message: text, shortened } = fitAlerts(
     { ...payload, markup: byParseMode[parseMode] ?? markups.inert },
     {
       max: maxVisibleLength + maxHiddenBytes,
@@ -53,7 +53,9 @@ export function messageText(input: RequestInput<TelegramConfig>): {
       fits,
     },
   )
-  if (fits(text)) return { text, parseMode }
+  // An annotation may have markup of its own, and Telegram refuses a message in which a cut has left that unclosed.
+  const mayBeBroken = shortened.some((value) => (isHtml ? /[<&]/ : /[*_`[\]()~|\\]/).test(value))
+  if (fits(text)) return mayBeBroken ? { text: visible(text), parseMode: '' } : { text, parseMode }
   const notice = leftOutNotice({ truncatedAlerts: input.delivery.alerts.length - 1 })
   const own = visible(text.endsWith(notice) ? text.slice(0, text.length - notice.length) : text)
   return { text: truncateRunes(own, maxVisibleLength - notice.length) + notice, parseMode: '' }

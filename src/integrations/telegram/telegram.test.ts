@@ -69,13 +69,13 @@ test.each([
     vendor,
     entry: `{bot_token: t, chat_id: 1, parse_mode: ${mode}, message: '${message}'}`,
   })
-  const text = 'x'.repeat(1000)
+  const text = 'x'.repeat(500)
   const alert = (pod: string) =>
     deliveredAlert({ pod }, { annotations: { text }, ...(pod < 'c' && { endsAt: resolvedAt }) })
-  await telegram.send(deliveryOf([...'abcdef'].map(alert)))
+  await telegram.send(deliveryOf([...'abcdefghij'].map(alert)))
   expect(JSON.parse(String(telegram.requests[0]?.body))).toMatchObject({
     parse_mode: mode,
-    text: `${[...'cdef'].map((pod) => `${open}${pod} ${text}${close}`).join('')}\n… and 2 more alerts`,
+    text: `${[...'cdefghij'].map((pod) => `${open}${pod} ${text}${close}`).join('')}\n… and 2 more alerts`,
   })
 })
 

@@ -68,7 +68,8 @@ describe('max_body_size', () => {
 
   test.each([
     [23 + 3 * 40, { text: 'é"'.repeat(30), more: '97' }],
-    [22 + 3 * 40, { text: 'é"'.repeat(20), more: '98' }],
+    [22 + 3 * 40, { text: `${'é"'.repeat(9)}…`.repeat(3), more: '97' }],
+    [22 + 2 * 40, { text: `${'é"'.repeat(9)}…`.repeat(2), more: '98' }],
     [23 + 11, { text: 'é"é"…', more: '99' }],
     [1, { text: 'é', more: '99' }],
   ])('%d bytes', async (size, expected) => {

@@ -29,3 +29,35 @@ test.each(integrations.map(({ name }) => name))('%s', async (name) => {
   const sent = await sendWithExample(name, { ...delivery, previous }, listing[name])
   expect(sent).toMatchObject({ result: { sent: true }, body: expect.stringContaining('pod-0-x'), exceeded: [] })
 })
+
+const withLongDescription = deliveryOf(
+  ['Trace', 'Second', 'Third', 'Fourth'].map((alertname, index) =>
+    deliveredAlert(
+      { alertname },
+      { annotations: { description: index ? `about ${alertname}` : 'at x.y '.repeat(900) } },
+    ),
+  ),
+)
+
+test.each([
+  ['webhook', { max_body_size: 4000 }],
+  ['telegram', {}],
+])('one long description leaves room for the other alerts in %s', async (name, options) => {
+  const { body, exceeded } = await sendWithExample(name, withLongDescription, options)
+  expect(body.match(/about \w+/g)).toEqual(['about Second', 'about Third', 'about Fourth'])
+  expect(body).toMatch(/(at x\.y ){200}.*…/)
+  expect(exceeded).toEqual([])
+  if (name === 'webhook') expect(Buffer.byteLength(body)).toBeLessThanOrEqual(4000)
+})
+
+test('Telegram gets plain text if shortening may have cut the markup of an annotation', async () => {
+  const delivery = deliveryOf(
+    [`<pre>${'at x.y '.repeat(900)}</pre>`, 'short'].map((description, index) =>
+      deliveredAlert({ alertname: `Alert${index}` }, { annotations: { description } }),
+    ),
+  )
+  const message = '{{ range .Alerts }}<b>{{ .Labels.alertname }}</b> {{ .Annotations.description | safeHtml }}{{ end }}'
+  const { json } = await sendWithExample('telegram', delivery, { message })
+  expect(json.text).toMatch(/^Alert0 at x\.y .*…Alert1 short$/)
+  expect(json.parse_mode).toBeFalsy()
+})

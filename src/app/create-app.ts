@@ -122,7 +122,6 @@ export async function createApp(options: Options, ports: Ports): Promise<App> {
     loadConfig: configLoader(options.configFile, {
       clock,
       mode: matcherMode,
-      retention: options.retention,
       environment: environmentOf(options),
       ...overlayOptions(options),
       partsDirectory: join(options.storagePath, 'config-parts'),

@@ -3,7 +3,6 @@
 import { existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import type { MatcherMode } from '../../model/matchers/matcher-parser.ts'
-import type { Duration } from '../../model/time/instant.ts'
 import { runChunked } from '../../platform/event-loop/chunked.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import { ConfigError, type Problem } from '../../platform/schema/config-error.ts'
@@ -26,8 +25,6 @@ export interface LoadOptions {
    * warning, but with 'check' only if its folder exists. Otherwise, the file is probably on another machine.
    */
   readonly purpose?: 'start' | 'check'
-  /** How long the notification log remembers notifications. If given, longer repeat intervals cause a warning. */
-  readonly retention?: Duration
   /** Whether the warnings also have hints. */
   readonly hasHints?: boolean
   readonly clock: Clock
@@ -204,12 +201,11 @@ async function findClientProblems(
 
 function toCheck(
   decoded: DecodedConfig,
-  { clock, retention, purpose, environment, hasHints = false }: LoadOptions,
+  { clock, purpose, environment, hasHints = false }: LoadOptions,
 ): CheckedConfig {
   return {
     ...decoded,
     now: clock.now(),
-    retention,
     hasHints,
     isForStart: purpose !== 'check',
     isExpanded: environment !== undefined,

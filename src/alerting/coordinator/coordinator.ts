@@ -147,7 +147,10 @@ export class Coordinator {
       groups: () => this.current.dispatcher.groups(),
       onChange: () => deliveries.resolveFallbacks(),
     })
-    notificationLog.retainWhile((entry) => !!this.#current && isStillNeeded(entry, this, clock.now()))
+    notificationLog.retainWhile(
+      (entry) =>
+        !!this.#current && isStillNeeded(entry, { current: this.#current, acknowledgements, retention }, clock.now()),
+    )
     alerts.setReferenceSource(() => this.#alertsInGroups())
     this.unconfirmed = new UnconfirmedAlerts({
       alerts,

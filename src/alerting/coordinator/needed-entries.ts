@@ -2,7 +2,7 @@
 // the rule.
 
 import { isResolvedAt } from '../../model/alert.ts'
-import type { Instant } from '../../model/time/instant.ts'
+import type { Duration, Instant } from '../../model/time/instant.ts'
 import { wayOfKey } from '../../model/way.ts'
 import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import { outlastsRepeats } from '../notification-log/entry-life.ts'
@@ -12,13 +12,19 @@ import type { Generation } from './generation.ts'
 interface Sources {
   readonly current: Pick<Generation, 'config' | 'dispatcher' | 'receivers'>
   readonly acknowledgements: Pick<AcknowledgementStore, 'find'>
+  /** How long an entry lasts at most. */
+  readonly retention: Duration
 }
 
 /**
- * Whether an entry must last because its group still fires. An acknowledged alert is not repeated either, and would
- * seem new without its entry.
+ * Whether an entry must last because its group still fires. An acknowledged alert is not repeated, and neither is one
+ * with `repeat_interval: 1y` before its entry expires. Both would seem new without their entries.
  */
-export function isStillNeeded(entry: LogEntry, { current, acknowledgements }: Sources, now: Instant): boolean {
+export function isStillNeeded(
+  entry: LogEntry,
+  { current, acknowledgements, retention }: Sources,
+  now: Instant,
+): boolean {
   const way = wayOfKey(entry.groupKey)
   const hasLinks = current.receivers.get(entry.receiver)?.some((integration) => integration.hasLinks) === true
   return current.dispatcher.groupsWithKey(way.group).some(({ route, alerts }) => {
@@ -32,6 +38,9 @@ export function isStillNeeded(entry: LogEntry, { current, acknowledgements }: So
     })
     // A rota closes the incident of the receiver that it has replaced.
     const isReplaced = current.config.rotas.has(route.receiver)
-    return firing.some(({ labels }) => isForAll || isReplaced || acknowledgements.find(labels.fingerprint))
+    const repeatsLate = route.repeatInterval + route.groupInterval >= retention
+    return firing.some(
+      ({ labels }) => isForAll || isReplaced || repeatsLate || acknowledgements.find(labels.fingerprint),
+    )
   })
 }

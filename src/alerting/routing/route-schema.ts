@@ -143,7 +143,11 @@ function finish(
   if (written.groupInterval === 0)
     report('group_interval', 'group_interval cannot be zero', 'Write how long a group waits, such as 5m.')
   if (written.repeatInterval === 0)
-    report('repeat_interval', 'repeat_interval cannot be zero', 'Write after how long to repeat, such as 4h.')
+    report(
+      'repeat_interval',
+      'repeat_interval cannot be zero',
+      'Write after how long to repeat, such as 4h. To be notified only once, write 1y.',
+    )
   const routes = written.routes.filter((route) => route !== undefined)
   if (routes.length < written.routes.length) {
     report('routes', 'this list has an empty entry', 'Remove it, or write the route after the dash.')

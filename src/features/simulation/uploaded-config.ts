@@ -85,7 +85,6 @@ export async function checkUpload(upload: Upload, now: Instant): Promise<WireCon
     const checked = {
       ...decoded,
       now,
-      retention: undefined,
       isForStart: false,
       isExpanded: upload.expandsEnvironment,
     }

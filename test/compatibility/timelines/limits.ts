@@ -67,6 +67,10 @@ export const limits: readonly TimelineCase[] = [
     flags: ['--data.retention=3s', frequently],
     steps: [at(0, post('A'))],
     until: 8.5,
+    tocsinDiffers: {
+      because: 'the entry is renewed while its group fires, so that a long repeat_interval is kept',
+      sends: ['1s /a first notification: A'],
+    },
   },
   {
     name: 'resolve-after-the-log-expired',

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { timeline } from '../../support/timeline/timeline.ts'
-import { alert, config, defaultTimings, post, resolved } from '../../support/timeline/timeline-words.ts'
+import { alert, config, defaultTimings, post, resolved, restart } from '../../support/timeline/timeline-words.ts'
 
 const usual = config({ route: defaultTimings })
 const lasting = { startsAt: 'now', endsAt: '+60d' }
@@ -71,10 +71,8 @@ describe('repeat_interval', () => {
     ])
   })
 
-  test('may be a week', async () => {
-    await timeline(config({ route: { ...defaultTimings, repeat_interval: '7d' } }), {
-      flags: ['--data.retention=400h'],
-    })
+  test('may be longer than --data.retention', async () => {
+    await timeline(config({ route: { ...defaultTimings, repeat_interval: '7d' } }))
       .at('0s', post(alert('A', lasting)))
       .until('15d')
       .sends(
@@ -84,20 +82,13 @@ describe('repeat_interval', () => {
       )
   })
 
-  test('longer than --data.retention: the log entry expires, and a first notification follows', async () => {
-    const requests = await timeline(config({ route: { ...defaultTimings, repeat_interval: '7d' } }), {
-      flags: ['--data.retention=24h'],
-    })
+  test('of a year notifies once, also across a restart, and then notifies the end', async () => {
+    await timeline(config({ route: { ...defaultTimings, repeat_interval: '1y' } }))
       .at('0s', post(alert('A', lasting)))
-      .until('2d')
-      .play()
-
-    expect(requests.map(({ payload }) => payload.notification_reason)).toEqual([
-      'first notification',
-      'first notification',
-    ])
-    // Expired entries are removed every 15 minutes.
-    expect(requests[1]?.at).toBe(86_400 + 15 * 60 + 30)
+      .at('8d', restart())
+      .at('16d', post(resolved('A')))
+      .until('17d')
+      .sends('30s /a first notification: A', '16d30s /a all alerts resolved: -A')
   })
 
   test('twice elapsed: the log entry expires, and a first notification follows', async () => {

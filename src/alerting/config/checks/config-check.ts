@@ -1,7 +1,7 @@
 // The interface of the checks that run after a configuration has been decoded without errors. A check finds what will
 // fail or have no effect later. config-checks.ts lists all checks.
 
-import type { Duration, Instant } from '../../../model/time/instant.ts'
+import type { Instant } from '../../../model/time/instant.ts'
 import type { Finding } from '../../../platform/schema/diagnostics.ts'
 import type { DecodedConfig } from '../config.ts'
 
@@ -11,11 +11,6 @@ export const routesPerTurn = 50
 /** A decoded configuration with the templates of its files, and the other inputs of the checks. */
 export interface CheckedConfig extends DecodedConfig {
   readonly now: Instant
-  /**
-   * How long the notification log remembers notifications. Undefined if the configuration is only checked, and not
-   * used.
-   */
-  readonly retention: Duration | undefined
   /** False if the configuration is only checked, maybe on another machine than the one that will use it. */
   readonly isForStart: boolean
   /** True if environment variables were expanded. */

@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { ManualClock } from '../../../../test/support/manual-clock.ts'
 import { type ScratchDirectory, scratchDirectory } from '../../../../test/support/scratch-directory.ts'
-import { day } from '../../../model/time/instant.ts'
 import { summarizeProblem } from '../../../platform/schema/config-error.ts'
 import { loadConfig } from '../load-config.ts'
 
@@ -19,7 +18,7 @@ afterAll(() => scratch[Symbol.asyncDispose]())
 async function warningsOf(text: string): Promise<readonly string[]> {
   const file = await scratch.write('am.yml', text)
   const clock = new ManualClock(Date.UTC(2026, 5, 15))
-  const { warnings } = await loadConfig(file, { mode: 'fallback', clock, retention: 5 * day })
+  const { warnings } = await loadConfig(file, { mode: 'fallback', clock })
   return warnings.map((warning) => summarizeProblem(warning).replaceAll(`${scratch.path}/`, '').replace('am.yml:', ''))
 }
 
@@ -243,11 +242,6 @@ const routes: readonly Row[] = [
     'a repeat interval that is too short',
     `${base}  repeat_interval: 1m\n  routes: [{matchers: [a=b]}]\n`,
     '4:20: the repeat_interval 1m is shorter than the group_interval 5m. Notifications are repeated every group_interval. Shorten group_interval to repeat them sooner.',
-  ],
-  [
-    'a repeat interval that is too long',
-    `${base}  repeat_interval: 1w\n`,
-    '4:20: the repeat_interval 1w is longer than --data.retention. Notifications may be repeated sooner, because the notification log forgets them. Raise --data.retention.',
   ],
 ]
 

@@ -40,7 +40,7 @@ function isPast({ years, months, location }: TimeInterval, now: Instant): boolea
 }
 
 export function* checkRepeatIntervals(checked: CheckedConfig): Generator<Finding> {
-  const { context, retention } = checked
+  const { context } = checked
   // `route` has the values that it inherits. `written` has only the values that are in the file.
   for (const [route, { written }] of writtenRoutes(checked)) {
     const { groupInterval, repeatInterval } = route
@@ -54,13 +54,6 @@ export function* checkRepeatIntervals(checked: CheckedConfig): Generator<Finding
         range,
         message: `the repeat_interval ${formatDuration(repeatInterval)} is shorter than the group_interval ${formatDuration(groupInterval)}`,
         hint: 'Notifications are repeated every group_interval. Shorten group_interval to repeat them sooner.',
-      }
-    }
-    if (written.repeatInterval !== undefined && retention !== undefined && repeatInterval > retention) {
-      yield {
-        range,
-        message: `the repeat_interval ${formatDuration(repeatInterval)} is longer than --data.retention`,
-        hint: 'Notifications may be repeated sooner, because the notification log forgets them. Raise --data.retention.',
       }
     }
   }

@@ -30,10 +30,6 @@ interface Subject {
 
 const roundDurations = ['5s', '10s', '15s', '30s', '1m', '2m', '3m', '5m', '10m', '15m', '20m', '30m']
 
-/**
- * The longer one stays below the default retention of the notification log, after which a notification is repeated
- * anyway.
- */
 const repeatIntervals = [day, 4 * day]
 
 /** A matcher with more values would be out of date tomorrow. */

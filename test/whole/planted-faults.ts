@@ -25,8 +25,8 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   'a withheld resolution hides the next outage': {
     seed: 3,
     file: 'alerting/notification-log/last-notification.ts',
-    right: "this.#subset('tocsinStillFiring')?.has(labels.fingerprint) === false",
-    wrong: 'false',
+    right: 'stillFiring === undefined ||',
+    wrong: 'true ||',
   },
   'a repeat comes half an interval late': {
     seed: 19,

@@ -2,6 +2,7 @@
 // loops. It outlives a reload, so that a notification that is being retried is neither lost nor sent twice.
 
 import type { Integration } from '../../integrations/integration.ts'
+import type { Alert } from '../../model/alert.ts'
 import type { DeliveryPolicy, DeliveryState } from '../../model/delivery-policy.ts'
 import type { Notice } from '../../model/notice.ts'
 import { firingIn, type Notification } from '../../model/notification.ts'
@@ -150,8 +151,8 @@ export class DeliveryChain {
    * Notes that a flush withholds resolutions: see `markWithheld`. Returns false if an attempt under way still calls one
    * of their alerts firing. Its log entry will lack the mark, so the group must keep the alerts for its next flush.
    */
-  withhold(flushed: Notification, group: GroupHandle): boolean {
-    markWithheld(flushed, { notificationLog: this.#options.notificationLog, loops: this.loops })
+  withhold(flushed: Notification, withheld: readonly Alert[], group: GroupHandle): boolean {
+    markWithheld(flushed, withheld, { notificationLog: this.#options.notificationLog, loops: this.loops })
     const own = this.loops.targetsOf(flushed, group).flatMap(({ activity }) => activity?.attempt?.notification ?? [])
     const underWay = [...own, ...this.loops.detoursUnderWay(flushed.way.group)]
     return underWay.every((attempt) => firingIn(attempt).isSubsetOf(firingIn(flushed)))

@@ -62,7 +62,7 @@ export interface GenerationOptions extends ReceiverOptions, Pick<DeliveryOptions
   readonly groupTimers: GroupTimers
   /** Matches regular expressions in a worker thread if they take too long for the main thread. */
   readonly slowMatches: SlowMatches
-  /** The retention of the notification log. A longer repeat_interval causes a warning. */
+  /** The retention of the notification log. */
   readonly retention: Duration
 }
 
@@ -132,7 +132,7 @@ export class Generation {
       timeIntervals: config.timeIntervals,
       traceStage: options.traceStage,
       delivery: deliveries.delivery,
-      withhold: (flushed, group) => deliveries.withhold(flushed, group),
+      withhold: (flushed, withheld, group) => deliveries.withhold(flushed, withheld, group),
     })
     this.#forecastSources = {
       acknowledgements,

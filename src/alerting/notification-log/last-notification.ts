@@ -140,7 +140,9 @@ export class LastNotification {
    * now, that is a new outage.
    */
   isOver(labels: LabelSet): boolean {
-    return this.#subset('tocsinStillFiring')?.has(labels.fingerprint) === false && this.statusOf(labels) === 'firing'
+    const stillFiring = this.#subset('tocsinStillFiring')
+    if (stillFiring === undefined || this.statusOf(labels) !== 'firing') return false
+    return !stillFiring.has(labels.fingerprint) && !stillFiring.has(this.#identify(labels))
   }
 
   /** Whether a flush has withheld a resolution since the notification. */
@@ -158,6 +160,21 @@ export class LastNotification {
     const kept = firing.filter((labels) => this.statusOf(labels) === 'firing' && !this.isOver(labels))
     if (kept.length === (this.#subset('tocsinStillFiring') ?? this.#listed.firing).size) return undefined
     return { ...this.#entry.data, tocsinStillFiring: kept.map(({ fingerprint }) => fingerprint).join(' ') }
+  }
+
+  /**
+   * Returns the data with which `isOver` is also true of these alerts. Undefined if that is so already.
+   * @param others further alerts of the group. An entry of another instance lists hashes, which are replaced by their
+   * fingerprints where possible, because version 0.6 knows only those.
+   */
+  dataIfOver(ended: readonly LabelSet[], others: readonly LabelSet[]): DeliveryData | undefined {
+    const over = ended.filter((labels) => this.statusOf(labels) === 'firing' && !this.isOver(labels))
+    if (over.length === 0) return undefined
+    const fingerprints = new Map(others.map((labels) => [this.#identify(labels), labels.fingerprint]))
+    const before =
+      this.#subset('tocsinStillFiring') ?? new Set(this.#entry.firing.map((id) => fingerprints.get(id) ?? id))
+    const kept = before.difference(new Set(over.flatMap((labels) => [labels.fingerprint, this.#identify(labels)])))
+    return { ...this.#entry.data, tocsinStillFiring: [...kept].join(' ') }
   }
 
   /**

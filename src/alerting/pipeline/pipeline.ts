@@ -19,7 +19,7 @@ export interface PipelineOptions extends StageSources, Pick<StageObservers, 'tra
   readonly amend: (notification: Notification) => Notification
   readonly delivery: Pick<RotaDelivery, 'notify' | 'drop' | 'openAlerts'>
   /** See `DeliveryChain.withhold`. */
-  readonly withhold: (flushed: Notification, group: GroupHandle) => boolean
+  readonly withhold: (flushed: Notification, withheld: readonly Alert[], group: GroupHandle) => boolean
 }
 
 /**
@@ -64,7 +64,8 @@ export class Pipeline {
   run(flushed: Notification, group: GroupHandle): Promise<boolean> {
     const { delivery, withhold } = this.#options
     const { notification, isPostponed } = this.#passage(flushed, runStages(this.#stages, flushed, this.#observers))
-    const isSettled = !withholdsResolution(flushed, notification) || withhold(flushed, group)
+    const withheld = withheldResolutions(flushed, notification)
+    const isSettled = withheld.length === 0 || withhold(flushed, withheld, group)
     if (notification.alerts.length === 0) {
       delivery.drop(group)
       return Promise.resolve(isSettled && !isPostponed)
@@ -129,8 +130,8 @@ export class Pipeline {
   }
 }
 
-function withholdsResolution(flushed: Notification, passed: Notification): boolean {
-  const resolvedIn = ({ alerts, now }: Notification): number =>
-    alerts.filter((alert) => isResolvedAt(alert, now)).length
-  return passed.alerts.length < flushed.alerts.length && resolvedIn(passed) < resolvedIn(flushed)
+function withheldResolutions({ alerts, now }: Notification, passed: Notification): readonly Alert[] {
+  if (passed.alerts.length === alerts.length) return []
+  const passing = new Set(passed.alerts)
+  return alerts.filter((alert) => isResolvedAt(alert, now) && !passing.has(alert))
 }

@@ -2,9 +2,9 @@
 // that hides the alert's next outage until `repeat_interval` has passed. Tocsin marks the outage as over in the log
 // entry, and the next one is news. The alert stays listed, because its incident is still open.
 
-import { isResolvedAt } from '../../model/alert.ts'
+import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
-import { addressedTo, type Notification } from '../../model/notification.ts'
+import { addressedTo, type DeliveryData, type Notification } from '../../model/notification.ts'
 import { idOf } from '../../model/way.ts'
 import { LastNotification } from '../notification-log/last-notification.ts'
 import { entryKey } from '../notification-log/log-entry.ts'
@@ -20,16 +20,22 @@ interface Sources {
  * Call this when a flush withholds a resolution. Marks the entries of all the group's ways, or at a step those of the
  * step.
  * @param flushed the notification before its suppressed alerts were removed
+ * @param withheld its resolved alerts that are suppressed
  */
-export function markWithheld(flushed: Notification, sources: Sources): void {
+export function markWithheld(flushed: Notification, withheld: readonly Alert[], sources: Sources): void {
   const { way, alerts, now } = flushed
   const firing = alerts.flatMap((alert) => (isResolvedAt(alert, now) ? [] : alert.labels))
+  const ended = withheld.map(({ labels }) => labels)
+  // Without send_resolved, an entry also lists alerts that have resolved unsuppressed. `db-1` flaps while `db-2` stays
+  // down: its returns are no new outages. That changes only when the whole group has resolved.
+  const dataOf = (last: LastNotification) =>
+    firing.length > 0 ? last.dataIfOver(ended, firing) : last.dataIfOnlyFiring([])
   const detours = [...sources.notificationLog.detoursOf(way.group)].filter(
     (each) => way.step === undefined || each.way.step?.id === way.step.id,
   )
   for (const address of new Map([flushed, ...detours].map((each) => [idOf(each), each])).values())
     for (const target of sources.loops.targetsOf(addressedTo(flushed, address), undefined))
-      mark(target, firing, sources)
+      mark(target, target.last && dataOf(target.last), sources)
 }
 
 /**
@@ -46,16 +52,15 @@ export function markAtStart(labelsOf: (fingerprint: string) => LabelSet | undefi
     if (firing.length === listed.length) continue
     const integration = { receiver: entry.receiver, name: entry.integration, index: entry.index }
     // Without send_resolved, an alert that returns while others fire is no news, unless it was suppressed.
-    if (firing.length === 0 || sources.loops.sendsResolved(integration)) mark({ integration, last }, firing, sources)
+    if (firing.length === 0 || sources.loops.sendsResolved(integration))
+      mark({ integration, last }, last.dataIfOnlyFiring(firing), sources)
   }
 }
 
 function mark(
   { integration, last }: Pick<Target, 'integration' | 'last'>,
-  firing: readonly LabelSet[],
+  data: DeliveryData | undefined,
   { notificationLog }: Sources,
 ): void {
-  if (last === undefined) return
-  const data = last.dataIfOnlyFiring(firing)
-  if (data !== undefined) void notificationLog.correct(entryKey(last.groupKey, integration), { data })
+  if (last && data) void notificationLog.correct(entryKey(last.groupKey, integration), { data })
 }

@@ -153,6 +153,22 @@ test.each<[string, string, Steps, string[]]>([
     { '0s': fire('A', 'B'), '12m': end('A'), '40m': restart(), '90m': fire('A') },
     ['30s /a first notification: A B'],
   ],
+  [
+    'an alert that flaps without send_resolved, while an inhibited alert of its group has resolved',
+    usual({
+      route: { routes: [{ matchers: ['alertname="Cause"'], receiver: 'nobody' }] },
+      receivers: [webhook('a', { send_resolved: false }), { name: 'nobody' }],
+      inhibit_rules: [{ source_matchers: ['alertname="Cause"'], target_matchers: ['alertname="Effect"'] }],
+    }),
+    {
+      '0s': fire('Cause', 'Effect', 'A', 'B'),
+      '2m': [end('Effect'), end('A')],
+      '7m': [end('Effect'), fire('A')],
+      '12m': [end('Effect'), end('A')],
+      '17m': fire('A'),
+    },
+    ['30s /a first notification: A B'],
+  ],
 ])('%s is not sent', async (_, yaml, steps, expected) => {
   await timelineOf(yaml, steps)
     .until('3h')

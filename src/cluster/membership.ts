@@ -41,6 +41,7 @@ export class Membership {
     begin: (key) => this.#cluster.turns.begin(key),
     fail: (key, retryAfter) => this.#cluster.turns.fail(key, retryAfter),
     end: (key) => this.#cluster.turns.end(key),
+    endPauses: () => this.#cluster.turns.endPauses?.(),
     failures: (key) => this.#cluster.turns.failures(key),
     awaited: (key) => this.#cluster.turns.awaited?.(key),
     wasHandedOver: (key) => this.#cluster.turns.wasHandedOver?.(key) ?? false,

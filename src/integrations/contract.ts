@@ -170,8 +170,8 @@ export type SendResult =
       readonly error: string
       /** How long the service asked Tocsin to wait before the next attempt. */
       readonly after?: Duration
-      /** True if the service has refused the login, and would refuse that of any other attempt. */
-      readonly isLoginRefused?: true
+      /** True if the service has refused the login or the connection, and would refuse that of any other attempt. */
+      readonly isClientRefused?: true
     }
 
 /** Ends an attempt that cannot continue, for example because of a failing template or an unreadable file. */

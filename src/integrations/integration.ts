@@ -49,11 +49,14 @@ export interface Integration {
   /**
    * Makes one attempt. Never rejects. The attempt fails when `signal` aborts. The reason of this failure is
    * `contextDeadlineExceeded` if the signal's reason is a TimeoutError, and `contextCanceled` otherwise.
+   * @param onComposing called with a promise that settles when the message is composed, which can take long
    */
-  send(delivery: Delivery, signal: AbortSignal): Promise<AttemptResult>
+  send(delivery: Delivery, signal: AbortSignal, onComposing?: OnComposing): Promise<AttemptResult>
   /** Closes the connections once the attempts under way have ended. */
   close(): Promise<void>
 }
+
+export type OnComposing = (composed: Promise<unknown>) => void
 
 /** The outcome of an attempt, and what the attempt has sent. */
 export type AttemptResult = SendResult & {
@@ -179,7 +182,7 @@ export function bindIntegration<C extends EntryConfig, G, M>(
   async function sendIn(
     style: MessageStyle | undefined,
     delivery: Delivery,
-    signal: AbortSignal,
+    { signal, onComposing }: { readonly signal: AbortSignal; readonly onComposing: OnComposing | undefined },
     onStatus?: (status: number) => void,
   ): Promise<AttemptResult> {
     const secrets = new AttemptSecrets(secretSources)
@@ -228,6 +231,7 @@ export function bindIntegration<C extends EntryConfig, G, M>(
         composer === undefined
           ? definition.compose(createInput(budgetFor(delivery.alerts)))
           : composer.compose(definition, entry, createInput, signal)
+      if (message instanceof Promise) onComposing?.(message)
       return send(attempt, await message)
     })
     const { body, secrets: others = [] } = sent
@@ -247,15 +251,16 @@ export function bindIntegration<C extends EntryConfig, G, M>(
     sendResolved: entry.sendResolved,
     ...(timeout !== undefined && timeout > 0 ? { timeout } : {}),
     ...(service && { service }),
-    async send(delivery, signal) {
+    async send(delivery, signal, onComposing) {
+      const control = { signal, onComposing }
       const { style = delivery.style } = entry
-      if (!style?.isReadable) return sendIn(style, delivery, signal)
+      if (!style?.isReadable) return sendIn(style, delivery, control)
       let status = 0
-      const result = await sendIn(style, delivery, signal, (answered) => {
+      const result = await sendIn(style, delivery, control, (answered) => {
         status = answered
       })
       if (result.sent || !mayBeRefusedForItsText(result, status)) return result
-      const short = await sendIn({ ...style, isShort: true }, delivery, signal)
+      const short = await sendIn({ ...style, isShort: true }, delivery, control)
       if (!short.sent) return short.retry ? short : result
       const problem = {
         reason: result.reason,

@@ -53,7 +53,7 @@ export interface MailCredentials {
   readonly token?: ((refused?: string) => Promise<string>) | undefined
 }
 
-export type Refusal = 'login' | 'login for now' | 'mail'
+export type Refusal = 'login' | 'login for now' | 'connection rate' | 'mail'
 
 /** A recipient that the server has refused. */
 export interface RefusedRecipient {
@@ -71,7 +71,7 @@ export type MailResult =
       readonly sent: false
       /** Whether another attempt may succeed. */
       readonly retry: boolean
-      /** What the server has refused, if it has: the login, or with a 5xx all recipients or the content. */
+      /** What the server has refused: the login, a further connection, or with a 5xx all recipients or the content. */
       readonly refused?: Refusal
       /** The error message for the log, without secrets. */
       readonly error: string

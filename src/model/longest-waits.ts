@@ -20,6 +20,12 @@ export const maxUnconfirmedTime: Duration = 15 * minute
  */
 export const maxPause: Duration = minute
 
+/**
+ * For a mail server that limits the rate of connections. Debian's Sendmail allows ten in ten minutes and counts the
+ * refused ones, so one attempt a minute would keep it closed.
+ */
+export const connectionRatePause: Duration = 2 * minute
+
 /** Between two attempts, before the jitter of up to a half. */
 export const maxBackoff: Duration = minute
 

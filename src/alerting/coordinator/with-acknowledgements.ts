@@ -32,7 +32,7 @@ export function withAcknowledgements(
   return {
     ...integration,
     hasLinks: externalURL !== undefined,
-    send(plain, signal) {
+    send(plain, signal, onComposing) {
       const { notification, alerts } = plain
       const delivery =
         externalURL && alerts.some((alert) => canBeAcknowledged(alert, plain))
@@ -40,9 +40,9 @@ export function withAcknowledgements(
           : plain
       return alerts.some(({ labels }) => acknowledgements.find(labels.fingerprint))
         ? runChunked(withAuthors(delivery, acknowledgements)).then(async (marked) =>
-            withOriginals(await integration.send(marked, signal), alerts),
+            withOriginals(await integration.send(marked, signal, onComposing), alerts),
           )
-        : integration.send(delivery, signal)
+        : integration.send(delivery, signal, onComposing)
     },
   }
 }

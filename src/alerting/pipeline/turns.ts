@@ -35,6 +35,8 @@ export interface Turns {
    * notification.
    */
   end(key: string): void
+  /** Called after a reload, which may have fixed a receiver. This instance no longer waits for earlier failures. */
+  endPauses?(): void
   /**
    * Returns how many attempts of all instances have failed since the last success. The pauses between attempts grow
    * with this number.

@@ -140,6 +140,13 @@ export class GossipTurns implements Turns {
     this.#report('failed', key)
   }
 
+  endPauses(): void {
+    for (const attempts of this.#attempts.values()) {
+      attempts.notBefore = Math.min(attempts.notBefore, this.#now())
+      for (const wake of attempts.waiting) wake()
+    }
+  }
+
   failures(key: string): number {
     return this.#attempts.get(key)?.failures ?? 0
   }

@@ -16,7 +16,7 @@
 // turns.
 
 import type { Turns } from '../../alerting/pipeline/turns.ts'
-import { type Duration, millisecond, second } from '../../model/time/instant.ts'
+import { type Duration, type Instant, millisecond, second } from '../../model/time/instant.ts'
 import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
 import { runInNextIteration } from '../../platform/event-loop/next-iteration.ts'
 import type { SharedTable } from '../cluster.ts'
@@ -110,6 +110,7 @@ export class ClaimedTurns implements Turns {
    */
   readonly #released = new Map<string, Duration | undefined>()
   #isReleasing = false
+  #pausesEndedAt: Instant = 0
 
   constructor(options: ClaimedTurnsOptions) {
     this.#options = options
@@ -148,6 +149,12 @@ export class ClaimedTurns implements Turns {
     this.#underWay.delete(key)
     const attempts = this.#forget(key)
     if (attempts !== undefined) this.#release(key, attempts, undefined)
+  }
+
+  endPauses(): void {
+    this.#options.substitute.endPauses?.()
+    this.#pausesEndedAt = this.#options.clock.now()
+    this.claimAgain()
   }
 
   failures(key: string): number {
@@ -274,12 +281,12 @@ export class ClaimedTurns implements Turns {
   }
 
   async #sendClaims(keys: readonly string[]): Promise<ReadonlyMap<string, ClaimAnswer> | undefined> {
-    const { holder, log, database, onFailure, onForgotten } = this.#options
+    const { clock, holder, log, database, onFailure, onForgotten } = this.#options
     const known = new Map(keys.map((key) => [key, log.find(key)]))
     const current = database()
     if (current === undefined) return undefined
     try {
-      const answers = await current.claim(holder, known)
+      const answers = await current.claim(holder, known, Math.abs(clock.now() - this.#pausesEndedAt))
       if (answers === undefined) {
         onForgotten()
         return undefined

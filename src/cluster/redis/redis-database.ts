@@ -157,15 +157,23 @@ export class RedisDatabase {
    * database does not know the member: either the database has lost its data, or the member has not called `keepAlive`
    * for too long.
    * @param known the row of each key in the notification log of this member
+   * @param maxPauseAge a pause after a failure is ignored if it began longer ago
    */
   async claim(
     holder: ClaimHolder,
     known: ReadonlyMap<string, StoredVersion | undefined>,
+    maxPauseAge: Duration,
   ): Promise<ReadonlyMap<string, ClaimAnswer> | undefined> {
     const log = ['versions:notification log', 'rows:notification log']
     const keys = this.#keys('members', ...log, ...[...known.keys()].flatMap(claimKeys))
     const values = [...known].flatMap(([key, version]) => [key, version === undefined ? '' : textOf(version)])
-    const reply = await this.#connection.run(claim, keys, [holder.name, holderText(holder), claimDuration, ...values])
+    const reply = await this.#connection.run(claim, keys, [
+      holder.name,
+      holderText(holder),
+      claimDuration,
+      ...values,
+      Math.round(maxPauseAge),
+    ])
     if (reply === null) return undefined
     const answers = (reply as readonly (readonly Reply[])[]).map(([refusedFor, failures, detail]) => ({
       refusedFor: Number(refusedFor) * millisecond,

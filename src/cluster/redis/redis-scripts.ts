@@ -147,7 +147,7 @@ end
  *
  * Keys: the members, the versions and the rows of the notification log, then for each claim, the claim and the recovery
  * of its integration. Values: the name of the member, the holder of the claims, the duration of a claim, then the key
- * of each row in the notification log and its known version.
+ * of each row in the notification log and its known version, and last the age from which a pause is ignored.
  */
 export const claim = `${now}${readClaim}
 if redis.call('HEXISTS', KEYS[1], ARGV[1]) == 0 then return false end
@@ -159,6 +159,7 @@ for i = 4, #KEYS, 2 do
   local remaining = claim.ends - now
   -- A claim cannot last longer than this, unless the clock of the server was set back.
   if remaining > (isPause and retention or duration) then remaining = 0 end
+  if isPause and now - claim.begin > tonumber(ARGV[#ARGV]) then remaining = 0 end
   if remaining > 0 and isPause then
     -- If the integration has accepted another notification in the meantime, it probably works again. If it fails now and then, or refuses
     -- only this notification, at least every other pause has its full length.

@@ -3,6 +3,7 @@
 
 import { randomBytes } from 'node:crypto'
 import { hostname } from 'node:os'
+import { connectionRatePause } from '../../model/longest-waits.ts'
 import { markups } from '../../model/message/markup.ts'
 import type { Deferral } from '../../model/notification.ts'
 import { abortReason } from '../../platform/network/abort-reason.ts'
@@ -70,7 +71,15 @@ async function send(attempt: Attempt<EmailConfig>, mail: OutgoingMail): Promise<
   if (!result.sent) {
     const { retry, error, refused } = result
     if (refused === 'mail') return { sent: false, retry, error, reason: 'clientError' }
-    return { sent: false, retry, error, reason: abortReason(attempt.signal), ...(refused && { isLoginRefused: true }) }
+    const pause = refused === 'connection rate' && { after: connectionRatePause }
+    return {
+      sent: false,
+      retry,
+      error,
+      reason: abortReason(attempt.signal),
+      ...(refused && { isClientRefused: true }),
+      ...pause,
+    }
   }
   const { refusals } = result
   if (refusals === undefined) return { sent: true }

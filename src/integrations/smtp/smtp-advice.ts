@@ -18,6 +18,10 @@ export const helloAdvice = 'set hello, or smtp_hello in global, to the full host
 export const loginWithoutTlsAdvice =
   'use a port with TLS in smarthost, usually 587 or 465, or send without a login: remove auth_username, and set require_tls to false'
 
+/** What to do if the server limits the rate of connections. */
+export const connectionRateAdvice =
+  'the server limits how often a client may connect, so all mails wait two minutes; raise that limit for this machine (in Sendmail, ClientRate in the access file)'
+
 /** Returns the names of the settings for the connection to a mail server. */
 export function smtpSettings({ encryption }: Pick<MailServer, 'encryption'>): ConnectionSettings {
   if (encryption === 'implicit')

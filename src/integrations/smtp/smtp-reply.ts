@@ -33,3 +33,12 @@ export function isBusy({ status, text }: SmtpReply): boolean {
   if (status === 432) return !text.includes('4.7.12')
   return status >= 400 && status < 500 && /concurren|simultaneous|too many (?:\w+ )?(?:connect|session)/i.test(text)
 }
+
+/** Whether the server refuses because the client has connected too often lately, as Sendmail does with its 421. */
+export function limitsConnectionRate({ status, text }: SmtpReply): boolean {
+  return (
+    status >= 400 &&
+    status < 500 &&
+    /connection rate|rate of connections|connections per (?:second|minute|hour)/i.test(text)
+  )
+}

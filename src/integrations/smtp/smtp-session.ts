@@ -18,8 +18,14 @@ import { authenticate, type Credentials, isLocalhost } from './authenticate.ts'
 import { explainSessionFailure, greet } from './greet.ts'
 import { tlsOptionsFor } from './open-socket.ts'
 import { SessionError } from './session-error.ts'
-import { accessAdvice, loginWithoutTlsAdvice, replyStep, type SessionState } from './smtp-advice.ts'
-import { isBlocked, isBusy, isPermanent, parseReply, type SmtpReply } from './smtp-reply.ts'
+import {
+  accessAdvice,
+  connectionRateAdvice,
+  loginWithoutTlsAdvice,
+  replyStep,
+  type SessionState,
+} from './smtp-advice.ts'
+import { isBlocked, isBusy, isPermanent, limitsConnectionRate, parseReply, type SmtpReply } from './smtp-reply.ts'
 
 /**
  * The time limit for the greeting and for STARTTLS. Some servers delay their greeting on purpose, to repel spammers.
@@ -201,6 +207,11 @@ export class SmtpSession {
     if (response === undefined)
       return new SessionError(message, code === 'EENVELOPE' ? { refused: 'mail' } : { isBeforeMail: true })
     const reply = parseReply(response)
+    // Without its option `nodelay`, Sendmail reports the limit only in its reply to RCPT.
+    if (limitsConnectionRate(reply))
+      return new SessionError(`the server refused the connection: ${reply.text}; ${connectionRateAdvice}`, {
+        refused: 'connection rate',
+      })
     if (command === 'MAIL FROM') {
       const text = this.#refusalText('MAIL', reply, isPermanent(reply) ? checkSender : undefined)
       // A further session would not help with a server that is busy.

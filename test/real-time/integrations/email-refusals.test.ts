@@ -207,6 +207,20 @@ describe('sessions', () => {
     },
   )
 
+  const tooOften = '421 4.3.2 Connection rate limit exceeded.'
+  test.each([
+    ['as its greeting', { greeting: tooOften }],
+    ['at RCPT', { replies: { RCPT: [tooOften] } }],
+  ])("Sendmail's limit on connections %s pauses the service, and is named", async (_, script) => {
+    await using peer = await smtpPeer(script)
+    expect(await connect({ smarthost: `127.0.0.1:${peer.port}`, to: 'a@x' }).send()).toMatchObject({
+      retry: true,
+      isClientRefused: true,
+      after: 2 * minute,
+      error: expect.stringMatching(/Connection rate limit exceeded.*limits how often a client may connect.*ClientRate/),
+    })
+  })
+
   test('421 to EHLO is about smtp_hello', async () => {
     await using peer = await smtpPeer({ replies: { EHLO: ['421 4.7.0 Try again later, closing connection. (EHLO)'] } })
     const result = await connect({ smarthost: `127.0.0.1:${peer.port}` }).send()

@@ -196,6 +196,22 @@ for (const { name, openSite, tags } of [alone, ...clusters])
       expect(allowed.length + again.allowed.length).toBe(2)
     })
 
+    it('allows an attempt during a pause after a reload', async () => {
+      const site = openSite()
+      const members = await openAll(site)
+      const [first] = members
+      askAll([first])
+      await site.clock.advance(takeover)
+      first.cluster.turns.fail('key', 10 * minute)
+      const { allowed } = askAll([first])
+      await site.clock.advance(second)
+      // An instance without others leaves the pause to its delivery loop.
+      expect(allowed).toHaveLength(members.length === 1 ? 1 : 0)
+      for (const { cluster } of members) cluster.turns.endPauses?.()
+      await site.clock.advance(takeover)
+      expect(allowed).toEqual([first.cluster.name])
+    })
+
     it('gives the turns for different keys independently of each other', async () => {
       const site = openSite()
       const members = await openAll(site)

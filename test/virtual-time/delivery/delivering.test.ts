@@ -27,8 +27,8 @@ describe('a receiver that answers 503', () => {
       .until('2h10m')
       .sends(
         '30s /a first notification: A (503, again and again)',
-        '1h38.7s /a first notification: A B (503, again and again)',
-        '2h38.7s /a first notification: A B',
+        '1h30s /a first notification: A B (503, again and again)',
+        '2h30s /a first notification: A B',
       )
   })
 

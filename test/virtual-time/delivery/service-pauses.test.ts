@@ -256,6 +256,26 @@ describe('a refused login', () => {
   })
 })
 
+test('a mail server that counts refused connections is left alone until it accepts again', async () => {
+  const connections: number[] = []
+  let second = 0
+  // Like Debian's Sendmail, it allows ten connections in ten minutes.
+  const mail: Script['mail'] = () => {
+    connections.push(second)
+    return connections.filter((at) => at > second - 600).length <= 10
+      ? undefined
+      : { sent: false, retry: true, refused: 'connection rate', error: '421 4.3.2 Connection rate limit exceeded.' }
+  }
+  await using server = await withScriptedServices(
+    { route: { ...route, group_interval: '10s' }, receivers: ['a', 'b'].map((name) => mailReceiver(name)) },
+    { mail },
+  )
+  await server.fire(names(13))
+  while (second < 900) await server.until(++second)
+  expect(server.accepted).toHaveLength(13)
+  expect(connections.filter((at) => at > 1 && at < 600)).toEqual([120, 240, 360, 480])
+})
+
 test('a service that hangs has one warning after ten seconds, and another when it hangs again', async () => {
   const script: Script = { http: () => 'hang' }
   const receivers = [webhook('a', 'http://one/'), webhook('b', 'http://one/')]

@@ -243,7 +243,7 @@ test('as a fallback, a rota pages whoever is on call', async () => {
   const receivers = [{ ...webhook('lead'), fallback: 'primary', fallback_after: '2m' }]
   const steps = { '0s': receiver('/lead', { answers: 503 }), '50m': fire('A'), '1h10m': end('A') }
   expect((await sent(team({ receiver: 'lead' }, { receivers }), steps)).toSorted()).toEqual(
-    [firing('52m30s', 'a'), firing('1h10s', 'b'), closed('1h10m30s', 'a'), closed('1h10m38s', 'b')].toSorted(),
+    [firing('52m30s', 'a'), firing('1h10s', 'b'), closed('1h10m30s', 'a'), closed('1h10m30s', 'b')].toSorted(),
   )
 })
 

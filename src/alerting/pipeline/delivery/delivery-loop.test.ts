@@ -129,21 +129,56 @@ test('a transient failure is retried with growing pauses of at most a minute and
   expect(attempts.at(-1)?.at).toBeLessThan(30 * 60)
 })
 
-test('a newer notification replaces the waiting one, and does not hurry the next attempt', async () => {
+test('a newer notification replaces the waiting one, and gets one attempt at once', async () => {
   let down = true
   const { clock, notify, sent, failures } = setUp(async () => (down ? failed : accepted))
   const first = notify('1')
   await clock.advance(10 * minute)
   const before = sent.length
   const second = notify('1', '2')
-  await settle()
+  await clock.advance(minute - 1)
   expect(await first).toBe(false)
   expect(failures).toMatchObject([{ reason: 'serverError', attempts: before }])
-  expect(sent).toHaveLength(before)
   down = false
   await clock.advance(2 * minute)
   expect(await second).toBe(true)
-  expect(sent.slice(before).map(({ alerts }) => alerts)).toEqual(['1 2'])
+  expect(sent.slice(before)).toEqual([
+    { at: 600, alerts: '1 2' },
+    { at: 660, alerts: '1 2' },
+  ])
+})
+
+describe('the time for composing a message', () => {
+  /** Composes for 20 minutes, which is longer than the time until the next flush. */
+  function composingSlowly(answer: Integration['send']) {
+    const scene = setUp(answer, {
+      async send(delivery, signal, onComposing) {
+        const composed = new Promise<void>((resolve) => scene.clock.at(scene.clock.now() + 20 * minute, resolve))
+        onComposing?.(composed)
+        await composed
+        return signal.aborted ? failed : answer(delivery, signal)
+      },
+    })
+    const warnings: number[] = []
+    const start = scene.clock.now()
+    scene.bus.on('attempt unanswered', () => warnings.push((scene.clock.now() - start) / second))
+    void scene.notify('1')
+    return { ...scene, warnings }
+  }
+
+  test('counts neither for the time limit nor as waiting for an answer', async () => {
+    const { clock, attempts, warnings } = composingSlowly(async () => accepted)
+    await clock.advance(hour)
+    expect([attempts, warnings]).toEqual([[{ at: 1200 }], []])
+  })
+
+  test('is followed by the usual limit if the service hangs', async () => {
+    const hang: Integration['send'] = (_, signal) =>
+      new Promise((resolve) => signal.addEventListener('abort', () => resolve(failed)))
+    const { clock, attempts, warnings } = composingSlowly(hang)
+    await clock.advance(30 * minute)
+    expect([attempts.map(({ at }) => at), warnings]).toEqual([[1200 + 300], [1210]])
+  })
 })
 
 test('an attempt under way counts although a newer notification has arrived', async () => {

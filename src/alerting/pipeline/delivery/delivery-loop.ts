@@ -22,13 +22,12 @@
 //   temporary, it goes to backing off. After any other failure, it gives up the notification and goes back to
 //   comparing. The next flush of the group tries again.
 // - recording: the loop writes the entry in the notification log, and goes back to comparing.
-// - backing off: the loop waits before the next attempt, longer after each failure, or until the integration accepts
-// the notification of
-//   another group. Then it goes back to comparing.
+// - backing off: the loop waits before the next attempt, longer after each failure. Then it goes back to comparing. A
+//   flush, a reload and a success of another group end the wait early, unless the service has asked for it.
 //
 // The loop conflates notifications: a newer notification replaces the one that waits for an attempt, but not the one
 // whose attempt is under way. So a loop holds at most two notifications, however long a receiver is down. The back-off
-// belongs to the loop and not to a notification, so flushes during an outage do not make the attempts more frequent.
+// belongs to the loop and not to a notification, so each flush during an outage adds only one attempt.
 //
 // The loop enters sending only from comparing, and awaits nothing between the two. So an attempt never repeats what the
 // integration was notified of while the loop was waiting or backing off.
@@ -175,6 +174,8 @@ export class DeliveryLoop {
       this.#latest = { outgoing, settle, isStarted: false, attempts: 0, lastFailure: undefined }
       if (this.#state.name === 'idle') this.#running = this.#run(outgoing.key)
       else this.#delay(this.#latest, this.#lastError ?? 'an earlier notification was still being sent')
+      // The receiver may have recovered, and a new alert may be over before the back-off is.
+      if (this.#state.name === 'backing off' && !this.#state.isAsked) this.#state.end()
     })
   }
 
@@ -196,12 +197,12 @@ export class DeliveryLoop {
   }
 
   /**
-   * Call this after a reload, which ends a wait for `Retry-After`. If the integration now has another service, such as
-   * one with a corrected password, the loop leaves the old one's queue.
+   * Call this after a reload, which ends a back-off, also one for `Retry-After`. If the integration now has another
+   * service, such as one with a corrected password, the loop leaves the old one's queue.
    */
   followReload(): void {
     const state = this.#state
-    if (state.name === 'backing off' && state.isAsked) state.end()
+    if (state.name === 'backing off') state.end()
     if (state.name === 'paused' && state.place.queue !== this.#ties.findSender()?.queue) state.end()
   }
 
@@ -464,18 +465,22 @@ export class DeliveryLoop {
     if (pending.attempts === 1) this.#delay(pending, failure.error)
     const isReplaced = this.#latest !== pending
     if (isReplaced || this.#isCancelled) this.#giveUp(pending)
-    // After a refused login, the queue of the service has the back-off.
-    if (this.#isCancelled || failure.isLoginRefused) {
+    // If the service refuses this client, its queue has the back-off.
+    if (this.#isCancelled || failure.isClientRefused) {
       this.#turn.fail(key, 0)
       return
     }
     // The pause counts from the start of the attempt, as in Alertmanager. `took` is negative if the wall clock was set
     // back during the attempt.
     const took = this.#options.clock.now() - startedAt
-    const pause = this.#backoff.next(turns.failures(key)) - Math.max(0, took)
+    const backoff = this.#backoff.next(turns.failures(key)) - Math.max(0, took)
+    // A flush has come during the attempt.
+    const pause = isReplaced ? 0 : backoff
     const asked = Math.min(failure.after ?? 0, maxPause)
     const wait = asked > 0 ? Math.min(Math.max(pause, asked), maxPause) : Math.max(0, pause)
-    this.#turn.fail(key, wait)
+    // The next flush ends the back-off, so the other instances must not count on a longer one.
+    const untilFlush = notification.now + notification.untilNextFlush - this.#options.clock.now()
+    this.#turn.fail(key, asked === 0 && untilFlush > 0 ? Math.min(wait, untilFlush) : wait)
     await this.#backOff(wait, { isAsked: asked > 0 })
   }
 

@@ -100,6 +100,7 @@ export class DeliveryLoops {
     this.#senders = new Map(
       Array.from(receivers, ([receiver, entries]) => [receiver, entries.map((each) => senderFor(receiver, each))]),
     )
+    if (replaced.length > 0) this.#options.turns.endPauses?.()
     for (const loops of this.#loops.values()) for (const loop of loops) loop.followReload()
     for (const [key, queue] of this.#queues) {
       if (queues.has(key)) queue.resume()

@@ -4,7 +4,7 @@
 // Each attempt has a place in the queue of its service. A slow attempt leaves its place early, so that it does not
 // delay the notifications of other groups.
 
-import type { AttemptResult, Integration } from '../../../integrations/integration.ts'
+import type { AttemptResult, Integration, OnComposing } from '../../../integrations/integration.ts'
 import { errorMessage } from '../../../model/error-message.ts'
 import type { EventBus } from '../../../model/events/event-bus.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
@@ -73,14 +73,14 @@ export class Sender {
   async attempt(delivery: Delivery, place: Place, attempt: number): Promise<AttemptResult> {
     const startedAt = this.#clock.now()
     const abort = new AbortController()
-    const stopTimers = this.#startTimers(delivery, place, abort)
-    const sending = { abort, result: this.#send(delivery, abort.signal) }
+    const timers = this.#startTimers(delivery, place, abort)
+    const sending = { abort, result: this.#send(delivery, abort.signal, timers.onComposing) }
     this.#underWay.push(sending)
     const result = await sending.result
     const took = this.#clock.now() - startedAt
     this.#underWay.splice(this.#underWay.indexOf(sending), 1)
-    stopTimers()
-    if (result.sent && took < slowAfter) this.queue.isUnresponsive = false
+    timers.stop()
+    if (result.sent && timers.isInTime()) this.queue.isUnresponsive = false
     const pause = this.queue.report(this.ref.receiver, result.sent ? undefined : result)
     if (pause !== undefined)
       this.#bus.emit({ type: 'service paused', integration: this.ref, at: startedAt + took, length: pause })
@@ -111,9 +111,9 @@ export class Sender {
     return this.drain()
   }
 
-  async #send(delivery: Delivery, signal: AbortSignal): Promise<AttemptResult> {
+  async #send(delivery: Delivery, signal: AbortSignal, onComposing: OnComposing): Promise<AttemptResult> {
     try {
-      return await this.#integration.send(delivery, signal)
+      return await this.#integration.send(delivery, signal, onComposing)
     } catch (error) {
       // `send` must not reject, so an exception is a bug in the integration. Only this notification fails.
       const message = errorMessage(error)
@@ -122,30 +122,60 @@ export class Sender {
   }
 
   /**
-   * Leaves the place of an attempt when it is slow, and aborts the attempt at its time limit. Returns a function to
-   * call when the attempt has ended.
+   * Leaves the place of an attempt when it is slow, and aborts the attempt at its time limit. That limit, and the wait
+   * for an answer, count from when the message is composed. A mail about 5,000 alerts may take longer to compose than
+   * `group_interval`, and would otherwise be begun again and again.
    */
-  #startTimers({ notification, alerts }: Delivery, place: Place, abort: AbortController): () => void {
-    const startedAt = this.#clock.now()
+  #startTimers({ notification, alerts }: Delivery, place: Place, abort: AbortController): AttemptTimers {
+    const clock = this.#clock
+    const startedAt = clock.now()
     const leave = (): void => void (this.#underWay.length < maxUnderWay && place.leave())
+    /** Undefined while the message is being composed. */
+    let sentAt: Instant | undefined = startedAt
     let leaving: Timer | undefined
-    let timer = this.#clock.at(startedAt + slowAfter, () => {
-      if (this.ref.name === 'email') leaving = this.#clock.at(startedAt + slowMailAfter, leave)
-      else leave()
+    const awaitAnswer = (): void => {
+      const answerBy = (sentAt ?? clock.now()) + slowAfter
+      if (sentAt === undefined || answerBy > clock.now()) timer = clock.at(answerBy, awaitAnswer)
+      else unanswered(sentAt)
+    }
+    const unanswered = (since: Instant): void => {
       const isFirst = !this.queue.isUnresponsive
       this.queue.reportSlow()
       this.#bus.emit({ type: 'attempt unanswered', integration: this.ref, notification, alerts, startedAt, isFirst })
       // An integration with its own timeout aborts the attempt itself.
       if (this.#integration.timeout !== undefined) return
-      timer = this.#clock.at(startedAt + timeLimit(notification, startedAt), () =>
+      timer = clock.at(since + timeLimit(notification, startedAt), () =>
         abort.abort(new DOMException('the attempt took too long', 'TimeoutError')),
       )
+    }
+    let timer = clock.at(startedAt + slowAfter, () => {
+      if (this.ref.name === 'email') leaving = clock.at(startedAt + slowMailAfter, leave)
+      else leave()
+      awaitAnswer()
     })
-    return () => {
-      timer.cancel()
-      leaving?.cancel()
+    const composed = (): void => {
+      sentAt = clock.now()
+    }
+    return {
+      onComposing(message) {
+        sentAt = undefined
+        message.then(composed, composed)
+      },
+      isInTime: () => clock.now() - (sentAt ?? startedAt) < slowAfter,
+      stop() {
+        timer.cancel()
+        leaving?.cancel()
+      },
     }
   }
+}
+
+interface AttemptTimers {
+  readonly onComposing: OnComposing
+  /** Whether the service has had the message for less than `slowAfter`. */
+  isInTime(): boolean
+  /** Call this when the attempt has ended. */
+  stop(): void
 }
 
 /**

@@ -11,7 +11,7 @@ import { FairQueue, type Party } from '../../../platform/event-loop/fair-queue.t
 import { Backoff } from './backoff.ts'
 
 /** Why a service gets no attempts, and when it gets the next one. */
-export interface Pause extends Pick<FailedAttempt, 'reason' | 'error' | 'isLoginRefused'> {
+export interface Pause extends Pick<FailedAttempt, 'reason' | 'error' | 'isClientRefused'> {
   readonly until: Instant
 }
 
@@ -47,7 +47,7 @@ export class ServiceQueue {
     this.#queue = new PQueue({ concurrency: limit, queueClass: FairOrder.bind(undefined, this.#tasks) })
   }
 
-  /** The present pause. After a refused login, it lasts until an attempt gets past the login. */
+  /** The present pause. If the service refuses this client, it lasts until an attempt is let in. */
   get pause(): Pause | undefined {
     return this.#pause
   }
@@ -77,10 +77,10 @@ export class ServiceQueue {
       this.#served.delete(receiver)
       this.#served.add(receiver)
     }
-    if (failure?.isLoginRefused) {
-      if (!isPaused) return this.#begin(failure, this.#backoff.next())
+    if (failure?.isClientRefused) {
+      if (!isPaused) return this.#begin(failure, failure.after ?? Math.min(this.#backoff.next(), maxPause))
     } else if (failure?.retry && failure.after && !failure.isOwnPause) {
-      return this.#begin(failure, failure.after)
+      return this.#begin(failure, Math.min(failure.after, maxPause))
     } else if (!isPaused && this.#queue.concurrency < this.#limit) {
       this.#pause = undefined
       this.#queue.concurrency = Math.min(2 * this.#queue.concurrency, this.#limit)
@@ -103,7 +103,7 @@ export class ServiceQueue {
   resume(): void {
     if (!this.#queue.isPaused) return
     this.#timer?.cancel()
-    if (!this.#pause?.isLoginRefused) this.#pause = undefined
+    if (!this.#pause?.isClientRefused) this.#pause = undefined
     // A service may take only one message between two pauses. That one goes to the receiver that has gone longest
     // without.
     for (const receiver of this.#served) this.#tasks.moveToBack(receiver)
@@ -124,10 +124,10 @@ export class ServiceQueue {
    * their number. Providers lock an account after many refused logins, and a service that has just throttled would
    * refuse most of a burst.
    */
-  #begin(failure: FailedAttempt, asked: Duration): Duration | undefined {
+  #begin(failure: FailedAttempt, length: Duration): Duration | undefined {
     const { isPaused } = this.#queue
     const now = this.#clock.now()
-    const until = now + Math.min(asked, maxPause)
+    const until = now + length
     // Late answers to the attempts that were under way must not make it last longer than that.
     if (isPaused && (until <= (this.#pause?.until ?? 0) || until > this.#pausedAt + maxPause)) return undefined
     if (!isPaused) this.#pausedAt = now

@@ -107,6 +107,23 @@ export function mergeAlerts(old: Alert, update: Alert, now: Instant): Alert {
   return mergeInto(old, update, now)
 }
 
+/**
+ * If an update only repeats the end of a stored alert, returns the alert with the times of its first end. `db-1`
+ * resolves at 03:00, and Prometheus resends that until 03:15. A notification at 03:01 then counts for all these posts.
+ */
+export function withRepeatedEnd(old: Alert, update: Alert, now: Instant): Alert | undefined {
+  if (!isResolvedAt(update, now) || !isResolvedAt(old, now)) return undefined
+  // A later outage has a start of its own. If a client sends none, the start equals the end.
+  if (update.startsAt.at > old.endsAt.at && update.startsAt.at < update.endsAt.at) return undefined
+  const { annotations } = update
+  // An alert that had timed out now has a reported end.
+  if (hasExpired(old)) return { ...old, annotations, updatedAt: old.endsAt, timeout: false, extension: undefined }
+  // As in Alertmanager, the later of two ends counts. One after `updatedAt` would look like a timeout.
+  const isLater = old.endsAt.at < update.endsAt.at && update.endsAt.at <= old.updatedAt.at
+  if (isLater) return { ...old, annotations, endsAt: update.endsAt }
+  return annotations.equals(old.annotations) ? old : { ...old, annotations }
+}
+
 function mergeInto(older: Alert, younger: Alert, now: Instant): Alert {
   const startsAt = older.startsAt.at < younger.startsAt.at ? older.startsAt : younger.startsAt
   const olderEndsLater = older.endsAt.at > younger.endsAt.at

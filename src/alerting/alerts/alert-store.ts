@@ -1,11 +1,11 @@
 // Stores the received alerts in memory and on disk. Merges each update with the stored alert by Alertmanager's rules.
 
-import { type Alert, isFromRule, isResolvedAt, mergeAlerts } from '../../model/alert.ts'
+import { type Alert, isFromRule, isResolvedAt, mergeAlerts, withRepeatedEnd } from '../../model/alert.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import { asSeenBy } from '../../model/extension.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import { alertNameLabel } from '../../model/labels/label-set.ts'
-import { type Duration, type Instant, second, type Timestamp } from '../../model/time/instant.ts'
+import { type Duration, type Instant, minute, second, type Timestamp } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import { type Clock, every, type Timer } from '../../platform/event-loop/clock.ts'
 import type { Storage } from '../../platform/storage/storage.ts'
@@ -21,6 +21,9 @@ const writeDelay: Duration = second
  * a resolved alert with the current time as its end, and the request takes a moment to arrive.
  */
 const minClockDifference: Duration = 10 * second
+
+/** How long a removed alert is remembered after its end was last posted. Prometheus resends an end for this long. */
+export const endRetention: Duration = 15 * minute
 
 /** Called by `put` with the merged alerts, before `put` returns its promise. */
 export type AlertsListener = (alerts: readonly Alert[], now: Instant) => void
@@ -51,16 +54,17 @@ export class AlertStore implements AsyncDisposable {
   readonly #alerts: WriteBehindTable<Alert>
   /**
    * Resolved alerts that count as removed, although a group may still have to notify of their end. They stay on disk
-   * only so that this notification is not lost in a restart. `get` and `all` do not return them, and a new alert with
-   * the same labels is not merged with them.
+   * so that this notification is not lost in a restart, and so that a repeated end is recognized. `get` and `all` do
+   * not return them, and a new alert with the same labels is not merged with them.
    */
   readonly #pendingResolves = new Set<Fingerprint>()
   /** The alerts that were loaded from disk at the start, and that no client has resent since. */
   readonly #restored = new Set<Fingerprint>()
   /** The alerts whose present version has come from another instance. */
   readonly #copies = new Set<Fingerprint>()
+  /** When clients last repeated the ends of resolved alerts. */
+  readonly #repeatedAt = new Map<Fingerprint, Instant>()
   #referenceSource: ReferenceSource = () => new Set()
-  #endRetention: Duration = 0
   #version = 0
   #listeners: readonly AlertsListener[] = []
 
@@ -97,7 +101,9 @@ export class AlertStore implements AsyncDisposable {
     let mustWait = false
     for (const update of alerts) {
       const { fingerprint } = update.labels
-      const previous = asSeenBy(update, this.get(fingerprint), now)
+      const known = this.find(fingerprint)
+      const repeated = known && from === 'client' ? withRepeatedEnd(known, update, now) : undefined
+      const previous = repeated || !this.#isRemoved(fingerprint) ? asSeenBy(update, known, now) : undefined
       if (from === 'client' && update.endsAt.at <= now && arrivedEnded(previous))
         this.#reportEnded(previous, update, now)
       const alert = previous === undefined ? update : mergeAlerts(previous, update, now)
@@ -106,11 +112,14 @@ export class AlertStore implements AsyncDisposable {
         this.#bus.emit({ type: 'alert limited', alertname })
         continue
       }
-      stored.push(alert)
-      if (previous !== undefined && isPlainResend(previous, alert, now) && this.#alerts.isWritten(fingerprint)) {
-        this.#alerts.touch(alert)
+      // The groups get a repeated end too, because a silence or an inhibition may have withheld it the first time.
+      const kept = repeated ?? alert
+      stored.push(kept)
+      if (repeated) this.#repeatedAt.set(fingerprint, now)
+      if (previous !== undefined && isPlainResend(previous, kept, now) && this.#alerts.isWritten(fingerprint)) {
+        if (kept !== previous) this.#alerts.touch(kept)
       } else {
-        this.#alerts.set(alert)
+        this.#alerts.set(kept)
         mustWait = true
       }
       if (from === 'other instance') this.#copies.add(fingerprint)
@@ -201,11 +210,6 @@ export class AlertStore implements AsyncDisposable {
     this.#referenceSource = source
   }
 
-  /** From now on, `find` returns a removed alert for at least this long after its end. */
-  retainEnds(retention: Duration): void {
-    this.#endRetention = retention
-  }
-
   /** Calls `listener` for each `put`. Returns a function that removes the listener. */
   subscribe(listener: AlertsListener): () => void {
     this.#listeners = [...this.#listeners, listener]
@@ -214,7 +218,9 @@ export class AlertStore implements AsyncDisposable {
     }
   }
 
-  /** Removes resolved alerts. They stay on disk until their groups have notified of their end. */
+  /**
+   * Removes resolved alerts. They stay on disk for `endRetention`, and until their groups have notified of their end.
+   */
   collectGarbage(): void {
     const referenced = this.#referenceSource()
     // An alert that has expired during the downtime may yet be extended.
@@ -268,9 +274,11 @@ export class AlertStore implements AsyncDisposable {
   }
 
   #deleteUnreferenced(referenced: ReadonlySet<Fingerprint>): void {
-    const retainedAfter = this.#clock.now() - this.#endRetention
+    const retainedAfter = this.#clock.now() - endRetention
     for (const fingerprint of this.#pendingResolves) {
-      if (referenced.has(fingerprint) || (this.find(fingerprint)?.endsAt.at ?? 0) > retainedAfter) continue
+      const postedAt = Math.max(this.find(fingerprint)?.endsAt.at ?? 0, this.#repeatedAt.get(fingerprint) ?? 0)
+      if (referenced.has(fingerprint) || postedAt > retainedAfter) continue
+      this.#repeatedAt.delete(fingerprint)
       this.#pendingResolves.delete(fingerprint)
       this.#alerts.delete(fingerprint)
     }

@@ -25,7 +25,7 @@ import type { RecordStore } from '../../platform/records/record-store.ts'
 import { decoderOf, storedInstant } from '../../platform/records/stored-fields.ts'
 
 /** Prometheus lets an alert fire for four evaluation intervals or four minutes after each request. */
-export const shortLifetime: Duration = 15 * minute
+const shortLifetime: Duration = 15 * minute
 
 /**
  * A client's request reaches all instances within this time. An alert without an end of its own ends that much later on
@@ -50,7 +50,7 @@ export interface AlertEndsOptions {
   readonly clock: Clock
   readonly scheduler: FairScheduler
   readonly records: RecordStore
-  readonly alerts: Pick<AlertStore, 'get' | 'put' | 'retainEnds'>
+  readonly alerts: Pick<AlertStore, 'get' | 'put'>
   readonly notificationLog: Pick<NotificationLog, 'onMerge'>
   readonly groupsWithKey: (key: string) => readonly Pick<Group, 'alerts'>[]
   /** Whether the flags name other instances. Otherwise, nothing is remembered until one has joined. */
@@ -113,7 +113,6 @@ export class AlertEnds {
   }
 
   #remember(): void {
-    this.#options.alerts.retainEnds(shortLifetime)
     this.#options.bus.on('alert changed', (event) => this.#changed(event))
     this.#options.bus.on('alerts timed out', ({ alerts }) => this.#timedOut(alerts))
   }

@@ -2,14 +2,28 @@
 // @module-tag prometheus
 
 import { once } from 'node:events'
-import { createServer } from 'node:http'
+import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { expect, test, vi } from 'vitest'
 import { routerUnderTest, startRouter } from '../../support/processes/alert-router.ts'
 import { freePort } from '../../support/processes/free-port.ts'
 import { startPrometheus, startPrometheusWith } from '../../support/processes/prometheus.ts'
-import { scratchDirectory } from '../../support/scratch-directory.ts'
+import { type ScratchDirectory, scratchDirectory } from '../../support/scratch-directory.ts'
 import { openWebhookSink } from '../../support/servers/webhook-sink.ts'
+
+/** Starts a Prometheus that scrapes the exporter, and sends the alerts of `rules.yml` to `target`. */
+async function startScraping(scratch: ScratchDirectory, exporter: Server, target: string) {
+  const file = await scratch.write(
+    'prometheus.yml',
+    `
+global: { evaluation_interval: 1s, scrape_interval: 1s }
+rule_files: [rules.yml]
+scrape_configs: [{ job_name: service, static_configs: [{ targets: ['127.0.0.1:${(exporter.address() as AddressInfo).port}'] }] }]
+alerting: { alertmanagers: [{ static_configs: [{ targets: ['${target}'] }] }] }
+`,
+  )
+  return startPrometheusWith(file, await freePort())
+}
 
 test('the webhook is notified when the rule fires and when it resolves, and Prometheus counts no errors', async () => {
   await using scratch = await scratchDirectory()
@@ -51,6 +65,47 @@ receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url}' }] }]
   expect(samples.get(`prometheus_notifications_sent_total{alertmanager="${url}"}`)).toBeGreaterThan(1)
 })
 
+test('two ends in a group are notified once each, although Prometheus resends them', async () => {
+  await using scratch = await scratchDirectory()
+  await using sink = await openWebhookSink()
+  let failing = ['db-1', 'db-2', 'db-3']
+  await using exporter = createServer((_, response) =>
+    response
+      .writeHead(200, { 'content-type': 'text/plain', connection: 'close' })
+      .end(failing.map((host) => `broken{host="${host}"} 1\n`).join('')),
+  )
+  await once(exporter.listen(0, '127.0.0.1'), 'listening')
+  const configFile = await scratch.write(
+    'alertmanager.yml',
+    `
+route: { receiver: hook, group_by: [alertname], group_wait: 1s, group_interval: 1s, repeat_interval: 1h }
+receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url}' }] }]
+`,
+  )
+  await using router = await startRouter(routerUnderTest, { configFile, directory: scratch.path })
+  await scratch.write('rules.yml', 'groups: [{ name: e2e, rules: [{ alert: Broken, expr: broken }] }]')
+  await using _prometheus = await startScraping(scratch, exporter, new URL(router.url).host)
+  const patience = { timeout: 60_000, interval: 100 }
+  const ends = async () =>
+    (await router.metric('alertmanager_alerts_received_total{status="resolved",version="v2"}')) ?? 0
+
+  await sink.waitFor(() => true, patience.timeout)
+  for (const count of [2, 3]) {
+    failing = failing.slice(1)
+    await vi.waitFor(() => expect(sink.arrivals.length).toBeGreaterThanOrEqual(count), patience)
+  }
+  const before = await ends()
+  await vi.waitFor(async () => expect(await ends()).toBeGreaterThanOrEqual(before + 6), patience)
+
+  expect(
+    sink.arrivals.map(({ payload }) => payload.alerts.map((each) => `${each.labels.host} ${each.status}`)),
+  ).toEqual([
+    ['db-1 firing', 'db-2 firing', 'db-3 firing'],
+    ['db-1 resolved', 'db-2 firing', 'db-3 firing'],
+    ['db-2 resolved', 'db-3 firing'],
+  ])
+})
+
 test('an alert that has resolved under a silence is notified when it fires again, also after a restart', async () => {
   await using scratch = await scratchDirectory()
   await using sink = await openWebhookSink()
@@ -68,16 +123,7 @@ receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url}', send_resolved:
   )
   const options = { configFile, directory: scratch.path, port: await freePort() }
   await scratch.write('rules.yml', 'groups: [{ name: e2e, rules: [{ alert: ServiceDown, expr: service_up == 0 }] }]')
-  const prometheusFile = await scratch.write(
-    'prometheus.yml',
-    `
-global: { evaluation_interval: 1s, scrape_interval: 1s }
-rule_files: [rules.yml]
-scrape_configs: [{ job_name: service, static_configs: [{ targets: ['127.0.0.1:${(exporter.address() as AddressInfo).port}'] }] }]
-alerting: { alertmanagers: [{ static_configs: [{ targets: ['127.0.0.1:${options.port}'] }] }] }
-`,
-  )
-  await using _prometheus = await startPrometheusWith(prometheusFile, await freePort())
+  await using _prometheus = await startScraping(scratch, exporter, `127.0.0.1:${options.port}`)
   const patience = { timeout: 60_000, interval: 100 }
   {
     await using router = await startRouter(routerUnderTest, options)

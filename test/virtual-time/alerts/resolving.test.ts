@@ -2,7 +2,16 @@
 
 import { describe, expect, test } from 'vitest'
 import { timeline } from '../../support/timeline/timeline.ts'
-import { alert, config, defaultTimings, post, resolved, webhook } from '../../support/timeline/timeline-words.ts'
+import {
+  alert,
+  config,
+  defaultTimings,
+  post,
+  resolved,
+  restart,
+  silence,
+  webhook,
+} from '../../support/timeline/timeline-words.ts'
 
 const usual = config({ route: defaultTimings })
 const quiet = config({ route: defaultTimings, receivers: [webhook('a', { send_resolved: false })] })
@@ -124,5 +133,59 @@ describe('without send_resolved', () => {
       .at('1h', post(resolved('B')))
       .until('4h10m')
       .sends('30s /a first notification: A B', '4h5m30s /a repeat interval elapsed: A')
+  })
+})
+
+describe('an end that Prometheus resends for 15 minutes', () => {
+  const fires = (name: string) => alert(name, { startsAt: '+0s', endsAt: 'now+4m' })
+  const endedAt = (name: string, minutes: number, seconds = 0) =>
+    post(alert(name, { startsAt: '+0s', endsAt: `+${minutes * 60 + seconds}s` }))
+  /** A resolves after 2 minutes, B after 8, and C keeps firing. */
+  const twoEnds = (group_interval: string, flags: string[] = []) =>
+    timeline(config({ route: { ...defaultTimings, group_by: ['team'], group_interval } }), { flags })
+      .every('1m', { to: '2m' }, post(fires('A')))
+      .every('1m', { to: '8m' }, post(fires('B')))
+      .every('1m', { to: '31m' }, post(fires('C')))
+      .every('1m', { from: '2m1s', to: '17m' }, endedAt('A', 2, 1))
+      .every('1m', { from: '8m1s', to: '23m' }, endedAt('B', 8, 1))
+      .until('30m')
+  const once = [
+    '30s /a first notification: A B C',
+    '2m10s /a some alerts resolved: -A B C',
+    '8m10s /a some alerts resolved: -B C',
+  ]
+
+  test('is in one message', async () => {
+    await twoEnds('10s').sends(...once)
+  })
+
+  test('is not in the message about a later end', async () => {
+    await twoEnds('5m').sends(
+      '30s /a first notification: A B C',
+      '5m30s /a some alerts resolved: -A B C',
+      '10m30s /a some alerts resolved: -B C',
+    )
+  })
+
+  test('is not repeated for a second Prometheus, which has seen it later', async () => {
+    await twoEnds('10s')
+      .every('1m', { from: '2m25s', to: '17m' }, endedAt('A', 2, 25))
+      .every('1m', { from: '8m25s', to: '23m' }, endedAt('B', 8, 25))
+      .sends(...once)
+  })
+
+  test('is not repeated after the alert has been removed, or after a restart', async () => {
+    await twoEnds('10s', ['--alerts.gc-interval=1m'])
+      .at('12m5s', restart())
+      .sends(...once)
+  })
+
+  test('is sent when the silence ends that has withheld it, as in Alertmanager', async () => {
+    await timeline(config({ route: { ...defaultTimings, group_interval: '10s' } }))
+      .every('1m', { to: '2m' }, post(fires('A')))
+      .at('1m30s', silence('repair', 'alertname="A"', { until: '+5m' }))
+      .every('1m', { from: '2m1s', to: '17m' }, endedAt('A', 2, 1))
+      .until('30m')
+      .sends('30s /a first notification: A', '5m1s /a all alerts resolved: -A')
   })
 })

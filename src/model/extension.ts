@@ -20,7 +20,7 @@ export function asPosted(alert: Alert): Alert {
   return alert.extension ? { ...alert, endsAt: timestampOf(alert.extension.originalEnd), extension: undefined } : alert
 }
 
-/** A Prometheus whose clock was set back too resends nothing until it has caught up, so a firing alert keeps its end. */
+/** A Prometheus whose clock was set back too resends nothing until it has caught up, so an alert keeps its end. */
 export function afterClockSetBack(alert: Alert, by: Duration, now: Instant): Alert | undefined {
   const { originalEnd = alert.endsAt.at, resendDueAt = 0 } = alert.extension ?? {}
   const changes = { originalEnd: originalEnd - by, resendDueAt: resendDueAt && resendDueAt - by }

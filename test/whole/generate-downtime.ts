@@ -67,6 +67,11 @@ function downtimesOf(dice: Dice, members: number): readonly ((at: number) => rea
     all.flatMap((member) =>
       down(member, at + member * dice.pick([2, 70]), at + 75 + length + member * dice.pick([2, 30])),
     )
+  const replaced = (at: number) =>
+    all.flatMap((member): readonly Step[] => [
+      { at: at + member * minute, do: 'stop', member },
+      { at: at + member * minute + 10, do: 'start', member, without: 'disk' },
+    ])
   const crashLoop = (at: number) => {
     const every = dice.pick([45, 2 * minute])
     const crashes = Array.from({ length: Math.ceil((16 * minute) / every) }, (_, index) => at + index * every)
@@ -81,5 +86,8 @@ function downtimesOf(dice: Dice, members: number): readonly ((at: number) => rea
     oneDown,
     allDown,
     crashLoop,
+    ...(members > 1
+      ? [(at: number) => [...allDown(at), ...prometheusDown(at + 75), ...replaced(at + length + 3 * minute)]]
+      : []),
   ]
 }

@@ -9,12 +9,13 @@ import { afterClockSetBack, inhibitsAllUntil, isUnconfirmed, resendPause, withEn
 import { maxResendWait, maxUnconfirmedTime } from '../../model/longest-waits.ts'
 import type { Notification } from '../../model/notification.ts'
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
-import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
 import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
+import type { Config } from '../config/config.ts'
+import type { Dispatcher } from '../dispatch/dispatcher.ts'
 import type { Group } from '../dispatch/group.ts'
+import type { Inhibitor } from '../inhibition/inhibitor.ts'
 import { FirstRound, type FirstRoundOptions } from './first-round.ts'
-import type { Generation } from './generation.ts'
 import { RejectedPosts } from './rejected-posts.ts'
 
 /** What further restarts may add to the wait for a script's alert. It may be meant to time out. */
@@ -26,7 +27,7 @@ const toleratedLateness = 0.1
 /** A rejection extends an alert only if that adds this share of its wait, because each extension is written to disk. */
 const minGain = 0.2
 
-/** How many alerts a rejection checks between two looks at the time budget. */
+/** How many alerts a rejection checks before other work gets its turn. */
 const sliceSize = 500
 
 const never = Number.POSITIVE_INFINITY
@@ -37,13 +38,13 @@ export interface UnconfirmedAlertsOptions extends Omit<FirstRoundOptions, 'confi
   readonly alerts: AlertStore
   /** The end of `--dispatch.start-delay`. It replaces the wait of a start. */
   readonly startAt: Instant
-  readonly current: () => Pick<Generation, 'config' | 'dispatcher' | 'inhibitor'> | undefined
+  readonly current: () => Readonly<{ config: Config; dispatcher: Dispatcher; inhibitor: Inhibitor }> | undefined
   /** Passes alerts with new ends to the inhibitor and the groups. */
   readonly onChange: (alerts: readonly Alert[], now: Instant) => void
 }
 
 export class UnconfirmedAlerts {
-  /** When this instance last started or resumed, or another one joined or left. */
+  /** When this instance last started or resumed, or its cluster changed. */
   receivingSince: Instant = 0
   readonly #options: UnconfirmedAlertsOptions
   readonly #rejections = new RejectedPosts()
@@ -66,11 +67,12 @@ export class UnconfirmedAlerts {
       else this.#extendCopies(batch)
     })
     bus.on('alert changed', ({ alert, previous, now }) => this.#received(alert, previous, now))
-    bus.on('cluster changed', ({ change }) => {
-      if (change !== 'joined' && change !== 'left') return
+    const clusterChanged = (): void => {
       this.receivingSince = clock.now()
       this.#extendCopies(alerts.all())
-    })
+    }
+    bus.on('cluster changed', ({ change }) => (change === 'joined' || change === 'left') && clusterChanged())
+    bus.on('cluster engine changed', clusterChanged)
   }
 
   /** Call this once the stored groups are open, before any is flushed. */
@@ -93,8 +95,19 @@ export class UnconfirmedAlerts {
 
   /** Call this when a post of alerts was rejected. */
   async rejected(): Promise<void> {
-    const { clock, scheduler } = this.#options
-    if (this.#rejections.rejected(clock.now())) await runWithinBudget(this.#extendRejected(), scheduler.startJob())
+    const { alerts, clock, scheduler } = this.#options
+    if (!this.#rejections.rejected(clock.now())) return
+    const [all, budget] = [[...alerts.all()], scheduler.startJob()]
+    for (let first = 0; first < all.length; first += sliceSize) {
+      if (first > 0) await budget.yield()
+      const now = clock.now()
+      const extended = all.slice(first, first + sliceSize).flatMap((alert) => {
+        const [end, until] = [alert.endsAt.at, this.#rejections.extendUntil(alert)]
+        const isDue = now < end && end < until && until - end >= minGain * (until - now)
+        return isDue && alerts.get(alert.labels.fingerprint) === alert ? withEnd(alert, until) : []
+      })
+      this.#replace(extended)
+    }
   }
 
   /**
@@ -139,7 +152,8 @@ export class UnconfirmedAlerts {
 
   /** A resend releases what was held back, and a new alert in a dormant group waits only as long as in a new group. */
   #received(alert: Alert, previous: Alert | undefined, now: Instant): void {
-    if (now > this.#extendedUntil || isResolvedAt(alert, now)) return
+    if (alert.extension) this.#extendedUntil = Math.max(this.#extendedUntil, alert.endsAt.at)
+    if (now > this.#extendedUntil || isResolvedAt(alert, now) || isUnconfirmed(alert, now)) return
     const wasFiring = previous !== undefined && !isResolvedAt(previous, now)
     if (wasFiring && !isUnconfirmed(previous, now)) return
     this.#confirmedAt.set(alert.labels.fingerprint, now)
@@ -193,21 +207,6 @@ export class UnconfirmedAlerts {
     this.#replace(extended)
     const { length } = extended.filter((alert) => isUnconfirmed(alert, now))
     if (length > 0) this.#options.bus.emit({ type: 'resends awaited', alerts: length })
-  }
-
-  *#extendRejected(): Generator<void, void, void> {
-    const { alerts, clock } = this.#options
-    const all = [...alerts.all()]
-    for (let first = 0; first < all.length; first += sliceSize) {
-      const now = clock.now()
-      const extended = all.slice(first, first + sliceSize).flatMap((alert) => {
-        const [end, until] = [alert.endsAt.at, this.#rejections.extendUntil(alert)]
-        const isDue = now < end && end < until && until - end >= minGain * (until - now)
-        return isDue && alerts.get(alert.labels.fingerprint) === alert ? withEnd(alert, until) : []
-      })
-      this.#replace(extended)
-      yield
-    }
   }
 
   #replace(changed: readonly Alert[]): void {

@@ -4,10 +4,12 @@ import { memoryStorage } from '../../../test/support/storage/memory-storage.ts'
 import { AlertStore } from '../../alerting/alerts/alert-store.ts'
 import type { Alert } from '../../model/alert.ts'
 import { EventBus } from '../../model/events/event-bus.ts'
+import { withEnd } from '../../model/extension.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { type Duration, hour, type Instant, minute, second } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
+import type { SharedRow } from '../cluster.ts'
 import { SharedAlerts } from './shared-alerts.ts'
 
 const { fingerprint } = LabelSet.fromRecord({ alertname: 'A' })
@@ -197,4 +199,29 @@ test('a change is not announced after the listener was removed', async () => {
   post([here], { summary: 'changed' })
   await clock.advance(second)
   expect(announced).toEqual([])
+})
+
+test('an unconfirmed alert is needed only where it is unknown, and in Redis only until it is resent', async () => {
+  const { clock, here, there, post, unsubscribe } = setUp()
+  for (const stop of unsubscribe) stop()
+  post([here])
+  const posted = here.table.find(fingerprint)?.version as string
+  here.alerts.replace([withEnd(here.alerts.get(fingerprint) as Alert, clock.now() + 15 * minute)])
+  await clock.advance(5 * minute)
+  const { version, bytes } = here.table.find(fingerprint) as SharedRow
+  expect([there.table.needs(fingerprint, version), here.table.needs(fingerprint, version, posted)]).toEqual([
+    true,
+    true,
+  ])
+
+  await there.table.merge(bytes)
+  expect(there.alerts.get(fingerprint)).toEqual(here.alerts.get(fingerprint))
+  expect(there.table.needs(fingerprint, version)).toBe(false)
+
+  post([here])
+  const resent = here.table.find(fingerprint)?.version as string
+  expect([here.table.needs(fingerprint, resent, version), here.table.needs(fingerprint, version, resent)]).toEqual([
+    true,
+    false,
+  ])
 })

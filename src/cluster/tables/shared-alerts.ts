@@ -2,8 +2,9 @@
 // instance has it already. This table therefore announces a change with a delay, and `needs` compares what matters, so
 // that only missing alerts are transferred.
 
-import type { AlertStore } from '../../alerting/alerts/alert-store.ts'
-import { type Alert, isResolvedAt, isTimedOutAt } from '../../model/alert.ts'
+import * as v from 'valibot'
+import { type AlertStore, endRetention } from '../../alerting/alerts/alert-store.ts'
+import { type Alert, type Extension, isResolvedAt, isTimedOutAt } from '../../model/alert.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import { asPosted, isUnconfirmed } from '../../model/extension.ts'
 import { LabelSetParser } from '../../model/labels/label-set-parser.ts'
@@ -12,7 +13,7 @@ import { parseTimestamp, timestampOf } from '../../model/time/timestamp.ts'
 import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
 import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { SharedRow, SharedTable } from '../cluster.ts'
-import { type AlertEnds, maxDeliveryGap, shortLifetime } from './alert-ends.ts'
+import { type AlertEnds, maxDeliveryGap } from './alert-ends.ts'
 
 /**
  * How long the table waits before it announces a change. In this time, the client usually sends the alert to the other
@@ -22,6 +23,9 @@ const announcementDelay: Duration = 300 * millisecond
 
 /** How long after its end a resolved alert may still be of use for an instance that considers it firing. */
 const resolvedRetention: Duration = hour
+
+/** Takes the place of the end in the version of an unconfirmed alert. Version 0.6 does not fetch such an alert. */
+const unconfirmed = 'unconfirmed'
 
 /** The parts of an alert's version. */
 interface AlertVersion {
@@ -62,10 +66,8 @@ export class SharedAlerts implements SharedTable {
   find(key: string): SharedRow | undefined {
     const { alerts, clock } = this.#options
     const stored = alerts.find(key)
-    // Version 0.6 would take such a copy for the end of the alert.
-    if (stored === undefined || isUnconfirmed(stored, clock.now()) || isTimedOutAt(stored, clock.now()))
-      return undefined
-    const alert = asPosted(stored)
+    if (stored === undefined || isTimedOutAt(stored, clock.now())) return undefined
+    const alert = isUnconfirmed(stored, clock.now()) ? stored : asPosted(stored)
     return {
       key,
       version: versionOf(alert),
@@ -82,8 +84,8 @@ export class SharedAlerts implements SharedTable {
    * if this instance would let it expire earlier than the other: it has then missed a request of the client. And it is
    * needed if it started earlier on the other instance, because an alert that a client posts without a start begins
    * when an instance receives it. One that started after this instance has last received it is a new episode, and the
-   * end of the previous one may be on its way. The recent end of an unknown alert is needed too, because
-   * its incident may still be open.
+   * end of the previous one may be on its way. An unknown alert is also needed if it has ended recently or is
+   * unconfirmed, because its incident may still be open.
    */
   needs(key: string, version: string, known?: string): boolean {
     const { alerts, clock } = this.#options
@@ -92,7 +94,9 @@ export class SharedAlerts implements SharedTable {
       const [endsAt, annotations, startsAt] = text.split(' ')
       return { remaining: Number(endsAt) - clock.now(), annotations, startsAt: Number(startsAt) }
     }) as [AlertVersion, AlertVersion]
-    if ((known ?? alert) === undefined) return offered.remaining > -shortLifetime
+    if ((known ?? alert) === undefined) return version.startsWith(unconfirmed) || offered.remaining > -endRetention
+    if (version.startsWith(unconfirmed)) return alert === undefined && own.remaining <= 0
+    if (known?.startsWith(unconfirmed)) return true
     if (alert ? isResolvedAt(alert, clock.now()) : own.remaining <= 0) return offered.remaining > 0
     if (alert !== undefined && offered.startsAt > alert.updatedAt.at && offered.remaining > 0) return true
     if (offered.remaining <= 0 || own.annotations !== offered.annotations || offered.startsAt < own.startsAt)
@@ -111,8 +115,8 @@ export class SharedAlerts implements SharedTable {
     const newer = received.flatMap((offered) => {
       // The other instance may have been down, or Redis may have had no update. `AlertEnds` shares real timeouts.
       if (isTimedOutAt(offered, clock.now())) return []
-      const alert = ends?.apply(offered) ?? offered
-      return newerAlert(alert, alerts.find(alert.labels.fingerprint)) ?? []
+      const known = alerts.find(offered.labels.fingerprint)
+      return offered.extension && known ? [] : (newerAlert(ends?.apply(offered) ?? offered, known) ?? [])
     })
     this.#isMerging = true
     // `put` emits its events before it returns the promise, so the flag is needed only during the call.
@@ -123,19 +127,29 @@ export class SharedAlerts implements SharedTable {
   }
 
   subscribe(listener: (keys: readonly string[]) => void): () => void {
-    const { bus, clock } = this.#options
+    const { alerts, bus, clock } = this.#options
     const announce = (): void => {
       this.#timer = undefined
       listener([...this.#changed])
       this.#changed.clear()
     }
-    const unsubscribe = bus.on('alert changed', ({ alert, previous, now }) => {
-      if (this.#isMerging || !isAnnounced(alert, previous, now)) return
-      this.#changed.add(alert.labels.fingerprint)
+    const add = ({ labels }: Alert): void => {
+      this.#changed.add(labels.fingerprint)
       this.#timer ??= clock.at(clock.now() + announcementDelay, announce)
-    })
+    }
+    const addUnconfirmed = (): void => {
+      for (const alert of alerts.includingPendingResolves()) if (isUnconfirmed(alert, clock.now())) add(alert)
+    }
+    const subscriptions = [
+      bus.on('alert changed', ({ alert, previous, now }) => {
+        if (!this.#isMerging && isAnnounced(alert, previous, now)) add(alert)
+      }),
+      // No resend brings these alerts to an instance that has started with an empty disk.
+      bus.on('resends awaited', addUnconfirmed),
+      bus.on('cluster changed', addUnconfirmed),
+    ]
     return () => {
-      unsubscribe()
+      for (const unsubscribe of subscriptions) unsubscribe()
       this.#timer?.cancel()
       this.#timer = undefined
       this.#changed.clear()
@@ -164,6 +178,7 @@ export class SharedAlerts implements SharedTable {
       updatedAt: updatedAt.at > now ? timestampOf(now) : updatedAt,
       generatorURL: stored.url,
       timeout: stored.timeout === true,
+      ...(stored.extension && { extension: v.parse(storedExtension, stored.extension) }),
     }
   }
 }
@@ -180,7 +195,11 @@ interface StoredAlert {
   readonly updatedAt: string
   readonly url: string
   readonly timeout: boolean
+  /** Only of an unconfirmed alert. */
+  readonly extension?: Extension | undefined
 }
+
+const storedExtension = v.object({ originalEnd: v.number(), resendDueAt: v.number() })
 
 /**
  * Returns what to put into the store after `received` has arrived from another instance, or undefined if nothing is
@@ -195,11 +214,12 @@ function newerAlert(received: Alert, known: Alert | undefined): Alert | undefine
     : undefined
 }
 
-function versionOf({ startsAt, endsAt, annotations }: Alert): string {
-  return `${endsAt.at} ${annotations.fingerprint} ${startsAt.at}`
+function versionOf({ startsAt, endsAt, annotations, extension }: Alert): string {
+  return `${extension ? unconfirmed : endsAt.at} ${annotations.fingerprint} ${startsAt.at}`
 }
 
-function encodeAlert({ labels, annotations, startsAt, endsAt, updatedAt, generatorURL, timeout }: Alert): Buffer {
+function encodeAlert(alert: Alert): Buffer {
+  const { labels, annotations, startsAt, endsAt, updatedAt, generatorURL, timeout, extension } = alert
   const stored: StoredAlert = {
     labels: labels.toJSON(),
     annotations: annotations.toJSON(),
@@ -208,11 +228,14 @@ function encodeAlert({ labels, annotations, startsAt, endsAt, updatedAt, generat
     updatedAt: updatedAt.text,
     url: generatorURL,
     timeout,
+    extension,
   }
   return Buffer.from(`${JSON.stringify(stored)}\n`)
 }
 
-/** Every change is announced, also a later end: Prometheus may reach only this instance. A repeated end is no change. */
+/**
+ * Every change is announced, also a later end: Prometheus may reach only this instance. A repeated end is no change.
+ */
 function isAnnounced(alert: Alert, previous: Alert | undefined, now: Instant): boolean {
   return previous === undefined || !isResolvedAt(alert, now) || !isResolvedAt(previous, now)
 }

@@ -28,8 +28,8 @@ export async function explainLive(
   await silences.computeSlowMatches([labels])
   const explained = deps.explain(labels, at)
   const { loaded: config, parts = [] } = deps.operation()
-  const context: LiveContext = { ...deps, labels, now: clock.now() }
   const alert = alerts.get(labels.fingerprint)
+  const context: LiveContext = { ...deps, labels, now: clock.now(), isWaiting: !!alert && deps.awaitsResend(alert) }
   const endedAt = alert !== undefined && isResolvedAt(alert, clock.now()) ? isoTime(alert.endsAt.at) : undefined
   const find = alert !== undefined && endedAt === undefined ? firingOutcomes : notFiringOutcomes
   return {
@@ -38,7 +38,9 @@ export async function explainLive(
     groups: explained.groups.map((group) => wireGroup(context, group)),
     additions: [
       ...deps.sections.map((section) => section.explain(labels, at)),
-      { sentences: alert && !endedAt && isUnconfirmed(alert, clock.now()) ? [unconfirmedSentence(alert, deps)] : [] },
+      {
+        sentences: alert && !endedAt && isUnconfirmed(alert, clock.now()) ? [unconfirmedSentence(alert, context)] : [],
+      },
       { sentences: refusedPartsSummary(labels, parts) },
     ],
     // This comes last, because it waits for the history, and the state above must be that of one moment.
@@ -46,10 +48,10 @@ export async function explainLive(
   }
 }
 
-function unconfirmedSentence(alert: Alert, { awaitsResend }: ExplainDeps): string {
+function unconfirmedSentence(alert: Alert, { isWaiting }: LiveContext): string {
   const [since, until] = [alert.updatedAt, alert.endsAt].map(({ at }) => isoTime(at))
-  const effect = awaitsResend(alert) ? 'causes no notification' : 'is not repeated'
-  return `The alert has not been resent since ${since}. Until it is, it ${effect}. Without a resend, it resolves at ${until}.`
+  const effect = isWaiting ? 'causes no notification' : 'is not repeated'
+  return `The alert is unconfirmed: it has not been resent since ${since}. Until it is, it ${effect}. Without a resend, it resolves at ${until}.`
 }
 
 interface LiveSubject extends Subject {

@@ -15,6 +15,8 @@ import { type ExplanationContext, wireSuppression } from './wire-explanation.ts'
 export interface LiveContext extends ExplanationContext {
   readonly labels: LabelSet
   readonly now: Instant
+  /** Whether the alert causes no notification until it is resent. */
+  readonly isWaiting: boolean
 }
 
 /** What one row is about. */
@@ -43,7 +45,7 @@ export function laterOutcomes(context: LiveContext, group: ExplainedGroup, later
     own: (row) => laterProgress(context, row, later),
     fallback: (row) => ifNotified(fallbackProgress(context, row)),
     // Whether a step is reached until then depends on people, so its row only says when it would be.
-    step: (row) => (isAwaited(row) ? awaitedStep(row) : ifNotified(deliveryProgress(context, row))),
+    step: (row) => (isAwaited(row) ? awaitedStep(context, row) : ifNotified(deliveryProgress(context, row))),
   })
 }
 
@@ -136,7 +138,7 @@ function fallbackProgress(context: LiveContext, row: Row): Progress | undefined 
 
 function stepProgress(context: LiveContext, row: Row): Progress | undefined {
   // During the start delay, no review has stopped the wait of a suppressed alert yet.
-  if (isAwaited(row)) return row.group.suppressions.length > 0 ? undefined : awaitedStep(row)
+  if (isAwaited(row)) return row.group.suppressions.length > 0 ? undefined : awaitedStep(context, row)
   const progress = presentProgress(context, row)
   // A step that is due does not wait for a flush. The alert was acknowledged before it was sent, or the step was
   // removed.
@@ -151,7 +153,8 @@ function isAwaited({ dueAt, receipt: { state }, next }: Row): boolean {
   return dueAt !== undefined && (state === 'none' || state === 'held' || next?.at === dueAt || next?.by === 'digest')
 }
 
-function awaitedStep({ dueAt, next }: Row): Progress {
+function awaitedStep({ isWaiting, now }: LiveContext, { dueAt, next }: Row): Progress {
+  if (isWaiting && (dueAt ?? 0) <= now) return { state: 'waiting', ...nextOf('escalation') }
   return { state: 'waiting', ...nextOf('escalation', next?.by === 'digest' ? next.at : dueAt) }
 }
 

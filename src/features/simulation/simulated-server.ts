@@ -179,6 +179,7 @@ export class SimulatedServer {
     if (alert === undefined) return ''
     const now = this.clock.now()
     const context: LiveContext = {
+      isWaiting: false,
       labels,
       now,
       silences: this.#silences,

@@ -1,5 +1,7 @@
-// Downtimes and replicas with a real Prometheus. It resends its alerts every three seconds, and they are valid for eight.
+// Downtimes and replicas with a real Prometheus. It resends its alerts every three seconds, and they are valid for
+// eight.
 // @module-tag prometheus
+// @module-tag redis
 // @module-tag bulk
 
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -7,6 +9,7 @@ import { type ExpectStatic, test, vi } from 'vitest'
 import { type AlertRouter, startRouter } from '../../support/processes/alert-router.ts'
 import { freePort } from '../../support/processes/free-port.ts'
 import { startPrometheusWith } from '../../support/processes/prometheus.ts'
+import { startRedisServer } from '../../support/processes/redis-server.ts'
 import { scratchDirectory } from '../../support/scratch-directory.ts'
 import { openWebhookSink } from '../../support/servers/webhook-sink.ts'
 
@@ -19,9 +22,11 @@ interface SceneOptions {
   readonly reached: readonly number[]
   /** The value of `for`. */
   readonly hold?: string
+  /** The port of a Redis, through which the replicas form their cluster. */
+  readonly engine?: number
 }
 
-async function openScene({ replicas, reached, hold = '0s' }: SceneOptions) {
+async function openScene({ replicas, reached, hold = '0s', engine }: SceneOptions) {
   const opened = new AsyncDisposableStack()
   const scratch = opened.use(await scratchDirectory())
   const sink = opened.use(await openWebhookSink())
@@ -53,7 +58,7 @@ alerting: { alertmanagers: [{ static_configs: [{ targets: ${JSON.stringify(targe
     paged: () => sink.waitFor(() => true, patience.timeout),
     startPrometheus: async () => opened.use(await startPrometheusWith(prometheusFile, await freePort())),
     async start(index: number) {
-      const flags = replicas > 1 ? clusterFlags(index) : []
+      const flags = engine ? [`--cluster.engine=redis://127.0.0.1:${engine}`] : replicas > 1 ? clusterFlags(index) : []
       const options = { configFile, directory: `${scratch.path}/${index}`, port: web[index] as number, flags }
       return opened.use(await startRouter('tocsin', options))
     },
@@ -109,5 +114,20 @@ test.concurrent('a replica that Prometheus does not reach resolves no old alert'
   ])
   await resent(reached, 20, expect)
   expect(await reached.get('/api/v2/alerts')).toMatchObject([{ startsAt: times.startsAt.toISOString() }])
+  expect(scene.sent()).toEqual(['firing'])
+})
+
+test.concurrent('nor does it while Redis is down', async ({ expect }) => {
+  await using scratch = await scratchDirectory()
+  const engine = await freePort()
+  await using redis = await startRedisServer(scratch, { engine: 'redis', port: engine })
+  await using scene = await openScene({ replicas: 2, reached: [0], engine })
+  const [reached, other] = await Promise.all([scene.start(0), scene.start(1)])
+  await scene.startPrometheus()
+  await scene.paged()
+  await resent(reached, 3, expect)
+  expect(await other.get('/api/v2/alerts')).toHaveLength(1)
+  await redis.process.stop()
+  await resent(reached, 10, expect)
   expect(scene.sent()).toEqual(['firing'])
 })

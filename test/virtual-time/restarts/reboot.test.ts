@@ -1,4 +1,5 @@
-// A machine with Prometheus and Tocsin reboots. Afterwards, an alert is pending for its `for`, and then has a new start.
+// A machine with Prometheus and Tocsin reboots. Afterwards, an alert is pending for its `for`, and then has a new
+// start.
 
 import { describe, expect, test } from 'vitest'
 import { ack, escalateNow } from '../../support/timeline/intervention-words.ts'
@@ -98,10 +99,15 @@ describe('the explanation', () => {
   test('says that the alert has not been resent, and announces no repeat', async () => {
     const { summary } = await rebooted().until('15m').explains('labels=alertname="A"')
     expect(summary).toContain(
-      'The alert has not been resent since 2026-01-05T12:09:00.000Z. Until it is, it causes no notification. ' +
+      'The alert is unconfirmed: it has not been resent since 2026-01-05T12:09:00.000Z. Until it is, it causes no notification. ' +
         'Without a resend, it resolves at 2026-01-05T12:26:00.000Z.',
     )
     expect(summary).not.toContain('Next')
+  })
+
+  test('gives no time for a step that waits for the resend', async () => {
+    const { outcomes } = await rebooted({ escalate }).until('16m').explains('labels=alertname="A"')
+    expect(outcomes.find(({ receiver }) => receiver === 'b')?.next).toEqual({ event: 'escalation' })
   })
 
   test('announces the repeat of an alert that is still valid', async () => {

@@ -287,7 +287,7 @@ function learn(
 
 /** Of two facts about the same thing, the later one wins. */
 function share(connected: readonly MemberState[], now: number): void {
-  for (const { facts: from } of connected)
+  for (const { facts: from, extended: extendedThere } of connected)
     for (const { facts: to, extended, copies } of connected)
       for (const [key, fact] of from) {
         const known = to.get(key)
@@ -296,6 +296,9 @@ function share(connected: readonly MemberState[], now: number): void {
         const isSent = fact.until > now || (fact.until <= fact.at && fact.until > now - maxUnconfirmedTime + 60_000)
         const until = known && extended.get(known)
         if (until !== undefined && fact.until < until && !isSent) extended.set(fact, until)
+        // An unconfirmed alert is passed to a member that lacks it.
+        const there = extendedThere.get(fact) ?? 0
+        if (fact.until <= now && there > (extended.get(fact) ?? now)) extended.set(fact, there)
         copies.add(fact)
         to.set(key, fact)
       }

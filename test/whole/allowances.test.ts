@@ -26,7 +26,7 @@ test('a third of the seeds are ordinary nights', () => {
 
 test.each<readonly [number, string]>([
   [5, `${(1.5 * waits.maxBackoff) / second} seconds, or ${waits.retryInterval / minute} minutes`],
-  [6, `${waits.maxPause / second} seconds`],
+  [6, `${waits.maxPause / second} seconds after its last refusal, or ${waits.connectionRatePause / minute} minutes`],
   [
     7,
     `${waits.slowAfter / second} seconds per 64 stuck messages ahead of it (mail: ${waits.slowMailAfter / second} seconds`,

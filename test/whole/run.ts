@@ -61,9 +61,7 @@ async function judgeSeeds(): Promise<number> {
   })
   if (total.failed === 0)
     print(`Seeds in which a feature acted within 15 minutes after a fault:\n${meetingTable(meetings)}\n`)
-  print(
-    `Seeds, and ordinary nights among them, in which a firing notification was missing or late:\n${allowanceTable(uses)}`,
-  )
+  print(`Seeds, and ordinary nights among them, that needed an allowance:\n${allowanceTable(uses)}`)
   print(
     `${total.seeds} seeds, ${total.days.toFixed(0)} virtual days, ${total.messages} messages, ${total.explanations} explanations ` +
       `(${total.unknown} with "not known"), ${total.tolerated} tolerated, ${total.failed} failed`,

@@ -1,5 +1,5 @@
-// Every reason for which the oracle accepts a notification that is missing, late or false. Each is a numbered row of
-// docs/reference/guarantees.md, and allowances.test.ts compares the two.
+// Every reason for which the oracle accepts a notification that is missing, late, false or repeated. Each is a numbered
+// row of docs/reference/guarantees.md, and allowances.test.ts compares the two.
 
 export interface Allowance {
   /** The row, such as `exception 1` or `delay 3`. */
@@ -15,15 +15,30 @@ export const allowances = {
   'back before a flush': { row: 'exception 1', says: 'undone before the next flush', isAlertmanagers: true },
   'back while others fire': { row: 'exception 2', says: 'while others of its group fire', isAlertmanagers: true },
   'back while the receiver fails': { row: 'exception 3', says: 'receiver is down', isAlertmanagers: true },
+  'a retry shows the last flush': { row: 'exception 4', says: 'last flush', isAlertmanagers: true },
+  'resolved while suppressed': { row: 'exception 5', says: 'while it is suppressed', isAlertmanagers: true },
+  'dropped from its incident': { row: 'exception 6', says: 'omits a suppressed alert', isAlertmanagers: true },
   'route removed': { row: 'exception 7', says: 'that a reload has removed', isAlertmanagers: true },
+  'twin routes': { row: 'exception 9', says: 'same matchers and the same receiver', isAlertmanagers: true },
   'route restored by a restart': { row: 'exception 10', says: 'restore it with a restart', isAlertmanagers: true },
   'not resent after a downtime': { row: 'exception 11', says: 'is not resent within 15 minutes' },
   'no room in the message': { row: 'exception 13', says: 'at most `max_alerts`' },
   'suppressed when its digest is due': { row: 'exception 18', says: 'A digest leaves out' },
   'resolved when its dead letter is sent': { row: 'exception 19', says: 'A dead letter that you send again' },
   'acknowledged before the handover': { row: 'exception 20', says: 'comes on call again' },
+  "a former member's incident": { row: 'exception 21', says: 'former member' },
+  'no response': { row: 'exception 22', says: 'gets no response' },
   'killed during the request': { row: 'exception 23', says: 'does not become a dead letter' },
-  'an instance decides alone': { row: 'exception 33', says: 'decides alone' },
+  'stored alert that has ended': { row: 'exception 25', says: 'acts on its stored alerts' },
+  'sent again after a reload': { row: 'exception 26', says: 'A reload that changes', isAlertmanagers: true },
+  'sent again around a digest': { row: 'exception 27', says: 'both in a digest and in a message' },
+  'sent again as a dead letter': { row: 'exception 28', says: 'whatever the integration has got' },
+  'an end on a muted path': { row: 'exception 29', says: 'mute time' },
+  'a retry to a fallback': { row: 'exception 30', says: 'A retry to a fallback' },
+  'the last notification is forgotten': { row: 'exception 31', says: 'remembered only', isAlertmanagers: true },
+  'an instance has missed an alert': { row: 'exception 32', says: 'has missed an alert', isAlertmanagers: true },
+  'an instance decides alone': { row: 'exception 38', says: 'decides alone' },
+  'the later change wins': { row: 'exception 39', says: 'only the later change' },
   'rate limit': { row: 'delay 3', says: 'rate limit' },
   'the receiver fails': { row: 'delay 4', says: 'fails' },
   'the receiver has just failed': { row: 'delay 5', says: 'has just failed' },

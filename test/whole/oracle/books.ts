@@ -4,6 +4,7 @@
 import { retryInterval } from '../../../src/model/longest-waits.ts'
 import { teams } from '../scenario.ts'
 import type { Message } from '../trace.ts'
+import type { AllowanceName } from './allowances.ts'
 import { routesOf, wayOf } from './answers.ts'
 import type { Evidence } from './evidence.ts'
 import { mayBeSuppressedOn, type View } from './knowledge.ts'
@@ -21,26 +22,21 @@ export function* rightBooks(evidence: Evidence): Generator<string> {
     if (last === undefined) continue
     if (isFiring && last.person !== person)
       yield `${evidence.describe(message)} pages no one, because ${evidence.describe(last)} has the same key`
-    const alert = isFiring ? undefined : last.firing.find((each) => isStillIn(evidence, each, { last, message }))
-    if (alert !== undefined) yield `${evidence.describe(message)} closes the incident in which ${alert} fires`
+    for (const alert of isFiring ? [] : last.firing) {
+      const views = evidence.allDuring(last.at - retryInterval, message.at).filter(({ isUp }) => isUp)
+      const hasFired = views.every((view) => view.firing.has(alert) || view.to <= last.at - 2 * evidence.lag)
+      if (!(alert in teams) || message.resolved.includes(alert) || !hasFired) continue
+      if (!evidence.allow(whyDropped(alert, message, views)))
+        yield `${evidence.describe(message)} closes the incident in which ${alert} fires`
+    }
   }
 }
 
-/**
- * Whether an alert belongs in an incident all the time between two messages. As in Alertmanager, one that is suppressed
- * or cut off drops out of it.
- */
-function isStillIn(evidence: Evidence, alert: string, { last, message }: Record<'last' | 'message', Message>): boolean {
-  const views = evidence.allDuring(last.at - retryInterval, message.at).filter(({ isUp }) => isUp)
-  const isIn = (view: View): boolean =>
-    (view.firing.has(alert) || view.to <= last.at - 2 * evidence.lag) &&
-    !view.isPartitioned &&
-    !routesOf(view.setup, alert).some((route) => mayBeSuppressedOn(view, alert, route))
-  return (
-    alert in teams &&
-    !message.isCut &&
-    !message.resolved.includes(alert) &&
-    views.every(isIn) &&
-    new Set(views.map(({ setup }) => wayOf(setup, true))).size === 1
-  )
+/** Returns why an alert that has fired all along may have dropped out of its incident. */
+function whyDropped(alert: string, { isCut }: Message, views: readonly View[]): AllowanceName | undefined {
+  if (views.some((view) => routesOf(view.setup, alert).some((route) => mayBeSuppressedOn(view, alert, route))))
+    return 'dropped from its incident'
+  if (isCut) return 'no room in the message'
+  if (views.some(({ isPartitioned }) => isPartitioned)) return 'an instance decides alone'
+  return new Set(views.map(({ setup }) => wayOf(setup, true))).size > 1 ? 'route removed' : undefined
 }

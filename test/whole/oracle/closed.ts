@@ -4,6 +4,7 @@
 import { retryInterval } from '../../../src/model/longest-waits.ts'
 import { stepReceivers, teams } from '../scenario.ts'
 import { isAccepted, type Message } from '../trace.ts'
+import type { AllowanceName } from './allowances.ts'
 import { areGrouped, chainOf, integrationOf, receiverOf, routesOf, wayOf } from './answers.ts'
 import { accepts, changesRotas, type Evidence, names } from './evidence.ts'
 import { mayBeSuppressedOn, sendsMutedEnds, stretches, type View } from './knowledge.ts'
@@ -21,19 +22,18 @@ export function* whatWasOpenedIsClosed(evidence: Evidence): Generator<string> {
       if (later.some(({ firing, at }) => at > message.at && firing.includes(alert))) continue
       const own = deadlineFor(evidence, message, [alert])
       const deadline =
-        own && awaitsLastEnd(evidence, message, own) ? deadlineFor(evidence, message, groupOf([alert])) : own
+        own && awaitsLastEnd(evidence, message, own.at) ? deadlineFor(evidence, message, groupOf([alert])) : own
       // The title of the chat message that closes a digest has its alerts, but not in a list of ends.
       const isEnd = ({ resolved, isDigest, isFiring, endpoint }: Message) =>
         resolved.includes(alert) || (message.isFallback && isDigest && !isFiring && endpoint.endsWith('slack'))
-      // Exception 21.
       const closesFormer = ({ key, isFiring, at }: Message) =>
         key === message.key && !isFiring && evidence.isEverOffCall(message, message.at, at)
-      if (deadline !== undefined && !later.some((each) => each.at <= deadline && (isEnd(each) || closesFormer(each))))
-        yield `the end of ${alert} has not followed ${evidence.describe(message)} by ${evidence.time(deadline)}`
+      const inTime = later.filter(({ at }) => at <= (deadline?.at ?? 0))
+      if (deadline === undefined || inTime.some(isEnd)) continue
+      if (!evidence.allow(inTime.some(closesFormer) ? "a former member's incident" : deadline.allowance))
+        yield `the end of ${alert} has not followed ${evidence.describe(message)} by ${evidence.time(deadline.at)}`
     }
     if (!message.isFiring || (message.key === '' && !message.isDigest)) continue
-    // Both sides of a partition send under one key, and the later one counts.
-    if (evidence.allDuring(message.at, message.at).some(({ isPartitioned }) => isPartitioned)) continue
     if (
       later.some(
         ({ key, isDigest, isFiring, at }) =>
@@ -44,10 +44,13 @@ export function* whatWasOpenedIsClosed(evidence: Evidence): Generator<string> {
     const alerts = message.isDigest ? message.firing : groupOf(message.firing)
     const deadline =
       alerts.length > 0 && alerts.every((name) => name in teams) && deadlineFor(evidence, message, alerts)
-    const isClosed = (time: number) =>
-      later.some(({ key, isFiring, at }) => key === message.key && !isFiring && at <= time)
-    if (deadline && deadline + retryInterval < evidence.trace.end && !isClosed(deadline + retryInterval))
-      yield `the incident of ${evidence.describe(message)} is still open at ${evidence.time(deadline + retryInterval)}`
+    const closedBy = deadline ? deadline.at + retryInterval : evidence.trace.end
+    if (!deadline || closedBy >= evidence.trace.end) continue
+    if (later.some(({ key, isFiring, at }) => key === message.key && !isFiring && at <= closedBy)) continue
+    // Both sides of a partition send under one key.
+    const isPartitioned = evidence.allDuring(message.at, message.at).some((view) => view.isPartitioned)
+    if (!evidence.allow(isPartitioned ? 'the later change wins' : deadline.allowance))
+      yield `the incident of ${evidence.describe(message)} is still open at ${evidence.time(closedBy)}`
   }
 }
 
@@ -80,12 +83,17 @@ function awaitsLastEnd(evidence: Evidence, message: Message, deadline: number): 
   )
 }
 
+interface Deadline {
+  readonly at: number
+  /** The exception by which the end may be missing nevertheless. */
+  readonly allowance?: AllowanceName | undefined
+}
+
 /**
  * Returns when the end of these alerts must have arrived. Undefined if they do not stay resolved for that long, or if
- * an exception applies. As in Alertmanager, no end is owed for an alert that was suppressed or routed differently in
- * the meantime.
+ * the integration has no `send_resolved`.
  */
-function deadlineFor(evidence: Evidence, message: Message, alerts: readonly string[]): number | undefined {
+function deadlineFor(evidence: Evidence, message: Message, alerts: readonly string[]): Deadline | undefined {
   const { member, endpoint, at } = message
   const receiver = receiverOf(endpoint)
   const views = evidence.viewsDuring(member, at, evidence.trace.end)
@@ -150,7 +158,7 @@ function deadlineFor(evidence: Evidence, message: Message, alerts: readonly stri
           .viewsDuring(other, since, deadline)
           .some((view) => !view.isUp || view.isPartitioned || isExcused(view)),
     )
-    if (hasForgotten && othersMayNotSend) return undefined
+    if (hasForgotten && othersMayNotSend) return { at: deadline, allowance: 'the last notification is forgotten' }
     // As in Alertmanager, a member that has never had the alert, suppresses it, or is cut off from its sender, replaces
     // the entry that lists it.
     const isReplaced = evidence.accepted.some(
@@ -169,18 +177,21 @@ function deadlineFor(evidence: Evidence, message: Message, alerts: readonly stri
             .viewsDuring(other.member, at, other.at)
             .some((view) => view.isUp && alerts.some((alert) => view.firing.has(alert)))),
     )
-    if ((isReplaced || mayBeHeldElsewhere(evidence, message)) && evidence.views.length > 1) return undefined
-    // Exception 5. The members share a digest, and any of them takes out an end that it suppresses.
+    if (evidence.views.length > 1 && (isReplaced || mayBeHeldElsewhere(evidence, message)))
+      return { at: deadline, allowance: isReplaced ? 'an instance has missed an alert' : 'the later change wins' }
+    // The members share a digest, and any of them takes out an end that it suppresses.
     const deciding = isDirect(evidence, { ...message, isFallback: false })
       ? between
       : [...between, ...everywhere.filter(({ isUp }) => isUp)]
-    return ways.size > 1 || deciding.some(isExcused) || evidence.hasLostDisk(since, deadline) ? undefined : deadline
+    if (deciding.some(isExcused)) return { at: deadline, allowance: 'resolved while suppressed' }
+    if (ways.size > 1) return { at: deadline, allowance: 'route removed' }
+    return { at: deadline, allowance: evidence.hasLostDisk(since, deadline) ? 'an instance decides alone' : undefined }
   }
   return undefined
 }
 
 /**
- * Exception 34. A notification that is held beyond a partition replaces the entry too, without any message. That takes
+ * Exception 39. A notification that is held beyond a partition replaces the entry too, without any message. That takes
  * a step whose rate limit may be used up, and a member that has not sent it these alerts itself.
  */
 function mayBeHeldElsewhere(evidence: Evidence, { endpoint, member, at, firing, isDigest }: Message): boolean {

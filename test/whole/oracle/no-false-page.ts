@@ -5,15 +5,22 @@
 import { retryInterval } from '../../../src/model/longest-waits.ts'
 import { missingHeartbeat, stepReceivers, teams } from '../scenario.ts'
 import { healingTime, isAccepted, type Message } from '../trace.ts'
+import type { AllowanceName } from './allowances.ts'
 import { chainOf, receiverOf, routesOf } from './answers.ts'
 import { changesRotas, type Evidence, longestBackoff, names } from './evidence.ts'
 import { isSuppressed, sendsMutedEnds, type View } from './knowledge.ts'
 
 export function* noFalsePage(evidence: Evidence): Generator<string> {
   for (const message of evidence.trace.messages) {
-    const problem = findFalsehood(message, viewsBehind(evidence, message), evidence)
-    if (problem !== undefined) yield `${evidence.describe(message)} ${problem}`
-    if (isNeedlessFallback(evidence, message)) yield `${evidence.describe(message)} stands in for no failure`
+    const problem = findFalsehood(message, viewsBehind(evidence, message, false), evidence)
+    if (problem !== undefined) {
+      const isExcused =
+        evidence.isRetry(message) && !findFalsehood(message, viewsBehind(evidence, message, true), evidence)
+      if (!evidence.allow(isExcused ? 'a retry shows the last flush' : undefined))
+        yield `${evidence.describe(message)} ${problem}`
+    }
+    if (isNeedlessFallback(evidence, message) && !evidence.allow(whyFallback(evidence, message)))
+      yield `${evidence.describe(message)} stands in for no failure`
     if (
       !evidence.viewsDuring(message.member, message.at - 7000, message.at).some(({ isActive }) => isActive) &&
       !evidence.isResent(message)
@@ -25,14 +32,14 @@ export function* noFalsePage(evidence: Evidence): Generator<string> {
 }
 
 /** Returns the views of which the message must agree with one. */
-function viewsBehind(evidence: Evidence, message: Message): readonly View[] {
+function viewsBehind(evidence: Evidence, message: Message, isRetry: boolean): readonly View[] {
   const { at, member, isDigest, reminder } = message
   const { members, setup } = evidence.trace.scenario
   const intervals = [setup, evidence.setupAt(at, member), evidence.setupAt(at - retryInterval, member)].map(
     ({ groupInterval }) => groupInterval,
   )
   const interval = isDigest || reminder ? 0 : Math.max(...intervals) * 1000
-  const age = evidence.lag + (evidence.isRetry(message) ? interval : 0)
+  const age = evidence.lag + (isRetry ? interval : 0)
   // A healed partition counts from the time by which the members must have met.
   return evidence.possibleViews(member, at - age, at + (members === 1 ? 500 : healingTime))
 }
@@ -44,6 +51,9 @@ function findFalsehood(message: Message, views: readonly View[], evidence: Evide
   const isKnown = (alert: string) => alert in teams
   for (const alert of firing.filter(isKnown))
     if (!views.some(({ mayFire }) => mayFire.has(alert))) return `calls ${alert} firing`
+  // An unconfirmed alert stays in the messages about others, although it may have ended.
+  const isUnconfirmed = (alert: string) => alert !== missingHeartbeat && !views.some(({ firing }) => firing.has(alert))
+  if (firing.filter(isKnown).some(isUnconfirmed)) evidence.allow('stored alert that has ended')
   if (isOnlyUnconfirmed(message, views, evidence)) return 'has only alerts that were not resent'
   for (const alert of resolved.filter(isKnown))
     if (views.every((view) => view.firing.has(alert))) return `calls ${alert} resolved`
@@ -58,6 +68,10 @@ function findFalsehood(message: Message, views: readonly View[], evidence: Evide
         ({ routes = [] }) => isSuppressedFor({ ...view, setup: { ...view.setup, routes } }, alert, message),
       )
     if (views.every(isLeftOut)) return `has ${alert}, which is suppressed`
+    const isPlainlyLeftOut = (view: View) =>
+      !routesOf(view.setup, alert).some((route) => sendsMutedEnds(view.setup, route)) &&
+      isSuppressedFor(view, alert, message)
+    if (views.every(isPlainlyLeftOut)) evidence.allow('an end on a muted path')
     const isRouted = ({ setup }: View) =>
       routesOf(setup, alert).some((route) => chainOf(setup, route.receiver).some(({ name }) => name === receiver))
     if (firing.includes(alert) && !isFallback && !stepReceivers.includes(receiver) && !views.some(isRouted))
@@ -93,6 +107,13 @@ function isSuppressedFor(view: View, alert: string, { endpoint, escalatedFrom, i
   return isSuppressed(view, alert, stepReceivers.includes(receiver) ? '' : receiver)
 }
 
+function whyFallback(evidence: Evidence, message: Message): AllowanceName | undefined {
+  const views = evidence.viewsDuring(message.member, message.at - 2 * retryInterval - longestBackoff, message.at)
+  if (evidence.isResent(message)) return 'sent again as a dead letter'
+  if (evidence.isRetry(message)) return 'a retry to a fallback'
+  return views.some((view) => view.isPartitioned) ? 'an instance decides alone' : undefined
+}
+
 function isNeedlessFallback(evidence: Evidence, message: Message): boolean {
   const { at, isFallback, isDigest, firing, resolved, member } = message
   // `max_alerts` may have cut the end that is the reason of a message.
@@ -100,12 +121,6 @@ function isNeedlessFallback(evidence: Evidence, message: Message): boolean {
     return false
   const { messages } = evidence.trace
   const since = at - 2 * retryInterval - longestBackoff
-  if (
-    evidence.isResent(message) ||
-    evidence.isRetry(message) ||
-    evidence.viewsDuring(member, since, at).some((view) => view.isPartitioned)
-  )
-    return false
   const isMadeUpFor = (failed: Message) =>
     messages.some(
       (other) =>

@@ -1,20 +1,24 @@
-// Invariant 3. Nothing is sent twice, except a send that was open at a kill or a partition, and repeats that the
-// configuration asks for.
+// Invariant 3. Nothing is sent twice, except the repeats that the guarantees promise, and their numbered exceptions.
 
 import { retryInterval } from '../../../src/model/longest-waits.ts'
 import { missingHeartbeat, type Setup, teams } from '../scenario.ts'
 import type { Message } from '../trace.ts'
+import type { AllowanceName } from './allowances.ts'
 import { areGrouped, chainOf, integrationOf, receiverOf, routesOf, stepsOf, wayOf } from './answers.ts'
 import { changesRotas, type Evidence, names } from './evidence.ts'
 import { mayBeSuppressedOn, type View } from './knowledge.ts'
 import { mayHaveLongGap } from './waits.ts'
+
+/** How long Prometheus repeats an end. */
+const endRetention = 15 * 60_000
 
 export function* nothingTwice(evidence: Evidence): Generator<string> {
   const latest = new Map<string, Message>()
   const hasVersions = evidence.views.length > 1 && new Set(evidence.setups.map((each) => wayOf(each, true))).size > 1
   for (const [index, message] of evidence.accepted.entries()) {
     const { endpoint, key, isDigest } = message
-    const earlier = isDigest ? repeatedByDigest(evidence, message, evidence.accepted.slice(0, index)) : undefined
+    const before = evidence.accepted.slice(0, index)
+    const earlier = isDigest ? repeatedByDigest(evidence, message, before) : undefined
     if (earlier) yield `${evidence.describe(message)} says no more than ${evidence.describe(earlier)}`
     // The title of a chat message does not say which of two routes it has taken, or which version of a route.
     const isAmbiguous =
@@ -27,14 +31,21 @@ export function* nothingTwice(evidence: Evidence): Generator<string> {
     // under both.
     const from = message.isFiring ? previous.at : openedAt(evidence, message)
     if (endpoint.endsWith('slack') && changesRotas(evidence.allDuring(from - evidence.lag, message.at))) continue
-    // As in Alertmanager, the groups of two routes with one key do not wait for each other.
-    const isOpen = (previous.confirmedAt ?? 0) >= message.at
-    if (isOpen && alertsOf(message).some((alert) => hasTwinRoutes(evidence, alert))) continue
-    if (!hasNews(message, previous) && !mayRepeat(evidence, message, previous))
+    if (
+      !hasNews(message, previous) &&
+      !isPromised(evidence, message, previous) &&
+      !evidence.allow(whyRepeated(evidence, message, previous))
+    )
       yield `${evidence.describe(message)} repeats ${evidence.describe(previous)}`
-    const end = message.resolved.find((alert) => isEndAgain(evidence, alert, { message, previous }))
-    if (end !== undefined)
-      yield `${evidence.describe(message)} repeats the end of ${end} in ${evidence.describe(previous)}`
+    for (const alert of message.resolved) {
+      const last = before.findLast((each) => each.endpoint === endpoint && each.key === key && names(each, alert))
+      if (
+        last &&
+        isEndAgain(evidence, alert, { message, previous: last }) &&
+        !evidence.allow(whyUnknown(evidence, message, last))
+      )
+        yield `${evidence.describe(message)} repeats the end of ${alert} in ${evidence.describe(last)}`
+    }
   }
 }
 
@@ -55,24 +66,34 @@ function hasTwinRoutes({ setups }: Evidence, alert: string): boolean {
   })
 }
 
-/** As in Alertmanager, an end that a client posts again is in the next message again. */
+/** Whether two messages have the end of the same outage. A client that only repeats the end begins no new one. */
 function isEndAgain(evidence: Evidence, alert: string, { message, previous }: Record<'message' | 'previous', Message>) {
-  if (!previous.resolved.includes(alert) || alert === missingHeartbeat || previous.confirmedAt === undefined)
-    return false
+  if (!previous.resolved.includes(alert) || alert === missingHeartbeat) return false
   // What was posted during an attempt was not in it.
   const since = previous.at - evidence.lag - (evidence.isRetry(previous) ? retryInterval : 0)
-  const isPosted = evidence.trace.events.some(
-    (event) =>
-      event.type === 'accepted' &&
-      event.kind === 'alert' &&
-      event.alert === alert &&
-      event.at >= since &&
-      event.at <= message.at,
+  const posts = evidence.trace.events.flatMap((event) =>
+    event.type === 'accepted' && event.kind === 'alert' && event.alert === alert && event.at <= message.at ? event : [],
   )
-  const setups = new Set(
-    evidence.allDuring(previous.at, message.at).map(({ setup }) => identityOf(setup, message.endpoint)),
-  )
-  return !isPosted && setups.size === 1 && !evidence.isResent(message) && evidence.knowsOf(message, previous)
+  // The store forgets an end that no client has repeated for 15 minutes.
+  const isNew = ({ at, until }: (typeof posts)[number], index: number) =>
+    at >= since &&
+    (until > at ||
+      (at - Math.min(posts[index - 1]?.until ?? 0, at) > endRetention &&
+        at - (posts[index - 1]?.at ?? 0) > endRetention))
+  return !posts.some(isNew)
+}
+
+/** Returns why the sender of a message may not have known of an earlier one under the same key, or has ignored it. */
+function whyUnknown(evidence: Evidence, message: Message, previous: Message): AllowanceName | undefined {
+  const { confirmedAt } = previous
+  if (confirmedAt === undefined) return 'no response'
+  // The groups of two routes with one key do not wait for each other.
+  if (confirmedAt >= message.at && alertsOf(message).some((alert) => hasTwinRoutes(evidence, alert)))
+    return 'twin routes'
+  if (!evidence.knowsOf(message, previous)) return 'an instance decides alone'
+  const setups = evidence.allDuring(previous.at - evidence.lag, message.at).map(({ setup }) => setup)
+  if (new Set(setups.map((setup) => identityOf(setup, message.endpoint))).size > 1) return 'sent again after a reload'
+  return evidence.isResent(message) && message.resolved.length > 0 ? 'sent again as a dead letter' : undefined
 }
 
 /**
@@ -97,33 +118,40 @@ function repeatedByDigest(evidence: Evidence, digest: Message, earlier: readonly
     const waited = previous.isDigest ? (chainOf(setup, receiverOf(endpoint))[0]?.limit?.per ?? 0) * 1000 : 0
     const failed = evidence.troubled.find((each) => each.endpoint === endpoint && each.key === previous.key)
     const flushedAt = previous.isDigest ? Math.min(previous.at, failed?.at ?? previous.at) - waited : previous.at
-    const isAfterDowntime =
-      previous.isDigest && evidence.hasEvent(['started'], previous.at - 3 * retryInterval, previous.at)
     return (
-      !isAfterDowntime &&
       !evidence.alerts.some(
         (other) => areGrouped(setup, alert, other) && isNewsAgain(evidence, other, { message: digest, previous }),
       ) &&
       (previous.at === at || at - flushedAt < setup.repeatInterval * 1000 - retryInterval - evidence.lag) &&
       new Set(states).size === 1 &&
-      views.every((view) => view.setup === setup && !view.isRolling) &&
-      !evidence.hasSeveralWays(alert, receiverOf(endpoint)) &&
-      // As in Alertmanager, a group that a reload has made knows nothing of the one before it.
-      evidence.allDuring(0, at).every((view) => wayOf(view.setup, true) === wayOf(setup, true)) &&
-      !evidence.isResent(previous) &&
-      evidence.knowsOf(digest, previous)
+      // A digest does not say by which of several paths an alert has come.
+      !evidence.hasSeveralWays(alert, receiverOf(endpoint))
     )
   }
   const isPlain = alerts.length > 0 && alerts.length === firing.length && digest.resolved.length === 0
+  if (!isPlain || evidence.mayCut(endpoint) || !alerts.every(isKnown)) return undefined
+  const allowance = alerts.map((alert) => whyInDigest(evidence, digest, last(alert) as Message)).find(Boolean)
+  return evidence.allow(allowance) ? undefined : last(alerts[0] ?? '')
+}
+
+function whyInDigest(evidence: Evidence, digest: Message, previous: Message): AllowanceName | undefined {
+  const { endpoint, at, member } = digest
+  const setup = evidence.setupAt(at, member)
+  const views = evidence.viewsDuring(member, previous.at - 2 * retryInterval - evidence.lag, at)
+  if (evidence.isResent(digest) || evidence.isResent(previous)) return 'sent again as a dead letter'
+  if (!evidence.knowsOf(digest, previous)) return 'an instance decides alone'
+  if (views.some((view) => view.setup !== setup || view.isRolling)) return 'sent again after a reload'
+  if (evidence.allDuring(0, at).some((view) => wayOf(view.setup, true) !== wayOf(setup, true)))
+    return 'sent again after a reload'
+  const isAfterDowntime =
+    previous.isDigest && evidence.hasEvent(['started'], previous.at - 3 * retryInterval, previous.at)
   // All integrations of a fallback get the same digest, which has what any of them lacks.
   const isForSibling =
     digest.isFallback &&
     evidence.troubled.some(
       (each) => each.endpoint !== endpoint && receiverOf(each.endpoint) === receiverOf(endpoint) && each.at <= at,
     )
-  if (!isPlain || isForSibling || evidence.mayCut(endpoint) || evidence.isResent(digest) || !alerts.every(isKnown))
-    return undefined
-  return last(alerts[0] ?? '')
+  return isAfterDowntime || isForSibling ? 'sent again around a digest' : undefined
 }
 
 /** The notification log is kept by receiver, integration and route. An edit of the matchers alone changes nothing. */
@@ -139,58 +167,12 @@ function hasNews(message: Message, previous: Message): boolean {
   )
 }
 
-function mayRepeat(evidence: Evidence, message: Message, previous: Message): boolean {
-  const { member, endpoint, at, firing } = message
-  const between = evidence.viewsDuring(member, previous.at - evidence.lag, at)
+/** Whether the guarantees ask for the message: it is about a new outage, or in their list of repeats. */
+function isPromised(evidence: Evidence, message: Message, previous: Message): boolean {
+  const { member, at, firing } = message
+  const pair = { message, previous }
+  if (firing.some((alert) => isNewsAgain(evidence, alert, pair) || isNewOutage(evidence, alert, pair))) return true
   const setups = [...new Set(evidence.allDuring(previous.at - evidence.lag, at).map(({ setup }) => setup))]
-  if (previous.confirmedAt === undefined || !evidence.knowsOf(message, previous)) return true
-  // A dead letter whose alerts have ended is sent as resolved, like the episode before.
-  const isResent = evidence.isResent(message)
-  if (
-    isResent &&
-    message.resolved.some((alert) => between.some((view) => view.from > previous.at && view.mayFire.has(alert)))
-  )
-    return true
-  // A member that was cut off may have a dead letter of what the others have delivered.
-  if (isResent && evidence.viewsDuring(member, at - 2 * 60_000, at).some(({ isPartitioned }) => isPartitioned))
-    return true
-  if (firing.some((alert) => isNewsAgain(evidence, alert, { message, previous }))) return true
-  if (firing.some((alert) => hasEndedSuppressed(evidence, alert, { message, previous }))) return true
-  // A new episode is news to a fallback that has missed the end, if its receiver has meanwhile accepted a message
-  // without the old one.
-  const isNewEpisode = (alert: string) =>
-    between.some(({ episodes }) => (episodes.get(alert) ?? 0) > previous.at) &&
-    evidence.accepted.some(
-      (other) =>
-        other.at > previous.at &&
-        other.at <= at &&
-        receiverOf(other.endpoint) !== receiverOf(endpoint) &&
-        !other.firing.includes(alert) &&
-        alertsOf(other).some((each) => setups.some((setup) => areGrouped(setup, alert, each))),
-    )
-  if (message.isFallback && !message.isDigest && firing.some(isNewEpisode)) return true
-  // Likewise to a receiver that has missed an end which a fallback has got.
-  const hasEndedAtFallback = (alert: string) =>
-    evidence.accepted.some(
-      (other) => other.isFallback && other.resolved.includes(alert) && other.at > previous.at && other.at <= at,
-    )
-  if (!message.isFallback && !message.isDigest && firing.some(hasEndedAtFallback)) return true
-  if (new Set(setups.map((setup) => identityOf(setup, endpoint))).size > 1) return true
-  // A group that opens again after an edit of its matchers has another key, which the title of a chat message does not
-  // show.
-  const isEdited = evidence.setups.some(({ routes = [] }) => routes.some(({ spelling }) => spelling))
-  const hasEnded = between.some((view) => view.from > previous.at && firing.some((alert) => !view.firing.has(alert)))
-  if (endpoint.endsWith('slack') && isEdited && hasEnded) return true
-  // A route that a reload has added sends an alert that has started again, because the end may have gone another way.
-  if (hasEnded && new Set(setups.map((setup) => wayOf(setup, true))).size > 1) return true
-  // An end that is not sent, and what goes into a digest, changes the log without a message under this key.
-  const hasSilentChanges = setups.some(
-    (setup) => !integrationOf(setup, endpoint)?.sendResolved || chainOf(setup, receiverOf(endpoint))[0]?.limit,
-  )
-  const states = evidence
-    .viewsDuring(member, previous.at - retryInterval - evidence.lag, at)
-    .map((view) => stateOf(view))
-  if (hasSilentChanges && (!message.isDigest || message.isFallback) && new Set(states).size > 1) return true
   // A member may learn of a silence only after its end.
   const hasSilenceEnded = evidence.views.some((_, other) => {
     const views = evidence.viewsDuring(other, previous.at - evidence.lag, at)
@@ -199,37 +181,84 @@ function mayRepeat(evidence: Evidence, message: Message, previous: Message): boo
     )
   })
   if (setups.some(({ renotifies }) => renotifies) && hasSilenceEnded && !message.isDigest) return true
-  const isGroup = !message.isDigest && firing.some((alert) => alert in teams)
-  const isDue = setups.some(({ repeatInterval }) => at - previous.at >= repeatInterval * 1000)
   const recent = evidence.possibleViews(member, at - evidence.lag - (evidence.isRetry(message) ? retryInterval : 0), at)
   const isAcknowledged = recent.every(({ acknowledged }) => firing.every((alert) => acknowledged.has(alert)))
-  // An entry of the log lasts for two repeat intervals, and only flushes prolong it.
-  const mayBeForgotten = between.some(
-    ({ isActive, silenced, isQuiet, setup }) =>
-      !isActive || silenced.size > 0 || isQuiet || setup.inhibits || setup.routes?.some(({ isNight }) => isNight),
-  )
-  return isGroup && isDue && (!isAcknowledged || mayBeForgotten || message.isFallback)
+  return isRepeatDue(evidence, pair) && !isAcknowledged
 }
 
-/**
- * Whether a flush may have withheld the resolution of an alert since a message. The alert's next outage is then news.
- */
-function hasEndedSuppressed(
+function isRepeatDue(evidence: Evidence, { message, previous }: Record<'message' | 'previous', Message>): boolean {
+  const views = evidence.allDuring(previous.at - evidence.lag, message.at)
+  return (
+    !message.isDigest &&
+    message.firing.some((alert) => alert in teams) &&
+    views.some(({ setup }) => message.at - previous.at >= setup.repeatInterval * 1000)
+  )
+}
+
+/** Whether an alert has resolved since a message, and the integration has not been sent that end. */
+function isNewOutage(
   evidence: Evidence,
   alert: string,
   { message, previous }: Record<'message' | 'previous', Message>,
 ): boolean {
-  const views = evidence.allDuring(previous.at - evidence.lag, message.at)
-  const hasEnded = ({ firing }: View, each: string) =>
-    !firing.has(each) && views.some(({ mayFire }) => mayFire.has(each))
-  const isWithheld = (view: View, each: string) =>
-    hasEnded(view, each) && routesOf(view.setup, each).some((route) => mayBeSuppressedOn(view, each, route))
-  // Without send_resolved, the alert may have ended unsuppressed, before the last of its group did.
-  return views.some(
-    (view) =>
-      hasEnded(view, alert) &&
-      evidence.alerts.some((each) => areGrouped(view.setup, alert, each) && isWithheld(view, each)),
+  const { member, endpoint, at, isFallback, isDigest } = message
+  const views = evidence.allDuring(previous.at - evidence.lag - (evidence.isRetry(previous) ? retryInterval : 0), at)
+  const isGrouped = (other: string) => views.some(({ setup }) => areGrouped(setup, alert, other))
+  const isSuppressed = (view: View, each: string) =>
+    routesOf(view.setup, each).some((route) => mayBeSuppressedOn(view, each, route))
+  const ended = views.filter(({ firing }) => !firing.has(alert))
+  if (ended.some((view) => isSuppressed(view, alert))) return true
+  // Without send_resolved, only the end of the whole group counts. See exception 2.
+  const isSilent = views.some(({ setup }) => !integrationOf(setup, endpoint)?.sendResolved)
+  const hasGroupEnded = ended.some((view) =>
+    [...view.firing].filter(isGrouped).every((each) => isSuppressed(view, each)),
   )
+  if (isSilent && hasGroupEnded) return true
+  if (isDigest) return false
+  // The end has gone to the fallback while the receiver was down, or to the receiver while it was up again.
+  const between = evidence.accepted.filter((other) => other.at > previous.at && other.at <= at)
+  if (!isFallback) return between.some((other) => other.isFallback && other.resolved.includes(alert))
+  return (
+    evidence.viewsDuring(member, previous.at, at).some(({ episodes }) => (episodes.get(alert) ?? 0) > previous.at) &&
+    between.some(
+      (other) =>
+        receiverOf(other.endpoint) !== receiverOf(endpoint) &&
+        !other.firing.includes(alert) &&
+        alertsOf(other).some(isGrouped),
+    )
+  )
+}
+
+/** Returns the exception by which a message may say the same as the one before it. */
+function whyRepeated(evidence: Evidence, message: Message, previous: Message): AllowanceName | undefined {
+  const unknown = whyUnknown(evidence, message, previous)
+  if (unknown !== undefined) return unknown
+  const { member, endpoint, at, firing } = message
+  const between = evidence.viewsDuring(member, previous.at - evidence.lag, at)
+  const setups = [...new Set(evidence.allDuring(previous.at - evidence.lag, at).map(({ setup }) => setup))]
+  // A member that was cut off may have a dead letter of what the others have delivered.
+  if (
+    evidence.isResent(message) &&
+    evidence.viewsDuring(member, at - 2 * 60_000, at).some(({ isPartitioned }) => isPartitioned)
+  )
+    return 'an instance decides alone'
+  const hasEnded = between.some((view) => view.from > previous.at && firing.some((alert) => !view.firing.has(alert)))
+  // A group that opens again after an edit of its matchers has another key, which the title of a chat message does not
+  // show. A route that a reload has added sends an alert that has started again.
+  const isEdited = evidence.setups.some(({ routes = [] }) => routes.some(({ spelling }) => spelling))
+  const isRerouted = new Set(setups.map((setup) => wayOf(setup, true))).size > 1
+  if (hasEnded && (isRerouted || (isEdited && endpoint.endsWith('slack')))) return 'sent again after a reload'
+  const views = evidence.viewsDuring(member, previous.at - retryInterval - evidence.lag, at)
+  const hasChanged = new Set(views.map((view) => stateOf(view))).size > 1
+  // What goes into a digest changes the notification log without a message under this key.
+  const hasLimit = setups.some((setup) => chainOf(setup, receiverOf(endpoint))[0]?.limit)
+  if (hasChanged && (message.isDigest ? message.isFallback : hasLimit)) return 'sent again around a digest'
+  // Without send_resolved, the end of another alert drops a suppressed one from the log, without a message.
+  const wasSuppressed = between.some((view) =>
+    firing.some((alert) => routesOf(view.setup, alert).some((route) => mayBeSuppressedOn(view, alert, route))),
+  )
+  const isSilent = setups.some((setup) => !integrationOf(setup, endpoint)?.sendResolved)
+  return isSilent && wasSuppressed && hasChanged ? 'dropped from its incident' : undefined
 }
 
 /**

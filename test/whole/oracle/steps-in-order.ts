@@ -162,13 +162,12 @@ function whyOutOfOrder(
     answer.to <= at &&
     // Whoever escalates an alert is not paged for that.
     !evidence.hasEvent(['escalated'], answer.from, at) &&
-    !evidence.hasLostDisk(
-      answer.to,
-      evidence.viewsDuring(member, answer.to, at).find(({ isUp }) => isUp)?.from ?? at,
-    ) &&
     !isTried(answer.to - evidence.lag)
-  )
-    return `bypasses whoever had acknowledged ${alert} until ${evidence.time(answer.to)}`
+  ) {
+    const upAt = evidence.viewsDuring(member, answer.to, at).find(({ isUp }) => isUp)?.from ?? at
+    if (!evidence.allow(evidence.hasLostDisk(answer.to, upAt) ? 'an instance decides alone' : undefined))
+      return `bypasses whoever had acknowledged ${alert} until ${evidence.time(answer.to)}`
+  }
   const isPlainRepeat =
     isRepeat &&
     !isDigest &&

@@ -178,7 +178,7 @@ class Judge {
       return `${row.receiver} was notified`
     const isUntried = row.cause === 'ended too soon' || (row.state === 'waiting' && row.next === undefined)
     if (!isUntried || row.fallbackFor !== undefined) return undefined
-    // Exception 33: the flushes and attempts are in a history that is gone.
+    // Exception 38: the flushes and attempts are in a history that is gone.
     if (this.#evidence.hasLostDisk(from, this.#asked.askedAt)) return undefined
     if (
       own.some(

@@ -6,7 +6,7 @@ import { explainConnectionFailure } from '../../platform/network/connection-fail
 import { abortError, handshakeStep, type Step, timeoutError } from '../../platform/network/connection-step.ts'
 import type { MailServer } from '../mail.ts'
 import { SessionError } from './session-error.ts'
-import { connectionRateAdvice, greetingStep, helloAdvice, replyStep, smtpSettings } from './smtp-advice.ts'
+import { connectionRateError, greetingStep, helloAdvice, replyStep, smtpSettings } from './smtp-advice.ts'
 import { isBlocked, isBusy, limitsConnectionRate, parseReply } from './smtp-reply.ts'
 
 /** The members that nodemailer adds to its errors. */
@@ -91,10 +91,7 @@ function refusalOf(response: string, command: string | undefined): SessionError 
   const text = reply.text.replace(/\p{C}/gu, '?').slice(0, maxQuoteLength)
   if (reply.status === 0)
     return new SessionError(`the port does not speak SMTP (it says: ${text}); check the port in smarthost`)
-  if (limitsConnectionRate(reply))
-    return new SessionError(`the server refused the connection: ${text}; ${connectionRateAdvice}`, {
-      refused: 'connection rate',
-    })
+  if (limitsConnectionRate(reply)) return connectionRateError(text)
   const options = { isBusy: isBusy(reply) }
   if (command === 'STARTTLS')
     return new SessionError(

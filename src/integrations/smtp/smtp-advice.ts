@@ -4,6 +4,7 @@
 import { type ConnectionSettings, settingsWith } from '../../platform/network/connection-failure.ts'
 import type { Step } from '../../platform/network/connection-step.ts'
 import type { MailServer } from '../mail.ts'
+import { SessionError } from './session-error.ts'
 import { isBlocked, type SmtpReply } from './smtp-reply.ts'
 
 const turnTlsOn = 'set force_implicit_tls to true'
@@ -18,9 +19,12 @@ export const helloAdvice = 'set hello, or smtp_hello in global, to the full host
 export const loginWithoutTlsAdvice =
   'use a port with TLS in smarthost, usually 587 or 465, or send without a login: remove auth_username, and set require_tls to false'
 
-/** What to do if the server limits the rate of connections. */
-export const connectionRateAdvice =
-  'the server limits how often a client may connect, so all mails wait two minutes; raise that limit for this machine (in Sendmail, ClientRate in the access file)'
+/** Returns the error for a server that limits the rate of connections. */
+export function connectionRateError(reply: string): SessionError {
+  const advice = 'raise that limit for this machine (in Sendmail, ClientRate in the access file)'
+  const text = `the server limits how often a client may connect (${reply}), so all mails wait two minutes; ${advice}`
+  return new SessionError(text, { refused: 'connection rate' })
+}
 
 /** Returns the names of the settings for the connection to a mail server. */
 export function smtpSettings({ encryption }: Pick<MailServer, 'encryption'>): ConnectionSettings {

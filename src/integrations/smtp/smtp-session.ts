@@ -20,7 +20,7 @@ import { tlsOptionsFor } from './open-socket.ts'
 import { SessionError } from './session-error.ts'
 import {
   accessAdvice,
-  connectionRateAdvice,
+  connectionRateError,
   loginWithoutTlsAdvice,
   replyStep,
   type SessionState,
@@ -208,10 +208,7 @@ export class SmtpSession {
       return new SessionError(message, code === 'EENVELOPE' ? { refused: 'mail' } : { isBeforeMail: true })
     const reply = parseReply(response)
     // Without its option `nodelay`, Sendmail reports the limit only in its reply to RCPT.
-    if (limitsConnectionRate(reply))
-      return new SessionError(`the server refused the connection: ${reply.text}; ${connectionRateAdvice}`, {
-        refused: 'connection rate',
-      })
+    if (limitsConnectionRate(reply)) return connectionRateError(reply.text)
     if (command === 'MAIL FROM') {
       const text = this.#refusalText('MAIL', reply, isPermanent(reply) ? checkSender : undefined)
       // A further session would not help with a server that is busy.

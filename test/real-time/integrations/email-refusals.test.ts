@@ -217,7 +217,7 @@ describe('sessions', () => {
       retry: true,
       isClientRefused: true,
       after: 2 * minute,
-      error: expect.stringMatching(/Connection rate limit exceeded.*limits how often a client may connect.*ClientRate/),
+      error: expect.stringMatching(/limits how often a client may connect.*Connection rate limit exceeded.*ClientRate/),
     })
   })
 

@@ -19,6 +19,12 @@ export const helloAdvice = 'set hello, or smtp_hello in global, to the full host
 export const loginWithoutTlsAdvice =
   'use a port with TLS in smarthost, usually 587 or 465, or send without a login: remove auth_username, and set require_tls to false'
 
+/** Returns what to do if the server refuses a mail because of its size. */
+export function sizeAdvice({ status, text }: SmtpReply): string | undefined {
+  const isTooLarge = status === 552 && /\b5\.3\.4\b|size|too (?:big|large)/i.test(text)
+  return isTooLarge ? 'set message_style: readable, which shows the texts of at most 20 alerts' : undefined
+}
+
 /** Returns the error for a server that limits the rate of connections. */
 export function connectionRateError(reply: string): SessionError {
   const advice = 'raise that limit for this machine (in Sendmail, ClientRate in the access file)'

@@ -24,6 +24,7 @@ import {
   loginWithoutTlsAdvice,
   replyStep,
   type SessionState,
+  sizeAdvice,
 } from './smtp-advice.ts'
 import { isBlocked, isBusy, isPermanent, limitsConnectionRate, parseReply, type SmtpReply } from './smtp-reply.ts'
 
@@ -210,7 +211,7 @@ export class SmtpSession {
     // Without its option `nodelay`, Sendmail reports the limit only in its reply to RCPT.
     if (limitsConnectionRate(reply)) return connectionRateError(reply.text)
     if (command === 'MAIL FROM') {
-      const text = this.#refusalText('MAIL', reply, isPermanent(reply) ? checkSender : undefined)
+      const text = this.#refusalText('MAIL', reply, sizeAdvice(reply) ?? (isPermanent(reply) ? checkSender : undefined))
       // A further session would not help with a server that is busy.
       return new SessionError(
         text,
@@ -225,7 +226,7 @@ export class SmtpSession {
       return new SessionError(errors.join('; '), { isBusy: isBusy(reply), isOfRecipients: !isBusy(reply), refused })
     }
     // Microsoft 365 checks the sender only at the end.
-    const advice = /SendAsDenied|\b5\.7\.60\b/.test(reply.text) ? checkSender : undefined
+    const advice = /SendAsDenied|\b5\.7\.60\b/.test(reply.text) ? checkSender : sizeAdvice(reply)
     const text = this.#refusalText(this.#commands[this.#replies - 1] ?? 'the mail', reply, advice)
     return new SessionError(text, { isBusy: isBusy(reply), refused: isPermanent(reply) ? 'mail' : undefined })
   }

@@ -221,6 +221,14 @@ describe('sessions', () => {
     })
   })
 
+  test('a mail that is too large gets advice', async () => {
+    const { smarthost } = await serve({
+      onData: (stream, _, done) => stream.resume().on('end', () => done(refusal('552 5.3.4 Message too big'))),
+    })
+    const result = await connect({ smarthost }).send()
+    expect(result).toMatchObject({ retry: false, error: expect.stringContaining('message_style: readable') })
+  })
+
   test('421 to EHLO is about smtp_hello', async () => {
     await using peer = await smtpPeer({ replies: { EHLO: ['421 4.7.0 Try again later, closing connection. (EHLO)'] } })
     const result = await connect({ smarthost: `127.0.0.1:${peer.port}` }).send()

@@ -39,6 +39,33 @@ test('a reload that corrects the URL sends at once', async () => {
   expect(server.accepted.toSorted()).toEqual(['200 right/ AlertA', '200 right/ AlertB'])
 })
 
+test.each([
+  ['at once', 100, 100],
+  ['when the attempt has run for ten seconds', 3, 10],
+])('a reload that corrects a hanging URL sends %s', async (_, reloadedAt, sentAt) => {
+  const route = { receiver: 'a' }
+  await using server = await withScriptedServices(
+    { route, receivers: hook('http://wrong/') },
+    { http: (url) => (url.includes('wrong') ? 'hang' : undefined) },
+  )
+  await server.fire('AlertA')
+  await server.until(reloadedAt)
+  await server.reload({ route, receivers: hook('http://wrong/') })
+  await server.reload({ route, receivers: hook('http://right/') })
+  await server.until(400)
+  expect(server.attempts).toEqual(['0 wrong/ AlertA', `${sentAt} right/ AlertA`])
+})
+
+test.each(['http://slow/', 'http://slow/{{ .Status }}'])('a reload that keeps %s lets its attempt run', async (url) => {
+  const config = { route: { receiver: 'a' }, receivers: hook(url) }
+  await using server = await withScriptedServices(config, { http: () => 'hang' })
+  await server.fire('AlertA')
+  await server.until(100)
+  await server.reload(config)
+  await server.until(200)
+  expect(server.attempts).toHaveLength(1)
+})
+
 test('each flush during an outage adds at most one attempt', async () => {
   await using server = await withScriptedServices(
     { route: { receiver: 'a', group_interval: '10s' }, receivers: hook('http://one/') },

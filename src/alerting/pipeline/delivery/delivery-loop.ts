@@ -451,7 +451,8 @@ export class DeliveryLoop {
     await this.#record(update, included ? withIncluded(data, included) : data)
   }
 
-  async #handleFailure({ pending, reason }: PendingUpdate, failure: FailedAttempt, startedAt: Instant): Promise<void> {
+  async #handleFailure(update: PendingUpdate, failure: FailedAttempt, startedAt: Instant): Promise<void> {
+    const { pending, reason, sender } = update
     pending.lastFailure = failure
     const { turns } = this.#ties
     const { key, notification, mayRetry } = pending.outgoing
@@ -474,8 +475,8 @@ export class DeliveryLoop {
     // back during the attempt.
     const took = this.#options.clock.now() - startedAt
     const backoff = this.#backoff.next(turns.failures(key)) - Math.max(0, took)
-    // A flush has come during the attempt.
-    const pause = isReplaced ? 0 : backoff
+    // A flush or a reload has come during the attempt.
+    const pause = isReplaced || sender.isClosing ? 0 : backoff
     const asked = Math.min(failure.after ?? 0, maxPause)
     const wait = asked > 0 ? Math.min(Math.max(pause, asked), maxPause) : Math.max(0, pause)
     // The next flush ends the back-off, so the other instances must not count on a longer one.

@@ -84,7 +84,7 @@ export class DeliveryLoops {
 
   /**
    * Replaces the integrations of all receivers. Attempts that are under way are finished through the previous
-   * integrations.
+   * integrations, unless they hang at an address that has changed.
    */
   replaceIntegrations(receivers: ReadonlyMap<string, readonly Integration[]>): void {
     const { clock, bus, random } = this.#options
@@ -110,6 +110,11 @@ export class DeliveryLoops {
     for (const sender of replaced) {
       this.#replacedSenders.add(sender)
       this.#trackEnd(sender.drain().finally(() => this.#replacedSenders.delete(sender)))
+    }
+    for (const sender of this.#replacedSenders) {
+      const { receiver, name, index } = sender.ref
+      const next = this.#senders.get(receiver)?.find(({ ref }) => ref.name === name && ref.index === index)
+      if (next !== undefined) sender.replaceWith(next)
     }
   }
 

@@ -42,7 +42,7 @@ export class Sender {
   readonly #clock: Clock
   readonly #bus: EventBus
   /** The attempts under way. A Map would keep ended attempts in memory for longer: see docs/HAZARDS.md. */
-  readonly #underWay: { readonly abort: AbortController; readonly result: Promise<AttemptResult> }[] = []
+  readonly #underWay: RunningAttempt[] = []
   #isClosing = false
 
   constructor({ integration, ref, queue, clock, bus }: SenderOptions) {
@@ -74,7 +74,7 @@ export class Sender {
     const startedAt = this.#clock.now()
     const abort = new AbortController()
     const timers = this.#startTimers(delivery, place, abort)
-    const sending = { abort, result: this.#send(delivery, abort.signal, timers.onComposing) }
+    const sending = { startedAt, abort, result: this.#send(delivery, abort.signal, timers.onComposing) }
     this.#underWay.push(sending)
     const result = await sending.result
     const took = this.#clock.now() - startedAt
@@ -103,6 +103,18 @@ export class Sender {
     this.#isClosing = true
     await Promise.all(this.#underWay.map(({ result }) => result))
     await this.#integration.close()
+  }
+
+  /**
+   * Call this at each reload with the sender that now has this one's place. If that has another address or login, slow
+   * attempts are aborted. A wrong URL may hang for all of `group_interval`, and the corrected one would have to wait.
+   */
+  replaceWith(next: Sender): void {
+    if (this.#integration.service === undefined || next.queue === this.queue) return
+    for (const { startedAt, abort, result } of this.#underWay) {
+      const timer = this.#clock.at(startedAt + slowAfter, () => timeOut(abort))
+      void result.finally(() => timer.cancel())
+    }
   }
 
   /** Like `drain`, but aborts the attempts under way. They fail with the reason `contextCanceled`. */
@@ -144,9 +156,7 @@ export class Sender {
       this.#bus.emit({ type: 'attempt unanswered', integration: this.ref, notification, alerts, startedAt, isFirst })
       // An integration with its own timeout aborts the attempt itself.
       if (this.#integration.timeout !== undefined) return
-      timer = clock.at(since + timeLimit(notification, startedAt), () =>
-        abort.abort(new DOMException('the attempt took too long', 'TimeoutError')),
-      )
+      timer = clock.at(since + timeLimit(notification, startedAt), () => timeOut(abort))
     }
     let timer = clock.at(startedAt + slowAfter, () => {
       if (this.ref.name === 'email') leaving = clock.at(startedAt + slowMailAfter, leave)
@@ -168,6 +178,16 @@ export class Sender {
       },
     }
   }
+}
+
+function timeOut(attempt: AbortController): void {
+  attempt.abort(new DOMException('the attempt took too long', 'TimeoutError'))
+}
+
+interface RunningAttempt {
+  readonly startedAt: Instant
+  readonly abort: AbortController
+  readonly result: Promise<AttemptResult>
 }
 
 interface AttemptTimers {

@@ -10,7 +10,7 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Browser } from 'playwright-core'
-import { afterAll, beforeAll, type ExpectStatic, test } from 'vitest'
+import { afterAll, beforeAll, type ExpectStatic, test, vi } from 'vitest'
 import { type ConditionName, conditions, type outsideConditions } from '../../src/model/conditions.ts'
 import { openPage } from '../support/page-fixture.ts'
 import { type AlertRouter, dataDirectory, serverCommand, startRouter } from '../support/processes/alert-router.ts'
@@ -249,10 +249,12 @@ contexts: [{ name: test, context: { cluster: test, user: test, namespace: monito
     async cause(site) {
       const router = await site.start(['--silences.max-silences=1'])
       await silence(router)
-      await router.post('/api/tocsin/v1/schedules', {
+      const schedule = {
         matchers: [{ name: 'alertname', value: 'Backup', isRegex: false }],
         ...{ cron: '0 * * * *', timeZone: 'UTC', duration: '30m', createdBy: 'drill', comment: 'drill' },
-      })
+      }
+      // The server refuses a rule that takes five seconds to compute, as any rule may on a busy machine.
+      await vi.waitUntil(async () => (await router.post('/api/tocsin/v1/schedules', schedule)).ok, long)
       return router
     },
   },

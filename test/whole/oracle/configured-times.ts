@@ -51,7 +51,19 @@ function missingRepeat(evidence: Evidence, message: Message, later: readonly Mes
       !later.some((each) => each.endpoint === endpoint && each.at <= dueAt && (names(each, alert) || each.isCut)) &&
       isUnansweredDuring(evidence, alert, at - setup.groupInterval * 1000, dueAt),
   )
-  return missing && dueAt < evidence.undisturbedUntil ? `is not repeated by ${evidence.time(dueAt)}` : undefined
+  if (missing === undefined || dueAt >= evidence.undisturbedUntil) return undefined
+  // Another group's 429 pauses the service.
+  const repeatedAt = later.find((each) => each.endpoint === endpoint && names(each, missing))?.at ?? dueAt
+  const isPausedAt = (time: number) =>
+    later.some(
+      (each) =>
+        each.endpoint === endpoint &&
+        each.answer === 429 &&
+        each.at <= time &&
+        time <= each.at + maxPause + maxHeadStart,
+    )
+  if (isPausedAt(dueAt) && isPausedAt(repeatedAt) && evidence.allow('the service is paused')) return undefined
+  return `is not repeated by ${evidence.time(dueAt)}`
 }
 
 /** A fallback is tried `fallback_after` after the first failure, and then 10 s after each flush at the latest. */

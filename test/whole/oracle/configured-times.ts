@@ -45,25 +45,22 @@ function missingRepeat(evidence: Evidence, message: Message, later: readonly Mes
   // A step waits while the repeat of the first line is held, and a held message may have begun the interval again.
   if (limits[1] || (limits[0] && !escalatedFrom)) return undefined
   const dueAt = confirmedAt + (waits + (limits[0] ?? 0)) * 1000 + maxHeadStart
-  const missing = firing.find(
-    (alert) =>
-      alert in teams &&
-      !later.some((each) => each.endpoint === endpoint && each.at <= dueAt && (names(each, alert) || each.isCut)) &&
-      isUnansweredDuring(evidence, alert, at - setup.groupInterval * 1000, dueAt),
-  )
-  if (missing === undefined || dueAt >= evidence.undisturbedUntil) return undefined
-  // Another group's 429 pauses the service.
-  const repeatedAt = later.find((each) => each.endpoint === endpoint && names(each, missing))?.at ?? dueAt
-  const isPausedAt = (time: number) =>
-    later.some(
-      (each) =>
-        each.endpoint === endpoint &&
-        each.answer === 429 &&
-        each.at <= time &&
-        time <= each.at + maxPause + maxHeadStart,
+  const isMissingAt = (time: number) =>
+    time < evidence.undisturbedUntil &&
+    firing.some(
+      (alert) =>
+        alert in teams &&
+        !later.some((each) => each.endpoint === endpoint && each.at <= time && (names(each, alert) || each.isCut)) &&
+        isUnansweredDuring(evidence, alert, at - setup.groupInterval * 1000, time),
     )
-  if (isPausedAt(dueAt) && isPausedAt(repeatedAt) && evidence.allow('the service is paused')) return undefined
-  return `is not repeated by ${evidence.time(dueAt)}`
+  if (!isMissingAt(dueAt)) return undefined
+  // Another group's 429 pauses the service. The repeat is then due when the pause ends.
+  let deadline = dueAt
+  for (const each of later)
+    if (each.endpoint === endpoint && each.answer === 429 && each.at <= deadline)
+      deadline = Math.max(deadline, each.at + maxPause + maxHeadStart)
+  if (!isMissingAt(deadline) && evidence.allow('the service is paused')) return undefined
+  return `is not repeated by ${evidence.time(deadline)}`
 }
 
 /** A fallback is tried `fallback_after` after the first failure, and then 10 s after each flush at the latest. */

@@ -21,7 +21,10 @@ export function nodePackage(): string {
   throw new Error('a release contains the packaged Node.js, which does not run here: use macOS, or Linux with glibc')
 }
 
-/** Creates `folder` from a clone that has been built. @param sbom the text of the SBOM */
+/**
+ * Creates `folder` from a clone that has been built.
+ * @param sbom the text of the SBOM
+ */
 export function assembleInstallation(folder: string, sbom: string): void {
   const copy = (from: string, to: string): void => cpSync(from, join(folder, to))
   for (const path of packedFiles().filter(isForThisPlatform)) copy(join(project, path), path)

@@ -56,7 +56,10 @@ const closeTimeout: Duration = 5 * second
 /** The diagnostics channel on which Node.js announces that it has written a whole HTTP/1.1 response. */
 const responseFinished = 'http.server.response.finish'
 
-/** Opens all targets, or none if one of them fails. @throws an Error that names the address that cannot be opened */
+/**
+ * Opens all targets, or none if one of them fails.
+ * @throws an Error that names the address that cannot be opened
+ */
 export async function listen(server: ApiServer, options: ListenOptions): Promise<Listeners> {
   await server.ready()
   const opened: Listener[] = []

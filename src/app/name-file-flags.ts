@@ -7,7 +7,10 @@ export function isUnreadable({ message }: Problem): boolean {
   return message.startsWith('cannot read this file')
 }
 
-/** Returns the problems with hints that name the flags. @param flags the values of the flags by name */
+/**
+ * Returns the problems with hints that name the flags.
+ * @param flags the values of the flags by name
+ */
 export function nameFileFlags(
   problems: readonly Problem[],
   flags: Readonly<Record<string, unknown>>,

@@ -9,14 +9,14 @@
 //
 // How the parts work together:
 // - create-app.ts opens the cluster with one SharedTable for each store, after the stores have read their rows from
-// disk.
+//   disk.
 // - When a store has changed a row, its table calls the listener of `subscribe`. The cluster reads the row with `find`
-// and sends it.
+//   and sends it.
 // - The cluster passes the rows that it receives to `merge`. Rows that were merged are not announced to the listener
-// again.
+//   again.
 // - The delivery loop (src/alerting/pipeline/delivery/delivery-loop.ts) asks `turns` before each attempt to notify, and
-// then compares the notification
-//   with the notification log again. After the attempt, it adds a row to the notification log, or reports the failure to `turns`.
+//   then compares the notification with the notification log again. After the attempt, it adds a row to the
+//   notification log, or reports the failure to `turns`.
 
 import type { Turns } from '../alerting/pipeline/turns.ts'
 import type { EventBus } from '../model/events/event-bus.ts'

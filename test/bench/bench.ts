@@ -10,7 +10,8 @@
 //   npm run bench -- --alertmanager PATH --tocsin dist/main.js
 //   npm run bench -- --only tocsin --flag=--storage.sync=always ingest      only Tocsin, with other flags
 //   npm run bench -- --only tocsin --memory-limit 256 ingest hostile        Tocsin in a cgroup of 256 MiB; needs root
-//   npm run bench -- --baseline ../old/dist/main.js --rounds 20 ingest      Tocsin against another build, with confidence intervals
+//   npm run bench -- --baseline ../old/dist/main.js --rounds 20 ingest      Tocsin against another build, with
+//                                                                           confidence intervals
 //   npm run bench -- --baseline-flag=--history.retention=0 ingest           Tocsin against itself with other flags
 //
 // Exits with 1 if a server did not complete the measured work.

@@ -21,7 +21,10 @@ export interface ProgramOptions {
   readonly only?: string | undefined
 }
 
-/** In the order in which they are measured. @throws if an Alertmanager is needed and none is found */
+/**
+ * In the order in which they are measured.
+ * @throws if an Alertmanager is needed and none is found
+ */
 export function programs(options: ProgramOptions): ReadonlyMap<RouterKind, readonly string[]> {
   const { alertmanager, only } = options
   const found = new Map<RouterKind, readonly string[]>()

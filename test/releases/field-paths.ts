@@ -31,7 +31,10 @@ export interface Schema {
  */
 export type Use = 'response' | 'request' | 'file'
 
-/** Returns the paths of a schema with their types and choices. @param document what `$ref` refers to */
+/**
+ * Returns the paths of a schema with their types and choices.
+ * @param document what `$ref` refers to
+ */
 export function pathsInSchema(root: Schema, { document, use }: { document: object; use: Use }): readonly string[] {
   const lines: string[] = []
   const visit = (schema: Schema, path: string, references: readonly string[]): void => {

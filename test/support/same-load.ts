@@ -98,7 +98,10 @@ export async function playLoad({ router, sink, onStep }: LoadOptions): Promise<v
   await sleep(1.5 * stepSeconds * 1000)
 }
 
-/** The changes of a step. @param times when the steps so far began */
+/**
+ * The changes of a step.
+ * @param times when the steps so far began
+ */
 function changesAt(step: number, times: readonly string[]): readonly { readonly g: string; readonly alert: object }[] {
   return Array.from({ length: groupCount }, (_, index) => {
     const g = `${index}`

@@ -25,7 +25,10 @@ test('a clock that is set, and a process that is stopped: nothing is notified tw
   await using sink = await openWebhookSink()
   await using scratch = await scratchDirectory()
   const clockFile = join(scratch.path, 'clock')
-  /** Sets the clock of the server. @param seconds how far it is ahead of the real time */
+  /**
+   * Sets the clock of the server.
+   * @param seconds how far it is ahead of the real time
+   */
   const setClock = (seconds: number): void => {
     // The server may read the file at any time, so it has to be replaced at once.
     writeFileSync(`${clockFile}.new`, `${seconds < 0 ? '' : '+'}${seconds}`)

@@ -10,7 +10,10 @@ export interface Worker extends Disposable {
   run<Name extends keyof Jobs>(name: Name, ...input: Parameters<Jobs[Name]>): ReturnType<Jobs[Name]>
 }
 
-/** The process starts with the first job. @param folder the `test/whole` of the revision to run */
+/**
+ * The process starts with the first job.
+ * @param folder the `test/whole` of the revision to run
+ */
 export function workerIn(folder = import.meta.dirname): Worker {
   let child: ReturnType<typeof fork> | undefined
   const run = async (...job: unknown[]) => {

@@ -163,8 +163,8 @@ export class AcknowledgementStore {
   }
 
   /**
-   * Ends the acknowledgement of an alert at someone's request, and whatever would acknowledge it again. @param author
-   * the authenticated user
+   * Ends the acknowledgement of an alert at someone's request, and whatever would acknowledge it again.
+   * @param author the authenticated user
    */
   async end(fingerprint: Fingerprint, author?: string): RecordWrite {
     const alert = this.#options.alerts.find(fingerprint)

@@ -94,7 +94,10 @@ export class Forecaster {
     this.#sources = sources
   }
 
-  /** Returns the first message. @param about only messages with this alert count */
+  /**
+   * Returns the first message.
+   * @param about only messages with this alert count
+   */
   next(target: Recipient, about?: LabelSet): Forecast | undefined {
     const { latest, nextAttempt } = target.activity ?? {}
     const isRetried = nextAttempt !== undefined && latest?.alerts.some(({ labels }) => labels.equals(about ?? labels))
@@ -111,7 +114,10 @@ export class Forecaster {
     return waiting.filter(({ at }) => at < this.#dutyEndsAt).sort((one, other) => one.at - other.at)[0]
   }
 
-  /** Yields the messages that the coming flushes cause. @param about only messages with this alert count */
+  /**
+   * Yields the messages that the coming flushes cause.
+   * @param about only messages with this alert count
+   */
   *flushes(target: Recipient, about?: LabelSet): Generator<Forecast> {
     const { integration, sendResolved } = target
     const { loops, rateLimits } = this.#sources.deliveries
@@ -161,7 +167,10 @@ export class Forecaster {
     return this.#flushes.duty?.endsAt ?? never
   }
 
-  /** Returns undefined on a route without steps. @param only leaves out the other alerts */
+  /**
+   * Returns undefined on a route without steps.
+   * @param only leaves out the other alerts
+   */
   #playWaits(only: LabelSet | undefined): PlayedWaits | undefined {
     const { acknowledgements, pipeline } = this.#sources
     const { escalation, interval: maxGap } = this.#flushes

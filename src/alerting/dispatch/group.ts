@@ -373,8 +373,8 @@ export class Group {
 export type GroupState = Pick<Group, 'route' | 'key' | 'labels' | 'alerts'> & { readonly nextFlush?: Instant }
 
 /**
- * Returns the notification of a group at `now`. @param flush the number of the flush, or 0 if the snapshot is not taken
- * for a flush
+ * Returns the notification of a group at `now`.
+ * @param flush the number of the flush, or 0 if the snapshot is not taken for a flush
  */
 export function snapshotOf(group: GroupState, now: Instant, flush = 0): Notification {
   const { route, key: groupKey, labels: groupLabels, alerts, nextFlush = now } = group

@@ -26,7 +26,10 @@ export function acknowledgePath(notification: Notification): string {
   return `/#/acknowledge/${notification.groupLabels.fingerprint}${sourceId(notification)}${query}`
 }
 
-/** Whether a link belongs to the group or digest from which a message comes. @param link the last part of the path */
+/**
+ * Whether a link belongs to the group or digest from which a message comes.
+ * @param link the last part of the path
+ */
 export function hasLink(message: Message, link: string): boolean {
   return link.endsWith(sourceId(message))
 }

@@ -267,8 +267,8 @@ export class EscalatingGroup {
   }
 
   /**
-   * Resolves with true if nothing is left to deliver. @param flushed the group's own notification, if it is being
-   * flushed
+   * Resolves with true if nothing is left to deliver.
+   * @param flushed the group's own notification, if it is being flushed
    */
   async #review(flushed?: Notification): Promise<boolean> {
     await this.#advanced(flushed)

@@ -270,7 +270,10 @@ export class Escalator {
     return adopted
   }
 
-  /** Updates the escalations for a new configuration. @param adoptGroups makes the new dispatcher adopt the groups */
+  /**
+   * Updates the escalations for a new configuration.
+   * @param adoptGroups makes the new dispatcher adopt the groups
+   */
   regroup(adoptGroups: () => void): void {
     const before = [...this.#groups.values()]
     adoptGroups()

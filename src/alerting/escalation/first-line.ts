@@ -51,7 +51,10 @@ export class FirstLine {
     return this.#bypass
   }
 
-  /** Call this at each flush. @param delivered settles when the first line has accepted or refused the notification */
+  /**
+   * Call this at each flush.
+   * @param delivered settles when the first line has accepted or refused the notification
+   */
   flushed(delivered: Promise<unknown>): void {
     // The steps do not wait for a first line that is failing.
     if (!this.#targets().every(({ activity }) => activity?.nextAttempt))

@@ -114,8 +114,8 @@ export class GroupWaits {
   }
 
   /**
-   * Brings all waits up to date, and yields in between. @param flushed the group's own notification, if it is being
-   * flushed
+   * Brings all waits up to date, and yields in between.
+   * @param flushed the group's own notification, if it is being flushed
    */
   *observe(now: Instant, flushed: Notification | undefined): Generator<void, Findings, void> {
     const { acknowledgements, bus } = this.#sources

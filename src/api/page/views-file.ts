@@ -118,7 +118,10 @@ export const viewsFile = object(
   },
 )
 
-/** Parses the file. @throws a ConfigError that lists all problems */
+/**
+ * Parses the file.
+ * @throws a ConfigError that lists all problems
+ */
 export function parseViews(source: string, file: string): WireViews {
   const {
     banner,

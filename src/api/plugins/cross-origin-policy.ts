@@ -15,8 +15,8 @@ export class CrossOriginPolicy {
   readonly #allowsAll: boolean
 
   /**
-   * @param pattern a regular expression that must match the whole origin; undefined allows no other origin @throws
-   * RegexpSyntaxError
+   * @param pattern a regular expression that must match the whole origin; undefined allows no other origin
+   * @throws RegexpSyntaxError
    */
   constructor(pattern: string | undefined) {
     this.#allowedOrigins = pattern === undefined ? undefined : new Regexp(pattern)

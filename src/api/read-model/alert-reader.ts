@@ -110,7 +110,10 @@ export class AlertReader {
     return this.#caches.evaluator.receivers(cached, this.#versions).names
   }
 
-  /** Serializes one alert. @param mutedBy the time intervals that mute the alert's group */
+  /**
+   * Serializes one alert.
+   * @param mutedBy the time intervals that mute the alert's group
+   */
   toJson(cached: CachedAlert, receivers: readonly string[], mutedBy: readonly string[] = []): string {
     const status = this.#status(cached, stringsJson(mutedBy))
     return this.#caches.serializer.toJson(cached.alert, receiversJson(receivers), status)

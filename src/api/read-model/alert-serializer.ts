@@ -44,7 +44,10 @@ export class AlertSerializer {
   #buffer = Buffer.alloc(0)
   #used = 0
 
-  /** @param receivers a JSON array @param status a JSON object */
+  /**
+   * @param receivers a JSON array
+   * @param status a JSON object
+   */
   toJson(alert: Alert, receivers: string, status: string): string {
     const { labels, annotations, startsAt, endsAt, updatedAt, generatorURL } = alert
     return `{"annotations":${this.#object(annotations)},"endsAt":"${formatMillis(endsAt)}","fingerprint":"${labels.fingerprint}","receivers":${receivers},"startsAt":"${formatMillis(startsAt)}","status":${status},"updatedAt":"${formatMillis(updatedAt)}",${this.#generatorURL(generatorURL)}"labels":${this.#object(labels)}}`
@@ -117,8 +120,8 @@ export function receiversJson(names: readonly string[]): string {
 }
 
 /**
- * The status of an alert as JSON. @param mutedBy the time intervals that mute the alert's group, serialized by
- * `stringsJson`
+ * The status of an alert as JSON.
+ * @param mutedBy the time intervals that mute the alert's group, serialized by `stringsJson`
  */
 export function statusJson(
   { silencedBy, inhibitedBy }: { readonly silencedBy: readonly string[]; readonly inhibitedBy: readonly string[] },

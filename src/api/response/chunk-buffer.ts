@@ -35,7 +35,10 @@ export class ChunkBuffer {
     return this.#length < chunkLength ? none : [this.flush()]
   }
 
-  /** Returns the buffered parts as one chunk. @param last a final part to append */
+  /**
+   * Returns the buffered parts as one chunk.
+   * @param last a final part to append
+   */
   flush(last?: BodyPart): BodyPart {
     const parts = this.#parts
     if (last !== undefined) parts.push(last)

@@ -20,8 +20,7 @@ export class BodyBuffer {
 
   /**
    * @param maxSize the size of the whole body, or the maximum size if the size is unknown. A large maximum costs no
-   * memory, because the
-   *   system provides memory only for bytes that are written.
+   * memory, because the system provides memory only for bytes that are written.
    */
   constructor(maxSize: number) {
     this.#maxSize = maxSize
@@ -32,7 +31,8 @@ export class BodyBuffer {
   }
 
   /**
-   * Adds the next part, which must not be used afterwards. @throws RangeError if the body becomes larger than `maxSize`
+   * Adds the next part, which must not be used afterwards.
+   * @throws RangeError if the body becomes larger than `maxSize`
    */
   add(part: Buffer): void {
     if (this.#size + part.length > this.#maxSize) throw new RangeError('the body is larger than announced')

@@ -58,7 +58,10 @@ async function parseTexts(
   return { ok: true, value: result.matchers.map(({ type, name, value }) => Matcher.lazy(type, name, value)) }
 }
 
-/** @param text a Go string @throws RegexpSyntaxError */
+/**
+ * @param text a Go string
+ * @throws RegexpSyntaxError
+ */
 function parseName(text: string): Matcher {
   const pattern = text.toWellFormed()
   if (pattern === text) return new Matcher('=~', 'name', text)

@@ -38,8 +38,8 @@ async function sendRaw(socket: Socket, text: string): Promise<string> {
 }
 
 /**
- * Sends a request over HTTP/2. Returns its status, or the error that ends it. @param body undefined for a body that
- * never ends
+ * Sends a request over HTTP/2. Returns its status, or the error that ends it.
+ * @param body undefined for a body that never ends
  */
 async function sendHttp2(port: number, headers: OutgoingHttpHeaders, body: string | undefined): Promise<string> {
   const session = connectHttp2(`https://127.0.0.1:${port}`, { ca: authority.cert })

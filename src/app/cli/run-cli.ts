@@ -23,8 +23,7 @@ export type Program = 'tocsin' | 'amtool'
 /**
  * Runs the server or a command. Resolves with the exit code.
  * @param argv the arguments without the program's name. `amtool` as the first one makes the rest a command line of
- * amtool.
- *   `alertmanager --version` prints the version under that name.
+ * amtool. `alertmanager --version` prints the version under that name.
  */
 export async function runCli(argv: readonly string[], io: CliIo): Promise<number> {
   if (argv.join(' ') === 'alertmanager --version') return showVersion('alertmanager', io)

@@ -22,7 +22,10 @@ export function endOfSilence(period: {
   return endsAt
 }
 
-/** Returns the end of a period in RFC 3339 format. @param period.duration the value of --duration */
+/**
+ * Returns the end of a period in RFC 3339 format.
+ * @param period.duration the value of --duration
+ */
 export function afterStart({ startsAt, duration }: { readonly startsAt: string; readonly duration: string }): string {
   const length = readTypedDuration(duration) ?? 0
   if (length > 0) return wireTime(Date.parse(startsAt) + length)

@@ -2,21 +2,17 @@
 // deliver, and all of them follow the same rules:
 //
 // - The members have an order for each notification. The first one attempts at once. The others wait until the
-// notification log says that the
-//   receiver was notified.
+//   notification log says that the receiver was notified.
 // - A member reports each attempt when it begins and for as long as it takes, and the others keep waiting.
 // - A member that hears of no attempt requests the turn. The first one grants it unless it is attempting: its group may
-// be flushed later, or it
-//   may be shutting down.
+//   be flushed later, or it may be shutting down.
 // - After a failure, it is the turn of the next member, as soon as the pause before the retry has passed. A receiver
-// that only one member can
-//   reach is therefore still notified, and all members together make only as many attempts as a single instance would.
+//   that only one member can reach is therefore still notified, and all members together make only as many attempts as
+//   a single instance would.
 // - When an integration accepts a notification after a failure, it probably works again. Its other notifications that
-// have failed are then
-//   attempted at once.
+//   have failed are then attempted at once.
 // - If the member whose turn it is does not answer, or has not attempted within the peer timeout, the next one
-// attempts. A lost report can
-//   therefore cause a duplicate notification, but never a missing one.
+//   attempts. A lost report can therefore cause a duplicate notification, but never a missing one.
 //
 // Alertmanagers do not report their attempts. If one of them is a member, all members use Alertmanager's order: they
 // are sorted by name, and each of them waits for `--cluster.peer-timeout` times its position. The gossip of an
@@ -312,8 +308,8 @@ export class GossipTurns implements Turns {
   }
 
   /**
-   * Returns how much longer this member has to wait. 0 or less if it may attempt now. @param since when it began to
-   * wait
+   * Returns how much longer this member has to wait. 0 or less if it may attempt now.
+   * @param since when it began to wait
    */
   #delay(key: string, since: Instant): Duration {
     const { self, peerTimeout } = this.#options

@@ -20,7 +20,10 @@ export interface PeerConnectionOptions {
   readonly clock: Clock
   /** Rejects if the member does not accept the connection. */
   readonly connect: () => Promise<Duplex>
-  /** Called whenever the connection was opened. @param hasGap whether earlier messages may have got lost */
+  /**
+   * Called whenever the connection was opened.
+   * @param hasGap whether earlier messages may have got lost
+   */
   readonly onOpen: (hasGap: boolean) => void
   /** Called when an open connection has ended, unless `close` or `destroy` has ended it. */
   readonly onBroken: () => void

@@ -38,7 +38,10 @@ export interface TocsinChannelOptions extends ClusterContext {
   /** The tables that only Tocsins share. */
   readonly tables: readonly SharedTable[]
   readonly onReports: (reports: readonly AttemptReport[]) => void
-  /** Called when the connection to a member was opened. @param hasGap whether the member may have missed messages */
+  /**
+   * Called when the connection to a member was opened.
+   * @param hasGap whether the member may have missed messages
+   */
   readonly onConnected: (member: Member, hasGap: boolean) => void
   /** Called when the connection to a member has ended unexpectedly. */
   readonly onDisconnected: (member: Member) => void

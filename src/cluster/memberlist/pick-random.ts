@@ -1,7 +1,8 @@
 // Picks members at random.
 
 /**
- * Returns up to `count` different items in random order. @param random returns numbers from 0 up to but not including 1
+ * Returns up to `count` different items in random order.
+ * @param random returns numbers from 0 up to but not including 1
  */
 export function pickRandom<T>(items: readonly T[], count: number, random: () => number): T[] {
   const rest = [...items]

@@ -1,19 +1,16 @@
 // Decides which member makes the next attempt to notify: the first one that claims it in the database.
 //
 // - A claim holds for one attempt. Its holder prolongs the claim for as long as the attempt takes, and releases it
-// afterwards. If the holder
-//   crashes, the claim ends after a few seconds.
+//   afterwards. If the holder crashes, the claim ends after a few seconds.
 // - The notification log is written before a claim is released. The member that gets the claim next receives the new
-// log entry together with
-//   the claim, so it does not send the same notification again.
+//   log entry together with the claim, so it does not send the same notification again.
 // - After a failure, no member gets the claim until the pause has elapsed. Then those that have not attempted yet come
-// first, because a receiver
-//   may be reachable from only one member. If the integration has accepted another notification by then, the pause ends early.
+//   first, because a receiver may be reachable from only one member. If the integration has accepted another
+//   notification by then, the pause ends early.
 // - If the members are also peers, they take turns as peers do, and the member whose turn it is claims the attempt. So
-// members without the
-//   database, and Alertmanagers, which never have it, do not notify as well.
+//   members without the database, and Alertmanagers, which never have it, do not notify as well.
 // - While the database is unavailable, the peers decide alone. Without peers, the members that were last seen take
-// turns.
+//   turns.
 
 import type { Turns } from '../../alerting/pipeline/turns.ts'
 import { type Duration, type Instant, millisecond, second } from '../../model/time/instant.ts'

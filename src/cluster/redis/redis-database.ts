@@ -5,9 +5,9 @@
 // - `versions:KIND` and `rows:KIND`: two hashes with the versions and the bytes of the shared rows
 // - `log`: a stream with the key and the version of each changed row
 // - `claim:HASH`: which member makes the attempts for a notification. HASH is the hash of the notification's key in the
-// notification log.
+//   notification log.
 // - `recovery:HASH`: when an integration has last accepted a notification after a failure. HASH is the hash of the
-// integration.
+//   integration.
 //
 // All methods reject with the error of the connection.
 

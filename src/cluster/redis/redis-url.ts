@@ -3,7 +3,7 @@
 //
 // - With `redis:`, the host is a single server. With `redis+cluster:`, the hosts are some nodes of a Redis Cluster.
 // - With `redis+sentinel:`, the hosts are sentinels. The name of the primary follows the hosts, and the number of the
-// database may follow it.
+//   database may follow it.
 // - `rediss:`, `rediss+cluster:` and `rediss+sentinel:` use TLS.
 
 import { type HostPort, splitHostPort } from '../../formats/go/host-port.ts'

@@ -87,7 +87,10 @@ export class DeadLetterStore implements Disposable {
     return this.#records.values().sort((one, other) => other.refusedAt - one.refusedAt)
   }
 
-  /** Deletes a dead letter without sending it. @param author the authenticated user who asks for it */
+  /**
+   * Deletes a dead letter without sending it.
+   * @param author the authenticated user who asks for it
+   */
   discard(letter: DeadLetter, author: string | undefined): RecordWrite {
     this.#report(letter, { action: 'discarded', author })
     return this.#records.delete(letter.id)

@@ -24,7 +24,10 @@ export interface LinkedAlerts {
   readonly messages: readonly LogEntry[]
 }
 
-/** Yields to the event loop as needed. @param link the last part of the path of the link */
+/**
+ * Yields to the event loop as needed.
+ * @param link the last part of the path of the link
+ */
 export async function findLinkedAlerts(link: string, sources: LinkSources): Promise<LinkedAlerts> {
   const { clock, scheduler, coordinator } = sources
   const budget = scheduler.startJob()

@@ -14,7 +14,10 @@ import { maxListed, type WireResolvedAlert } from './schema.ts'
 /** How many messages of a group are read from the history. */
 const maxMessages = 20
 
-/** Returns the alerts with the latest end first. @param history undefined if it is switched off */
+/**
+ * Returns the alerts with the latest end first.
+ * @param history undefined if it is switched off
+ */
 export async function findResolvedAlerts(
   link: string,
   sources: LinkSources,

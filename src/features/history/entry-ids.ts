@@ -7,8 +7,8 @@ const entriesPerInstance = 1e11
 const instances = 90_000
 
 /**
- * Returns the number from which an instance counts its ids. @param digest an integer that identifies the instance, and
- * survives a restart
+ * Returns the number from which an instance counts its ids.
+ * @param digest an integer that identifies the instance, and survives a restart
  */
 export function idBaseFor(digest: number): number {
   return (1 + (digest % instances)) * entriesPerInstance

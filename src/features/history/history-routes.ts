@@ -303,7 +303,10 @@ export function wireEntry(entry: StoredEntry): WireHistoryEntry {
   return { ...wire, text: historyText(wire) }
 }
 
-/** Like `wireEntry`, for a person to read. @param names a result of `nameCauses` */
+/**
+ * Like `wireEntry`, for a person to read.
+ * @param names a result of `nameCauses`
+ */
 export function namedEntry(entry: StoredEntry, names: CauseNames = new Map()): WireHistoryEntry {
   const { by = [] } = entry.details ?? {}
   const byNames = names.get(entry.id)

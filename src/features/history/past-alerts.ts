@@ -84,7 +84,10 @@ function describe(
   }
 }
 
-/** Counts the labels of the newest alerts. @param near texts whose words also find older alerts */
+/**
+ * Counts the labels of the newest alerts.
+ * @param near texts whose words also find older alerts
+ */
 export function countPastLabels(database: Database.Database, near: readonly string[]): WirePastLabels {
   const rows = new Map<number, AlertRow>()
   for (const row of newestAlerts(database, undefined).take(maxCounted.newest)) rows.set(row.id, row)

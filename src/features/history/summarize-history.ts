@@ -183,7 +183,10 @@ function durationsOf(durations: readonly Duration[]): Pick<IntegrationSummary, '
   return median === undefined || longest === undefined ? {} : { medianTime: median, longestTime: longest }
 }
 
-/** Returns the largest number of `times` that lie within one hour. @param times newest first */
+/**
+ * Returns the largest number of `times` that lie within one hour.
+ * @param times newest first
+ */
 export function mostWithinAnHour(times: readonly Instant[]): number {
   let most = 0
   let newest = 0

@@ -39,8 +39,7 @@ export type CloneableRouteLabels = Omit<RenderedRouteLabels, 'labels'> & { reado
  * - a list of CloneableAlert that begins with the alert at the position `from`. It has only some of the alerts, so that
  *   copying them does not block the event loop of the main thread
  * - the result of RequestInput.readFile. The main thread reads the file, because it must know the file's secrets to
- * remove
- *   them from errors
+ *   remove them from errors
  */
 export type ComposeRequest =
   | { readonly want: 'configuration' }

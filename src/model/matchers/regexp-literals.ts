@@ -37,7 +37,10 @@ function parse(source: string): Alternatives {
   return tokens.length === 0 ? alternatives : [[]]
 }
 
-/** Reads up to the end of a group. @param tokens the next one is the last */
+/**
+ * Reads up to the end of a group.
+ * @param tokens the next one is the last
+ */
 function readAlternatives(tokens: string[]): Alternatives {
   let atoms: Atom[] = []
   const alternatives = [atoms]

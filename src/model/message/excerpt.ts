@@ -239,7 +239,10 @@ class Space {
     if (texts[index] !== '' && (source.texts[index]?.length ?? 0) > part.max) this.#cut.push({ texts, index, part })
   }
 
-  /** Returns a part as it is written, or '' if there is no room. @param replaced the text whose place it takes */
+  /**
+   * Returns a part as it is written, or '' if there is no room.
+   * @param replaced the text whose place it takes
+   */
   #take(part: Part, replaced = ''): string {
     const isNeeded =
       part.kind === 'link' ? part.link.text === 'Acknowledge' : part.kind === 'name' && !this.sections[0]?.names[0]

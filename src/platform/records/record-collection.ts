@@ -91,7 +91,10 @@ export class RecordCollection<T> {
     return write(key, { json, validUntil: Math.min(expiresAt, never) }, options)
   }
 
-  /** Deletes a record. Does nothing if there is none. @param tombstoneAge in place of that of the format */
+  /**
+   * Deletes a record. Does nothing if there is none.
+   * @param tombstoneAge in place of that of the format
+   */
   async delete(key: string, tombstoneAge?: Duration): RecordWrite {
     return this.#records.has(key) ? this.#options.write(key, { json: '', validUntil: 0 }, { tombstoneAge }) : undefined
   }

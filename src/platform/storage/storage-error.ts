@@ -35,7 +35,10 @@ export class StorageError extends Error {
 /** The codes for errors of SQLite and of the file system. */
 type SystemErrorCode = Extract<StorageErrorCode, 'in use' | 'full' | 'unwritable' | 'corrupt'>
 
-/** Returns the error for data whose format only a later Tocsin knows. @param subject names the file */
+/**
+ * Returns the error for data whose format only a later Tocsin knows.
+ * @param subject names the file
+ */
 export function newerFormatError(
   subject: string,
   { format, supported }: { readonly format: number; readonly supported: number },

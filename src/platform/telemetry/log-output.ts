@@ -8,7 +8,10 @@ import type { LogSink } from './logger.ts'
 export interface DescriptorWriter {
   /** Writes as many bytes as the descriptor accepts. `done` receives the number of bytes written, or the error. */
   write(data: Buffer, done: (error: NodeJS.ErrnoException | null, written: number) => void): void
-  /** Writes synchronously, and returns the number of bytes written. @throws the errors of node:fs */
+  /**
+   * Writes synchronously, and returns the number of bytes written.
+   * @throws the errors of node:fs
+   */
   writeSync(data: Buffer): number
 }
 

@@ -29,7 +29,10 @@ type ControlFlow = 'break' | 'continue' | undefined
 /** Receives a text in parts. */
 export type WriteText = (part: string) => void
 
-/** Executes a template, and returns its output. @throws a TemplateError, also if the template would never end */
+/**
+ * Executes a template, and returns its output.
+ * @throws a TemplateError, also if the template would never end
+ */
 export function execute(execution: Execution): string {
   let text = ''
   executeInParts(execution, (part) => {

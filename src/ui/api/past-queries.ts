@@ -23,8 +23,8 @@ export function usePastAlerts(matchers: readonly Matcher[]) {
 const maxParameters = 6000
 
 /**
- * The labels of past alerts. While they are being fetched, the result is the previous one. @param near texts that also
- * find old alerts
+ * The labels of past alerts. While they are being fetched, the result is the previous one.
+ * @param near texts that also find old alerts
  */
 export function usePastLabels(near: readonly string[]) {
   const { client } = useServices()

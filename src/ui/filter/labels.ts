@@ -22,7 +22,10 @@ export function sortedLabels(labels: Labels): readonly Label[] {
   return byImportance(Object.keys(labels)).map((name) => [name, labelOf(labels, name)])
 }
 
-/** Adapts a plain object to the functions of the model. @param ignored names that are not listed */
+/**
+ * Adapts a plain object to the functions of the model.
+ * @param ignored names that are not listed
+ */
 export function namedValues(labels: Labels, ignored: readonly string[] = []): NamedValues {
   return { names: Object.keys(labels).filter((name) => !ignored.includes(name)), get: (name) => labelOf(labels, name) }
 }

@@ -37,8 +37,8 @@ export function formatNotificationSettings(all: NotificationsByView): string {
 }
 
 /**
- * Parses the text in the browser's storage. Replaces invalid settings by their defaults. @throws if the text is not a
- * list of pairs
+ * Parses the text in the browser's storage. Replaces invalid settings by their defaults.
+ * @throws if the text is not a list of pairs
  */
 export function parseNotificationSettings(text: string | null): NotificationsByView {
   const stored = new Map<string, unknown>(JSON.parse(text ?? '[]'))

@@ -218,7 +218,10 @@ receivers: [{ name: team, webhook_configs: [{ url: '${receiver.url}' }] }]
     return (await this.#request(machine, path)).json()
   }
 
-  /** Creates a silence. Resolves with its id. @param duration in milliseconds */
+  /**
+   * Creates a silence. Resolves with its id.
+   * @param duration in milliseconds
+   */
   async silence(machine: Machine, alertname: string, duration = 3_600_000): Promise<string> {
     const response = await this.#request(machine, '/api/v2/silences', {
       matchers: [{ name: 'alertname', value: alertname, isRegex: false }],

@@ -59,7 +59,10 @@ export class Installation {
     }
   }
 
-  /** Plays a day, which ends with a reload and a look at the web page. @param directory that of the server */
+  /**
+   * Plays a day, which ends with a reload and a look at the web page.
+   * @param directory that of the server
+   */
   async playDay(server: Server, directory: string): Promise<void> {
     for (let count = 0; count < 24; count++) await this.#playHour(server)
     await this.#stage.files(this.#configuration, directory)

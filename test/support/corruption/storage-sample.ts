@@ -140,7 +140,10 @@ function locate(
   return { table, row, extents: extentsWith(mark, files) }
 }
 
-/** Every extent that contains a text. @throws when there is none */
+/**
+ * Every extent that contains a text.
+ * @throws when there is none
+ */
 export function extentsWith(mark: string, files: ReadonlyMap<string, Buffer>): readonly Extent[] {
   const extents = [...files].flatMap(([file, bytes]) => extentsInFile(mark, file, bytes))
   if (extents.length === 0) throw new Error(`${mark} is in no file`)

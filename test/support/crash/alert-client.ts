@@ -87,7 +87,10 @@ export class AlertClient {
     }
   }
 
-  /** Acknowledged alerts whose status the server has lost. @param listed the labels `n` of the alerts that it lists */
+  /**
+   * Acknowledged alerts whose status the server has lost.
+   * @param listed the labels `n` of the alerts that it lists
+   */
   lost(listed: ReadonlySet<string>): readonly string[] {
     return [...this.#alerts.values()]
       .filter(

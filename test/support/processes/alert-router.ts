@@ -115,7 +115,10 @@ function programOf(kind: RouterKind): readonly string[] {
   return serverCommand
 }
 
-/** As scripts/start and the image start it. @param main dist/main.js of any build */
+/**
+ * As scripts/start and the image start it.
+ * @param main dist/main.js of any build
+ */
 export function tocsinCommand(main: string): readonly string[] {
   const allocator = ['MALLOC_ARENA_MAX=2', 'MALLOC_MMAP_THRESHOLD_=262144', 'MALLOC_TRIM_THRESHOLD_=1048576']
   return ['env', ...allocator, nodeExecutable, '--max-semi-space-size=8', main]

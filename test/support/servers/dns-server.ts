@@ -17,8 +17,7 @@ export interface DnsServer extends AsyncDisposable {
 
 /**
  * @param answer the addresses for a query such as `A db.example.org`; none for a name that exists without such a
- * record; 'unknown' for a
- *   name that does not exist (NXDOMAIN); 'silent' for no answer at all
+ * record; 'unknown' for a name that does not exist (NXDOMAIN); 'silent' for no answer at all
  * @param options.ttl of all records, in seconds
  * @param options.host an address of loopback
  * @param options.port 0 for any

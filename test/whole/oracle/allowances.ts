@@ -64,7 +64,10 @@ export function neededFor(lateness: number, delays: Delays): readonly AllowanceN
   return delays.flatMap(([name, length], index) => (length > 0 && sumOf(delays.slice(0, index)) < lateness ? name : []))
 }
 
-/** Returns a line for each allowance. @param uses the names that each seed has used */
+/**
+ * Returns a line for each allowance.
+ * @param uses the names that each seed has used
+ */
 export function allowanceTable(uses: readonly { isNight: boolean; names: readonly AllowanceName[] }[]): string {
   const line = (name: string, row: string, ...counts: (number | string)[]) =>
     `${name.padEnd(40)}${row.padEnd(14)}${counts.map((count) => `${count}`.padStart(8)).join('')}\n`

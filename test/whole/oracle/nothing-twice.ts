@@ -299,7 +299,10 @@ function isNewsAgain(
   )
 }
 
-/** A view in which a heartbeat is in doubt equals no other. @param alert leaves out the alerts of other groups */
+/**
+ * A view in which a heartbeat is in doubt equals no other.
+ * @param alert leaves out the alerts of other groups
+ */
 function stateOf({ from, firing, mayFire, silenced, isQuiet, setup, episodes }: View, alert?: string): string {
   const counts = (other: string) =>
     alert === undefined || areGrouped(setup, alert, other) || (setup.inhibits && other === 'DatabaseDown')

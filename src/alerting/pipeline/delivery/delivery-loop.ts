@@ -7,17 +7,16 @@
 // - idle: there is nothing to deliver. `notify` starts the loop, which then goes to comparing.
 // - comparing: the loop compares the notification with the integration's entry in the notification log. If the
 //   integration has already been notified of everything, the loop settles the notification and goes back to idle. If
-//   there are alerts to send, the loop takes a place in the queue of the service and goes to sending. If the place has to wait,
-//   it goes to waiting or to paused. If there are no alerts to send but the log entry has to change, it goes to recording. It also
-//   goes to recording if a rate limit holds the alerts for a digest.
+//   there are alerts to send, the loop takes a place in the queue of the service and goes to sending. If the place has
+//   to wait, it goes to waiting or to paused. If there are no alerts to send but the log entry has to change, it goes
+//   to recording. It also goes to recording if a rate limit holds the alerts for a digest.
 // - awaiting its turn: in a cluster, another instance may have the turn to notify. After the wait, the loop compares
-// again.
-//   By then, the notification log says whether another instance has notified.
+//   again. By then, the notification log says whether another instance has notified.
 // - waiting: the loop waits in the queue of the service, for another loop's attempt with the same alerts, or until the
 //   present state of the alerts can be read. Then it compares again.
 // - paused: the loop waits in the queue of a service that is paused. That counts as a failed attempt, so the
-// notification is reported as delayed,
-//   and another instance may take the turn. Once its place is admitted, the loop compares again.
+//   notification is reported as delayed, and another instance may take the turn. Once its place is admitted, the loop
+//   compares again.
 // - sending: one attempt is under way. After a success, the loop goes to recording. After a failure that may be
 //   temporary, it goes to backing off. After any other failure, it gives up the notification and goes back to
 //   comparing. The next flush of the group tries again.

@@ -142,7 +142,10 @@ export class DeliveryLoops {
     return this.#findSender(integration)?.sendResolved
   }
 
-  /** Returns the integrations to which a notification goes. @param group undefined if the group does not exist */
+  /**
+   * Returns the integrations to which a notification goes.
+   * @param group undefined if the group does not exist
+   */
   targetsOf(notification: Notification, group: GroupHandle | undefined): readonly Target[] {
     const loops = (group && this.#loops.get(group)) ?? []
     return this.#sendersFor(notification).map(({ ref: integration, sendResolved }) => ({

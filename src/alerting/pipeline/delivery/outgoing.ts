@@ -105,8 +105,8 @@ export class Outgoing {
   }
 
   /**
-   * Returns a promise if `refresh` or `isNeedless` cannot answer yet. @param isFailing whether the last attempt has
-   * failed
+   * Returns a promise if `refresh` or `isNeedless` cannot answer yet.
+   * @param isFailing whether the last attempt has failed
    */
   prepare(isFailing: boolean): Promise<unknown> | undefined {
     const readsAlerts = this.#followsAlerts || this.#isEscalatingRetry(isFailing)

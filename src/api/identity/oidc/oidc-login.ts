@@ -48,7 +48,10 @@ export class OidcLogin {
     this.#provider = new OpenIdProvider({ config, clock, client, verifier: this.#verifier })
   }
 
-  /** Begins a login. @param returnTo the route of the page to show afterwards, such as `#/silences` */
+  /**
+   * Begins a login.
+   * @param returnTo the route of the page to show afterwards, such as `#/silences`
+   */
   async begin(returnTo: string, cookieHeader: string | undefined): Promise<Navigation | AuthenticationFailure> {
     const { secrets, cookies } = this.#pending.begin(returnTo, cookieHeader)
     return this.#provider

@@ -27,7 +27,10 @@ const maxMatchers = 1000
 /** encoding/json first decodes a silence into an anonymous struct, which Go's error messages describe by this text. */
 const firstStruct = 'value of type struct { ID string "json:\\"id,omitempty\\"" }'
 
-/** Parses and validates a posted silence. @param body the decoded JSON */
+/**
+ * Parses and validates a posted silence.
+ * @param body the decoded JSON
+ */
 export function parsePostedSilence(body: unknown): Parsed<SilenceInput> {
   if (body !== null && !isJsonObject(body)) return invalidBody('silence', unmarshalTypeError(body, firstStruct))
   const silence = withExactKeys(body ?? {}, silenceFields)

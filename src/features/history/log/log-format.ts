@@ -1,8 +1,8 @@
 // The log of the history: batches that are on disk, but not in the database yet. It is a series of files beside the
 // database, each a series of frames.
 //
-//   frame     size and CRC-32 of the rest (uint32 each), first id (float64), number of entries, size of the repetitions (uint32 each),
-//             the repetitions in JSON, the entries (batch-format.ts) compressed with Brotli
+//   frame     size and CRC-32 of the rest (uint32 each), first id (float64), number of entries, size of the repetitions
+//             (uint32 each), the repetitions in JSON, the entries (batch-format.ts) compressed with Brotli
 //
 // A file begins with a frame without entries, so even the log of a quiet server says which id comes next. Another
 // format needs another file name.
@@ -29,7 +29,10 @@ export function logFile(database: string, number: number): string {
   return `${database}-log.${number}`
 }
 
-/** Returns the files of the log in their order. @param names all names in the folder of the database */
+/**
+ * Returns the files of the log in their order.
+ * @param names all names in the folder of the database
+ */
 export function logFilesAmong(
   names: readonly string[],
   database: string,

@@ -2,7 +2,8 @@
 // notification of a storm.
 //
 //   entry     time (float64), kind (text), and then an alert or fields
-//   alert     -2 (int32), fingerprint, startsAt, endsAt (texts), names and values of the labels and of the annotations (lists)
+//   alert     -2 (int32), fingerprint, startsAt, endsAt (texts), names and values of the labels and of the
+//             annotations (lists)
 //   fields    EntryFields in JSON, payload (texts)
 //   text      size in bytes (int32), UTF-8
 //   list      length (int32), texts

@@ -38,8 +38,8 @@ export function changeRoutes(root: Route, { matchers, settings }: RouteChange): 
 }
 
 /**
- * Returns what to write into the configuration for the same change, from the bottom of the file to its top. @param text
- * that of the main file
+ * Returns what to write into the configuration for the same change, from the bottom of the file to its top.
+ * @param text that of the main file
  */
 export function routeEdits({ matchers, settings }: RouteChange, text: string): readonly WireRouteEdit[] {
   const edits = Array.from(settings, ([route, setting]) => {

@@ -131,8 +131,8 @@ export class SimulationWorkers implements AsyncDisposable {
   }
 
   /**
-   * Also rejects if the configuration is invalid, or lacks the receiver. @param text undefined for the configuration in
-   * force. An upload gets none of its secrets
+   * Also rejects if the configuration is invalid, or lacks the receiver.
+   * @param text undefined for the configuration in force. An upload gets none of its secrets
    */
   preview(query: PreviewQuery, text: string | undefined, signal: AbortSignal): Promise<WirePreview> {
     const { config, externalURL, clock } = this.#options

@@ -133,9 +133,9 @@ function walOf(path: string, pageSize = 0): WalFile {
 /**
  * Returns the states of a database in which to look for rows:
  * - All frames: in a damaged log, a frame may be valid although its checksum does not match, because a checksum
- * includes that of the previous frame.
+ *   includes that of the previous frame.
  * - Only the frames whose checksums match: if the newest version of a page is damaged, an older version may be
- * readable.
+ *   readable.
  * - No frames, when the frames may be older than the database file.
  */
 function viewsOf({ frames, mayBeOutdated, laterPages, damage }: WalFile): readonly View[] {

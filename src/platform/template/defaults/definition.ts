@@ -18,7 +18,8 @@ export function alias(name: string, of: string): string {
 }
 
 /**
- * Includes another template. @param data the data of the included template, by default that of the including template
+ * Includes another template.
+ * @param data the data of the included template, by default that of the including template
  */
 export function call(name: string, data = '.'): string {
   return `{{ template "${name}" ${data} }}`

@@ -19,8 +19,8 @@ export function encodeBase64(text: string): string {
 }
 
 /**
- * Decodes a text, and ignores line breaks in it. @throws an Error with Go's message, which has the position of the
- * invalid byte
+ * Decodes a text, and ignores line breaks in it.
+ * @throws an Error with Go's message, which has the position of the invalid byte
  */
 export function decodeBase64(text: string): string {
   const input = bytesOf(text)

@@ -11,8 +11,8 @@ const second = 1_000_000_000n
 const smallUnits = ['m', 'u', 'n', 'p', 'f', 'a', 'z', 'y'] as const
 
 /**
- * Formats seconds, which can be a number, a numeric string or a Go duration. @throws an Error if the value has another
- * type
+ * Formats seconds, which can be a number, a numeric string or a Go duration.
+ * @throws an Error if the value has another type
  */
 export function humanizeDuration(value: Value): string {
   const seconds = secondsIn(value)

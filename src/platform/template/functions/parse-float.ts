@@ -5,7 +5,10 @@ import { goQuote } from '../../../formats/go/text/quote.ts'
 const decimal = /^[+-]?(?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:[eE][+-]?[0-9]+)?$/
 const hexadecimal = /^([+-]?)0[xX]([0-9a-fA-F]*)(?:\.([0-9a-fA-F]*))?[pP]([+-]?[0-9]+)$/
 
-/** Parses decimal and hexadecimal numbers, `inf` and `nan`. @throws an Error with Go's message */
+/**
+ * Parses decimal and hexadecimal numbers, `inf` and `nan`.
+ * @throws an Error with Go's message
+ */
 export function parseFloat64(text: string): number {
   const special = /^([+-]?)(?:inf|infinity)$/i.exec(text)
   if (special !== null) return special[1] === '-' ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY

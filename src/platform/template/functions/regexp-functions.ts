@@ -73,7 +73,10 @@ class PatternCache<T> {
   }
 }
 
-/** Compiles a pattern whose groups are needed. @throws an Error with the message of Go's regexp.MustCompile */
+/**
+ * Compiles a pattern whose groups are needed.
+ * @throws an Error with the message of Go's regexp.MustCompile
+ */
 function compileReplacement(source: string): RE2JS {
   try {
     validateRegexp(source)

@@ -37,8 +37,7 @@ interface Templates {
  * Adds escapers to a template, so that it is safe to render as HTML. The template must not end inside a tag, a comment
  * or a script.
  * @returns a changed copy of the template and of the templates that it includes. A template that is included inside a
- * tag or a script has
- *   a derived name for that context.
+ * tag or a script has a derived name for that context.
  * @throws EscapeError
  */
 export function escapeTemplates({ tree, lookup }: Templates): Templates {

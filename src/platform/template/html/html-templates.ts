@@ -20,8 +20,8 @@ export class HtmlTemplates {
   }
 
   /**
-   * Parses a text and adds its escapers. @throws a TemplateError, which is an EscapeError if values cannot be escaped
-   * safely
+   * Parses a text and adds its escapers.
+   * @throws a TemplateError, which is an EscapeError if values cannot be escaped safely
    */
   parse(text: string): ParsedText {
     const parsed = this.#set.parseText(text)

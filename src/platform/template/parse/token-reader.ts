@@ -52,7 +52,10 @@ export class TokenReader {
     return token.kind === kind ? token : this.unexpected(token, context)
   }
 
-  /** Throws a TemplateError about a token. @param context the surrounding clause, for the message */
+  /**
+   * Throws a TemplateError about a token.
+   * @param context the surrounding clause, for the message
+   */
   unexpected(token: Token, context: string): never {
     if (token.kind === 'error') this.fail(token.value)
     return this.fail(`unexpected ${describeToken(token)} in ${context}`)

@@ -42,7 +42,10 @@ export function MenuButton({ label, button, variant = 'text', children }: MenuBu
   )
 }
 
-/** An item that opens another menu. @param props.value what is chosen there */
+/**
+ * An item that opens another menu.
+ * @param props.value what is chosen there
+ */
 export function Submenu({
   label,
   value,

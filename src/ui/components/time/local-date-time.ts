@@ -9,7 +9,10 @@ import type { TimeZone } from '../../settings/settings.ts'
 /** A later year has five digits, which the inputs do not take. People use this one for "forever". */
 const lastDateTime = Date.UTC(9999, 11, 31, 23, 59)
 
-/** Formats an instant as `2026-11-21T14:03`. @param zone `local`, `UTC` or a name such as `Asia/Tokyo` */
+/**
+ * Formats an instant as `2026-11-21T14:03`.
+ * @param zone `local`, `UTC` or a name such as `Asia/Tokyo`
+ */
 export function formatLocalDateTime(at: Instant, zone: string): string {
   const local =
     zone === 'local' ? at - new Date(at).getTimezoneOffset() * minute : localTimeOf(at, Location.parse(zone))

@@ -54,8 +54,8 @@ export function AcknowledgePage() {
 }
 
 /**
- * Leads to the Alerts page, and says how many of its groups need someone too. @param props.own the fingerprints of this
- * page's unanswered alerts
+ * Leads to the Alerts page, and says how many of its groups need someone too.
+ * @param props.own the fingerprints of this page's unanswered alerts
  */
 function OtherGroups({ own }: { readonly own: readonly string[] }) {
   const { data } = useGroups()

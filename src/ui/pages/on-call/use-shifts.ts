@@ -10,7 +10,10 @@ import { useServices } from '../../services.tsx'
 
 const overridesPath = 'api/tocsin/v1/overrides'
 
-/** The shifts of all rotas in a period. @param assumed lists them as if one member replaced another in this period */
+/**
+ * The shifts of all rotas in a period.
+ * @param assumed lists them as if one member replaced another in this period
+ */
 export function useShifts(from: Instant, to: Instant, assumed?: Readonly<Record<'replace' | 'by', string>>) {
   const query = new URLSearchParams({ from: new Date(from).toISOString(), to: new Date(to).toISOString(), ...assumed })
   return useRotaResource<readonly WireShift[]>(`api/tocsin/v1/shifts?${query}`)

@@ -28,7 +28,10 @@ const known: ReadonlyMap<string, AttributeContent> = new Map([
   ['style', 'css'],
 ])
 
-/** Returns the type of an attribute's value. @param name the attribute's name in lower case */
+/**
+ * Returns the type of an attribute's value.
+ * @param name the attribute's name in lower case
+ */
 export function attributeContent(name: string): AttributeContent {
   if (name.startsWith('xmlns:')) return 'url'
   // Attributes such as data-href and xlink:href are as dangerous as href, so the prefix is ignored.

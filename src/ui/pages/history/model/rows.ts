@@ -21,8 +21,8 @@ const failureKinds: readonly WireHistoryEntry['kind'][] = [
 ]
 
 /**
- * The failures of one group at one integration share a row, unless a success lies between them. @param entries newest
- * first
+ * The failures of one group at one integration share a row, unless a success lies between them.
+ * @param entries newest first
  */
 export function toRows(entries: readonly WireHistoryEntry[], zone: TimeZone): readonly HistoryRow[] {
   const days = Map.groupBy(entries, ({ at }) => formatDate(Date.parse(at), zone))

@@ -20,8 +20,8 @@ export function hasChoice(params: SearchParams): boolean {
 }
 
 /**
- * Returns the part of a draft that silences the alerts of a URL, and for a list or a group also later ones. @param data
- * a response with all alerts
+ * Returns the part of a draft that silences the alerts of a URL, and for a list or a group also later ones.
+ * @param data a response with all alerts
  */
 export function chosenDraft(
   params: SearchParams,

@@ -193,14 +193,14 @@ describe('the style', () => {
     expect(['app', 'api', 'features'].flatMap((folder) => placesOf(fields, join(sources, folder), {}))).toEqual([])
   })
 
-  test('only held-alert.ts reads from annotations how an alert has come, and the pipeline parses no key', () => {
+  test('only held-alert.ts reads from annotations how an alert has come, and the delivery parses no key', () => {
     const decoding = /annotations\.(?:get|has)\(|\boriginOfKey\(/
     const allowed = {
       'digests/held-alert.ts': 'it is the one that does',
       'digests/open-digests.ts': 'it loads its records',
       'fallbacks/fallback-notification.ts': 'it does not overwrite an annotation',
     }
-    expect(placesOf(decoding, join(sources, 'alerting/pipeline'), allowed)).toEqual([])
+    expect(placesOf(decoding, join(sources, 'alerting/delivery'), allowed)).toEqual([])
   })
 
   test('nothing mutable stands at module level', () => {

@@ -2,8 +2,8 @@
 // and the members of rotas.
 
 import type { Coordinator } from '../alerting/coordinator/coordinator.ts'
+import { firingMessage } from '../alerting/delivery/delivery-status.ts'
 import type { Group } from '../alerting/dispatch/group.ts'
-import { firingMessage } from '../alerting/pipeline/delivery/receipts.ts'
 import type { GroupView } from '../api/api-deps.ts'
 import type { Instant } from '../model/time/instant.ts'
 

@@ -1,6 +1,6 @@
 // The cluster of an instance that has no other instances.
 
-import { soleTurns } from '../alerting/pipeline/turns.ts'
+import { soleTurns } from '../alerting/delivery/turns.ts'
 import type { Cluster, ClusterMember } from './cluster.ts'
 
 /** @param self undefined when the flags disable clustering */

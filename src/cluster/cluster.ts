@@ -14,11 +14,11 @@
 //   and sends it.
 // - The cluster passes the rows that it receives to `merge`. Rows that were merged are not announced to the listener
 //   again.
-// - The delivery loop (src/alerting/pipeline/delivery/delivery-loop.ts) asks `turns` before each attempt to notify, and
+// - The delivery loop (src/alerting/delivery/retries/delivery-loop.ts) asks `turns` before each attempt to notify, and
 //   then compares the notification with the notification log again. After the attempt, it adds a row to the
 //   notification log, or reports the failure to `turns`.
 
-import type { Turns } from '../alerting/pipeline/turns.ts'
+import type { Turns } from '../alerting/delivery/turns.ts'
 import type { EventBus } from '../model/events/event-bus.ts'
 import type { Duration, Instant } from '../model/time/instant.ts'
 import type { Clock } from '../platform/event-loop/clock.ts'

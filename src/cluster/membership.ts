@@ -1,7 +1,7 @@
 // The cluster of this instance. It exists before the instance has joined, so that it can be passed to parts that are
 // created earlier.
 
-import type { Turns } from '../alerting/pipeline/turns.ts'
+import type { Turns } from '../alerting/delivery/turns.ts'
 import type { EventBus } from '../model/events/event-bus.ts'
 import { type Duration, type Instant, minute, second } from '../model/time/instant.ts'
 import { type Clock, every, type Timer } from '../platform/event-loop/clock.ts'

@@ -1,11 +1,11 @@
 // A notification: the alerts of a group at one flush, and why they are sent.
 
 import { type Alert, isResolvedAt } from './alert.ts'
+import { type Address, fallbackFor, keyOf, type Way } from './delivery-path.ts'
 import type { IntegrationRef } from './integration-name.ts'
 import type { LabelSet } from './labels/label-set.ts'
 import type { MessageStyle } from './message/message-style.ts'
 import type { Duration, Instant } from './time/instant.ts'
-import { type Address, fallbackFor, keyOf, type Way } from './way.ts'
 
 /**
  * Why a notification is sent. These texts are part of the payload, and are those of Alertmanager's notify/notify.go

@@ -3,10 +3,10 @@
 import type { SendResult } from '../../src/integrations/contract.ts'
 import type { Integration } from '../../src/integrations/integration.ts'
 import type { Alert } from '../../src/model/alert.ts'
+import { wayOfKey } from '../../src/model/delivery-path.ts'
 import { LabelSet } from '../../src/model/labels/label-set.ts'
 import type { Delivery, Notification } from '../../src/model/notification.ts'
 import { zeroTimestamp } from '../../src/model/time/instant.ts'
-import { wayOfKey } from '../../src/model/way.ts'
 
 /** An alert that started at noon. It fires, unless it is given another end. */
 export function deliveredAlert(

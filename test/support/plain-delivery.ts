@@ -1,6 +1,6 @@
 // For tests of delivery loops without rate limits, acknowledgements and an alert store.
 
-import type { OutgoingSources } from '../../src/alerting/pipeline/delivery/outgoing.ts'
+import type { OutgoingSources } from '../../src/alerting/delivery/retries/outgoing.ts'
 
 export const plainDelivery: Pick<
   OutgoingSources,

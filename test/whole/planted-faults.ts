@@ -18,7 +18,7 @@ interface PlantedFault {
 export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   'a rate limit allows one more': {
     seed: 18,
-    file: 'alerting/pipeline/digests/rate-limits.ts',
+    file: 'alerting/delivery/digests/rate-limits.ts',
     right: '>= limit.notifications',
     wrong: '> limit.notifications',
   },
@@ -30,25 +30,25 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   },
   'a repeat comes half an interval late': {
     seed: 19,
-    file: 'alerting/pipeline/delivery/notification-reason.ts',
+    file: 'alerting/delivery/deduplication/notification-reason.ts',
     right: 'now - repeatInterval',
     wrong: 'now - 1.5 * repeatInterval',
   },
   'a fallback stands in at half its time': {
     seed: 45,
-    file: 'alerting/pipeline/fallbacks/fallbacks.ts',
+    file: 'alerting/delivery/fallbacks/fallbacks.ts',
     right: 'const dueAt = since + fallback.after',
     wrong: 'const dueAt = since + fallback.after / 2',
   },
   'a digest ignores silences': {
     seed: 19,
-    file: 'alerting/pipeline/digests/held-alert.ts',
+    file: 'alerting/delivery/digests/held-alert.ts',
     right: '...(reviewed[next++] as ReviewedAlert)',
     wrong: "...reviewed[next++], verdict: 'passes'",
   },
   'what a digest has left out counts as notified': {
     seed: 89,
-    file: 'alerting/pipeline/digests/correct-log.ts',
+    file: 'alerting/delivery/digests/correct-log.ts',
     right: "entry.source?.isNew ? 'nothing' : undefined",
     wrong: 'undefined',
   },
@@ -60,13 +60,13 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   },
   'an explanation announces the next flush as the repetition': {
     seed: 20,
-    file: 'alerting/coordinator/forecast.ts',
+    file: 'alerting/explain/forecast.ts',
     right: 'at: digest?.dueAt ?? at,',
     wrong: 'at: this.#flushes.first,',
   },
   'a digest of resolutions fires': {
     seed: 5,
-    file: 'alerting/pipeline/digests/digest-summary.ts',
+    file: 'alerting/delivery/digests/digest-summary.ts',
     right: 'firing.length > 0 ? zeroTimestamp : timestampOf(now)',
     wrong: 'zeroTimestamp',
   },
@@ -102,37 +102,37 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   },
   'a handover waits for the next flush': {
     seed: 4,
-    file: 'alerting/coordinator/handovers.ts',
+    file: 'alerting/flush/handovers.ts',
     right: 'group.flushSoon()',
     wrong: 'void group',
   },
   'a former member of a rota gets no resolution': {
     seed: 4,
-    file: 'alerting/coordinator/former-ways.ts',
+    file: 'alerting/flush/retired-paths.ts',
     right: 'if (owed.length === 0) return true',
     wrong: 'return true',
   },
   'the members of a rota have one key': {
     seed: 4,
-    file: 'model/way.ts',
+    file: 'model/delivery-path.ts',
     right: "member === undefined ? '' :",
     wrong: "true ? '' :",
   },
   'a digest is never closed': {
     seed: 5,
-    file: 'alerting/pipeline/digests/open-digests.ts',
+    file: 'alerting/delivery/digests/open-digests.ts',
     right: 'void this.#sendResolutions(key, isClosed)',
     wrong: 'void key',
   },
   'a fallback never hears of resolutions after the outage': {
     seed: 27,
-    file: 'alerting/pipeline/delivery/owed-resolutions.ts',
+    file: 'alerting/delivery/pending-resolutions.ts',
     right: 'if (!alerts.some(',
     wrong: 'if (true || alerts.some(',
   },
   'a fallback sends the state of the last flush': {
     seed: 43,
-    file: 'alerting/pipeline/fallbacks/fallbacks.ts',
+    file: 'alerting/delivery/fallbacks/fallbacks.ts',
     right: 'presentNotification(undelivered.notification, present, clock.now())',
     wrong: 'undelivered.notification',
   },
@@ -180,13 +180,13 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   },
   'an explanation of the future changes the notification log': {
     seed: 82,
-    file: 'alerting/coordinator/forecast.ts',
+    file: 'alerting/explain/forecast.ts',
     right: 'hasResolved &&= isPostponed',
     wrong: `if (target.last && at > this.#snapshot.now)
       void this.#sources.deliveries.notificationLog.record({ groupKey: notification.groupKey, firing: [], resolved: [], integration, at: this.#snapshot.now })
       hasResolved &&= isPostponed`,
     also: {
-      file: 'alerting/coordinator/delivery-chain.ts',
+      file: 'alerting/delivery/delivery-chain.ts',
       right: 'this.present = present',
       wrong: 'Object.assign(this, { present, notificationLog })',
     },

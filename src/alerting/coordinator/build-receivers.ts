@@ -6,7 +6,7 @@ import { rendererFactory } from '../../integrations/rendering/renderers.ts'
 import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import type { Config } from '../config/config.ts'
 import { receiversReachedBy } from '../config/receiver-references.ts'
-import { withAcknowledgements } from './with-acknowledgements.ts'
+import { withAcknowledgements } from '../escalation/with-acknowledgements.ts'
 
 export interface ReceiverOptions extends Pick<IntegrationContext, 'clock' | 'traceAttempt'> {
   /** Connects an entry of a receiver to the network, or to a simulated service. */

@@ -11,11 +11,11 @@
 // The next alert opens a new group.
 
 import { type Alert, compareAlerts, isResolvedAt } from '../../model/alert.ts'
+import { directWay } from '../../model/delivery-path.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
 import { type Duration, type Instant, zeroTimestamp } from '../../model/time/instant.ts'
-import { directWay } from '../../model/way.ts'
 import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
 import type { Route } from '../routing/route.ts'
 import { GroupAlerts } from './group-alerts.ts'

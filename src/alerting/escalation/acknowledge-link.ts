@@ -1,9 +1,9 @@
 // The link in a message to the web page on which its alerts can be acknowledged. The link contains no secret, and
 // opening it changes nothing.
 
+import { wayOfKey } from '../../model/delivery-path.ts'
 import { percentEncoded } from '../../model/message/links.ts'
 import { type Notification, namedReceiver } from '../../model/notification.ts'
-import { wayOfKey } from '../../model/way.ts'
 import type { Group } from '../dispatch/group.ts'
 import { groupId } from './escalation-records.ts'
 

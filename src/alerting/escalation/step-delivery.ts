@@ -3,17 +3,17 @@
 
 import { withoutMarkup, withoutMentions } from '../../model/acknowledgement.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import { directWay, keyOf, type Way } from '../../model/delivery-path.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import { withMarks } from '../../model/marks.ts'
 import { addressedTo, type Notification, noRepeats } from '../../model/notification.ts'
-import { directWay, keyOf, type Way } from '../../model/way.ts'
+import { firingMessage } from '../delivery/delivery-status.ts'
+import { isOwedResolution } from '../delivery/pending-resolutions.ts'
+import type { Recipient } from '../delivery/retries/delivery-loops.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
-import type { Recipient } from '../pipeline/delivery/delivery-loops.ts'
-import { isOwedResolution } from '../pipeline/delivery/owed-resolutions.ts'
-import { firingMessage } from '../pipeline/delivery/receipts.ts'
 import type { EscalationSources } from './escalation-sources.ts'
-import type { FirstLine } from './first-line.ts'
 import type { GroupWaits } from './group-waits.ts'
+import type { FirstLine } from './route-receiver.ts'
 import type { Step } from './steps.ts'
 
 /** The alerts that have reached a step, and are unanswered. */

@@ -1,9 +1,9 @@
 // The steps of a route. A step's id is made from its receiver, so it stays the same when a reload adds, removes or
 // delays steps with other receivers.
 
+import type { StepOnWay } from '../../model/delivery-path.ts'
 import type { EscalationStep } from '../../model/escalation.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
-import type { StepOnWay } from '../../model/way.ts'
 import type { Route } from '../routing/route.ts'
 import type { InForce } from './escalation-sources.ts'
 

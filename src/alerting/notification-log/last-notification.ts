@@ -5,11 +5,11 @@
 // `tocsin`. The names are persisted, so they must not change.
 
 import { type Alert, type AlertStatus, isResolvedAt } from '../../model/alert.ts'
+import { isOutboxKey, type Way, wayOfKey } from '../../model/delivery-path.ts'
 import { alertNameLabel, type LabelSet } from '../../model/labels/label-set.ts'
 import { digestName } from '../../model/notice.ts'
 import type { DeliveryData } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
-import { isOutboxKey, type Way, wayOfKey } from '../../model/way.ts'
 import type { LogEntry } from './log-entry.ts'
 import { importedIdentity, isImported, portableFingerprint, portableIdentity } from './notification-log-snapshot.ts'
 

@@ -2,17 +2,17 @@
 // entries to decide whether a notification is due (notification-reason.ts). They prevent a notification from being
 // repeated early, even after a restart.
 
+import { type Address, isDetour, keyOf, wayOfKey } from '../../model/delivery-path.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import type { IntegrationRef } from '../../model/integration-name.ts'
 import type { DeliveryData } from '../../model/notification.ts'
 import { type Duration, hour, type Instant, millisecond, minute, second } from '../../model/time/instant.ts'
-import { type Address, isDetour, keyOf, wayOfKey } from '../../model/way.ts'
 import { type Clock, withTimeout } from '../../platform/event-loop/clock.ts'
 import { rowSegments } from '../../platform/storage/row-segments.ts'
 import type { Storage } from '../../platform/storage/storage.ts'
 import { StorageError } from '../../platform/storage/storage-error.ts'
 import { WriteBehindTable } from '../../platform/storage/write-behind-table.ts'
-import { expiryOf } from './entry-life.ts'
+import { expiryOf } from './entry-expiry.ts'
 import { LastNotification } from './last-notification.ts'
 import { entryFormat, entryKey, entryVersion, type LogEntry } from './log-entry.ts'
 
@@ -43,7 +43,7 @@ export interface Delivered {
   /** The fingerprints of the alerts that were firing. `resolved` has those of the alerts that were resolved. */
   readonly firing: readonly string[]
   readonly resolved: readonly string[]
-  /** Undefined if the entry outlasts repeats: see entry-life.ts. */
+  /** Undefined if the entry outlasts repeats: see entry-expiry.ts. */
   readonly repeatInterval: Duration | undefined
   /** Data that the integration needs for its next notification of the group, such as the id of a message. */
   readonly data?: DeliveryData | undefined

@@ -18,8 +18,8 @@
 // are sorted by name, and each of them waits for `--cluster.peer-timeout` times its position. The gossip of an
 // Alertmanager can take seconds, so a Tocsin that has waited first gets the notification log of the Alertmanagers.
 
+import type { Turns } from '../../alerting/delivery/turns.ts'
 import { integrationIn } from '../../alerting/notification-log/log-entry.ts'
-import type { Turns } from '../../alerting/pipeline/turns.ts'
 import { type Duration, type Instant, second } from '../../model/time/instant.ts'
 import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
 import { nextIteration } from '../../platform/event-loop/next-iteration.ts'

@@ -12,7 +12,7 @@
 // - While the database is unavailable, the peers decide alone. Without peers, the members that were last seen take
 //   turns.
 
-import type { Turns } from '../../alerting/pipeline/turns.ts'
+import type { Turns } from '../../alerting/delivery/turns.ts'
 import { type Duration, type Instant, millisecond, second } from '../../model/time/instant.ts'
 import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
 import { runInNextIteration } from '../../platform/event-loop/next-iteration.ts'

@@ -2,7 +2,7 @@
 // cannot send each other messages. Each member has everything on its own disk. So if the engine is unavailable or loses
 // its data, a notification may be sent more than once, but none is lost.
 
-import type { Turns } from '../../alerting/pipeline/turns.ts'
+import type { Turns } from '../../alerting/delivery/turns.ts'
 import { EventBus } from '../../model/events/event-bus.ts'
 import { type Duration, second } from '../../model/time/instant.ts'
 import { type Clock, pause } from '../../platform/event-loop/clock.ts'

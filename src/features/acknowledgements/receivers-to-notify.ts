@@ -1,6 +1,6 @@
 // Who learns that someone has acknowledged an alert.
 
-import { firingMessage } from '../../alerting/pipeline/delivery/receipts.ts'
+import { firingMessage } from '../../alerting/delivery/delivery-status.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Services } from '../feature.ts'
 

@@ -2,11 +2,11 @@
 // request. Groups go on trying at each flush, as in Alertmanager, but they forget a notification when its alerts
 // resolve.
 
-import { listedIn } from '../../alerting/pipeline/digests/held-alert.ts'
+import { listedIn } from '../../alerting/delivery/digests/held-alert.ts'
+import { isFromOutbox } from '../../model/delivery-path.ts'
 import type { EventOf } from '../../model/events/event.ts'
 import { maxResendWait } from '../../model/longest-waits.ts'
 import { type Instant, minute } from '../../model/time/instant.ts'
-import { isFromOutbox } from '../../model/way.ts'
 import { every, type Timer } from '../../platform/event-loop/clock.ts'
 import { shareNextRun } from '../../platform/event-loop/share-next-run.ts'
 import type { RecordCollection, RecordWrite } from '../../platform/records/record-collection.ts'

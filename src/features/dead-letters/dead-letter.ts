@@ -2,17 +2,17 @@
 // try again.
 
 import { hash } from 'node:crypto'
-import type { DeliveryChain } from '../../alerting/coordinator/delivery-chain.ts'
+import type { DeliveryChain } from '../../alerting/delivery/delivery-chain.ts'
+import { hasOutage } from '../../alerting/delivery/delivery-status.ts'
+import { episodeStarts } from '../../alerting/delivery/fallbacks/new-episodes.ts'
 import { entryKey } from '../../alerting/notification-log/log-entry.ts'
-import { hasOutage } from '../../alerting/pipeline/delivery/receipts.ts'
-import { episodeStarts } from '../../alerting/pipeline/fallbacks/new-episodes.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import { fallbackFor, isFromOutbox, wayOfKey } from '../../model/delivery-path.ts'
 import { type IntegrationRef, isSameIntegration } from '../../model/integration-name.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { withMarksOfAnnotations } from '../../model/marks.ts'
 import type { Notification, NotificationReason } from '../../model/notification.ts'
 import { type Instant, isInstant } from '../../model/time/instant.ts'
-import { fallbackFor, isFromOutbox, wayOfKey } from '../../model/way.ts'
 
 /** Further ones are not kept. Evicting old ones instead would rewrite all of them at each flush of a storm. */
 export const maxDeadLetters = 500

@@ -4,7 +4,7 @@
 //
 // Only this instance knows of such a mail, so it is stored in a table, and not in the records that a cluster shares.
 
-import { prepareWithGroup, scopeOf } from '../../alerting/pipeline/delivery/present-notification.ts'
+import { prepareWithGroup, scopeOf } from '../../alerting/delivery/recheck-notification.ts'
 import { isResolvedAt } from '../../model/alert.ts'
 import type { EventOf } from '../../model/events/event.ts'
 import type { MailProgress } from '../../model/notification.ts'

@@ -2,11 +2,11 @@
 // forgets them when they resolve. They then become a dead letter. The records outlast a restart, during which the
 // alerts may resolve as well.
 
-import { scopeOf } from '../../alerting/pipeline/delivery/present-notification.ts'
+import { scopeOf } from '../../alerting/delivery/recheck-notification.ts'
 import { isResolvedAt } from '../../model/alert.ts'
+import { fallbackFor, keyOf, wayOfKey } from '../../model/delivery-path.ts'
 import type { EventOf } from '../../model/events/event.ts'
 import type { Duration } from '../../model/time/instant.ts'
-import { fallbackFor, keyOf, wayOfKey } from '../../model/way.ts'
 import type { RecordCollection } from '../../platform/records/record-collection.ts'
 import type { Services } from '../feature.ts'
 import {

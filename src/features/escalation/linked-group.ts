@@ -1,7 +1,7 @@
 // Describes the alerts of a link to acknowledge for its page.
 
 import type { Coordinator } from '../../alerting/coordinator/coordinator.ts'
-import { firingMessage } from '../../alerting/pipeline/delivery/receipts.ts'
+import { firingMessage } from '../../alerting/delivery/delivery-status.ts'
 import type { Caller } from '../../api/identity/caller.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import type { Acknowledgement } from '../../model/acknowledgement.ts'

@@ -3,9 +3,9 @@
 
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import { wayOfKey } from '../../model/delivery-path.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { Instant } from '../../model/time/instant.ts'
-import { wayOfKey } from '../../model/way.ts'
 import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
 import type { HistoryReader } from '../history/searchable-history.ts'
 import { type LinkSources, readLog } from './linked-alerts.ts'

@@ -1,6 +1,6 @@
 // What the explanations of the past and of the present have in common: their sources, their question and their result.
 
-import type { AlertExplanation } from '../../alerting/coordinator/explain-alert.ts'
+import type { AlertExplanation } from '../../alerting/explain/explain-alert.ts'
 import type { ApiDeps } from '../../api/api-deps.ts'
 import type { Alert } from '../../model/alert.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'

@@ -1,7 +1,7 @@
 // Explains an alert from the history alone: its entries say what was decided, the configuration of that time how the
 // alert was routed, and the entries of that time about a silence what the silence said.
 
-import type { ExplainedSuppression } from '../../alerting/coordinator/explain-alert.ts'
+import type { ExplainedSuppression } from '../../alerting/explain/explain-alert.ts'
 import type { ApiDeps } from '../../api/api-deps.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import { originOf } from '../../model/config-origin.ts'

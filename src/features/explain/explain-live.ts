@@ -1,7 +1,7 @@
 // Explains the present or a later time from the running server. The history only adds to that, so the answer does not
 // depend on it.
 
-import type { ExplainedGroup } from '../../alerting/coordinator/explain-alert.ts'
+import type { ExplainedGroup } from '../../alerting/explain/explain-alert.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { isUnconfirmed } from '../../model/extension.ts'

@@ -1,14 +1,14 @@
 // What becomes of an alert at each integration, now or at a later time. The facts are those by which the server
 // decides: the receipts, the delivery loops and the forecast.
 
-import type { ExplainedAddress, ExplainedGroup, ExplainedTarget } from '../../alerting/coordinator/explain-alert.ts'
-import type { Forecast } from '../../alerting/coordinator/forecast.ts'
-import type { Accepted } from '../../alerting/pipeline/delivery/receipts.ts'
+import type { Accepted } from '../../alerting/delivery/delivery-status.ts'
+import type { ExplainedAddress, ExplainedGroup, ExplainedTarget } from '../../alerting/explain/explain-alert.ts'
+import type { Forecast } from '../../alerting/explain/forecast.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
+import { wayOfKey } from '../../model/delivery-path.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
-import { wayOfKey } from '../../model/way.ts'
 import { defined, type Outcome, type Progress } from './outcome.ts'
 import { type ExplanationContext, wireSuppression } from './wire-explanation.ts'
 

@@ -1,13 +1,13 @@
 // Decodes the configurations of earlier times, which the history stores without their secrets.
 
 import { decodeAlertRules, type PastRules, type RuleOptions } from '../../alerting/config/alert-rules.ts'
+import { groupKeyFor } from '../../alerting/dispatch/group.ts'
 import {
   type ExplainedGroup,
   type ExplainedSuppression,
   hypotheticalAlert,
   locateSuppression,
-} from '../../alerting/coordinator/explain-alert.ts'
-import { groupKeyFor } from '../../alerting/dispatch/group.ts'
+} from '../../alerting/explain/explain-alert.ts'
 import { Inhibitor } from '../../alerting/inhibition/inhibitor.ts'
 import { groupLabelsFor, matchRoutes, type Route } from '../../alerting/routing/route.ts'
 import { type RouteTrace, traceRoutes } from '../../alerting/routing/trace-routes.ts'

@@ -1,8 +1,8 @@
 // What had become of an alert at each integration, according to the history. The functions are pure.
 
+import { fallbackFor, wayOfKey } from '../../model/delivery-path.ts'
 import { parseIntegrationName } from '../../model/integration-name.ts'
 import type { Instant } from '../../model/time/instant.ts'
-import { fallbackFor, wayOfKey } from '../../model/way.ts'
 import type { StoredEntry } from '../history/history-entry.ts'
 import { defined, hasHeard, type Outcome } from './outcome.ts'
 import type { Episode } from './read-episode.ts'

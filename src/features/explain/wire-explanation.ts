@@ -5,7 +5,7 @@ import type {
   ExplainedGroup,
   ExplainedSuppression,
   ExplainedTarget,
-} from '../../alerting/coordinator/explain-alert.ts'
+} from '../../alerting/explain/explain-alert.ts'
 import type { RouteTrace } from '../../alerting/routing/trace-routes.ts'
 import type { ApiDeps } from '../../api/api-deps.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'

@@ -1,6 +1,7 @@
 // Listens to the event bus, and turns the events that are worth keeping into entries of the history.
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import { fallbackFor, isFromOutbox } from '../../model/delivery-path.ts'
 import type { EventOf } from '../../model/events/event.ts'
 import { type IntegrationRef, integrationFields, integrationName } from '../../model/integration-name.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
@@ -8,7 +9,6 @@ import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
 import { type Duration, hour, type Instant } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
-import { fallbackFor, isFromOutbox } from '../../model/way.ts'
 import {
   type EntryFields,
   endedUnsent,

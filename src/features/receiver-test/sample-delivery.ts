@@ -1,11 +1,11 @@
 // The notification that the test of a receiver sends.
 
 import type { Alert, AlertStatus } from '../../model/alert.ts'
+import { directWay } from '../../model/delivery-path.ts'
 import { alertNameLabel, LabelSet } from '../../model/labels/label-set.ts'
 import type { Delivery } from '../../model/notification.ts'
 import { hour, type Instant, minute, zeroTimestamp } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
-import { directWay } from '../../model/way.ts'
 import type { WireReceiverTest } from './schema.ts'
 
 /** One run of a test. */

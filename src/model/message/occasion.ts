@@ -1,10 +1,10 @@
 // Says why a message has come, where its alerts alone do not. The function is pure.
 
 import type { Alert } from '../alert.ts'
+import type { Way } from '../delivery-path.ts'
 import type { NotificationReason, Renotification } from '../notification.ts'
 import { formatDuration } from '../time/duration.ts'
 import type { Duration } from '../time/instant.ts'
-import type { Way } from '../way.ts'
 
 /** One cause of a message. */
 export interface Occasion {

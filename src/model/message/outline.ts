@@ -4,11 +4,11 @@
 
 import type { Location } from '../../formats/go/time/location.ts'
 import { type Alert, type AlertStatus, hasExpired } from '../alert.ts'
+import type { Way } from '../delivery-path.ts'
 import { alertNameLabel, commonTo, LabelSet } from '../labels/label-set.ts'
 import { isNoticeAlert } from '../notice.ts'
 import { levelOf, type Severity, severityRank } from '../severity.ts'
 import { type Instant, minute } from '../time/instant.ts'
-import type { Way } from '../way.ts'
 import { sentencesOf, textsOf } from './annotation-texts.ts'
 import { type Link, linksOf, linkTo, percentEncoded, silenceURL } from './links.ts'
 import { type Circumstances, type Occasion, occasionsOf } from './occasion.ts'

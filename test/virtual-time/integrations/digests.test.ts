@@ -1,7 +1,7 @@
 // With its default templates, every integration says which alerts a digest is about.
 
 import { expect, test } from 'vitest'
-import { digestEnvelope, digestNotification } from '../../../src/alerting/pipeline/outbox/outbox-entry.ts'
+import { digestEnvelope, digestNotification } from '../../../src/alerting/delivery/outbox/outbox-entry.ts'
 import { bindIntegration } from '../../../src/integrations/integration.ts'
 import { integrations } from '../../../src/integrations/registry.ts'
 import { deliveredAlert, deliveryOf, resolvedAt } from '../../support/delivery.ts'

@@ -1,7 +1,7 @@
 // Composes one message of a preview with the real integration, and takes it apart.
 
 import type { Config } from '../../../alerting/config/config.ts'
-import { withAcknowledgements } from '../../../alerting/coordinator/with-acknowledgements.ts'
+import { withAcknowledgements } from '../../../alerting/escalation/with-acknowledgements.ts'
 import type { Renderer } from '../../../integrations/contract.ts'
 import type { IntegrationConfig } from '../../../integrations/integration.ts'
 import { type CreateRenderers, rendererFactory } from '../../../integrations/rendering/renderers.ts'

@@ -1,11 +1,11 @@
 // Reads what a replay needs of the history: all entries since its start, and the alerts, silences and acknowledgements
 // that existed then.
 
+import { wayOfKey } from '../../../model/delivery-path.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
 import { parseMatcher } from '../../../model/matchers/matcher-parser.ts'
 import { digestName } from '../../../model/notice.ts'
 import type { Instant } from '../../../model/time/instant.ts'
-import { wayOfKey } from '../../../model/way.ts'
 import type { HistoryKind } from '../../history/history-entry.ts'
 import type { WireHistoryEntry } from '../../history/schema.ts'
 import type { CurrentItem } from '../api/simulation-workers.ts'

@@ -4,9 +4,9 @@ import type { Config, DecodedConfig } from '../../../alerting/config/config.ts'
 import type { Generation } from '../../../alerting/coordinator/generation.ts'
 import { mutedBy } from '../../../alerting/pipeline/time-intervals.ts'
 import { walkRoutes } from '../../../alerting/routing/route.ts'
+import { wayOfKey } from '../../../model/delivery-path.ts'
 import { formatMatchers } from '../../../model/matchers/matcher.ts'
 import type { Notification } from '../../../model/notification.ts'
-import { wayOfKey } from '../../../model/way.ts'
 import type { SimulatedServer } from '../simulated-server.ts'
 
 export const partKinds = ['route', 'inhibition rule', 'time interval', 'receiver'] as const

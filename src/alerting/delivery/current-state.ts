@@ -1,0 +1,59 @@
+// A digest, a fallback and a dead letter send their alerts some time after the flush, so they first look up the alerts'
+// present state. Their own copies are used only for alerts that the store has forgotten.
+// src/alerting/flush/recheck-alerts.ts implements this interface.
+
+import type { Alert } from '../../model/alert.ts'
+import type { Notification } from '../../model/notification.ts'
+
+/** An alert as a flush would find it now. */
+export interface ReviewedAlert {
+  readonly alert: Alert
+  /**
+   * `rerouted` means that the alert fires, but no route leads to the receiver any more, or the alert is not due at the
+   * step.
+   */
+  readonly verdict: 'passes' | 'suppressed' | 'rerouted'
+  /** True if the verdict is `rerouted` because no route of this configuration leads the alert to the receiver. */
+  readonly lacksRoute?: boolean
+}
+
+/**
+ * Which of an alert's routes count. For an alert at a fallback, `receiver` is the one for which the fallback stands in.
+ * It may be a rota, or its member.
+ */
+export interface ReviewScope {
+  readonly receiver: string
+  /** Set if `receiver` belongs to an escalation step: the route's own receiver (the first line). */
+  readonly from?: string | undefined
+  /**
+   * The key of the alert's group. While the group exists, only its route is checked, and no other route to the same
+   * receiver.
+   */
+  readonly groupKey?: string | undefined
+  /**
+   * Whether the alert waits in a digest. If so, and with `notify_resolved_when_muted`, its resolution passes even while
+   * the alert is suppressed. That is safe because a digest cannot close a group's incident too early.
+   */
+  readonly isInDigest?: boolean
+}
+
+export interface PresentState {
+  /**
+   * Returns a promise to await before asking about these alerts, or undefined if the answers are ready now. The promise
+   * never rejects.
+   */
+  prepare(alerts: readonly Alert[]): Promise<unknown> | undefined
+  /**
+   * Returns the present state of earlier copies of alerts, in the same order. An alert that is no longer known counts
+   * as resolved.
+   */
+  review(alerts: readonly Alert[], scopeOf: (alert: Alert) => ReviewScope): readonly ReviewedAlert[]
+  /** Adds the `renotify` and the `nextStep` that a flush with these alerts would have. */
+  amend(notification: Notification): Notification
+  /** Returns the alerts of the notification's group, or no alerts if the group no longer exists. */
+  groupOf(notification: Notification): Iterable<Alert>
+  /** Whether an alert causes no notification for now, because resends are still to come after a downtime. */
+  awaitsResend(alert: Pick<Alert, 'labels'>): boolean
+  /** Whether the alert of a notice or of a digest says something that is no longer true. */
+  isOutdated(alert: Alert): boolean
+}

@@ -1,0 +1,193 @@
+// The way from the end of the pipeline to the integrations: rotas, fallbacks, rate limits, the outbox and the delivery
+// loops. It outlives a reload, so that a notification that is being retried is neither lost nor sent twice.
+
+import type { Integration } from '../../integrations/integration.ts'
+import type { Alert } from '../../model/alert.ts'
+import type { DeliveryPolicy, DeliveryState } from '../../model/delivery-policy.ts'
+import type { Notice } from '../../model/notice.ts'
+import { firingIn, type Notification } from '../../model/notification.ts'
+import { membersOf } from '../../model/rota.ts'
+import type { Instant } from '../../model/time/instant.ts'
+import type { RotaStore } from '../rotas/rota-store.ts'
+import type { PresentState } from './current-state.ts'
+import type { DeliverySources } from './delivery-sources.ts'
+import { Receipts } from './delivery-status.ts'
+import { OpenDigests } from './digests/open-digests.ts'
+import { RateLimits } from './digests/rate-limits.ts'
+import { isNeedlessDigest } from './fallbacks/fallback-digest.ts'
+import { Fallbacks } from './fallbacks/fallbacks.ts'
+import { Outbox } from './outbox/outbox.ts'
+import { type QueuedNotice, QueuedNotices } from './outbox/queued-notices.ts'
+import { prepareWithGroup, presentNotification, withoutSuppressed } from './recheck-notification.ts'
+import { DeliveryLoops, type DeliveryOptions, type GroupHandle } from './retries/delivery-loops.ts'
+import type { Redelivery } from './retries/redelivery.ts'
+import { RotaDelivery } from './rotas/rota-delivery.ts'
+import { markWithheld } from './withheld-resolutions.ts'
+
+export type DeliveryChainOptions = DeliverySources &
+  Omit<DeliveryOptions, 'hold' | 'prepare' | 'refresh' | 'withoutSuppressed' | 'receiptsOf'> & {
+    readonly rotas: RotaStore
+  }
+
+export class DeliveryChain {
+  /** Where the pipeline hands its notifications over. */
+  readonly delivery: RotaDelivery
+  readonly fallbacks: Fallbacks
+  readonly loops: DeliveryLoops
+  readonly rateLimits: RateLimits
+  readonly receipts: Receipts
+  readonly present: PresentState
+  readonly #queue: QueuedNotices
+  readonly #outbox: Outbox
+  readonly #openDigests: OpenDigests
+  readonly #options: DeliveryChainOptions
+  #policies: readonly DeliveryPolicy[] = []
+
+  constructor(options: DeliveryChainOptions) {
+    const { alerts, bus, clock, externalURL, isAcknowledged, notificationLog, present, random } = options
+    const { records, retention, rotas, startAt, traceStage, turns } = options
+    this.#options = options
+    this.present = present
+    this.loops = new DeliveryLoops({
+      bus,
+      clock,
+      isAcknowledged,
+      notificationLog,
+      random,
+      traceStage,
+      turns,
+      hold: (...update) => this.rateLimits.hold(...update),
+      receiptsOf: (...target) => this.receipts.of(...target),
+      prepare: (waiting) => prepareWithGroup(waiting, present),
+      withoutSuppressed: (waiting) => withoutSuppressed(waiting, present),
+      refresh: (waiting) => {
+        const notification = presentNotification(this.#queue.stillQueued(waiting), present, clock.now())
+        return isNeedlessDigest(notification, { loops, queue, receipts })
+          ? { ...notification, alerts: [] }
+          : notification
+      },
+    })
+    this.#queue = new QueuedNotices({ records, retention, onChange: (notice) => this.#outbox.changed(notice) })
+    const dueAtOf = (digest: QueuedNotice): Instant => this.#outbox.dueAtOf(digest)
+    this.receipts = new Receipts({
+      clock,
+      notificationLog,
+      queue: this.#queue,
+      sendsResolved: (integration) => this.loops.sendsResolved(integration),
+      dueAtOf,
+      isBeingSent: (digest) => this.loops.activityOf(digest)?.attempt !== undefined,
+    })
+    const { loops, receipts } = this
+    const queue = this.#queue
+    const sources = {
+      alerts,
+      bus,
+      clock,
+      externalURL,
+      loops,
+      notificationLog,
+      present,
+      records,
+      retention,
+      startAt,
+      turns,
+    }
+    this.fallbacks = new Fallbacks({ ...sources, queue, receipts })
+    this.delivery = new RotaDelivery({ bus, notificationLog, rotas, fallbacks: this.fallbacks })
+    this.#openDigests = new OpenDigests(sources)
+    this.rateLimits = new RateLimits({ bus, clock, notificationLog, queue, receipts, records, dueAtOf })
+    this.#outbox = new Outbox({
+      ...sources,
+      queue,
+      receipts,
+      delivery: this.delivery,
+      fallbacks: this.fallbacks,
+      windowEnd: (...when) => this.rateLimits.windowEnd(...when),
+    })
+  }
+
+  /** Applies a configuration to all further attempts. */
+  configure(policies: readonly DeliveryPolicy[], receivers: ReadonlyMap<string, readonly Integration[]>): void {
+    this.loops.replaceIntegrations(receivers)
+    this.#policies = policies
+    this.resolveFallbacks()
+    this.rateLimits.configure(policies)
+    this.#outbox.start(new Set(receivers.keys()))
+    this.#openDigests.start()
+  }
+
+  /**
+   * Gives each fallback that is a rota the member that is on call now. To `Fallbacks`, a handover is like a reload that
+   * names another fallback.
+   */
+  resolveFallbacks(): void {
+    const { rotas, clock } = this.#options
+    const fallbacks = this.#policies.flatMap(({ name, fallback }) => {
+      if (fallback === undefined) return []
+      const receiver = rotas.resolve(fallback.receiver, clock.now())
+      return [[name, { ...fallback, receiver, isMember: receiver !== fallback.receiver }] as const]
+    })
+    this.fallbacks.configure(new Map(fallbacks))
+  }
+
+  /**
+   * The receivers that may have open incidents from a step, a rota, a fallback or a digest. They are owed resolutions,
+   * whatever a new configuration says.
+   */
+  owedReceivers({ hasRotas }: { readonly hasRotas: boolean }): readonly string[] {
+    const { notificationLog, rotas } = this.#options
+    return [
+      // A rota closes the incidents of the receiver that it has replaced.
+      ...notificationLog.openReceivers(hasRotas ? 'all ways' : 'detours'),
+      ...this.loops.receiversOnDetours(),
+      // Other instances may go on notifying them until they have reloaded too.
+      ...rotas.all.values().flatMap(membersOf),
+      ...this.#queue.receiversOfDigests(),
+      ...this.#openDigests.receivers(),
+    ]
+  }
+
+  /**
+   * Notes that a flush withholds resolutions: see `markWithheld`. Returns false if an attempt under way still calls one
+   * of their alerts firing. Its log entry will lack the mark, so the group must keep the alerts for its next flush.
+   */
+  withhold(flushed: Notification, withheld: readonly Alert[], group: GroupHandle): boolean {
+    markWithheld(flushed, withheld, { notificationLog: this.#options.notificationLog, loops: this.loops })
+    const own = this.loops.targetsOf(flushed, group).flatMap(({ activity }) => activity?.attempt?.notification ?? [])
+    const underWay = [...own, ...this.loops.detoursUnderWay(flushed.way.group)]
+    return underWay.every((attempt) => firingIn(attempt).isSubsetOf(firingIn(flushed)))
+  }
+
+  /** See `SendNotice`. */
+  sendNotice(notice: Notice): Promise<void> {
+    return this.#outbox.send(notice)
+  }
+
+  /** The current effects of a receiver's rota, fallback and rate limit. */
+  stateOf(receiver: string): DeliveryState {
+    const { rotas, clock } = this.#options
+    return {
+      onCall: rotas.dutyAt(receiver, clock.now())?.receiver,
+      fallbackSince: this.fallbacks.standsInSince(receiver),
+      digest: this.rateLimits.digestOf(receiver),
+    }
+  }
+
+  /**
+   * Makes one attempt with the present state of an earlier notification. Resolves with the reason if nothing was sent.
+   */
+  async redeliver(redelivery: Redelivery): Promise<string | undefined> {
+    const { notification } = redelivery
+    await prepareWithGroup(notification, this.present)
+    const problem = await this.loops.redeliver(redelivery)
+    if (problem === undefined) this.#outbox.reconsider(notification.groupKey)
+    return problem
+  }
+
+  /** Stops retrying. Current attempts continue until the loops are closed. */
+  stop(): void {
+    this.fallbacks.stop()
+    this.#outbox.stop()
+    this.#openDigests.stop()
+  }
+}

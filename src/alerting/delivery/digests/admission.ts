@@ -1,0 +1,84 @@
+// Decides whether a rate limit lets a notification pass, or holds it for a digest. The functions are pure.
+
+import type { Notification, NotificationReason } from '../../../model/notification.ts'
+import type { Duration, Instant } from '../../../model/time/instant.ts'
+import type { NotificationUpdate } from '../deduplication/notification-update.ts'
+import { awaitsFirstAttempt, firingMessage, type Receipt } from '../delivery-status.ts'
+
+export type Admission =
+  /** The notification is sent, and does not count towards the limit of the window. */
+  | { readonly kind: 'free' }
+  /** The notification is sent, and counts towards the limit of the window. */
+  | { readonly kind: 'counted' }
+  | { readonly kind: 'held'; readonly dueAt: Instant }
+
+type Update = Pick<NotificationUpdate, 'alerts' | 'reason' | 'hasIncident' | 'lastNotified'>
+type Limited = Pick<Notification, 'way' | 'digestOf' | 'now' | 'nextStep' | 'renotify'>
+
+/** The current rate limit window of an integration, and the integration's receipts for the alerts of the update. */
+export interface WindowFacts {
+  readonly per: Duration
+  readonly isFull: boolean
+  /** Whether an earlier attempt of the same notification, by any instance, has already been counted in this window. */
+  readonly hasPlace: boolean
+  readonly receipts: () => readonly Receipt[]
+}
+
+/** Notifications with these reasons have no new firing alert. */
+const reasonsWithoutPage: readonly NotificationReason[] = [
+  'repeat interval elapsed',
+  'some alerts resolved',
+  'all alerts resolved',
+]
+
+export function admissionOf(update: Update, notification: Limited, window: WindowFacts): Admission {
+  const { alerts, reason, hasIncident } = update
+  const { way, digestOf } = notification
+  const isResolution = reason === 'all alerts resolved'
+  // A digest is never held. Nor is the message that closes a group's incident, because a digest cannot close that
+  // incident.
+  if (alerts.length === 0 || digestOf !== undefined || (hasIncident && isResolution)) return { kind: 'free' }
+  const held = { kind: 'held', dueAt: digestTime(notification, window.per) } as const
+  // A step that never got these alerts must not be woken by their resolutions. Hold them even if the window has room:
+  // the digest will drop them.
+  if (way.step && isResolution && !window.receipts().some(firingMessage)) return held
+  if (window.hasPlace) return { kind: 'free' }
+  return window.isFull && !isUrgent(update, notification, held.dueAt, window) ? held : { kind: 'counted' }
+}
+
+/**
+ * Returns the end of the window that contains `at`. Windows begin at multiples of their length, so all instances of a
+ * cluster agree on them.
+ */
+export function windowEnd(per: Duration, at: Instant): Instant {
+  return (Math.floor(at / per) + 1) * per
+}
+
+/**
+ * Returns the time at which the digest is due: normally the end of the window. On a route that escalates, the digest
+ * waits for at most half of `nextStep.after`, so that the receiver has time to answer.
+ */
+function digestTime({ now, nextStep }: Limited, per: Duration): Instant {
+  return Math.min(windowEnd(per, now), windowEnd(nextStep ? Math.ceil(nextStep.after / 2) : per, now))
+}
+
+/**
+ * Whether a notification must be sent although the window is full. This happens only if an escalation step follows, and
+ * in two cases:
+ * - An acknowledgement has ended.
+ * - The integration has not got one of the firing alerts yet, and the next step would be due no later than the digest.
+ */
+function isUrgent(
+  { reason, lastNotified = 0 }: Update,
+  { nextStep, renotify }: Limited,
+  dueAt: Instant,
+  { receipts }: WindowFacts,
+): boolean {
+  if (nextStep === undefined) return false
+  if (renotify?.reason === 'acknowledgement ended' && (reason === renotify.reason || renotify.at > lastNotified))
+    return true
+  return (
+    dueAt >= nextStep.at &&
+    (!reasonsWithoutPage.includes(reason) || receipts().some((each) => awaitsFirstAttempt(each)))
+  )
+}

@@ -1,0 +1,90 @@
+// Decides whether a held alert is sent when its digest is due, and what happens to it otherwise. The function is pure.
+
+import { isResolvedAt } from '../../../model/alert.ts'
+import type { Instant } from '../../../model/time/instant.ts'
+import { isOpen, type Receipt } from '../delivery-status.ts'
+import { isForStep, type ReviewedHeldAlert } from './held-alert.ts'
+
+export type Fate =
+  /** The digest lists the alert. */
+  | 'list'
+  /** The digest has already been sent without the alert, so the alert moves to the next digest. */
+  | 'too late'
+  /**
+   * The alert was held as resolved and fires again, but is not due at its step. The step is still owed a resolution, so
+   * the alert moves to the next digest.
+   */
+  | 'owed to step'
+  /**
+   * The alert stays in the outbox for now. This instance has no route for the alert, but the instance that held it may
+   * have such a route.
+   */
+  | 'await holder'
+  /** The digest has already sent the alert. */
+  | 'sent by digest'
+  /** The alert's own group has already sent the alert, from another instance. */
+  | 'sent by group'
+  /**
+   * The alert no longer goes to this receiver. The receiver got it as firing in an earlier message, so the notification
+   * log must list it as firing.
+   */
+  | 'rerouted'
+  /** The alert is not sent, because it is suppressed, or of no use to the receiver. */
+  | 'drop'
+  /**
+   * The alert resolved before it was ever sent, and the integration does not have `send_resolved`. The alert becomes a
+   * dead letter.
+   */
+  | 'dead letter'
+
+export interface DigestFacts {
+  readonly now: Instant
+  /** The `send_resolved` setting of the integration. Undefined if the configuration no longer has the integration. */
+  readonly sendResolved: boolean | undefined
+  /** Whether the integration has accepted the digest. */
+  readonly isDigestSent: boolean
+  /** Whether a next digest can follow, which requires that the receiver still has a rate limit. */
+  readonly hasNext: boolean
+  /**
+   * True if the alert was new to the integration when it was held. False if an earlier message had reported it as
+   * firing. Undefined for a notice.
+   */
+  readonly isNew: boolean | undefined
+  /** The integration's receipt for the alert from this digest. */
+  readonly receipt: Receipt
+  /** The integration's receipt for the alert from the alert's own group. */
+  readonly groupReceipt: () => Receipt
+  /**
+   * Whether another instance held the alert, and that instance's time to send it (`retryInterval` after the digest is
+   * due) has not run out.
+   */
+  readonly awaitsHolder: () => boolean
+}
+
+export function fateOf(held: ReviewedHeldAlert, facts: DigestFacts): Fate {
+  const { copy, alert, verdict, lacksRoute } = held
+  const { now, sendResolved, isDigestSent, hasNext, isNew, receipt } = facts
+  const [wasResolved, isResolved] = [isResolvedAt(copy, now), isResolvedAt(alert, now)]
+  if (!isDigestSent && isNew && isOwnPage(facts.groupReceipt(), held)) return 'sent by group'
+  if (lacksRoute && receipt.state === 'none' && facts.awaitsHolder()) return 'await holder'
+
+  // Do not wake a step for the resolution of an alert that the step never got.
+  const isUnknownToStep = isResolved && isForStep(copy) && isNew === true
+  // If a reload has removed the integration, a firing alert is not wanted here: its group sends it to the receiver's
+  // new integrations.
+  const isWanted =
+    verdict === 'passes' && (isResolved ? sendResolved !== false && !isUnknownToStep : sendResolved !== undefined)
+  // A resolution is still unsent if the digest has reported the alert only as firing.
+  const isUnsent = receipt.state === 'none' || (isOpen(receipt) && wasResolved && isResolved)
+  if (isWanted && isUnsent) return isDigestSent ? 'too late' : 'list'
+  if (receipt.state !== 'none') return 'sent by digest'
+
+  if (verdict === 'rerouted' && !isNew)
+    return isForStep(copy) && isNew === false && wasResolved && hasNext && sendResolved ? 'owed to step' : 'rerouted'
+  return verdict === 'passes' && isNew && sendResolved === false && !isForStep(copy) ? 'dead letter' : 'drop'
+}
+
+/** Whether the alert's own group, and not a digest, has sent a message that names this episode as firing. */
+function isOwnPage(receipt: Receipt, { copy }: ReviewedHeldAlert): boolean {
+  return receipt.state === 'named' && isOpen(receipt) && !receipt.digestKey && (receipt.at ?? 0) >= copy.startsAt.at
+}

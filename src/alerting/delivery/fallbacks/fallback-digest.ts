@@ -1,0 +1,140 @@
+// Decides which alerts of a failing digest go to a fallback, so that the fallback does not get an alert twice. An alert
+// may wait in the digests of several windows and integrations, and the alert's own group may already have notified the
+// fallback.
+
+import { type Alert, isResolvedAt } from '../../../model/alert.ts'
+import { type Address, directWay, keyOf } from '../../../model/delivery-path.ts'
+import { addressedTo, type Notification } from '../../../model/notification.ts'
+import type { Instant } from '../../../model/time/instant.ts'
+import { isOpen, type Receipt, type Receipts } from '../delivery-status.ts'
+import { withListedAlerts } from '../digests/digest-summary.ts'
+import { isForStep, listedIn } from '../digests/held-alert.ts'
+import { digestEnvelope } from '../outbox/outbox-entry.ts'
+import type { QueuedNotice, QueuedNotices } from '../outbox/queued-notices.ts'
+import type { DeliveryLoops, Recipient } from '../retries/delivery-loops.ts'
+
+interface Sources {
+  readonly queue: Pick<QueuedNotices, 'get' | 'digestsOf'>
+  readonly loops: Pick<DeliveryLoops, 'targetsOf'>
+  readonly receipts: Receipts
+  /** Whether a digest is due, and its receiver has not accepted it. */
+  readonly isUndelivered: (digest: QueuedNotice) => boolean
+}
+
+/**
+ * Removes the alerts from a digest that the fallback already got from their groups, or gets with another digest. A
+ * notification that is not a digest is returned unchanged.
+ */
+export function withoutKnownAlerts(digest: Notification, fallback: Address, sources: Sources): Notification {
+  const { queue, loops, receipts, isUndelivered } = sources
+  const { way, digestOf, now } = digest
+  const own = queue.get(way.group)
+  if (digestOf === undefined || own === undefined) return digest
+  const { groupKey, receiver, dueAt } = own.envelope
+  const { hasMessage, hasAlert } = readFallback(addressedTo(digest, fallback), sources)
+  const siblings = queue.digestsOf({ receiver }).filter((other) => other !== own)
+  const { passedOn = [], unsent = [] } = Object.groupBy(
+    siblings.filter(({ envelope }) => envelope.groupKey < groupKey),
+    ({ envelope }) => (hasMessage(envelope.groupKey) ? 'passedOn' : 'unsent'),
+  )
+  const coming = way.fallbacks.length === 0 ? unsent.filter(isUndelivered) : []
+  // The fallback may also have got the alerts from this window's digests for the receiver's other integrations. These
+  // digests may have left the queue, so their keys are computed.
+  const part = groupKey.slice(digestEnvelope(digestOf, dueAt).groupKey.length)
+  const ofWindow = loops
+    .targetsOf({ ...digest, receiver, digestOf: undefined }, undefined)
+    .map(({ integration }) => digestEnvelope(integration, dueAt).groupKey + part)
+  const digestKeys = [groupKey, ...ofWindow, ...siblings.map(({ envelope }) => envelope.groupKey)]
+  const isKnown = (alert: Alert): boolean =>
+    // A digest never sends a resolution to the fallback of a step. If the fallback got the alert, the resolution
+    // follows the message that had the alert.
+    (isResolvedAt(alert, now) && isForStep(alert)) ||
+    // If the fallback got this episode with an earlier digest, the resolution is sent under the key of that earlier
+    // digest.
+    (isResolvedAt(alert, now) && passedOn.some((other) => heldStart(alert, other) === heldStart(alert, own))) ||
+    coming.some(({ entries }) => entries.has(alert.labels.fingerprint)) ||
+    [...groupsOf(alert, own), ...digestKeys].some((key) => hasAlert(key, alert))
+  const listed = listedIn(digest)
+  const unknown = listed.filter((alert) => !isKnown(alert))
+  if (!hasMessage(groupKey)) return withListedAlerts(digest, unknown)
+
+  // The fallback already got this digest. Send it again only for a firing alert that the fallback lacks, and that no
+  // flush of a group would send.
+  const waitsHere = (receipt: Receipt): boolean =>
+    receipt.state === 'held' &&
+    isOpen(receipt) &&
+    // At the fallback of a fallback, the alert may wait in any digest, because the first fallback was handed the alert
+    // with only one of the digests.
+    (receipt.digestKey === groupKey || way.fallbacks.length > 0)
+  const inGroup = receipts.byGroup(digestOf)
+  const missed = unknown.filter(
+    (alert) => !isResolvedAt(alert, now) && groupsOf(alert, own).some((key) => waitsHere(inGroup(key)(alert.labels))),
+  )
+  const open = listed.filter((alert) => !isResolvedAt(alert, now) && hasAlert(groupKey, alert))
+  return withListedAlerts(digest, missed.length > 0 ? [...missed, ...open] : [])
+}
+
+/**
+ * Whether `waiting` is a digest for a fallback, and the fallback has meanwhile got all of the digest's alerts from
+ * their own groups.
+ */
+export function isNeedlessDigest(waiting: Notification, sources: Omit<Sources, 'isUndelivered'>): boolean {
+  if (waiting.way.kind !== 'digest' || waiting.way.fallbacks.length === 0) return false
+  const digest = sources.queue.get(waiting.way.group)
+  const { hasAlert } = readFallback(waiting, sources)
+  return listedIn(waiting).every((alert) => groupsOf(alert, digest).some((key) => hasAlert(key, alert)))
+}
+
+function groupsOf({ labels }: Alert, digest: QueuedNotice | undefined): readonly string[] {
+  return digest?.entries.get(labels.fingerprint)?.flatMap(({ source }) => source?.groupKey ?? []) ?? []
+}
+
+/**
+ * Returns the start of the episode that a digest holds for an alert. Undefined if the digest does not hold the alert.
+ */
+function heldStart({ labels }: Alert, digest: QueuedNotice): Instant | undefined {
+  return digest.entries.get(labels.fingerprint)?.[0]?.alert.startsAt.at
+}
+
+/**
+ * What every integration of a fallback has got from a group or a digest. `key` is the original group key, without the
+ * suffix for the fallback.
+ */
+interface FallbackState {
+  readonly hasMessage: (key: string) => boolean
+  /** Whether every integration has got the present state of the alert. */
+  readonly hasAlert: (key: string, alert: Alert) => boolean
+}
+
+function readFallback(
+  redirected: Notification,
+  { loops, receipts }: Pick<Sources, 'loops' | 'receipts'>,
+): FallbackState {
+  const { fallbacks } = redirected.way
+  const known = new Map<string, readonly Recipient[]>()
+  const targetsOf = (key: string) => {
+    const groupKey = keyOf({ ...directWay(key), fallbacks })
+    const targets = loops
+      .targetsOf({ ...redirected, groupKey }, undefined)
+      .map((target) => ({ ...target, receiptOf: receipts.of(groupKey, target.integration) }))
+    known.set(key, targets)
+    return targets
+  }
+  return {
+    hasMessage: (key) => targetsOf(key).every(({ last }) => last !== undefined),
+    hasAlert(key, alert) {
+      // For a resolution, use `updatedAt` if it is earlier than `endsAt`. An alert that the store has forgotten gets
+      // the present time as its end, so no message would be recent enough.
+      const [status, since] = isResolvedAt(alert, redirected.now)
+        ? ['resolved', Math.min(alert.endsAt.at, alert.updatedAt.at)]
+        : ['firing', alert.startsAt.at]
+      return (known.get(key) ?? targetsOf(key)).every(({ receiptOf, last }) => {
+        const receipt = receiptOf(alert.labels)
+        if (receipt.state === 'none' || receipt.status !== status) return false
+        // The receipt of a resolution has no time if a message before the last one reported it. Use the time of the
+        // last message instead.
+        return (receipt.at ?? (status === 'resolved' && last ? last.at : 0)) >= since
+      })
+    },
+  }
+}

@@ -1,0 +1,488 @@
+// Passes notifications on to the delivery loops. If a notification is not delivered in time, also sends it to the
+// receiver's fallback. It does not matter whether an integration fails, refuses or hangs, or which instance of the
+// cluster has made the attempts. The receiver itself is retried as usual, so it takes over again as soon as it works.
+
+import * as v from 'valibot'
+import { type Alert, isResolvedAt } from '../../../model/alert.ts'
+import { type Address, fallbackFor, idOf, isFromOutbox, keyOf, toFallbackOf } from '../../../model/delivery-path.ts'
+import type { Fallback } from '../../../model/delivery-policy.ts'
+import { addressedTo, firingIn, type Notification } from '../../../model/notification.ts'
+import { type Duration, hour, type Instant, second } from '../../../model/time/instant.ts'
+import type { Timer } from '../../../platform/event-loop/clock.ts'
+import type { RecordCollection } from '../../../platform/records/record-collection.ts'
+import { decoderOf } from '../../../platform/records/stored-fields.ts'
+import type { DeliverySources } from '../delivery-sources.ts'
+import type { Receipts } from '../delivery-status.ts'
+import type { QueuedNotices } from '../outbox/queued-notices.ts'
+import { sendResolutions } from '../pending-resolutions.ts'
+import { prepareWithGroup, presentNotification } from '../recheck-notification.ts'
+import type { DeliveryLoops, GroupHandle, Recipient } from '../retries/delivery-loops.ts'
+import { isNeedlessDigest, withoutKnownAlerts } from './fallback-digest.ts'
+import { annotate } from './fallback-notification.ts'
+import { type EpisodeStart, episodeStarts, episodeStartsAfterFallback } from './new-episodes.ts'
+
+/**
+ * How long a receiver gets to accept a notification even while its fallback stands in, because the receiver may have
+ * recovered.
+ */
+const gracePeriod: Duration = 10 * second
+
+/**
+ * If alerts resolve before a receiver has accepted them, the receiver counts as failing for this long, or until it
+ * accepts a message.
+ */
+const failureMemory: Duration = hour
+
+export interface FallbacksOptions extends DeliverySources {
+  readonly loops: DeliveryLoops
+  readonly receipts: Receipts
+  readonly queue: Pick<QueuedNotices, 'get' | 'digestsOf'>
+}
+
+/** A notification as it goes to its receiver or to a fallback. */
+export interface Destination {
+  readonly notification: Notification
+  /**
+   * For a fallback that is about to stand in: the latest time at which it will do so, unless the failing receiver
+   * recovers.
+   */
+  readonly dueAt: Instant | undefined
+  readonly targets: readonly Recipient[]
+  /** True for a fallback that was notified of the group, and that a reload or a handover has replaced since. */
+  readonly isFormer: boolean
+}
+
+/** The fallback of a receiver. In place of a rota, it names the member that is on call. */
+export interface PresentFallback extends Fallback {
+  readonly isMember: boolean
+}
+
+/** The latest notification of a group, kept until the receiver has accepted it. */
+interface Undelivered {
+  notification: Notification
+  /**
+   * The time from which `fallback_after` counts: normally the flush of the first undelivered notification, or earlier
+   * if the receiver was already failing.
+   */
+  since: Instant
+  /** Whether any undelivered notification before `notification` had firing alerts. */
+  wasFiring: boolean
+  timer: Timer | undefined
+  /**
+   * The time at which the timer fires. If `#standIn` found nothing to send, this is the expected time of the check
+   * after the next flush.
+   */
+  checkAt: Instant
+}
+
+/** The time during which a fallback stands in for at least one group. */
+interface Outage {
+  readonly since: Instant
+  readonly fallback: string
+  readonly groups: Set<GroupHandle>
+}
+
+/**
+ * Wraps `DeliveryLoops`, and adds fallbacks to its methods `notify`, `drop` and `release`. That class documents these
+ * methods.
+ */
+export class Fallbacks {
+  readonly #options: FallbacksOptions
+  readonly #undelivered = new Map<GroupHandle, Undelivered>()
+  /** The values of `Undelivered.since` by `outageKey`, so that restarts do not postpone a fallback. */
+  readonly #saved: RecordCollection<Instant>
+  /**
+   * The time since which each receiver has been failing. It is kept after the undelivered alerts have resolved.
+   * Otherwise, alerts that fire for less than `fallback_after` would never reach a fallback.
+   */
+  readonly #failingSince: RecordCollection<Instant>
+  /**
+   * For each group, the handle under which it is delivered to the fallback. If the fallback has a fallback too, that
+   * handle is also a key of this map.
+   */
+  readonly #redirected = new Map<GroupHandle, { readonly groupKey: string }>()
+  readonly #outages = new Map<string, Outage>()
+  /** By receiver. */
+  #fallbacks: ReadonlyMap<string, PresentFallback> = new Map()
+
+  constructor(options: FallbacksOptions) {
+    this.#options = options
+    const decode = decoderOf(v.number())
+    this.#saved = options.records.collection({ name: 'undelivered', decode })
+    this.#failingSince = options.records.collection({ name: 'failing receivers', decode })
+    options.clock.onStep((by) => {
+      for (const undelivered of this.#undelivered.values()) undelivered.since += by
+    })
+  }
+
+  /** Replaces the fallbacks, by receiver, after a reload or a handover. */
+  configure(fallbacks: ReadonlyMap<string, PresentFallback>): void {
+    const previous = this.#fallbacks
+    this.#fallbacks = fallbacks
+    for (const [group, { notification, since }] of [...this.#undelivered]) {
+      const fallback = this.#fallbackOf(notification)
+      if (
+        this.#fallbacks.get(notification.receiver)?.receiver === previous.get(notification.receiver)?.receiver ||
+        !this.#undelivered.has(group)
+      )
+        continue
+      this.#releaseFallback(group)
+      if (fallback !== undefined) this.#watch(notification, group, fallback).since = since
+    }
+  }
+
+  notify(notification: Notification, group: GroupHandle): Promise<boolean> {
+    const fallback = this.#fallbackOf(notification)
+    const accepted = this.#options.loops.notify(notification, group)
+    const redirected = this.#redirected.get(group)
+    // Drop the resolutions that still wait for a fallback, because they may be outdated. This flush hands over again
+    // those that are still true.
+    if (redirected && !this.#outages.get(notification.receiver)?.groups.has(group)) this.drop(redirected)
+    if (fallback === undefined) return accepted
+    this.#watch(notification, group, fallback)
+    return accepted.then((isDelivered) => isDelivered && this.#delivered(notification, group))
+  }
+
+  /** Returns where a notification goes if all receivers fail: to its own, then to the fallback of that, and so on. */
+  chainOf(address: Address): readonly Address[] {
+    const next = this.#toFallback(address)
+    return next === undefined ? [address] : [address, ...this.chainOf(next)]
+  }
+
+  /**
+   * Returns the address of a notification, followed by the addresses of its receiver's fallbacks, and of their
+   * fallbacks.
+   * @param group if it is given, the addresses also say which attempts are under way, and when a fallback will stand in
+   * @param failed only for the recursion: the address of the receiver for which this receiver is a fallback
+   */
+  addressesOf(notification: Notification, group?: GroupHandle, failed?: Destination): readonly Destination[] {
+    const { loops, receipts } = this.#options
+    const { groupKey, receiver, way } = notification
+    const hop = way.fallbacks.at(-1)
+    const targets = loops.targetsOf(notification, group).map((target) => {
+      const own = receipts.of(groupKey, target.integration)
+      const before = failed && hop && { ...hop, receipts: failed.targets.map(({ receiptOf }) => receiptOf) }
+      return { ...target, receiptOf: before ? receipts.atFallback(own, target.integration, before) : own }
+    })
+    const own = { notification, targets, dueAt: undefined, isFormer: false }
+    const behind = (address: Address) =>
+      this.addressesOf(addressedTo(notification, address), group && this.#redirected.get(group), own)
+    const next = this.#toFallback(notification)
+    const [fallback, ...further] = next ? behind(next) : []
+    const former = this.#formerFallbacks(notification, next)
+      .flatMap(behind)
+      .map((each) => ({ ...each, isFormer: true }))
+    if (fallback === undefined) return [own, ...former]
+    const undelivered =
+      group && !this.#outages.get(receiver)?.groups.has(group) ? this.#undelivered.get(group) : undefined
+    // A fallback gets a `dueAt` only if there is something to send to it. After a restart, it may have got everything
+    // already.
+    const after =
+      undelivered && this.#isNeeded(fallback.notification) ? this.#fallbackOf(notification)?.after : undefined
+    const dueAt =
+      undelivered && after !== undefined ? Math.max(undelivered.since + after, undelivered.checkAt) : undefined
+    return [own, { ...fallback, dueAt }, ...further, ...former]
+  }
+
+  /**
+   * Finds the alerts that have resolved and fired again while the receiver of a group or its fallback was down, so that
+   * `amend` has them sent.
+   */
+  episodeStartsOf(notification: Notification): readonly EpisodeStart[] {
+    const { way, receiver } = notification
+    const failed = fallbackFor(way)
+    if (failed === undefined)
+      return this.#fallbacks.has(receiver) ? this.standInsFor(notification).map(episodeStartsAfterFallback) : []
+    const own = addressedTo(notification, { way: { ...way, fallbacks: [] }, receiver: failed })
+    return this.#options.loops.targetsOf(own, undefined).map(({ last }) => episodeStarts(last))
+  }
+
+  /** Returns the integrations of all fallbacks of a notification's receiver. */
+  standInsFor(notification: Notification): readonly Recipient[] {
+    return this.addressesOf(notification)
+      .slice(1)
+      .flatMap(({ targets }) => targets)
+  }
+
+  drop(group: GroupHandle): void {
+    this.#options.loops.drop(group)
+    this.#standDown(group)
+  }
+
+  release(group: GroupHandle): void {
+    this.#options.loops.release(group)
+    this.#releaseFallback(group)
+  }
+
+  /** Returns the time since which the receiver's fallback has been standing in. Undefined if no fallback stands in. */
+  standsInSince(receiver: string): Instant | undefined {
+    return this.#outages.get(receiver)?.since
+  }
+
+  /**
+   * Call this at shutdown, before the groups are released. Releasing them would otherwise delete the saved times that
+   * the next process needs to continue the outages.
+   */
+  stop(): void {
+    for (const { timer } of this.#undelivered.values()) timer?.cancel()
+    this.#undelivered.clear()
+  }
+
+  /** A fallback that is a rota can lead back to a receiver that has failed, which is skipped. */
+  #fallbackOf({ receiver, way }: Address): PresentFallback | undefined {
+    const fallback = this.#fallbacks.get(receiver)
+    const isCircle =
+      fallback?.receiver === receiver || way.fallbacks.some(({ failed }) => failed === fallback?.receiver)
+    return isCircle ? undefined : fallback
+  }
+
+  /** An incident that is open under the key without the member goes on under that key. */
+  #toFallback(address: Address): Address | undefined {
+    const { receiver, isMember } = this.#fallbackOf(address) ?? {}
+    if (receiver === undefined) return undefined
+    const plain = { way: toFallbackOf(address.way, address.receiver), receiver }
+    return !isMember || this.#options.notificationLog.isOpen(plain)
+      ? plain
+      : { way: toFallbackOf(address.way, address.receiver, receiver), receiver }
+  }
+
+  /**
+   * Returns the fallbacks of a receiver that have got the notification's group or passed it on, apart from the present
+   * one.
+   */
+  #formerFallbacks({ way, groupKey, receiver }: Notification, present: Address | undefined): readonly Address[] {
+    const depth = way.fallbacks.length
+    const former = new Map<string, Address>()
+    for (const { way: known, receiver: last } of this.#options.notificationLog.detoursOf(way.group)) {
+      const { fallbacks } = known
+      if (
+        fallbacks[depth]?.failed !== receiver ||
+        keyOf({ ...known, fallbacks: fallbacks.slice(0, depth) }) !== groupKey
+      )
+        continue
+      const address = {
+        way: { ...way, fallbacks: fallbacks.slice(0, depth + 1) },
+        receiver: fallbacks[depth + 1]?.failed ?? last,
+      }
+      former.set(idOf(address), address)
+    }
+    if (present !== undefined) former.delete(idOf(present))
+    return [...former.values()]
+  }
+
+  #watch(notification: Notification, group: GroupHandle, { after }: Fallback): Undelivered {
+    const { clock } = this.#options
+    const now = clock.now()
+    const undelivered = this.#undelivered.get(group) ?? {
+      notification,
+      since: Math.min(
+        now,
+        this.#saved.get(outageKey(notification)) ?? now,
+        this.#failingSince.get(notification.receiver) ?? now,
+      ),
+      wasFiring: false,
+      timer: undefined,
+      checkAt: now,
+    }
+    this.#undelivered.set(group, undelivered)
+    if (undelivered.notification !== notification) {
+      const before = firingIn(undelivered.notification)
+      undelivered.wasFiring ||= before.size > 0
+      if (!before.isSubsetOf(firingIn(notification))) this.#stopRetries(group)
+    }
+    undelivered.notification = notification
+    if (undelivered.timer === undefined) this.#checkAt(now + Math.min(gracePeriod, after), undelivered, group)
+    return undelivered
+  }
+
+  /**
+   * Drops the outdated notifications that wait for a group's fallbacks. They would otherwise be retried during the next
+   * notification's grace period.
+   */
+  #stopRetries(group: GroupHandle): void {
+    for (let handle = this.#redirected.get(group); handle; handle = this.#redirected.get(handle))
+      this.#options.loops.drop(handle)
+  }
+
+  #checkAt(time: Instant, undelivered: Undelivered, group: GroupHandle): void {
+    undelivered.checkAt = time
+    const { receiver } = undelivered.notification
+    undelivered.timer = this.#options.clock.at(time, () => this.#check(undelivered, group), receiver)
+  }
+
+  #check(undelivered: Undelivered, group: GroupHandle): void {
+    const { clock } = this.#options
+    const { notification, since } = undelivered
+    const fallback = this.#fallbackOf(notification)
+    undelivered.timer = undefined
+    if (fallback === undefined) return
+    // The notification may have been delivered meanwhile: by another instance, or by a person who sent its dead letter
+    // again.
+    if (!this.#isNeeded(notification)) {
+      this.#updateFailingSince(notification, undelivered)
+      this.#standDown(group)
+      // Send the fallback its resolutions now. `#delivered` would wait for the receiver's loop, which may be backing
+      // off.
+      void this.#sendResolved(notification, group)
+      return
+    }
+    const now = clock.now()
+    const key = outageKey(notification)
+    if (this.#saved.get(key) === undefined) void this.#saved.set(key, since, { expiresAt: now + fallback.after + hour })
+    const dueAt = since + fallback.after
+    if (now >= dueAt || this.#outages.has(notification.receiver)) void this.#standIn(undelivered, group, fallback)
+    else this.#checkAt(Math.min(dueAt, now + gracePeriod), undelivered, group)
+  }
+
+  #isNeeded(notification: Notification): boolean {
+    const { loops } = this.#options
+    return (
+      !isNeedlessDigest(notification, this.#options) &&
+      loops
+        .targetsOf(notification, undefined)
+        // Skip an integration to which this instance has since sent a newer state, which happens if a person sends a
+        // dead letter again.
+        .filter(({ last }) => last === undefined || last.receivedAt !== undefined || last.flushedAt <= notification.now)
+        .some((target) => loops.updateFor(notification, target)?.alerts.length)
+    )
+  }
+
+  #standDown(group: GroupHandle): void {
+    this.#unwatch(group)
+    const redirected = this.#redirected.get(group)
+    if (redirected !== undefined) this.drop(redirected)
+  }
+
+  async #standIn(undelivered: Undelivered, group: GroupHandle, fallback: Fallback): Promise<void> {
+    const { clock, bus, present } = this.#options
+    const preparing = prepareWithGroup(undelivered.notification, present)
+    if (preparing !== undefined) await preparing
+    if (this.#undelivered.get(group) !== undelivered) return
+    const notification = withoutEarlierResolutions(
+      presentNotification(undelivered.notification, present, clock.now()),
+      undelivered.notification,
+    )
+    const address = this.#toFallback(notification)
+    if (address === undefined || !this.#isNeeded(notification)) {
+      undelivered.checkAt = undelivered.notification.now + notification.untilNextFlush + gracePeriod
+      return
+    }
+    const { receiver } = notification
+    const outage = this.#outages.get(receiver) ?? { since: clock.now(), fallback: fallback.receiver, groups: new Set() }
+    this.#outages.set(receiver, outage)
+    bus.assert(outage.fallback === fallback.receiver, 'an outage ends when a reload names another fallback')
+    if (outage.groups.size === 0) bus.emit({ type: 'fallback started', receiver, fallback: fallback.receiver })
+    outage.groups.add(group)
+    const sources = { ...this.#options, isUndelivered: (digest: GroupHandle) => this.#undelivered.has(digest) }
+    const next = addressedTo(withoutKnownAlerts(notification, address, sources), address)
+    // `renotify` is worked out again for the fallback, which may have been notified since.
+    const amended = present.amend(annotate({ ...next, renotify: undefined }))
+    if (next.alerts.length > 0) void this.notify(amended, this.#handleFor(next, group))
+  }
+
+  /**
+   * Called when the receiver needs nothing more of a notification. Sends the fallback its resolutions, and resolves
+   * with true if none is left to send.
+   */
+  async #delivered(notification: Notification, group: GroupHandle): Promise<boolean> {
+    const undelivered = this.#undelivered.get(group)
+    if (undelivered !== undefined) this.#updateFailingSince(notification, undelivered)
+    if (undelivered?.notification === notification) this.drop(group)
+    // The accepted notification is not the latest, so the receiver is slow but not failing. `fallback_after` counts
+    // from now again.
+    else if (undelivered !== undefined) undelivered.since = this.#options.clock.now()
+    return this.#sendResolved(notification, group)
+  }
+
+  /**
+   * Records whether the receiver is failing. Only an accepted message counts as a recovery. Alerts that resolve unsent
+   * do not.
+   */
+  #updateFailingSince(notification: Notification, { since, wasFiring }: Undelivered): void {
+    const { receiver } = notification
+    const known = this.#failingSince.get(receiver)
+    const hasResolved = wasFiring && firingIn(notification).size === 0
+    if (known === undefined && !hasResolved) return
+    const first = known ?? since
+    const hasAccepted = this.#options.loops
+      .targetsOf(notification, undefined)
+      .every(
+        ({ last, sendResolved }) =>
+          last !== undefined && last.at >= first && !last.hold && (sendResolved || last.has('firing')),
+      )
+    if (hasAccepted) void this.#failingSince.delete(receiver)
+    else if (hasResolved)
+      void this.#failingSince.set(receiver, first, { expiresAt: this.#options.clock.now() + failureMemory })
+  }
+
+  /**
+   * Sends the receiver's fallback, and the fallbacks of that, the resolutions that they are owed. Resolves with true if
+   * nothing is left to deliver.
+   */
+  async #sendResolved(flushed: Notification, group: GroupHandle): Promise<boolean> {
+    const { present, clock } = this.#options
+    // `OpenDigests` sends the resolutions of a digest, because it knows which of its alerts a fallback has got.
+    if (isFromOutbox(flushed.way) || !flushed.alerts.some((alert) => isResolvedAt(alert, flushed.now))) return true
+    const address = this.#toFallback(flushed)
+    if (address === undefined) return true
+    await prepareWithGroup(flushed, present)
+    const next = addressedTo(presentNotification(flushed, present, clock.now()), address)
+    // While another alert of the group fires and is suppressed, no resolution is sent, so the group must keep its
+    // resolved alerts.
+    if (flushed.notifyResolvedWhenMuted && next.alerts.length === 0) return false
+    const handle = this.#handleFor(next, group)
+    const results = [...sendResolutions(next, handle, this.#options), this.#sendResolved(next, handle)]
+    return (await Promise.all(results)).every(Boolean)
+  }
+
+  #handleFor({ groupKey }: Notification, group: GroupHandle): GroupHandle {
+    const known = this.#redirected.get(group)
+    if (known?.groupKey === groupKey) return known
+    // Another member of the fallback's rota has come on call.
+    this.#releaseRedirected(group)
+    const handle = { groupKey }
+    this.#redirected.set(group, handle)
+    return handle
+  }
+
+  #releaseFallback(group: GroupHandle): void {
+    this.#unwatch(group)
+    this.#releaseRedirected(group)
+  }
+
+  #releaseRedirected(group: GroupHandle): void {
+    const redirected = this.#redirected.get(group)
+    if (redirected === undefined) return
+    this.#redirected.delete(group)
+    this.release(redirected)
+    this.#options.bus.emit({ type: 'deliveries ended', groupKey: redirected.groupKey })
+  }
+
+  #unwatch(group: GroupHandle): void {
+    const undelivered = this.#undelivered.get(group)
+    if (undelivered === undefined) return
+    this.#undelivered.delete(group)
+    undelivered.timer?.cancel()
+    void this.#saved.delete(outageKey(undelivered.notification))
+    const { receiver } = undelivered.notification
+    const outage = this.#outages.get(receiver)
+    if (!outage?.groups.delete(group) || outage.groups.size > 0) return
+    this.#outages.delete(receiver)
+    this.#options.bus.emit({ type: 'fallback ended', receiver, fallback: outage.fallback })
+  }
+}
+
+/** Identifies a group at a receiver that does not accept it. */
+function outageKey({ way, receiver }: Notification): string {
+  return keyOf(toFallbackOf(way, receiver))
+}
+
+/** Leaves out the resolved alerts that the group keeps for others, and that its flush has therefore not passed on. */
+function withoutEarlierResolutions(present: Notification, flushed: Notification): Notification {
+  const passed = new Set(flushed.alerts.map(({ labels }) => labels.fingerprint))
+  const isEarlier = (alert: Alert): boolean =>
+    isResolvedAt(alert, flushed.now) && alert.updatedAt.at < flushed.now && !passed.has(alert.labels.fingerprint)
+  return isFromOutbox(flushed.way)
+    ? present
+    : { ...present, alerts: present.alerts.filter((alert) => !isEarlier(alert)) }
+}

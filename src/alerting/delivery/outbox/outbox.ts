@@ -1,0 +1,240 @@
+// Delivers Tocsin's own notices, including digests. Every instance of a cluster flushes each notice like a group: the
+// instance reads the present state, and passes the result to its delivery loops. The turns and the notification log
+// then ensure that only one instance sends the notice.
+
+import { directWay } from '../../../model/delivery-path.ts'
+import type { EventOf } from '../../../model/events/event.ts'
+import type { IntegrationRef } from '../../../model/integration-name.ts'
+import { retryInterval } from '../../../model/longest-waits.ts'
+import type { Notice } from '../../../model/notice.ts'
+import type { Notification } from '../../../model/notification.ts'
+import { type Duration, type Instant, second } from '../../../model/time/instant.ts'
+import type { Timer } from '../../../platform/event-loop/clock.ts'
+import type { DeliverySources } from '../delivery-sources.ts'
+import type { Receipts } from '../delivery-status.ts'
+import { correctLog, unsent } from '../digests/correct-log.ts'
+import { withListedAlerts } from '../digests/digest-summary.ts'
+import { listedIn } from '../digests/held-alert.ts'
+import { type DigestReview, reviewDigest } from '../digests/recheck-digest.ts'
+import type { Fallbacks } from '../fallbacks/fallbacks.ts'
+import type { DeliveryLoops } from '../retries/delivery-loops.ts'
+import type { RotaDelivery } from '../rotas/rota-delivery.ts'
+import { digestEnvelope, digestNotification, noticeEntry, noticeNotification } from './outbox-entry.ts'
+import type { QueuedEntry, QueuedNotice, QueuedNotices } from './queued-notices.ts'
+
+/** How often a digest whose alerts are all unconfirmed checks whether one has been resent. */
+const resendCheckInterval: Duration = 5 * second
+
+export interface OutboxOptions extends DeliverySources {
+  readonly queue: QueuedNotices
+  readonly receipts: Receipts
+  readonly loops: Pick<DeliveryLoops, 'activityOf' | 'drop' | 'sendsResolved'>
+  readonly delivery: Pick<RotaDelivery, 'notify' | 'release' | 'drop' | 'addressesOf'>
+  readonly fallbacks: Pick<Fallbacks, 'standInsFor'>
+  /** Returns the end of the receiver's window that contains `at`. Undefined if the receiver has no rate limit. */
+  readonly windowEnd: (receiver: string, at: Instant) => Instant | undefined
+}
+
+interface Schedule {
+  dueAt: Instant
+  flushes: number
+  /**
+   * The time of the first flush that found the receiver or the integration missing from the configuration. Undefined
+   * while it is present.
+   */
+  unknownSince?: Instant | undefined
+  timer?: Timer
+  /** The time at which the timer fires. */
+  flushAt?: Instant
+}
+
+export class Outbox {
+  readonly #options: OutboxOptions
+  readonly #schedules = new Map<QueuedNotice, Schedule>()
+  /** The receivers of the configuration. Undefined before `start` and after `stop`. */
+  #receivers: ReadonlySet<string> | undefined
+
+  constructor(options: OutboxOptions) {
+    this.#options = options
+  }
+
+  /**
+   * Begins to deliver to these receivers. Call this again after each reload, which may have repaired a receiver or
+   * shortened a window.
+   */
+  start(receivers: ReadonlySet<string>): void {
+    this.#receivers = receivers
+    for (const notice of this.#options.queue.all()) this.changed(notice)
+  }
+
+  /** Ends all retries. The notices stay on disk. */
+  stop(): void {
+    this.#receivers = undefined
+    for (const notice of this.#schedules.keys()) this.#release(notice)
+  }
+
+  /**
+   * Queues a notice, unless it is already queued or sent. Resolves when the notice is on disk. If the write fails, the
+   * notice is still sent.
+   */
+  async send(notice: Notice): Promise<void> {
+    const { clock, bus, delivery, externalURL } = this.#options
+    const now = clock.now()
+    const { envelope, alert } = noticeEntry(notice, { now, externalURL: externalURL() })
+    const [own] = delivery.addressesOf(noticeNotification(envelope, alert, { now, flush: 0 }))
+    if (this.#options.queue.get(envelope.groupKey) || own?.targets.some(({ last }) => last !== undefined)) return
+    bus.emit({ type: 'notice queued', groupKey: envelope.groupKey, receiver: envelope.receiver, alert })
+    await this.#options.queue.add([{ envelope, alert }])
+  }
+
+  /** Returns the time of a digest's next attempt. A time in the past means that the attempt is under way. */
+  dueAtOf(digest: QueuedNotice): Instant {
+    const { dueAt = digest.envelope.dueAt, flushAt = dueAt } = this.#schedules.get(digest) ?? {}
+    const activity = this.#options.loops.activityOf(digest)
+    return activity === undefined ? flushAt : (activity.nextAttempt ?? dueAt)
+  }
+
+  /**
+   * Flushes a notice now, if it is due. Call this after a person has resent the notice's dead letter, so that the
+   * outbox sees the notice as sent.
+   */
+  reconsider(groupKey: string): void {
+    const notice = this.#options.queue.get(groupKey)
+    if (notice !== undefined) this.changed(notice)
+  }
+
+  /**
+   * Call this when the entries of a notice have changed. A notice that is due is flushed at once, so that its retries
+   * include the change.
+   */
+  changed(notice: QueuedNotice): void {
+    const { clock, bus, windowEnd } = this.#options
+    const { groupKey, receiver, dueAt, digestOf } = notice.envelope
+    if (notice.entries.size === 0) {
+      // Without `drop`, a digest that is waiting for another attempt to finish would still be tried once.
+      this.#options.delivery.drop(notice)
+      this.#release(notice)
+      bus.emit({ type: 'notice ended', groupKey })
+    } else if (this.#receivers !== undefined) {
+      const now = clock.now()
+      const schedule = this.#schedules.get(notice) ?? { dueAt, flushes: 0 }
+      if (digestOf !== undefined) schedule.dueAt = Math.min(schedule.dueAt, windowEnd(receiver, now) ?? now)
+      this.#schedules.set(notice, schedule)
+      this.#flushAt(notice, schedule.dueAt)
+    }
+  }
+
+  #release(notice: QueuedNotice): void {
+    this.#schedules.get(notice)?.timer?.cancel()
+    this.#schedules.delete(notice)
+    this.#options.delivery.release(notice)
+    this.#options.bus.emit({ type: 'deliveries ended', groupKey: notice.envelope.groupKey })
+  }
+
+  #flushAt(notice: QueuedNotice, at: Instant): void {
+    const schedule = this.#schedules.get(notice)
+    if (schedule === undefined) return
+    schedule.timer?.cancel()
+    schedule.flushAt = Math.max(at, this.#options.startAt())
+    schedule.timer = this.#options.clock.at(
+      schedule.flushAt,
+      () => void this.#flush(notice, schedule),
+      notice.envelope.receiver,
+    )
+  }
+
+  async #flush(notice: QueuedNotice, schedule: Schedule): Promise<void> {
+    const { clock, bus, present, delivery, retention } = this.#options
+    const alerts = [...notice.entries.values()].flat().map(({ alert }) => alert)
+    const preparing = present.prepare(alerts)
+    if (preparing !== undefined) await preparing
+    if (this.#schedules.get(notice) !== schedule) return
+    const now = clock.now()
+    if (now < this.#options.startAt()) return this.#flushAt(notice, now)
+    if (alerts.length > 0 && alerts.every(present.awaitsResend)) return this.#flushAt(notice, now + resendCheckInterval)
+    const { receiver, digestOf, dueAt } = notice.envelope
+    this.#flushAt(notice, now + retryInterval)
+    const isKnown = digestOf
+      ? this.#options.loops.sendsResolved(digestOf) !== undefined
+      : this.#receivers?.has(receiver)
+    schedule.unknownSince = isKnown ? undefined : (schedule.unknownSince ?? now)
+    // During a rolling reload, other instances may know the receiver. Give them one retry interval to send the notice
+    // before this instance abandons it.
+    if (schedule.unknownSince !== undefined && now < schedule.unknownSince + retryInterval) return
+    const entries = [...notice.entries.values()].flat()
+    bus.assert(entries.length > 0, 'the outbox flushes only notices that have entries')
+    const { listed, finished, late, lost, outcomes } = this.#review(notice.envelope, entries, now)
+    const corrected = digestOf && correctLog(outcomes, { ...this.#options, integration: digestOf, now })
+    const circumstances = { now, externalURL: this.#options.externalURL(), flush: schedule.flushes + 1 }
+    const [first] = listed
+    if (first === undefined || finished.length > 0) {
+      // If alerts remain, drop only the waiting attempt. `delivery.drop` would also reset the time until the fallback
+      // stands in.
+      if (first === undefined) delivery.drop(notice)
+      else this.#options.loops.drop(notice)
+      if (digestOf && lost.length > 0)
+        this.#reportLost(digestNotification(notice.envelope, lost, circumstances), digestOf)
+      await corrected
+      if (digestOf !== undefined && late.length > 0) await this.#postpone(late, digestOf)
+      // The removal calls `changed`, which flushes the notice again if entries are left.
+      return void this.#options.queue.remove([...finished, ...late])
+    }
+    schedule.flushes++
+    const repeated = entries.flatMap(({ alert, source }) => (source?.isNew === false ? alert.labels.fingerprint : []))
+    const notification = digestOf
+      ? { ...digestNotification(notice.envelope, listed, circumstances), repeated }
+      : noticeNotification(notice.envelope, first, circumstances)
+    if (!isKnown || now >= dueAt + retention) {
+      this.#abandon(notification, isKnown ? 'expired' : 'unknown receiver')
+      if (digestOf) await correctLog(entries.map(unsent), { ...this.#options, integration: digestOf, now })
+      return void this.#options.queue.remove(entries)
+    }
+    if (!(await delivery.notify(notification, notice)) || this.#receivers === undefined) return
+    // Flush a digest once more. That flush finds the digest in the notification log, and removes the entries that were
+    // sent.
+    if (digestOf !== undefined) this.#flushAt(notice, clock.now())
+    else await this.#options.queue.remove(entries)
+  }
+
+  #review({ groupKey, digestOf }: QueuedNotice['envelope'], all: readonly QueuedEntry[], now: Instant): DigestReview {
+    const { present, loops } = this.#options
+    if (digestOf !== undefined)
+      return reviewDigest(all, {
+        ...this.#options,
+        groupKey,
+        integration: digestOf,
+        sendResolved: loops.sendsResolved(digestOf),
+        hasNext: this.#options.windowEnd(digestOf.receiver, now) !== undefined,
+        now,
+      })
+    const alerts = all.map(({ alert }) => alert)
+    const isOutdated = alerts.some(present.isOutdated)
+    return { listed: isOutdated ? [] : alerts, finished: isOutdated ? all : [], late: [], lost: [], outcomes: [] }
+  }
+
+  async #postpone(entries: DigestReview['late'], integration: IntegrationRef): Promise<void> {
+    const after = Math.max(this.#options.clock.now(), entries[0]?.envelope.dueAt ?? 0)
+    const envelope = digestEnvelope(integration, this.#options.windowEnd(integration.receiver, after) ?? after + 1)
+    await this.#options.queue.add(entries.map(({ alert, source }) => ({ envelope, alert, source })))
+  }
+
+  /**
+   * Makes a dead letter of alerts that resolved while they were held for an integration without `send_resolved`. Alerts
+   * that a fallback got are left out.
+   */
+  #reportLost(digest: Notification, integration: IntegrationRef): void {
+    const standIns = this.#options.fallbacks.standInsFor(digest)
+    const lost = listedIn(digest).filter(({ labels }) =>
+      standIns.every(({ receiptOf }) => receiptOf(labels).state === 'none'),
+    )
+    // The time 0 gives all lost alerts of an integration the same key, so that they are collected in one dead letter.
+    const { groupKey } = digestEnvelope(integration, 0)
+    if (lost.length > 0)
+      this.#abandon(withListedAlerts({ ...digest, groupKey, way: directWay(groupKey, 'digest') }, lost), 'ended')
+  }
+
+  #abandon(notification: Notification, reason: EventOf<'notice dropped'>['reason']): void {
+    const { groupKey, receiver } = notification
+    this.#options.bus.emit({ type: 'notice dropped', groupKey, receiver, reason, notification })
+  }
+}

@@ -1,0 +1,53 @@
+// An integration is owed the resolutions of the alerts that it knows as firing, even while it gets no other
+// notifications of their group. Without them, its incident would stay open.
+
+import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import { firingIn, type Notification, noRepeats } from '../../model/notification.ts'
+import type { Instant } from '../../model/time/instant.ts'
+import { isOpen, type Receipts } from './delivery-status.ts'
+import { annotate } from './fallbacks/fallback-notification.ts'
+import type { DeliveryLoops, GroupHandle, Recipient } from './retries/delivery-loops.ts'
+
+interface Sources {
+  readonly loops: Pick<DeliveryLoops, 'targetsOf' | 'notifyOne'>
+  readonly receipts: Pick<Receipts, 'of'>
+}
+
+/** Whether an integration is owed the resolution of an alert, now or when the alert resolves. */
+export function isOwedResolution(
+  { last, receiptOf }: Pick<Recipient, 'last' | 'receiptOf'>,
+  alert: Alert,
+  now: Instant,
+): boolean {
+  return isOpen(receiptOf(alert.labels)) || last?.needsResolution(alert, now) === true
+}
+
+/**
+ * Sends each integration of the notification's receiver the resolutions that it is owed. The message also lists the
+ * alerts that the integration knows as firing and that still fire. No other alert is sent, and no repeat. The group may
+ * forget its resolved alerts if all results are true.
+ */
+export function sendResolutions(
+  notification: Notification,
+  group: GroupHandle,
+  { loops, receipts }: Sources,
+): readonly (boolean | Promise<boolean>)[] {
+  const { groupKey, now } = notification
+  const targets = loops.targetsOf(notification, group)
+  // An attempt under way may still open an incident. The group must then keep its resolved alerts, so that the next
+  // flush can close the incident.
+  const isSending = targets.some(
+    ({ activity }) => activity?.attempt && firingIn(activity.attempt.notification).size > 0,
+  )
+  const sent = targets.map(({ integration, last }) => {
+    const recipient = { last, receiptOf: receipts.of(groupKey, integration) }
+    const alerts = notification.alerts.filter((alert) => isOwedResolution(recipient, alert, now))
+    if (!alerts.some((alert) => isResolvedAt(alert, now))) return true
+    return loops.notifyOne(
+      annotate({ ...notification, alerts, repeatInterval: noRepeats, renotify: undefined }),
+      group,
+      integration,
+    )
+  })
+  return [!isSending, ...sent]
+}

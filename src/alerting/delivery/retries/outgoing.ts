@@ -1,0 +1,289 @@
+// A notification on its way to one integration. The delivery loop asks `Outgoing` what is left to send, so the loop
+// need not know whether the notification comes from a group, an escalation step or the outbox.
+
+import type { AttemptResult } from '../../../integrations/integration.ts'
+import { type Alert, isResolvedAt } from '../../../model/alert.ts'
+import { isFromOutbox } from '../../../model/delivery-path.ts'
+import type { IntegrationRef } from '../../../model/integration-name.ts'
+import { type DeliveryData, firingIn, type MailProgress, type Notification } from '../../../model/notification.ts'
+import { type Duration, second } from '../../../model/time/instant.ts'
+import { outlastsRepeats } from '../../notification-log/entry-expiry.ts'
+import { LastNotification, withResolutions } from '../../notification-log/last-notification.ts'
+import { entryKey } from '../../notification-log/log-entry.ts'
+import type { TraceStage } from '../../pipeline/stage.ts'
+import {
+  alertsFor,
+  awaitsLastResolution,
+  findUpdate,
+  isOutdatedBy,
+  justResolved,
+  type NotificationUpdate,
+} from '../deduplication/notification-update.ts'
+import type { DeliverySources } from '../delivery-sources.ts'
+import { firingMessage, isOnlyHeld, isOpen, type ReceiptOf } from '../delivery-status.ts'
+import type { Sender } from './sender.ts'
+
+/** A notification that has queued for less time is sent as it is. Checking it again costs as much as its flush. */
+const maxUncheckedAge: Duration = second
+
+/**
+ * Returns undefined if the update may be sent now. Otherwise, adds its alerts to a digest and returns a promise. Once
+ * the alerts are on disk, the promise resolves with the data for the notification log. If the write fails, it resolves
+ * with undefined, and the alerts are only in memory.
+ */
+export type HoldUpdate = (
+  update: NotificationUpdate,
+  notification: Notification,
+  integration: IntegrationRef,
+) => Promise<DeliveryData | undefined> | undefined
+
+export interface OutgoingSources extends Pick<DeliverySources, 'clock' | 'bus' | 'notificationLog'> {
+  /** Whether all firing alerts of a notification are acknowledged. */
+  readonly isAcknowledged: (notification: Notification) => boolean
+  readonly traceStage?: TraceStage | undefined
+  /** Applies the receiver's rate limit. */
+  readonly hold: HoldUpdate
+  /** Returns the integration's receipts for the alerts of a group. */
+  readonly receiptsOf: (groupKey: string, integration: IntegrationRef) => ReceiptOf
+  /** Returns a notification with the present state of its alerts. */
+  readonly refresh: (waiting: Notification) => Notification
+  /** Returns a notification without the alerts that have been suppressed since its flush. */
+  readonly withoutSuppressed: (waiting: Notification) => Notification
+  /**
+   * Returns a promise to await before calling `refresh` or `withoutSuppressed`, or undefined if they can answer quickly
+   * and completely now.
+   */
+  readonly prepare: (waiting: Notification) => Promise<unknown> | undefined
+}
+
+/** The result of comparing a notification with the notification log. */
+export interface Comparison {
+  /** Undefined if there is nothing to send or to record. */
+  readonly update: NotificationUpdate | undefined
+  readonly last: LastNotification | undefined
+  readonly isAcknowledged: boolean
+  /**
+   * Whether another instance has notified of all these alerts since the flush. If so, nothing is sent, because that
+   * instance may have sent newer states.
+   */
+  readonly isOutdated: boolean
+  /** Whether resolutions are left for a later message (`awaitsLastResolution`). */
+  readonly isPostponed: boolean
+}
+
+export class Outgoing {
+  readonly integration: IntegrationRef
+  /** The key of the entry for this group and integration in the notification log. */
+  readonly key: string
+  /** Whether the loop retries after a temporary failure. */
+  readonly mayRetry: boolean = true
+  /** Defined if a mail is retried for some of its recipients. */
+  readonly progress: MailProgress | undefined
+  readonly #sources: OutgoingSources
+  #notification: Notification
+  #followsAlerts: boolean
+  #isCompared = false
+
+  constructor(notification: Notification, integration: IntegrationRef, sources: OutgoingSources) {
+    this.integration = integration
+    this.key = entryKey(notification.groupKey, integration)
+    this.#sources = sources
+    this.#notification = notification
+    this.#followsAlerts = isFromOutbox(notification.way)
+  }
+
+  get notification(): Notification {
+    return this.#notification
+  }
+
+  /**
+   * Makes each further attempt send the present state of the alerts, as notices and digests always do. Without this,
+   * the retries of a group send the state of its last flush, as in Alertmanager.
+   */
+  followAlerts(): void {
+    this.#followsAlerts = true
+  }
+
+  /**
+   * Returns a promise if `refresh` or `isNeedless` cannot answer yet.
+   * @param isFailing whether the last attempt has failed
+   */
+  prepare(isFailing: boolean): Promise<unknown> | undefined {
+    const readsAlerts = this.#followsAlerts || this.#isEscalatingRetry(isFailing)
+    return readsAlerts ? this.#sources.prepare(this.#notification) : undefined
+  }
+
+  /** Call this before each comparison. Returns false if no alert is left. */
+  refresh(): boolean {
+    if (this.#followsAlerts) this.#notification = this.#sources.refresh(this.#notification)
+    return this.#notification.alerts.length > 0
+  }
+
+  /**
+   * Call this when the notification has queued for its service. Leaves out the alerts that have been suppressed since
+   * the flush: in a storm, the silence or the inhibiting alert often comes while thousands of notifications queue.
+   * Returns a promise if there is anything to check.
+   */
+  leaveQueue(): Promise<void> | undefined {
+    const isRecent = this.#sources.clock.now() - this.#notification.now <= maxUncheckedAge
+    return isRecent || this.#followsAlerts ? undefined : this.#dropSuppressed()
+  }
+
+  /**
+   * Whether the loop should give up a retry. That is so on a route that escalates, once none of the notification's
+   * firing alerts fires any more. The next flush sends any resolutions that are owed.
+   */
+  isNeedless(isFailing: boolean): boolean {
+    if (!this.#isEscalatingRetry(isFailing)) return false
+    const firing = firingIn(this.#notification)
+    return firing.size > 0 && firing.isDisjointFrom(firingIn(this.#sources.refresh(this.#notification)))
+  }
+
+  /** Finds out what the integration has to be notified of. */
+  compare({ sendResolved }: Pick<Sender, 'sendResolved'>): Comparison {
+    const { notificationLog, traceStage } = this.#sources
+    const notification = this.#notification
+    const endSpan = traceStage?.('duplicate', notification)
+    const entry = notificationLog.find(notification.groupKey, this.integration)
+    const last = entry && new LastNotification(entry)
+    const isAcknowledged = this.#sources.isAcknowledged(notification)
+    const stale = justResolved(last, notification)
+    const found = findUpdate(without(stale, this.#withoutUnsent()), {
+      last,
+      sendResolved,
+      isAcknowledged,
+      owed: this.owed(),
+    })
+    if (!sendResolved && !this.#isCompared) this.#reportUnsentResolutions()
+    this.#isCompared = true
+    const isOutdated = found === undefined ? stale.length > 0 : isOutdatedBy(last, notification)
+    const update = isOutdated ? undefined : found
+    endSpan?.(update === undefined ? notification.alerts.length : 0)
+    const isPostponed =
+      sendResolved &&
+      awaitsLastResolution(notification, { isAcknowledged }) &&
+      firingIn(notification).size > 0 &&
+      notification.alerts.some(
+        (alert) => isResolvedAt(alert, notification.now) && last?.statusOf(alert.labels) === 'firing',
+      )
+    return { update, last, isAcknowledged, isOutdated, isPostponed }
+  }
+
+  /**
+   * Call this if the comparison has found nothing to send. Returns whether the notification counts as delivered. It
+   * does not if another instance has notified since the flush, or if resolutions are postponed, because the next flush
+   * must then compare again.
+   */
+  finishUnsent({ last, isAcknowledged, isOutdated, isPostponed }: Comparison): boolean {
+    const { bus, notificationLog } = this.#sources
+    const { notification, integration } = this
+    const { now, repeatInterval } = notification
+    // The entry is still needed, but no repeat has renewed it, for example because its alerts are acknowledged. Keep
+    // the entry from expiring.
+    if (last !== undefined && last.at < now - repeatInterval) notificationLog.retain(this.key)
+    const alerts = alertsFor(last, notification).map((alert) => ({ fingerprint: alert.labels.fingerprint, by: [] }))
+    if (alerts.length === 0) return true
+    bus.emit({
+      type: 'notification stopped',
+      reason: 'duplicate',
+      notification,
+      alerts,
+      integration,
+      isAcknowledged,
+      isUnsent: notification.alerts.every((alert) => isResolvedAt(alert, now) && !last?.statusOf(alert.labels)),
+      ...(last?.sender ?? { isSentByOther: false }),
+    })
+    return !isOutdated && !isPostponed
+  }
+
+  /**
+   * Applies the receiver's rate limit. Returns undefined if the update may be sent now, and a promise if it is held
+   * (`HoldUpdate`).
+   */
+  hold(update: NotificationUpdate): ReturnType<HoldUpdate> {
+    return this.#sources.hold(update, this.#notification, this.integration)
+  }
+
+  /** Called before each attempt. */
+  attempting(): void {}
+
+  /** Called with the result of each attempt. */
+  attempted(_result: AttemptResult): void {}
+
+  /**
+   * Writes an update to the notification log. Resolves when the entry is on disk, but also if the write fails or
+   * stalls.
+   */
+  record(
+    { alerts, firing, resolved }: NotificationUpdate,
+    { hasLinks }: Pick<Sender, 'hasLinks'>,
+    data: DeliveryData | undefined,
+  ): Promise<void> {
+    const { clock, notificationLog, traceStage } = this.#sources
+    const { groupKey, now: flushedAt, notifyResolvedWhenMuted, way, repeatInterval } = this.#notification
+    const reported = resolved.length === 0 ? [] : alerts.filter((alert) => isResolvedAt(alert, flushedAt))
+    const endSpan = traceStage?.('record', this.#notification)
+    const written = notificationLog.record({
+      groupKey,
+      integration: this.integration,
+      at: clock.now(),
+      flushedAt,
+      firing,
+      resolved,
+      repeatInterval: outlastsRepeats({ way, hasLinks, notifyResolvedWhenMuted }) ? undefined : repeatInterval,
+      data: reported.length < resolved.length ? withResolutions(data, reported) : data,
+    })
+    return endSpan === undefined ? written : written.then(() => endSpan(0))
+  }
+
+  /**
+   * For the resend of a dead letter: the fingerprints of the alerts that the message must name. Undefined for any other
+   * notification.
+   */
+  protected owed(): readonly string[] | undefined {
+    return undefined
+  }
+
+  async #dropSuppressed(): Promise<void> {
+    await this.#sources.prepare(this.#notification)
+    this.#notification = this.#sources.withoutSuppressed(this.#notification)
+  }
+
+  #isEscalatingRetry(isFailing: boolean): boolean {
+    return isFailing && this.#notification.nextStep !== undefined && this.#notification.way.step === undefined
+  }
+
+  /**
+   * Returns the notification without the alerts that are no longer due at its step and that were never sent to the
+   * step. The log entry may list such alerts, because they were held for a digest.
+   */
+  #withoutUnsent(): Notification {
+    const { groupKey, alerts, now } = this.#notification
+    if (!this.#notification.notDue?.length || !this.#notification.way.step) return this.#notification
+    const notDue = new Set(this.#notification.notDue)
+    const receiptOf = this.#sources.receiptsOf(groupKey, this.integration)
+    const isUnsent = ({ labels }: Alert): boolean => notDue.has(labels.fingerprint) && !firingMessage(receiptOf(labels))
+    const hasFiring = alerts.some((alert) => !isResolvedAt(alert, now) && !isUnsent(alert))
+    // The last resolutions stay: they close the group's incident, or else the rate limit drops them (`admissionOf`). A
+    // resend bypasses the rate limit.
+    const staysResolved = (alert: Alert): boolean =>
+      this.mayRetry && isResolvedAt(alert, now) && !(hasFiring && isOnlyHeld(receiptOf(alert.labels)))
+    return { ...this.#notification, alerts: alerts.filter((alert) => !isUnsent(alert) || staysResolved(alert)) }
+  }
+
+  #reportUnsentResolutions(): void {
+    const { bus, receiptsOf } = this.#sources
+    const { groupKey, alerts: all, now } = this.#notification
+    const resolved = all.filter((alert) => isResolvedAt(alert, now))
+    if (resolved.length === 0) return
+    const receiptOf = receiptsOf(groupKey, this.integration)
+    const alerts = resolved.filter(({ labels }) => isOpen(receiptOf(labels)))
+    if (alerts.length > 0) bus.emit({ type: 'end not sent', integration: this.integration, groupKey, alerts })
+  }
+}
+
+function without(omitted: readonly Alert[], notification: Notification): Notification {
+  if (omitted.length === 0) return notification
+  const all = new Set(omitted)
+  return { ...notification, alerts: notification.alerts.filter((alert) => !all.has(alert)) }
+}

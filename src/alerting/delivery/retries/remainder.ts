@@ -1,0 +1,70 @@
+// What is left of a mail after its server has refused some recipients for now. The notification log already lists the
+// mail as sent, or else the other recipients would get it again. So a remainder neither reads nor writes the log.
+
+import type { AttemptResult } from '../../../integrations/integration.ts'
+import type { IntegrationRef } from '../../../model/integration-name.ts'
+import type { MailProgress, Notification } from '../../../model/notification.ts'
+import { findUpdate } from '../deduplication/notification-update.ts'
+import { type Comparison, Outgoing, type OutgoingSources } from './outgoing.ts'
+import type { Sender } from './sender.ts'
+
+/** A notification that only some recipients of an integration still need. */
+export interface DeferredMail {
+  readonly integration: IntegrationRef
+  /** Has the alerts that they need. */
+  readonly notification: Notification
+  readonly progress: MailProgress
+}
+
+export class Remainder extends Outgoing {
+  override readonly progress: MailProgress
+  /** The back-off of a loop would be far too short for a recipient. */
+  override readonly mayRetry = false
+  /** That of the last attempt. */
+  result: AttemptResult | undefined
+  readonly #owed: ReadonlySet<string>
+  #attempt: PromiseWithResolvers<void> | undefined
+
+  constructor({ integration, notification, progress }: DeferredMail, sources: OutgoingSources) {
+    super(notification, integration, sources)
+    this.progress = progress
+    this.#owed = new Set(notification.alerts.map(({ labels }) => labels.fingerprint))
+    this.followAlerts()
+  }
+
+  /** Resolves when the attempt under way has ended. Undefined if there is none. */
+  get attempt(): Promise<void> | undefined {
+    return this.#attempt?.promise
+  }
+
+  /** Leaves out the alerts that have joined the group since. Its next flush sends them to all recipients. */
+  override compare({ sendResolved }: Pick<Sender, 'sendResolved'>): Comparison {
+    const { notification } = this
+    const alerts = notification.alerts.filter(
+      ({ labels }) => notification.way.kind !== 'group' || this.#owed.has(labels.fingerprint),
+    )
+    const owed = [...this.#owed]
+    const update = findUpdate({ ...notification, alerts }, { last: undefined, sendResolved, owed })
+    return { update, last: undefined, isAcknowledged: false, isOutdated: false, isPostponed: false }
+  }
+
+  override finishUnsent(): boolean {
+    return true
+  }
+
+  override hold(): undefined {
+    return undefined
+  }
+
+  override attempting(): void {
+    this.#attempt = Promise.withResolvers()
+  }
+
+  override attempted(result: AttemptResult): void {
+    this.result = result
+    this.#attempt?.resolve()
+    this.#attempt = undefined
+  }
+
+  override async record(): Promise<void> {}
+}

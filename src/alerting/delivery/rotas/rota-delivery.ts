@@ -1,0 +1,112 @@
+// Sends the notifications for a rota to the member that is on call. To the rest of the delivery, a member is an
+// ordinary receiver, so the notification log, rate limits and fallbacks are the member's own. `FormerWays` closes the
+// incident of a former member.
+
+import type { Alert } from '../../../model/alert.ts'
+import { type Address, idOf, isFromOutbox } from '../../../model/delivery-path.ts'
+import { addressedTo, type Notification, namedReceiver } from '../../../model/notification.ts'
+import type { Instant } from '../../../model/time/instant.ts'
+import type { RotaStore } from '../../rotas/rota-store.ts'
+import type { DeliverySources } from '../delivery-sources.ts'
+import type { Destination, Fallbacks } from '../fallbacks/fallbacks.ts'
+import { isOwedResolution } from '../pending-resolutions.ts'
+import type { GroupHandle, Recipient } from '../retries/delivery-loops.ts'
+
+export interface RotaDeliveryOptions extends Pick<DeliverySources, 'bus' | 'notificationLog'> {
+  readonly rotas: Pick<RotaStore, 'dutyAt'>
+  readonly fallbacks: Fallbacks
+}
+
+/** Wraps `Fallbacks`, and adds rotas to its methods. A notification for any other receiver passes unchanged. */
+export class RotaDelivery {
+  readonly #options: RotaDeliveryOptions
+  /** For each group of a rota, the handles under which it is delivered to the members, by `idOf`. */
+  readonly #handles = new Map<GroupHandle, Map<string, { readonly groupKey: string }>>()
+
+  constructor(options: RotaDeliveryOptions) {
+    this.#options = options
+  }
+
+  /** Returns the notification as it goes to whoever is on call at its time. */
+  toOnCall(notification: Notification): Notification {
+    const { rotas, notificationLog } = this.#options
+    const { way, receiver: name, now } = notification
+    const { receiver } = rotas.dutyAt(name, now) ?? {}
+    if (receiver === undefined) return notification
+    // The key of a notice names its receiver already.
+    if (isFromOutbox(way)) return { ...notification, receiver }
+    // An incident that is open under the key without the member goes on under that key, so an upgrade pages no one
+    // again.
+    const member = notificationLog.isOpen({ way: { ...way, rota: { name } }, receiver }) ? undefined : receiver
+    return addressedTo(notification, { way: { ...way, rota: { name, member } }, receiver })
+  }
+
+  notify(notification: Notification, group: GroupHandle): Promise<boolean> {
+    const { fallbacks } = this.#options
+    const current = this.toOnCall(notification)
+    if (current === notification && !this.#handles.has(group)) return fallbacks.notify(notification, group)
+    const handle = current === notification ? group : this.#handleFor(current, group)
+    // What still waits for a former member is outdated.
+    for (const other of [group, ...this.#handlesOf(group)]) if (other !== handle) fallbacks.drop(other)
+    return fallbacks.notify(current, handle)
+  }
+
+  /** Returns the addresses of whoever is on call and of that receiver's fallbacks. See `Fallbacks.addressesOf`. */
+  addressesOf(notification: Notification, group?: GroupHandle): readonly Destination[] {
+    const current = this.toOnCall(notification)
+    const handle = current === notification ? group : group && this.#handles.get(group)?.get(idOf(current))
+    return this.#options.fallbacks.addressesOf(current, handle)
+  }
+
+  /** Returns where a notification may go now: to whoever is on call, and to the present fallbacks of that receiver. */
+  inUse(notification: Notification): readonly Address[] {
+    return this.#options.fallbacks.chainOf(this.toOnCall(notification))
+  }
+
+  /** Returns the integrations of `addressesOf`, without those of former fallbacks. */
+  recipientsOf(notification: Notification, group?: GroupHandle): readonly Recipient[] {
+    return this.addressesOf(notification, group).flatMap(({ targets, isFormer }) => (isFormer ? [] : targets))
+  }
+
+  /** Returns the alerts of a notification whose resolution is owed to any of its recipients. */
+  openAlerts(notification: Notification): ReadonlySet<Alert> {
+    const recipients = this.recipientsOf(notification)
+    const { alerts, now } = notification
+    return new Set(alerts.filter((alert) => recipients.some((each) => isOwedResolution(each, alert, now))))
+  }
+
+  /**
+   * Returns when the member that a notification goes to has come on call. Undefined for any other receiver, including a
+   * fallback.
+   */
+  dutyStartOf(notification: Notification): Instant | undefined {
+    const { way, receiver, now } = notification
+    const duty = way.fallbacks.length === 0 ? this.#options.rotas.dutyAt(namedReceiver(notification), now) : undefined
+    return way.rota === undefined || receiver === duty?.receiver ? duty?.startsAt : undefined
+  }
+
+  drop(group: GroupHandle): void {
+    for (const handle of [group, ...this.#handlesOf(group)]) this.#options.fallbacks.drop(handle)
+  }
+
+  release(group: GroupHandle): void {
+    const { fallbacks, bus } = this.#options
+    fallbacks.release(group)
+    for (const handle of this.#handlesOf(group)) {
+      fallbacks.release(handle)
+      bus.emit({ type: 'deliveries ended', groupKey: handle.groupKey })
+    }
+    this.#handles.delete(group)
+  }
+
+  #handlesOf(group: GroupHandle): Iterable<{ readonly groupKey: string }> {
+    return this.#handles.get(group)?.values() ?? []
+  }
+
+  #handleFor(notification: Notification, group: GroupHandle): GroupHandle {
+    const handles = this.#handles.get(group) ?? new Map<string, { readonly groupKey: string }>()
+    const handle = handles.get(idOf(notification)) ?? { groupKey: notification.groupKey }
+    this.#handles.set(group, handles.set(idOf(notification), handle))
+    return handle
+  }
+}

@@ -1,0 +1,102 @@
+// Computes how the waits of a group and of its alerts will develop, for a forecast. The real waits are not changed.
+
+import type { Alert } from '../../model/alert.ts'
+import type { Notification, Renotification } from '../../model/notification.ts'
+import type { Duration, Instant } from '../../model/time/instant.ts'
+import type { GroupWaits } from './group-waits.ts'
+import { planReview } from './plan-evaluation.ts'
+import { type Answer, hasBegunAgain, type Progress } from './progress.ts'
+import { type GroupWait, resumedSince } from './wait.ts'
+
+/** Which alerts are unsuppressed (`passing`) and which are answered, from a given time until `changesAt`. */
+export interface Outlook {
+  readonly passing: ReadonlySet<Alert>
+  readonly answerTo: (alert: Alert) => Answer | undefined
+  /** The next time at which `passing` or an answer may change. */
+  readonly changesAt: Instant
+}
+
+/** An extra flush that will happen at `at`, because the waits of some alerts begin again. */
+interface NewWait {
+  readonly at: Instant
+  readonly reasons: (Renotification | undefined)[]
+}
+
+interface PlayedWaitsOptions {
+  readonly waits: GroupWaits
+  readonly firing: readonly Alert[]
+  readonly from: Instant
+  /** The route's `group_interval`. */
+  readonly maxGap: Duration
+  readonly outlookAt: (at: Instant) => Outlook
+}
+
+/**
+ * The most changes that one forecast plays. Without a limit, a recurring time interval would produce changes forever.
+ */
+const maxChanges = 120
+
+export class PlayedWaits {
+  readonly #options: PlayedWaitsOptions
+  readonly #progress: Map<Alert, Progress | undefined>
+  #wait: GroupWait
+  #next: Instant
+  #changes = 0
+
+  constructor(options: PlayedWaitsOptions) {
+    const { waits, firing, from } = options
+    this.#options = options
+    this.#progress = new Map(firing.map((alert) => [alert, waits.progressOf(alert)]))
+    this.#wait = waits.wait
+    this.#next = from
+  }
+
+  /**
+   * Plays the waits up to `until`, and returns the first extra flush on the way. Undefined if no wait begins again by
+   * then.
+   */
+  nextNewWait(until: Instant): NewWait | undefined {
+    while (this.#next <= until && Number.isFinite(this.#next) && this.#changes++ < maxChanges) {
+      const at = this.#next
+      const reasons = this.#observe(at)
+      if (reasons.length > 0) return { at, reasons }
+    }
+    return undefined
+  }
+
+  /**
+   * Sets `nextStep` in a notification to the first line from the played wait. `nextStep` decides whether a rate limit
+   * may hold the notification.
+   */
+  withNextStep(notification: Notification): Notification {
+    const { nextStep, now } = notification
+    if (nextStep === undefined) return notification
+    const since = resumedSince(this.#wait, now, this.#options.maxGap) ?? now
+    return { ...notification, nextStep: { ...nextStep, at: since + nextStep.after } }
+  }
+
+  #observe(now: Instant): NewWait['reasons'] {
+    const { outlookAt, maxGap, waits } = this.#options
+    const { passing, answerTo, changesAt } = outlookAt(now)
+    // `wasWaiting` can be false for all alerts: it is needed to detect new answers, and no one answers in a forecast.
+    const observed = Array.from(this.#progress, ([alert, known]) => ({
+      alert,
+      known,
+      wasWaiting: false,
+      isSuppressed: !passing.has(alert),
+      answer: answerTo(alert),
+      flushedAt: undefined,
+    }))
+    const { alerts, wait } = planReview(this.#wait, observed, {
+      now,
+      maxGap,
+      hasDuplicateRoute: waits.hasDuplicateRoute,
+    })
+    for (const { alert, progress } of alerts) this.#progress.set(alert, progress)
+    this.#wait = wait
+    this.#next = changesAt
+    return alerts
+      .filter(({ known, progress }) => hasBegunAgain(known, progress))
+      .map(({ progress }) => progress?.renotify)
+  }
+}

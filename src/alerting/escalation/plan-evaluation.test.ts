@@ -1,0 +1,75 @@
+import { expect, test } from 'vitest'
+import { deliveredAlert } from '../../../test/support/delivery.ts'
+import { minute } from '../../model/time/instant.ts'
+import { timestampOf } from '../../model/time/timestamp.ts'
+import { brokenInvariant, type ObservedAlert, planReview } from './plan-evaluation.ts'
+import type { Progress } from './progress.ts'
+import { noWait, type Wait } from './wait.ts'
+
+const alert = deliveredAlert({ alertname: 'A' })
+/** A time in minutes after the start of the alert. */
+const at = (minutes: number) => alert.startsAt.at + minutes * minute
+const context = { now: at(20), maxGap: 5 * minute }
+const waitOf = (since?: number, pausedAt?: number): Wait => ({
+  since: since && at(since),
+  pausedAt: pausedAt && at(pausedAt),
+})
+const progressOf = (since?: number, pausedAt?: number): Progress => ({
+  ...waitOf(since, pausedAt),
+  createdAt: at(1),
+  alertStartsAt: at(0),
+  reached: [],
+})
+const observed = (known: Progress | undefined, more: Partial<ObservedAlert> = {}): ObservedAlert => ({
+  alert,
+  known,
+  wasWaiting: known?.since !== undefined,
+  isSuppressed: false,
+  answer: undefined,
+  flushedAt: undefined,
+  ...more,
+})
+const acknowledged = { answer: 'acknowledgement' } as const
+
+test.each([
+  ['no wait begins before the first flush', waitOf(), [observed(undefined)], waitOf()],
+  ['the first flush begins it', waitOf(), [observed(undefined, { flushedAt: at(20) })], waitOf(20)],
+  ['it goes on with another alert', waitOf(1), [observed(progressOf(15))], waitOf(1)],
+  ['a suppression pauses it', waitOf(1), [observed(progressOf(1), { isSuppressed: true })], waitOf(1, 20)],
+  [
+    'a resolution pauses it from its time',
+    waitOf(1),
+    [observed(progressOf(1), { alert: { ...alert, endsAt: timestampOf(at(18)) } })],
+    waitOf(1, 18),
+  ],
+  ['a short gap is left out of it', waitOf(1, 17), [observed(progressOf(1, 17))], waitOf(4)],
+  ['a long gap begins it again', waitOf(1, 15), [observed(progressOf(1, 15))], waitOf(20)],
+  ['an answer stops it', waitOf(1), [observed(progressOf(1), acknowledged)], waitOf()],
+  [
+    'an answer leaves the wait of another alert',
+    waitOf(1),
+    [observed(progressOf(1), acknowledged), observed(progressOf(12))],
+    waitOf(12),
+  ],
+  ['the end of an answer begins it again', waitOf(), [observed({ ...progressOf(), ...acknowledged })], waitOf(20)],
+])('%s', (_, before, alerts, expected) => {
+  const wait = { ...noWait, ...before }
+  const plan = planReview(wait, alerts, context)
+  expect({ since: plan.wait.since, pausedAt: plan.wait.pausedAt }).toEqual(expected)
+  expect(brokenInvariant(plan)).toBeUndefined()
+  const sliced = alerts.reduce(
+    (earlier, each) => planReview(wait, [each], context, earlier),
+    planReview(wait, [], context),
+  )
+  expect(sliced.wait).toEqual(plan.wait)
+})
+
+const sound = planReview(noWait, [observed(progressOf(1))], context)
+
+test.each([
+  [{ hasUnanswered: false }, /wait of a group runs only/],
+  [{ alerts: sound.alerts.map((each) => ({ ...each, isUnanswered: false })) }, /wait of an alert runs only/],
+  [{ wait: { ...sound.wait, since: at(2) } }, /at least as long/],
+])('a broken invariant is named: %#', (fault, expected) => {
+  expect(brokenInvariant({ ...sound, ...fault })).toMatch(expected)
+})

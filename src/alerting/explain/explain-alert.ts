@@ -1,0 +1,250 @@
+// Explains why receivers are or are not notified of an alert. Asks the functions that decide about real notifications,
+// so the explanation cannot differ from what happens.
+
+import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import type { ConfigOrigin } from '../../model/config-origin.ts'
+import { LabelSet } from '../../model/labels/label-set.ts'
+import type { Notification, NotificationReason } from '../../model/notification.ts'
+import { hour, type Instant } from '../../model/time/instant.ts'
+import { timestampOf } from '../../model/time/timestamp.ts'
+import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
+import type { AlertRules } from '../config/alert-rules.ts'
+import type { DeliveryChain } from '../delivery/delivery-chain.ts'
+import type { Receipt } from '../delivery/delivery-status.ts'
+import type { GroupHandle, Target } from '../delivery/retries/delivery-loops.ts'
+import type { Dispatcher } from '../dispatch/dispatcher.ts'
+import { type Group, groupKeyFor, snapshotOf } from '../dispatch/group.ts'
+import type { Escalator } from '../escalation/escalator.ts'
+import type { Inhibitor } from '../inhibition/inhibitor.ts'
+import type { Suppression } from '../pipeline/pipeline.ts'
+import { endOfMuting } from '../pipeline/time-intervals.ts'
+import type { RotaStore } from '../rotas/rota-store.ts'
+import { groupLabelsFor, matchRoutes, type Route } from '../routing/route.ts'
+import { type RouteTrace, traceRoutes } from '../routing/trace-routes.ts'
+import { type Flushes, type Forecast, Forecaster, type ForecastSources, firstFlushFrom } from './forecast.ts'
+
+/** Why receivers are or are not notified of an alert. */
+export interface AlertExplanation {
+  readonly routes: RouteTrace
+  readonly groups: readonly ExplainedGroup[]
+}
+
+/** A group that contains the explained alert, or that would be created for it. */
+export interface ExplainedGroup {
+  readonly route: Route
+  readonly groupKey: string
+  readonly labels: LabelSet
+  /** The first flush from the explained time on. Undefined if the group does not exist. */
+  readonly nextFlush: Instant | undefined
+  /** Whether the alert has resolved, and stays in the group until its receiver is notified. */
+  readonly hasEnded: boolean
+  /** When the alert began. A resolution that was sent before then belongs to an earlier episode. */
+  readonly startsAt: Instant
+  /** Whether a flush of the group has had the alert. */
+  readonly wasFlushed: boolean
+  /** Everything that suppresses the alert. */
+  readonly suppressions: readonly ExplainedSuppression[]
+  /** The receiver of the route, or the member of its rota, followed by that receiver's fallbacks. */
+  readonly addresses: readonly ExplainedAddress[]
+  /** The steps that the alert has reached, and those for which it waits. */
+  readonly steps: readonly ExplainedAddress[]
+}
+
+/** A receiver to which the alert goes, or may go. */
+export interface ExplainedAddress {
+  readonly receiver: string
+  readonly groupKey: string
+  /** When a fallback stands in at the latest, or when a step that the alert has not reached is due. */
+  readonly dueAt: Instant | undefined
+  readonly targets: readonly ExplainedTarget[]
+}
+
+export interface ExplainedSuppression extends Suppression {
+  /** The inhibition rule that applies, and where it is written. */
+  readonly rule?: (ConfigOrigin & { readonly name: string }) | undefined
+  /** The labels in `equal` of that rule which both alerts lack, and which so count as equal. */
+  readonly absentLabels?: readonly string[] | undefined
+  /**
+   * When time intervals stop muting the group. Undefined if that is more than 8 days ahead; with a recurrence, up to
+   * 100 days are searched.
+   */
+  readonly until?: Instant | undefined
+}
+
+export interface ExplainedTarget extends Target {
+  readonly receipt: Receipt
+  /** Why a flush at the explained time would notify the integration, if it would. */
+  readonly reason: NotificationReason | undefined
+  /** Whether all firing alerts of the group are acknowledged at the explained time. */
+  readonly isAcknowledged: boolean
+  /** The first message from now on that has the alert. Undefined if none is in sight, and for a fallback. */
+  readonly next: Forecast | undefined
+  /**
+   * The last of these messages up to the explained time, and the first one after it. Undefined if there are too many.
+   */
+  readonly around: { readonly last: Forecast | undefined; readonly next: Forecast | undefined } | undefined
+}
+
+export interface ExplanationSources extends ForecastSources {
+  readonly rules: AlertRules
+  readonly inhibitor: Pick<Inhibitor, 'findInhibition'>
+  readonly dispatcher: Pick<Dispatcher, 'findGroup'>
+  readonly deliveries: DeliveryChain
+  readonly escalator: Pick<Escalator, 'of'>
+  readonly acknowledgements: AcknowledgementStore
+  readonly rotas: Pick<RotaStore, 'dutyAt'>
+  readonly flushesOf: (group: Group) => Flushes
+  readonly now: Instant
+  /** The time to explain: now, or a later one. */
+  readonly at: Instant
+}
+
+/** How many messages are followed up to the explained time. */
+const maxMessages = 100
+
+/** Explains what happens to an alert, if all alerts that fire now keep firing and nothing else changes. */
+export function explainAlert(alert: Alert, sources: ExplanationSources): AlertExplanation {
+  const { route: root } = sources.rules
+  return {
+    routes: traceRoutes(root, alert.labels),
+    groups: matchRoutes(root, alert.labels).map((route) => explainGroup(alert, route, sources)),
+  }
+}
+
+/** Returns an invented alert with these labels, as if it had just started firing. */
+export function hypotheticalAlert(labels: LabelSet, now: Instant): Alert {
+  return {
+    labels,
+    annotations: LabelSet.empty,
+    startsAt: timestampOf(now),
+    endsAt: timestampOf(now + hour),
+    updatedAt: timestampOf(now),
+    generatorURL: '',
+    timeout: true,
+  }
+}
+
+function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): ExplainedGroup {
+  const { dispatcher, pipeline, escalator, now, at } = sources
+  const { fingerprint } = alert.labels
+  const group = dispatcher.findGroup(route, alert.labels)
+  const labels = group?.labels ?? groupLabelsFor(route, alert.labels)
+  const key = group?.key ?? groupKeyFor(route, labels)
+  const alerts = [...(group?.alerts ?? [])]
+  // The group keeps a resolved alert until its receiver is notified, even if the alert store has removed the alert.
+  const grouped = alerts.find((each) => each.labels.fingerprint === fingerprint)
+  // An alert that has resolved and left its group is explained as if it fired again.
+  const subject = grouped ?? (isResolvedAt(alert, now) ? hypotheticalAlert(alert.labels, now) : alert)
+  // An alert that fires in a snapshot has no end, so it still fires at any later time.
+  const snapshot = snapshotOf(
+    { route, key, labels, alerts: grouped === undefined ? [...alerts, subject] : alerts },
+    now,
+  )
+  const flushes = group && sources.flushesOf(group)
+  const explain = (what: Subject) => explainAddresses(what, alert.labels, sources)
+  const escalating = group && escalator.of(group)
+  const steps = (grouped && escalating?.stepsFor(grouped)) ?? []
+  return {
+    route,
+    groupKey: key,
+    labels,
+    nextFlush: flushes && firstFlushFrom(at, flushes),
+    hasEnded: isResolvedAt(subject, now),
+    startsAt: subject.startsAt.at,
+    wasFlushed: grouped !== undefined && group?.isUnprocessed(fingerprint) === false,
+    suppressions: pipeline
+      .suppressionsOf(snapshotOf({ route, key, labels, alerts: [subject] }, now), at)
+      .map((suppression) => locateSuppression(suppression, { ...sources, labels: alert.labels, route })),
+    addresses: explain({
+      snapshot,
+      handle: group,
+      flushes,
+      startsAt: group?.timer.flushes === 0 ? flushes?.first : undefined,
+    }),
+    steps: steps.flatMap(({ snapshot, handle, dueAt }) =>
+      explain({
+        snapshot,
+        handle,
+        startsAt: dueAt,
+        flushes: flushes && { ...flushes, first: dueAt ?? flushes.first },
+      })
+        .slice(0, 1)
+        .map((address) => ({ ...address, dueAt })),
+    ),
+  }
+}
+
+/** A group, or a step of it. `handle` and `flushes` are undefined if the group does not exist. */
+interface Subject {
+  readonly snapshot: Notification
+  readonly handle: GroupHandle | undefined
+  readonly flushes: Flushes | undefined
+  /** When its first notification is due, if that is still to come. */
+  readonly startsAt: Instant | undefined
+}
+
+function explainAddresses(
+  { snapshot, handle, flushes, startsAt }: Subject,
+  about: LabelSet,
+  sources: ExplanationSources,
+): readonly ExplainedAddress[] {
+  const { deliveries, pipeline, acknowledgements, rotas, at } = sources
+  const { notification: passed } = pipeline.preview(snapshot, at)
+  // Of a rota, the member counts that is on call at the explained time, or when it is first notified.
+  const addressedAt = Math.max(at, startsAt ?? at)
+  const duty = rotas.dutyAt(snapshot.receiver, addressedAt)
+  const forecaster = flushes && new Forecaster(snapshot, { ...flushes, duty }, sources)
+  return deliveries.delivery
+    .addressesOf(duty ? { ...snapshot, now: addressedAt } : snapshot, handle)
+    .map(({ notification: { receiver, groupKey }, dueAt, targets }, index) => ({
+      receiver,
+      groupKey,
+      dueAt,
+      targets: targets.map((target) => {
+        const update = deliveries.loops.updateFor(passed, target)
+        const own = index === 0 ? forecaster : undefined
+        return {
+          ...target,
+          receipt: target.receiptOf(about),
+          reason: update?.alerts.length ? update.reason : undefined,
+          isAcknowledged: acknowledgements.covers(passed),
+          next: own?.next(target, about),
+          around: own && around(at, own.flushes(target, about)),
+        }
+      }),
+    }))
+}
+
+function around(at: Instant, messages: Generator<Forecast>): ExplainedTarget['around'] {
+  let [last, count]: [Forecast | undefined, number] = [undefined, 0]
+  for (const next of messages) {
+    if (next.at > at) return { last, next }
+    if (++count === maxMessages) return undefined
+    last = next
+  }
+  return { last, next: undefined }
+}
+
+/** Adds which inhibition rule applies, or when the muting by time intervals ends. */
+export function locateSuppression(
+  suppression: ExplainedSuppression,
+  { labels, route, rules, inhibitor, now, at }: LocationSources,
+): ExplainedSuppression {
+  switch (suppression.reason) {
+    case 'inhibited': {
+      const inhibition = inhibitor.findInhibition(labels, now)
+      const rule = inhibition && rules.inhibitRules[inhibition.rule]
+      return { ...suppression, rule, absentLabels: rule?.equal.filter((name) => labels.get(name) === '') }
+    }
+    case 'muted':
+    case 'inactive':
+      return { ...suppression, until: endOfMuting(route, rules.timeIntervals, at) }
+    default:
+      return suppression
+  }
+}
+
+interface LocationSources extends Pick<ExplanationSources, 'rules' | 'inhibitor' | 'now' | 'at'> {
+  readonly labels: LabelSet
+  readonly route: Route
+}

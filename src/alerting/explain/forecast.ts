@@ -1,0 +1,252 @@
+// Answers what comes next for an integration, if all alerts stay as they are. It plays the coming flushes with the
+// functions that decide about real ones, but only those at which something may have changed, because a silence may last
+// for thousands.
+
+import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import type { LabelSet } from '../../model/labels/label-set.ts'
+import { type Notification, type NotificationReason, withRenotification } from '../../model/notification.ts'
+import type { Period } from '../../model/rota.ts'
+import type { Duration, Instant } from '../../model/time/instant.ts'
+import type { TimeSpan } from '../../model/time/zoned-time.ts'
+import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
+import type { DeliveryChain } from '../delivery/delivery-chain.ts'
+import { awaitsFirstAttempt } from '../delivery/delivery-status.ts'
+import type { Recipient } from '../delivery/retries/delivery-loops.ts'
+import { type Outlook, PlayedWaits } from '../escalation/forecast-waits.ts'
+import type { GroupWaits } from '../escalation/group-waits.ts'
+import { answerOf } from '../escalation/progress.ts'
+import { LastNotification } from '../notification-log/last-notification.ts'
+import type { Passage, Pipeline, Suppression } from '../pipeline/pipeline.ts'
+import { isShift } from '../pipeline/shifts.ts'
+import { activityOf, endOfMuting, type TimeIntervals } from '../pipeline/time-intervals.ts'
+import type { SilenceStore } from '../silences/silence-store.ts'
+
+/** A message that an integration is going to get. */
+export interface Forecast {
+  readonly at: Instant
+  /** `digest`: the alerts are held, or the window of the rate limit is used up. `attempt`: a retry. */
+  readonly by: 'flush' | 'digest' | 'attempt'
+  /** Undefined if the message is waiting already. */
+  readonly reason?: NotificationReason
+}
+
+/** When a group, or a step of it, is flushed. */
+export interface Flushes {
+  readonly first: Instant
+  /** The later ones follow this time, at multiples of the interval. */
+  readonly phase: Instant
+  readonly interval: Duration
+  /** Returns the first handover within a span, at which there is a further flush. */
+  readonly handoverIn: (span: TimeSpan) => Instant | undefined
+  /** For the member of a rota: when it is on call. Only the flushes in this time notify it. */
+  readonly duty?: Period | undefined
+  /** On a route with steps, there is a further flush when the wait of an alert begins again, but not before `from`. */
+  readonly escalation?:
+    | { readonly waits: GroupWaits; readonly nextStepAt: Instant | undefined; readonly from: Instant }
+    | undefined
+}
+
+export interface ForecastSources {
+  readonly pipeline: Pick<Pipeline, 'preview' | 'suppressionsOf' | 'silenced'>
+  readonly deliveries: Pick<DeliveryChain, 'loops' | 'rateLimits'>
+  readonly silences: Pick<SilenceStore, 'get'>
+  readonly acknowledgements: Pick<AcknowledgementStore, 'find' | 'endOf'>
+  readonly timeIntervals: TimeIntervals
+}
+
+interface PlayedFlush extends Passage {
+  readonly passing: ReadonlySet<Alert>
+  /** When a suppression, an acknowledgement or a shift ends next. */
+  readonly changesAt: Instant
+}
+
+interface HeldAlert {
+  readonly labels: LabelSet
+  readonly dueAt: Instant
+  /** Whether the integration has not had the alert as firing before. */
+  readonly isNew: boolean
+  readonly isListed: boolean
+}
+
+/** How many flushes are played. After that, nothing is in sight. */
+const maxFlushes = 120
+
+const never = Number.POSITIVE_INFINITY
+
+/** Returns the first flush at `time` or later. */
+export function firstFlushFrom(time: Instant, { first, phase, interval, handoverIn }: Flushes): Instant {
+  if (time <= first) return first
+  const regular = phase + Math.ceil((time - phase) / interval) * interval
+  return (regular < never ? handoverIn({ first: time, last: regular }) : undefined) ?? regular
+}
+
+export class Forecaster {
+  readonly #snapshot: Notification
+  readonly #flushes: Flushes
+  readonly #sources: ForecastSources
+  /** The integrations of a receiver mostly ask about the same flushes. */
+  readonly #passages = new Map<string, PlayedFlush>()
+
+  /** @param snapshot the group as it is now */
+  constructor(snapshot: Notification, flushes: Flushes, sources: ForecastSources) {
+    this.#snapshot = snapshot
+    this.#flushes = flushes
+    this.#sources = sources
+  }
+
+  /**
+   * Returns the first message.
+   * @param about only messages with this alert count
+   */
+  next(target: Recipient, about?: LabelSet): Forecast | undefined {
+    const { latest, nextAttempt } = target.activity ?? {}
+    const isRetried = nextAttempt !== undefined && latest?.alerts.some(({ labels }) => labels.equals(about ?? labels))
+    const waiting: Forecast[] = isRetried ? [{ at: nextAttempt, by: 'attempt' }] : []
+    for (const { labels, dueAt, isListed } of this.#held(target))
+      if (isListed && labels.equals(about ?? labels)) waiting.push({ at: dueAt, by: 'digest' })
+    let digestAt: Instant | undefined
+    for (const forecast of this.flushes(target, about)) {
+      waiting.push(forecast)
+      digestAt ??= forecast.at
+      // A later flush may be too urgent to be held. Its message then comes before the digest.
+      if (forecast.by !== 'digest' || forecast.at > digestAt) break
+    }
+    return waiting.filter(({ at }) => at < this.#dutyEndsAt).sort((one, other) => one.at - other.at)[0]
+  }
+
+  /**
+   * Yields the messages that the coming flushes cause.
+   * @param about only messages with this alert count
+   */
+  *flushes(target: Recipient, about?: LabelSet): Generator<Forecast> {
+    const { integration, sendResolved } = target
+    const { loops, rateLimits } = this.#sources.deliveries
+    const dropped = this.#held(target).filter(({ isListed }) => !isListed)
+    let dropAt = dropped[0]?.dueAt ?? never
+    const isStep = this.#snapshot.way.step !== undefined
+    // A step gets an acknowledged alert only along with others, so their waits count.
+    const isAcknowledged = about && this.#sources.acknowledgements.find(about.fingerprint)
+    const waits = this.#playWaits(isStep && !isAcknowledged ? about : undefined)
+    const dutyStartsAt = this.#flushes.duty?.startsAt ?? 0
+    // An earlier flush has reported the resolved alerts to another member.
+    let [scheduled, last, hasResolved] = [
+      firstFlushFrom(dutyStartsAt, this.#flushes),
+      target.last,
+      dutyStartsAt <= this.#flushes.first,
+    ]
+    for (let count = 0; count < maxFlushes; count++) {
+      const { at, reasons } = waits?.nextNewWait(scheduled) ?? { at: scheduled, reasons: [] }
+      // Whether a step is reached again depends on people.
+      if (at >= this.#dutyEndsAt || (isStep && reasons.length > 0)) return
+      if (at < dutyStartsAt) continue
+      if (last !== undefined && at >= dropAt) {
+        last = last.without(dropped.map(({ labels, isNew }) => ({ labels, status: isNew ? 'nothing' : undefined })))
+        dropAt = never
+      }
+      const { notification: passed, isPostponed, changesAt } = this.#passageAt(at, { hasResolved })
+      const notification = withRenotification((isStep ? undefined : waits?.withNextStep(passed)) ?? passed, reasons)
+      const update = loops.updateFor(notification, { last, sendResolved })
+      if (update?.alerts.some(({ labels }) => labels.equals(about ?? labels))) {
+        const digest = rateLimits.digestFor(update, notification, integration)
+        yield { at: digest?.dueAt ?? at, by: digest ? 'digest' : 'flush', reason: update.reason }
+      }
+      if (update !== undefined) last = new LastNotification({ groupKey: notification.groupKey, at, ...update })
+      hasResolved &&= isPostponed
+      // A repeat needs more than the repeat interval. If this flush has passed that time without one, something else
+      // must change first.
+      const repeatAt = (last?.repeatsFrom ?? never) + notification.repeatInterval + 1
+      const freeAt = about === undefined ? 0 : this.#endOfSuppressions(about, at)
+      scheduled = firstFlushFrom(
+        Math.max(at + 1, freeAt || Math.min(repeatAt > at ? repeatAt : never, changesAt, dropAt)),
+        this.#flushes,
+      )
+    }
+  }
+
+  get #dutyEndsAt(): Instant {
+    return this.#flushes.duty?.endsAt ?? never
+  }
+
+  /**
+   * Returns undefined on a route without steps.
+   * @param only leaves out the other alerts
+   */
+  #playWaits(only: LabelSet | undefined): PlayedWaits | undefined {
+    const { acknowledgements, pipeline } = this.#sources
+    const { escalation, interval: maxGap } = this.#flushes
+    if (escalation === undefined) return undefined
+    const snapshot = this.#snapshot
+    const firing = snapshot.alerts.filter(
+      (alert) => !isResolvedAt(alert, snapshot.now) && alert.labels.equals(only ?? alert.labels),
+    )
+    const outlookAt = (now: Instant): Outlook => {
+      const { passing, changesAt } = this.#passageAt(now, { hasResolved: false })
+      const silenced = pipeline.silenced({ ...snapshot, now, alerts: firing.filter((alert) => !passing.has(alert)) })
+      return {
+        passing,
+        changesAt,
+        answerTo: ({ labels: { fingerprint } }) =>
+          answerOf(acknowledgements.find(fingerprint, now), silenced.has(fingerprint)),
+      }
+    }
+    return new PlayedWaits({ ...escalation, firing, maxGap, outlookAt })
+  }
+
+  /** Returns the alerts that wait for a digest, and whether it is going to list them. */
+  #held({ receiptOf, sendResolved }: Recipient): readonly HeldAlert[] {
+    const { alerts, way, now } = this.#snapshot
+    return alerts.flatMap((alert) => {
+      const receipt = receiptOf(alert.labels)
+      if (receipt.state !== 'held' || receipt.dueAt < now) return []
+      // A step that is due before the digest has the alert sent first.
+      const step =
+        way.step === undefined && awaitsFirstAttempt(receipt, this.#flushes.escalation?.waits.newsSince(alert))
+          ? this.#passageAt(now, { hasResolved: true }).notification.nextStep
+          : undefined
+      const stepAt = step && (step.at > now ? step.at : this.#flushes.escalation?.nextStepAt)
+      const dueAt =
+        stepAt !== undefined && !this.#sources.acknowledgements.find(alert.labels.fingerprint)
+          ? Math.min(stepAt, receipt.dueAt)
+          : receipt.dueAt
+      const { passing } = this.#passageAt(dueAt, { hasResolved: true })
+      const isListed = passing.has(alert) && (sendResolved || !isResolvedAt(alert, now))
+      return { labels: alert.labels, dueAt, isNew: receipt.earlier === undefined, isListed }
+    })
+  }
+
+  /** @param options.hasResolved false once the resolved alerts have left the group */
+  #passageAt(at: Instant, { hasResolved }: { readonly hasResolved: boolean }): PlayedFlush {
+    const known = this.#passages.get(`${at} ${hasResolved}`)
+    if (known !== undefined) return known
+    const { pipeline, acknowledgements, timeIntervals } = this.#sources
+    const snapshot = this.#snapshot
+    const alerts = hasResolved ? snapshot.alerts : snapshot.alerts.filter((alert) => !isResolvedAt(alert, snapshot.now))
+    const isPagedAgain = this.#flushes.escalation !== undefined || isShift(snapshot, timeIntervals)
+    let changesAt = (isPagedAgain && activityOf(snapshot, timeIntervals, at).until) || never
+    const passage = pipeline.preview({ ...snapshot, alerts }, at, (reason, stopped) => {
+      // Time intervals stop all alerts alike.
+      for (const { by } of reason === 'silenced' ? stopped : stopped.slice(0, 1))
+        changesAt = Math.min(changesAt, this.#endOf({ reason, by }, at))
+    })
+    for (const { labels } of passage.notification.alerts)
+      changesAt = Math.min(changesAt, acknowledgements.endOf(labels.fingerprint, at) ?? never)
+    const result = { ...passage, passing: new Set(passage.notification.alerts), changesAt }
+    this.#passages.set(`${at} ${hasResolved}`, result)
+    return result
+  }
+
+  /** Returns 0 if the alert is not suppressed at this time. */
+  #endOfSuppressions(about: LabelSet, at: Instant): Instant {
+    const alerts = this.#snapshot.alerts.filter(({ labels }) => labels.equals(about))
+    return Math.max(
+      0,
+      ...this.#sources.pipeline.suppressionsOf({ ...this.#snapshot, alerts }, at).map((each) => this.#endOf(each, at)),
+    )
+  }
+
+  #endOf({ reason, by }: Suppression, at: Instant): Instant {
+    const { silences, timeIntervals } = this.#sources
+    if (reason === 'silenced') return Math.max(...by.map((id) => silences.get(id)?.endsAt.at ?? never))
+    return (reason === 'inhibited' ? undefined : endOfMuting(this.#snapshot, timeIntervals, at)) ?? never
+  }
+}

@@ -1,0 +1,98 @@
+// Finds the present state of alerts of which a waiting message has copies, and asks the stages about them.
+
+import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import { isFromOutbox } from '../../model/delivery-path.ts'
+import { LabelSet } from '../../model/labels/label-set.ts'
+import { withMarks } from '../../model/marks.ts'
+import { type Notification, namedReceiver } from '../../model/notification.ts'
+import { type Instant, second, zeroTimestamp } from '../../model/time/instant.ts'
+import { timestampOf } from '../../model/time/timestamp.ts'
+import type { AlertStore } from '../alerts/alert-store.ts'
+import type { ReviewedAlert, ReviewScope } from '../delivery/current-state.ts'
+import type { Dispatcher } from '../dispatch/dispatcher.ts'
+import { snapshotOf } from '../dispatch/group.ts'
+import type { Escalator } from '../escalation/escalator.ts'
+import type { Pipeline } from '../pipeline/pipeline.ts'
+import type { RotaStore } from '../rotas/rota-store.ts'
+import { matchRoutes, type Route } from '../routing/route.ts'
+
+interface ReviewSources {
+  readonly root: Route
+  readonly alerts: Pick<AlertStore, 'find'>
+  readonly pipeline: Pick<Pipeline, 'unsuppressed'>
+  readonly escalator: Pick<Escalator, 'isDue'>
+  readonly dispatcher: Pick<Dispatcher, 'findGroup'>
+  readonly rotas: Pick<RotaStore, 'leadsTo'>
+  readonly now: Instant
+}
+
+/** See `PresentState.review`. An alert passes if any of its routes lets it pass. */
+export function reviewAlerts(
+  copies: readonly Alert[],
+  scopeOf: (alert: Alert) => ReviewScope,
+  sources: ReviewSources,
+): readonly ReviewedAlert[] {
+  const { root, pipeline, escalator, now } = sources
+  const reviews = copies.map(
+    (copy): { alert: Alert; scope: ReviewScope; verdict: ReviewedAlert['verdict']; lacksRoute?: boolean } => ({
+      alert: presentVersion(copy, sources),
+      scope: scopeOf(copy),
+      verdict: 'rerouted',
+    }),
+  )
+  // A resolution is still owed after its route is gone.
+  const formerRoute: Route = { ...root, muteTimeIntervals: [], activeTimeIntervals: [] }
+  const routed = reviews.flatMap((review) => {
+    const own = routesOf(review.alert, review.scope, sources)
+    const routes = own.length === 0 && isResolvedAt(review.alert, now) ? [formerRoute] : own
+    if (routes.length > 0) review.verdict = 'suppressed'
+    else review.lacksRoute = true
+    return routes.map((route) => ({ route, review }))
+  })
+  for (const [route, own] of Map.groupBy(routed, ({ route }) => route)) {
+    const alerts = own.map(({ review }) => review.alert)
+    const passing = new Set(
+      pipeline.unsuppressed({ ...snapshotOf({ route, key: '', labels: LabelSet.empty, alerts: [] }, now), alerts }),
+    )
+    for (const { review } of own) {
+      const { alert, scope } = review
+      const isOwed = scope.isInDigest && route.notifyResolvedWhenMuted && isResolvedAt(alert, now)
+      if (!(passing.has(alert) || isOwed) || review.verdict === 'passes') continue
+      const isDue =
+        scope.from === undefined || isResolvedAt(alert, now) || escalator.isDue(alert, route, scope.receiver)
+      review.verdict = isDue ? 'passes' : 'rerouted'
+    }
+  }
+  return reviews
+}
+
+/** See `PresentState.groupOf`. */
+export function alertsInGroupOf(notification: Notification, dispatcher: Pick<Dispatcher, 'groupsOf'>): Iterable<Alert> {
+  const {
+    alerts: [first],
+    way,
+  } = notification
+  if (first === undefined || isFromOutbox(way)) return []
+  const from = way.step?.from ?? namedReceiver(notification)
+  const groups = dispatcher.groupsOf(first.labels)
+  return groups.find(({ key, route }) => route.receiver === from && key === way.group)?.alerts ?? []
+}
+
+function routesOf(
+  { labels }: Alert,
+  { receiver, from = receiver, groupKey }: ReviewScope,
+  { root, dispatcher, rotas, now }: ReviewSources,
+): readonly Route[] {
+  const routes = matchRoutes(root, labels).filter((route) => rotas.leadsTo(route.receiver, from, now))
+  if (groupKey === undefined || routes.length < 2) return routes
+  const own = routes.filter((route) => dispatcher.findGroup(route, labels)?.key === groupKey)
+  return own.length > 0 ? own : routes
+}
+
+function presentVersion(copy: Alert, { alerts, now }: ReviewSources): Alert {
+  const stored = alerts.find(copy.labels.fingerprint)
+  // The caller has read the clock a moment ago, and must find the alert resolved, too.
+  if (stored === undefined) return isResolvedAt(copy, now) ? copy : { ...copy, endsAt: timestampOf(now - second) }
+  const alert = isResolvedAt(stored, now) ? stored : { ...stored, endsAt: zeroTimestamp }
+  return copy.marks === undefined ? alert : withMarks(alert, copy.marks)
+}

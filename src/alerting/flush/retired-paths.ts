@@ -1,0 +1,255 @@
+// Closes what was opened. A group may stop using a way on which an integration still has an open incident: a member
+// goes off call, or a reload changes a rota, a step or a fallback. That integration gets one resolved notification
+// under the old key, once the incident's alerts have resolved. It gets nothing before, because a message about some of
+// them would list the others as firing, and so page someone who has nothing to do.
+
+import type { Integration } from '../../integrations/integration.ts'
+import { type Alert, isResolvedAt } from '../../model/alert.ts'
+import { type Address, idOf, isDetour } from '../../model/delivery-path.ts'
+import type { EventBus } from '../../model/events/event-bus.ts'
+import { withMarks } from '../../model/marks.ts'
+import { addressedTo, firingIn, type Notification, namedReceiver } from '../../model/notification.ts'
+import type { Instant } from '../../model/time/instant.ts'
+import type { DeliveryChain } from '../delivery/delivery-chain.ts'
+import { annotate } from '../delivery/fallbacks/fallback-notification.ts'
+import { isOwedResolution } from '../delivery/pending-resolutions.ts'
+import type { GroupHandle, Recipient } from '../delivery/retries/delivery-loops.ts'
+import { snapshotOf } from '../dispatch/group.ts'
+import type { InForce } from '../escalation/escalation-sources.ts'
+import { stepsOf } from '../escalation/steps.ts'
+import type { NotificationLog } from '../notification-log/notification-log.ts'
+import type { Pipeline } from '../pipeline/pipeline.ts'
+import { mutedByTimes } from '../pipeline/time-intervals.ts'
+import { matchRoutes, type Route } from '../routing/route.ts'
+
+interface FormerWaysOptions {
+  readonly bus: EventBus
+  readonly notificationLog: Pick<NotificationLog, 'detoursOf' | 'find'>
+  readonly deliveries: Pick<DeliveryChain, 'delivery' | 'loops' | 'receipts'>
+  readonly current: () => InForce & { readonly pipeline: Pick<Pipeline, 'unsuppressed'> }
+}
+
+/** A group's notification as it would go to one receiver, on a way that may or may not be in use. */
+interface Incident {
+  readonly notification: Notification
+  readonly recipients: readonly Recipient[]
+}
+
+/** What is left of a flush after `close`. */
+export interface Closing {
+  /** The notification for the group's own receiver. */
+  readonly rest: Notification
+  /** Resolves with true if no former way needs the resolved alerts any more. */
+  readonly isDone: Promise<boolean>
+}
+
+export class FormerWays {
+  readonly #options: FormerWaysOptions
+  /** For each group, the handles under which it is delivered on former ways, by `idOf`. */
+  readonly #handles = new Map<GroupHandle, Map<string, { readonly groupKey: string }>>()
+
+  constructor(options: FormerWaysOptions) {
+    this.#options = options
+  }
+
+  /** Call this at each flush of a group, before the stages. Returns undefined if nothing is to be done. */
+  close(flushed: Notification, group: GroupHandle): Closing | undefined {
+    const { loops } = this.#options.deliveries
+    // A resolution that still waits may be outdated. This flush hands it over again if it is still true.
+    for (const handle of this.#handles.get(group)?.values() ?? []) loops.drop(handle)
+    if (!flushed.alerts.some((alert) => isResolvedAt(alert, flushed.now))) return undefined
+    const all = this.#incidentsOf(flushed)
+    if (all.length === 0) return undefined
+    const former = all.filter(this.#isFormerIn(flushed))
+    const results = former.flatMap((incident) => this.#resolve(incident, { all, group }))
+    const hasNewcomers = former.length > 0 || this.#options.current().config.rotas.has(flushed.receiver)
+    return {
+      rest: hasNewcomers ? this.#withoutOthersResolutions(flushed, { all, group }) : flushed,
+      isDone: Promise.all(results).then((each) => each.every(Boolean)),
+    }
+  }
+
+  /**
+   * For a forecast: returns the alerts of a rota's group that `close` would leave to the member that is on call at
+   * `at`.
+   */
+  leftToMember(snapshot: Notification, group: GroupHandle, at: Instant): Notification {
+    if (!snapshot.alerts.some((alert) => isResolvedAt(alert, snapshot.now))) return snapshot
+    const flushed = { ...snapshot, now: at }
+    return { ...this.#withoutOthersResolutions(flushed, { all: this.#incidentsOf(flushed), group }), now: snapshot.now }
+  }
+
+  /** Returns the integrations on the former ways of a group. */
+  recipientsOf(snapshot: Notification): readonly Recipient[] {
+    const all = this.#incidentsOf(snapshot)
+    return all.length === 0 ? [] : all.filter(this.#isFormerIn(snapshot)).flatMap(({ recipients }) => recipients)
+  }
+
+  /** Whether an integration on a former way is owed the resolution of one of the group's alerts. */
+  isOwed(snapshot: Notification): boolean {
+    const recipients = this.recipientsOf(snapshot)
+    return snapshot.alerts.some((alert) => isOwedTo(recipients, alert, snapshot))
+  }
+
+  /** Ends the deliveries of a group that has stopped. */
+  release(group: GroupHandle): void {
+    const { deliveries, bus } = this.#options
+    for (const handle of this.#handles.get(group)?.values() ?? []) {
+      deliveries.loops.release(handle)
+      bus.emit({ type: 'deliveries ended', groupKey: handle.groupKey })
+    }
+    this.#handles.delete(group)
+  }
+
+  /**
+   * Returns where the group may have opened incidents: on detours and, if its route names a rota, at the receivers that
+   * the route has named before. As in Alertmanager, a plain receiver gets nothing after a reload has replaced it by
+   * another.
+   */
+  #incidentsOf(snapshot: Notification): readonly Incident[] {
+    const { notificationLog, deliveries, current } = this.#options
+    const { loops, receipts } = deliveries
+    const { way } = snapshot
+    const { config, receivers } = current()
+    const hasEntry = ([receiver, integrations]: readonly [string, readonly Integration[]]): boolean =>
+      integrations.some(({ name, index }) => notificationLog.find(way.group, { receiver, name, index }))
+    const earlier = config.rotas.has(snapshot.receiver) ? receivers.entries().filter(hasEntry) : []
+    const addresses = [
+      ...notificationLog.detoursOf(way.group),
+      ...loops.detoursUnderWay(way.group),
+      ...Array.from(earlier, ([receiver]) => ({ way, receiver })),
+    ]
+    return [...new Map(addresses.map((address) => [idOf(address), address])).values()].flatMap((address) => {
+      const notification = addressedTo(snapshot, address)
+      const targets = loops.targetsOf(notification, undefined)
+      const recipients = targets.map((each) => ({
+        ...each,
+        receiptOf: receipts.of(notification.groupKey, each.integration),
+      }))
+      return { notification, recipients }
+    })
+  }
+
+  /**
+   * Returns a test for the incidents that this group has to close. Routes with the same matchers share a key, so a way
+   * is in use if any of them uses it. A former way is left to the group of the receiver at which it begins, or of the
+   * rota that has replaced it, or else to the first group with the key.
+   */
+  #isFormerIn(snapshot: Notification): (incident: Incident) => boolean {
+    const { config, dispatcher } = this.#options.current()
+    const [alert] = snapshot.alerts
+    const groups = dispatcher.groupsWithKey(snapshot.way.group)
+    const matching = alert === undefined ? [] : matchRoutes(config.route, alert.labels)
+    const own = matching.find(({ id }) => id === snapshot.routeId)
+    const routes = new Set([...groups.map(({ route }) => route), ...matching.filter(({ key }) => key === own?.key)])
+    // A muted route sends no resolutions, so it leaves them to a route with the same receiver, such as the next shift.
+    const leavesToUs = (route: Route): boolean =>
+      route.id !== snapshot.routeId &&
+      route.receiver === snapshot.receiver &&
+      mutedByTimes(route, config.timeIntervals, snapshot.now).length > 0
+    const inUse = new Set(
+      [...routes]
+        .filter((route) => !leavesToUs(route))
+        .flatMap((route) => this.#addressesOf(route, snapshot))
+        .map(idOf),
+    )
+    const isFirst = (groups[0]?.route.id ?? snapshot.routeId) === snapshot.routeId
+    return ({ notification }) => {
+      const from = firstLineOf(notification)
+      const isOurs =
+        from === snapshot.receiver ||
+        !isDetour(notification.way) ||
+        (isFirst && !routes.values().some(({ receiver }) => receiver === from))
+      return isOurs && !inUse.has(idOf(notification))
+    }
+  }
+
+  /**
+   * Returns where a route sends a group now: to its receiver and its steps, or whoever is on call for them, and to
+   * their fallbacks.
+   */
+  #addressesOf(route: Route, { way, groupLabels: labels, now }: Notification): readonly Address[] {
+    const { deliveries, current } = this.#options
+    const own = snapshotOf({ route, key: way.group, labels, alerts: [] }, now)
+    const steps = stepsOf(route, current()).map((step) =>
+      addressedTo(own, { way: { ...way, step }, receiver: step.receiver }),
+    )
+    return [own, ...steps].flatMap((notification) => deliveries.delivery.inUse(notification))
+  }
+
+  /** The group may forget its resolved alerts if all results are true. */
+  #resolve(
+    { notification, recipients }: Incident,
+    { all, group }: { readonly all: readonly Incident[]; readonly group: GroupHandle },
+  ): readonly (boolean | Promise<boolean>)[] {
+    const { loops } = this.#options.deliveries
+    const { way, groupKey, alerts, now } = notification
+    // An attempt under way may still open an incident, which the next flush closes.
+    const isOpening = loops
+      .detoursUnderWay(way.group)
+      .some((each) => each.groupKey === groupKey && firingIn(each).size > 0)
+    // Receivers with one key may have one incident between them, such as the members of a rota before version 0.5.
+    const sharing = all.flatMap((other) => (other.notification.groupKey === groupKey ? other.recipients : []))
+    const hasFiring = alerts.some((alert) => !isResolvedAt(alert, now) && isOwedTo(sharing, alert, notification))
+    const sent = recipients.map((recipient) => {
+      const owed = alerts.filter((alert) => isResolvedAt(alert, now) && isOwedResolution(recipient, alert, now))
+      if (owed.length === 0) return true
+      if (hasFiring) return !recipient.sendResolved
+      const closing = this.#closingOf({ ...notification, alerts: owed })
+      return (
+        closing.alerts.length === 0 || loops.notifyOne(closing, this.#handleFor(closing, group), recipient.integration)
+      )
+    })
+    return [!isOpening, ...sent]
+  }
+
+  /**
+   * Returns the message with the resolutions that the stages let pass, marked as the earlier messages on its way were.
+   */
+  #closingOf(notification: Notification): Notification {
+    const { config, pipeline, dispatcher } = this.#options.current()
+    const { way, routeId } = notification
+    const route = dispatcher.groupsWithKey(way.group).find((each) => each.route.id === routeId)?.route ?? config.route
+    // The time intervals of the present route say nothing about a route that a reload has replaced.
+    const times = route.receiver === firstLineOf(notification) ? {} : { muteTimeIntervals: [], activeTimeIntervals: [] }
+    const passed = pipeline.unsuppressed({ ...notification, ...times, receiver: namedReceiver(notification) })
+    const { step } = way
+    if (step === undefined) return annotate({ ...notification, alerts: passed })
+    const after = stepsOf(route, this.#options.current()).find(({ id }) => id === step.id)?.after
+    const alerts = passed.map((alert) => withMarks(alert, { escalation: { from: step.from, after } }))
+    return annotate({ ...notification, alerts, notDue: alerts.map(({ labels }) => labels.fingerprint) })
+  }
+
+  /**
+   * A group keeps resolved alerts for as long as any way needs them. Whoever comes on call meanwhile has never got
+   * them, and must not get their ends.
+   */
+  #withoutOthersResolutions(
+    flushed: Notification,
+    { all, group }: { readonly all: readonly Incident[]; readonly group: GroupHandle },
+  ): Notification {
+    const own = this.#options.deliveries.delivery.recipientsOf(flushed, group)
+    // An attempt under way may have any of them as firing.
+    if (own.some(({ activity }) => activity?.attempt !== undefined)) return flushed
+    const others = all.flatMap(({ recipients }) => recipients)
+    const isForOthers = (alert: Alert): boolean =>
+      isResolvedAt(alert, flushed.now) && isOwedTo(others, alert, flushed) && !isOwedTo(own, alert, flushed)
+    return { ...flushed, alerts: flushed.alerts.filter((alert) => !isForOthers(alert)) }
+  }
+
+  #handleFor(notification: Notification, group: GroupHandle): GroupHandle {
+    const handles = this.#handles.get(group) ?? new Map<string, { readonly groupKey: string }>()
+    const handle = handles.get(idOf(notification)) ?? { groupKey: notification.groupKey }
+    this.#handles.set(group, handles.set(idOf(notification), handle))
+    return handle
+  }
+}
+
+/** Returns the receiver of the route on which a way begins. */
+function firstLineOf(address: Address): string {
+  return address.way.step?.from ?? namedReceiver(address)
+}
+
+function isOwedTo(recipients: readonly Recipient[], alert: Alert, { now }: Notification): boolean {
+  return recipients.some((recipient) => isOwedResolution(recipient, alert, now))
+}

@@ -40,7 +40,7 @@ export class RefusalWatch implements Disposable {
   /** By address. */
   readonly #series = new LruMap<Series>(100)
   /** When a post was last accepted from each address. */
-  readonly #heardAt = new LruMap<Instant>(1000)
+  readonly #receivedAt = new LruMap<Instant>(1000)
   #timer: Timer | undefined
 
   constructor(options: RefusalWatchOptions) {
@@ -59,13 +59,13 @@ export class RefusalWatch implements Disposable {
 
   /**
    * Call this for each response to a post of alerts.
-   * @param isHeard whether its valid alerts were stored
+   * @param isReceived whether its valid alerts were stored
    */
-  answered(address: string, status: number, isHeard: boolean): void {
+  answered(address: string, status: number, isReceived: boolean): void {
     // After any other redirect, a client sends a GET without the alerts.
     if (status === 307 || status === 308) return
     if (status >= 300) this.#refused(address, `status ${status}, ${causes[status] ?? "see the client's log"}`)
-    if (isHeard) this.#heardAt.set(address, this.#options.clock.now())
+    if (isReceived) this.#receivedAt.set(address, this.#options.clock.now())
     else this.#options.onGap()
   }
 
@@ -75,10 +75,10 @@ export class RefusalWatch implements Disposable {
    */
   handshakeFailed(address: string, cause: string): void {
     const { clock, onGap } = this.#options
-    const heardAt = this.#heardAt.get(address)
-    if (heardAt === undefined && this.#heardAt.size > 0) return
+    const receivedAt = this.#receivedAt.get(address)
+    if (receivedAt === undefined && this.#receivedAt.size > 0) return
     onGap()
-    if (clock.now() > (heardAt ?? 0) + maxResendWait) this.#refused(address, cause)
+    if (clock.now() > (receivedAt ?? 0) + maxResendWait) this.#refused(address, cause)
   }
 
   [Symbol.dispose](): void {
@@ -132,8 +132,8 @@ const plugin: FastifyPluginCallback<{ readonly watch: Pick<RefusalWatch, 'answer
     if (request.method === 'POST' && /\/api\/v[12]\/alerts\/?(?:\?|$)/.test(request.url)) {
       // The API answers with a JSON string if it has stored the valid alerts, and with an object if it could not read
       // the body.
-      const isHeard = statusCode < 300 || (statusCode === 400 && String(payload).startsWith('"'))
-      watch.answered(request.ip ?? '', statusCode, isHeard)
+      const isReceived = statusCode < 300 || (statusCode === 400 && String(payload).startsWith('"'))
+      watch.answered(request.ip ?? '', statusCode, isReceived)
     }
     next()
   })

@@ -24,7 +24,7 @@ export function furtherReceivers(
   const targets = coordinator.recipientsAt(now)(group)
   const isStandingIn = fallback !== undefined && deliveries.stateOf(receiver).fallbackSince !== undefined
   return (alert) => {
-    const notified = targets.filter(({ receiptOf }) => firingMessage(receiptOf(alert.labels)))
+    const notified = targets.filter(({ deliveryStatusOf }) => firingMessage(deliveryStatusOf(alert.labels)))
     const names = new Set(notified.map(({ integration }) => integration.receiver))
     // Those whose turn has come count even while their own messages fail.
     for (const step of escalating?.stateOf(alert)?.reached ?? []) names.add(step.receiver)

@@ -3,7 +3,7 @@
 
 import type { Duration, Instant } from '../model/time/instant.ts'
 import type { Clock, Timer } from '../platform/event-loop/clock.ts'
-import type { Party } from '../platform/event-loop/fair-queue.ts'
+import type { QueueKey } from '../platform/event-loop/fair-queue.ts'
 
 export class ClosableClock implements Clock {
   readonly #clock: Clock
@@ -19,7 +19,7 @@ export class ClosableClock implements Clock {
   }
 
   /** Does not run the task once the clock is closed. */
-  at(when: Instant, task: () => void, party?: Party): Timer {
+  at(when: Instant, task: () => void, queueKey?: QueueKey): Timer {
     if (this.#isClosed) return { cancel: () => undefined }
     const timer = this.#clock.at(
       when,
@@ -27,7 +27,7 @@ export class ClosableClock implements Clock {
         this.#timers.delete(timer)
         task()
       },
-      party,
+      queueKey,
     )
     this.#timers.add(timer)
     return {

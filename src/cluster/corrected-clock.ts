@@ -2,7 +2,7 @@
 
 import type { Duration, Instant } from '../model/time/instant.ts'
 import type { Clock, Timer } from '../platform/event-loop/clock.ts'
-import type { Party } from '../platform/event-loop/fair-queue.ts'
+import type { QueueKey } from '../platform/event-loop/fair-queue.ts'
 
 /** A correction that differs by less than this from the one in force has no effect. */
 const minChange: Duration = 1000
@@ -32,8 +32,8 @@ export class CorrectedClock implements Clock {
     return this.#clock.now() + (this.#correction ?? 0)
   }
 
-  at(when: Instant, task: () => void, party?: Party): Timer {
-    return this.#clock.at(when - (this.#correction ?? 0), task, party)
+  at(when: Instant, task: () => void, queueKey?: QueueKey): Timer {
+    return this.#clock.at(when - (this.#correction ?? 0), task, queueKey)
   }
 
   onStep(listener: (by: Duration) => void): void {

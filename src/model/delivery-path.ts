@@ -5,28 +5,28 @@
 import { goQuote } from '../formats/go/text/quote.ts'
 import { goUnquote } from '../formats/go/text/unquote.ts'
 
-export interface Way {
+export interface DeliveryPath {
   /**
    * What the message is about. A `digest resolution` reports resolutions to an integration that has accepted a digest.
    */
   readonly kind: 'group' | 'notice' | 'digest' | 'digest resolution'
   /** The key of the group, the notice or the digest itself. */
   readonly group: string
-  readonly step?: StepOnWay | undefined
+  readonly step?: StepOnPath | undefined
   /** Set if the route or the step names a rota. */
-  readonly rota?: RotaOnWay | undefined
+  readonly rota?: RotaOnPath | undefined
   /** One for each receiver that has not accepted the message, in order. */
-  readonly fallbacks: readonly FallbackOnWay[]
+  readonly fallbacks: readonly FallbackOnPath[]
 }
 
 /** An escalation step. */
-export interface StepOnWay {
+export interface StepOnPath {
   /** The receiver of the group. */
   readonly from: string
   readonly id: string
 }
 
-export interface RotaOnWay {
+export interface RotaOnPath {
   readonly name: string
   /**
    * Members may share an account at their service, so each needs a key of its own. Undefined for an incident from
@@ -35,43 +35,43 @@ export interface RotaOnWay {
   readonly member?: string | undefined
 }
 
-export interface FallbackOnWay {
+export interface FallbackOnPath {
   /** The receiver for which the fallback stands in. */
   readonly failed: string
-  /** If the fallback is a rota: as in `RotaOnWay`. */
+  /** If the fallback is a rota: as in `RotaOnPath`. */
   readonly member?: string | undefined
 }
 
 /** Where a message goes. */
-export interface Address {
-  readonly way: Way
+export interface Destination {
+  readonly path: DeliveryPath
   readonly receiver: string
 }
 
-const noFallbacks: Way['fallbacks'] = []
+const noFallbacks: DeliveryPath['fallbacks'] = []
 
 /** Returns the way that leads straight to the receiver. */
-export function directWay(group: string, kind: Way['kind'] = 'group'): Way {
+export function directPath(group: string, kind: DeliveryPath['kind'] = 'group'): DeliveryPath {
   return { kind, group, fallbacks: noFallbacks }
 }
 
 /** Returns the way on to the fallback of `failed`. */
-export function toFallbackOf(way: Way, failed: string, member?: string): Way {
-  return { ...way, fallbacks: [...way.fallbacks, { failed, member }] }
+export function toFallbackOf(path: DeliveryPath, failed: string, member?: string): DeliveryPath {
+  return { ...path, fallbacks: [...path.fallbacks, { failed, member }] }
 }
 
 /** Returns the receiver for which a message to a fallback was meant. Undefined for any other message. */
-export function fallbackFor({ fallbacks }: Pick<Way, 'fallbacks'>): string | undefined {
+export function fallbackFor({ fallbacks }: Pick<DeliveryPath, 'fallbacks'>): string | undefined {
   return fallbacks[0]?.failed
 }
 
 /** Whether a way has passed a step, a rota or a fallback. */
-export function isDetour({ step, rota, fallbacks }: Way): boolean {
+export function isIndirect({ step, rota, fallbacks }: DeliveryPath): boolean {
   return step !== undefined || rota !== undefined || fallbacks.length > 0
 }
 
 /** Whether a message comes from the outbox, and not from a group. */
-export function isFromOutbox({ kind }: Way): boolean {
+export function isFromOutbox({ kind }: DeliveryPath): boolean {
   return kind !== 'group'
 }
 
@@ -84,7 +84,7 @@ export function isOutboxKey(groupKey: string): boolean {
  * Returns the group key of a message. Each part of its way adds to it, because the receiver may get the same group on
  * another way too.
  */
-export function keyOf({ group, step, rota, fallbacks }: Way): string {
+export function keyOf({ group, step, rota, fallbacks }: DeliveryPath): string {
   let key = group
   if (step) key += `:{tocsin_escalated_from=${JSON.stringify(step.from)}, tocsin_step=${JSON.stringify(step.id)}}`
   if (rota) key += `${memberKey(rota.member)}:{tocsin_rota=${goQuote(rota.name)}}`
@@ -93,8 +93,8 @@ export function keyOf({ group, step, rota, fallbacks }: Way): string {
 }
 
 /** Returns a text that is equal for equal addresses. */
-export function idOf({ way, receiver }: Address): string {
-  return `${keyOf(way)}:${receiver}`
+export function idOf({ path, receiver }: Destination): string {
+  return `${keyOf(path)}:${receiver}`
 }
 
 function memberKey(member: string | undefined): string {
@@ -112,11 +112,11 @@ const addedParts = new RegExp(`${stepPart}${rotaPart}((?:${fallbackPart.source})
  * The reverse of `keyOf`, for a key of the notification log or the history. The resolution of a digest has the key of
  * that digest.
  */
-export function wayOfKey(key = ''): Way {
+export function pathOfKey(key = ''): DeliveryPath {
   const kind = key.startsWith('notice:{digest=') ? 'digest' : key.startsWith('notice:{id=') ? 'notice' : 'group'
   const start = key.search(/:\{(?:tocsin_escalated_from|tocsin_member|tocsin_rota|fallback_for)="/)
   const added = start < 0 ? null : addedParts.exec(key.slice(start))
-  if (added === null) return directWay(key, kind)
+  if (added === null) return directPath(key, kind)
   const [, from, id, member, rota, fallbacks = ''] = added
   return {
     kind,

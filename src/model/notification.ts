@@ -1,7 +1,7 @@
 // A notification: the alerts of a group at one flush, and why they are sent.
 
 import { type Alert, isResolvedAt } from './alert.ts'
-import { type Address, fallbackFor, keyOf, type Way } from './delivery-path.ts'
+import { type DeliveryPath, type Destination, fallbackFor, keyOf } from './delivery-path.ts'
 import type { IntegrationRef } from './integration-name.ts'
 import type { LabelSet } from './labels/label-set.ts'
 import type { MessageStyle } from './message/message-style.ts'
@@ -45,17 +45,17 @@ export function firingIn({ alerts, now }: Notification): ReadonlySet<string> {
  * Returns the receiver that the route or the step names, also if the notification is on its way to the member of a rota
  * or to a fallback.
  */
-export function namedReceiver({ way, receiver }: Address): string {
-  return way.rota?.name ?? fallbackFor(way) ?? receiver
+export function namedReceiver({ path, receiver }: Destination): string {
+  return path.rota?.name ?? fallbackFor(path) ?? receiver
 }
 
 /** Returns the notification as it goes to a receiver on a way. */
-export function addressedTo(notification: Notification, { way, receiver }: Address): Notification {
-  return { ...notification, way, groupKey: keyOf(way), receiver }
+export function addressedTo(notification: Notification, { path, receiver }: Destination): Notification {
+  return { ...notification, path, groupKey: keyOf(path), receiver }
 }
 
 /** Returns the notification with the latest of its own renotification and these. */
-export function withRenotification(
+export function withLatestRenotify(
   notification: Notification,
   others: readonly (Renotification | undefined)[],
 ): Notification {
@@ -113,13 +113,13 @@ export function joinProblems(problems: readonly DeliveryProblem[] = []): Deliver
 
 /** The alerts of a group at one flush. Immutable: a pipeline stage that removes alerts returns a copy. */
 export interface Notification {
-  /** `keyOf(way)`. It begins with the route's key and the group's labels, such as `{}/{team="db"}:{alertname="X"}`. */
+  /** `keyOf(path)`. It begins with the route's key and the group's labels, such as `{}/{team="db"}:{alertname="X"}`. */
   readonly groupKey: string
   readonly groupLabels: LabelSet
   readonly routeId: string
   readonly routeLabels: LabelSet
   readonly receiver: string
-  readonly way: Way
+  readonly path: DeliveryPath
   /**
    * The fingerprints of the alerts that are not due: at a step, or while they wait for resends. An integration gets
    * such an alert only if it has it as firing already.

@@ -3,7 +3,7 @@
 import type { SendResult } from '../../src/integrations/contract.ts'
 import type { Integration } from '../../src/integrations/integration.ts'
 import type { Alert } from '../../src/model/alert.ts'
-import { wayOfKey } from '../../src/model/delivery-path.ts'
+import { pathOfKey } from '../../src/model/delivery-path.ts'
 import { LabelSet } from '../../src/model/labels/label-set.ts'
 import type { Delivery, Notification } from '../../src/model/notification.ts'
 import { zeroTimestamp } from '../../src/model/time/instant.ts'
@@ -50,7 +50,7 @@ export function notificationWith(fields: Partial<Notification>): Notification {
     routeId: '{}',
     routeLabels: LabelSet.empty,
     receiver: 'team',
-    way: wayOfKey(fields.groupKey ?? '{}:{}'),
+    path: pathOfKey(fields.groupKey ?? '{}:{}'),
     repeatInterval: 0,
     notifyResolvedWhenMuted: false,
     muteTimeIntervals: [],

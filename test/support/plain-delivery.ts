@@ -4,11 +4,11 @@ import type { OutgoingSources } from '../../src/alerting/delivery/retries/outgoi
 
 export const plainDelivery: Pick<
   OutgoingSources,
-  'hold' | 'isAcknowledged' | 'receiptsOf' | 'prepare' | 'refresh' | 'withoutSuppressed'
+  'hold' | 'isAcknowledged' | 'statusesOf' | 'prepare' | 'refresh' | 'withoutSuppressed'
 > = {
   hold: () => undefined,
   isAcknowledged: () => false,
-  receiptsOf: () => () => ({ state: 'none' }),
+  statusesOf: () => () => ({ state: 'none' }),
   refresh: (waiting) => waiting,
   withoutSuppressed: (waiting) => waiting,
   prepare: () => undefined,

@@ -43,7 +43,7 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   'a digest ignores silences': {
     seed: 19,
     file: 'alerting/delivery/digests/held-alert.ts',
-    right: '...(reviewed[next++] as ReviewedAlert)',
+    right: '...(reviewed[next++] as RecheckedAlert)',
     wrong: "...reviewed[next++], verdict: 'passes'",
   },
   'what a digest has left out counts as notified': {
@@ -133,7 +133,7 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   'a fallback sends the state of the last flush': {
     seed: 43,
     file: 'alerting/delivery/fallbacks/fallbacks.ts',
-    right: 'presentNotification(undelivered.notification, present, clock.now())',
+    right: 'recheckNotification(undelivered.notification, present, clock.now())',
     wrong: 'undelivered.notification',
   },
   'alerts that end during an outage are forgotten': {

@@ -124,9 +124,9 @@ export class AcknowledgementStore {
   }
 
   /** Whether a notification has acknowledged alerts, and its other firing alerts only wait for their resends. */
-  covers({ alerts, now, notDue, way }: Notification): boolean {
+  covers({ alerts, now, notDue, path }: Notification): boolean {
     if (this.#records.isEmpty) return false
-    const waiting = new Set(way.step ? [] : notDue)
+    const waiting = new Set(path.step ? [] : notDue)
     const firing = alerts.flatMap((alert) => (isResolvedAt(alert, now) ? [] : alert.labels.fingerprint))
     const isAcknowledged = (fingerprint: Fingerprint): boolean => this.find(fingerprint, now) !== undefined
     return firing.every((each) => waiting.has(each) || isAcknowledged(each)) && firing.some(isAcknowledged)

@@ -25,13 +25,13 @@ export interface ReceiverOptions extends Pick<IntegrationContext, 'clock' | 'tra
 
 /**
  * Returns the integrations of all receivers that are in use, and the composer that they share.
- * @param options.owedReceivers are owed a resolved notification, and stay in use even if the configuration does not
+ * @param options.receiversWithIncidents are owed a resolved notification, and stay in use even if the configuration does not
  * refer to them
  */
 export function buildReceivers(
   config: Config,
   options: ReceiverOptions & {
-    readonly owedReceivers: Iterable<string>
+    readonly receiversWithIncidents: Iterable<string>
     readonly acknowledgements: Pick<AcknowledgementStore, 'find'>
   },
 ): { readonly receivers: ReadonlyMap<string, readonly Integration[]>; readonly composer: MessageComposer | undefined } {
@@ -48,9 +48,9 @@ export function buildReceivers(
       return externalURL()
     },
   }
-  const owed = receiversReachedBy(options.owedReceivers, config.receivers)
+  const withIncidents = receiversReachedBy(options.receiversWithIncidents, config.receivers)
   const receivers = config.receivers
-    .filter(({ name }) => config.receiversInUse.has(name) || owed.has(name))
+    .filter(({ name }) => config.receiversInUse.has(name) || withIncidents.has(name))
     .map(({ name, integrations, acknowledgeLinks }) => {
       const sources = { acknowledgements, externalURL: acknowledgeLinks ? externalURL : undefined }
       return [

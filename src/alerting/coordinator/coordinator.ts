@@ -25,7 +25,7 @@ import { Handovers } from '../flush/handovers.ts'
 import { isStillNeeded } from '../flush/needed-entries.ts'
 import { alertsInGroupOf } from '../flush/recheck-alerts.ts'
 import { RestoredRoutes } from '../flush/restored-routes.ts'
-import { FormerWays } from '../flush/retired-paths.ts'
+import { RetiredPaths } from '../flush/retired-paths.ts'
 import { RotaStore } from '../rotas/rota-store.ts'
 import { matchRoutes } from '../routing/route.ts'
 import { EndedSilences } from '../silences/ended-silences.ts'
@@ -37,10 +37,10 @@ const inhibitorGcInterval: Duration = 15 * minute
 
 export interface CoordinatorOptions
   extends GenerationOptions,
-    Omit<DeliveryChainOptions, 'present' | 'startAt' | 'isAcknowledged' | 'rotas'>,
+    Omit<DeliveryChainOptions, 'currentState' | 'startAt' | 'isAcknowledged' | 'rotas'>,
     Pick<EscalatorOptions, 'scheduler' | 'isAlone' | 'peerTimeout'>,
     Pick<UnconfirmedAlertsOptions, 'storage' | 'startedAt'> {
-  /** See `PresentState.isOutdated`. */
+  /** See `CurrentState.isOutdated`. */
   readonly isNoticeOutdated?: (alert: Alert) => boolean
   /** Begins the span in which this number of alerts is routed. Returns undefined if nothing is traced. */
   readonly traceDispatch?: (alerts: number) => { end(): void } | undefined
@@ -58,7 +58,7 @@ export class Coordinator {
   readonly escalator: Escalator
   readonly rotas: RotaStore
   readonly unconfirmed: UnconfirmedAlerts
-  readonly #formerWays: FormerWays
+  readonly #retiredPaths: RetiredPaths
   readonly #restoredRoutes: RestoredRoutes
   readonly #handovers: Handovers
   readonly #options: CoordinatorOptions
@@ -94,10 +94,10 @@ export class Coordinator {
       rotas,
       startAt,
       isAcknowledged: (notification) => this.acknowledgements.covers(notification),
-      present: {
-        prepare: (alerts) => this.#prepareReview(alerts.map(({ labels }) => labels)),
-        review: (alerts, scopeOf) => this.current.review(alerts, scopeOf),
-        amend: (notification) => this.current.amend(notification),
+      currentState: {
+        prepare: (alerts) => this.#prepareRecheck(alerts.map(({ labels }) => labels)),
+        recheck: (alerts, scopeOf) => this.current.recheck(alerts, scopeOf),
+        withDeliveryHints: (notification) => this.current.withDeliveryHints(notification),
         groupOf: (notification) => alertsInGroupOf(notification, this.current.dispatcher),
         awaitsResend: ({ labels }) => {
           const [alert, now] = [alerts.get(labels.fingerprint), clock.now()]
@@ -131,13 +131,13 @@ export class Coordinator {
       scheduler,
       silences,
       delivery: deliveries.delivery,
-      present: deliveries.present,
+      currentState: deliveries.currentState,
       acknowledgements,
       rotas,
       startAt,
       current: () => this.current,
     })
-    this.#formerWays = new FormerWays({ bus, notificationLog, deliveries, current: () => this.current })
+    this.#retiredPaths = new RetiredPaths({ bus, notificationLog, deliveries, current: () => this.current })
     this.#restoredRoutes = new RestoredRoutes({ notificationLog, records, retention })
     this.#handovers = new Handovers({
       bus,
@@ -213,13 +213,13 @@ export class Coordinator {
    * of their members and fallbacks, and of its former ways. It reads each group once, so it is for the alerts of one
    * request.
    */
-  recipientsAt(now: Instant): (group: Group) => readonly (Recipient & { readonly isFormer?: true })[] {
+  recipientsAt(now: Instant): (group: Group) => readonly (Recipient & { readonly isRetired?: true })[] {
     const known = new Map<Group, readonly Recipient[]>()
     return (group) => {
       const recipients = known.get(group) ?? [
         ...this.deliveries.delivery.recipientsOf(snapshotOf(group, now)),
         ...(this.escalator.of(group)?.recipients() ?? []),
-        ...this.#formerWays.recipientsOf(snapshotOf(group, now)).map((each) => ({ ...each, isFormer: true })),
+        ...this.#retiredPaths.recipientsOf(snapshotOf(group, now)).map((each) => ({ ...each, isRetired: true })),
       ]
       known.set(group, recipients)
       return recipients
@@ -239,7 +239,7 @@ export class Coordinator {
     for (const group of this.#current.dispatcher.groups())
       group.clockStepped(by, (fingerprint) => alerts.find(fingerprint))
     this.escalator.clockStepped(by)
-    this.#handovers.review()
+    this.#handovers.check()
   }
 
   /**
@@ -281,9 +281,9 @@ export class Coordinator {
   }
 
   /** Waits for what a flush waits for: the state of the other instances, and slow regular expressions. */
-  #prepareReview(labelSets: readonly LabelSet[]): Promise<unknown> | undefined {
+  #prepareRecheck(labelSets: readonly LabelSet[]): Promise<unknown> | undefined {
     const settling = this.#options.turns.settling?.()
-    if (settling !== undefined) return settling.then(() => this.#prepareReview(labelSets))
+    if (settling !== undefined) return settling.then(() => this.#prepareRecheck(labelSets))
     const slow = [this.current.computeSlowMatches(labelSets), this.#options.silences.computeSlowMatches(labelSets)]
     return slow.some((each) => each !== undefined) ? Promise.all(slow) : undefined
   }
@@ -352,7 +352,7 @@ export class Coordinator {
         acknowledgements,
         escalator,
         rotas: this.rotas,
-        formerWays: this.#formerWays,
+        retiredPaths: this.#retiredPaths,
         restoredRoutes: this.#restoredRoutes,
         handovers: this.#handovers,
         endedSilences: this.#endedSilences,
@@ -387,7 +387,7 @@ export class Coordinator {
       this.#markEndedOutages(now)
       this.unconfirmed.started([...next.dispatcher.groups()])
     }
-    this.#handovers.review()
+    this.#handovers.check()
   }
 
   #markEndedOutages(now: Instant): void {

@@ -24,7 +24,7 @@ import type { SlowMatches } from '../../platform/event-loop/slow-matches.ts'
 import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
 import type { Config } from '../config/config.ts'
-import type { ReviewedAlert, ReviewScope } from '../delivery/current-state.ts'
+import type { RecheckedAlert, RecheckScope } from '../delivery/current-state.ts'
 import type { DeliveryChain } from '../delivery/delivery-chain.ts'
 import { firingMessage } from '../delivery/delivery-status.ts'
 import type { DeliveryOptions } from '../delivery/retries/delivery-loops.ts'
@@ -36,10 +36,10 @@ import { renotifyOfNew } from '../escalation/progress.ts'
 import { type AlertExplanation, explainAlert, hypotheticalAlert } from '../explain/explain-alert.ts'
 import { type Flushes, Forecaster, type ForecastSources } from '../explain/forecast.ts'
 import type { Handovers } from '../flush/handovers.ts'
-import { reviewAlerts } from '../flush/recheck-alerts.ts'
-import { amend, type Background } from '../flush/renotify-triggers.ts'
+import { recheckAlerts } from '../flush/recheck-alerts.ts'
+import { type RenotifyTriggers, withDeliveryHints } from '../flush/renotify-triggers.ts'
 import type { RestoredRoutes } from '../flush/restored-routes.ts'
-import type { FormerWays } from '../flush/retired-paths.ts'
+import type { RetiredPaths } from '../flush/retired-paths.ts'
 import { Inhibitor } from '../inhibition/inhibitor.ts'
 import type { InhibitRuleConfig } from '../inhibition/rule-schema.ts'
 import { Pipeline } from '../pipeline/pipeline.ts'
@@ -67,11 +67,11 @@ export interface GenerationOptions extends ReceiverOptions, Pick<DeliveryOptions
 }
 
 /** What all generations of a server share. */
-interface LastingParts {
+interface SharedServices {
   readonly deliveries: DeliveryChain
   readonly acknowledgements: AcknowledgementStore
   readonly escalator: Escalator
-  readonly formerWays: FormerWays
+  readonly retiredPaths: RetiredPaths
   readonly restoredRoutes: RestoredRoutes
   readonly rotas: RotaStore
   readonly handovers: Pick<Handovers, 'firstIn'>
@@ -90,21 +90,21 @@ export class Generation {
   readonly inhibitor: Inhibitor
   readonly pipeline: Pipeline
   readonly dispatcher: Dispatcher
-  readonly #options: GenerationOptions & LastingParts
+  readonly #options: GenerationOptions & SharedServices
   /** The lists of matchers with which routes and inhibition rules match alerts. */
   readonly #matcherLists: MatcherIndex<readonly Matcher[]>
   readonly #receiverLabels: ReadonlyMap<string, LabelSet>
   readonly #forecastSources: ForecastSources &
-    Pick<LastingParts, 'acknowledgements' | 'deliveries' | 'escalator' | 'rotas'>
+    Pick<SharedServices, 'acknowledgements' | 'deliveries' | 'escalator' | 'rotas'>
   /** If undefined, all labels of routes are rendered in the main thread, however long that takes. */
   readonly #composer: MessageComposer | undefined
 
   /** Starts nothing. Throws an Error if an integration cannot be built. */
-  constructor(config: Config, options: GenerationOptions & LastingParts) {
-    const { clock, bus, silences, deliveries, escalator, formerWays, traceFlush = (_, notify) => notify() } = options
-    const owedReceivers = [
+  constructor(config: Config, options: GenerationOptions & SharedServices) {
+    const { clock, bus, silences, deliveries, escalator, retiredPaths, traceFlush = (_, notify) => notify() } = options
+    const receiversWithIncidents = [
       ...escalator.receiversOfSteps(),
-      ...deliveries.owedReceivers({ hasRotas: config.rotas.size > 0 }),
+      ...deliveries.receiversWithIncidents({ hasRotas: config.rotas.size > 0 }),
     ]
     const { acknowledgements, buildIntegration, externalURL, runComposeJob, traceAttempt } = options
     const { receivers, composer } = buildReceivers(config, {
@@ -112,7 +112,7 @@ export class Generation {
       buildIntegration,
       clock,
       externalURL,
-      owedReceivers,
+      receiversWithIncidents,
       runComposeJob,
       traceAttempt,
     })
@@ -128,7 +128,7 @@ export class Generation {
       inhibitor: this.inhibitor,
       silences,
       receiverLabels: (receiver) => this.#receiverLabels.get(receiver),
-      amend: (notification) => this.amend(notification),
+      withDeliveryHints: (notification) => this.withDeliveryHints(notification),
       timeIntervals: config.timeIntervals,
       traceStage: options.traceStage,
       delivery: deliveries.delivery,
@@ -152,11 +152,13 @@ export class Generation {
       timers: options.groupTimers,
       hasNotified: (key, { route, labels, alert }) => {
         const snapshot = snapshotOf({ route, key, labels, alerts: [alert] }, clock.now())
-        return deliveries.delivery.openAlerts(snapshot).size > 0 || formerWays.isOwed(snapshot)
+        return deliveries.delivery.openAlerts(snapshot).size > 0 || retiredPaths.hasPendingResolution(snapshot)
       },
       restoredAt: (route) => options.restoredRoutes.timeOf(route),
-      isOwedOnFormerWay: ({ route, labels, alert }) =>
-        formerWays.isOwed(snapshotOf({ route, key: groupKeyFor(route, labels), labels, alerts: [alert] }, clock.now())),
+      isPendingOnRetiredPath: ({ route, labels, alert }) =>
+        retiredPaths.hasPendingResolution(
+          snapshotOf({ route, key: groupKeyFor(route, labels), labels, alerts: [alert] }, clock.now()),
+        ),
       retention: options.retention,
       notify: (notification, group) => {
         options.unconfirmed.flushed(group, notification)
@@ -166,7 +168,7 @@ export class Generation {
       },
       onGroupStop: (group) => {
         deliveries.delivery.release(group)
-        formerWays.release(group)
+        retiredPaths.release(group)
         escalator.stopped(group)
       },
     })
@@ -243,12 +245,12 @@ export class Generation {
   nextNotification(group: Group, now: Instant): Instant | undefined {
     if (group.size > maxForecastAlerts) return undefined
     const snapshot = snapshotOf(group, now)
-    const { deliveries, rotas, formerWays } = this.#options
+    const { deliveries, rotas, retiredPaths } = this.#options
     const firstMessageAt = (at: Instant): Instant | undefined => {
       const duty = rotas.dutyAt(snapshot.receiver, at)
-      const played = duty ? formerWays.leftToMember(snapshot, group, at) : snapshot
+      const played = duty ? retiredPaths.leftToMember(snapshot, group, at) : snapshot
       const forecaster = new Forecaster(played, { ...this.flushesOf(group), duty }, this.#forecastSources)
-      const [own] = deliveries.delivery.addressesOf({ ...snapshot, now: at }, group)
+      const [own] = deliveries.delivery.destinationsOf({ ...snapshot, now: at }, group)
       const times = own?.targets.flatMap((target) => forecaster.next(target)?.at ?? []) ?? []
       return times.length === 0 ? undefined : Math.min(...times)
     }
@@ -258,14 +260,16 @@ export class Generation {
 
   /** Returns those of a group's alerts that no integration of its receiver has been sent as firing. */
   unsent({ route, key, labels }: Group, alerts: readonly Alert[], now: Instant): readonly Alert[] {
-    const [own] = this.#options.deliveries.delivery.addressesOf(snapshotOf({ route, key, labels, alerts: [] }, now))
-    return alerts.filter((alert) => !own?.targets.some(({ receiptOf }) => firingMessage(receiptOf(alert.labels))))
+    const [own] = this.#options.deliveries.delivery.destinationsOf(snapshotOf({ route, key, labels, alerts: [] }, now))
+    return alerts.filter(
+      (alert) => !own?.targets.some(({ deliveryStatusOf }) => firingMessage(deliveryStatusOf(alert.labels))),
+    )
   }
 
-  /** See `PresentState.review`. */
-  review(copies: readonly Alert[], scopeOf: (alert: Alert) => ReviewScope): readonly ReviewedAlert[] {
+  /** See `CurrentState.recheck`. */
+  recheck(copies: readonly Alert[], scopeOf: (alert: Alert) => RecheckScope): readonly RecheckedAlert[] {
     const { alerts, escalator, rotas, clock } = this.#options
-    return reviewAlerts(copies, scopeOf, {
+    return recheckAlerts(copies, scopeOf, {
       root: this.config.route,
       alerts,
       escalator,
@@ -276,14 +280,14 @@ export class Generation {
     })
   }
 
-  /** See `PresentState.amend`. */
-  amend(notification: Notification): Notification {
-    if (isFromOutbox(notification.way)) return notification
-    const { alerts, now, notDue = [], way } = notification
-    const background = this.#backgroundOf(notification)
-    const amended = amend(notification, background)
+  /** See `CurrentState.withDeliveryHints`. */
+  withDeliveryHints(notification: Notification): Notification {
+    if (isFromOutbox(notification.path)) return notification
+    const { alerts, now, notDue = [], path } = notification
+    const background = this.#escalationStateOf(notification)
+    const amended = withDeliveryHints(notification, background)
     // A person who asks for a step knows better than a missing resend.
-    const isRequested = way.step !== undefined && background.escalation?.requested.includes(way.step.id)
+    const isRequested = path.step !== undefined && background.escalation?.requested.includes(path.step.id)
     const waiting = isRequested ? [] : alerts.filter((alert) => !isResolvedAt(alert, now) && this.#waits(alert, now))
     if (waiting.length === 0 && !alerts.some(({ extension }) => extension)) return amended
     // A forecast assumes that the alerts which are confirmed now go on being resent.
@@ -323,7 +327,7 @@ export class Generation {
       this.#options.deliveries.delivery.drop(group)
       return Promise.resolve(false)
     }
-    const closing = notification.way.step ? undefined : this.#options.formerWays.close(notification, group)
+    const closing = notification.path.step ? undefined : this.#options.retiredPaths.close(notification, group)
     if (closing === undefined) return this.pipeline.run(notification, group)
     return Promise.all([this.pipeline.run(closing.rest, group), closing.isDone]).then((results) =>
       results.every(Boolean),
@@ -350,9 +354,9 @@ export class Generation {
    * Two shifts with one receiver may have the same key, and so share an incident. Only one of them closes it: the one
    * on duty, or else the first.
    */
-  #leavesResolutionToDuplicate({ notifyResolvedWhenMuted, way, routeId, alerts, now }: Notification): boolean {
+  #leavesResolutionToDuplicate({ notifyResolvedWhenMuted, path, routeId, alerts, now }: Notification): boolean {
     if (!notifyResolvedWhenMuted) return false
-    const groups = this.dispatcher.groupsWithKey(way.group)
+    const groups = this.dispatcher.groupsWithKey(path.group)
     const own = groups.find(({ route }) => route.id === routeId)
     const isOnDuty = ({ route }: Group): boolean => this.mutedBy(route, now).length === 0
     if (own === undefined || groups.length === 1 || isOnDuty(own)) return false
@@ -363,14 +367,14 @@ export class Generation {
     return (duplicates.find(isOnDuty) ?? duplicates.find(({ route }) => route.notifyResolvedWhenMuted) ?? own) !== own
   }
 
-  #backgroundOf(notification: Notification): Background {
+  #escalationStateOf(notification: Notification): RenotifyTriggers {
     const { escalator, deliveries, endedSilences, retention } = this.#options
     const { timeIntervals } = this.config
-    const { way, now, repeatInterval, alerts } = notification
+    const { path, now, repeatInterval, alerts } = notification
     const dutyStart = deliveries.delivery.dutyStartOf(notification)
-    const escalation = escalator.backgroundOf(notification)
+    const escalation = escalator.escalationStateOf(notification)
     // The waits of a step stand for all that follows.
-    if (way.step !== undefined || alerts.length === 0) return { dutyStart, escalation }
+    if (path.step !== undefined || alerts.length === 0) return { dutyStart, escalation }
     // An earlier start is followed by a repeat anyway.
     const within = Math.min(Math.max(repeatInterval, hour), retention)
     return {
@@ -389,9 +393,9 @@ export class Generation {
    * Returns the time before which an entry of the notification log is outdated, because an alert has started again
    * while the route was gone.
    */
-  #newAlertOnRestoredRoute({ way, routeId, alerts, now }: Notification): Instant | undefined {
+  #newAlertOnRestoredRoute({ path, routeId, alerts, now }: Notification): Instant | undefined {
     const restoredAt = this.dispatcher
-      .groupsWithKey(way.group)
+      .groupsWithKey(path.group)
       .find(({ route }) => route.id === routeId)?.routeRestoredAt
     if (restoredAt === undefined) return undefined
     let lastStart = 0

@@ -6,7 +6,7 @@ import type { Alert } from '../../model/alert.ts'
 import type { Notification } from '../../model/notification.ts'
 
 /** An alert as a flush would find it now. */
-export interface ReviewedAlert {
+export interface RecheckedAlert {
   readonly alert: Alert
   /**
    * `rerouted` means that the alert fires, but no route leads to the receiver any more, or the alert is not due at the
@@ -21,7 +21,7 @@ export interface ReviewedAlert {
  * Which of an alert's routes count. For an alert at a fallback, `receiver` is the one for which the fallback stands in.
  * It may be a rota, or its member.
  */
-export interface ReviewScope {
+export interface RecheckScope {
   readonly receiver: string
   /** Set if `receiver` belongs to an escalation step: the route's own receiver (the first line). */
   readonly from?: string | undefined
@@ -37,7 +37,7 @@ export interface ReviewScope {
   readonly isInDigest?: boolean
 }
 
-export interface PresentState {
+export interface CurrentState {
   /**
    * Returns a promise to await before asking about these alerts, or undefined if the answers are ready now. The promise
    * never rejects.
@@ -47,9 +47,9 @@ export interface PresentState {
    * Returns the present state of earlier copies of alerts, in the same order. An alert that is no longer known counts
    * as resolved.
    */
-  review(alerts: readonly Alert[], scopeOf: (alert: Alert) => ReviewScope): readonly ReviewedAlert[]
+  recheck(alerts: readonly Alert[], scopeOf: (alert: Alert) => RecheckScope): readonly RecheckedAlert[]
   /** Adds the `renotify` and the `nextStep` that a flush with these alerts would have. */
-  amend(notification: Notification): Notification
+  withDeliveryHints(notification: Notification): Notification
   /** Returns the alerts of the notification's group, or no alerts if the group no longer exists. */
   groupOf(notification: Notification): Iterable<Alert>
   /** Whether an alert causes no notification for now, because resends are still to come after a downtime. */

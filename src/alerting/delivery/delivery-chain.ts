@@ -9,23 +9,23 @@ import { firingIn, type Notification } from '../../model/notification.ts'
 import { membersOf } from '../../model/rota.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { RotaStore } from '../rotas/rota-store.ts'
-import type { PresentState } from './current-state.ts'
+import type { CurrentState } from './current-state.ts'
 import type { DeliverySources } from './delivery-sources.ts'
-import { Receipts } from './delivery-status.ts'
+import { DeliveryStatuses } from './delivery-status.ts'
 import { OpenDigests } from './digests/open-digests.ts'
 import { RateLimits } from './digests/rate-limits.ts'
 import { isNeedlessDigest } from './fallbacks/fallback-digest.ts'
 import { Fallbacks } from './fallbacks/fallbacks.ts'
 import { Outbox } from './outbox/outbox.ts'
 import { type QueuedNotice, QueuedNotices } from './outbox/queued-notices.ts'
-import { prepareWithGroup, presentNotification, withoutSuppressed } from './recheck-notification.ts'
+import { prepareWithGroup, recheckNotification, withoutSuppressed } from './recheck-notification.ts'
 import { DeliveryLoops, type DeliveryOptions, type GroupHandle } from './retries/delivery-loops.ts'
 import type { Redelivery } from './retries/redelivery.ts'
 import { RotaDelivery } from './rotas/rota-delivery.ts'
 import { markWithheld } from './withheld-resolutions.ts'
 
 export type DeliveryChainOptions = DeliverySources &
-  Omit<DeliveryOptions, 'hold' | 'prepare' | 'refresh' | 'withoutSuppressed' | 'receiptsOf'> & {
+  Omit<DeliveryOptions, 'hold' | 'prepare' | 'refresh' | 'withoutSuppressed' | 'statusesOf'> & {
     readonly rotas: RotaStore
   }
 
@@ -35,8 +35,8 @@ export class DeliveryChain {
   readonly fallbacks: Fallbacks
   readonly loops: DeliveryLoops
   readonly rateLimits: RateLimits
-  readonly receipts: Receipts
-  readonly present: PresentState
+  readonly statuses: DeliveryStatuses
+  readonly currentState: CurrentState
   readonly #queue: QueuedNotices
   readonly #outbox: Outbox
   readonly #openDigests: OpenDigests
@@ -44,10 +44,10 @@ export class DeliveryChain {
   #policies: readonly DeliveryPolicy[] = []
 
   constructor(options: DeliveryChainOptions) {
-    const { alerts, bus, clock, externalURL, isAcknowledged, notificationLog, present, random } = options
+    const { alerts, bus, clock, externalURL, isAcknowledged, notificationLog, currentState, random } = options
     const { records, retention, rotas, startAt, traceStage, turns } = options
     this.#options = options
-    this.present = present
+    this.currentState = currentState
     this.loops = new DeliveryLoops({
       bus,
       clock,
@@ -57,19 +57,19 @@ export class DeliveryChain {
       traceStage,
       turns,
       hold: (...update) => this.rateLimits.hold(...update),
-      receiptsOf: (...target) => this.receipts.of(...target),
-      prepare: (waiting) => prepareWithGroup(waiting, present),
-      withoutSuppressed: (waiting) => withoutSuppressed(waiting, present),
+      statusesOf: (...target) => this.statuses.of(...target),
+      prepare: (waiting) => prepareWithGroup(waiting, currentState),
+      withoutSuppressed: (waiting) => withoutSuppressed(waiting, currentState),
       refresh: (waiting) => {
-        const notification = presentNotification(this.#queue.stillQueued(waiting), present, clock.now())
-        return isNeedlessDigest(notification, { loops, queue, receipts })
+        const notification = recheckNotification(this.#queue.stillQueued(waiting), currentState, clock.now())
+        return isNeedlessDigest(notification, { loops, queue, statuses })
           ? { ...notification, alerts: [] }
           : notification
       },
     })
     this.#queue = new QueuedNotices({ records, retention, onChange: (notice) => this.#outbox.changed(notice) })
     const dueAtOf = (digest: QueuedNotice): Instant => this.#outbox.dueAtOf(digest)
-    this.receipts = new Receipts({
+    this.statuses = new DeliveryStatuses({
       clock,
       notificationLog,
       queue: this.#queue,
@@ -77,7 +77,7 @@ export class DeliveryChain {
       dueAtOf,
       isBeingSent: (digest) => this.loops.activityOf(digest)?.attempt !== undefined,
     })
-    const { loops, receipts } = this
+    const { loops, statuses } = this
     const queue = this.#queue
     const sources = {
       alerts,
@@ -86,20 +86,20 @@ export class DeliveryChain {
       externalURL,
       loops,
       notificationLog,
-      present,
+      currentState,
       records,
       retention,
       startAt,
       turns,
     }
-    this.fallbacks = new Fallbacks({ ...sources, queue, receipts })
+    this.fallbacks = new Fallbacks({ ...sources, queue, statuses })
     this.delivery = new RotaDelivery({ bus, notificationLog, rotas, fallbacks: this.fallbacks })
     this.#openDigests = new OpenDigests(sources)
-    this.rateLimits = new RateLimits({ bus, clock, notificationLog, queue, receipts, records, dueAtOf })
+    this.rateLimits = new RateLimits({ bus, clock, notificationLog, queue, statuses, records, dueAtOf })
     this.#outbox = new Outbox({
       ...sources,
       queue,
-      receipts,
+      statuses,
       delivery: this.delivery,
       fallbacks: this.fallbacks,
       windowEnd: (...when) => this.rateLimits.windowEnd(...when),
@@ -134,12 +134,12 @@ export class DeliveryChain {
    * The receivers that may have open incidents from a step, a rota, a fallback or a digest. They are owed resolutions,
    * whatever a new configuration says.
    */
-  owedReceivers({ hasRotas }: { readonly hasRotas: boolean }): readonly string[] {
+  receiversWithIncidents({ hasRotas }: { readonly hasRotas: boolean }): readonly string[] {
     const { notificationLog, rotas } = this.#options
     return [
       // A rota closes the incidents of the receiver that it has replaced.
-      ...notificationLog.openReceivers(hasRotas ? 'all ways' : 'detours'),
-      ...this.loops.receiversOnDetours(),
+      ...notificationLog.openReceivers(hasRotas ? 'all paths' : 'indirect'),
+      ...this.loops.receiversOfIndirectAttempts(),
       // Other instances may go on notifying them until they have reloaded too.
       ...rotas.all.values().flatMap(membersOf),
       ...this.#queue.receiversOfDigests(),
@@ -154,7 +154,7 @@ export class DeliveryChain {
   withhold(flushed: Notification, withheld: readonly Alert[], group: GroupHandle): boolean {
     markWithheld(flushed, withheld, { notificationLog: this.#options.notificationLog, loops: this.loops })
     const own = this.loops.targetsOf(flushed, group).flatMap(({ activity }) => activity?.attempt?.notification ?? [])
-    const underWay = [...own, ...this.loops.detoursUnderWay(flushed.way.group)]
+    const underWay = [...own, ...this.loops.indirectAttemptsOf(flushed.path.group)]
     return underWay.every((attempt) => firingIn(attempt).isSubsetOf(firingIn(flushed)))
   }
 
@@ -178,7 +178,7 @@ export class DeliveryChain {
    */
   async redeliver(redelivery: Redelivery): Promise<string | undefined> {
     const { notification } = redelivery
-    await prepareWithGroup(notification, this.present)
+    await prepareWithGroup(notification, this.currentState)
     const problem = await this.loops.redeliver(redelivery)
     if (problem === undefined) this.#outbox.reconsider(notification.groupKey)
     return problem

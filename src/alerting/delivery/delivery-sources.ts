@@ -6,7 +6,7 @@ import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
 import type { NotificationLog } from '../notification-log/notification-log.ts'
-import type { PresentState } from './current-state.ts'
+import type { CurrentState } from './current-state.ts'
 import type { Turns } from './turns.ts'
 
 export interface DeliverySources {
@@ -16,7 +16,7 @@ export interface DeliverySources {
   readonly alerts: AlertStore
   readonly notificationLog: NotificationLog
   readonly turns: Turns
-  readonly present: PresentState
+  readonly currentState: CurrentState
   /** How long an undelivered notice is retried, and how long an open digest is remembered. */
   readonly retention: Duration
   readonly externalURL: () => string

@@ -2,7 +2,7 @@
 // entry also lists alerts that wait for a digest, or that did not fit into the message, as if they had been sent.
 
 import type { AlertStatus } from '../../model/alert.ts'
-import { type FallbackOnWay, keyOf, toFallbackOf, wayOfKey } from '../../model/delivery-path.ts'
+import { type FallbackOnPath, keyOf, pathOfKey, toFallbackOf } from '../../model/delivery-path.ts'
 import type { IntegrationRef } from '../../model/integration-name.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Instant } from '../../model/time/instant.ts'
@@ -12,13 +12,13 @@ import { digestEnvelope, partKey } from './outbox/outbox-entry.ts'
 import type { QueuedNotice, QueuedNotices } from './outbox/queued-notices.ts'
 
 /** How far an alert has got towards an integration. */
-export type Receipt = { readonly state: 'none' } | Held | Accepted
+export type DeliveryStatus = { readonly state: 'none' } | Held | Accepted
 
 /** The alert waits for a digest. */
 interface Held {
   readonly state: 'held'
   /** The state of the alert when it was held. */
-  readonly status: AlertStatus
+  readonly alertStatus: AlertStatus
   readonly at: Instant
   readonly dueAt: Instant
   /** True if the digest is overdue, as after a failed attempt. `dueAt` is then the time of its next attempt. */
@@ -36,7 +36,7 @@ interface Held {
  */
 export interface Accepted {
   readonly state: 'named' | 'left out'
-  readonly status: AlertStatus
+  readonly alertStatus: AlertStatus
   /** The time at which the integration accepted the message. Undefined if the time is not known. */
   readonly at: Instant | undefined
   /** Present if the message was a digest. */
@@ -49,47 +49,49 @@ export interface Accepted {
   /** Present if some recipients of a mail were refused permanently: which, and why. */
   readonly refusal?: string
   /** Present if the outage that the message reported is over, and its resolution was withheld. */
-  readonly isOver?: true
+  readonly resolvedWhileSuppressed?: true
 }
 
-export type ReceiptOf = (labels: LabelSet) => Receipt
+export type DeliveryStatusOf = (labels: LabelSet) => DeliveryStatus
 
-const none: Receipt = { state: 'none' }
+const none: DeliveryStatus = { state: 'none' }
 
 /** Returns the accepted message from which the integration knows of the alert's present outage, if there is one. */
-export function firingMessage(receipt: Receipt): Accepted | undefined {
-  if (receipt.state === 'held') return receipt.earlier
-  return receipt.state !== 'none' && receipt.status === 'firing' && !receipt.isOver ? receipt : undefined
+export function firingMessage(status: DeliveryStatus): Accepted | undefined {
+  if (status.state === 'held') return status.earlier
+  return status.state !== 'none' && status.alertStatus === 'firing' && !status.resolvedWhileSuppressed
+    ? status
+    : undefined
 }
 
 /** Whether the integration knows of the alert's present outage, or will learn of it from a waiting digest. */
-export function hasOutage(receipt: Receipt): boolean {
-  return receipt.state === 'held' ? isOpen(receipt) : firingMessage(receipt) !== undefined
+export function hasOutage(status: DeliveryStatus): boolean {
+  return status.state === 'held' ? isOpen(status) : firingMessage(status) !== undefined
 }
 
 /**
  * Whether the integration knows the alert as firing, or will learn so from a waiting digest. The integration is then
  * owed the resolution.
  */
-export function isOpen(receipt: Receipt): boolean {
-  return receipt.state !== 'none' && receipt.status === 'firing'
+export function isOpen(status: DeliveryStatus): boolean {
+  return status.state !== 'none' && status.alertStatus === 'firing'
 }
 
 /** Whether the alert waits for a digest, and no message with it can have reached the integration. */
-export function isOnlyHeld(receipt: Receipt): boolean {
-  return receipt.state === 'held' && receipt.earlier === undefined && !receipt.isBeingSent
+export function isOnlyHeld(status: DeliveryStatus): boolean {
+  return status.state === 'held' && status.earlier === undefined && !status.isBeingSent
 }
 
 /**
  * Whether a firing alert is new to the integration, and waits for a digest that has not been tried.
  * @param since the alert still counts as new if the integration was last notified of it before this time
  */
-export function awaitsFirstAttempt(receipt: Receipt, since: Instant = 0): boolean {
-  if (receipt.state !== 'held' || !isOpen(receipt) || receipt.isRetried) return false
-  return receipt.earlier === undefined || (receipt.earlier.at ?? 0) < since
+export function awaitsFirstAttempt(status: DeliveryStatus, since: Instant = 0): boolean {
+  if (status.state !== 'held' || !isOpen(status) || status.isRetried) return false
+  return status.earlier === undefined || (status.earlier.at ?? 0) < since
 }
 
-export interface ReceiptsOptions extends Pick<DeliverySources, 'clock' | 'notificationLog'> {
+export interface DeliveryStatusesOptions extends Pick<DeliverySources, 'clock' | 'notificationLog'> {
   readonly queue: Pick<QueuedNotices, 'digestsOf'>
   /** Returns the time at which a digest is tried next. */
   readonly dueAtOf: (digest: QueuedNotice) => Instant
@@ -99,10 +101,10 @@ export interface ReceiptsOptions extends Pick<DeliverySources, 'clock' | 'notifi
   readonly sendsResolved: (integration: IntegrationRef) => boolean | undefined
 }
 
-export class Receipts {
-  readonly #options: ReceiptsOptions
+export class DeliveryStatuses {
+  readonly #options: DeliveryStatusesOptions
 
-  constructor(options: ReceiptsOptions) {
+  constructor(options: DeliveryStatusesOptions) {
     this.#options = options
   }
 
@@ -110,17 +112,22 @@ export class Receipts {
    * Returns an integration's receipts for the alerts of a group, a step, a fallback or a digest. Call it again after a
    * change, or they are outdated.
    */
-  of(groupKey: string, integration: IntegrationRef): ReceiptOf {
+  of(groupKey: string, integration: IntegrationRef): DeliveryStatusOf {
     const last = this.#options.notificationLog.last(groupKey, integration)
-    const receiptOf = this.#inMessageOrDigest(last, groupKey, integration)
+    const deliveryStatusOf = this.#inMessageOrDigest(last, groupKey, integration)
     return (labels) => {
-      const receipt = receiptOf(labels)
-      if (receipt.state === 'none' || receipt.status === 'resolved' || !last?.isOver(labels)) return receipt
-      return receipt.state === 'held' ? { ...receipt, earlier: undefined } : { ...receipt, isOver: true }
+      const status = deliveryStatusOf(labels)
+      if (status.state === 'none' || status.alertStatus === 'resolved' || !last?.resolvedWhileSuppressed(labels))
+        return status
+      return status.state === 'held' ? { ...status, earlier: undefined } : { ...status, resolvedWhileSuppressed: true }
     }
   }
 
-  #inMessageOrDigest(last: LastNotification | undefined, groupKey: string, integration: IntegrationRef): ReceiptOf {
+  #inMessageOrDigest(
+    last: LastNotification | undefined,
+    groupKey: string,
+    integration: IntegrationRef,
+  ): DeliveryStatusOf {
     const { queue, clock } = this.#options
     const listed = this.#inMessage(last, integration)
     const hold = last?.hold
@@ -137,12 +144,12 @@ export class Receipts {
     // due before an older digest.
     const isLast = ({ envelope }: QueuedNotice): number => Number(envelope.dueAt === hold?.dueAt)
     const newestFirst = waiting.toReversed().sort((one, other) => isLast(other) - isLast(one))
-    const earlier: Accepted = { state: 'named', status: 'firing', at: hold ? hold.sentAt : last?.at }
+    const earlier: Accepted = { state: 'named', alertStatus: 'firing', at: hold ? hold.sentAt : last?.at }
     return (labels) => {
-      const receipt = listed(labels)
+      const status = listed(labels)
       // Another instance has sent the alert in a message. Ignore the waiting digests: the alert's removal from them may
       // not have arrived here yet.
-      if (hold === undefined && last?.receivedAt !== undefined && receipt.state !== 'none') return receipt
+      if (hold === undefined && last?.receivedAt !== undefined && status.state !== 'none') return status
       for (const { envelope, entries, dueAt, isBeingSent, sent } of newestFirst) {
         const entry = entries.get(labels.fingerprint)?.find(({ source }) => source?.groupKey === groupKey)
         if (entry === undefined) continue
@@ -150,16 +157,15 @@ export class Receipts {
         if (accepted.state !== 'none') return accepted
         // The alert was held as new, but a message of the group has already reported this episode. The instance that
         // held the alert did not know of the message, so the message counts.
-        if (!hold && entry.source?.isNew && isOpen(receipt) && (last?.at ?? 0) >= entry.alert.startsAt.at)
-          return receipt
+        if (!hold && entry.source?.isNew && isOpen(status) && (last?.at ?? 0) >= entry.alert.startsAt.at) return status
         // The time in the log entry applies to this alert only if the log entry lists the alert.
-        const hasTime = hold ? receipt.state !== 'none' : isOpen(receipt)
-        const status = isOpen(receipt) ? 'firing' : 'resolved'
+        const hasTime = hold ? status.state !== 'none' : isOpen(status)
+        const alertStatus = isOpen(status) ? 'firing' : 'resolved'
         // Without send_resolved, an earlier message no longer counts once the group has recorded that nothing fires.
         const hasEnded = last?.has('firing') === false && this.#options.sendsResolved(integration) === false
         return {
           state: 'held',
-          status,
+          alertStatus,
           at: last?.at ?? clock.now(),
           dueAt,
           isRetried: envelope.dueAt <= clock.now() && dueAt > clock.now(),
@@ -168,7 +174,7 @@ export class Receipts {
           earlier: entry.source?.isNew || hasEnded ? undefined : { ...earlier, ...(!hasTime && { at: undefined }) },
         }
       }
-      if (hold === undefined || heldIn === undefined || last === undefined || receipt.state === 'none') return receipt
+      if (hold === undefined || heldIn === undefined || last === undefined || status.state === 'none') return status
       const accepted = inDigest(labels)
       if (accepted.state !== 'none') return accepted
       // Another instance has held the alert, and the records of the digest have not arrived here yet. Report the alert
@@ -176,13 +182,13 @@ export class Receipts {
       if (last.receivedAt !== undefined && hold.dueAt > clock.now())
         return {
           state: 'held',
-          status: receipt.status,
+          alertStatus: status.alertStatus,
           at: last.at,
           dueAt: hold.dueAt,
           digestKey: heldIn,
           earlier: undefined,
         }
-      if (receipt.status === 'resolved') return none
+      if (status.alertStatus === 'resolved') return none
       // No digest lists the alert any more, so an earlier message must have reported it. The time of that message is
       // known only if the digest has dropped all firing alerts of the group.
       return hold.isDropped ? earlier : { ...earlier, at: undefined }
@@ -190,12 +196,12 @@ export class Receipts {
   }
 
   /** Like `of`, for questions about the alerts of many groups. The entry of each group is read once. */
-  byGroup(integration: IntegrationRef): (groupKey: string) => ReceiptOf {
-    const known = new Map<string, ReceiptOf>()
+  byGroup(integration: IntegrationRef): (groupKey: string) => DeliveryStatusOf {
+    const known = new Map<string, DeliveryStatusOf>()
     return (groupKey) => {
-      const receiptOf = known.get(groupKey) ?? this.of(groupKey, integration)
-      known.set(groupKey, receiptOf)
-      return receiptOf
+      const deliveryStatusOf = known.get(groupKey) ?? this.of(groupKey, integration)
+      known.set(groupKey, deliveryStatusOf)
+      return deliveryStatusOf
     }
   }
 
@@ -206,22 +212,22 @@ export class Receipts {
    * @param hop how the fallback was reached, and the receipts of the failing receiver's integrations
    */
   atFallback(
-    own: ReceiptOf,
+    own: DeliveryStatusOf,
     integration: IntegrationRef,
-    hop: FallbackOnWay & { readonly receipts: readonly ReceiptOf[] },
-  ): ReceiptOf {
-    const digests = new Map<string, ReceiptOf>()
+    hop: FallbackOnPath & { readonly statuses: readonly DeliveryStatusOf[] },
+  ): DeliveryStatusOf {
+    const digests = new Map<string, DeliveryStatusOf>()
     return (labels) => {
-      const receipt = own(labels)
-      if (receipt.state !== 'none') return receipt
-      const latest = hop.receipts
+      const status = own(labels)
+      if (status.state !== 'none') return status
+      const latest = hop.statuses
         .map((of) => of(labels))
         .flatMap((each) => (each.state !== 'none' && each.digestKey) || [])
       const waiting = this.#options.queue
         .digestsOf({ receiver: hop.failed })
         .filter(({ entries }) => entries.has(labels.fingerprint))
       for (const groupKey of [...latest, ...waiting.map(({ envelope }) => envelope.groupKey).toReversed()]) {
-        const key = keyOf(toFallbackOf(wayOfKey(groupKey), hop.failed, hop.member))
+        const key = keyOf(toFallbackOf(pathOfKey(groupKey), hop.failed, hop.member))
         const inDigest = digests.get(key) ?? this.#inDigest(key, integration)
         digests.set(key, inDigest)
         if (inDigest(labels).state !== 'none') return inDigest(labels)
@@ -234,14 +240,14 @@ export class Receipts {
    * Returns the receipts from all parts of a digest. They are built only on the first question about an alert, because
    * most callers never ask.
    */
-  #inDigest(digestKey: string, integration: IntegrationRef): ReceiptOf {
+  #inDigest(digestKey: string, integration: IntegrationRef): DeliveryStatusOf {
     const entries: LastNotification[] = []
     for (;;) {
       const entry = this.#options.notificationLog.last(partKey(digestKey, entries.length + 1), integration)
       if (entry === undefined) break
       entries.push(entry)
     }
-    let parts: readonly ReceiptOf[] | undefined
+    let parts: readonly DeliveryStatusOf[] | undefined
     return (labels) => {
       parts ??= entries.map((entry) => this.#inMessage(entry, integration))
       return parts.map((part) => part(labels)).find(({ state }) => state !== 'none') ?? none
@@ -252,23 +258,23 @@ export class Receipts {
    * Returns the receipts that follow from one log entry. Treats the entry as a sent message, even if the notification
    * was held.
    */
-  #inMessage(last: LastNotification | undefined, integration: IntegrationRef): ReceiptOf {
+  #inMessage(last: LastNotification | undefined, integration: IntegrationRef): DeliveryStatusOf {
     if (last === undefined) return () => none
     const { isSentByOther, sender = '' } = last.sender
     const sendsResolved = this.#options.sendsResolved(integration) === true
     const message = {
       at: last.at,
-      ...(last.way.kind === 'digest' && { digestKey: last.groupKey }),
+      ...(last.path.kind === 'digest' && { digestKey: last.groupKey }),
       ...(isSentByOther && { sender }),
       ...(last.refusal && { refusal: last.refusal }),
     }
     return (labels) => {
-      const status = last.statusOf(labels)
+      const alertStatus = last.statusOf(labels)
       // Without send_resolved, an entry lists resolutions that were not sent.
-      if (status === undefined || (status === 'resolved' && !sendsResolved)) return none
-      if (status === 'resolved' && last.isResolutionOmitted(labels))
-        return { state: 'named', status, ...message, at: undefined }
-      return { state: last.isLeftOut(labels) ? 'left out' : 'named', status, ...message }
+      if (alertStatus === undefined || (alertStatus === 'resolved' && !sendsResolved)) return none
+      if (alertStatus === 'resolved' && last.isResolutionOmitted(labels))
+        return { state: 'named', alertStatus, ...message, at: undefined }
+      return { state: last.isLeftOut(labels) ? 'left out' : 'named', alertStatus, ...message }
     }
   }
 }

@@ -4,22 +4,22 @@
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { firingIn, type Notification, noRepeats } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
-import { isOpen, type Receipts } from './delivery-status.ts'
-import { annotate } from './fallbacks/fallback-notification.ts'
+import { type DeliveryStatuses, isOpen } from './delivery-status.ts'
+import { withFallbackMarks } from './fallbacks/fallback-notification.ts'
 import type { DeliveryLoops, GroupHandle, Recipient } from './retries/delivery-loops.ts'
 
 interface Sources {
   readonly loops: Pick<DeliveryLoops, 'targetsOf' | 'notifyOne'>
-  readonly receipts: Pick<Receipts, 'of'>
+  readonly statuses: Pick<DeliveryStatuses, 'of'>
 }
 
 /** Whether an integration is owed the resolution of an alert, now or when the alert resolves. */
-export function isOwedResolution(
-  { last, receiptOf }: Pick<Recipient, 'last' | 'receiptOf'>,
+export function isResolutionPending(
+  { last, deliveryStatusOf }: Pick<Recipient, 'last' | 'deliveryStatusOf'>,
   alert: Alert,
   now: Instant,
 ): boolean {
-  return isOpen(receiptOf(alert.labels)) || last?.needsResolution(alert, now) === true
+  return isOpen(deliveryStatusOf(alert.labels)) || last?.needsResolution(alert, now) === true
 }
 
 /**
@@ -30,7 +30,7 @@ export function isOwedResolution(
 export function sendResolutions(
   notification: Notification,
   group: GroupHandle,
-  { loops, receipts }: Sources,
+  { loops, statuses }: Sources,
 ): readonly (boolean | Promise<boolean>)[] {
   const { groupKey, now } = notification
   const targets = loops.targetsOf(notification, group)
@@ -40,11 +40,11 @@ export function sendResolutions(
     ({ activity }) => activity?.attempt && firingIn(activity.attempt.notification).size > 0,
   )
   const sent = targets.map(({ integration, last }) => {
-    const recipient = { last, receiptOf: receipts.of(groupKey, integration) }
-    const alerts = notification.alerts.filter((alert) => isOwedResolution(recipient, alert, now))
+    const recipient = { last, deliveryStatusOf: statuses.of(groupKey, integration) }
+    const alerts = notification.alerts.filter((alert) => isResolutionPending(recipient, alert, now))
     if (!alerts.some((alert) => isResolvedAt(alert, now))) return true
     return loops.notifyOne(
-      annotate({ ...notification, alerts, repeatInterval: noRepeats, renotify: undefined }),
+      withFallbackMarks({ ...notification, alerts, repeatInterval: noRepeats, renotify: undefined }),
       group,
       integration,
     )

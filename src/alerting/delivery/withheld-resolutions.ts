@@ -12,7 +12,7 @@ import type { NotificationLog } from '../notification-log/notification-log.ts'
 import type { DeliveryLoops, Target } from './retries/delivery-loops.ts'
 
 interface Sources {
-  readonly notificationLog: Pick<NotificationLog, 'correct' | 'detoursOf' | 'entries'>
+  readonly notificationLog: Pick<NotificationLog, 'correct' | 'indirectDestinationsOf' | 'entries'>
   readonly loops: Pick<DeliveryLoops, 'targetsOf' | 'sendsResolved'>
 }
 
@@ -23,18 +23,18 @@ interface Sources {
  * @param withheld its resolved alerts that are suppressed
  */
 export function markWithheld(flushed: Notification, withheld: readonly Alert[], sources: Sources): void {
-  const { way, alerts, now } = flushed
+  const { path, alerts, now } = flushed
   const firing = alerts.flatMap((alert) => (isResolvedAt(alert, now) ? [] : alert.labels))
   const ended = withheld.map(({ labels }) => labels)
   // Without send_resolved, an entry also lists alerts that have resolved unsuppressed. `db-1` flaps while `db-2` stays
   // down: its returns are no new outages. That changes only when the whole group has resolved.
   const dataOf = (last: LastNotification) =>
-    firing.length > 0 ? last.dataIfOver(ended, firing) : last.dataIfOnlyFiring([])
-  const detours = [...sources.notificationLog.detoursOf(way.group)].filter(
-    (each) => way.step === undefined || each.way.step?.id === way.step.id,
+    firing.length > 0 ? last.dataIfResolved(ended, firing) : last.dataIfOnlyFiring([])
+  const indirect = [...sources.notificationLog.indirectDestinationsOf(path.group)].filter(
+    (each) => path.step === undefined || each.path.step?.id === path.step.id,
   )
-  for (const address of new Map([flushed, ...detours].map((each) => [idOf(each), each])).values())
-    for (const target of sources.loops.targetsOf(addressedTo(flushed, address), undefined))
+  for (const destination of new Map([flushed, ...indirect].map((each) => [idOf(each), each])).values())
+    for (const target of sources.loops.targetsOf(addressedTo(flushed, destination), undefined))
       mark(target, target.last && dataOf(target.last), sources)
 }
 

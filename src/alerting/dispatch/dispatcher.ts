@@ -26,7 +26,7 @@ export interface DispatcherOptions extends Pick<GroupOwner, 'settling' | 'startA
   /** Returns when a reload has brought a route back. */
   readonly restoredAt?: (route: Route) => Instant | undefined
   /** See `KnownGroups`. */
-  readonly isOwedOnFormerWay?: (assignment: GroupAssignment) => boolean
+  readonly isPendingOnRetiredPath?: (assignment: GroupAssignment) => boolean
   /** How long a group keeps a resolved alert whose notification cannot be delivered. */
   readonly retention: Duration
   /** Sends a notification through the pipeline. Resolves with true if nothing is left to deliver. */
@@ -87,13 +87,13 @@ export class Dispatcher {
    * @param alerts all alerts, including resolved alerts that may still need a notification
    */
   adoptGroups(predecessor: Dispatcher | undefined, alerts: Iterable<Alert>, now: Instant): void {
-    const { timers, hasNotified = () => false, isOwedOnFormerWay = () => false } = this.#options
+    const { timers, hasNotified = () => false, isPendingOnRetiredPath = () => false } = this.#options
     const assignments = [...this.#assign(alerts)]
     if (predecessor === undefined)
       for (const moved of movedTimers(assignments, timers.all(), hasNotified)) timers.save(...moved)
     const groups = new Map([...(predecessor?.groups() ?? [])].map((group) => [group.name, group]))
     const timerOf = (name: string): GroupTimer | undefined => timers.get(name)
-    const { adopted, opened } = planAdoption(assignments, { groups, timerOf, isOwedOnFormerWay }, now)
+    const { adopted, opened } = planAdoption(assignments, { groups, timerOf, isPendingOnRetiredPath }, now)
     // Groups that keep an existing key are added first, so that `unusedKeyFor` does not give the same key to a new
     // group.
     for (const plan of adopted) this.#adopt(plan, now)

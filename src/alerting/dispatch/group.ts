@@ -11,7 +11,7 @@
 // The next alert opens a new group.
 
 import { type Alert, compareAlerts, isResolvedAt } from '../../model/alert.ts'
-import { directWay } from '../../model/delivery-path.ts'
+import { directPath } from '../../model/delivery-path.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
@@ -387,7 +387,7 @@ export function snapshotOf(group: GroupState, now: Instant, flush = 0): Notifica
   return {
     groupKey,
     groupLabels,
-    way: directWay(groupKey),
+    path: directPath(groupKey),
     now,
     untilNextFlush: nextFlush - now,
     flush,

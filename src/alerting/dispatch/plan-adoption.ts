@@ -34,7 +34,7 @@ export interface KnownGroups<G extends ExistingGroup> {
    * Whether a resolved alert is needed to close an incident that a group with the same key has opened, such as that of
    * a rota before its renaming.
    */
-  readonly isOwedOnFormerWay?: (assignment: GroupAssignment) => boolean
+  readonly isPendingOnRetiredPath?: (assignment: GroupAssignment) => boolean
 }
 
 /** A group of the new route tree, with at least one alert. */
@@ -63,7 +63,7 @@ export interface AdoptionPlan<G extends ExistingGroup> {
  */
 export function planAdoption<G extends ExistingGroup>(
   assignments: readonly GroupAssignment[],
-  { groups, timerOf, isOwedOnFormerWay }: KnownGroups<G>,
+  { groups, timerOf, isPendingOnRetiredPath }: KnownGroups<G>,
   now: Instant,
 ): AdoptionPlan<G> {
   const continued = matchGroups(assignments, groups, now)
@@ -74,7 +74,7 @@ export function planAdoption<G extends ExistingGroup>(
     const needsAlert =
       !isResolvedAt(alert, now) ||
       (existing === undefined ? isResolvePending(alert, timerOf(name)) : existing.has(alert.labels.fingerprint)) ||
-      (existing === undefined && isOwedOnFormerWay?.(assignment) === true)
+      (existing === undefined && isPendingOnRetiredPath?.(assignment) === true)
     if (!needsAlert) continue
     const group = planned.get(name)
     if (group === undefined) planned.set(name, { name, route, labels, alerts: [alert] })

@@ -1,7 +1,7 @@
 // The link in a message to the web page on which its alerts can be acknowledged. The link contains no secret, and
 // opening it changes nothing.
 
-import { wayOfKey } from '../../model/delivery-path.ts'
+import { pathOfKey } from '../../model/delivery-path.ts'
 import { percentEncoded } from '../../model/message/links.ts'
 import { type Notification, namedReceiver } from '../../model/notification.ts'
 import type { Group } from '../dispatch/group.ts'
@@ -47,6 +47,6 @@ export function isLinkedGroup({ labels, key, route }: Group, link: string): bool
  * fallback. Do not change how the id is computed, or links in messages that were already sent stop working.
  */
 function sourceId(message: Message): string {
-  const way = wayOfKey(message.groupKey)
-  return groupId(way.group, way.step?.from ?? namedReceiver({ way, receiver: message.receiver }))
+  const path = pathOfKey(message.groupKey)
+  return groupId(path.group, path.step?.from ?? namedReceiver({ path, receiver: message.receiver }))
 }

@@ -9,13 +9,13 @@ import type { Timer } from '../../platform/event-loop/clock.ts'
 import { firingMessage } from '../delivery/delivery-status.ts'
 import type { Recipient } from '../delivery/retries/delivery-loops.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
-import type { EscalationBackground } from '../flush/renotify-triggers.ts'
+import type { EscalationState } from '../flush/renotify-triggers.ts'
 import { type Activity, activityOf } from '../pipeline/time-intervals.ts'
 import type { EscalationSources } from './escalation-sources.ts'
-import type { ReviewQueue } from './evaluation-queue.ts'
+import type { EvaluationQueue } from './evaluation-queue.ts'
 import { GroupWaits, type WaitSources } from './group-waits.ts'
 import { isDueAt } from './progress.ts'
-import { FirstLine } from './route-receiver.ts'
+import { RouteReceiver } from './route-receiver.ts'
 import { StepDelivery } from './step-delivery.ts'
 import { isSameStep, type Step, type StepRequest, stepsOf } from './steps.ts'
 import { resumedSince, runningSince } from './wait.ts'
@@ -27,7 +27,7 @@ import { resumedSince, runningSince } from './wait.ts'
 const pausePerAlert: Duration = 0.05
 
 export interface GroupSources extends EscalationSources, WaitSources {
-  readonly queue: ReviewQueue
+  readonly queue: EvaluationQueue
 }
 
 /** An alert whose wait, or whose group's wait, has begun. It need not have reached a step yet. */
@@ -62,10 +62,10 @@ export class EscalatingGroup {
   readonly group: Group
   readonly waits: GroupWaits
   readonly #sources: GroupSources
-  readonly #firstLine: FirstLine
+  readonly #routeReceiver: RouteReceiver
   readonly #deliveries = new Map<string, StepDelivery>()
   #timer: Timer | undefined
-  #reviewAt: Instant = Number.POSITIVE_INFINITY
+  #evaluateAt: Instant = Number.POSITIVE_INFINITY
   /**
    * The deadline for the flush that follows an inhibition, or infinity if there is none. The deadline leaves the first
    * line half of the first step's `after` to answer.
@@ -84,7 +84,7 @@ export class EscalatingGroup {
     this.group = group
     this.waits = new GroupWaits(group, sources)
     this.#sources = sources
-    this.#firstLine = new FirstLine(group, this.waits, sources)
+    this.#routeReceiver = new RouteReceiver(group, this.waits, sources)
   }
 
   /**
@@ -92,17 +92,17 @@ export class EscalatingGroup {
    * the review.
    */
   wake(at: Instant): void {
-    if (this.#isStopped || at >= this.#reviewAt) return
+    if (this.#isStopped || at >= this.#evaluateAt) return
     const { clock, startAt } = this.#sources
     this.cancelTimer()
-    this.#reviewAt = at
+    this.#evaluateAt = at
     const earliest = Math.max(startAt(), clock.now() + Math.floor(this.group.size * pausePerAlert))
     this.#timer = clock.at(Math.max(at, earliest), () => this.#woken(), this.group.route.receiver)
   }
 
   cancelTimer(): void {
     this.#timer?.cancel()
-    this.#reviewAt = Number.POSITIVE_INFINITY
+    this.#evaluateAt = Number.POSITIVE_INFINITY
   }
 
   /**
@@ -111,17 +111,17 @@ export class EscalatingGroup {
    */
   flushed(notification: Notification, delivered: Promise<unknown>): Promise<boolean> {
     this.#flushBy = Number.POSITIVE_INFINITY
-    this.#firstLine.flushed(delivered)
-    return this.#review(notification)
+    this.#routeReceiver.flushed(delivered)
+    return this.#evaluate(notification)
   }
 
   /**
    * Returns what `amend` needs for a notification of the group or of a step. Undefined if the route has no steps, or
    * not that one.
    */
-  backgroundOf({ way, alerts, notDue = [], now }: Notification): EscalationBackground | undefined {
+  escalationStateOf({ path, alerts, notDue = [], now }: Notification): EscalationState | undefined {
     const { steps, group, waits } = this
-    if (!steps.some((step) => way.step === undefined || isSameStep(step, way.step))) return undefined
+    if (!steps.some((step) => path.step === undefined || isSameStep(step, path.step))) return undefined
     const resting = new Set(notDue)
     const isUnanswered = (alert: Alert, { fingerprint } = alert.labels): boolean =>
       !isResolvedAt(alert, now) && !resting.has(fingerprint) && !this.#sources.acknowledgements.find(fingerprint, now)
@@ -133,7 +133,7 @@ export class EscalatingGroup {
       newWaits: alerts
         .filter((alert) => isUnanswered(alert))
         .map((alert) => waits.renotifyOf(group.get(alert.labels.fingerprint) ?? alert)),
-      bypass: this.#firstLine.bypass,
+      bypass: this.#routeReceiver.bypass,
     }
   }
 
@@ -161,11 +161,13 @@ export class EscalatingGroup {
    */
   get flushBeforeStep(): Instant {
     const { nextStepAt } = this
-    return nextStepAt !== undefined && this.#firstLineLacksAlerts ? Math.min(nextStepAt, this.#flushBy) : this.#flushBy
+    return nextStepAt !== undefined && this.#receiverLacksAlerts ? Math.min(nextStepAt, this.#flushBy) : this.#flushBy
   }
 
-  get #firstLineLacksAlerts(): boolean {
-    return this.#firstLine.lacks([...this.waits.unanswered.values()].filter((alert) => this.waits.progressOf(alert)))
+  get #receiverLacksAlerts(): boolean {
+    return this.#routeReceiver.lacks(
+      [...this.waits.unanswered.values()].filter((alert) => this.waits.progressOf(alert)),
+    )
   }
 
   /**
@@ -250,16 +252,16 @@ export class EscalatingGroup {
 
   /** Returns the steps whose receiver or fallback has accepted a message in which this alert is firing. */
   pagedSteps(alert: Alert): readonly Step[] {
-    const hasAlert = ({ receiptOf }: Recipient) => firingMessage(receiptOf(alert.labels))
+    const hasAlert = ({ deliveryStatusOf }: Recipient) => firingMessage(deliveryStatusOf(alert.labels))
     return this.steps.filter((step) => this.#deliveryOf(step).recipients(step).some(hasAlert))
   }
 
   /** Reviews the group when its timer fires. Waits first until this instance has caught up with its cluster. */
   #woken(): void {
-    const { clock, present, startAt } = this.#sources
-    const settling = present.prepare([])
+    const { clock, currentState, startAt } = this.#sources
+    const settling = currentState.prepare([])
     if (settling !== undefined) void settling.then(() => this.#woken())
-    else if (clock.now() >= startAt()) void this.#review()
+    else if (clock.now() >= startAt()) void this.#evaluate()
     else {
       this.cancelTimer()
       this.wake(startAt())
@@ -270,7 +272,7 @@ export class EscalatingGroup {
    * Resolves with true if nothing is left to deliver.
    * @param flushed the group's own notification, if it is being flushed
    */
-  async #review(flushed?: Notification): Promise<boolean> {
+  async #evaluate(flushed?: Notification): Promise<boolean> {
     await this.#advanced(flushed)
     // A resolved alert is handed to the steps even if none has been due since the start. One may have been paged
     // before.
@@ -280,7 +282,7 @@ export class EscalatingGroup {
     // If the group's flush is overdue, the steps wait for it, so that the first line is notified first. The flush
     // brings another review.
     if (flushed === undefined && this.group.nextFlush <= this.#sources.clock.now()) return false
-    await this.#firstLine.headStart()
+    await this.#routeReceiver.headStart()
     const results = await Promise.all(
       await this.#sources.queue.add(this.#handOver(flushed !== undefined), this.group.route.receiver),
     )
@@ -288,8 +290,8 @@ export class EscalatingGroup {
   }
 
   async #advanced(flushed?: Notification): Promise<void> {
-    const { present, queue } = this.#sources
-    await present.prepare([...this.group.alerts])
+    const { currentState, queue } = this.#sources
+    await currentState.prepare([...this.group.alerts])
     await queue.add(this.#advance(flushed), this.group.route.receiver)
   }
 
@@ -309,7 +311,7 @@ export class EscalatingGroup {
     for (const step of steps) this.#deliveryOf(step).withdraw(step, waits.unanswered)
     const added = reaching.flat()
     const isBehind =
-      this.#firstLine.bypassDigest(added, now) || (!flushed && added.length > 0 && this.#firstLineLacksAlerts)
+      this.#routeReceiver.bypassDigest(added, now) || (!flushed && added.length > 0 && this.#receiverLacksAlerts)
     if (hasEndedInhibition && steps[0])
       this.#flushBy = Math.min(this.#flushBy, due.length > 0 ? now : now + Math.floor(steps[0].after / 2))
     if (isBehind || (hasNewWait && steps.length > 0) || this.#flushBy <= now) {
@@ -329,14 +331,14 @@ export class EscalatingGroup {
    * hand to the step.
    */
   *#reach(step: Step, since: Instant): Generator<void, readonly Alert[], void> {
-    const { bus, present } = this.#sources
+    const { bus, currentState } = this.#sources
     const delivery = this.#deliveryOf(step)
     const isRequested = this.waits.wait.requests?.some((request) => request.step === step.id)
     const added: Alert[] = []
     let first = 0
     for (const alert of this.waits.unanswered.values()) {
       const progress = this.waits.progressOf(alert)
-      if (progress === undefined || (alert.extension && !isRequested && present.awaitsResend(alert))) continue
+      if (progress === undefined || (alert.extension && !isRequested && currentState.awaitsResend(alert))) continue
       if (!isDueAt(progress, step.id)) {
         first++
         this.waits.reach(alert, step, since)
@@ -353,7 +355,7 @@ export class EscalatingGroup {
     const unanswered = [...this.waits.unanswered.values()]
     // The first line gets each repeat before the steps do. So a step repeats only at a flush, and not while the first
     // line waits for a digest.
-    const mayRepeat = isFlush && !this.#firstLine.awaitsDigest(unanswered.slice(0, 1), this.steps[0]?.after ?? 0)
+    const mayRepeat = isFlush && !this.#routeReceiver.awaitsDigest(unanswered.slice(0, 1), this.steps[0]?.after ?? 0)
     const results: Promise<boolean>[] = []
     for (const step of this.steps) {
       if (this.#isStopped) break
@@ -363,7 +365,7 @@ export class EscalatingGroup {
       // The first line must get an alert before a step does. Check again here: another instance may have held the alert
       // for a digest since `#reach`.
       if (
-        this.#firstLine.bypassDigest(
+        this.#routeReceiver.bypassDigest(
           alerts.filter((alert) => !delivery.has(alert)),
           this.#sources.clock.now(),
         )
@@ -373,7 +375,7 @@ export class EscalatingGroup {
       }
       // Between flushes, a step is notified of a change only if the first line already has the alerts. Otherwise, both
       // wait for the next flush.
-      if (isFlush || (delivery.differsFrom(due) && !this.#firstLine.lacks(alerts)))
+      if (isFlush || (delivery.differsFrom(due) && !this.#routeReceiver.lacks(alerts)))
         results.push(delivery.flush(step, due, { mayRepeat }))
       yield
     }
@@ -386,7 +388,7 @@ export class EscalatingGroup {
     return this.#activity.isActive ? this.#activity.until : undefined
   }
 
-  /** Ends the retries of the steps that a reload has removed. `FormerWays` closes their incidents. */
+  /** Ends the retries of the steps that a reload has removed. `RetiredPaths` closes their incidents. */
   #releaseRemovedSteps(): void {
     const ids = new Set(this.steps.map(({ id }) => id))
     for (const [id, delivery] of this.#deliveries) {
@@ -399,7 +401,11 @@ export class EscalatingGroup {
   #deliveryOf(step: Step): StepDelivery {
     const delivery =
       this.#deliveries.get(step.id) ??
-      new StepDelivery({ group: this.group, waits: this.waits, firstLine: this.#firstLine }, step, this.#sources)
+      new StepDelivery(
+        { group: this.group, waits: this.waits, routeReceiver: this.#routeReceiver },
+        step,
+        this.#sources,
+      )
     this.#deliveries.set(step.id, delivery)
     return delivery
   }

@@ -6,7 +6,7 @@ import type { Notification } from '../../model/notification.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
-import type { PresentState } from '../delivery/current-state.ts'
+import type { CurrentState } from '../delivery/current-state.ts'
 import type { RotaDelivery } from '../delivery/rotas/rota-delivery.ts'
 import type { Dispatcher } from '../dispatch/dispatcher.ts'
 import type { Group } from '../dispatch/group.ts'
@@ -17,7 +17,7 @@ import type { RotaStore } from '../rotas/rota-store.ts'
 import type { Route } from '../routing/route.ts'
 
 /** The parts of `Generation` (the configuration in force, and the objects built from it) that escalations use. */
-export interface InForce {
+export interface CurrentGeneration {
   readonly config: {
     readonly route: Route
     readonly inhibitRules: readonly unknown[]
@@ -35,12 +35,12 @@ export interface EscalationSources {
   readonly clock: Clock
   readonly bus: EventBus
   readonly acknowledgements: Pick<AcknowledgementStore, 'find' | 'endOf' | 'passOn' | 'wasPassedOn'>
-  readonly delivery: Pick<RotaDelivery, 'addressesOf' | 'recipientsOf' | 'drop' | 'release'>
+  readonly delivery: Pick<RotaDelivery, 'destinationsOf' | 'recipientsOf' | 'drop' | 'release'>
   readonly rotas: Pick<RotaStore, 'leadsTo'>
-  readonly present: Pick<PresentState, 'prepare' | 'awaitsResend'>
+  readonly currentState: Pick<CurrentState, 'prepare' | 'awaitsResend'>
   /** No step is sent before this time. */
   readonly startAt: () => Instant
   /** --cluster.peer-timeout. Undefined without a cluster. */
   readonly peerTimeout?: Duration | undefined
-  readonly current: () => InForce
+  readonly current: () => CurrentGeneration
 }

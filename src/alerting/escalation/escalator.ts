@@ -11,12 +11,12 @@ import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { RecordStore } from '../../platform/records/record-store.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
 import type { Group } from '../dispatch/group.ts'
-import type { EscalationBackground } from '../flush/renotify-triggers.ts'
+import type { EscalationState } from '../flush/renotify-triggers.ts'
 import { type Route, walkRoutes } from '../routing/route.ts'
 import { type EscalatingAlert, EscalatingGroup, type GroupSources } from './escalating-group.ts'
 import { EscalationRecords, recordId } from './escalation-records.ts'
 import type { EscalationSources } from './escalation-sources.ts'
-import { ReviewQueue } from './evaluation-queue.ts'
+import { EvaluationQueue } from './evaluation-queue.ts'
 import { isDueAt } from './progress.ts'
 import { type Step, type StepRequest, unionOfSteps } from './steps.ts'
 import { SuppressionWatch, type WatchSources } from './suppression-watch.ts'
@@ -52,7 +52,7 @@ export class Escalator {
       bus.emit({ type: 'escalations changed' })
     })
     this.#options = options
-    this.#sources = { ...options, records, queue: new ReviewQueue(options.scheduler) }
+    this.#sources = { ...options, records, queue: new EvaluationQueue(options.scheduler) }
     this.#watch = new SuppressionWatch(options, () => this.#wakeAll())
     bus.listen({
       'alert acknowledged': ({ fingerprint }) => this.#wakeGroupsOf(fingerprint),
@@ -99,15 +99,15 @@ export class Escalator {
     return Promise.all([own, escalating.flushed(notification, own)]).then((results) => results.every(Boolean))
   }
 
-  /** See `EscalatingGroup.backgroundOf`. */
-  backgroundOf(notification: Notification): EscalationBackground | undefined {
-    const { way, routeId } = notification
+  /** See `EscalatingGroup.escalationStateOf`. */
+  escalationStateOf(notification: Notification): EscalationState | undefined {
+    const { path, routeId } = notification
     if (!this.#hasSteps) return undefined
     const group = this.#options
       .current()
-      .dispatcher.groupsWithKey(way.group)
+      .dispatcher.groupsWithKey(path.group)
       .find(({ route }) => route.id === routeId)
-    return group && this.viewOf(group)?.backgroundOf(notification)
+    return group && this.viewOf(group)?.escalationStateOf(notification)
   }
 
   /**
@@ -126,8 +126,8 @@ export class Escalator {
    * a step left.
    */
   async escalateNow(alerts: readonly Alert[], requester: Requester): Promise<readonly StepRequest[]> {
-    const { present, acknowledgements, scheduler } = this.#options
-    await present.prepare(alerts)
+    const { currentState, acknowledgements, scheduler } = this.#options
+    await currentState.prepare(alerts)
     const budget = scheduler.startJob()
     const requests = new Map<EscalatingGroup, StepRequest>()
     const removals: Promise<unknown>[] = []

@@ -3,11 +3,11 @@
 // would be sent in separate messages.
 
 import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
-import { FairQueue, type Party } from '../../platform/event-loop/fair-queue.ts'
+import { FairQueue, type QueueKey } from '../../platform/event-loop/fair-queue.ts'
 import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { TimeBudget } from '../../platform/event-loop/time-budget.ts'
 
-export class ReviewQueue {
+export class EvaluationQueue {
   readonly #scheduler: FairScheduler
   readonly #waiting = new FairQueue<(budget: TimeBudget) => Promise<void>>()
   #isRunning = false
@@ -17,9 +17,9 @@ export class ReviewQueue {
   }
 
   /** Runs a generator after those that were added before it for the same party. Resolves with its return value. */
-  add<T>(steps: Generator<void, T, void>, party?: Party): Promise<T> {
+  add<T>(steps: Generator<void, T, void>, queueKey?: QueueKey): Promise<T> {
     return new Promise((resolve, reject) => {
-      this.#waiting.add((budget) => runWithinBudget(steps, budget).then(resolve, reject), party)
+      this.#waiting.add((budget) => runWithinBudget(steps, budget).then(resolve, reject), queueKey)
       if (!this.#isRunning) void this.#run()
     })
   }
@@ -29,8 +29,8 @@ export class ReviewQueue {
     this.#isRunning = true
     // The caller of `add` may be in the middle of a flush, which a review must not see.
     await undefined
-    for (let review = this.#waiting.take(); review !== undefined; review = this.#waiting.take()) {
-      await review(budget)
+    for (let evaluate = this.#waiting.take(); evaluate !== undefined; evaluate = this.#waiting.take()) {
+      await evaluate(budget)
       if (budget.isExhausted) await budget.yield()
     }
     this.#isRunning = false

@@ -4,7 +4,7 @@ import type { Alert } from '../../model/alert.ts'
 import type { Notification, Renotification } from '../../model/notification.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { GroupWaits } from './group-waits.ts'
-import { planReview } from './plan-evaluation.ts'
+import { planEvaluation } from './plan-evaluation.ts'
 import { type Answer, hasBegunAgain, type Progress } from './progress.ts'
 import { type GroupWait, resumedSince } from './wait.ts'
 
@@ -22,7 +22,7 @@ interface NewWait {
   readonly reasons: (Renotification | undefined)[]
 }
 
-interface PlayedWaitsOptions {
+interface ForecastWaitsOptions {
   readonly waits: GroupWaits
   readonly firing: readonly Alert[]
   readonly from: Instant
@@ -36,14 +36,14 @@ interface PlayedWaitsOptions {
  */
 const maxChanges = 120
 
-export class PlayedWaits {
-  readonly #options: PlayedWaitsOptions
+export class ForecastWaits {
+  readonly #options: ForecastWaitsOptions
   readonly #progress: Map<Alert, Progress | undefined>
   #wait: GroupWait
   #next: Instant
   #changes = 0
 
-  constructor(options: PlayedWaitsOptions) {
+  constructor(options: ForecastWaitsOptions) {
     const { waits, firing, from } = options
     this.#options = options
     this.#progress = new Map(firing.map((alert) => [alert, waits.progressOf(alert)]))
@@ -87,7 +87,7 @@ export class PlayedWaits {
       answer: answerTo(alert),
       flushedAt: undefined,
     }))
-    const { alerts, wait } = planReview(this.#wait, observed, {
+    const { alerts, wait } = planEvaluation(this.#wait, observed, {
       now,
       maxGap,
       hasDuplicateRoute: waits.hasDuplicateRoute,

@@ -11,7 +11,7 @@ import type { Instant } from '../../model/time/instant.ts'
 import { type Group, groupKeyFor, snapshotOf } from '../dispatch/group.ts'
 import { type EscalationRecords, recordId } from './escalation-records.ts'
 import type { EscalationSources } from './escalation-sources.ts'
-import { brokenInvariant, type ObservedAlert, planReview, type ReviewPlan } from './plan-evaluation.ts'
+import { brokenInvariant, type EvaluationPlan, type ObservedAlert, planEvaluation } from './plan-evaluation.ts'
 import { answerOf, carriedOver, hasBegunAgain, outlastsDip, type Progress, renotifyOfNew } from './progress.ts'
 import type { Step, StepRequest } from './steps.ts'
 import { type GroupWait, noWait, paused, runningSince, type Wait } from './wait.ts'
@@ -20,7 +20,7 @@ import { type GroupWait, noWait, paused, runningSince, type Wait } from './wait.
 const sliceSize = 100
 
 export interface WaitSources
-  extends Pick<EscalationSources, 'current' | 'acknowledgements' | 'clock' | 'startAt' | 'bus' | 'present'> {
+  extends Pick<EscalationSources, 'current' | 'acknowledgements' | 'clock' | 'startAt' | 'bus' | 'currentState'> {
   readonly records: EscalationRecords
 }
 
@@ -109,7 +109,7 @@ export class GroupWaits {
    * Returns the time at which the alert started, or at which its wait last began again. Earlier messages do not count
    * as a page for the present wait.
    */
-  newsSince(alert: Alert): Instant {
+  unnotifiedSince(alert: Alert): Instant {
     return this.progressOf(alert)?.renotify?.at ?? alert.startsAt.at
   }
 
@@ -125,10 +125,15 @@ export class GroupWaits {
     let [hasNewWait, hasEndedInhibition, changesAt] = [false, false, Number.POSITIVE_INFINITY]
     this.#wait = this.#wait === undefined ? this.#takeOverWait() : this.wait
     const all = [...this.#group.alerts]
-    let plan: ReviewPlan | undefined
+    let plan: EvaluationPlan | undefined
     for (let from = 0; plan === undefined || from < all.length; from += sliceSize) {
       if (from > 0) yield
-      plan = planReview(this.wait, this.#observeSlice(all.slice(from, from + sliceSize), now, flushed), context, plan)
+      plan = planEvaluation(
+        this.wait,
+        this.#observeSlice(all.slice(from, from + sliceSize), now, flushed),
+        context,
+        plan,
+      )
       const broken = brokenInvariant(plan)
       if (broken !== undefined) bus.assert(false, broken)
       for (const { alert, known, progress, isSuppressed, isInhibited, isUnanswered } of plan.alerts) {
@@ -240,7 +245,7 @@ export class GroupWaits {
   }
 
   #observeSlice(alerts: readonly Alert[], now: Instant, flushed: Notification | undefined): readonly ObservedAlert[] {
-    const { current, acknowledgements, present } = this.#sources
+    const { current, acknowledgements, currentState } = this.#sources
     const { key, labels, route } = this.#group
     const slice = { ...snapshotOf({ route, key, labels, alerts: [] }, now), alerts }
     const { pipeline, inhibitor } = current()
@@ -250,7 +255,8 @@ export class GroupWaits {
       const { fingerprint } = alert.labels
       const known = this.progressOf(alert)
       // The first line has not got an alert that awaits resends, so its wait must not begin.
-      const isFlushed = flushed && !this.#group.isUnprocessed(fingerprint) && (known || !present.awaitsResend(alert))
+      const isFlushed =
+        flushed && !this.#group.isUnprocessed(fingerprint) && (known || !currentState.awaitsResend(alert))
       return {
         alert,
         known,
@@ -272,8 +278,8 @@ export class GroupWaits {
     const { records, clock, startAt } = this.#sources
     const stored = records.progress(this.id, alert.labels.fingerprint)
     if (stored === undefined || isSameEpisode(stored, alert)) return stored
-    const reviewAt = Math.max(clock.now(), startAt())
-    return stored.pausedAt !== undefined && outlastsDip(stored, reviewAt, this.#group.route.groupInterval)
+    const evaluateAt = Math.max(clock.now(), startAt())
+    return stored.pausedAt !== undefined && outlastsDip(stored, evaluateAt, this.#group.route.groupInterval)
       ? stored
       : undefined
   }

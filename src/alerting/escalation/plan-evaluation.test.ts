@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { deliveredAlert } from '../../../test/support/delivery.ts'
 import { minute } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
-import { brokenInvariant, type ObservedAlert, planReview } from './plan-evaluation.ts'
+import { brokenInvariant, type ObservedAlert, planEvaluation } from './plan-evaluation.ts'
 import type { Progress } from './progress.ts'
 import { noWait, type Wait } from './wait.ts'
 
@@ -54,17 +54,17 @@ test.each([
   ['the end of an answer begins it again', waitOf(), [observed({ ...progressOf(), ...acknowledged })], waitOf(20)],
 ])('%s', (_, before, alerts, expected) => {
   const wait = { ...noWait, ...before }
-  const plan = planReview(wait, alerts, context)
+  const plan = planEvaluation(wait, alerts, context)
   expect({ since: plan.wait.since, pausedAt: plan.wait.pausedAt }).toEqual(expected)
   expect(brokenInvariant(plan)).toBeUndefined()
   const sliced = alerts.reduce(
-    (earlier, each) => planReview(wait, [each], context, earlier),
-    planReview(wait, [], context),
+    (earlier, each) => planEvaluation(wait, [each], context, earlier),
+    planEvaluation(wait, [], context),
   )
   expect(sliced.wait).toEqual(plan.wait)
 })
 
-const sound = planReview(noWait, [observed(progressOf(1))], context)
+const sound = planEvaluation(noWait, [observed(progressOf(1))], context)
 
 test.each([
   [{ hasUnanswered: false }, /wait of a group runs only/],

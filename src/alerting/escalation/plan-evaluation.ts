@@ -7,13 +7,13 @@ import { advance, type Observation, type Progress } from './progress.ts'
 import { advanceGroup, type GroupObservation, type GroupWait, runningSince } from './wait.ts'
 
 /** An alert as a review finds it. */
-export interface ObservedAlert extends Omit<Observation, keyof ReviewContext> {
+export interface ObservedAlert extends Omit<Observation, keyof EvaluationContext> {
   readonly known: Progress | undefined
   /** Whether the alert counted for the group's wait at the last review. */
   readonly wasWaiting: boolean
 }
 
-export type ReviewContext = Pick<Observation, 'now' | 'maxGap' | 'hasDuplicateRoute'>
+export type EvaluationContext = Pick<Observation, 'now' | 'maxGap' | 'hasDuplicateRoute'>
 
 export interface PlannedAlert extends ObservedAlert {
   readonly progress: Progress | undefined
@@ -21,7 +21,7 @@ export interface PlannedAlert extends ObservedAlert {
   readonly isUnanswered: boolean
 }
 
-export interface ReviewPlan extends Tally {
+export interface EvaluationPlan extends Tally {
   readonly alerts: readonly PlannedAlert[]
   readonly wait: GroupWait
 }
@@ -45,12 +45,12 @@ const noAlerts: Tally = {
  * @param earlier the plan of the previous slice, if a large group is planned in slices. Only the `wait` in the plan of
  * the last slice is valid.
  */
-export function planReview(
+export function planEvaluation(
   wait: GroupWait,
   observed: readonly ObservedAlert[],
-  context: ReviewContext,
+  context: EvaluationContext,
   earlier: Tally = noAlerts,
-): ReviewPlan {
+): EvaluationPlan {
   const { now, maxGap } = context
   let { hasNewAnswer, oldestSince, hasUnanswered, waitedUntil } = earlier
   const alerts = observed.map((each) => {
@@ -70,7 +70,7 @@ export function planReview(
 }
 
 /** Returns the invariant that a plan breaks, if there is one. */
-export function brokenInvariant({ alerts, wait, hasUnanswered }: ReviewPlan): string | undefined {
+export function brokenInvariant({ alerts, wait, hasUnanswered }: EvaluationPlan): string | undefined {
   const since = runningSince(wait)
   if (since !== undefined && !hasUnanswered)
     return 'the wait of a group runs only while one of its alerts is unanswered'

@@ -12,7 +12,7 @@ import { type Group, snapshotOf } from '../dispatch/group.ts'
 import type { EscalationSources } from './escalation-sources.ts'
 import type { GroupWaits } from './group-waits.ts'
 
-export class FirstLine {
+export class RouteReceiver {
   readonly #group: Group
   readonly #waits: GroupWaits
   readonly #sources: EscalationSources
@@ -91,11 +91,9 @@ export class FirstLine {
   lacks(alerts: readonly Alert[]): boolean {
     const targets = alerts.length === 0 ? [] : this.#targets()
     return alerts.some((alert) =>
-      targets.every(({ activity, receiptOf }) => {
-        const receipt = receiptOf(alert.labels)
-        return (
-          !activity?.latest && (!hasOutage(receipt) || (receipt.state === 'named' && this.#isStale(receipt, alert)))
-        )
+      targets.every(({ activity, deliveryStatusOf }) => {
+        const status = deliveryStatusOf(alert.labels)
+        return !activity?.latest && (!hasOutage(status) || (status.state === 'named' && this.#isStale(status, alert)))
       }),
     )
   }
@@ -105,10 +103,10 @@ export class FirstLine {
    * that has not failed yet.
    */
   hasMissed(alerts: readonly Alert[]): boolean {
-    const hasNone = ({ activity, receiptOf }: Recipient): boolean =>
+    const hasNone = ({ activity, deliveryStatusOf }: Recipient): boolean =>
       activity?.isFailing !== false &&
       alerts.every((alert) => {
-        const message = firingMessage(receiptOf(alert.labels))
+        const message = firingMessage(deliveryStatusOf(alert.labels))
         return message === undefined || this.#isStale(message, alert)
       })
     return alerts.length > 0 && this.#targets().every(hasNone)
@@ -124,11 +122,11 @@ export class FirstLine {
 
   #held(alerts: readonly Alert[]): readonly { at: Instant; dueAt: Instant; isUntried: boolean }[] {
     const targets = alerts.length === 0 ? [] : this.#targets()
-    return targets.flatMap(({ receiptOf }) =>
+    return targets.flatMap(({ deliveryStatusOf }) =>
       alerts.flatMap((alert) => {
-        const receipt = receiptOf(alert.labels)
-        if (receipt.state !== 'held') return []
-        return { ...receipt, isUntried: awaitsFirstAttempt(receipt, this.#waits.newsSince(alert)) }
+        const status = deliveryStatusOf(alert.labels)
+        if (status.state !== 'held') return []
+        return { ...status, isUntried: awaitsFirstAttempt(status, this.#waits.unnotifiedSince(alert)) }
       }),
     )
   }
@@ -136,7 +134,7 @@ export class FirstLine {
   #targets(): readonly Recipient[] {
     const { delivery, clock } = this.#sources
     const { route, key, labels } = this.#group
-    const [own] = delivery.addressesOf(snapshotOf({ route, key, labels, alerts: [] }, clock.now()), this.#group)
+    const [own] = delivery.destinationsOf(snapshotOf({ route, key, labels, alerts: [] }, clock.now()), this.#group)
     return own?.targets ?? []
   }
 }

@@ -3,27 +3,27 @@
 
 import { withoutMarkup, withoutMentions } from '../../model/acknowledgement.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
-import { directWay, keyOf, type Way } from '../../model/delivery-path.ts'
+import { type DeliveryPath, directPath, keyOf } from '../../model/delivery-path.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import { withMarks } from '../../model/marks.ts'
 import { addressedTo, type Notification, noRepeats } from '../../model/notification.ts'
 import { firingMessage } from '../delivery/delivery-status.ts'
-import { isOwedResolution } from '../delivery/pending-resolutions.ts'
+import { isResolutionPending } from '../delivery/pending-resolutions.ts'
 import type { Recipient } from '../delivery/retries/delivery-loops.ts'
 import { type Group, snapshotOf } from '../dispatch/group.ts'
 import type { EscalationSources } from './escalation-sources.ts'
 import type { GroupWaits } from './group-waits.ts'
-import type { FirstLine } from './route-receiver.ts'
+import type { RouteReceiver } from './route-receiver.ts'
 import type { Step } from './steps.ts'
 
 /** The alerts that have reached a step, and are unanswered. */
 type DueAlerts = ReadonlySet<Fingerprint>
 
 export class StepDelivery {
-  readonly #way: Way
+  readonly #path: DeliveryPath
   readonly #group: Group
   readonly #waits: GroupWaits
-  readonly #firstLine: FirstLine
+  readonly #routeReceiver: RouteReceiver
   readonly #sources: EscalationSources
   #flushes = 0
   #due: DueAlerts = new Set()
@@ -34,14 +34,18 @@ export class StepDelivery {
   #undelivered: ReadonlySet<Fingerprint> = new Set()
 
   constructor(
-    { group, waits, firstLine }: { readonly group: Group; readonly waits: GroupWaits; readonly firstLine: FirstLine },
+    {
+      group,
+      waits,
+      routeReceiver,
+    }: { readonly group: Group; readonly waits: GroupWaits; readonly routeReceiver: RouteReceiver },
     step: Step,
     sources: EscalationSources,
   ) {
-    this.#way = { ...directWay(group.key), step: { from: step.from, id: step.id } }
+    this.#path = { ...directPath(group.key), step: { from: step.from, id: step.id } }
     this.#group = group
     this.#waits = waits
-    this.#firstLine = firstLine
+    this.#routeReceiver = routeReceiver
     this.#sources = sources
   }
 
@@ -110,14 +114,17 @@ export class StepDelivery {
     const now = this.#sources.clock.now()
     const alerts = [...this.#group.alerts].filter((alert) => {
       if (due.has(alert.labels.fingerprint)) return true
-      const owed = targets.filter((target) => isOwedResolution(target, alert, now))
-      if (owed.length === 0) return this.#undelivered.has(alert.labels.fingerprint)
+      const pending = targets.filter((target) => isResolutionPending(target, alert, now))
+      if (pending.length === 0) return this.#undelivered.has(alert.labels.fingerprint)
       // Leave out a firing alert that was only held for a digest and never sent. It is no longer due, so it must not
       // page the receiver now.
-      return isResolvedAt(alert, now) || owed.some(({ receiptOf }) => firingMessage(receiptOf(alert.labels)))
+      return (
+        isResolvedAt(alert, now) ||
+        pending.some(({ deliveryStatusOf }) => firingMessage(deliveryStatusOf(alert.labels)))
+      )
     })
     const request = this.#waits.wait.requests?.find((each) => each.step === step.id)
-    const isMissed = this.#firstLine.hasMissed(alerts.filter(({ labels }) => due.has(labels.fingerprint)))
+    const isMissed = this.#routeReceiver.hasMissed(alerts.filter(({ labels }) => due.has(labels.fingerprint)))
     const escalation = {
       from: step.from,
       after: step.after,
@@ -137,7 +144,7 @@ export class StepDelivery {
     const { delivery, bus } = this.#sources
     this.#flushes++
     delivery.release(this)
-    bus.emit({ type: 'deliveries ended', groupKey: keyOf(this.#way) })
+    bus.emit({ type: 'deliveries ended', groupKey: keyOf(this.#path) })
   }
 
   #addressedTo({ receiver }: Step, alerts: readonly Alert[], due: DueAlerts = new Set()): Notification {
@@ -147,6 +154,6 @@ export class StepDelivery {
       !due.has(fingerprint) || isResolvedAt(alert, clock.now()) || acknowledgements.find(fingerprint) !== undefined
     const notDue = alerts.filter((alert) => isNotDue(alert)).map((alert) => alert.labels.fingerprint)
     const snapshot = snapshotOf({ route, key, labels, nextFlush, alerts }, clock.now(), this.#flushes)
-    return { ...addressedTo(snapshot, { way: this.#way, receiver }), notDue }
+    return { ...addressedTo(snapshot, { path: this.#path, receiver }), notDue }
   }
 }

@@ -1,11 +1,11 @@
 // The steps of a route. A step's id is made from its receiver, so it stays the same when a reload adds, removes or
 // delays steps with other receivers.
 
-import type { StepOnWay } from '../../model/delivery-path.ts'
+import type { StepOnPath } from '../../model/delivery-path.ts'
 import type { EscalationStep } from '../../model/escalation.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { Route } from '../routing/route.ts'
-import type { InForce } from './escalation-sources.ts'
+import type { CurrentGeneration } from './escalation-sources.ts'
 
 export interface Step extends EscalationStep {
   /**
@@ -35,7 +35,10 @@ export interface StepRequest {
  */
 export function stepsOf(
   { escalate, receiver: from }: Route,
-  { receivers, config }: Pick<InForce, 'receivers'> & { readonly config: Pick<InForce['config'], 'rotas'> },
+  {
+    receivers,
+    config,
+  }: Pick<CurrentGeneration, 'receivers'> & { readonly config: Pick<CurrentGeneration['config'], 'rotas'> },
 ): readonly Step[] {
   if (escalate.length === 0 || !(receivers.get(from)?.length || config.rotas.has(from))) return []
   return escalate.map(({ after, receiver }, index) => {
@@ -45,7 +48,7 @@ export function stepsOf(
 }
 
 /** Whether two steps send to the same receiver under the same key. */
-export function isSameStep(one: StepOnWay, other: StepOnWay): boolean {
+export function isSameStep(one: StepOnPath, other: StepOnPath): boolean {
   return one.id === other.id && one.from === other.from
 }
 

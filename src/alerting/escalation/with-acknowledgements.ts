@@ -53,8 +53,8 @@ function withOriginals(result: AttemptResult, alerts: readonly Alert[]): Attempt
   return leftOut.size === 0 ? result : { ...result, leftOut: alerts.filter(({ labels }) => leftOut.has(labels)) }
 }
 
-function canBeAcknowledged(alert: Alert, { notification: { way, now } }: Delivery): boolean {
-  const isTocsins = way.kind === 'notice' || isNoticeAlert(alert) || alert.labels.get(alertNameLabel) === digestName
+function canBeAcknowledged(alert: Alert, { notification: { path, now } }: Delivery): boolean {
+  const isTocsins = path.kind === 'notice' || isNoticeAlert(alert) || alert.labels.get(alertNameLabel) === digestName
   return !isTocsins && !isResolvedAt(alert, now)
 }
 

@@ -10,7 +10,7 @@ import { timestampOf } from '../../model/time/timestamp.ts'
 import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import type { AlertRules } from '../config/alert-rules.ts'
 import type { DeliveryChain } from '../delivery/delivery-chain.ts'
-import type { Receipt } from '../delivery/delivery-status.ts'
+import type { DeliveryStatus } from '../delivery/delivery-status.ts'
 import type { GroupHandle, Target } from '../delivery/retries/delivery-loops.ts'
 import type { Dispatcher } from '../dispatch/dispatcher.ts'
 import { type Group, groupKeyFor, snapshotOf } from '../dispatch/group.ts'
@@ -45,13 +45,13 @@ export interface ExplainedGroup {
   /** Everything that suppresses the alert. */
   readonly suppressions: readonly ExplainedSuppression[]
   /** The receiver of the route, or the member of its rota, followed by that receiver's fallbacks. */
-  readonly addresses: readonly ExplainedAddress[]
+  readonly destinations: readonly ExplainedDestination[]
   /** The steps that the alert has reached, and those for which it waits. */
-  readonly steps: readonly ExplainedAddress[]
+  readonly steps: readonly ExplainedDestination[]
 }
 
 /** A receiver to which the alert goes, or may go. */
-export interface ExplainedAddress {
+export interface ExplainedDestination {
   readonly receiver: string
   readonly groupKey: string
   /** When a fallback stands in at the latest, or when a step that the alert has not reached is due. */
@@ -72,7 +72,7 @@ export interface ExplainedSuppression extends Suppression {
 }
 
 export interface ExplainedTarget extends Target {
-  readonly receipt: Receipt
+  readonly status: DeliveryStatus
   /** Why a flush at the explained time would notify the integration, if it would. */
   readonly reason: NotificationReason | undefined
   /** Whether all firing alerts of the group are acknowledged at the explained time. */
@@ -141,7 +141,7 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
     now,
   )
   const flushes = group && sources.flushesOf(group)
-  const explain = (what: Subject) => explainAddresses(what, alert.labels, sources)
+  const explain = (what: Subject) => explainDestinations(what, alert.labels, sources)
   const escalating = group && escalator.of(group)
   const steps = (grouped && escalating?.stepsFor(grouped)) ?? []
   return {
@@ -155,7 +155,7 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
     suppressions: pipeline
       .suppressionsOf(snapshotOf({ route, key, labels, alerts: [subject] }, now), at)
       .map((suppression) => locateSuppression(suppression, { ...sources, labels: alert.labels, route })),
-    addresses: explain({
+    destinations: explain({
       snapshot,
       handle: group,
       flushes,
@@ -169,7 +169,7 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
         flushes: flushes && { ...flushes, first: dueAt ?? flushes.first },
       })
         .slice(0, 1)
-        .map((address) => ({ ...address, dueAt })),
+        .map((destination) => ({ ...destination, dueAt })),
     ),
   }
 }
@@ -183,11 +183,11 @@ interface Subject {
   readonly startsAt: Instant | undefined
 }
 
-function explainAddresses(
+function explainDestinations(
   { snapshot, handle, flushes, startsAt }: Subject,
   about: LabelSet,
   sources: ExplanationSources,
-): readonly ExplainedAddress[] {
+): readonly ExplainedDestination[] {
   const { deliveries, pipeline, acknowledgements, rotas, at } = sources
   const { notification: passed } = pipeline.preview(snapshot, at)
   // Of a rota, the member counts that is on call at the explained time, or when it is first notified.
@@ -195,7 +195,7 @@ function explainAddresses(
   const duty = rotas.dutyAt(snapshot.receiver, addressedAt)
   const forecaster = flushes && new Forecaster(snapshot, { ...flushes, duty }, sources)
   return deliveries.delivery
-    .addressesOf(duty ? { ...snapshot, now: addressedAt } : snapshot, handle)
+    .destinationsOf(duty ? { ...snapshot, now: addressedAt } : snapshot, handle)
     .map(({ notification: { receiver, groupKey }, dueAt, targets }, index) => ({
       receiver,
       groupKey,
@@ -205,7 +205,7 @@ function explainAddresses(
         const own = index === 0 ? forecaster : undefined
         return {
           ...target,
-          receipt: target.receiptOf(about),
+          status: target.deliveryStatusOf(about),
           reason: update?.alerts.length ? update.reason : undefined,
           isAcknowledged: acknowledgements.covers(passed),
           next: own?.next(target, about),

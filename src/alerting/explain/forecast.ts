@@ -4,7 +4,7 @@
 
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
-import { type Notification, type NotificationReason, withRenotification } from '../../model/notification.ts'
+import { type Notification, type NotificationReason, withLatestRenotify } from '../../model/notification.ts'
 import type { Period } from '../../model/rota.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { TimeSpan } from '../../model/time/zoned-time.ts'
@@ -12,11 +12,11 @@ import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-s
 import type { DeliveryChain } from '../delivery/delivery-chain.ts'
 import { awaitsFirstAttempt } from '../delivery/delivery-status.ts'
 import type { Recipient } from '../delivery/retries/delivery-loops.ts'
-import { type Outlook, PlayedWaits } from '../escalation/forecast-waits.ts'
+import { ForecastWaits, type Outlook } from '../escalation/forecast-waits.ts'
 import type { GroupWaits } from '../escalation/group-waits.ts'
 import { answerOf } from '../escalation/progress.ts'
 import { LastNotification } from '../notification-log/last-notification.ts'
-import type { Passage, Pipeline, Suppression } from '../pipeline/pipeline.ts'
+import type { Pipeline, StageResult, Suppression } from '../pipeline/pipeline.ts'
 import { isShift } from '../pipeline/shifts.ts'
 import { activityOf, endOfMuting, type TimeIntervals } from '../pipeline/time-intervals.ts'
 import type { SilenceStore } from '../silences/silence-store.ts'
@@ -54,7 +54,7 @@ export interface ForecastSources {
   readonly timeIntervals: TimeIntervals
 }
 
-interface PlayedFlush extends Passage {
+interface ForecastFlush extends StageResult {
   readonly passing: ReadonlySet<Alert>
   /** When a suppression, an acknowledgement or a shift ends next. */
   readonly changesAt: Instant
@@ -85,7 +85,7 @@ export class Forecaster {
   readonly #flushes: Flushes
   readonly #sources: ForecastSources
   /** The integrations of a receiver mostly ask about the same flushes. */
-  readonly #passages = new Map<string, PlayedFlush>()
+  readonly #results = new Map<string, ForecastFlush>()
 
   /** @param snapshot the group as it is now */
   constructor(snapshot: Notification, flushes: Flushes, sources: ForecastSources) {
@@ -123,10 +123,10 @@ export class Forecaster {
     const { loops, rateLimits } = this.#sources.deliveries
     const dropped = this.#held(target).filter(({ isListed }) => !isListed)
     let dropAt = dropped[0]?.dueAt ?? never
-    const isStep = this.#snapshot.way.step !== undefined
+    const isStep = this.#snapshot.path.step !== undefined
     // A step gets an acknowledged alert only along with others, so their waits count.
     const isAcknowledged = about && this.#sources.acknowledgements.find(about.fingerprint)
-    const waits = this.#playWaits(isStep && !isAcknowledged ? about : undefined)
+    const waits = this.#forecastWaits(isStep && !isAcknowledged ? about : undefined)
     const dutyStartsAt = this.#flushes.duty?.startsAt ?? 0
     // An earlier flush has reported the resolved alerts to another member.
     let [scheduled, last, hasResolved] = [
@@ -143,8 +143,8 @@ export class Forecaster {
         last = last.without(dropped.map(({ labels, isNew }) => ({ labels, status: isNew ? 'nothing' : undefined })))
         dropAt = never
       }
-      const { notification: passed, isPostponed, changesAt } = this.#passageAt(at, { hasResolved })
-      const notification = withRenotification((isStep ? undefined : waits?.withNextStep(passed)) ?? passed, reasons)
+      const { notification: passed, isPostponed, changesAt } = this.#flushAt(at, { hasResolved })
+      const notification = withLatestRenotify((isStep ? undefined : waits?.withNextStep(passed)) ?? passed, reasons)
       const update = loops.updateFor(notification, { last, sendResolved })
       if (update?.alerts.some(({ labels }) => labels.equals(about ?? labels))) {
         const digest = rateLimits.digestFor(update, notification, integration)
@@ -171,7 +171,7 @@ export class Forecaster {
    * Returns undefined on a route without steps.
    * @param only leaves out the other alerts
    */
-  #playWaits(only: LabelSet | undefined): PlayedWaits | undefined {
+  #forecastWaits(only: LabelSet | undefined): ForecastWaits | undefined {
     const { acknowledgements, pipeline } = this.#sources
     const { escalation, interval: maxGap } = this.#flushes
     if (escalation === undefined) return undefined
@@ -180,7 +180,7 @@ export class Forecaster {
       (alert) => !isResolvedAt(alert, snapshot.now) && alert.labels.equals(only ?? alert.labels),
     )
     const outlookAt = (now: Instant): Outlook => {
-      const { passing, changesAt } = this.#passageAt(now, { hasResolved: false })
+      const { passing, changesAt } = this.#flushAt(now, { hasResolved: false })
       const silenced = pipeline.silenced({ ...snapshot, now, alerts: firing.filter((alert) => !passing.has(alert)) })
       return {
         passing,
@@ -189,50 +189,50 @@ export class Forecaster {
           answerOf(acknowledgements.find(fingerprint, now), silenced.has(fingerprint)),
       }
     }
-    return new PlayedWaits({ ...escalation, firing, maxGap, outlookAt })
+    return new ForecastWaits({ ...escalation, firing, maxGap, outlookAt })
   }
 
   /** Returns the alerts that wait for a digest, and whether it is going to list them. */
-  #held({ receiptOf, sendResolved }: Recipient): readonly HeldAlert[] {
-    const { alerts, way, now } = this.#snapshot
+  #held({ deliveryStatusOf, sendResolved }: Recipient): readonly HeldAlert[] {
+    const { alerts, path, now } = this.#snapshot
     return alerts.flatMap((alert) => {
-      const receipt = receiptOf(alert.labels)
-      if (receipt.state !== 'held' || receipt.dueAt < now) return []
+      const status = deliveryStatusOf(alert.labels)
+      if (status.state !== 'held' || status.dueAt < now) return []
       // A step that is due before the digest has the alert sent first.
       const step =
-        way.step === undefined && awaitsFirstAttempt(receipt, this.#flushes.escalation?.waits.newsSince(alert))
-          ? this.#passageAt(now, { hasResolved: true }).notification.nextStep
+        path.step === undefined && awaitsFirstAttempt(status, this.#flushes.escalation?.waits.unnotifiedSince(alert))
+          ? this.#flushAt(now, { hasResolved: true }).notification.nextStep
           : undefined
       const stepAt = step && (step.at > now ? step.at : this.#flushes.escalation?.nextStepAt)
       const dueAt =
         stepAt !== undefined && !this.#sources.acknowledgements.find(alert.labels.fingerprint)
-          ? Math.min(stepAt, receipt.dueAt)
-          : receipt.dueAt
-      const { passing } = this.#passageAt(dueAt, { hasResolved: true })
+          ? Math.min(stepAt, status.dueAt)
+          : status.dueAt
+      const { passing } = this.#flushAt(dueAt, { hasResolved: true })
       const isListed = passing.has(alert) && (sendResolved || !isResolvedAt(alert, now))
-      return { labels: alert.labels, dueAt, isNew: receipt.earlier === undefined, isListed }
+      return { labels: alert.labels, dueAt, isNew: status.earlier === undefined, isListed }
     })
   }
 
   /** @param options.hasResolved false once the resolved alerts have left the group */
-  #passageAt(at: Instant, { hasResolved }: { readonly hasResolved: boolean }): PlayedFlush {
-    const known = this.#passages.get(`${at} ${hasResolved}`)
+  #flushAt(at: Instant, { hasResolved }: { readonly hasResolved: boolean }): ForecastFlush {
+    const known = this.#results.get(`${at} ${hasResolved}`)
     if (known !== undefined) return known
     const { pipeline, acknowledgements, timeIntervals } = this.#sources
     const snapshot = this.#snapshot
     const alerts = hasResolved ? snapshot.alerts : snapshot.alerts.filter((alert) => !isResolvedAt(alert, snapshot.now))
     const isPagedAgain = this.#flushes.escalation !== undefined || isShift(snapshot, timeIntervals)
     let changesAt = (isPagedAgain && activityOf(snapshot, timeIntervals, at).until) || never
-    const passage = pipeline.preview({ ...snapshot, alerts }, at, (reason, stopped) => {
+    const result = pipeline.preview({ ...snapshot, alerts }, at, (reason, stopped) => {
       // Time intervals stop all alerts alike.
       for (const { by } of reason === 'silenced' ? stopped : stopped.slice(0, 1))
         changesAt = Math.min(changesAt, this.#endOf({ reason, by }, at))
     })
-    for (const { labels } of passage.notification.alerts)
+    for (const { labels } of result.notification.alerts)
       changesAt = Math.min(changesAt, acknowledgements.endOf(labels.fingerprint, at) ?? never)
-    const result = { ...passage, passing: new Set(passage.notification.alerts), changesAt }
-    this.#passages.set(`${at} ${hasResolved}`, result)
-    return result
+    const flush = { ...result, passing: new Set(result.notification.alerts), changesAt }
+    this.#results.set(`${at} ${hasResolved}`, flush)
+    return flush
   }
 
   /** Returns 0 if the alert is not suppressed at this time. */

@@ -30,11 +30,11 @@ export class Handovers {
 
   constructor(options: HandoversOptions) {
     this.#options = options
-    options.bus.on('override changed', () => this.#last && this.review())
+    options.bus.on('override changed', () => this.#last && this.check())
   }
 
   /** Call this after each load of the configuration, and after a step of the clock. */
-  review(): void {
+  check(): void {
     const { clock, rotas, config, bus, onChange } = this.#options
     const { route: root, timeIntervals } = config()
     const now = clock.now()
@@ -62,7 +62,7 @@ export class Handovers {
     const [, boundary = now + day] = boundaries(intervalsOf(shifts, timeIntervals), { first: now, last: now + day })
     const next = Math.min(rotas.nextChange(now), shifts.length > 0 ? boundary : Number.POSITIVE_INFINITY)
     this.#timer?.cancel()
-    this.#timer = Number.isFinite(next) ? clock.at(next, () => this.review()) : undefined
+    this.#timer = Number.isFinite(next) ? clock.at(next, () => this.check()) : undefined
   }
 
   /** Returns the first handover that flushes the groups of a route within a span, if there is one. */

@@ -2,7 +2,7 @@
 // the rule.
 
 import { isResolvedAt } from '../../model/alert.ts'
-import { wayOfKey } from '../../model/delivery-path.ts'
+import { pathOfKey } from '../../model/delivery-path.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import type { Generation } from '../coordinator/generation.ts'
@@ -25,14 +25,14 @@ export function isStillNeeded(
   { current, acknowledgements, retention }: Sources,
   now: Instant,
 ): boolean {
-  const way = wayOfKey(entry.groupKey)
+  const path = pathOfKey(entry.groupKey)
   const hasLinks = current.receivers.get(entry.receiver)?.some((integration) => integration.hasLinks) === true
-  return current.dispatcher.groupsWithKey(way.group).some(({ route, alerts }) => {
+  return current.dispatcher.groupsWithKey(path.group).some(({ route, alerts }) => {
     // An alert counts until the flush that reports its resolution. One that resolved earlier is left over from a
     // downtime.
     const firing = Iterator.from(alerts).filter((alert) => !isResolvedAt(alert, now - route.groupInterval))
     const isForAll = outlastsRepeats({
-      way,
+      path,
       hasLinks,
       notifyResolvedWhenMuted: route.notifyResolvedWhenMuted,
     })

@@ -8,7 +8,7 @@ import { type Notification, namedReceiver } from '../../model/notification.ts'
 import { type Instant, second, zeroTimestamp } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
-import type { ReviewedAlert, ReviewScope } from '../delivery/current-state.ts'
+import type { RecheckedAlert, RecheckScope } from '../delivery/current-state.ts'
 import type { Dispatcher } from '../dispatch/dispatcher.ts'
 import { snapshotOf } from '../dispatch/group.ts'
 import type { Escalator } from '../escalation/escalator.ts'
@@ -16,7 +16,7 @@ import type { Pipeline } from '../pipeline/pipeline.ts'
 import type { RotaStore } from '../rotas/rota-store.ts'
 import { matchRoutes, type Route } from '../routing/route.ts'
 
-interface ReviewSources {
+interface RecheckSources {
   readonly root: Route
   readonly alerts: Pick<AlertStore, 'find'>
   readonly pipeline: Pick<Pipeline, 'unsuppressed'>
@@ -26,62 +26,62 @@ interface ReviewSources {
   readonly now: Instant
 }
 
-/** See `PresentState.review`. An alert passes if any of its routes lets it pass. */
-export function reviewAlerts(
+/** See `CurrentState.recheck`. An alert passes if any of its routes lets it pass. */
+export function recheckAlerts(
   copies: readonly Alert[],
-  scopeOf: (alert: Alert) => ReviewScope,
-  sources: ReviewSources,
-): readonly ReviewedAlert[] {
+  scopeOf: (alert: Alert) => RecheckScope,
+  sources: RecheckSources,
+): readonly RecheckedAlert[] {
   const { root, pipeline, escalator, now } = sources
-  const reviews = copies.map(
-    (copy): { alert: Alert; scope: ReviewScope; verdict: ReviewedAlert['verdict']; lacksRoute?: boolean } => ({
-      alert: presentVersion(copy, sources),
+  const rechecks = copies.map(
+    (copy): { alert: Alert; scope: RecheckScope; verdict: RecheckedAlert['verdict']; lacksRoute?: boolean } => ({
+      alert: currentVersion(copy, sources),
       scope: scopeOf(copy),
       verdict: 'rerouted',
     }),
   )
   // A resolution is still owed after its route is gone.
-  const formerRoute: Route = { ...root, muteTimeIntervals: [], activeTimeIntervals: [] }
-  const routed = reviews.flatMap((review) => {
-    const own = routesOf(review.alert, review.scope, sources)
-    const routes = own.length === 0 && isResolvedAt(review.alert, now) ? [formerRoute] : own
-    if (routes.length > 0) review.verdict = 'suppressed'
-    else review.lacksRoute = true
-    return routes.map((route) => ({ route, review }))
+  const removedRoute: Route = { ...root, muteTimeIntervals: [], activeTimeIntervals: [] }
+  const routed = rechecks.flatMap((recheck) => {
+    const own = routesOf(recheck.alert, recheck.scope, sources)
+    const routes = own.length === 0 && isResolvedAt(recheck.alert, now) ? [removedRoute] : own
+    if (routes.length > 0) recheck.verdict = 'suppressed'
+    else recheck.lacksRoute = true
+    return routes.map((route) => ({ route, recheck }))
   })
   for (const [route, own] of Map.groupBy(routed, ({ route }) => route)) {
-    const alerts = own.map(({ review }) => review.alert)
+    const alerts = own.map(({ recheck }) => recheck.alert)
     const passing = new Set(
       pipeline.unsuppressed({ ...snapshotOf({ route, key: '', labels: LabelSet.empty, alerts: [] }, now), alerts }),
     )
-    for (const { review } of own) {
-      const { alert, scope } = review
-      const isOwed = scope.isInDigest && route.notifyResolvedWhenMuted && isResolvedAt(alert, now)
-      if (!(passing.has(alert) || isOwed) || review.verdict === 'passes') continue
+    for (const { recheck } of own) {
+      const { alert, scope } = recheck
+      const isSentAnyway = scope.isInDigest && route.notifyResolvedWhenMuted && isResolvedAt(alert, now)
+      if (!(passing.has(alert) || isSentAnyway) || recheck.verdict === 'passes') continue
       const isDue =
         scope.from === undefined || isResolvedAt(alert, now) || escalator.isDue(alert, route, scope.receiver)
-      review.verdict = isDue ? 'passes' : 'rerouted'
+      recheck.verdict = isDue ? 'passes' : 'rerouted'
     }
   }
-  return reviews
+  return rechecks
 }
 
-/** See `PresentState.groupOf`. */
+/** See `CurrentState.groupOf`. */
 export function alertsInGroupOf(notification: Notification, dispatcher: Pick<Dispatcher, 'groupsOf'>): Iterable<Alert> {
   const {
     alerts: [first],
-    way,
+    path,
   } = notification
-  if (first === undefined || isFromOutbox(way)) return []
-  const from = way.step?.from ?? namedReceiver(notification)
+  if (first === undefined || isFromOutbox(path)) return []
+  const from = path.step?.from ?? namedReceiver(notification)
   const groups = dispatcher.groupsOf(first.labels)
-  return groups.find(({ key, route }) => route.receiver === from && key === way.group)?.alerts ?? []
+  return groups.find(({ key, route }) => route.receiver === from && key === path.group)?.alerts ?? []
 }
 
 function routesOf(
   { labels }: Alert,
-  { receiver, from = receiver, groupKey }: ReviewScope,
-  { root, dispatcher, rotas, now }: ReviewSources,
+  { receiver, from = receiver, groupKey }: RecheckScope,
+  { root, dispatcher, rotas, now }: RecheckSources,
 ): readonly Route[] {
   const routes = matchRoutes(root, labels).filter((route) => rotas.leadsTo(route.receiver, from, now))
   if (groupKey === undefined || routes.length < 2) return routes
@@ -89,7 +89,7 @@ function routesOf(
   return own.length > 0 ? own : routes
 }
 
-function presentVersion(copy: Alert, { alerts, now }: ReviewSources): Alert {
+function currentVersion(copy: Alert, { alerts, now }: RecheckSources): Alert {
   const stored = alerts.find(copy.labels.fingerprint)
   // The caller has read the clock a moment ago, and must find the alert resolved, too.
   if (stored === undefined) return isResolvedAt(copy, now) ? copy : { ...copy, endsAt: timestampOf(now - second) }

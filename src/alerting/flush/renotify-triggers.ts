@@ -3,7 +3,7 @@
 
 import { isResolvedAt } from '../../model/alert.ts'
 import type { EscalationStep } from '../../model/escalation.ts'
-import { type Notification, type Renotification, withRenotification } from '../../model/notification.ts'
+import { type Notification, type Renotification, withLatestRenotify } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { EpisodeStart } from '../delivery/fallbacks/new-episodes.ts'
 
@@ -11,7 +11,7 @@ import type { EpisodeStart } from '../delivery/fallbacks/new-episodes.ts'
  * What has happened around a notification. An integration that was last notified before one of these times is notified
  * again.
  */
-export interface Background {
+export interface RenotifyTriggers {
   /** When a silence with `renotify` has ended. */
   readonly silenceEnd?: Instant | undefined
   /** When the route has begun its shift. */
@@ -22,11 +22,11 @@ export interface Background {
   readonly episodeStarts?: readonly EpisodeStart[] | undefined
   /** When the member of a rota has come on call. */
   readonly dutyStart?: Instant | undefined
-  readonly escalation?: EscalationBackground | undefined
+  readonly escalation?: EscalationState | undefined
 }
 
 /** How far a group has escalated. */
-export interface EscalationBackground {
+export interface EscalationState {
   /** The steps of the route, of which there is at least one. */
   readonly steps: readonly (EscalationStep & { readonly id: string })[]
   /** The time from which the steps count. */
@@ -43,22 +43,22 @@ export interface EscalationBackground {
  * Call this after the stages have removed the suppressed alerts. Of several reasons with the same time, the first in
  * the list counts.
  */
-export function amend(notification: Notification, background: Background): Notification {
+export function withDeliveryHints(notification: Notification, background: RenotifyTriggers): Notification {
   const { silenceEnd, shiftStart, unnoticedStart, episodeStarts = [], dutyStart, escalation } = background
-  const { way, alerts, now } = notification
+  const { path, alerts, now } = notification
   let episodeStart = 0
   for (const startOf of episodeStarts)
     for (const alert of alerts) if (!isResolvedAt(alert, now)) episodeStart = Math.max(episodeStart, startOf(alert))
-  const isToFirstLine = way.step === undefined && way.fallbacks.length === 0
-  const nextStep = escalation && nextStepAfter(way.step?.id, escalation)
-  return withRenotification(nextStep ? { ...notification, nextStep } : notification, [
+  const isToRouteReceiver = path.step === undefined && path.fallbacks.length === 0
+  const nextStep = escalation && nextStepAfter(path.step?.id, escalation)
+  return withLatestRenotify(nextStep ? { ...notification, nextStep } : notification, [
     because('silence ended', silenceEnd),
     because('shift began', shiftStart),
     because('new alerts added', unnoticedStart),
     because('new alerts added', episodeStart),
     because('shift began', dutyStart),
     ...(escalation?.newWaits ?? []),
-    isToFirstLine ? escalation?.bypass : undefined,
+    isToRouteReceiver ? escalation?.bypass : undefined,
   ])
 }
 
@@ -67,10 +67,7 @@ function because(reason: Renotification['reason'], at: Instant | undefined): Ren
 }
 
 /** @param id of the step, or undefined for the first line */
-function nextStepAfter(
-  id: string | undefined,
-  { steps, since, requested }: EscalationBackground,
-): Notification['nextStep'] {
+function nextStepAfter(id: string | undefined, { steps, since, requested }: EscalationState): Notification['nextStep'] {
   const own = steps.find((step) => step.id === id)
   // No rate limit may hold the notification of a requested step or of an earlier step. A `nextStep` that is already due
   // ensures that.

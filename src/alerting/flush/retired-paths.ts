@@ -5,28 +5,28 @@
 
 import type { Integration } from '../../integrations/integration.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
-import { type Address, idOf, isDetour } from '../../model/delivery-path.ts'
+import { type Destination, idOf, isIndirect } from '../../model/delivery-path.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import { withMarks } from '../../model/marks.ts'
 import { addressedTo, firingIn, type Notification, namedReceiver } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { DeliveryChain } from '../delivery/delivery-chain.ts'
-import { annotate } from '../delivery/fallbacks/fallback-notification.ts'
-import { isOwedResolution } from '../delivery/pending-resolutions.ts'
+import { withFallbackMarks } from '../delivery/fallbacks/fallback-notification.ts'
+import { isResolutionPending } from '../delivery/pending-resolutions.ts'
 import type { GroupHandle, Recipient } from '../delivery/retries/delivery-loops.ts'
 import { snapshotOf } from '../dispatch/group.ts'
-import type { InForce } from '../escalation/escalation-sources.ts'
+import type { CurrentGeneration } from '../escalation/escalation-sources.ts'
 import { stepsOf } from '../escalation/steps.ts'
 import type { NotificationLog } from '../notification-log/notification-log.ts'
 import type { Pipeline } from '../pipeline/pipeline.ts'
 import { mutedByTimes } from '../pipeline/time-intervals.ts'
 import { matchRoutes, type Route } from '../routing/route.ts'
 
-interface FormerWaysOptions {
+interface RetiredPathsOptions {
   readonly bus: EventBus
-  readonly notificationLog: Pick<NotificationLog, 'detoursOf' | 'find'>
-  readonly deliveries: Pick<DeliveryChain, 'delivery' | 'loops' | 'receipts'>
-  readonly current: () => InForce & { readonly pipeline: Pick<Pipeline, 'unsuppressed'> }
+  readonly notificationLog: Pick<NotificationLog, 'indirectDestinationsOf' | 'find'>
+  readonly deliveries: Pick<DeliveryChain, 'delivery' | 'loops' | 'statuses'>
+  readonly current: () => CurrentGeneration & { readonly pipeline: Pick<Pipeline, 'unsuppressed'> }
 }
 
 /** A group's notification as it would go to one receiver, on a way that may or may not be in use. */
@@ -43,12 +43,12 @@ export interface Closing {
   readonly isDone: Promise<boolean>
 }
 
-export class FormerWays {
-  readonly #options: FormerWaysOptions
+export class RetiredPaths {
+  readonly #options: RetiredPathsOptions
   /** For each group, the handles under which it is delivered on former ways, by `idOf`. */
   readonly #handles = new Map<GroupHandle, Map<string, { readonly groupKey: string }>>()
 
-  constructor(options: FormerWaysOptions) {
+  constructor(options: RetiredPathsOptions) {
     this.#options = options
   }
 
@@ -60,9 +60,9 @@ export class FormerWays {
     if (!flushed.alerts.some((alert) => isResolvedAt(alert, flushed.now))) return undefined
     const all = this.#incidentsOf(flushed)
     if (all.length === 0) return undefined
-    const former = all.filter(this.#isFormerIn(flushed))
-    const results = former.flatMap((incident) => this.#resolve(incident, { all, group }))
-    const hasNewcomers = former.length > 0 || this.#options.current().config.rotas.has(flushed.receiver)
+    const retired = all.filter(this.#isRetiredIn(flushed))
+    const results = retired.flatMap((incident) => this.#resolve(incident, { all, group }))
+    const hasNewcomers = retired.length > 0 || this.#options.current().config.rotas.has(flushed.receiver)
     return {
       rest: hasNewcomers ? this.#withoutOthersResolutions(flushed, { all, group }) : flushed,
       isDone: Promise.all(results).then((each) => each.every(Boolean)),
@@ -82,13 +82,13 @@ export class FormerWays {
   /** Returns the integrations on the former ways of a group. */
   recipientsOf(snapshot: Notification): readonly Recipient[] {
     const all = this.#incidentsOf(snapshot)
-    return all.length === 0 ? [] : all.filter(this.#isFormerIn(snapshot)).flatMap(({ recipients }) => recipients)
+    return all.length === 0 ? [] : all.filter(this.#isRetiredIn(snapshot)).flatMap(({ recipients }) => recipients)
   }
 
   /** Whether an integration on a former way is owed the resolution of one of the group's alerts. */
-  isOwed(snapshot: Notification): boolean {
+  hasPendingResolution(snapshot: Notification): boolean {
     const recipients = this.recipientsOf(snapshot)
-    return snapshot.alerts.some((alert) => isOwedTo(recipients, alert, snapshot))
+    return snapshot.alerts.some((alert) => isPendingAt(recipients, alert, snapshot))
   }
 
   /** Ends the deliveries of a group that has stopped. */
@@ -108,26 +108,28 @@ export class FormerWays {
    */
   #incidentsOf(snapshot: Notification): readonly Incident[] {
     const { notificationLog, deliveries, current } = this.#options
-    const { loops, receipts } = deliveries
-    const { way } = snapshot
+    const { loops, statuses } = deliveries
+    const { path } = snapshot
     const { config, receivers } = current()
     const hasEntry = ([receiver, integrations]: readonly [string, readonly Integration[]]): boolean =>
-      integrations.some(({ name, index }) => notificationLog.find(way.group, { receiver, name, index }))
+      integrations.some(({ name, index }) => notificationLog.find(path.group, { receiver, name, index }))
     const earlier = config.rotas.has(snapshot.receiver) ? receivers.entries().filter(hasEntry) : []
-    const addresses = [
-      ...notificationLog.detoursOf(way.group),
-      ...loops.detoursUnderWay(way.group),
-      ...Array.from(earlier, ([receiver]) => ({ way, receiver })),
+    const destinations = [
+      ...notificationLog.indirectDestinationsOf(path.group),
+      ...loops.indirectAttemptsOf(path.group),
+      ...Array.from(earlier, ([receiver]) => ({ path, receiver })),
     ]
-    return [...new Map(addresses.map((address) => [idOf(address), address])).values()].flatMap((address) => {
-      const notification = addressedTo(snapshot, address)
-      const targets = loops.targetsOf(notification, undefined)
-      const recipients = targets.map((each) => ({
-        ...each,
-        receiptOf: receipts.of(notification.groupKey, each.integration),
-      }))
-      return { notification, recipients }
-    })
+    return [...new Map(destinations.map((destination) => [idOf(destination), destination])).values()].flatMap(
+      (destination) => {
+        const notification = addressedTo(snapshot, destination)
+        const targets = loops.targetsOf(notification, undefined)
+        const recipients = targets.map((each) => ({
+          ...each,
+          deliveryStatusOf: statuses.of(notification.groupKey, each.integration),
+        }))
+        return { notification, recipients }
+      },
+    )
   }
 
   /**
@@ -135,10 +137,10 @@ export class FormerWays {
    * is in use if any of them uses it. A former way is left to the group of the receiver at which it begins, or of the
    * rota that has replaced it, or else to the first group with the key.
    */
-  #isFormerIn(snapshot: Notification): (incident: Incident) => boolean {
+  #isRetiredIn(snapshot: Notification): (incident: Incident) => boolean {
     const { config, dispatcher } = this.#options.current()
     const [alert] = snapshot.alerts
-    const groups = dispatcher.groupsWithKey(snapshot.way.group)
+    const groups = dispatcher.groupsWithKey(snapshot.path.group)
     const matching = alert === undefined ? [] : matchRoutes(config.route, alert.labels)
     const own = matching.find(({ id }) => id === snapshot.routeId)
     const routes = new Set([...groups.map(({ route }) => route), ...matching.filter(({ key }) => key === own?.key)])
@@ -150,15 +152,15 @@ export class FormerWays {
     const inUse = new Set(
       [...routes]
         .filter((route) => !leavesToUs(route))
-        .flatMap((route) => this.#addressesOf(route, snapshot))
+        .flatMap((route) => this.#destinationsOf(route, snapshot))
         .map(idOf),
     )
     const isFirst = (groups[0]?.route.id ?? snapshot.routeId) === snapshot.routeId
     return ({ notification }) => {
-      const from = firstLineOf(notification)
+      const from = routeReceiverOf(notification)
       const isOurs =
         from === snapshot.receiver ||
-        !isDetour(notification.way) ||
+        !isIndirect(notification.path) ||
         (isFirst && !routes.values().some(({ receiver }) => receiver === from))
       return isOurs && !inUse.has(idOf(notification))
     }
@@ -168,11 +170,11 @@ export class FormerWays {
    * Returns where a route sends a group now: to its receiver and its steps, or whoever is on call for them, and to
    * their fallbacks.
    */
-  #addressesOf(route: Route, { way, groupLabels: labels, now }: Notification): readonly Address[] {
+  #destinationsOf(route: Route, { path, groupLabels: labels, now }: Notification): readonly Destination[] {
     const { deliveries, current } = this.#options
-    const own = snapshotOf({ route, key: way.group, labels, alerts: [] }, now)
+    const own = snapshotOf({ route, key: path.group, labels, alerts: [] }, now)
     const steps = stepsOf(route, current()).map((step) =>
-      addressedTo(own, { way: { ...way, step }, receiver: step.receiver }),
+      addressedTo(own, { path: { ...path, step }, receiver: step.receiver }),
     )
     return [own, ...steps].flatMap((notification) => deliveries.delivery.inUse(notification))
   }
@@ -183,19 +185,19 @@ export class FormerWays {
     { all, group }: { readonly all: readonly Incident[]; readonly group: GroupHandle },
   ): readonly (boolean | Promise<boolean>)[] {
     const { loops } = this.#options.deliveries
-    const { way, groupKey, alerts, now } = notification
+    const { path, groupKey, alerts, now } = notification
     // An attempt under way may still open an incident, which the next flush closes.
     const isOpening = loops
-      .detoursUnderWay(way.group)
+      .indirectAttemptsOf(path.group)
       .some((each) => each.groupKey === groupKey && firingIn(each).size > 0)
     // Receivers with one key may have one incident between them, such as the members of a rota before version 0.5.
     const sharing = all.flatMap((other) => (other.notification.groupKey === groupKey ? other.recipients : []))
-    const hasFiring = alerts.some((alert) => !isResolvedAt(alert, now) && isOwedTo(sharing, alert, notification))
+    const hasFiring = alerts.some((alert) => !isResolvedAt(alert, now) && isPendingAt(sharing, alert, notification))
     const sent = recipients.map((recipient) => {
-      const owed = alerts.filter((alert) => isResolvedAt(alert, now) && isOwedResolution(recipient, alert, now))
-      if (owed.length === 0) return true
+      const pending = alerts.filter((alert) => isResolvedAt(alert, now) && isResolutionPending(recipient, alert, now))
+      if (pending.length === 0) return true
       if (hasFiring) return !recipient.sendResolved
-      const closing = this.#closingOf({ ...notification, alerts: owed })
+      const closing = this.#closingOf({ ...notification, alerts: pending })
       return (
         closing.alerts.length === 0 || loops.notifyOne(closing, this.#handleFor(closing, group), recipient.integration)
       )
@@ -208,16 +210,17 @@ export class FormerWays {
    */
   #closingOf(notification: Notification): Notification {
     const { config, pipeline, dispatcher } = this.#options.current()
-    const { way, routeId } = notification
-    const route = dispatcher.groupsWithKey(way.group).find((each) => each.route.id === routeId)?.route ?? config.route
+    const { path, routeId } = notification
+    const route = dispatcher.groupsWithKey(path.group).find((each) => each.route.id === routeId)?.route ?? config.route
     // The time intervals of the present route say nothing about a route that a reload has replaced.
-    const times = route.receiver === firstLineOf(notification) ? {} : { muteTimeIntervals: [], activeTimeIntervals: [] }
+    const times =
+      route.receiver === routeReceiverOf(notification) ? {} : { muteTimeIntervals: [], activeTimeIntervals: [] }
     const passed = pipeline.unsuppressed({ ...notification, ...times, receiver: namedReceiver(notification) })
-    const { step } = way
-    if (step === undefined) return annotate({ ...notification, alerts: passed })
+    const { step } = path
+    if (step === undefined) return withFallbackMarks({ ...notification, alerts: passed })
     const after = stepsOf(route, this.#options.current()).find(({ id }) => id === step.id)?.after
     const alerts = passed.map((alert) => withMarks(alert, { escalation: { from: step.from, after } }))
-    return annotate({ ...notification, alerts, notDue: alerts.map(({ labels }) => labels.fingerprint) })
+    return withFallbackMarks({ ...notification, alerts, notDue: alerts.map(({ labels }) => labels.fingerprint) })
   }
 
   /**
@@ -233,7 +236,7 @@ export class FormerWays {
     if (own.some(({ activity }) => activity?.attempt !== undefined)) return flushed
     const others = all.flatMap(({ recipients }) => recipients)
     const isForOthers = (alert: Alert): boolean =>
-      isResolvedAt(alert, flushed.now) && isOwedTo(others, alert, flushed) && !isOwedTo(own, alert, flushed)
+      isResolvedAt(alert, flushed.now) && isPendingAt(others, alert, flushed) && !isPendingAt(own, alert, flushed)
     return { ...flushed, alerts: flushed.alerts.filter((alert) => !isForOthers(alert)) }
   }
 
@@ -246,10 +249,10 @@ export class FormerWays {
 }
 
 /** Returns the receiver of the route on which a way begins. */
-function firstLineOf(address: Address): string {
-  return address.way.step?.from ?? namedReceiver(address)
+function routeReceiverOf(destination: Destination): string {
+  return destination.path.step?.from ?? namedReceiver(destination)
 }
 
-function isOwedTo(recipients: readonly Recipient[], alert: Alert, { now }: Notification): boolean {
-  return recipients.some((recipient) => isOwedResolution(recipient, alert, now))
+function isPendingAt(recipients: readonly Recipient[], alert: Alert, { now }: Notification): boolean {
+  return recipients.some((recipient) => isResolutionPending(recipient, alert, now))
 }

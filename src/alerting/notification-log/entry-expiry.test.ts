@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest'
-import { directWay, toFallbackOf } from '../../model/delivery-path.ts'
+import { directPath, toFallbackOf } from '../../model/delivery-path.ts'
 import { hour } from '../../model/time/instant.ts'
 import { expiryOf, outlastsRepeats } from './entry-expiry.ts'
 
-const way = directWay('{}:{}')
+const path = directPath('{}:{}')
 
 test.each([
   ['a plain group', {}, false],
-  ['a step', { way: { ...way, step: { from: 'a', id: 'b' } } }, true],
-  ['a digest', { way: directWay('', 'digest') }, true],
-  ['a group at a fallback', { way: toFallbackOf(way, 'a') }, true],
+  ['a step', { path: { ...path, step: { from: 'a', id: 'b' } } }, true],
+  ['a digest', { path: directPath('', 'digest') }, true],
+  ['a group at a fallback', { path: toFallbackOf(path, 'a') }, true],
   ['a receiver with links', { hasLinks: true }, true],
   ['a route that notifies of muted resolutions', { notifyResolvedWhenMuted: true }, true],
 ] as const)('whether the entry of %s outlasts repeats', (_, use, expected) => {
-  const plain = { way, hasLinks: false, notifyResolvedWhenMuted: false } as const
+  const plain = { path, hasLinks: false, notifyResolvedWhenMuted: false } as const
   expect(outlastsRepeats({ ...plain, ...use })).toBe(expected)
 })
 

@@ -4,13 +4,13 @@
 // again. Some entries are needed without being repeated. These last for `--data.retention`, and are renewed while their
 // group fires.
 
-import { isDetour, isFromOutbox, type Way } from '../../model/delivery-path.ts'
+import { type DeliveryPath, isFromOutbox, isIndirect } from '../../model/delivery-path.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 
 /** What an entry is used for. */
 export interface EntryUse {
   /** A step, a fallback and the member of a rota get no repeats once they are not needed. */
-  readonly way: Way
+  readonly path: DeliveryPath
   /** Whether its receiver has `acknowledge_links`. The page of a link reads the entry. */
   readonly hasLinks: boolean
   readonly notifyResolvedWhenMuted: boolean
@@ -20,8 +20,8 @@ export interface EntryUse {
  * Whether an entry may be needed long after the last repeat: to send a resolved notification, or to show the page of a
  * link.
  */
-export function outlastsRepeats({ way, hasLinks, notifyResolvedWhenMuted }: EntryUse): boolean {
-  return isFromOutbox(way) || isDetour(way) || hasLinks || notifyResolvedWhenMuted
+export function outlastsRepeats({ path, hasLinks, notifyResolvedWhenMuted }: EntryUse): boolean {
+  return isFromOutbox(path) || isIndirect(path) || hasLinks || notifyResolvedWhenMuted
 }
 
 /** A new entry. */

@@ -5,7 +5,7 @@
 // `tocsin`. The names are persisted, so they must not change.
 
 import { type Alert, type AlertStatus, isResolvedAt } from '../../model/alert.ts'
-import { isOutboxKey, type Way, wayOfKey } from '../../model/delivery-path.ts'
+import { type DeliveryPath, isOutboxKey, pathOfKey } from '../../model/delivery-path.ts'
 import { alertNameLabel, type LabelSet } from '../../model/labels/label-set.ts'
 import { digestName } from '../../model/notice.ts'
 import type { DeliveryData } from '../../model/notification.ts'
@@ -56,7 +56,7 @@ export interface Correction {
 
 /**
  * The last notification of a group to one integration. A held alert counts as notified here. To learn what was really
- * sent, ask `Receipts`.
+ * sent, ask `DeliveryStatuses`.
  */
 export class LastNotification {
   readonly groupKey: string
@@ -82,8 +82,8 @@ export class LastNotification {
     this.#entry = entry
   }
 
-  get way(): Way {
-    return wayOfKey(this.groupKey)
+  get path(): DeliveryPath {
+    return pathOfKey(this.groupKey)
   }
 
   /** The time of the flush that produced the notification, or `at` if that time is not known. */
@@ -139,36 +139,36 @@ export class LastNotification {
    * Whether the entry lists an alert as firing, although a flush has since withheld its resolution. If the alert fires
    * now, that is a new outage.
    */
-  isOver(labels: LabelSet): boolean {
+  resolvedWhileSuppressed(labels: LabelSet): boolean {
     const stillFiring = this.#subset('tocsinStillFiring')
     if (stillFiring === undefined || this.statusOf(labels) !== 'firing') return false
     return !stillFiring.has(labels.fingerprint) && !stillFiring.has(this.#identify(labels))
   }
 
   /** Whether a flush has withheld a resolution since the notification. */
-  get hasOver(): boolean {
+  get anyResolvedWhileSuppressed(): boolean {
     return this.#subset('tocsinStillFiring') !== undefined
   }
 
-  /** Whether `isOver` is true of all alerts that the entry lists as firing. */
-  get isAllOver(): boolean {
+  /** Whether `resolvedWhileSuppressed` is true of all alerts that the entry lists as firing. */
+  get allResolvedWhileSuppressed(): boolean {
     return this.has('firing') && this.#subset('tocsinStillFiring')?.size === 0
   }
 
-  /** Returns the data with which `isOver` is true of all other alerts. Undefined if that is so already. */
+  /** Returns the data with which `resolvedWhileSuppressed` is true of all other alerts. Undefined if that is so already. */
   dataIfOnlyFiring(firing: readonly LabelSet[]): DeliveryData | undefined {
-    const kept = firing.filter((labels) => this.statusOf(labels) === 'firing' && !this.isOver(labels))
+    const kept = firing.filter((labels) => this.statusOf(labels) === 'firing' && !this.resolvedWhileSuppressed(labels))
     if (kept.length === (this.#subset('tocsinStillFiring') ?? this.#listed.firing).size) return undefined
     return { ...this.#entry.data, tocsinStillFiring: kept.map(({ fingerprint }) => fingerprint).join(' ') }
   }
 
   /**
-   * Returns the data with which `isOver` is also true of these alerts. Undefined if that is so already.
+   * Returns the data with which `resolvedWhileSuppressed` is also true of these alerts. Undefined if that is so already.
    * @param others further alerts of the group. An entry of another instance lists hashes, which are replaced by their
    * fingerprints where possible, because version 0.6 knows only those.
    */
-  dataIfOver(ended: readonly LabelSet[], others: readonly LabelSet[]): DeliveryData | undefined {
-    const over = ended.filter((labels) => this.statusOf(labels) === 'firing' && !this.isOver(labels))
+  dataIfResolved(ended: readonly LabelSet[], others: readonly LabelSet[]): DeliveryData | undefined {
+    const over = ended.filter((labels) => this.statusOf(labels) === 'firing' && !this.resolvedWhileSuppressed(labels))
     if (over.length === 0) return undefined
     const fingerprints = new Map(others.map((labels) => [this.#identify(labels), labels.fingerprint]))
     const before =
@@ -267,7 +267,7 @@ export class LastNotification {
     const stillFiring = before?.union(new Set(sent.map(({ labels }) => labels.fingerprint)))
     const isSame = `${firing} ${resolved}` === `${entry.firing} ${entry.resolved}` && stillFiring?.size === before?.size
     if (!isDropped && isSame) return undefined
-    // The corrected entry always gets a hold, because the hold makes `Receipts` look for the alerts in the digest.
+    // The corrected entry always gets a hold, because the hold makes `DeliveryStatuses` look for the alerts in the digest.
     const data = withHold(entry.data, isDropped ? { ...hold, isDropped } : hold)
     return { firing, resolved, data: stillFiring ? { ...data, tocsinStillFiring: [...stillFiring].join(' ') } : data }
   }

@@ -2,7 +2,7 @@
 // entries to decide whether a notification is due (notification-reason.ts). They prevent a notification from being
 // repeated early, even after a restart.
 
-import { type Address, isDetour, keyOf, wayOfKey } from '../../model/delivery-path.ts'
+import { type Destination, isIndirect, keyOf, pathOfKey } from '../../model/delivery-path.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import type { IntegrationRef } from '../../model/integration-name.ts'
 import type { DeliveryData } from '../../model/notification.ts'
@@ -71,7 +71,7 @@ export class NotificationLog implements AsyncDisposable {
    * The addresses of the entries whose ways pass a step, a rota or a fallback: by the key of the group, and by that of
    * the entry.
    */
-  readonly #detours = new Map<string, Map<string, Address>>()
+  readonly #indirect = new Map<string, Map<string, Destination>>()
   readonly #mergeListeners: MergeListener[] = []
   #listener: (key: string) => void = () => undefined
   #isNeeded: (entry: LogEntry) => boolean = () => false
@@ -120,24 +120,24 @@ export class NotificationLog implements AsyncDisposable {
    * Returns where a group, a digest or a notice has been sent through a step, a rota or a fallback. An address comes
    * once for each integration.
    */
-  detoursOf(group: string): Iterable<Address> {
-    return this.#detours.get(group)?.values() ?? []
+  indirectDestinationsOf(group: string): Iterable<Destination> {
+    return this.#indirect.get(group)?.values() ?? []
   }
 
   /**
    * Whether an integration of a receiver has been sent a firing alert under this key, and not its end. Only for the key
    * of a detour.
    */
-  isOpen({ way, receiver }: Address): boolean {
-    const groupKey = keyOf(way)
-    const entries = Array.from(this.#detours.get(way.group)?.keys() ?? [], (key) => this.#entries.get(key))
+  isOpen({ path, receiver }: Destination): boolean {
+    const groupKey = keyOf(path)
+    const entries = Array.from(this.#indirect.get(path.group)?.keys() ?? [], (key) => this.#entries.get(key))
     return entries.some((entry) => entry?.groupKey === groupKey && entry.receiver === receiver && mayBeOpen(entry))
   }
 
   /** Returns the receivers that may have an open incident: on a detour, or on any way. */
-  openReceivers(on: 'detours' | 'all ways'): ReadonlySet<string> {
-    const keys = this.#detours.values().flatMap((addresses) => addresses.keys())
-    const entries = on === 'detours' ? keys.map((key) => this.#entries.get(key)) : Iterator.from(this.entries())
+  openReceivers(on: 'indirect' | 'all paths'): ReadonlySet<string> {
+    const keys = this.#indirect.values().flatMap((destinations) => destinations.keys())
+    const entries = on === 'indirect' ? keys.map((key) => this.#entries.get(key)) : Iterator.from(this.entries())
     return new Set(entries.flatMap((entry) => (entry && mayBeOpen(entry) ? [entry.receiver] : [])))
   }
 
@@ -281,15 +281,15 @@ export class NotificationLog implements AsyncDisposable {
   }
 
   #index({ key, groupKey, receiver }: LogEntry): void {
-    const way = wayOfKey(groupKey)
-    if (!isDetour(way)) return
-    this.#detours.set(way.group, (this.#detours.get(way.group) ?? new Map()).set(key, { way, receiver }))
+    const path = pathOfKey(groupKey)
+    if (!isIndirect(path)) return
+    this.#indirect.set(path.group, (this.#indirect.get(path.group) ?? new Map()).set(key, { path, receiver }))
   }
 
   #delete({ key, groupKey }: LogEntry): void {
-    const { group } = wayOfKey(groupKey)
-    const addresses = this.#detours.get(group)
-    if (addresses?.delete(key) && addresses.size === 0) this.#detours.delete(group)
+    const { group } = pathOfKey(groupKey)
+    const destinations = this.#indirect.get(group)
+    if (destinations?.delete(key) && destinations.size === 0) this.#indirect.delete(group)
     this.#entries.delete(key)
   }
 

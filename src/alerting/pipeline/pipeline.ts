@@ -16,7 +16,7 @@ import { createStages, type StageSources } from './stages.ts'
 export interface PipelineOptions extends StageSources, Pick<StageObservers, 'traceStage'> {
   readonly bus: EventBus
   /** Adds `renotify` and `nextStep` to a notification after the stages have removed its suppressed alerts. */
-  readonly amend: (notification: Notification) => Notification
+  readonly withDeliveryHints: (notification: Notification) => Notification
   readonly delivery: Pick<RotaDelivery, 'notify' | 'drop' | 'openAlerts'>
   /** See `DeliveryChain.withhold`. */
   readonly withhold: (flushed: Notification, withheld: readonly Alert[], group: GroupHandle) => boolean
@@ -32,7 +32,7 @@ export interface Suppression {
 }
 
 /** What a flush hands to the integrations. */
-export interface Passage {
+export interface StageResult {
   /** The notification may have no alerts. */
   readonly notification: Notification
   /** Whether the group must keep its resolved alerts for a later flush. */
@@ -63,7 +63,7 @@ export class Pipeline {
    */
   run(flushed: Notification, group: GroupHandle): Promise<boolean> {
     const { delivery, withhold } = this.#options
-    const { notification, isPostponed } = this.#passage(flushed, runStages(this.#stages, flushed, this.#observers))
+    const { notification, isPostponed } = this.#result(flushed, runStages(this.#stages, flushed, this.#observers))
     const withheld = withheldResolutions(flushed, notification)
     const isSettled = withheld.length === 0 || withhold(flushed, withheld, group)
     if (notification.alerts.length === 0) {
@@ -79,18 +79,18 @@ export class Pipeline {
    * time intervals apply as they will at that time. Inhibitions apply as they do now, because clients keep extending
    * the end times of the source alerts.
    */
-  preview(present: Notification, at: Instant, onStopped?: StageObservers['onStopped']): Passage {
-    const later = { ...present, now: at }
-    return this.#passage(later, runStages(this.#stagesAsOf(present.now), later, { onStopped }))
+  preview(snapshot: Notification, at: Instant, onStopped?: StageObservers['onStopped']): StageResult {
+    const later = { ...snapshot, now: at }
+    return this.#result(later, runStages(this.#stagesAsOf(snapshot.now), later, { onStopped }))
   }
 
   /**
    * Returns everything that would suppress an alert at the time `at`, by the same rules as `preview`. The notification
    * must contain only that alert. The first suppression in the result is the one that `run` reports.
    */
-  suppressionsOf(present: Notification, at: Instant): readonly Suppression[] {
-    return this.#stagesAsOf(present.now).flatMap((stage) =>
-      stage.decide({ ...present, now: at }).stopped.map(({ by }) => ({ reason: stage.reason, by })),
+  suppressionsOf(snapshot: Notification, at: Instant): readonly Suppression[] {
+    return this.#stagesAsOf(snapshot.now).flatMap((stage) =>
+      stage.decide({ ...snapshot, now: at }).stopped.map(({ by }) => ({ reason: stage.reason, by })),
     )
   }
 
@@ -120,13 +120,13 @@ export class Pipeline {
    * Completes the result of the stages: adds the resolutions for `notify_resolved_when_muted`, and then `renotify` and
    * `nextStep`.
    */
-  #passage(flushed: Notification, passed: Notification): Passage {
-    const { delivery, amend } = this.#options
+  #result(flushed: Notification, passed: Notification): StageResult {
+    const { delivery, withDeliveryHints } = this.#options
     const { alerts, isPostponed } = flushed.notifyResolvedWhenMuted
       ? addResolved(flushed, { passed: passed.alerts, open: delivery.openAlerts(flushed) })
       : { alerts: passed.alerts, isPostponed: false }
     const notification = alerts === passed.alerts ? passed : { ...passed, alerts }
-    return { notification: amend(notification), isPostponed }
+    return { notification: withDeliveryHints(notification), isPostponed }
   }
 }
 

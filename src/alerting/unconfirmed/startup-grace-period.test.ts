@@ -4,12 +4,12 @@ import { memoryStorage } from '../../../test/support/storage/memory-storage.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { hour, minute } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
-import { FirstRound } from './startup-grace-period.ts'
+import { StartupGracePeriod } from './startup-grace-period.ts'
 
 function setUp(hasUnknownIncidents: boolean) {
   const clock = new ManualClock()
   const startsAt = timestampOf(clock.now() - hour)
-  const round = new FirstRound({
+  const round = new StartupGracePeriod({
     clock,
     storage: memoryStorage(),
     startedAt: clock.now(),

@@ -16,7 +16,7 @@ import type { AlertStore } from '../alerts/alert-store.ts'
 import type { Config } from '../config/config.ts'
 import type { NotificationLog } from '../notification-log/notification-log.ts'
 
-export interface FirstRoundOptions {
+export interface GracePeriodOptions {
   readonly clock: Clock
   readonly storage: Storage
   readonly startedAt: Instant
@@ -34,8 +34,8 @@ type StartRow = Row & {
 
 const storedStart = v.object({ from: storedInstant, firstRoundUntil: v.optional(storedInstant) })
 
-export class FirstRound {
-  readonly #options: FirstRoundOptions
+export class StartupGracePeriod {
+  readonly #options: GracePeriodOptions
   readonly #table: Table<StartRow>
   /** An alert is old if it has begun in this time. */
   #gap: { readonly from: Instant; readonly to: Instant }
@@ -45,7 +45,7 @@ export class FirstRound {
   #resolutionsWaitUntil: Instant = 0
 
   /** Call this at the start. */
-  constructor(options: FirstRoundOptions) {
+  constructor(options: GracePeriodOptions) {
     const { clock, storage, alerts, startedAt } = options
     this.#options = options
     this.#table = storage.table('downtime', {
@@ -96,7 +96,7 @@ export class FirstRound {
     // Other instances have heard through the gap, and have sent the causes too.
     if (this.#hasData && alerts.isCopy(labels.fingerprint)) return 0
     const beganAt = Math.min(clock.now(), Math.max(updatedAt.at, this.#options.startedAt))
-    if (this.#gap.from === 0 && notificationLog.openReceivers('all ways').size > 0) {
+    if (this.#gap.from === 0 && notificationLog.openReceivers('all paths').size > 0) {
       this.#resolutionsWaitUntil = beganAt + maxResendWait
       this.#record(this.#resolutionsWaitUntil)
     }

@@ -16,7 +16,7 @@ import type { Dispatcher } from '../dispatch/dispatcher.ts'
 import type { Group } from '../dispatch/group.ts'
 import type { Inhibitor } from '../inhibition/inhibitor.ts'
 import { RejectedPosts } from './rejected-posts.ts'
-import { FirstRound, type FirstRoundOptions } from './startup-grace-period.ts'
+import { type GracePeriodOptions, StartupGracePeriod } from './startup-grace-period.ts'
 
 /** What further restarts may add to the wait for a script's alert. It may be meant to time out. */
 const maxScriptDelay: Duration = 3 * minute
@@ -32,7 +32,7 @@ const sliceSize = 500
 
 const never = Number.POSITIVE_INFINITY
 
-export interface UnconfirmedAlertsOptions extends Omit<FirstRoundOptions, 'config'> {
+export interface UnconfirmedAlertsOptions extends Omit<GracePeriodOptions, 'config'> {
   readonly bus: EventBus
   readonly scheduler: FairScheduler
   readonly alerts: AlertStore
@@ -53,7 +53,7 @@ export class UnconfirmedAlerts {
   /** Whether only unconfirmed alerts kept a group open at its last flush. */
   readonly #isDormant = new WeakMap<Group, boolean>()
   /** Undefined before the start, and with a start delay. */
-  #firstRound: FirstRound | undefined
+  #gracePeriod: StartupGracePeriod | undefined
   #extendedUntil: Instant = 0
 
   constructor(options: UnconfirmedAlertsOptions) {
@@ -90,7 +90,7 @@ export class UnconfirmedAlerts {
     }
     if (startAt > startedAt) return void this.#extend(open, () => startAt)
     this.#resumed(open, never)
-    this.#firstRound = new FirstRound({ ...this.#options, config: () => current()?.config })
+    this.#gracePeriod = new StartupGracePeriod({ ...this.#options, config: () => current()?.config })
   }
 
   /** Call this when a post of alerts was rejected. */
@@ -112,7 +112,7 @@ export class UnconfirmedAlerts {
 
   /**
    * Returns until when an alert causes no notification unless it is resent, or 0. One whose resends are probably being
-   * rejected does not wait, because it most likely still fires. See also `FirstRound`.
+   * rejected does not wait, because it most likely still fires. See also `StartupGracePeriod`.
    * @param at now, or for a forecast a later time
    */
   waitsUntil(copy: Alert, at: Instant): Instant {
@@ -120,7 +120,7 @@ export class UnconfirmedAlerts {
     // In a notification, a firing alert has no end.
     const alert = copy.extension && !isResolvedAt(copy, at) ? alerts.find(copy.labels.fingerprint) : undefined
     const now = alert ? clock.now() : at
-    if (!alert?.extension?.resendDueAt || !isUnconfirmed(alert, now)) return this.#firstRound?.endFor(copy, at) ?? 0
+    if (!alert?.extension?.resendDueAt || !isUnconfirmed(alert, now)) return this.#gracePeriod?.endFor(copy, at) ?? 0
     const { resendDueAt } = alert.extension
     const until = now < resendDueAt ? resendDueAt : this.#rejections.extendUntil(alert) > now ? 0 : alert.endsAt.at
     return until + (at - now)
@@ -178,7 +178,7 @@ export class UnconfirmedAlerts {
   #resumed(alerts: Iterable<Alert>, downtime: Duration): void {
     const now = this.#options.clock.now()
     this.receivingSince = now
-    if (downtime > maxResendWait) this.#firstRound?.frozen(downtime)
+    if (downtime > maxResendWait) this.#gracePeriod?.frozen(downtime)
     this.#extend(alerts, (alert) => {
       if (alert.endsAt.at <= now - downtime) return 0
       if (isFromRule(alert)) return now + maxUnconfirmedTime

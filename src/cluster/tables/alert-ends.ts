@@ -100,7 +100,7 @@ export class AlertEnds {
   /** Ends the unconfirmed alerts that another instance has notified as resolved. An Alertmanager shares no records. */
   #notifiedElsewhere(last: LastNotification): void {
     const now = this.#options.clock.now()
-    const ended = (last.has('resolved') ? this.#options.groupsWithKey(last.way.group) : [])
+    const ended = (last.has('resolved') ? this.#options.groupsWithKey(last.path.group) : [])
       .flatMap(({ alerts }) => [...alerts])
       .filter((alert) => isUnconfirmed(alert, now) && !isResolvedAt(alert, now))
       .filter((alert) => last.statusOf(alert.labels) === 'resolved' && last.postdates(alert))

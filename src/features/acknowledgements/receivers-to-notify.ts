@@ -24,8 +24,10 @@ export function receiversToNotify({
     )
     const paged = groups
       .flatMap(recipientsOf)
-      .filter(({ isFormer }) => !isFormer)
-      .flatMap(({ receiptOf, integration }) => (firingMessage(receiptOf(labels)) ? integration.receiver : []))
+      .filter(({ isRetired }) => !isRetired)
+      .flatMap(({ deliveryStatusOf, integration }) =>
+        firingMessage(deliveryStatusOf(labels)) ? integration.receiver : [],
+      )
     const concerned = interested.filter(({ name }) => routed.includes(name) || paged.includes(name))
     // The notice to a receiver that fails reaches its fallback anyway.
     const getsCopy = (name: string): boolean => concerned.some(({ fallback }) => fallback?.receiver === name)

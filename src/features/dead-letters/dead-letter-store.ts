@@ -103,8 +103,8 @@ export class DeadLetterStore implements Disposable {
   async resend(letter: DeadLetter, author: string | undefined): Promise<string | undefined> {
     if (letter.notification.alerts.length === 0) return 'its alerts were too large to be kept: discard it'
     const onAttempt = (): void => this.#report(letter, { action: 'resent', author })
-    const owed = (): readonly string[] => (this.#isSentSince(letter) ? this.#restOf(letter) : letter)?.owed ?? []
-    return this.#options.deliveries.redeliver({ ...letter, owed, onAttempt })
+    const unsent = (): readonly string[] => (this.#isSentSince(letter) ? this.#restOf(letter) : letter)?.owed ?? []
+    return this.#options.deliveries.redeliver({ ...letter, unsent, onAttempt })
   }
 
   #refused({ refused, integration, lastError: error }: EventOf<'notification failed'>): void {
@@ -164,7 +164,7 @@ export class DeadLetterStore implements Disposable {
    * remain.
    */
   #learnt(letter: DeadLetter, rest: DeadLetter | undefined): void {
-    if (rest === undefined || isFromOutbox(letter.notification.way)) void this.#records.delete(letter.id)
+    if (rest === undefined || isFromOutbox(letter.notification.path)) void this.#records.delete(letter.id)
     else if (rest !== letter) this.#write(rest)
   }
 
@@ -191,7 +191,7 @@ export class DeadLetterStore implements Disposable {
     for (const collection of [this.#delayed.records, this.#records]) {
       for (const letter of collection.values()) {
         if (isEarly && collection !== this.#records && letter.refusedAt < this.#startedAt) continue
-        await deliveries.present.prepare(letter.notification.alerts)
+        await deliveries.currentState.prepare(letter.notification.alerts)
         if (budget.countItem()) await budget.yield()
         if (!this.#isRunning || collection.get(letter.id) !== letter) continue
         if (collection !== this.#records) this.#delayed.check(letter)

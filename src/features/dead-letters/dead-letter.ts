@@ -7,7 +7,7 @@ import { hasOutage } from '../../alerting/delivery/delivery-status.ts'
 import { episodeStarts } from '../../alerting/delivery/fallbacks/new-episodes.ts'
 import { entryKey } from '../../alerting/notification-log/log-entry.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
-import { fallbackFor, isFromOutbox, wayOfKey } from '../../model/delivery-path.ts'
+import { fallbackFor, isFromOutbox, pathOfKey } from '../../model/delivery-path.ts'
 import { type IntegrationRef, isSameIntegration } from '../../model/integration-name.ts'
 import { LabelSet } from '../../model/labels/label-set.ts'
 import { withMarksOfAnnotations } from '../../model/marks.ts'
@@ -18,7 +18,7 @@ import { type Instant, isInstant } from '../../model/time/instant.ts'
 export const maxDeadLetters = 500
 
 /** What dead letters ask of the deliveries. */
-export type LetterSources = Pick<DeliveryChain, 'present' | 'fallbacks' | 'receipts' | 'loops' | 'redeliver'>
+export type LetterSources = Pick<DeliveryChain, 'currentState' | 'fallbacks' | 'statuses' | 'loops' | 'redeliver'>
 
 /**
  * How many characters the labels, annotations and links in one dead letter may have. All instances keep it in memory.
@@ -75,8 +75,8 @@ export function newLetter(notification: Notification, { integration, error, owed
  * Whether the dead letter of a notification keeps track of its alerts. The outbox keeps notices, and what a fallback
  * misses, its receiver has missed too.
  */
-export function owesAlerts({ way }: Notification): boolean {
-  return !isFromOutbox(way) && way.fallbacks.length === 0
+export function owesAlerts({ path }: Notification): boolean {
+  return !isFromOutbox(path) && path.fallbacks.length === 0
 }
 
 /** Returns the alerts of a dead letter that its integration has never heard of. */
@@ -94,17 +94,17 @@ function owedAlerts({ notification, owed }: DeadLetter): readonly Alert[] {
 export function missingAlerts(
   notification: Notification,
   { integration, since }: { readonly integration: IntegrationRef; readonly since?: Instant },
-  { fallbacks, receipts }: LetterSources,
+  { fallbacks, statuses }: LetterSources,
 ): readonly Alert[] {
-  const [address, ...others] = fallbacks.addressesOf(notification)
+  const [destination, ...others] = fallbacks.destinationsOf(notification)
   const atFallbacks = others.flatMap(({ targets }) => targets)
-  const last = address?.targets.find((target) => isSameIntegration(target.integration, integration))?.last
+  const last = destination?.targets.find((target) => isSameIntegration(target.integration, integration))?.last
   const startOf = episodeStarts(last)
-  const receiptOf = receipts.of(notification.groupKey, integration)
+  const deliveryStatusOf = statuses.of(notification.groupKey, integration)
   return notification.alerts.filter((alert) => {
-    const own = receiptOf(alert.labels)
+    const own = deliveryStatusOf(alert.labels)
     const isAtFallback = atFallbacks
-      .map((target) => target.receiptOf(alert.labels))
+      .map((target) => target.deliveryStatusOf(alert.labels))
       .some((each) => each.state !== 'none' && hasOutage(each) && (each.at === undefined || each.at >= startOf(alert)))
     if (hasOutage(own) || isAtFallback) return false
     return since === undefined ? !isResolvedAt(alert, notification.now) : own.state === 'none' || (own.at ?? 0) < since
@@ -122,7 +122,7 @@ export function withOwedOf(known: DeadLetter | undefined, latest: DeadLetter): D
   const { notification } = latest
   const present = new Set(notification.alerts.map(({ labels }) => labels.fingerprint))
   const earlier =
-    known === undefined || notification.way.kind === 'notice'
+    known === undefined || notification.path.kind === 'notice'
       ? []
       : owedAlerts(known).filter(({ labels }) => !present.has(labels.fingerprint))
   const alerts = alertsToKeep({ ...notification, alerts: [...notification.alerts, ...earlier] })
@@ -185,7 +185,7 @@ type Stored<T> = T extends LabelSet ? Record<string, string> : { readonly [Key i
  * How the way of a notification is stored. Its key says most of this too. The names must not change, because other
  * versions of Tocsin read them.
  */
-interface StoredWay {
+interface StoredPath {
   readonly escalation?: {
     readonly kind: 'step'
     readonly groupKey: string
@@ -202,15 +202,15 @@ export const letterFormat = { encode: encodeDeadLetter, decode: decodeDeadLetter
 
 /** Returns the JSON of a dead letter. */
 function encodeDeadLetter({
-  notification: { way, notDue = [], alerts, ...notification },
+  notification: { path, notDue = [], alerts, ...notification },
   ...letter
 }: DeadLetter): unknown {
-  const stored: StoredWay = {
-    ...(way.step && { escalation: { kind: 'step', groupKey: way.group, from: way.step.from, withheld: notDue } }),
-    rota: way.rota?.name,
-    fallbackFor: fallbackFor(way),
-    ...(isFromOutbox(way) && { isNotice: true }),
-    ...(way.kind === 'digest resolution' && { closesDigest: true }),
+  const stored: StoredPath = {
+    ...(path.step && { escalation: { kind: 'step', groupKey: path.group, from: path.step.from, withheld: notDue } }),
+    rota: path.rota?.name,
+    fallbackFor: fallbackFor(path),
+    ...(isFromOutbox(path) && { isNotice: true }),
+    ...(path.kind === 'digest resolution' && { closesDigest: true }),
   }
   return {
     ...letter,
@@ -228,13 +228,13 @@ function decodeDeadLetter(json: unknown): DeadLetter | undefined {
     ...notification.alerts.flatMap(({ startsAt, endsAt }) => [startsAt.at, endsAt.at]),
   ]
   if (!texts.every((text) => typeof text === 'string') || !times.every(isInstant)) return undefined
-  const { escalation, closesDigest } = notification as StoredWay
+  const { escalation, closesDigest } = notification as StoredPath
   return {
     ...letter,
     owed: Array.isArray(letter.owed) ? letter.owed : [],
     notification: {
       ...notification,
-      way: { ...wayOfKey(notification.groupKey), ...(closesDigest && { kind: 'digest resolution' }) },
+      path: { ...pathOfKey(notification.groupKey), ...(closesDigest && { kind: 'digest resolution' }) },
       ...(escalation && { notDue: escalation.withheld }),
       groupLabels: LabelSet.fromRecord(notification.groupLabels),
       routeLabels: LabelSet.fromRecord(notification.routeLabels),

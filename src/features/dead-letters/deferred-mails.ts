@@ -82,7 +82,7 @@ export class DeferredMails {
     if (deferral === undefined && this.#waiting.size === 0) return
     const key = deadLetterId(notification.groupKey, integration)
     const known = this.#waiting.get(key)?.mail
-    const rest = known && notification.way.kind === 'group' ? withoutAlerts(known.letter, alerts) : undefined
+    const rest = known && notification.path.kind === 'group' ? withoutAlerts(known.letter, alerts) : undefined
     const now = this.#options.clock.now()
     if (deferral !== undefined) {
       const { progress, error } = deferral
@@ -120,13 +120,13 @@ export class DeferredMails {
     const delivery = deliveries.loops.deliverRemainder({ ...letter, progress })
     this.#waiting.set(key, { mail, timer: delivery })
     const result = await delivery.result
-    await prepareWithGroup(notification, deliveries.present)
+    await prepareWithGroup(notification, deliveries.currentState)
     if (!this.#isRunning || this.#waiting.get(key)?.mail !== mail) return
     const error = result?.sent === false ? result.error : letter.error
-    const reviewed = deliveries.present.review(notification.alerts, () => scopeOf(notification))
+    const rechecked = deliveries.currentState.recheck(notification.alerts, () => scopeOf(notification))
     if (result?.sent === false && !result.retry) this.#giveUp(mail, error)
     else if (clock.now() >= expiresAt) this.#giveUp(mail, `some recipients have not got it within an hour: ${error}`)
-    else if (reviewed.every(({ alert }) => isResolvedAt(alert, clock.now())))
+    else if (rechecked.every(({ alert }) => isResolvedAt(alert, clock.now())))
       this.#giveUp(mail, `its alerts ended before all recipients had got it: ${error}`)
     else this.#wait(mail, checkInterval)
   }

@@ -4,7 +4,7 @@
 
 import { scopeOf } from '../../alerting/delivery/recheck-notification.ts'
 import { isResolvedAt } from '../../model/alert.ts'
-import { fallbackFor, keyOf, wayOfKey } from '../../model/delivery-path.ts'
+import { fallbackFor, keyOf, pathOfKey } from '../../model/delivery-path.ts'
 import type { EventOf } from '../../model/events/event.ts'
 import type { Duration } from '../../model/time/instant.ts'
 import type { RecordCollection } from '../../platform/records/record-collection.ts'
@@ -53,12 +53,12 @@ export class DelayedAlerts {
   check(letter: DeadLetter): void {
     const { clock, deliveries, keep } = this.#options
     const { integration, notification } = letter
-    const reviewed = deliveries.present.review(stillMissing(letter, deliveries), () => scopeOf(notification))
+    const rechecked = deliveries.currentState.recheck(stillMissing(letter, deliveries), () => scopeOf(notification))
     const isInUse = deliveries.loops.sendsResolved(integration) !== undefined
-    const { ended = [], waiting = [] } = Object.groupBy(reviewed, ({ alert, verdict }) =>
+    const { ended = [], waiting = [] } = Object.groupBy(rechecked, ({ alert, verdict }) =>
       isResolvedAt(alert, clock.now()) ? 'ended' : isInUse && verdict !== 'rerouted' ? 'waiting' : 'elsewhere',
     )
-    const alertsOf = (some: typeof reviewed) => some.map(({ alert }) => alert)
+    const alertsOf = (some: typeof rechecked) => some.map(({ alert }) => alert)
     const dead = withOnly(letter, alertsOf(ended))
     if (dead !== undefined) keep({ ...dead, error: `its alerts ended before it was accepted: ${dead.error}` })
     this.#replace(letter, withOnly(letter, alertsOf(waiting)))
@@ -89,9 +89,9 @@ export class DelayedAlerts {
   }: Pick<EventOf<'notification held'>, 'groupKey' | 'integration' | 'alerts'>): void {
     if (this.records.isEmpty) return
     const own = this.records.get(deadLetterId(groupKey, integration))
-    const way = wayOfKey(groupKey)
-    const failed = fallbackFor(way)
-    const failedKey = keyOf({ ...way, fallbacks: [] })
+    const path = pathOfKey(groupKey)
+    const failed = fallbackFor(path)
+    const failedKey = keyOf({ ...path, fallbacks: [] })
     const ofFailed = (failed === undefined ? [] : this.records.values()).filter(
       ({ notification }) => notification.groupKey === failedKey && notification.receiver === failed,
     )

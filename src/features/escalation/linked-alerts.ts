@@ -35,7 +35,7 @@ export async function findLinkedAlerts(link: string, sources: LinkSources): Prom
   const groups = [...coordinator.current.dispatcher.groups()].filter((group) => isLinkedGroup(group, link))
   const grouped = groups.flatMap(({ alerts }) => [...alerts])
   const all = [...paged, ...grouped]
-  await coordinator.deliveries.present.prepare(all)
+  await coordinator.deliveries.currentState.prepare(all)
   const now = clock.now()
   const unsuppressed: (readonly Alert[])[] = []
   for (const group of groups) {

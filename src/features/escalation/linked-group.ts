@@ -75,7 +75,7 @@ function* lastNotified({ firing, messages }: LinkedAlerts, { coordinator, now }:
   const { deliveries, escalator, current } = coordinator
   const linked = messages.map(({ groupKey, receiver, integration: name, index }) => {
     const integration = { receiver, name, index }
-    return { integration, receiptOf: deliveries.receipts.of(groupKey, integration) }
+    return { integration, deliveryStatusOf: deliveries.statuses.of(groupKey, integration) }
   })
   const recipientsOf = coordinator.recipientsAt(now)
   const notified = new Map<string, Instant>()
@@ -88,8 +88,8 @@ function* lastNotified({ firing, messages }: LinkedAlerts, { coordinator, now }:
     // If a client sends an end but no start, the start equals the end.
     const start = startsAt.at <= now ? startsAt.at : 0
     const since = Math.min(start, ...waits.map(({ renotify, createdAt }) => renotify?.at ?? createdAt))
-    for (const { integration, receiptOf } of [...groups.flatMap(recipientsOf), ...linked]) {
-      const message = firingMessage(receiptOf(labels))
+    for (const { integration, deliveryStatusOf } of [...groups.flatMap(recipientsOf), ...linked]) {
+      const message = firingMessage(deliveryStatusOf(labels))
       // An earlier message was about an earlier episode.
       if (message !== undefined && (message.at ?? since) >= since)
         notified.set(integration.receiver, Math.max(message.at ?? 0, notified.get(integration.receiver) ?? 0))

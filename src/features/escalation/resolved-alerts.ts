@@ -3,7 +3,7 @@
 
 import { isoTime } from '../../api/tocsin/iso-time.ts'
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
-import { wayOfKey } from '../../model/delivery-path.ts'
+import { pathOfKey } from '../../model/delivery-path.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import { runWithinBudget } from '../../platform/event-loop/chunked.ts'
@@ -29,7 +29,7 @@ export async function findResolvedAlerts(
     await runWithinBudget(readLog(link, 'firing', sources), budget),
   ]
   const candidates = new Set(logged.flatMap(({ paged }) => [...paged].map(({ labels }) => labels.fingerprint)))
-  const groupKeys = new Set(logged.flatMap(({ messages }) => messages.map(({ groupKey }) => wayOfKey(groupKey).group)))
+  const groupKeys = new Set(logged.flatMap(({ messages }) => messages.map(({ groupKey }) => pathOfKey(groupKey).group)))
   for (const groupKey of groupKeys) {
     for (const fingerprint of history ? await notifiedAlerts(groupKey, history) : []) candidates.add(fingerprint)
   }

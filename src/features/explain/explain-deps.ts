@@ -15,7 +15,7 @@ export interface ExplainDeps extends ApiDeps, Pick<PastDeps, 'routePast'> {
   readonly history: HistoryReader | undefined
   /** What other features add. */
   readonly sections: readonly ExplanationSection[]
-  /** See `PresentState.awaitsResend`. */
+  /** See `CurrentState.awaitsResend`. */
   awaitsResend(alert: Alert): boolean
   /** See `Generation.explain`. The alert need not exist. */
   explain(labels: LabelSet, at: Instant): AlertExplanation

@@ -18,7 +18,7 @@ export function explainFeature({ api, coordinator, installed, options }: Needs):
     history,
     sections: installed.all.flatMap(({ explanation }) => explanation ?? []),
     explain: (labels, at) => coordinator.current.explain(labels, at),
-    awaitsResend: coordinator.deliveries.present.awaitsResend,
+    awaitsResend: coordinator.deliveries.currentState.awaitsResend,
     routePast: async (labels, at) => pastConfigs?.route(labels, at),
   })
   return { routes: [route] }

@@ -10,7 +10,7 @@ import type { Instant } from '../../model/time/instant.ts'
 import { findLabels, findSilences } from '../history/name-causes.ts'
 import type { HistoryReader } from '../history/searchable-history.ts'
 import type { Gap } from './history-gaps.ts'
-import { type AlertFacts, defined, hasHeard, type Outcome } from './outcome.ts'
+import { type AlertFacts, defined, hasReceived, type Outcome } from './outcome.ts'
 import type { PastRouting } from './past-configs.ts'
 import { type Episode, readEpisode } from './read-episode.ts'
 import { type RecordedOutcome, type RoutedGroup, recordedOutcomes } from './recorded-outcomes.ts'
@@ -59,7 +59,7 @@ export async function explainFromHistory(
   const outcomes = await Promise.all(rows.map((row) => withSuppression(deps, row, question)))
   // What was sent before a gap is still true in it.
   const isInGap = facts.state === 'not running' || facts.state === 'unknown'
-  return { facts, routing, outcomes: isInGap ? outcomes.filter(hasHeard).map(onlyWhatWasSent) : outcomes }
+  return { facts, routing, outcomes: isInGap ? outcomes.filter(hasReceived).map(onlyWhatWasSent) : outcomes }
 }
 
 function factsOf({ state, start, end, gaps, at, isOver }: Episode, isStored: boolean): AlertFacts {

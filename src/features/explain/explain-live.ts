@@ -71,15 +71,15 @@ async function firingOutcomes(
   if (isLater) {
     const limited = new Set(deps.config().receivers.flatMap(({ name, rateLimit }) => (rateLimit ? name : [])))
     const outcomes = groups.flatMap((group) =>
-      laterOutcomes(context, group, { at, hasRateLimit: limited.has(group.addresses[0]?.receiver ?? '') }),
+      laterOutcomes(context, group, { at, hasRateLimit: limited.has(group.destinations[0]?.receiver ?? '') }),
     )
     return { facts: { state: 'firing', assumes: 'keeps firing' }, outcomes }
   }
   const live = groups.flatMap((group) => presentOutcomes(context, group))
   const { history } = deps
-  const routed = groups.map(({ route: { receiver, id }, groupKey, addresses }) => ({
+  const routed = groups.map(({ route: { receiver, id }, groupKey, destinations }) => ({
     ...{ receiver, routeId: id, groupKey },
-    hasIntegrations: addresses[0]?.targets.length !== 0,
+    hasIntegrations: destinations[0]?.targets.length !== 0,
   }))
   const recorded = await unlessUnavailable(
     history && explainFromHistory({ ...deps, history }, { labels, at, groups: routed }),

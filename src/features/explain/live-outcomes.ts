@@ -2,10 +2,10 @@
 // decides: the receipts, the delivery loops and the forecast.
 
 import type { Accepted } from '../../alerting/delivery/delivery-status.ts'
-import type { ExplainedAddress, ExplainedGroup, ExplainedTarget } from '../../alerting/explain/explain-alert.ts'
+import type { ExplainedDestination, ExplainedGroup, ExplainedTarget } from '../../alerting/explain/explain-alert.ts'
 import type { Forecast } from '../../alerting/explain/forecast.ts'
 import { isoTime } from '../../api/tocsin/iso-time.ts'
-import { wayOfKey } from '../../model/delivery-path.ts'
+import { pathOfKey } from '../../model/delivery-path.ts'
 import type { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
@@ -20,7 +20,7 @@ export interface LiveContext extends ExplanationContext {
 }
 
 /** What one row is about. */
-interface Row extends ExplainedTarget, Pick<ExplainedAddress, 'groupKey' | 'dueAt'> {
+interface Row extends ExplainedTarget, Pick<ExplainedDestination, 'groupKey' | 'dueAt'> {
   readonly group: ExplainedGroup
 }
 
@@ -63,22 +63,24 @@ function rowsOf(
 ): readonly Outcome[] {
   const { receiver, id: routeId } = group.route
   const rows = (
-    addresses: readonly ExplainedAddress[],
+    destinations: readonly ExplainedDestination[],
     progressOf: Describe,
-    way: Partial<Outcome>,
+    path: Partial<Outcome>,
   ): readonly Outcome[] =>
-    addresses.flatMap(({ groupKey, dueAt, targets }) =>
+    destinations.flatMap(({ groupKey, dueAt, targets }) =>
       targets.flatMap((target) => {
         const { receiver, name, index } = target.integration
         const progress = progressOf({ ...target, groupKey, dueAt, group })
-        const rota = defined({ rota: wayOfKey(groupKey).rota?.name })
-        return progress === undefined ? [] : { receiver, integration: { name, index }, ...rota, ...way, ...progress }
+        const rota = defined({ rota: pathOfKey(groupKey).rota?.name })
+        return progress === undefined ? [] : { receiver, integration: { name, index }, ...rota, ...path, ...progress }
       }),
     )
-  const own = rows(group.addresses.slice(0, 1), describe.own, { routeId })
+  const own = rows(group.destinations.slice(0, 1), describe.own, { routeId })
   return [
     ...(own.length > 0 ? own : [{ receiver, routeId, state: 'no integrations' } as const]),
-    ...rows(group.addresses.slice(1), describe.fallback, { fallbackFor: group.addresses[0]?.receiver ?? receiver }),
+    ...rows(group.destinations.slice(1), describe.fallback, {
+      fallbackFor: group.destinations[0]?.receiver ?? receiver,
+    }),
     ...rows(group.steps, describe.step, { escalatedFrom: receiver }),
   ]
 }
@@ -149,7 +151,7 @@ function stepProgress(context: LiveContext, row: Row): Progress | undefined {
  * A step that has the alert already, from a message about others, has no news when it is due. Nor has one whose message
  * had no room for it.
  */
-function isAwaited({ dueAt, receipt: { state }, next }: Row): boolean {
+function isAwaited({ dueAt, status: { state }, next }: Row): boolean {
   return dueAt !== undefined && (state === 'none' || state === 'held' || next?.at === dueAt || next?.by === 'digest')
 }
 
@@ -192,33 +194,32 @@ function presentFailure(
   return activity !== undefined || result.at >= nextFlush - route.groupInterval ? result : undefined
 }
 
-function receivedProgress({ lastResult, now }: LiveContext, { receipt, integration, group, groupKey }: Row): Progress {
-  if (receipt.state === 'none') return { state: 'waiting' }
-  if (receipt.state === 'held') {
-    const result = lastResult(receipt.digestKey, integration)
+function receivedProgress({ lastResult, now }: LiveContext, { status, integration, group, groupKey }: Row): Progress {
+  if (status.state === 'none') return { state: 'waiting' }
+  if (status.state === 'held') {
+    const result = lastResult(status.digestKey, integration)
     const error = result?.result === 'sent' ? undefined : result?.error
     return {
       state: 'held',
-      at: isoTime(receipt.at),
+      at: isoTime(status.at),
       ...defined({ error }),
-      ...nextOf('digest', receipt.dueAt < now ? undefined : receipt.dueAt),
+      ...nextOf('digest', status.dueAt < now ? undefined : status.dueAt),
     }
   }
-  const isEarlier = (receipt.at ?? 0) < group.startsAt
-  if (receipt.status === 'resolved' && (!group.hasEnded || isEarlier)) return { state: 'waiting' }
-  if (receipt.isOver && (!group.hasEnded || isEarlier)) return { state: 'waiting' }
-  if (receipt.at === undefined) return { state: 'nothing new' }
+  const isEarlier = (status.at ?? 0) < group.startsAt
+  if (status.alertStatus === 'resolved' && (!group.hasEnded || isEarlier)) return { state: 'waiting' }
+  if (status.resolvedWhileSuppressed && (!group.hasEnded || isEarlier)) return { state: 'waiting' }
+  if (status.at === undefined) return { state: 'nothing new' }
   // A client that sends an end but no start gives its alert a start in the future.
-  if (isEarlier && group.startsAt <= now && receipt.state === 'named')
-    return { state: 'nothing new', cause: 'returned' }
-  const result = lastResult(receipt.digestKey ?? groupKey, integration)
-  const missing = receipt.refusal ?? (result?.result === 'sent' ? result.problem : undefined)
-  return { ...acceptedProgress(receipt, isoTime(receipt.at)), ...defined({ missing }) }
+  if (isEarlier && group.startsAt <= now && status.state === 'named') return { state: 'nothing new', cause: 'returned' }
+  const result = lastResult(status.digestKey ?? groupKey, integration)
+  const missing = status.refusal ?? (result?.result === 'sent' ? result.problem : undefined)
+  return { ...acceptedProgress(status, isoTime(status.at)), ...defined({ missing }) }
 }
 
-function acceptedProgress({ state, status, digestKey, sender }: Accepted, at: string): Progress {
+function acceptedProgress({ state, alertStatus, digestKey, sender }: Accepted, at: string): Progress {
   if (state === 'left out') return { state: 'not notified', cause: 'left out', at }
-  if (status === 'resolved') return { state: 'end notified', at }
+  if (alertStatus === 'resolved') return { state: 'end notified', at }
   return {
     state: 'notified',
     at,

@@ -1,7 +1,7 @@
 // Joins what the running server knows about an alert with what the history adds: earlier notifications, and the fate of
 // an alert that has left its groups.
 
-import { defined, hasHeard, isSameTarget, type Outcome } from './outcome.ts'
+import { defined, hasReceived, isSameTarget, type Outcome } from './outcome.ts'
 import { asRerouted } from './recorded-outcomes.ts'
 
 /**
@@ -9,7 +9,7 @@ import { asRerouted } from './recorded-outcomes.ts'
  * more.
  */
 export function mergeFiring(live: readonly Outcome[], recorded: readonly Outcome[]): readonly Outcome[] {
-  const others = recorded.filter((row) => hasHeard(row) && !live.some((each) => isSameTarget(each, row)))
+  const others = recorded.filter((row) => hasReceived(row) && !live.some((each) => isSameTarget(each, row)))
   return [
     ...live.map((row) => withRecorded(row, recorded)),
     ...others.map((row) =>
@@ -47,7 +47,8 @@ function withoutIntegration({ integration: _, ...row }: Outcome): Outcome {
 function withRecorded(row: Outcome, recorded: readonly Outcome[]): Outcome {
   // After a reload, a route may have the id that another one had.
   const same = recorded.filter((each) => isSameTarget(each, row))
-  const found = same.find(hasHeard) ?? same[0] ?? recorded.find((each) => isSameTarget(each, withoutIntegration(row)))
+  const found =
+    same.find(hasReceived) ?? same[0] ?? recorded.find((each) => isSameTarget(each, withoutIntegration(row)))
   if (found === undefined) return row
   if (row.cause === 'left out' && found.notifiedAt !== undefined)
     return { ...found, ...defined({ routeId: row.routeId }) }

@@ -24,7 +24,7 @@ export function isSameTarget(one: Outcome, other: Outcome): boolean {
 }
 
 /** Whether the integration has heard of the alert. */
-export function hasHeard({ state, notifiedAt }: Outcome): boolean {
+export function hasReceived({ state, notifiedAt }: Outcome): boolean {
   return notifiedAt !== undefined || state === 'end notified'
 }
 

@@ -65,7 +65,7 @@ export async function readEpisode(history: HistoryReader, question: Question): P
   return {
     ...{ at, start, end, hasArrivedEnded, decisions, gaps, isOver },
     state: end !== undefined ? 'ended' : hasFired ? 'firing' : await absentOrUnknown(history, at),
-    completeUntil: from === undefined || pages.some(({ next }) => next) ? 0 : Math.min(...gaps.map(startOfDoubt)),
+    completeUntil: from === undefined || pages.some(({ next }) => next) ? 0 : Math.min(...gaps.map(startOfUncertainty)),
     mayLackAttempts: near.some(({ cause, to }) => cause === 'killed' && to > at),
   }
 }
@@ -80,7 +80,7 @@ async function readAll(history: HistoryReader, query: HistoryQuery): Promise<His
 }
 
 /** Entries are written in order, so one from before a kill shows that the earlier ones were written. */
-function startOfDoubt({ cause, from = 0, to, hidesNotifications }: Gap): Instant {
+function startOfUncertainty({ cause, from = 0, to, hidesNotifications }: Gap): Instant {
   return hidesNotifications ? (cause === 'killed' ? to : from) : Number.POSITIVE_INFINITY
 }
 

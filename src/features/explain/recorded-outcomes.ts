@@ -1,10 +1,10 @@
 // What had become of an alert at each integration, according to the history. The functions are pure.
 
-import { fallbackFor, wayOfKey } from '../../model/delivery-path.ts'
+import { fallbackFor, pathOfKey } from '../../model/delivery-path.ts'
 import { parseIntegrationName } from '../../model/integration-name.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { StoredEntry } from '../history/history-entry.ts'
-import { defined, hasHeard, type Outcome } from './outcome.ts'
+import { defined, hasReceived, type Outcome } from './outcome.ts'
 import type { Episode } from './read-episode.ts'
 import { isDigestKey, type RecordedProgress, recordedProgress } from './recorded-progress.ts'
 
@@ -41,12 +41,13 @@ export function recordedOutcomes(
   const detourOf = (entry: StoredEntry): Detour => {
     const { receiver, groupKey } = entry
     // A digest has a key of its own. Without a route to its receiver, the alert has taken the way on which it was held.
-    const isHeldFromDetour = isDigestKey(groupKey) && !groups?.some((group) => group.receiver === receiver)
+    const isHeldFromIndirectPath = isDigestKey(groupKey) && !groups?.some((group) => group.receiver === receiver)
     const held =
-      isHeldFromDetour && entries.findLast((each) => each.kind === 'notification held' && each.receiver === receiver)
-    const way = wayOfKey((held || entry).groupKey)
-    const [rota, failed] = [way.rota?.name, fallbackFor(way)]
-    return defined(failed === undefined ? { rota, escalatedFrom: way.step?.from } : { rota, fallbackFor: failed })
+      isHeldFromIndirectPath &&
+      entries.findLast((each) => each.kind === 'notification held' && each.receiver === receiver)
+    const path = pathOfKey((held || entry).groupKey)
+    const [rota, failed] = [path.rota?.name, fallbackFor(path)]
+    return defined(failed === undefined ? { rota, escalatedFrom: path.step?.from } : { rota, fallbackFor: failed })
   }
   const byDetour = Map.groupBy(entries, (entry) => JSON.stringify(detourOf(entry)))
   const own = byDetour.get('{}') ?? []
@@ -60,7 +61,7 @@ export function recordedOutcomes(
     )
     const ofGroup = own.filter((entry) => entry.receiver === receiver && !otherKeys?.includes(entry.groupKey ?? ''))
     const ofMembers = (byDetour.get(JSON.stringify({ rota: receiver })) ?? []).filter(
-      (entry) => !otherKeys?.includes(wayOfKey(entry.groupKey).group),
+      (entry) => !otherKeys?.includes(pathOfKey(entry.groupKey).group),
     )
     if (ofMembers.length === 0) return rowsOf(receiver, ofGroup, circumstances).map((row) => ({ ...row, routeId }))
     // What has happened to the group of a rota, such as a silence, concerns the member who was the last to come on
@@ -92,21 +93,23 @@ export function recordedOutcomes(
   return [
     ...routed,
     ...detours.filter(
-      (row) => hasHeard(row) || row.cause === 'left out' || ['failing', 'sending', 'held'].includes(row.state),
+      (row) => hasReceived(row) || row.cause === 'left out' || ['failing', 'sending', 'held'].includes(row.state),
     ),
-    ...(groups === undefined ? others : others.filter(hasHeard).map((row) => (wasRouted(row) ? asRerouted(row) : row))),
+    ...(groups === undefined
+      ? others
+      : others.filter(hasReceived).map((row) => (wasRouted(row) ? asRerouted(row) : row))),
   ]
 }
 
 /** Returns the row of an integration that has heard of the alert, and to which no route leads it any more. */
 export function asRerouted({ receiver, integration, state, at, notifiedAt, sender }: Outcome): Outcome {
-  const heard = state === 'end notified' ? { state, at } : { state: 'notified' as const, at: notifiedAt }
+  const received = state === 'end notified' ? { state, at } : { state: 'notified' as const, at: notifiedAt }
   return {
     receiver,
-    state: heard.state,
+    state: received.state,
     // A reload after the end of the alert may have added a route that has sent only the end.
     ...(notifiedAt !== undefined && { cause: 'rerouted' }),
-    ...defined({ integration, at: heard.at, notifiedAt, sender }),
+    ...defined({ integration, at: received.at, notifiedAt, sender }),
   }
 }
 

@@ -1,7 +1,7 @@
 // How far an alert had come at one integration, according to its entries in the history. The functions are pure.
 
 import { isoTime } from '../../api/tocsin/iso-time.ts'
-import { wayOfKey } from '../../model/delivery-path.ts'
+import { pathOfKey } from '../../model/delivery-path.ts'
 import type { HistoryKind, StoredEntry } from '../history/history-entry.ts'
 import { defined, type Progress } from './outcome.ts'
 import type { Episode } from './read-episode.ts'
@@ -111,5 +111,5 @@ function obstacleIn(entry: Decision, { at }: Episode): RecordedProgress | undefi
 
 /** Whether an entry of the history is about a digest. */
 export function isDigestKey(groupKey: string | undefined): boolean {
-  return wayOfKey(groupKey).kind === 'digest'
+  return pathOfKey(groupKey).kind === 'digest'
 }

@@ -1,7 +1,7 @@
 // The parts of an explanation in the format of Tocsin's own API.
 
 import type {
-  ExplainedAddress,
+  ExplainedDestination,
   ExplainedGroup,
   ExplainedSuppression,
   ExplainedTarget,
@@ -33,7 +33,7 @@ export function wireTrace({ route, result, mismatch, routes }: RouteTrace): Wire
 /** Returns all facts about a group of the alert. */
 export function wireGroup(context: ExplanationContext, group: ExplainedGroup): Omit<WireExplainedGroup, 'summary'> {
   const { route, groupKey, labels, nextFlush, hasEnded, suppressions } = group
-  const [own, ...fallbacks] = group.addresses
+  const [own, ...fallbacks] = group.destinations
   return {
     receiver: route.receiver,
     routeId: route.id,
@@ -98,7 +98,7 @@ function wireIntegration(
   }
 }
 
-function wireFallback(context: ExplanationContext, { receiver, groupKey, dueAt, targets }: ExplainedAddress) {
+function wireFallback(context: ExplanationContext, { receiver, groupKey, dueAt, targets }: ExplainedDestination) {
   return {
     receiver,
     ...(dueAt !== undefined && { dueAt: isoTime(dueAt) }),

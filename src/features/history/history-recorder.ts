@@ -153,8 +153,8 @@ export class HistoryRecorder implements AsyncDisposable {
 
   #sent(event: EventOf<'notification sent' | 'remainder sent'>): void {
     const { notification, reason, attempts, took, insteadOf, problem, leftOut } = event
-    const { way } = notification
-    const failed = fallbackFor(way)
+    const { path } = notification
+    const failed = fallbackFor(path)
     const alerts = leftOut.length === 0 ? event.alerts : [...new Set(event.alerts).difference(new Set(leftOut))]
     const ended = endedAmong(alerts)
     const details = {
@@ -166,7 +166,7 @@ export class HistoryRecorder implements AsyncDisposable {
     const fields = {
       groupKey: notification.groupKey,
       ...integrationFields(event.integration),
-      alerts: isFromOutbox(way) ? alerts.map(withLabels) : referencesTo(alerts),
+      alerts: isFromOutbox(path) ? alerts.map(withLabels) : referencesTo(alerts),
       details,
     }
     this.#recordWithPayload('notification sent', fields, event.payload)
@@ -292,7 +292,7 @@ export class HistoryRecorder implements AsyncDisposable {
       const ended =
         isUnsent &&
         endedUnsent[
-          notification.flush === 1 && notification.way.step === undefined && !isFromOutbox(notification.way)
+          notification.flush === 1 && notification.path.step === undefined && !isFromOutbox(notification.path)
             ? 'first'
             : 'later'
         ]

@@ -17,7 +17,7 @@ import {
 } from '../../api/tocsin/tocsin-route.ts'
 import { alertParameters, parseFilter } from '../../api/v2/matcher-parameters.ts'
 import * as w from '../../api/wire.ts'
-import { wayOfKey } from '../../model/delivery-path.ts'
+import { pathOfKey } from '../../model/delivery-path.ts'
 import { type Duration, day, minute, second } from '../../model/time/instant.ts'
 import { idBaseOf } from './entry-ids.ts'
 import type { HistoryPage, HistoryPosition, HistoryQuery, StoredEntry } from './history-entry.ts'
@@ -288,7 +288,7 @@ async function summarize(
 /** Returns an entry in the format of the API. */
 export function wireEntry(entry: StoredEntry): WireHistoryEntry {
   const { id, at, until, times, integration, details, hasPayload, ...fields } = entry
-  const escalatedFrom = wayOfKey(entry.groupKey).step?.from
+  const escalatedFrom = pathOfKey(entry.groupKey).step?.from
   const wire = {
     id,
     at: isoTime(at),

@@ -24,14 +24,16 @@ export function recordReceivedNotifications(queue: Pick<HistoryQueue, 'add'>, so
     const { at, groupKey, receiver, integration: name, index, sender } = entry
     const last = new LastNotification(entry)
     const isCorrection =
-      known && at - known.at <= maxCorrections && (last.hasOver || (last.hold && new LastNotification(known).hold))
+      known &&
+      at - known.at <= maxCorrections &&
+      (last.anyResolvedWhileSuppressed || (last.hold && new LastNotification(known).hold))
     if (at < startedAt || isCorrection) return
     const integration = { receiver, name, index }
-    const receiptOf = sources.coordinator.deliveries.receipts.of(groupKey, integration)
+    const deliveryStatusOf = sources.coordinator.deliveries.statuses.of(groupKey, integration)
     const received = candidatesFor(last, sources).flatMap((labels) => {
-      const receipt = receiptOf(labels)
+      const status = deliveryStatusOf(labels)
       // Other receipts are about earlier messages, or about the digest.
-      return receipt.state !== 'none' && receipt.at === at ? { fingerprint: labels.fingerprint, ...receipt } : []
+      return status.state !== 'none' && status.at === at ? { fingerprint: labels.fingerprint, ...status } : []
     })
     for (const [state, own] of Map.groupBy(received, (each) => each.state)) {
       const [first] = own
@@ -42,7 +44,7 @@ export function recordReceivedNotifications(queue: Pick<HistoryQueue, 'add'>, so
         details: {
           isSentByOther: true,
           by: sender === undefined ? [] : [sender],
-          ended: own.flatMap(({ status, fingerprint }) => (status === 'resolved' ? fingerprint : [])),
+          ended: own.flatMap(({ alertStatus, fingerprint }) => (alertStatus === 'resolved' ? fingerprint : [])),
           ...(!last.has('firing') && { reason: 'all alerts resolved' }),
           ...(first?.state === 'held' && { dueAt: timestampOf(first.dueAt).text }),
         },
@@ -55,10 +57,10 @@ const kinds = { named: 'notification sent', 'left out': 'alerts left out', held:
 
 /** Returns the alerts of this instance that an entry may list. The entry of a group has only their hashes. */
 function candidatesFor(last: LastNotification, { alerts, coordinator }: Sources): readonly LabelSet[] {
-  const { way } = last
+  const { path } = last
   const found =
-    way.kind === 'digest'
+    path.kind === 'digest'
       ? last.digestFingerprints.flatMap((fingerprint) => alerts.find(fingerprint) ?? [])
-      : coordinator.current.dispatcher.groupsWithKey(way.group).flatMap((group) => [...group.alerts])
+      : coordinator.current.dispatcher.groupsWithKey(path.group).flatMap((group) => [...group.alerts])
   return [...new Map(found.map(({ labels }) => [labels.fingerprint, labels])).values()]
 }

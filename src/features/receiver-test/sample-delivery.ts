@@ -1,7 +1,7 @@
 // The notification that the test of a receiver sends.
 
 import type { Alert, AlertStatus } from '../../model/alert.ts'
-import { directWay } from '../../model/delivery-path.ts'
+import { directPath } from '../../model/delivery-path.ts'
 import { alertNameLabel, LabelSet } from '../../model/labels/label-set.ts'
 import type { Delivery } from '../../model/notification.ts'
 import { hour, type Instant, minute, zeroTimestamp } from '../../model/time/instant.ts'
@@ -39,7 +39,7 @@ export function sampleDelivery({ id, receiver, labels, annotations, now }: Sampl
       routeId: '',
       routeLabels: LabelSet.empty,
       receiver,
-      way: directWay(groupKey),
+      path: directPath(groupKey),
       repeatInterval: hour,
       notifyResolvedWhenMuted: false,
       muteTimeIntervals: [],

@@ -80,11 +80,11 @@ export function simulatedIntegration(
     index,
     sendResolved,
     async send(delivery, signal) {
-      const { receiver, way } = delivery.notification
+      const { receiver, path } = delivery.notification
       const attempt = {
         at: context.clock.now(),
         receiver,
-        rota: way.fallbacks.length === 0 ? way.rota?.name : undefined,
+        rota: path.fallbacks.length === 0 ? path.rota?.name : undefined,
         integration,
       }
       const status = outage?.(attempt)

@@ -194,9 +194,9 @@ export class SimulatedServer {
         ? {
             ...group,
             hasEnded,
-            addresses: group.addresses.map((address) => ({
-              ...address,
-              targets: address.targets.map((each) => ({ ...each, next: undefined })),
+            destinations: group.destinations.map((destination) => ({
+              ...destination,
+              targets: destination.targets.map((each) => ({ ...each, next: undefined })),
             })),
           }
         : group,

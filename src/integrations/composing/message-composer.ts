@@ -176,7 +176,7 @@ export class MessageComposer implements Composer {
       {
         ...(signal && { signal }),
         maxTime: maxComposeTime,
-        party: delivery.notification.receiver,
+        queueKey: delivery.notification.receiver,
         isLarge: sizeOfAlerts(alerts, maxOrdinarySize) > maxOrdinarySize,
         onCall,
       },

@@ -87,7 +87,7 @@ export function payloadOf(
         ...notification,
         alerts: all,
         // The labels of a route are rendered for a notification that has no way yet.
-        kind: notification.way?.kind ?? 'group',
+        kind: notification.path?.kind ?? 'group',
         reason,
         externalURL,
         acknowledgeURL,

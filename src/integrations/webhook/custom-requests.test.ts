@@ -180,7 +180,7 @@ test('a value from the environment is neither in the recorded payload nor in an 
     clock: new ManualClock(),
     buildIntegration: (entry, context) => buildIntegration(entry, { ...bareContext, ...context, network }),
     runComposeJob: undefined,
-    owedReceivers: [],
+    receiversWithIncidents: [],
     externalURL: () => '',
   })
   const result = await receivers.get('a')?.[0]?.send(defaultDelivery, new AbortController().signal)

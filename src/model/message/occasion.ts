@@ -1,7 +1,7 @@
 // Says why a message has come, where its alerts alone do not. The function is pure.
 
 import type { Alert } from '../alert.ts'
-import type { Way } from '../delivery-path.ts'
+import type { DeliveryPath } from '../delivery-path.ts'
 import type { NotificationReason, Renotification } from '../notification.ts'
 import { formatDuration } from '../time/duration.ts'
 import type { Duration } from '../time/instant.ts'
@@ -14,7 +14,7 @@ export interface Occasion {
 }
 
 export interface Circumstances {
-  readonly kind: Way['kind']
+  readonly kind: DeliveryPath['kind']
   readonly reason: string
   readonly renotify?: Renotification | undefined
   readonly acknowledgedNote?: string | undefined

@@ -4,7 +4,7 @@
 
 import type { Location } from '../../formats/go/time/location.ts'
 import { type Alert, type AlertStatus, hasExpired } from '../alert.ts'
-import type { Way } from '../delivery-path.ts'
+import type { DeliveryPath } from '../delivery-path.ts'
 import { alertNameLabel, commonTo, LabelSet } from '../labels/label-set.ts'
 import { isNoticeAlert } from '../notice.ts'
 import { levelOf, type Severity, severityRank } from '../severity.ts'
@@ -27,7 +27,7 @@ export interface MessageAlert {
 /** The notification that an outline is made of. */
 export interface OutlineSource extends Pick<Circumstances, 'renotify' | 'acknowledgedNote' | 'acknowledgedUntil'> {
   readonly alerts: readonly MessageAlert[]
-  readonly kind: Way['kind']
+  readonly kind: DeliveryPath['kind']
   readonly reason: string
   readonly receiver: string
   readonly groupLabels: LabelSet

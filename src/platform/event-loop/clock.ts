@@ -2,7 +2,7 @@
 
 import { performance as nodePerformance } from 'node:perf_hooks'
 import type { Duration, Instant } from '../../model/time/instant.ts'
-import type { Party } from './fair-queue.ts'
+import type { QueueKey } from './fair-queue.ts'
 import { type Timer, TimerQueue } from './timer-queue.ts'
 
 export type { Timer } from './timer-queue.ts'
@@ -12,9 +12,9 @@ export interface Clock {
   now(): Instant
   /**
    * Runs `task` once at `when`, or in the next event loop iteration when `when` is past. `when` may be years away.
-   * @param party whose work the task is. If more tasks are due than can run at once, the parties take turns.
+   * @param queueKey whose work the task is. If more tasks are due than can run at once, the parties take turns.
    */
-  at(when: Instant, task: () => void, party?: Party): Timer
+  at(when: Instant, task: () => void, queueKey?: QueueKey): Timer
   /**
    * Registers a listener for steps of the wall clock. A step occurs when someone sets the clock, or when the machine
    * sleeps. The listener runs before any other code reads the new time. Its parameter is the step in milliseconds,
@@ -94,8 +94,8 @@ export class SystemClock implements Clock {
     return wall
   }
 
-  at(when: Instant, task: () => void, party?: Party): Timer {
-    return this.#timers.set(this.#source.monotonic() + when - this.now(), task, party)
+  at(when: Instant, task: () => void, queueKey?: QueueKey): Timer {
+    return this.#timers.set(this.#source.monotonic() + when - this.now(), task, queueKey)
   }
 
   onStep(listener: (by: Duration) => void): void {
@@ -174,8 +174,8 @@ export function utilizationMeter(): () => number {
  * Resolves after `time`, and after the timers of the same party that are due by then. Never resolves if the clock is
  * closed during the pause.
  */
-export function pause(clock: Clock, time: Duration, party?: Party): Promise<void> {
-  return new Promise((resolve) => clock.at(clock.now() + time, resolve, party))
+export function pause(clock: Clock, time: Duration, queueKey?: QueueKey): Promise<void> {
+  return new Promise((resolve) => clock.at(clock.now() + time, resolve, queueKey))
 }
 
 /** Runs `work` with a signal that aborts after `timeout`, with a TimeoutError that has this message. */

@@ -2,7 +2,7 @@
 // receiver's storm must not delay the page of another, so the receivers take turns.
 
 /** Whose work an item is: the name of a receiver. All other work shares `undefined`. */
-export type Party = string | undefined
+export type QueueKey = string | undefined
 
 interface Link<T> {
   readonly item: T
@@ -11,7 +11,7 @@ interface Link<T> {
 
 /** The items of one party, from the oldest to the newest. */
 interface Line<T> {
-  readonly party: Party
+  readonly queueKey: QueueKey
   first: Link<T>
   last: Link<T>
 }
@@ -19,16 +19,16 @@ interface Line<T> {
 /** A round-robin queue. The items of one party keep their order. */
 export class FairQueue<T> {
   /** In the order of their turns. A party without items has no line. */
-  readonly #lines = new Map<Party, Line<T>>()
+  readonly #lines = new Map<QueueKey, Line<T>>()
 
   get isEmpty(): boolean {
     return this.#lines.size === 0
   }
 
-  add(item: T, party: Party): void {
+  add(item: T, queueKey: QueueKey): void {
     const link: Link<T> = { item, next: undefined }
-    const line = this.#lines.get(party)
-    if (line === undefined) this.#lines.set(party, { party, first: link, last: link })
+    const line = this.#lines.get(queueKey)
+    if (line === undefined) this.#lines.set(queueKey, { queueKey, first: link, last: link })
     else {
       line.last.next = link
       line.last = link
@@ -36,21 +36,21 @@ export class FairQueue<T> {
   }
 
   /** Lets all other parties go before this one. */
-  moveToBack(party: Party): void {
-    const line = this.#lines.get(party)
-    if (line !== undefined && this.#lines.delete(party)) this.#lines.set(party, line)
+  moveToBack(queueKey: QueueKey): void {
+    const line = this.#lines.get(queueKey)
+    if (line !== undefined && this.#lines.delete(queueKey)) this.#lines.set(queueKey, line)
   }
 
   /** Removes and returns the oldest item of the party whose turn it is. Undefined if there is none. */
   take(): T | undefined {
     const line = this.#lines.values().next().value
     if (line === undefined) return undefined
-    const { first, party } = line
+    const { first, queueKey } = line
     // A party with further items goes to the back.
-    if (first.next === undefined || this.#lines.size > 1) this.#lines.delete(party)
+    if (first.next === undefined || this.#lines.size > 1) this.#lines.delete(queueKey)
     if (first.next !== undefined) {
       line.first = first.next
-      this.#lines.set(party, line)
+      this.#lines.set(queueKey, line)
     }
     // Otherwise, one link in the old generation of the heap would keep all later ones alive until the next full
     // collection.

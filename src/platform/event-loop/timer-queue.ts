@@ -4,7 +4,7 @@
 
 import type { Duration } from '../../model/time/instant.ts'
 import { budgets } from './budgets.ts'
-import { FairQueue, type Party } from './fair-queue.ts'
+import { FairQueue, type QueueKey } from './fair-queue.ts'
 import { runInNextIteration } from './next-iteration.ts'
 
 /** A timer that was set. `cancel` does nothing when the timer has already run or was already cancelled. */
@@ -43,14 +43,14 @@ export class TimerQueue {
    * Runs `task` once at `due`, a time of the monotonic clock. If `due` is past, `task` runs in the next event loop
    * iteration.
    */
-  set(due: Duration, task: () => void, party?: Party): Timer {
+  set(due: Duration, task: () => void, queueKey?: QueueKey): Timer {
     const now = this.#monotonic()
     const timer = new QueuedTimer(this.#remove, {
       // Math.max would let NaN into the heap, which would then lose its order.
       due: due > now ? due : now,
       order: ++this.#lastOrder,
       task,
-      party,
+      queueKey,
     })
     this.#timers.add(timer)
     if (timer.due < this.#wakeUpAt) this.#sleepUntil(timer.due)
@@ -85,7 +85,7 @@ export class TimerQueue {
         const timer = this.#timers.first
         if (timer === undefined || timer.due > start) break
         this.#timers.delete(timer)
-        this.#due.add(timer, timer.party)
+        this.#due.add(timer, timer.queueKey)
       }
       do this.#due.take()?.task?.()
       while (!this.#due.isEmpty && this.#monotonic() - start < budgets.timers)
@@ -100,7 +100,7 @@ class QueuedTimer implements Timer {
   readonly due: Duration
   /** Decides between timers that are due at the same time. */
   readonly order: number
-  readonly party: Party
+  readonly queueKey: QueueKey
   /** Undefined once the timer is cancelled. */
   task: (() => void) | undefined
   /** Its index in the heap, or -1 once it has left the heap. */
@@ -109,13 +109,13 @@ class QueuedTimer implements Timer {
 
   constructor(
     remove: (timer: QueuedTimer) => void,
-    { due, order, task, party }: Pick<QueuedTimer, 'due' | 'order' | 'task' | 'party'>,
+    { due, order, task, queueKey }: Pick<QueuedTimer, 'due' | 'order' | 'task' | 'queueKey'>,
   ) {
     this.#remove = remove
     this.due = due
     this.order = order
     this.task = task
-    this.party = party
+    this.queueKey = queueKey
   }
 
   cancel(): void {

@@ -58,7 +58,7 @@ test.each<Case>([
     if (refused && resentAt)
       clock.at(
         start + resentAt * minute,
-        () => void coordinator.deliveries.redeliver({ integration, ...refused, owed: () => [], onAttempt() {} }),
+        () => void coordinator.deliveries.redeliver({ integration, ...refused, unsent: () => [], onAttempt() {} }),
       )
   })
   for (const { at = 0, ...notice } of notices) {

@@ -26,9 +26,10 @@ export function notificationReason(input: DedupInput): NotificationReason | unde
   // The group's own incident can be open although the entry lists no firing alert: a digest may report the last
   // resolution, but cannot close the incident.
   const isOpen = last.has('firing') || last.hold?.hasIncident
-  const hasReturned = last.hasOver && firing.some(({ labels }) => last.isOver(labels))
+  const hasReturned =
+    last.anyResolvedWhileSuppressed && firing.some(({ labels }) => last.resolvedWhileSuppressed(labels))
   // A first notification begins a new message or thread. An edit of the last outage's message would wake no one.
-  if (hasReturned) return last.isAllOver ? 'first notification' : 'new alerts added'
+  if (hasReturned) return last.allResolvedWhileSuppressed ? 'first notification' : 'new alerts added'
   if (!last.listsAll(firing, 'firing')) return isOpen ? 'new alerts added' : 'first notification'
   // This reason applies even with `send_resolved: false`, because the notification log must record that no alert is
   // firing any more.

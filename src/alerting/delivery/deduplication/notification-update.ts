@@ -47,21 +47,21 @@ interface UpdateContext {
    * For the resend of a dead letter: the fingerprints of the alerts that the message must name, even if they have
    * resolved.
    */
-  readonly owed?: readonly string[] | undefined
+  readonly unsent?: readonly string[] | undefined
 }
 
 /** Returns what an integration has to be notified of, or undefined if it has already been notified of everything. */
 export function findUpdate(notification: Notification, context: UpdateContext): NotificationUpdate | undefined {
-  const { last, sendResolved, isAcknowledged, owed } = context
-  const { groupKey, now, way, renotify } = notification
+  const { last, sendResolved, isAcknowledged, unsent } = context
+  const { groupKey, now, path, renotify } = notification
   const alerts = alertsFor(last, notification)
   const firing = alerts.filter((alert) => !isResolvedAt(alert, now))
   const allResolved = firing.length === alerts.length ? [] : alerts.filter((alert) => isResolvedAt(alert, now))
-  const isOwedAlert = ({ labels }: Alert): boolean => owed?.includes(labels.fingerprint) === true
+  const isOwedAlert = ({ labels }: Alert): boolean => unsent?.includes(labels.fingerprint) === true
   // In the resolution of a digest, every resolved alert is news, whatever the entry lists: `OpenDigests` includes only
   // resolutions that are owed.
   const isNews = (alert: Alert): boolean =>
-    isOwedAlert(alert) || way.kind === 'digest resolution' || !last?.postdates(alert)
+    isOwedAlert(alert) || path.kind === 'digest resolution' || !last?.postdates(alert)
   const resolved = allResolved.filter(isNews)
   if (firing.length + resolved.length === 0) return undefined
 
@@ -79,8 +79,8 @@ export function findUpdate(notification: Notification, context: UpdateContext): 
   const sent = sendResolved ? resolved : []
   const isOwed =
     last === undefined
-      ? (way.kind === 'digest' || owed !== undefined) && firing.length + sent.length > 0
-      : owed !== undefined && [...paging, ...sent].some(isOwedAlert)
+      ? (path.kind === 'digest' || unsent !== undefined) && firing.length + sent.length > 0
+      : unsent !== undefined && [...paging, ...sent].some(isOwedAlert)
   const reason = news ?? (isOwed ? reasonForOwed(firing, resolved) : undefined)
   if (reason === undefined) return undefined
   const isFirst = reason === 'first notification'
@@ -92,8 +92,8 @@ export function findUpdate(notification: Notification, context: UpdateContext): 
     ...((reason === 'new alerts added' || notification.repeated) && { added: addedAlerts(firing, notification, last) }),
     alerts: sent.length === 0 ? firing : alerts.filter((alert) => !isResolvedAt(alert, now) || isNews(alert)),
     // Another alert's outage is new too, and must not only edit the message about one that is over.
-    previous: isFirst || (last?.isAllOver && firing.length > 0) ? undefined : last?.ownData,
-    hasIncident: (!isFirst || last?.isAllOver === true) && last?.hold?.hasIncident !== false,
+    previous: isFirst || (last?.allResolvedWhileSuppressed && firing.length > 0) ? undefined : last?.ownData,
+    hasIncident: (!isFirst || last?.allResolvedWhileSuppressed === true) && last?.hold?.hasIncident !== false,
     lastNotified: last?.at,
     ...identitiesOf(groupKey, firing, logged),
   }
@@ -107,7 +107,7 @@ export function awaitsLastResolution(
   notification: Notification,
   { isAcknowledged }: Pick<UpdateContext, 'isAcknowledged'>,
 ): boolean {
-  return notification.way.step !== undefined && (isAcknowledged || dueAlerts(notification).length === 0)
+  return notification.path.step !== undefined && (isAcknowledged || dueAlerts(notification).length === 0)
 }
 
 /** Returns the firing alerts of a notification. Leaves out those that are not due. */
@@ -125,7 +125,8 @@ export function alertsFor(last: LastNotification | undefined, notification: Noti
   if (!notification.notDue?.length) return alerts
   const notDue = new Set(notification.notDue)
   const isOwed = (alert: Alert) =>
-    (last?.statusOf(alert.labels) === 'firing' && (isResolvedAt(alert, now) || !last.isOver(alert.labels))) ||
+    (last?.statusOf(alert.labels) === 'firing' &&
+      (isResolvedAt(alert, now) || !last.resolvedWhileSuppressed(alert.labels))) ||
     last?.needsResolution(alert, now)
   return alerts.filter((alert) => !notDue.has(alert.labels.fingerprint) || isOwed(alert))
 }
@@ -159,12 +160,13 @@ export function isOutdatedBy(last: LastNotification | undefined, notification: N
  */
 function addedAlerts(
   firing: readonly Alert[],
-  { repeated, way }: Notification,
+  { repeated, path }: Notification,
   last: LastNotification | undefined,
 ): ReadonlySet<string> {
-  const known = new Set(way.fallbacks.length === 0 ? repeated : [])
+  const known = new Set(path.fallbacks.length === 0 ? repeated : [])
   const unlisted = firing.filter(
-    ({ labels }) => (last?.statusOf(labels) !== 'firing' || last.isOver(labels)) && !known.has(labels.fingerprint),
+    ({ labels }) =>
+      (last?.statusOf(labels) !== 'firing' || last.resolvedWhileSuppressed(labels)) && !known.has(labels.fingerprint),
   )
   const added = unlisted.length > 0 ? unlisted : firing.filter(({ startsAt }) => last && startsAt.at > last.at)
   return new Set(added.map(({ labels }) => labels.fingerprint))

@@ -1,22 +1,29 @@
 import { expect, test } from 'vitest'
 import { deliveredAlert, notificationWith } from '../../../../test/support/delivery.ts'
-import { directWay } from '../../../model/delivery-path.ts'
+import { directPath } from '../../../model/delivery-path.ts'
 import type { Notification } from '../../../model/notification.ts'
 import { hour, minute } from '../../../model/time/instant.ts'
 import type { NotificationUpdate } from '../deduplication/notification-update.ts'
-import type { Receipt } from '../delivery-status.ts'
+import type { DeliveryStatus } from '../delivery-status.ts'
 import { type Admission, admissionOf, type WindowFacts } from './admission.ts'
 
 const now = 2 * minute
 const [free, counted] = [{ kind: 'free' }, { kind: 'counted' }] as const
 const heldUntil = (minutes: number) => ({ kind: 'held', dueAt: minutes * minute }) as const
 const stepIn = (minutes: number) => ({ nextStep: { at: now + minutes * minute, after: 10 * minute } })
-const atStep = { way: { ...directWay('{}:{}'), step: { from: 'team', id: 'lead' } } }
+const atStep = { path: { ...directPath('{}:{}'), step: { from: 'team', id: 'lead' } } }
 const digest = { digestOf: { receiver: 'team', name: 'webhook', index: 0 } }
 const closing = { reason: 'all alerts resolved' } as const
 const repeat = { reason: 'repeat interval elapsed', lastNotified: minute } as const
-const named: Receipt = { state: 'named', status: 'firing', at: 0 }
-const waiting: Receipt = { state: 'held', status: 'firing', at: 0, dueAt: hour, digestKey: '', earlier: undefined }
+const named: DeliveryStatus = { state: 'named', alertStatus: 'firing', at: 0 }
+const waiting: DeliveryStatus = {
+  state: 'held',
+  alertStatus: 'firing',
+  at: 0,
+  dueAt: hour,
+  digestKey: '',
+  earlier: undefined,
+}
 const acknowledgementEnded = (at: number) =>
   ({ ...stepIn(10), renotify: { at, reason: 'acknowledgement ended' } }) as const
 
@@ -24,7 +31,7 @@ const cases: readonly [string, Partial<NotificationUpdate>, Partial<Notification
   [
     ['a page while there is room', {}, {}, { isFull: false }, counted],
     ['a page in a full window', {}, {}, {}, heldUntil(60)],
-    ['a retry of a page that has a place', {}, {}, { hasPlace: true }, free],
+    ['a retry of a page that has a place', {}, {}, { isCounted: true }, free],
     ['an update that only changes the log', { alerts: [] }, {}, {}, free],
     ['a digest', {}, digest, {}, free],
     ["the resolution of a group's own incident", { ...closing, hasIncident: true }, {}, {}, free],
@@ -32,14 +39,14 @@ const cases: readonly [string, Partial<NotificationUpdate>, Partial<Notification
     ['a page on a route that escalates', {}, stepIn(10), {}, heldUntil(5)],
     ['a page whose step is due before the digest', {}, stepIn(3), {}, counted],
     ['a repeat whose step is due before the digest', repeat, stepIn(3), {}, heldUntil(5)],
-    ['the same with an alert that is still held', repeat, stepIn(3), { receipts: () => [waiting] }, counted],
+    ['the same with an alert that is still held', repeat, stepIn(3), { statuses: () => [waiting] }, counted],
     ['a page after an acknowledgement', { lastNotified: minute }, acknowledgementEnded(now), {}, counted],
     ['a later page', { lastNotified: minute }, acknowledgementEnded(1), {}, heldUntil(5)],
     [
       'a resolution of what a step never got, while there is room',
       closing,
       atStep,
-      { isFull: false, receipts: () => [waiting] },
+      { isFull: false, statuses: () => [waiting] },
       heldUntil(60),
     ],
     ['a resolution of what a step has', closing, atStep, { isFull: false }, counted],
@@ -52,7 +59,7 @@ test.each(cases)('%s', (_, update, notification, window, expected) => {
     hasIncident: false,
     lastNotified: undefined,
   } as const
-  const full = { per: hour, isFull: true, hasPlace: false, receipts: () => [named] }
+  const full = { per: hour, isFull: true, isCounted: false, statuses: () => [named] }
   expect(
     admissionOf({ ...page, ...update }, notificationWith({ now, ...notification }), { ...full, ...window }),
   ).toEqual(expected)

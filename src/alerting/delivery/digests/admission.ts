@@ -3,7 +3,7 @@
 import type { Notification, NotificationReason } from '../../../model/notification.ts'
 import type { Duration, Instant } from '../../../model/time/instant.ts'
 import type { NotificationUpdate } from '../deduplication/notification-update.ts'
-import { awaitsFirstAttempt, firingMessage, type Receipt } from '../delivery-status.ts'
+import { awaitsFirstAttempt, type DeliveryStatus, firingMessage } from '../delivery-status.ts'
 
 export type Admission =
   /** The notification is sent, and does not count towards the limit of the window. */
@@ -13,15 +13,15 @@ export type Admission =
   | { readonly kind: 'held'; readonly dueAt: Instant }
 
 type Update = Pick<NotificationUpdate, 'alerts' | 'reason' | 'hasIncident' | 'lastNotified'>
-type Limited = Pick<Notification, 'way' | 'digestOf' | 'now' | 'nextStep' | 'renotify'>
+type Limited = Pick<Notification, 'path' | 'digestOf' | 'now' | 'nextStep' | 'renotify'>
 
 /** The current rate limit window of an integration, and the integration's receipts for the alerts of the update. */
 export interface WindowFacts {
   readonly per: Duration
   readonly isFull: boolean
   /** Whether an earlier attempt of the same notification, by any instance, has already been counted in this window. */
-  readonly hasPlace: boolean
-  readonly receipts: () => readonly Receipt[]
+  readonly isCounted: boolean
+  readonly statuses: () => readonly DeliveryStatus[]
 }
 
 /** Notifications with these reasons have no new firing alert. */
@@ -33,7 +33,7 @@ const reasonsWithoutPage: readonly NotificationReason[] = [
 
 export function admissionOf(update: Update, notification: Limited, window: WindowFacts): Admission {
   const { alerts, reason, hasIncident } = update
-  const { way, digestOf } = notification
+  const { path, digestOf } = notification
   const isResolution = reason === 'all alerts resolved'
   // A digest is never held. Nor is the message that closes a group's incident, because a digest cannot close that
   // incident.
@@ -41,8 +41,8 @@ export function admissionOf(update: Update, notification: Limited, window: Windo
   const held = { kind: 'held', dueAt: digestTime(notification, window.per) } as const
   // A step that never got these alerts must not be woken by their resolutions. Hold them even if the window has room:
   // the digest will drop them.
-  if (way.step && isResolution && !window.receipts().some(firingMessage)) return held
-  if (window.hasPlace) return { kind: 'free' }
+  if (path.step && isResolution && !window.statuses().some(firingMessage)) return held
+  if (window.isCounted) return { kind: 'free' }
   return window.isFull && !isUrgent(update, notification, held.dueAt, window) ? held : { kind: 'counted' }
 }
 
@@ -72,13 +72,13 @@ function isUrgent(
   { reason, lastNotified = 0 }: Update,
   { nextStep, renotify }: Limited,
   dueAt: Instant,
-  { receipts }: WindowFacts,
+  { statuses }: WindowFacts,
 ): boolean {
   if (nextStep === undefined) return false
   if (renotify?.reason === 'acknowledgement ended' && (reason === renotify.reason || renotify.at > lastNotified))
     return true
   return (
     dueAt >= nextStep.at &&
-    (!reasonsWithoutPage.includes(reason) || receipts().some((each) => awaitsFirstAttempt(each)))
+    (!reasonsWithoutPage.includes(reason) || statuses().some((each) => awaitsFirstAttempt(each)))
   )
 }

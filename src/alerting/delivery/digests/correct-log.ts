@@ -8,24 +8,24 @@ import type { Instant } from '../../../model/time/instant.ts'
 import type { LastNotification } from '../../notification-log/last-notification.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
-import { isOpen, type Receipt } from '../delivery-status.ts'
+import { type DeliveryStatus, isOpen } from '../delivery-status.ts'
 import type { QueuedEntry } from '../outbox/queued-notices.ts'
 
 /** What a digest has done with an entry of the outbox. */
 export interface Outcome {
   readonly entry: QueuedEntry
   /** The receipt for the alert from the digest. Its state is `none` if the digest did not send the alert. */
-  readonly receipt: Receipt
+  readonly status: DeliveryStatus
   /**
    * The status that the group's log entry should list for the alert. `nothing` removes the alert, and undefined leaves
    * the log entry as it is.
    */
-  readonly status: AlertStatus | 'nothing' | undefined
+  readonly alertStatus: AlertStatus | 'nothing' | undefined
 }
 
 /** Returns the outcome of an entry that leaves the outbox without having been sent. */
 export function unsent(entry: QueuedEntry): Outcome {
-  return { entry, receipt: { state: 'none' }, status: entry.source?.isNew ? 'nothing' : undefined }
+  return { entry, status: { state: 'none' }, alertStatus: entry.source?.isNew ? 'nothing' : undefined }
 }
 
 interface Context extends Pick<DeliverySources, 'notificationLog' | 'alerts'> {
@@ -39,13 +39,13 @@ export function correctLog(outcomes: readonly Outcome[], context: Context): Prom
   const byGroup = Map.groupBy(outcomes, ({ entry }) => entry.source?.groupKey)
   const writes = Array.from(byGroup, ([groupKey, all]) => {
     const last = groupKey === undefined ? undefined : notificationLog.last(groupKey, integration)
-    const own = last === undefined ? [] : all.filter((outcome) => isLatestNews(outcome, last, context))
+    const own = last === undefined ? [] : all.filter((outcome) => isLatestOutcome(outcome, last, context))
     if (last === undefined || own[0] === undefined) return undefined
     const changes = last.corrected(
-      own.map(({ entry, receipt, status }) => ({
+      own.map(({ entry, status, alertStatus }) => ({
         labels: entry.alert.labels,
-        isSent: receipt.state !== 'none',
-        status,
+        isSent: status.state !== 'none',
+        status: alertStatus,
       })),
       own[0].entry.envelope.dueAt,
     )
@@ -58,12 +58,12 @@ export function correctLog(outcomes: readonly Outcome[], context: Context): Prom
  * Whether an outcome is recent enough to correct the group's log entry, `last`. If `last` was held for this digest or
  * an earlier digest, the answer is yes. Otherwise, the digest must have been sent after `last`.
  */
-function isLatestNews({ entry, receipt }: Outcome, last: LastNotification, { alerts, now }: Context): boolean {
+function isLatestOutcome({ entry, status }: Outcome, last: LastNotification, { alerts, now }: Context): boolean {
   const { hold } = last
-  const isLater = receipt.state !== 'none' && (receipt.at ?? 0) > last.at
+  const isLater = status.state !== 'none' && (status.at ?? 0) > last.at
   if (hold !== undefined) return hold.dueAt <= entry.envelope.dueAt || isLater
   // `last` was not held, so correct it only for an alert that still fires. The group of a resolved alert may be gone,
   // and the log would then keep the alert as firing.
   const stored = alerts.get(entry.alert.labels.fingerprint)
-  return isLater && isOpen(receipt) && stored !== undefined && !isResolvedAt(stored, now)
+  return isLater && isOpen(status) && stored !== undefined && !isResolvedAt(stored, now)
 }

@@ -18,7 +18,7 @@ const maxNames = 20
  * incident.
  */
 export function withListedAlerts(digest: Notification, listed: readonly Alert[]): Notification {
-  const { now, way, digestOf } = digest
+  const { now, path, digestOf } = digest
   const [previous] = digest.alerts
   if (previous === undefined || listed.length === 0) return { ...digest, alerts: [] }
   const { firing = [], resolved = [] } = Object.groupBy(listed, (alert) =>
@@ -37,7 +37,7 @@ export function withListedAlerts(digest: Notification, listed: readonly Alert[])
     listed.map(({ annotations }) => annotations.only(Object.values(escalationAnnotations))),
   ).toJSON()
   // The resolution of a digest goes to whoever has accepted it, who may be a fallback.
-  const limited = way.kind === 'digest' ? digestOf?.receiver : namedReceiver(digest)
+  const limited = path.kind === 'digest' ? digestOf?.receiver : namedReceiver(digest)
   const summary = withMarksOfAnnotations({
     ...previous,
     labels: LabelSet.fromRecord({ ...common, alertname: digestName }),

@@ -2,20 +2,20 @@ import { expect, test } from 'vitest'
 import { deliveredAlert, deliveryOf, resolvedAt } from '../../../../test/support/delivery.ts'
 import type { Alert } from '../../../model/alert.ts'
 import { withMarks } from '../../../model/marks.ts'
-import type { Receipt } from '../delivery-status.ts'
-import type { ReviewedHeldAlert } from './held-alert.ts'
-import { type DigestFacts, type Fate, fateOf } from './held-alert-decision.ts'
+import type { DeliveryStatus } from '../delivery-status.ts'
+import type { RecheckedHeldAlert } from './held-alert.ts'
+import { type DigestFacts, decideHeldAlert, type HeldAlertDecision } from './held-alert-decision.ts'
 
 const firing = deliveredAlert({ alertname: 'DiskFull' })
 const resolved = deliveredAlert({ alertname: 'DiskFull' }, { endsAt: resolvedAt })
 const { now } = deliveryOf([firing]).notification
-const none: Receipt = { state: 'none' }
-const named: Receipt = { state: 'named', status: 'firing', at: now }
+const none: DeliveryStatus = { state: 'none' }
+const named: DeliveryStatus = { state: 'named', alertStatus: 'firing', at: now }
 const atStep = (alert: Alert) => withMarks(alert, { escalation: { from: 'team', after: 60_000 } })
 const step = { copy: atStep(firing) }
 const firesAgainAtStep = { copy: atStep(resolved), verdict: 'rerouted' } as const
 
-const cases: readonly [string, Partial<ReviewedHeldAlert>, Partial<DigestFacts>, Fate][] = [
+const cases: readonly [string, Partial<RecheckedHeldAlert>, Partial<DigestFacts>, HeldAlertDecision][] = [
   ['a firing alert', {}, {}, 'list'],
   ['one that has resolved while it waited', { alert: resolved }, {}, 'list'],
   ['one that is silenced now', { verdict: 'suppressed' }, {}, 'drop'],
@@ -26,23 +26,23 @@ const cases: readonly [string, Partial<ReviewedHeldAlert>, Partial<DigestFacts>,
     { sendResolved: undefined },
     'list',
   ],
-  ['one that the digest has had', {}, { isDigestSent: true, receipt: named }, 'sent by digest'],
+  ['one that the digest has had', {}, { isDigestSent: true, status: named }, 'sent by digest'],
   ['one that was held after the digest was sent', {}, { isDigestSent: true }, 'too late'],
   [
     'a resolution after the digest has called it firing',
     { copy: resolved, alert: resolved },
-    { isDigestSent: true, receipt: named },
+    { isDigestSent: true, status: named },
     'too late',
   ],
   [
     'one that has resolved after the digest was sent',
     { alert: resolved },
-    { isDigestSent: true, receipt: named },
+    { isDigestSent: true, status: named },
     'sent by digest',
   ],
-  ['a new alert that its group has sent since', {}, { groupReceipt: () => named }, 'sent by group'],
-  ['one whose earlier episode its group has sent', {}, { groupReceipt: () => ({ ...named, at: 1 }) }, 'list'],
-  ['a repeat', {}, { isNew: false, groupReceipt: () => named }, 'list'],
+  ['a new alert that its group has sent since', {}, { statusInGroup: () => named }, 'sent by group'],
+  ['one whose earlier episode its group has sent', {}, { statusInGroup: () => ({ ...named, at: 1 }) }, 'list'],
+  ['a repeat', {}, { isNew: false, statusInGroup: () => named }, 'list'],
   ['a new alert that has resolved, without send_resolved', { alert: resolved }, { sendResolved: false }, 'dead letter'],
   [
     'a known alert that has resolved, without send_resolved',
@@ -61,7 +61,7 @@ const cases: readonly [string, Partial<ReviewedHeldAlert>, Partial<DigestFacts>,
     { awaitsHolder: () => true },
     'await holder',
   ],
-  ['a resolution for a step, whose alert fires again', firesAgainAtStep, { isNew: false }, 'owed to step'],
+  ['a resolution for a step, whose alert fires again', firesAgainAtStep, { isNew: false }, 'pending at step'],
   ['the same without a next digest', firesAgainAtStep, { isNew: false, hasNext: false }, 'rerouted'],
 ]
 
@@ -77,9 +77,9 @@ test.each(cases)('the fate of %s', (_, held, facts, expected) => {
     isDigestSent: false,
     hasNext: true,
     isNew: true,
-    receipt: none,
-    groupReceipt: () => none,
+    status: none,
+    statusInGroup: () => none,
     awaitsHolder: () => false,
   }
-  expect(fateOf({ ...plain, ...held }, { ...usual, ...facts })).toBe(expected)
+  expect(decideHeldAlert({ ...plain, ...held }, { ...usual, ...facts })).toBe(expected)
 })

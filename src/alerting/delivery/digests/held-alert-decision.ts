@@ -2,10 +2,10 @@
 
 import { isResolvedAt } from '../../../model/alert.ts'
 import type { Instant } from '../../../model/time/instant.ts'
-import { isOpen, type Receipt } from '../delivery-status.ts'
-import { isForStep, type ReviewedHeldAlert } from './held-alert.ts'
+import { type DeliveryStatus, isOpen } from '../delivery-status.ts'
+import { isForStep, type RecheckedHeldAlert } from './held-alert.ts'
 
-export type Fate =
+export type HeldAlertDecision =
   /** The digest lists the alert. */
   | 'list'
   /** The digest has already been sent without the alert, so the alert moves to the next digest. */
@@ -14,7 +14,7 @@ export type Fate =
    * The alert was held as resolved and fires again, but is not due at its step. The step is still owed a resolution, so
    * the alert moves to the next digest.
    */
-  | 'owed to step'
+  | 'pending at step'
   /**
    * The alert stays in the outbox for now. This instance has no route for the alert, but the instance that held it may
    * have such a route.
@@ -51,9 +51,9 @@ export interface DigestFacts {
    */
   readonly isNew: boolean | undefined
   /** The integration's receipt for the alert from this digest. */
-  readonly receipt: Receipt
+  readonly status: DeliveryStatus
   /** The integration's receipt for the alert from the alert's own group. */
-  readonly groupReceipt: () => Receipt
+  readonly statusInGroup: () => DeliveryStatus
   /**
    * Whether another instance held the alert, and that instance's time to send it (`retryInterval` after the digest is
    * due) has not run out.
@@ -61,12 +61,12 @@ export interface DigestFacts {
   readonly awaitsHolder: () => boolean
 }
 
-export function fateOf(held: ReviewedHeldAlert, facts: DigestFacts): Fate {
+export function decideHeldAlert(held: RecheckedHeldAlert, facts: DigestFacts): HeldAlertDecision {
   const { copy, alert, verdict, lacksRoute } = held
-  const { now, sendResolved, isDigestSent, hasNext, isNew, receipt } = facts
+  const { now, sendResolved, isDigestSent, hasNext, isNew, status } = facts
   const [wasResolved, isResolved] = [isResolvedAt(copy, now), isResolvedAt(alert, now)]
-  if (!isDigestSent && isNew && isOwnPage(facts.groupReceipt(), held)) return 'sent by group'
-  if (lacksRoute && receipt.state === 'none' && facts.awaitsHolder()) return 'await holder'
+  if (!isDigestSent && isNew && isOwnPage(facts.statusInGroup(), held)) return 'sent by group'
+  if (lacksRoute && status.state === 'none' && facts.awaitsHolder()) return 'await holder'
 
   // Do not wake a step for the resolution of an alert that the step never got.
   const isUnknownToStep = isResolved && isForStep(copy) && isNew === true
@@ -75,16 +75,16 @@ export function fateOf(held: ReviewedHeldAlert, facts: DigestFacts): Fate {
   const isWanted =
     verdict === 'passes' && (isResolved ? sendResolved !== false && !isUnknownToStep : sendResolved !== undefined)
   // A resolution is still unsent if the digest has reported the alert only as firing.
-  const isUnsent = receipt.state === 'none' || (isOpen(receipt) && wasResolved && isResolved)
+  const isUnsent = status.state === 'none' || (isOpen(status) && wasResolved && isResolved)
   if (isWanted && isUnsent) return isDigestSent ? 'too late' : 'list'
-  if (receipt.state !== 'none') return 'sent by digest'
+  if (status.state !== 'none') return 'sent by digest'
 
   if (verdict === 'rerouted' && !isNew)
-    return isForStep(copy) && isNew === false && wasResolved && hasNext && sendResolved ? 'owed to step' : 'rerouted'
+    return isForStep(copy) && isNew === false && wasResolved && hasNext && sendResolved ? 'pending at step' : 'rerouted'
   return verdict === 'passes' && isNew && sendResolved === false && !isForStep(copy) ? 'dead letter' : 'drop'
 }
 
 /** Whether the alert's own group, and not a digest, has sent a message that names this episode as firing. */
-function isOwnPage(receipt: Receipt, { copy }: ReviewedHeldAlert): boolean {
-  return receipt.state === 'named' && isOpen(receipt) && !receipt.digestKey && (receipt.at ?? 0) >= copy.startsAt.at
+function isOwnPage(status: DeliveryStatus, { copy }: RecheckedHeldAlert): boolean {
+  return status.state === 'named' && isOpen(status) && !status.digestKey && (status.at ?? 0) >= copy.startsAt.at
 }

@@ -4,10 +4,10 @@
 import type { Alert } from '../../../model/alert.ts'
 import { isNoticeAlert } from '../../../model/notice.ts'
 import type { Notification } from '../../../model/notification.ts'
-import type { PresentState, ReviewedAlert } from '../current-state.ts'
+import type { CurrentState, RecheckedAlert } from '../current-state.ts'
 
 /** A held alert, together with its present state as a flush would find it. */
-export interface ReviewedHeldAlert extends ReviewedAlert {
+export interface RecheckedHeldAlert extends RecheckedAlert {
   /** The alert as it was when it was held. */
   readonly copy: Alert
 }
@@ -23,22 +23,22 @@ export function listedIn({ alerts }: Pick<Notification, 'alerts'>): readonly Ale
 }
 
 /**
- * Returns the present state of the alerts in a digest for `receiver`. Unlike `PresentState.review`, this function also
+ * Returns the present state of the alerts in a digest for `receiver`. Unlike `CurrentState.recheck`, this function also
  * handles held notices.
  */
-export function reviewHeld(
+export function recheckHeld(
   copies: readonly Alert[],
   receiver: string,
-  present: PresentState,
-): readonly ReviewedHeldAlert[] {
-  const reviewed = present.review(
+  currentState: CurrentState,
+): readonly RecheckedHeldAlert[] {
+  const rechecked = currentState.recheck(
     copies.filter((copy) => !isNoticeAlert(copy)),
     ({ marks }) => ({ receiver: marks?.fallbackFor ?? receiver, from: marks?.escalation?.from, isInDigest: true }),
   )
   let next = 0
   return copies.map((copy) =>
     isNoticeAlert(copy)
-      ? { copy, alert: copy, verdict: present.isOutdated(copy) ? 'suppressed' : 'passes' }
-      : { copy, ...(reviewed[next++] as ReviewedAlert) },
+      ? { copy, alert: copy, verdict: currentState.isOutdated(copy) ? 'suppressed' : 'passes' }
+      : { copy, ...(rechecked[next++] as RecheckedAlert) },
   )
 }

@@ -3,7 +3,7 @@
 // sends the fallback the resolution of each alert, because no group does so.
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
-import { wayOfKey } from '../../../model/delivery-path.ts'
+import { pathOfKey } from '../../../model/delivery-path.ts'
 import type { EventOf } from '../../../model/events/event.ts'
 import { retryInterval } from '../../../model/longest-waits.ts'
 import { isNoticeAlert } from '../../../model/notice.ts'
@@ -14,11 +14,11 @@ import { every, type Timer } from '../../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
-import { annotate } from '../fallbacks/fallback-notification.ts'
+import { withFallbackMarks } from '../fallbacks/fallback-notification.ts'
 import { noticeNotification, type OutboxEntry, outboxFormat } from '../outbox/outbox-entry.ts'
 import type { DeliveryLoops } from '../retries/delivery-loops.ts'
 import { closingSummary, withListedAlerts } from './digest-summary.ts'
-import { isForStep, reviewHeld } from './held-alert.ts'
+import { isForStep, recheckHeld } from './held-alert.ts'
 
 export interface OpenDigestsOptions extends DeliverySources {
   readonly loops: Pick<DeliveryLoops, 'notify' | 'release' | 'sendsResolved'>
@@ -74,7 +74,7 @@ export class OpenDigests {
     return this.#open.values().map(({ envelope }) => envelope.receiver)
   }
 
-  #sent({ notification: { groupKey, way, digestOf, now }, integration, alerts }: EventOf<'notification sent'>): void {
+  #sent({ notification: { groupKey, path, digestOf, now }, integration, alerts }: EventOf<'notification sent'>): void {
     const [summary, ...listed] = digestOf ? alerts : []
     if (summary === undefined) return
     const key = entryKey(groupKey, integration)
@@ -89,7 +89,7 @@ export class OpenDigests {
     const digest = {
       envelope: { groupKey, receiver: integration.receiver, dueAt: now, digestOf: integration },
       alert: closingSummary(summary, firing),
-      atFallback: way.fallbacks.length === 0 ? [] : firing,
+      atFallback: path.fallbacks.length === 0 ? [] : firing,
       firing: firing.map(({ labels }) => labels.fingerprint),
     }
     this.#write(key, digest, now)
@@ -128,8 +128,8 @@ export class OpenDigests {
 
   /** @param isClosed whether all alerts of the digest have resolved */
   async #sendResolutions(key: string, isClosed: boolean): Promise<void> {
-    const { clock, loops, present } = this.#options
-    await present.prepare(this.#owedAlerts(key))
+    const { clock, loops, currentState } = this.#options
+    await currentState.prepare(this.#alertsToResolve(key))
     const now = clock.now()
     const { envelope, alert } = this.#open.get(key) ?? {}
     const handle = this.#closing.get(key) ?? { retryAt: now }
@@ -137,8 +137,8 @@ export class OpenDigests {
     if (!alert || !of || !this.#isRunning || handle.retryAt > now || !loops.sendsResolved(of)) return
     // Keep an alert that is no longer due at its step in the message. Otherwise, its later resolution would not count
     // as a change, and would not be sent.
-    const passing = reviewHeld(this.#owedAlerts(key), of.receiver, present).flatMap(({ alert, verdict, copy }) =>
-      verdict === 'passes' || (verdict === 'rerouted' && isForStep(copy)) ? alert : [],
+    const passing = recheckHeld(this.#alertsToResolve(key), of.receiver, currentState).flatMap(
+      ({ alert, verdict, copy }) => (verdict === 'passes' || (verdict === 'rerouted' && isForStep(copy)) ? alert : []),
     )
     const { resolutions = [], firing = [] } = Object.groupBy(passing, (each) =>
       isResolvedAt(each, now) ? 'resolutions' : 'firing',
@@ -151,11 +151,11 @@ export class OpenDigests {
     const summary = { ...alert, endsAt: timestampOf(now) }
     const closing: Notification = {
       ...noticeNotification(envelope, summary, { now, flush: 1 }),
-      way: { ...wayOfKey(envelope.groupKey), kind: 'digest resolution' },
+      path: { ...pathOfKey(envelope.groupKey), kind: 'digest resolution' },
     }
     const notification = isClosed
       ? { ...closing, alerts: [summary, ...resolutions] }
-      : annotate(withListedAlerts(closing, passing))
+      : withFallbackMarks(withListedAlerts(closing, passing))
     if (!(await loops.notify(notification, handle)) || !this.#isRunning) return
     if (isClosed) await this.#open.delete(key)
     else handle.retryAt = now
@@ -166,7 +166,7 @@ export class OpenDigests {
    * as firing. At the receiver itself, they are the alerts that had already resolved when the digest listed them as
    * firing.
    */
-  #owedAlerts(key: string): readonly Alert[] {
+  #alertsToResolve(key: string): readonly Alert[] {
     const digest = this.#open.get(key)
     if (digest === undefined || digest.atFallback.length > 0) return digest?.atFallback ?? []
     const sentAt = digest.envelope.dueAt

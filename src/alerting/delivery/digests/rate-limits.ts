@@ -16,7 +16,7 @@ import { decoderOf } from '../../../platform/records/stored-fields.ts'
 import { withHold } from '../../notification-log/last-notification.ts'
 import type { NotificationUpdate } from '../deduplication/notification-update.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
-import { firingMessage, type Receipts, type ReceiptsOptions } from '../delivery-status.ts'
+import { type DeliveryStatuses, type DeliveryStatusesOptions, firingMessage } from '../delivery-status.ts'
 import { digestEnvelope, type Envelope } from '../outbox/outbox-entry.ts'
 import type { QueuedEntry, QueuedNotices } from '../outbox/queued-notices.ts'
 import { admissionOf, windowEnd } from './admission.ts'
@@ -24,8 +24,8 @@ import { afterSending } from './withdrawal.ts'
 
 export interface RateLimitsOptions
   extends Pick<DeliverySources, 'clock' | 'bus' | 'records' | 'notificationLog'>,
-    Pick<ReceiptsOptions, 'dueAtOf'> {
-  readonly receipts: Receipts
+    Pick<DeliveryStatusesOptions, 'dueAtOf'> {
+  readonly statuses: DeliveryStatuses
   readonly queue: QueuedNotices
 }
 
@@ -36,7 +36,7 @@ export interface RateLimitsOptions
 type CountedNotification = Pick<Envelope, 'groupKey' | 'dueAt'>
 
 /** Where a notification goes: into the count of a window, or into a digest. */
-interface Place {
+interface Placement {
   /**
    * The key of the record that counts the notification. All attempts in this window share the key, on every instance,
    * so they count only once.
@@ -79,7 +79,7 @@ export class RateLimits {
    * Changes nothing.
    */
   digestFor(update: NotificationUpdate, notification: Notification, integration: IntegrationRef): Envelope | undefined {
-    return this.#placeFor(update, notification, integration)?.digest
+    return this.#placementOf(update, notification, integration)?.digest
   }
 
   /**
@@ -93,20 +93,20 @@ export class RateLimits {
     integration: IntegrationRef,
   ): Promise<DeliveryData | undefined> | undefined {
     if (!this.#limits.has(integration.receiver)) return undefined
-    const { clock, bus, queue, receipts, notificationLog } = this.#options
-    const place = this.#placeFor(update, { ...notification, now: clock.now() }, integration)
-    if (place === undefined) return undefined
-    const { digest: envelope, key, counted } = place
+    const { clock, bus, queue, statuses, notificationLog } = this.#options
+    const placement = this.#placementOf(update, { ...notification, now: clock.now() }, integration)
+    if (placement === undefined) return undefined
+    const { digest: envelope, key, counted } = placement
     if (envelope === undefined) return void this.#counted.set(key, counted, { expiresAt: counted.dueAt })
     const { dueAt } = envelope
     const { alerts, reason, previous, hasIncident } = update
-    const { groupKey, way } = notification
+    const { groupKey, path } = notification
     bus.emit({ type: 'notification held', integration, groupKey, alerts, reason, until: dueAt })
-    const receiptOf = receipts.of(groupKey, integration)
-    const earlier = alerts.map(({ labels }) => firingMessage(receiptOf(labels)))
+    const deliveryStatusOf = statuses.of(groupKey, integration)
+    const earlier = alerts.map(({ labels }) => firingMessage(deliveryStatusOf(labels)))
     const last = notificationLog.last(groupKey, integration)
     const entries = alerts.map((alert, index) =>
-      way.kind === 'notice'
+      path.kind === 'notice'
         ? { envelope, alert: withNoticeLabel(alert, notification) }
         : { envelope, alert, source: { groupKey, isNew: earlier[index] === undefined && !last?.hasOverlooked(alert) } },
     )
@@ -130,7 +130,11 @@ export class RateLimits {
   }
 
   /** Returns undefined if the update is neither counted nor held. */
-  #placeFor(update: NotificationUpdate, notification: Notification, integration: IntegrationRef): Place | undefined {
+  #placementOf(
+    update: NotificationUpdate,
+    notification: Notification,
+    integration: IntegrationRef,
+  ): Placement | undefined {
     const limit = this.#limits.get(integration.receiver)
     if (limit === undefined) return undefined
     const { groupKey, now } = notification
@@ -139,8 +143,8 @@ export class RateLimits {
     const admission = admissionOf(update, notification, {
       per: limit.per,
       isFull: (this.#windows.get(name)?.count ?? 0) >= limit.notifications,
-      hasPlace: this.#counted.get(key) !== undefined,
-      receipts: () => update.alerts.map(({ labels }) => labels).map(this.#options.receipts.of(groupKey, integration)),
+      isCounted: this.#counted.get(key) !== undefined,
+      statuses: () => update.alerts.map(({ labels }) => labels).map(this.#options.statuses.of(groupKey, integration)),
     })
     if (admission.kind === 'free') return undefined
     const digest = admission.kind === 'held' ? this.#unsentDigest(integration, admission.dueAt) : undefined
@@ -161,14 +165,14 @@ export class RateLimits {
    * An integration has just accepted a message. Removes or updates the copies of the message's alerts that wait in the
    * integration's other digests.
    */
-  #withdraw({ integration, notification: { groupKey, way }, alerts }: EventOf<'notification sent'>): void {
+  #withdraw({ integration, notification: { groupKey, path }, alerts }: EventOf<'notification sent'>): void {
     const { queue, clock } = this.#options
     for (const { envelope, entries } of queue.digestsOf(integration)) {
       if (envelope.groupKey === groupKey) continue
       const [needless, changed]: [QueuedEntry[], QueuedEntry[]] = [[], []]
       for (const alert of alerts) {
         for (const entry of entries.get(alert.labels.fingerprint) ?? []) {
-          const next = afterSending(entry, { groupKey, way, alert }, clock.now())
+          const next = afterSending(entry, { groupKey, path, alert }, clock.now())
           if (next === undefined) needless.push(entry)
           else if (next !== entry) changed.push(next)
         }

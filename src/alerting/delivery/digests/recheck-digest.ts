@@ -1,26 +1,26 @@
-// Sorts the entries of a due digest by their fates. This file gathers the facts for `fateOf`, and changes nothing.
+// Sorts the entries of a due digest by their fates. This file gathers the facts for `decideHeldAlert`, and changes nothing.
 
 import type { Alert } from '../../../model/alert.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
 import { retryInterval } from '../../../model/longest-waits.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
-import type { Receipts } from '../delivery-status.ts'
+import type { DeliveryStatuses } from '../delivery-status.ts'
 import type { QueuedEntry } from '../outbox/queued-notices.ts'
 import { type Outcome, unsent } from './correct-log.ts'
-import { isForStep, reviewHeld } from './held-alert.ts'
-import { type DigestFacts, fateOf } from './held-alert-decision.ts'
+import { isForStep, recheckHeld } from './held-alert.ts'
+import { type DigestFacts, decideHeldAlert } from './held-alert-decision.ts'
 
 export interface DigestContext
-  extends Pick<DeliverySources, 'notificationLog' | 'present'>,
+  extends Pick<DeliverySources, 'notificationLog' | 'currentState'>,
     Pick<DigestFacts, 'sendResolved' | 'hasNext'> {
   readonly groupKey: string
   readonly integration: IntegrationRef
-  readonly receipts: Receipts
+  readonly statuses: DeliveryStatuses
   readonly now: Instant
 }
 
-export interface DigestReview {
+export interface RecheckedDigest {
   /** The alerts that the digest must send now. */
   readonly listed: readonly Alert[]
   /** The entries that are no longer needed. */
@@ -37,43 +37,44 @@ export interface DigestReview {
 }
 
 /** Every instance of a cluster reviews each digest. */
-export function reviewDigest(entries: readonly QueuedEntry[], context: DigestContext): DigestReview {
-  const { groupKey, integration, sendResolved, hasNext, notificationLog, receipts, present, now } = context
+export function recheckDigest(entries: readonly QueuedEntry[], context: DigestContext): RecheckedDigest {
+  const { groupKey, integration, sendResolved, hasNext, notificationLog, statuses, currentState, now } = context
   const digest = { now, sendResolved, hasNext, isDigestSent: notificationLog.last(groupKey, integration) !== undefined }
-  const receiptOf = receipts.of(groupKey, integration)
-  const inGroup = receipts.byGroup(integration)
+  const deliveryStatusOf = statuses.of(groupKey, integration)
+  const inGroup = statuses.byGroup(integration)
   const [listed, lost] = [new Map<string, Alert>(), new Map<string, Alert>()]
   const [finished, late, outcomes]: [QueuedEntry[], QueuedEntry[], Outcome[]] = [[], [], []]
   const copies = entries.map(({ alert }) => alert)
-  for (const [index, held] of reviewHeld(copies, integration.receiver, present).entries()) {
+  for (const [index, held] of recheckHeld(copies, integration.receiver, currentState).entries()) {
     const entry = entries[index] as QueuedEntry
     const { source, envelope } = entry
     const { labels } = held.alert
-    const receipt = receiptOf(labels)
-    const fate = fateOf(held, {
+    const status = deliveryStatusOf(labels)
+    const decision = decideHeldAlert(held, {
       ...digest,
       isNew: source?.isNew,
-      receipt,
-      groupReceipt: () => (source ? inGroup(source.groupKey)(labels) : { state: 'none' }),
+      status,
+      statusInGroup: () => (source ? inGroup(source.groupKey)(labels) : { state: 'none' }),
       awaitsHolder: () =>
         now < envelope.dueAt + retryInterval &&
         !!source &&
         notificationLog.last(source.groupKey, integration)?.receivedAt !== undefined,
     })
-    if (fate === 'await holder') continue
-    if (fate === 'list') {
+    if (decision === 'await holder') continue
+    if (decision === 'list') {
       // If a route and a step have both held the alert, list the route's copy. Unlike the step's copy, it is still sent
       // after an acknowledgement.
       if (!listed.has(labels.fingerprint) || !isForStep(held.copy)) listed.set(labels.fingerprint, held.alert)
       continue
     }
-    if (fate === 'too late' || fate === 'owed to step') late.push(entry)
+    if (decision === 'too late' || decision === 'pending at step') late.push(entry)
     else finished.push(entry)
-    if (fate === 'dead letter') lost.set(labels.fingerprint, held.alert)
-    if (fate === 'drop' || fate === 'dead letter') outcomes.push(unsent(entry))
-    else if (fate === 'rerouted' || fate === 'owed to step') outcomes.push({ entry, receipt, status: 'firing' })
-    else if (fate === 'sent by digest' && receipt.state !== 'none')
-      outcomes.push({ entry, receipt, status: receipt.status })
+    if (decision === 'dead letter') lost.set(labels.fingerprint, held.alert)
+    if (decision === 'drop' || decision === 'dead letter') outcomes.push(unsent(entry))
+    else if (decision === 'rerouted' || decision === 'pending at step')
+      outcomes.push({ entry, status, alertStatus: 'firing' })
+    else if (decision === 'sent by digest' && status.state !== 'none')
+      outcomes.push({ entry, status, alertStatus: status.alertStatus })
   }
   return { listed: [...listed.values()], finished, late, lost: [...lost.values()], outcomes }
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { deliveredAlert } from '../../../../test/support/delivery.ts'
-import { directWay } from '../../../model/delivery-path.ts'
+import { directPath } from '../../../model/delivery-path.ts'
 import { timestampOf } from '../../../model/time/timestamp.ts'
 import { digestEnvelope, outboxFormat } from '../outbox/outbox-entry.ts'
 import { afterSending } from './withdrawal.ts'
@@ -9,8 +9,8 @@ const of = { receiver: 'team', name: 'webhook', index: 0 }
 const firingAt = (at: number) =>
   deliveredAlert({ alertname: 'A' }, { startsAt: timestampOf(at), updatedAt: timestampOf(at) })
 const resolvedAt = (at: number) => ({ ...firingAt(0), endsAt: timestampOf(at), updatedAt: timestampOf(at) })
-const byGroup = (groupKey: string) => ({ groupKey, way: directWay(groupKey) }) as const
-const byDigest = { groupKey: 'digest', way: directWay('digest', 'digest') } as const
+const byGroup = (groupKey: string) => ({ groupKey, path: directPath(groupKey) }) as const
+const byDigest = { groupKey: 'digest', path: directPath('digest', 'digest') } as const
 
 // The last two columns: whether the held alert is new before and after. Undefined if it leaves the digest.
 test.each([

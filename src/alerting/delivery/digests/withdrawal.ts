@@ -7,7 +7,7 @@ import type { Instant } from '../../../model/time/instant.ts'
 import type { OutboxEntry } from '../outbox/outbox-entry.ts'
 
 /** An alert as it was sent, with the group key and the way of the message. */
-interface SentAlert extends Pick<Notification, 'groupKey' | 'way'> {
+interface SentAlert extends Pick<Notification, 'groupKey' | 'path'> {
   readonly alert: Alert
 }
 
@@ -22,7 +22,7 @@ export function afterSending<Entry extends OutboxEntry>(
 ): Entry | undefined {
   const { source } = entry
   // A group's own message replaces whatever was held for that group. An entry that was held for another group stays.
-  if (sent.way.kind !== 'digest') return (source?.groupKey ?? sent.groupKey) === sent.groupKey ? undefined : entry
+  if (sent.path.kind !== 'digest') return (source?.groupKey ?? sent.groupKey) === sent.groupKey ? undefined : entry
   if (isCoveredBy(entry.alert, sent.alert, now)) return undefined
   // The entry is newer than what the other digest has sent, so the entry stays. If that digest sent a resolution, the
   // alert is new to the integration again.

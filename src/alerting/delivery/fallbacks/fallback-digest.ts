@@ -3,10 +3,10 @@
 // fallback.
 
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
-import { type Address, directWay, keyOf } from '../../../model/delivery-path.ts'
+import { type Destination, directPath, keyOf } from '../../../model/delivery-path.ts'
 import { addressedTo, type Notification } from '../../../model/notification.ts'
 import type { Instant } from '../../../model/time/instant.ts'
-import { isOpen, type Receipt, type Receipts } from '../delivery-status.ts'
+import { type DeliveryStatus, type DeliveryStatuses, isOpen } from '../delivery-status.ts'
 import { withListedAlerts } from '../digests/digest-summary.ts'
 import { isForStep, listedIn } from '../digests/held-alert.ts'
 import { digestEnvelope } from '../outbox/outbox-entry.ts'
@@ -16,7 +16,7 @@ import type { DeliveryLoops, Recipient } from '../retries/delivery-loops.ts'
 interface Sources {
   readonly queue: Pick<QueuedNotices, 'get' | 'digestsOf'>
   readonly loops: Pick<DeliveryLoops, 'targetsOf'>
-  readonly receipts: Receipts
+  readonly statuses: DeliveryStatuses
   /** Whether a digest is due, and its receiver has not accepted it. */
   readonly isUndelivered: (digest: QueuedNotice) => boolean
 }
@@ -25,10 +25,10 @@ interface Sources {
  * Removes the alerts from a digest that the fallback already got from their groups, or gets with another digest. A
  * notification that is not a digest is returned unchanged.
  */
-export function withoutKnownAlerts(digest: Notification, fallback: Address, sources: Sources): Notification {
-  const { queue, loops, receipts, isUndelivered } = sources
-  const { way, digestOf, now } = digest
-  const own = queue.get(way.group)
+export function withoutKnownAlerts(digest: Notification, fallback: Destination, sources: Sources): Notification {
+  const { queue, loops, statuses, isUndelivered } = sources
+  const { path, digestOf, now } = digest
+  const own = queue.get(path.group)
   if (digestOf === undefined || own === undefined) return digest
   const { groupKey, receiver, dueAt } = own.envelope
   const { hasMessage, hasAlert } = readFallback(addressedTo(digest, fallback), sources)
@@ -37,7 +37,7 @@ export function withoutKnownAlerts(digest: Notification, fallback: Address, sour
     siblings.filter(({ envelope }) => envelope.groupKey < groupKey),
     ({ envelope }) => (hasMessage(envelope.groupKey) ? 'passedOn' : 'unsent'),
   )
-  const coming = way.fallbacks.length === 0 ? unsent.filter(isUndelivered) : []
+  const coming = path.fallbacks.length === 0 ? unsent.filter(isUndelivered) : []
   // The fallback may also have got the alerts from this window's digests for the receiver's other integrations. These
   // digests may have left the queue, so their keys are computed.
   const part = groupKey.slice(digestEnvelope(digestOf, dueAt).groupKey.length)
@@ -60,13 +60,13 @@ export function withoutKnownAlerts(digest: Notification, fallback: Address, sour
 
   // The fallback already got this digest. Send it again only for a firing alert that the fallback lacks, and that no
   // flush of a group would send.
-  const waitsHere = (receipt: Receipt): boolean =>
-    receipt.state === 'held' &&
-    isOpen(receipt) &&
+  const waitsHere = (status: DeliveryStatus): boolean =>
+    status.state === 'held' &&
+    isOpen(status) &&
     // At the fallback of a fallback, the alert may wait in any digest, because the first fallback was handed the alert
     // with only one of the digests.
-    (receipt.digestKey === groupKey || way.fallbacks.length > 0)
-  const inGroup = receipts.byGroup(digestOf)
+    (status.digestKey === groupKey || path.fallbacks.length > 0)
+  const inGroup = statuses.byGroup(digestOf)
   const missed = unknown.filter(
     (alert) => !isResolvedAt(alert, now) && groupsOf(alert, own).some((key) => waitsHere(inGroup(key)(alert.labels))),
   )
@@ -79,8 +79,8 @@ export function withoutKnownAlerts(digest: Notification, fallback: Address, sour
  * their own groups.
  */
 export function isNeedlessDigest(waiting: Notification, sources: Omit<Sources, 'isUndelivered'>): boolean {
-  if (waiting.way.kind !== 'digest' || waiting.way.fallbacks.length === 0) return false
-  const digest = sources.queue.get(waiting.way.group)
+  if (waiting.path.kind !== 'digest' || waiting.path.fallbacks.length === 0) return false
+  const digest = sources.queue.get(waiting.path.group)
   const { hasAlert } = readFallback(waiting, sources)
   return listedIn(waiting).every((alert) => groupsOf(alert, digest).some((key) => hasAlert(key, alert)))
 }
@@ -108,15 +108,15 @@ interface FallbackState {
 
 function readFallback(
   redirected: Notification,
-  { loops, receipts }: Pick<Sources, 'loops' | 'receipts'>,
+  { loops, statuses }: Pick<Sources, 'loops' | 'statuses'>,
 ): FallbackState {
-  const { fallbacks } = redirected.way
+  const { fallbacks } = redirected.path
   const known = new Map<string, readonly Recipient[]>()
   const targetsOf = (key: string) => {
-    const groupKey = keyOf({ ...directWay(key), fallbacks })
+    const groupKey = keyOf({ ...directPath(key), fallbacks })
     const targets = loops
       .targetsOf({ ...redirected, groupKey }, undefined)
-      .map((target) => ({ ...target, receiptOf: receipts.of(groupKey, target.integration) }))
+      .map((target) => ({ ...target, deliveryStatusOf: statuses.of(groupKey, target.integration) }))
     known.set(key, targets)
     return targets
   }
@@ -125,15 +125,15 @@ function readFallback(
     hasAlert(key, alert) {
       // For a resolution, use `updatedAt` if it is earlier than `endsAt`. An alert that the store has forgotten gets
       // the present time as its end, so no message would be recent enough.
-      const [status, since] = isResolvedAt(alert, redirected.now)
+      const [alertStatus, since] = isResolvedAt(alert, redirected.now)
         ? ['resolved', Math.min(alert.endsAt.at, alert.updatedAt.at)]
         : ['firing', alert.startsAt.at]
-      return (known.get(key) ?? targetsOf(key)).every(({ receiptOf, last }) => {
-        const receipt = receiptOf(alert.labels)
-        if (receipt.state === 'none' || receipt.status !== status) return false
+      return (known.get(key) ?? targetsOf(key)).every(({ deliveryStatusOf, last }) => {
+        const status = deliveryStatusOf(alert.labels)
+        if (status.state === 'none' || status.alertStatus !== alertStatus) return false
         // The receipt of a resolution has no time if a message before the last one reported it. Use the time of the
         // last message instead.
-        return (receipt.at ?? (status === 'resolved' && last ? last.at : 0)) >= since
+        return (status.at ?? (alertStatus === 'resolved' && last ? last.at : 0)) >= since
       })
     },
   }

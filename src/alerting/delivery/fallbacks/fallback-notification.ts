@@ -8,8 +8,8 @@ import type { Notification } from '../../../model/notification.ts'
  * Marks each alert of a redirected notification with the receiver for which the alert was meant. An alert that has this
  * mark keeps it.
  */
-export function annotate(notification: Notification): Notification {
-  const marks = { fallbackFor: fallbackFor(notification.way) }
+export function withFallbackMarks(notification: Notification): Notification {
+  const marks = { fallbackFor: fallbackFor(notification.path) }
   if (marks.fallbackFor === undefined) return notification
   return {
     ...notification,

@@ -4,7 +4,7 @@
 
 import * as v from 'valibot'
 import { type Alert, isResolvedAt } from '../../../model/alert.ts'
-import { type Address, fallbackFor, idOf, isFromOutbox, keyOf, toFallbackOf } from '../../../model/delivery-path.ts'
+import { type Destination, fallbackFor, idOf, isFromOutbox, keyOf, toFallbackOf } from '../../../model/delivery-path.ts'
 import type { Fallback } from '../../../model/delivery-policy.ts'
 import { addressedTo, firingIn, type Notification } from '../../../model/notification.ts'
 import { type Duration, hour, type Instant, second } from '../../../model/time/instant.ts'
@@ -12,13 +12,13 @@ import type { Timer } from '../../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
 import { decoderOf } from '../../../platform/records/stored-fields.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
-import type { Receipts } from '../delivery-status.ts'
+import type { DeliveryStatuses } from '../delivery-status.ts'
 import type { QueuedNotices } from '../outbox/queued-notices.ts'
 import { sendResolutions } from '../pending-resolutions.ts'
-import { prepareWithGroup, presentNotification } from '../recheck-notification.ts'
+import { prepareWithGroup, recheckNotification } from '../recheck-notification.ts'
 import type { DeliveryLoops, GroupHandle, Recipient } from '../retries/delivery-loops.ts'
 import { isNeedlessDigest, withoutKnownAlerts } from './fallback-digest.ts'
-import { annotate } from './fallback-notification.ts'
+import { withFallbackMarks } from './fallback-notification.ts'
 import { type EpisodeStart, episodeStarts, episodeStartsAfterFallback } from './new-episodes.ts'
 
 /**
@@ -35,12 +35,12 @@ const failureMemory: Duration = hour
 
 export interface FallbacksOptions extends DeliverySources {
   readonly loops: DeliveryLoops
-  readonly receipts: Receipts
+  readonly statuses: DeliveryStatuses
   readonly queue: Pick<QueuedNotices, 'get' | 'digestsOf'>
 }
 
 /** A notification as it goes to its receiver or to a fallback. */
-export interface Destination {
+export interface DestinationStatus {
   readonly notification: Notification
   /**
    * For a fallback that is about to stand in: the latest time at which it will do so, unless the failing receiver
@@ -49,11 +49,11 @@ export interface Destination {
   readonly dueAt: Instant | undefined
   readonly targets: readonly Recipient[]
   /** True for a fallback that was notified of the group, and that a reload or a handover has replaced since. */
-  readonly isFormer: boolean
+  readonly isRetired: boolean
 }
 
 /** The fallback of a receiver. In place of a rota, it names the member that is on call. */
-export interface PresentFallback extends Fallback {
+export interface CurrentFallback extends Fallback {
   readonly isMember: boolean
 }
 
@@ -103,7 +103,7 @@ export class Fallbacks {
   readonly #redirected = new Map<GroupHandle, { readonly groupKey: string }>()
   readonly #outages = new Map<string, Outage>()
   /** By receiver. */
-  #fallbacks: ReadonlyMap<string, PresentFallback> = new Map()
+  #fallbacks: ReadonlyMap<string, CurrentFallback> = new Map()
 
   constructor(options: FallbacksOptions) {
     this.#options = options
@@ -116,7 +116,7 @@ export class Fallbacks {
   }
 
   /** Replaces the fallbacks, by receiver, after a reload or a handover. */
-  configure(fallbacks: ReadonlyMap<string, PresentFallback>): void {
+  configure(fallbacks: ReadonlyMap<string, CurrentFallback>): void {
     const previous = this.#fallbacks
     this.#fallbacks = fallbacks
     for (const [group, { notification, since }] of [...this.#undelivered]) {
@@ -144,9 +144,9 @@ export class Fallbacks {
   }
 
   /** Returns where a notification goes if all receivers fail: to its own, then to the fallback of that, and so on. */
-  chainOf(address: Address): readonly Address[] {
-    const next = this.#toFallback(address)
-    return next === undefined ? [address] : [address, ...this.chainOf(next)]
+  chainOf(destination: Destination): readonly Destination[] {
+    const next = this.#toFallback(destination)
+    return next === undefined ? [destination] : [destination, ...this.chainOf(next)]
   }
 
   /**
@@ -155,24 +155,29 @@ export class Fallbacks {
    * @param group if it is given, the addresses also say which attempts are under way, and when a fallback will stand in
    * @param failed only for the recursion: the address of the receiver for which this receiver is a fallback
    */
-  addressesOf(notification: Notification, group?: GroupHandle, failed?: Destination): readonly Destination[] {
-    const { loops, receipts } = this.#options
-    const { groupKey, receiver, way } = notification
-    const hop = way.fallbacks.at(-1)
+  destinationsOf(
+    notification: Notification,
+    group?: GroupHandle,
+    failed?: DestinationStatus,
+  ): readonly DestinationStatus[] {
+    const { loops, statuses } = this.#options
+    const { groupKey, receiver, path } = notification
+    const hop = path.fallbacks.at(-1)
     const targets = loops.targetsOf(notification, group).map((target) => {
-      const own = receipts.of(groupKey, target.integration)
-      const before = failed && hop && { ...hop, receipts: failed.targets.map(({ receiptOf }) => receiptOf) }
-      return { ...target, receiptOf: before ? receipts.atFallback(own, target.integration, before) : own }
+      const own = statuses.of(groupKey, target.integration)
+      const before = failed &&
+        hop && { ...hop, statuses: failed.targets.map(({ deliveryStatusOf }) => deliveryStatusOf) }
+      return { ...target, deliveryStatusOf: before ? statuses.atFallback(own, target.integration, before) : own }
     })
-    const own = { notification, targets, dueAt: undefined, isFormer: false }
-    const behind = (address: Address) =>
-      this.addressesOf(addressedTo(notification, address), group && this.#redirected.get(group), own)
+    const own = { notification, targets, dueAt: undefined, isRetired: false }
+    const behind = (destination: Destination) =>
+      this.destinationsOf(addressedTo(notification, destination), group && this.#redirected.get(group), own)
     const next = this.#toFallback(notification)
     const [fallback, ...further] = next ? behind(next) : []
-    const former = this.#formerFallbacks(notification, next)
+    const retired = this.#retiredFallbacks(notification, next)
       .flatMap(behind)
-      .map((each) => ({ ...each, isFormer: true }))
-    if (fallback === undefined) return [own, ...former]
+      .map((each) => ({ ...each, isRetired: true }))
+    if (fallback === undefined) return [own, ...retired]
     const undelivered =
       group && !this.#outages.get(receiver)?.groups.has(group) ? this.#undelivered.get(group) : undefined
     // A fallback gets a `dueAt` only if there is something to send to it. After a restart, it may have got everything
@@ -181,25 +186,25 @@ export class Fallbacks {
       undelivered && this.#isNeeded(fallback.notification) ? this.#fallbackOf(notification)?.after : undefined
     const dueAt =
       undelivered && after !== undefined ? Math.max(undelivered.since + after, undelivered.checkAt) : undefined
-    return [own, { ...fallback, dueAt }, ...further, ...former]
+    return [own, { ...fallback, dueAt }, ...further, ...retired]
   }
 
   /**
    * Finds the alerts that have resolved and fired again while the receiver of a group or its fallback was down, so that
-   * `amend` has them sent.
+   * `withDeliveryHints` has them sent.
    */
   episodeStartsOf(notification: Notification): readonly EpisodeStart[] {
-    const { way, receiver } = notification
-    const failed = fallbackFor(way)
+    const { path, receiver } = notification
+    const failed = fallbackFor(path)
     if (failed === undefined)
       return this.#fallbacks.has(receiver) ? this.standInsFor(notification).map(episodeStartsAfterFallback) : []
-    const own = addressedTo(notification, { way: { ...way, fallbacks: [] }, receiver: failed })
+    const own = addressedTo(notification, { path: { ...path, fallbacks: [] }, receiver: failed })
     return this.#options.loops.targetsOf(own, undefined).map(({ last }) => episodeStarts(last))
   }
 
   /** Returns the integrations of all fallbacks of a notification's receiver. */
   standInsFor(notification: Notification): readonly Recipient[] {
-    return this.addressesOf(notification)
+    return this.destinationsOf(notification)
       .slice(1)
       .flatMap(({ targets }) => targets)
   }
@@ -229,45 +234,48 @@ export class Fallbacks {
   }
 
   /** A fallback that is a rota can lead back to a receiver that has failed, which is skipped. */
-  #fallbackOf({ receiver, way }: Address): PresentFallback | undefined {
+  #fallbackOf({ receiver, path }: Destination): CurrentFallback | undefined {
     const fallback = this.#fallbacks.get(receiver)
     const isCircle =
-      fallback?.receiver === receiver || way.fallbacks.some(({ failed }) => failed === fallback?.receiver)
+      fallback?.receiver === receiver || path.fallbacks.some(({ failed }) => failed === fallback?.receiver)
     return isCircle ? undefined : fallback
   }
 
   /** An incident that is open under the key without the member goes on under that key. */
-  #toFallback(address: Address): Address | undefined {
-    const { receiver, isMember } = this.#fallbackOf(address) ?? {}
+  #toFallback(destination: Destination): Destination | undefined {
+    const { receiver, isMember } = this.#fallbackOf(destination) ?? {}
     if (receiver === undefined) return undefined
-    const plain = { way: toFallbackOf(address.way, address.receiver), receiver }
+    const plain = { path: toFallbackOf(destination.path, destination.receiver), receiver }
     return !isMember || this.#options.notificationLog.isOpen(plain)
       ? plain
-      : { way: toFallbackOf(address.way, address.receiver, receiver), receiver }
+      : { path: toFallbackOf(destination.path, destination.receiver, receiver), receiver }
   }
 
   /**
    * Returns the fallbacks of a receiver that have got the notification's group or passed it on, apart from the present
    * one.
    */
-  #formerFallbacks({ way, groupKey, receiver }: Notification, present: Address | undefined): readonly Address[] {
-    const depth = way.fallbacks.length
-    const former = new Map<string, Address>()
-    for (const { way: known, receiver: last } of this.#options.notificationLog.detoursOf(way.group)) {
+  #retiredFallbacks(
+    { path, groupKey, receiver }: Notification,
+    current: Destination | undefined,
+  ): readonly Destination[] {
+    const depth = path.fallbacks.length
+    const retired = new Map<string, Destination>()
+    for (const { path: known, receiver: last } of this.#options.notificationLog.indirectDestinationsOf(path.group)) {
       const { fallbacks } = known
       if (
         fallbacks[depth]?.failed !== receiver ||
         keyOf({ ...known, fallbacks: fallbacks.slice(0, depth) }) !== groupKey
       )
         continue
-      const address = {
-        way: { ...way, fallbacks: fallbacks.slice(0, depth + 1) },
+      const destination = {
+        path: { ...path, fallbacks: fallbacks.slice(0, depth + 1) },
         receiver: fallbacks[depth + 1]?.failed ?? last,
       }
-      former.set(idOf(address), address)
+      retired.set(idOf(destination), destination)
     }
-    if (present !== undefined) former.delete(idOf(present))
-    return [...former.values()]
+    if (current !== undefined) retired.delete(idOf(current))
+    return [...retired.values()]
   }
 
   #watch(notification: Notification, group: GroupHandle, { after }: Fallback): Undelivered {
@@ -354,16 +362,16 @@ export class Fallbacks {
   }
 
   async #standIn(undelivered: Undelivered, group: GroupHandle, fallback: Fallback): Promise<void> {
-    const { clock, bus, present } = this.#options
-    const preparing = prepareWithGroup(undelivered.notification, present)
+    const { clock, bus, currentState } = this.#options
+    const preparing = prepareWithGroup(undelivered.notification, currentState)
     if (preparing !== undefined) await preparing
     if (this.#undelivered.get(group) !== undelivered) return
     const notification = withoutEarlierResolutions(
-      presentNotification(undelivered.notification, present, clock.now()),
+      recheckNotification(undelivered.notification, currentState, clock.now()),
       undelivered.notification,
     )
-    const address = this.#toFallback(notification)
-    if (address === undefined || !this.#isNeeded(notification)) {
+    const destination = this.#toFallback(notification)
+    if (destination === undefined || !this.#isNeeded(notification)) {
       undelivered.checkAt = undelivered.notification.now + notification.untilNextFlush + gracePeriod
       return
     }
@@ -374,9 +382,9 @@ export class Fallbacks {
     if (outage.groups.size === 0) bus.emit({ type: 'fallback started', receiver, fallback: fallback.receiver })
     outage.groups.add(group)
     const sources = { ...this.#options, isUndelivered: (digest: GroupHandle) => this.#undelivered.has(digest) }
-    const next = addressedTo(withoutKnownAlerts(notification, address, sources), address)
+    const next = addressedTo(withoutKnownAlerts(notification, destination, sources), destination)
     // `renotify` is worked out again for the fallback, which may have been notified since.
-    const amended = present.amend(annotate({ ...next, renotify: undefined }))
+    const amended = currentState.withDeliveryHints(withFallbackMarks({ ...next, renotify: undefined }))
     if (next.alerts.length > 0) void this.notify(amended, this.#handleFor(next, group))
   }
 
@@ -420,13 +428,13 @@ export class Fallbacks {
    * nothing is left to deliver.
    */
   async #sendResolved(flushed: Notification, group: GroupHandle): Promise<boolean> {
-    const { present, clock } = this.#options
+    const { currentState, clock } = this.#options
     // `OpenDigests` sends the resolutions of a digest, because it knows which of its alerts a fallback has got.
-    if (isFromOutbox(flushed.way) || !flushed.alerts.some((alert) => isResolvedAt(alert, flushed.now))) return true
-    const address = this.#toFallback(flushed)
-    if (address === undefined) return true
-    await prepareWithGroup(flushed, present)
-    const next = addressedTo(presentNotification(flushed, present, clock.now()), address)
+    if (isFromOutbox(flushed.path) || !flushed.alerts.some((alert) => isResolvedAt(alert, flushed.now))) return true
+    const destination = this.#toFallback(flushed)
+    if (destination === undefined) return true
+    await prepareWithGroup(flushed, currentState)
+    const next = addressedTo(recheckNotification(flushed, currentState, clock.now()), destination)
     // While another alert of the group fires and is suppressed, no resolution is sent, so the group must keep its
     // resolved alerts.
     if (flushed.notifyResolvedWhenMuted && next.alerts.length === 0) return false
@@ -473,16 +481,16 @@ export class Fallbacks {
 }
 
 /** Identifies a group at a receiver that does not accept it. */
-function outageKey({ way, receiver }: Notification): string {
-  return keyOf(toFallbackOf(way, receiver))
+function outageKey({ path, receiver }: Notification): string {
+  return keyOf(toFallbackOf(path, receiver))
 }
 
 /** Leaves out the resolved alerts that the group keeps for others, and that its flush has therefore not passed on. */
-function withoutEarlierResolutions(present: Notification, flushed: Notification): Notification {
+function withoutEarlierResolutions(rechecked: Notification, flushed: Notification): Notification {
   const passed = new Set(flushed.alerts.map(({ labels }) => labels.fingerprint))
   const isEarlier = (alert: Alert): boolean =>
     isResolvedAt(alert, flushed.now) && alert.updatedAt.at < flushed.now && !passed.has(alert.labels.fingerprint)
-  return isFromOutbox(flushed.way)
-    ? present
-    : { ...present, alerts: present.alerts.filter((alert) => !isEarlier(alert)) }
+  return isFromOutbox(flushed.path)
+    ? rechecked
+    : { ...rechecked, alerts: rechecked.alerts.filter((alert) => !isEarlier(alert)) }
 }

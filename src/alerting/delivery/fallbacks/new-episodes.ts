@@ -25,11 +25,11 @@ export function episodeStarts(last: LastNotification | undefined): EpisodeStart 
  * Like `episodeStarts`, with the roles swapped: finds the resolutions that an integration of a fallback got, so that
  * the receiver is notified again.
  */
-export function episodeStartsAfterFallback({ receiptOf, last }: Recipient): EpisodeStart {
+export function episodeStartsAfterFallback({ deliveryStatusOf, last }: Recipient): EpisodeStart {
   return ({ labels, startsAt }) => {
-    const receipt = receiptOf(labels)
+    const status = deliveryStatusOf(labels)
     // Only a resolution in the group's own message counts, because a digest does not close the group's incident.
-    const hasEnd = receipt.state === 'named' && receipt.status === 'resolved' && receipt.digestKey === undefined
+    const hasEnd = status.state === 'named' && status.alertStatus === 'resolved' && status.digestKey === undefined
     return hasEnd ? Math.min(startsAt.at, last?.at ?? 0) : 0
   }
 }

@@ -1,7 +1,7 @@
 // The entries of the outbox, their format on disk, and the notification that is made of them. The functions are pure.
 
 import type { Alert } from '../../../model/alert.ts'
-import { directWay } from '../../../model/delivery-path.ts'
+import { directPath } from '../../../model/delivery-path.ts'
 import { type IntegrationRef, integrationName } from '../../../model/integration-name.ts'
 import { alertNameLabel, LabelSet } from '../../../model/labels/label-set.ts'
 import { retryInterval } from '../../../model/longest-waits.ts'
@@ -101,7 +101,7 @@ export function noticeNotification(
     untilNextFlush: retryInterval,
     flush,
     alerts: [alert],
-    way: directWay(groupKey, digestOf ? 'digest' : 'notice'),
+    path: directPath(groupKey, digestOf ? 'digest' : 'notice'),
     digestOf,
   }
 }
@@ -112,9 +112,12 @@ export function digestNotification(
   listed: readonly Alert[],
   circumstances: Circumstances & Pick<Notification, 'flush'>,
 ): Notification {
-  const path = `/#/history?receiver=${encodeURIComponent(envelope.receiver)}`
+  const pagePath = `/#/history?receiver=${encodeURIComponent(envelope.receiver)}`
   const now = Math.min(envelope.dueAt, circumstances.now)
-  const summary = alertOf({ labels: { alertname: digestName }, annotations: {}, path }, { ...circumstances, now })
+  const summary = alertOf(
+    { labels: { alertname: digestName }, annotations: {}, path: pagePath },
+    { ...circumstances, now },
+  )
   return withListedAlerts(noticeNotification(envelope, summary, circumstances), listed)
 }
 

@@ -2,7 +2,7 @@
 // instance reads the present state, and passes the result to its delivery loops. The turns and the notification log
 // then ensure that only one instance sends the notice.
 
-import { directWay } from '../../../model/delivery-path.ts'
+import { directPath } from '../../../model/delivery-path.ts'
 import type { EventOf } from '../../../model/events/event.ts'
 import type { IntegrationRef } from '../../../model/integration-name.ts'
 import { retryInterval } from '../../../model/longest-waits.ts'
@@ -11,11 +11,11 @@ import type { Notification } from '../../../model/notification.ts'
 import { type Duration, type Instant, second } from '../../../model/time/instant.ts'
 import type { Timer } from '../../../platform/event-loop/clock.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
-import type { Receipts } from '../delivery-status.ts'
+import type { DeliveryStatuses } from '../delivery-status.ts'
 import { correctLog, unsent } from '../digests/correct-log.ts'
 import { withListedAlerts } from '../digests/digest-summary.ts'
 import { listedIn } from '../digests/held-alert.ts'
-import { type DigestReview, reviewDigest } from '../digests/recheck-digest.ts'
+import { type RecheckedDigest, recheckDigest } from '../digests/recheck-digest.ts'
 import type { Fallbacks } from '../fallbacks/fallbacks.ts'
 import type { DeliveryLoops } from '../retries/delivery-loops.ts'
 import type { RotaDelivery } from '../rotas/rota-delivery.ts'
@@ -27,9 +27,9 @@ const resendCheckInterval: Duration = 5 * second
 
 export interface OutboxOptions extends DeliverySources {
   readonly queue: QueuedNotices
-  readonly receipts: Receipts
+  readonly statuses: DeliveryStatuses
   readonly loops: Pick<DeliveryLoops, 'activityOf' | 'drop' | 'sendsResolved'>
-  readonly delivery: Pick<RotaDelivery, 'notify' | 'release' | 'drop' | 'addressesOf'>
+  readonly delivery: Pick<RotaDelivery, 'notify' | 'release' | 'drop' | 'destinationsOf'>
   readonly fallbacks: Pick<Fallbacks, 'standInsFor'>
   /** Returns the end of the receiver's window that contains `at`. Undefined if the receiver has no rate limit. */
   readonly windowEnd: (receiver: string, at: Instant) => Instant | undefined
@@ -81,7 +81,7 @@ export class Outbox {
     const { clock, bus, delivery, externalURL } = this.#options
     const now = clock.now()
     const { envelope, alert } = noticeEntry(notice, { now, externalURL: externalURL() })
-    const [own] = delivery.addressesOf(noticeNotification(envelope, alert, { now, flush: 0 }))
+    const [own] = delivery.destinationsOf(noticeNotification(envelope, alert, { now, flush: 0 }))
     if (this.#options.queue.get(envelope.groupKey) || own?.targets.some(({ last }) => last !== undefined)) return
     bus.emit({ type: 'notice queued', groupKey: envelope.groupKey, receiver: envelope.receiver, alert })
     await this.#options.queue.add([{ envelope, alert }])
@@ -144,14 +144,15 @@ export class Outbox {
   }
 
   async #flush(notice: QueuedNotice, schedule: Schedule): Promise<void> {
-    const { clock, bus, present, delivery, retention } = this.#options
+    const { clock, bus, currentState, delivery, retention } = this.#options
     const alerts = [...notice.entries.values()].flat().map(({ alert }) => alert)
-    const preparing = present.prepare(alerts)
+    const preparing = currentState.prepare(alerts)
     if (preparing !== undefined) await preparing
     if (this.#schedules.get(notice) !== schedule) return
     const now = clock.now()
     if (now < this.#options.startAt()) return this.#flushAt(notice, now)
-    if (alerts.length > 0 && alerts.every(present.awaitsResend)) return this.#flushAt(notice, now + resendCheckInterval)
+    if (alerts.length > 0 && alerts.every(currentState.awaitsResend))
+      return this.#flushAt(notice, now + resendCheckInterval)
     const { receiver, digestOf, dueAt } = notice.envelope
     this.#flushAt(notice, now + retryInterval)
     const isKnown = digestOf
@@ -163,7 +164,7 @@ export class Outbox {
     if (schedule.unknownSince !== undefined && now < schedule.unknownSince + retryInterval) return
     const entries = [...notice.entries.values()].flat()
     bus.assert(entries.length > 0, 'the outbox flushes only notices that have entries')
-    const { listed, finished, late, lost, outcomes } = this.#review(notice.envelope, entries, now)
+    const { listed, finished, late, lost, outcomes } = this.#recheck(notice.envelope, entries, now)
     const corrected = digestOf && correctLog(outcomes, { ...this.#options, integration: digestOf, now })
     const circumstances = { now, externalURL: this.#options.externalURL(), flush: schedule.flushes + 1 }
     const [first] = listed
@@ -196,10 +197,14 @@ export class Outbox {
     else await this.#options.queue.remove(entries)
   }
 
-  #review({ groupKey, digestOf }: QueuedNotice['envelope'], all: readonly QueuedEntry[], now: Instant): DigestReview {
-    const { present, loops } = this.#options
+  #recheck(
+    { groupKey, digestOf }: QueuedNotice['envelope'],
+    all: readonly QueuedEntry[],
+    now: Instant,
+  ): RecheckedDigest {
+    const { currentState, loops } = this.#options
     if (digestOf !== undefined)
-      return reviewDigest(all, {
+      return recheckDigest(all, {
         ...this.#options,
         groupKey,
         integration: digestOf,
@@ -208,11 +213,11 @@ export class Outbox {
         now,
       })
     const alerts = all.map(({ alert }) => alert)
-    const isOutdated = alerts.some(present.isOutdated)
+    const isOutdated = alerts.some(currentState.isOutdated)
     return { listed: isOutdated ? [] : alerts, finished: isOutdated ? all : [], late: [], lost: [], outcomes: [] }
   }
 
-  async #postpone(entries: DigestReview['late'], integration: IntegrationRef): Promise<void> {
+  async #postpone(entries: RecheckedDigest['late'], integration: IntegrationRef): Promise<void> {
     const after = Math.max(this.#options.clock.now(), entries[0]?.envelope.dueAt ?? 0)
     const envelope = digestEnvelope(integration, this.#options.windowEnd(integration.receiver, after) ?? after + 1)
     await this.#options.queue.add(entries.map(({ alert, source }) => ({ envelope, alert, source })))
@@ -225,12 +230,12 @@ export class Outbox {
   #reportLost(digest: Notification, integration: IntegrationRef): void {
     const standIns = this.#options.fallbacks.standInsFor(digest)
     const lost = listedIn(digest).filter(({ labels }) =>
-      standIns.every(({ receiptOf }) => receiptOf(labels).state === 'none'),
+      standIns.every(({ deliveryStatusOf }) => deliveryStatusOf(labels).state === 'none'),
     )
     // The time 0 gives all lost alerts of an integration the same key, so that they are collected in one dead letter.
     const { groupKey } = digestEnvelope(integration, 0)
     if (lost.length > 0)
-      this.#abandon(withListedAlerts({ ...digest, groupKey, way: directWay(groupKey, 'digest') }, lost), 'ended')
+      this.#abandon(withListedAlerts({ ...digest, groupKey, path: directPath(groupKey, 'digest') }, lost), 'ended')
   }
 
   #abandon(notification: Notification, reason: EventOf<'notice dropped'>['reason']): void {

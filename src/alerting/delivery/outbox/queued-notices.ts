@@ -68,7 +68,7 @@ export class QueuedNotices {
    * has left the queue, it is returned unchanged.
    */
   stillQueued(digest: Notification): Notification {
-    const entries = digest.way.kind === 'digest' ? this.get(digest.groupKey)?.entries : undefined
+    const entries = digest.path.kind === 'digest' ? this.get(digest.groupKey)?.entries : undefined
     if (entries === undefined) return digest
     // The first alert is the summary.
     const alerts = digest.alerts.filter(({ labels }, index) => index === 0 || entries.has(labels.fingerprint))

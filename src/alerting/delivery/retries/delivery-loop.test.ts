@@ -15,7 +15,7 @@ import { RecordStore } from '../../../platform/records/record-store.ts'
 import { entryKey, type LogEntry } from '../../notification-log/log-entry.ts'
 import { NotificationLog } from '../../notification-log/notification-log.ts'
 import { importedIdentity } from '../../notification-log/notification-log-snapshot.ts'
-import { Receipts } from '../delivery-status.ts'
+import { DeliveryStatuses } from '../delivery-status.ts'
 import { RateLimits } from '../digests/rate-limits.ts'
 import { type QueuedNotice, QueuedNotices } from '../outbox/queued-notices.ts'
 import { DeliveryLoops } from './delivery-loops.ts'
@@ -532,8 +532,8 @@ test('a group does not count as notified until its digest is on disk', async () 
   })
   const queue = new QueuedNotices({ ...shared, retention: day, onChange: () => {} })
   const parts = { ...shared, queue, dueAtOf: ({ envelope }: QueuedNotice) => envelope.dueAt }
-  const receipts = new Receipts({ ...parts, sendsResolved: () => true, isBeingSent: () => false })
-  const limits = new RateLimits({ ...parts, receipts })
+  const statuses = new DeliveryStatuses({ ...parts, sendsResolved: () => true, isBeingSent: () => false })
+  const limits = new RateLimits({ ...parts, statuses })
   limits.configure([{ name: 'team', rateLimit: { notifications: 0, per: hour } }])
   deliveries.replaceIntegrations(new Map([['team', [integration]]]))
   const flush = async () => [await deliveries.notify(notification(['1'], clock.now()), group), notificationLog.size]

@@ -44,7 +44,7 @@ import { Backoff } from './backoff.ts'
 import { DeliveryTurn } from './delivery-turn.ts'
 import type { Outgoing } from './outgoing.ts'
 import type { Sender } from './sender.ts'
-import type { Pause, Place } from './service-queue.ts'
+import type { Pause, QueueSlot } from './service-queue.ts'
 
 /** What all delivery loops share. */
 export interface DeliveryLoopOptions extends Pick<DeliverySources, 'clock' | 'bus' | 'notificationLog'> {
@@ -53,7 +53,7 @@ export interface DeliveryLoopOptions extends Pick<DeliverySources, 'clock' | 'bu
 }
 
 /** What connects a loop to its integration and to the other loops. */
-export interface LoopTies extends Pick<DeliverySources, 'turns'> {
+export interface LoopDependencies extends Pick<DeliverySources, 'turns'> {
   readonly integration: IntegrationRef
   /**
    * Returns the sender of the integration in the current configuration, or undefined if a reload has removed the
@@ -64,7 +64,7 @@ export interface LoopTies extends Pick<DeliverySources, 'turns'> {
    * Returns another loop's attempt that is under way and may make this notification needless. This loop waits for that
    * attempt to finish.
    */
-  readonly rivalOf: (outgoing: Outgoing) => Promise<unknown> | undefined
+  readonly conflictingAttemptOf: (outgoing: Outgoing) => Promise<unknown> | undefined
   /**
    * One function for each loop of this integration whose back-off may be cut short. After a success, a loop calls them
    * all, so those loops retry at once.
@@ -98,7 +98,7 @@ type State =
   | { readonly name: 'sending'; readonly current: PendingNotification; readonly since: Instant }
   | { readonly name: 'recording'; readonly current: PendingNotification }
   | { readonly name: 'awaiting its turn'; readonly end: () => void; readonly isFirst: boolean }
-  | { readonly name: 'paused'; readonly end: () => void; readonly place: Place }
+  | { readonly name: 'paused'; readonly end: () => void; readonly slot: QueueSlot }
   | { readonly name: 'backing off'; readonly end: () => void; readonly until: Instant; readonly isAsked: boolean }
 
 /** The states that may follow each state. */
@@ -135,7 +135,7 @@ export interface LoopActivity {
 export class DeliveryLoop {
   readonly integration: IntegrationRef
   readonly #options: DeliveryLoopOptions
-  readonly #ties: LoopTies
+  readonly #dependencies: LoopDependencies
   readonly #backoff: Backoff
   #state: State = { name: 'idle' }
   /**
@@ -152,14 +152,14 @@ export class DeliveryLoop {
   #running: Promise<void> = Promise.resolve()
   #attempt: Promise<unknown> | undefined
   /** The place for which the loop has waited, until the loop has compared again. */
-  #admitted: Place | undefined
+  #admitted: QueueSlot | undefined
 
-  constructor(options: DeliveryLoopOptions, ties: LoopTies) {
-    this.integration = ties.integration
+  constructor(options: DeliveryLoopOptions, dependencies: LoopDependencies) {
+    this.integration = dependencies.integration
     this.#options = options
-    this.#ties = ties
+    this.#dependencies = dependencies
     this.#backoff = new Backoff(options.random)
-    this.#turn = new DeliveryTurn({ turns: ties.turns, bus: options.bus })
+    this.#turn = new DeliveryTurn({ turns: dependencies.turns, bus: options.bus })
   }
 
   /**
@@ -202,7 +202,7 @@ export class DeliveryLoop {
   followReload(): void {
     const state = this.#state
     if (state.name === 'backing off') state.end()
-    if (state.name === 'paused' && state.place.queue !== this.#ties.findSender()?.queue) state.end()
+    if (state.name === 'paused' && state.slot.queue !== this.#dependencies.findSender()?.queue) state.end()
   }
 
   get activity(): LoopActivity {
@@ -253,12 +253,15 @@ export class DeliveryLoop {
   }
 
   get #isFailing(): boolean {
-    return this.#lastError !== undefined || (!!this.#latest && this.#ties.turns.failures(this.#latest.outgoing.key) > 0)
+    return (
+      this.#lastError !== undefined ||
+      (!!this.#latest && this.#dependencies.turns.failures(this.#latest.outgoing.key) > 0)
+    )
   }
 
   get #nextAttempt(): Instant | undefined {
     const state = this.#state
-    if (state.name === 'paused') return Math.max(this.#options.clock.now(), state.place.queue.pause?.until ?? 0)
+    if (state.name === 'paused') return Math.max(this.#options.clock.now(), state.slot.queue.pause?.until ?? 0)
     return state.name === 'backing off' ? state.until : undefined
   }
 
@@ -288,18 +291,18 @@ export class DeliveryLoop {
    * Compares, and enters the state that follows. Returns a promise that resolves when the loop has to compare again.
    * @param admitted the place for which the loop has just waited
    */
-  #takeStep(pending: PendingNotification, admitted: Place | undefined): Promise<unknown> | undefined {
+  #takeStep(pending: PendingNotification, admitted: QueueSlot | undefined): Promise<unknown> | undefined {
     const { outgoing } = pending
-    const rival = this.#ties.rivalOf(outgoing)
-    if (rival !== undefined) {
+    const conflicting = this.#dependencies.conflictingAttemptOf(outgoing)
+    if (conflicting !== undefined) {
       this.#enter({ name: 'waiting' })
-      return Promise.allSettled([rival])
+      return Promise.allSettled([conflicting])
     }
     const update = this.#compare(pending)
     if (update === undefined) return undefined
     const wait = admitted && this.#turn.isMine ? undefined : this.#turn.take(outgoing.key)
     if (wait !== undefined) {
-      const isFirst = this.#ties.turns.failures(outgoing.key) === 0
+      const isFirst = this.#dependencies.turns.failures(outgoing.key) === 0
       this.#enter({ name: 'awaiting its turn', end: wait.end, isFirst })
       return wait.done
     }
@@ -316,8 +319,8 @@ export class DeliveryLoop {
     if (admitted?.queue === queue) return this.#send(update, admitted)
     // A reload may have given the integration another service.
     admitted?.leave()
-    const place = queue.enter(this.integration.receiver)
-    return place.isAdmitted ? this.#send(update, place) : this.#waitIn(place)
+    const slot = queue.enter(this.integration.receiver)
+    return slot.isAdmitted ? this.#send(update, slot) : this.#waitIn(slot)
   }
 
   /**
@@ -328,7 +331,7 @@ export class DeliveryLoop {
     this.#enter({ name: 'comparing' })
     const { outgoing } = pending
     const hasAlerts = outgoing.refresh()
-    const sender = this.#ties.findSender()
+    const sender = this.#dependencies.findSender()
     if (sender === undefined || sender.isClosing || !hasAlerts) return this.#settle(pending, false)
     if (outgoing.isNeedless(this.#isFailing)) return void this.#giveUp(pending)
     const comparison = outgoing.compare(sender)
@@ -359,23 +362,23 @@ export class DeliveryLoop {
    * Enters the state `waiting`. The loop compares again afterwards, because a newer notification may have replaced the
    * one that had to wait.
    */
-  async #waitIn(place: Place): Promise<void> {
+  async #waitIn(slot: QueueSlot): Promise<void> {
     this.#enter({ name: 'waiting' })
-    while (place.isWaiting && place.queue.pause === undefined) await place.changed()
-    if (place.isWaiting && place.queue.pause !== undefined) this.#sitOut(place, place.queue.pause)
-    while (place.isWaiting) await place.changed()
-    if (place.isAdmitted) this.#admitted = place
+    while (slot.isWaiting && slot.queue.pause === undefined) await slot.changed()
+    if (slot.isWaiting && slot.queue.pause !== undefined) this.#waitDuringPause(slot, slot.queue.pause)
+    while (slot.isWaiting) await slot.changed()
+    if (slot.isAdmitted) this.#admitted = slot
     const checking = this.#latest?.outgoing.leaveQueue()
     if (checking !== undefined) await checking
   }
 
   /** Enters the state `paused`. Leaves the place if the notification cannot wait. */
-  #sitOut(place: Place, { reason, error: cause, until }: Pause): void {
+  #waitDuringPause(slot: QueueSlot, { reason, error: cause, until }: Pause): void {
     const { bus, clock } = this.#options
     const pending = this.#latest
-    this.#enter({ name: 'paused', end: () => place.leave(), place })
+    this.#enter({ name: 'paused', end: () => slot.leave(), slot })
     if (pending === undefined) {
-      place.leave()
+      slot.leave()
       return
     }
     const { outgoing, attempts, lastFailure } = pending
@@ -392,13 +395,13 @@ export class DeliveryLoop {
     }
     if (this.#isCancelled || !outgoing.mayRetry) {
       this.#giveUp(pending)
-      place.leave()
+      slot.leave()
     }
     this.followReload()
   }
 
   /** Enters the state `sending`. */
-  async #send(update: PendingUpdate, place: Place): Promise<void> {
+  async #send(update: PendingUpdate, slot: QueueSlot): Promise<void> {
     const { pending, sender, reason, added, alerts, previous, lastNotified } = update
     const { outgoing } = pending
     const { notification } = outgoing
@@ -416,15 +419,15 @@ export class DeliveryLoop {
       ...(previous && { previous }),
       ...(lastNotified !== undefined && { lastNotified }),
     }
-    const attempt = sender.attempt(delivery, place, pending.attempts)
+    const attempt = sender.attempt(delivery, slot, pending.attempts)
     this.#attempt = attempt
-    this.#ties.onAttempt(notification, attempt)
+    this.#dependencies.onAttempt(notification, attempt)
     const result = await attempt
     this.#lastError = result.sent ? undefined : result.error
     outgoing.attempted(result)
     if (!result.sent) return this.#handleFailure(update, result, startedAt)
     this.#backoff.reset()
-    const { integration, backoffs } = this.#ties
+    const { integration, backoffs } = this.#dependencies
     for (const end of backoffs) end()
     const { leftOut = [] } = result
     const { attempts } = pending
@@ -453,7 +456,7 @@ export class DeliveryLoop {
   async #handleFailure(update: PendingUpdate, failure: FailedAttempt, startedAt: Instant): Promise<void> {
     const { pending, reason, sender } = update
     pending.lastFailure = failure
-    const { turns } = this.#ties
+    const { turns } = this.#dependencies
     const { key, notification, mayRetry } = pending.outgoing
     if (!failure.retry || !mayRetry) {
       this.#options.notificationLog.retain(key)
@@ -520,11 +523,11 @@ export class DeliveryLoop {
     const timer = clock.at(until, end, this.integration.receiver)
     // If the last wait was cut short, this one runs in full. Otherwise, steady successes of other groups would make
     // this loop retry without a pause.
-    if (!isAsked && !this.#wasHurried) this.#ties.backoffs.add(hurry)
+    if (!isAsked && !this.#wasHurried) this.#dependencies.backoffs.add(hurry)
     this.#enter({ name: 'backing off', end, until, isAsked })
     this.#wasHurried = await promise
     timer.cancel()
-    this.#ties.backoffs.delete(hurry)
+    this.#dependencies.backoffs.delete(hurry)
   }
 
   #becomeIdle(): void {
@@ -534,7 +537,7 @@ export class DeliveryLoop {
     this.#latest?.settle(false)
     this.#latest = undefined
     this.#enter({ name: 'idle' })
-    this.#ties.onIdle(this)
+    this.#dependencies.onIdle(this)
   }
 
   #settle(pending: PendingNotification, isDelivered: boolean): undefined {
@@ -549,7 +552,7 @@ export class DeliveryLoop {
    */
   #giveUp(pending: PendingNotification, refused?: EventOf<'notification failed'>['refused']): void {
     this.#settle(pending, false)
-    const { integration, findSender } = this.#ties
+    const { integration, findSender } = this.#dependencies
     // Failures of an integration that a reload has removed are not reported, and that of a remainder is reported by
     // whoever has asked for it.
     if (pending.lastFailure === undefined || findSender() === undefined || pending.outgoing.progress) return

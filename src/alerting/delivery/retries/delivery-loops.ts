@@ -3,7 +3,7 @@
 
 import type { AttemptResult, Integration } from '../../../integrations/integration.ts'
 import { defaultLimit } from '../../../integrations/service.ts'
-import { isDetour } from '../../../model/delivery-path.ts'
+import { isIndirect } from '../../../model/delivery-path.ts'
 import { type IntegrationRef, integrationName, isSameIntegration } from '../../../model/integration-name.ts'
 import type { Notification } from '../../../model/notification.ts'
 import { type Duration, second } from '../../../model/time/instant.ts'
@@ -11,10 +11,10 @@ import { type Timer, withTimeout } from '../../../platform/event-loop/clock.ts'
 import type { LastNotification } from '../../notification-log/last-notification.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
 import { findUpdate, type NotificationUpdate } from '../deduplication/notification-update.ts'
-import type { ReceiptOf } from '../delivery-status.ts'
+import type { DeliveryStatusOf } from '../delivery-status.ts'
 import { listedIn } from '../digests/held-alert.ts'
 import { soleTurns } from '../turns.ts'
-import { DeliveryLoop, type DeliveryLoopOptions, type LoopActivity, type LoopTies } from './delivery-loop.ts'
+import { DeliveryLoop, type DeliveryLoopOptions, type LoopActivity, type LoopDependencies } from './delivery-loop.ts'
 import { Outgoing, type OutgoingSources } from './outgoing.ts'
 import { DeadLetterAttempt, type Redelivery } from './redelivery.ts'
 import { type DeferredMail, Remainder } from './remainder.ts'
@@ -38,9 +38,9 @@ export interface Target {
 }
 
 /** A `Target`, with the integration's receipt for each alert. */
-export type Recipient = Target & { readonly receiptOf: ReceiptOf }
+export type Recipient = Target & { readonly deliveryStatusOf: DeliveryStatusOf }
 
-export type DeliveryOptions = DeliveryLoopOptions & OutgoingSources & Pick<LoopTies, 'turns'>
+export type DeliveryOptions = DeliveryLoopOptions & OutgoingSources & Pick<LoopDependencies, 'turns'>
 
 /** Identifies the group that a delivery belongs to. Only the identity of the object matters. */
 export type GroupHandle = object
@@ -73,10 +73,10 @@ export class DeliveryLoops {
   readonly #resends = new Map<string, Promise<unknown>>()
   /** The remainders of mails that are being retried, by the same keys. */
   readonly #remainders = new Map<string, Remainder>()
-  /** For each integration, the functions that cut short the back-off of its loops (`LoopTies.pauses`). */
+  /** For each integration, the functions that cut short the back-off of its loops (`LoopDependencies.pauses`). */
   readonly #backoffs = new Map<string, Set<() => void>>()
   /** The notifications that are being sent through a step, a rota or a fallback, by the keys of their groups. */
-  readonly #detours = new Map<string, readonly Notification[]>()
+  readonly #indirectAttempts = new Map<string, readonly Notification[]>()
 
   constructor(options: DeliveryOptions) {
     this.#options = options
@@ -160,13 +160,13 @@ export class DeliveryLoops {
    * Returns the notifications of a group that are being sent through a step, a rota or a fallback. The log has no
    * entries for them yet.
    */
-  detoursUnderWay(group: string): readonly Notification[] {
-    return this.#detours.get(group) ?? []
+  indirectAttemptsOf(group: string): readonly Notification[] {
+    return this.#indirectAttempts.get(group) ?? []
   }
 
-  /** Returns the receivers of all `detoursUnderWay`. */
-  receiversOnDetours(): readonly string[] {
-    return [...this.#detours.values()].flat().map(({ receiver }) => receiver)
+  /** Returns the receivers of all `indirectAttemptsOf`. */
+  receiversOfIndirectAttempts(): readonly string[] {
+    return [...this.#indirectAttempts.values()].flat().map(({ receiver }) => receiver)
   }
 
   /** Returns what the loop of a digest is doing. A digest goes to one integration, so it has only one loop. */
@@ -190,7 +190,7 @@ export class DeliveryLoops {
    * undefined after a success, and otherwise with the reason why nothing was sent.
    */
   async redeliver(redelivery: Redelivery): Promise<string | undefined> {
-    const { integration, notification, owed } = redelivery
+    const { integration, notification, unsent } = redelivery
     const sendResolved = this.sendsResolved(integration)
     if (sendResolved === undefined) return 'the configuration no longer uses its integration'
     const key = entryKey(notification.groupKey, integration)
@@ -214,7 +214,7 @@ export class DeliveryLoops {
     if (result !== undefined) return result.sent ? undefined : result.error
     if (isLate) return 'the cluster is about to try this integration: send it again in a moment'
     if (!isDelivered) return 'its alerts are silenced, inhibited or muted, or go to another receiver now'
-    return sendResolved || owed().length === 0
+    return sendResolved || unsent().length === 0
       ? 'the integration knows the present state of its alerts: discard it'
       : 'its alerts have resolved or are suppressed, and the integration has no send_resolved'
   }
@@ -298,16 +298,21 @@ export class DeliveryLoops {
     return this.#openLoop(group, integration, { turns: this.#options.turns, backoffs })
   }
 
-  #openLoop(group: GroupHandle, integration: IntegrationRef, ties: Pick<LoopTies, 'turns' | 'backoffs'>): DeliveryLoop {
+  #openLoop(
+    group: GroupHandle,
+    integration: IntegrationRef,
+    dependencies: Pick<LoopDependencies, 'turns' | 'backoffs'>,
+  ): DeliveryLoop {
     const loops = this.#loops.get(group) ?? []
     const loop = new DeliveryLoop(this.#options, {
       integration,
-      turns: ties.turns,
-      backoffs: ties.backoffs,
+      turns: dependencies.turns,
+      backoffs: dependencies.backoffs,
       findSender: () => this.#findSender(integration),
       onAttempt: this.#noteAttempt,
       onIdle: (idle) => this.#forget(group, idle),
-      rivalOf: (outgoing) => (outgoing instanceof DeadLetterAttempt ? undefined : this.#rivalOf(outgoing)),
+      conflictingAttemptOf: (outgoing) =>
+        outgoing instanceof DeadLetterAttempt ? undefined : this.#conflictingAttemptOf(outgoing),
     })
     loops.push(loop)
     this.#loops.set(group, loops)
@@ -318,10 +323,10 @@ export class DeliveryLoops {
    * Returns the attempt that a notification must wait for: a resend or a remainder with the same key or, for a digest,
    * any other message with one of its alerts.
    */
-  #rivalOf({ key, integration, notification }: Outgoing): Promise<unknown> | undefined {
+  #conflictingAttemptOf({ key, integration, notification }: Outgoing): Promise<unknown> | undefined {
     const hasOthers = this.#resends.size + this.#remainders.size > 0
     const other = hasOthers ? (this.#resends.get(key) ?? this.#remainders.get(key)?.attempt) : undefined
-    if (other !== undefined || notification.way.kind !== 'digest') return other
+    if (other !== undefined || notification.path.kind !== 'digest') return other
     const listed = new Set(listedIn(notification).map(({ labels }) => labels.fingerprint))
     return this.#loops
       .values()
@@ -331,14 +336,14 @@ export class DeliveryLoops {
   }
 
   readonly #noteAttempt = (notification: Notification, attempt: Promise<unknown>): void => {
-    if (!isDetour(notification.way)) return
-    const { group } = notification.way
+    if (!isIndirect(notification.path)) return
+    const { group } = notification.path
     const forget = (): void => {
-      const attempts = this.detoursUnderWay(group)
-      if (attempts.length === 1) this.#detours.delete(group)
-      else this.#detours.set(group, attempts.toSpliced(attempts.indexOf(notification), 1))
+      const attempts = this.indirectAttemptsOf(group)
+      if (attempts.length === 1) this.#indirectAttempts.delete(group)
+      else this.#indirectAttempts.set(group, attempts.toSpliced(attempts.indexOf(notification), 1))
     }
-    this.#detours.set(group, [...this.detoursUnderWay(group), notification])
+    this.#indirectAttempts.set(group, [...this.indirectAttemptsOf(group), notification])
     attempt.then(forget, forget)
   }
 

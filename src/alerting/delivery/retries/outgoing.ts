@@ -20,7 +20,7 @@ import {
   type NotificationUpdate,
 } from '../deduplication/notification-update.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
-import { firingMessage, isOnlyHeld, isOpen, type ReceiptOf } from '../delivery-status.ts'
+import { type DeliveryStatusOf, firingMessage, isOnlyHeld, isOpen } from '../delivery-status.ts'
 import type { Sender } from './sender.ts'
 
 /** A notification that has queued for less time is sent as it is. Checking it again costs as much as its flush. */
@@ -44,7 +44,7 @@ export interface OutgoingSources extends Pick<DeliverySources, 'clock' | 'bus' |
   /** Applies the receiver's rate limit. */
   readonly hold: HoldUpdate
   /** Returns the integration's receipts for the alerts of a group. */
-  readonly receiptsOf: (groupKey: string, integration: IntegrationRef) => ReceiptOf
+  readonly statusesOf: (groupKey: string, integration: IntegrationRef) => DeliveryStatusOf
   /** Returns a notification with the present state of its alerts. */
   readonly refresh: (waiting: Notification) => Notification
   /** Returns a notification without the alerts that have been suppressed since its flush. */
@@ -89,7 +89,7 @@ export class Outgoing {
     this.key = entryKey(notification.groupKey, integration)
     this.#sources = sources
     this.#notification = notification
-    this.#followsAlerts = isFromOutbox(notification.way)
+    this.#followsAlerts = isFromOutbox(notification.path)
   }
 
   get notification(): Notification {
@@ -152,7 +152,7 @@ export class Outgoing {
       last,
       sendResolved,
       isAcknowledged,
-      owed: this.owed(),
+      unsent: this.unsent(),
     })
     if (!sendResolved && !this.#isCompared) this.#reportUnsentResolutions()
     this.#isCompared = true
@@ -220,7 +220,7 @@ export class Outgoing {
     data: DeliveryData | undefined,
   ): Promise<void> {
     const { clock, notificationLog, traceStage } = this.#sources
-    const { groupKey, now: flushedAt, notifyResolvedWhenMuted, way, repeatInterval } = this.#notification
+    const { groupKey, now: flushedAt, notifyResolvedWhenMuted, path, repeatInterval } = this.#notification
     const reported = resolved.length === 0 ? [] : alerts.filter((alert) => isResolvedAt(alert, flushedAt))
     const endSpan = traceStage?.('record', this.#notification)
     const written = notificationLog.record({
@@ -230,7 +230,7 @@ export class Outgoing {
       flushedAt,
       firing,
       resolved,
-      repeatInterval: outlastsRepeats({ way, hasLinks, notifyResolvedWhenMuted }) ? undefined : repeatInterval,
+      repeatInterval: outlastsRepeats({ path, hasLinks, notifyResolvedWhenMuted }) ? undefined : repeatInterval,
       data: reported.length < resolved.length ? withResolutions(data, reported) : data,
     })
     return endSpan === undefined ? written : written.then(() => endSpan(0))
@@ -240,7 +240,7 @@ export class Outgoing {
    * For the resend of a dead letter: the fingerprints of the alerts that the message must name. Undefined for any other
    * notification.
    */
-  protected owed(): readonly string[] | undefined {
+  protected unsent(): readonly string[] | undefined {
     return undefined
   }
 
@@ -250,7 +250,7 @@ export class Outgoing {
   }
 
   #isEscalatingRetry(isFailing: boolean): boolean {
-    return isFailing && this.#notification.nextStep !== undefined && this.#notification.way.step === undefined
+    return isFailing && this.#notification.nextStep !== undefined && this.#notification.path.step === undefined
   }
 
   /**
@@ -259,25 +259,26 @@ export class Outgoing {
    */
   #withoutUnsent(): Notification {
     const { groupKey, alerts, now } = this.#notification
-    if (!this.#notification.notDue?.length || !this.#notification.way.step) return this.#notification
+    if (!this.#notification.notDue?.length || !this.#notification.path.step) return this.#notification
     const notDue = new Set(this.#notification.notDue)
-    const receiptOf = this.#sources.receiptsOf(groupKey, this.integration)
-    const isUnsent = ({ labels }: Alert): boolean => notDue.has(labels.fingerprint) && !firingMessage(receiptOf(labels))
+    const deliveryStatusOf = this.#sources.statusesOf(groupKey, this.integration)
+    const isUnsent = ({ labels }: Alert): boolean =>
+      notDue.has(labels.fingerprint) && !firingMessage(deliveryStatusOf(labels))
     const hasFiring = alerts.some((alert) => !isResolvedAt(alert, now) && !isUnsent(alert))
     // The last resolutions stay: they close the group's incident, or else the rate limit drops them (`admissionOf`). A
     // resend bypasses the rate limit.
     const staysResolved = (alert: Alert): boolean =>
-      this.mayRetry && isResolvedAt(alert, now) && !(hasFiring && isOnlyHeld(receiptOf(alert.labels)))
+      this.mayRetry && isResolvedAt(alert, now) && !(hasFiring && isOnlyHeld(deliveryStatusOf(alert.labels)))
     return { ...this.#notification, alerts: alerts.filter((alert) => !isUnsent(alert) || staysResolved(alert)) }
   }
 
   #reportUnsentResolutions(): void {
-    const { bus, receiptsOf } = this.#sources
+    const { bus, statusesOf } = this.#sources
     const { groupKey, alerts: all, now } = this.#notification
     const resolved = all.filter((alert) => isResolvedAt(alert, now))
     if (resolved.length === 0) return
-    const receiptOf = receiptsOf(groupKey, this.integration)
-    const alerts = resolved.filter(({ labels }) => isOpen(receiptOf(labels)))
+    const deliveryStatusOf = statusesOf(groupKey, this.integration)
+    const alerts = resolved.filter(({ labels }) => isOpen(deliveryStatusOf(labels)))
     if (alerts.length > 0) bus.emit({ type: 'end not sent', integration: this.integration, groupKey, alerts })
   }
 }

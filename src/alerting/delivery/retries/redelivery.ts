@@ -14,7 +14,7 @@ export interface Redelivery {
    * Returns the fingerprints of the alerts that the resend must name. It is a function because another instance may
    * send some of these alerts while the resend awaits its turn.
    */
-  readonly owed: () => readonly string[]
+  readonly unsent: () => readonly string[]
   /** Called just before the attempt. Not called if no attempt is made. */
   readonly onAttempt: () => void
 }
@@ -52,7 +52,7 @@ export class DeadLetterAttempt extends Outgoing {
     if (result.sent) this.#onSent()
   }
 
-  protected override owed(): readonly string[] {
-    return this.#redelivery.owed()
+  protected override unsent(): readonly string[] {
+    return this.#redelivery.unsent()
   }
 }

@@ -22,13 +22,13 @@ export class Remainder extends Outgoing {
   override readonly mayRetry = false
   /** That of the last attempt. */
   result: AttemptResult | undefined
-  readonly #owed: ReadonlySet<string>
+  readonly #unsent: ReadonlySet<string>
   #attempt: PromiseWithResolvers<void> | undefined
 
   constructor({ integration, notification, progress }: DeferredMail, sources: OutgoingSources) {
     super(notification, integration, sources)
     this.progress = progress
-    this.#owed = new Set(notification.alerts.map(({ labels }) => labels.fingerprint))
+    this.#unsent = new Set(notification.alerts.map(({ labels }) => labels.fingerprint))
     this.followAlerts()
   }
 
@@ -41,10 +41,10 @@ export class Remainder extends Outgoing {
   override compare({ sendResolved }: Pick<Sender, 'sendResolved'>): Comparison {
     const { notification } = this
     const alerts = notification.alerts.filter(
-      ({ labels }) => notification.way.kind !== 'group' || this.#owed.has(labels.fingerprint),
+      ({ labels }) => notification.path.kind !== 'group' || this.#unsent.has(labels.fingerprint),
     )
-    const owed = [...this.#owed]
-    const update = findUpdate({ ...notification, alerts }, { last: undefined, sendResolved, owed })
+    const unsent = [...this.#unsent]
+    const update = findUpdate({ ...notification, alerts }, { last: undefined, sendResolved, unsent })
     return { update, last: undefined, isAcknowledged: false, isOutdated: false, isPostponed: false }
   }
 

@@ -12,7 +12,7 @@ import { slowAfter, slowMailAfter } from '../../../model/longest-waits.ts'
 import type { Delivery, Notification } from '../../../model/notification.ts'
 import { type Duration, type Instant, second } from '../../../model/time/instant.ts'
 import type { Clock, Timer } from '../../../platform/event-loop/clock.ts'
-import type { Place, ServiceQueue } from './service-queue.ts'
+import type { QueueSlot, ServiceQueue } from './service-queue.ts'
 
 /**
  * Once this many attempts are under way, slow attempts keep their places. Otherwise, a service that hangs could use up
@@ -70,10 +70,10 @@ export class Sender {
    * Makes one attempt, and leaves the place that has been admitted for it. Never rejects.
    * @param attempt the number of this attempt, from 1
    */
-  async attempt(delivery: Delivery, place: Place, attempt: number): Promise<AttemptResult> {
+  async attempt(delivery: Delivery, slot: QueueSlot, attempt: number): Promise<AttemptResult> {
     const startedAt = this.#clock.now()
     const abort = new AbortController()
-    const timers = this.#startTimers(delivery, place, abort)
+    const timers = this.#startTimers(delivery, slot, abort)
     const sending = { startedAt, abort, result: this.#send(delivery, abort.signal, timers.onComposing) }
     this.#underWay.push(sending)
     const result = await sending.result
@@ -84,7 +84,7 @@ export class Sender {
     const pause = this.queue.report(this.ref.receiver, result.sent ? undefined : result)
     if (pause !== undefined)
       this.#bus.emit({ type: 'service paused', integration: this.ref, at: startedAt + took, length: pause })
-    place.leave()
+    slot.leave()
     this.#bus.emit({
       type: 'notification attempted',
       integration: this.ref,
@@ -138,10 +138,10 @@ export class Sender {
    * for an answer, count from when the message is composed. A mail about 5,000 alerts may take longer to compose than
    * `group_interval`, and would otherwise be begun again and again.
    */
-  #startTimers({ notification, alerts }: Delivery, place: Place, abort: AbortController): AttemptTimers {
+  #startTimers({ notification, alerts }: Delivery, slot: QueueSlot, abort: AbortController): AttemptTimers {
     const clock = this.#clock
     const startedAt = clock.now()
-    const leave = (): void => void (this.#underWay.length < maxUnderWay && place.leave())
+    const leave = (): void => void (this.#underWay.length < maxUnderWay && slot.leave())
     /** Undefined while the message is being composed. */
     let sentAt: Instant | undefined = startedAt
     let leaving: Timer | undefined

@@ -7,7 +7,7 @@ import type { FailedAttempt } from '../../../integrations/integration.ts'
 import { maxPause } from '../../../model/longest-waits.ts'
 import type { Duration, Instant } from '../../../model/time/instant.ts'
 import type { Clock, Timer } from '../../../platform/event-loop/clock.ts'
-import { FairQueue, type Party } from '../../../platform/event-loop/fair-queue.ts'
+import { FairQueue, type QueueKey } from '../../../platform/event-loop/fair-queue.ts'
 import { Backoff } from './backoff.ts'
 
 /** Why a service gets no attempts, and when it gets the next one. */
@@ -30,9 +30,9 @@ export class ServiceQueue {
   readonly #tasks = new FairQueue<Task>()
   readonly #queue: PQueue<FairOrder, TaskOptions>
   /** The receivers that have had a success, the most recent last. */
-  readonly #served = new Set<Party>()
+  readonly #served = new Set<QueueKey>()
   /** The waiting places that have not been woken for a pause. */
-  readonly #unaware = new Set<Place>()
+  readonly #unaware = new Set<QueueSlot>()
   #pause: Pause | undefined
   #pausedAt: Instant = 0
   #timer: Timer | undefined
@@ -53,15 +53,15 @@ export class ServiceQueue {
   }
 
   /** Takes a place for one attempt. If there is room, the place is admitted before this method returns. */
-  enter(receiver: string): Place {
-    const place = new Place(this)
+  enter(receiver: string): QueueSlot {
+    const slot = new QueueSlot(this)
     const admit = (): Promise<void> | undefined => {
-      this.#unaware.delete(place)
-      return place.admit()
+      this.#unaware.delete(slot)
+      return slot.admit()
     }
-    void this.#queue.add(admit, { party: receiver })
-    if (!place.isAdmitted && this.#pause === undefined) this.#unaware.add(place)
-    return place
+    void this.#queue.add(admit, { queueKey: receiver })
+    if (!slot.isAdmitted && this.#pause === undefined) this.#unaware.add(slot)
+    return slot
   }
 
   /**
@@ -137,14 +137,14 @@ export class ServiceQueue {
     this.#timer?.cancel()
     this.#timer = this.#clock.at(until, () => this.resume())
     // Timers spread the work of thousands of waiting groups over several event loop iterations.
-    for (const place of this.#unaware) this.#clock.at(now, () => place.wake())
+    for (const slot of this.#unaware) this.#clock.at(now, () => slot.wake())
     this.#unaware.clear()
     return isPaused ? undefined : until - now
   }
 }
 
 /** A place in the queue of a service. Once it is admitted, it counts towards the limit until it is left. */
-export class Place {
+export class QueueSlot {
   readonly queue: ServiceQueue
   #state: 'waiting' | 'admitted' | 'left' = 'waiting'
   #wake: (() => void) | undefined
@@ -195,7 +195,7 @@ export class Place {
 type Task = () => Promise<unknown>
 
 interface TaskOptions extends QueueAddOptions {
-  readonly party?: Party
+  readonly queueKey?: QueueKey
 }
 
 /** The order of a p-queue in which the receivers take turns. */
@@ -212,7 +212,7 @@ class FairOrder implements Queue<Task, TaskOptions> {
   }
 
   enqueue(task: Task, options?: TaskOptions): void {
-    this.#tasks.add(task, options?.party)
+    this.#tasks.add(task, options?.queueKey)
     this.size++
   }
 

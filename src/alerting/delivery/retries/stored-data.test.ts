@@ -52,7 +52,7 @@ function setUp(results: SendResult[], { sendResolved = true } = {}) {
     silences: { silencedBy: () => [] },
     receiverLabels: () => undefined,
     timeIntervals: new Map(),
-    amend: (notification) => notification,
+    withDeliveryHints: (notification) => notification,
     withhold: () => true,
     delivery: {
       notify: (...flush) => deliveries.notify(...flush),

@@ -1,15 +1,15 @@
 // Sends the notifications for a rota to the member that is on call. To the rest of the delivery, a member is an
-// ordinary receiver, so the notification log, rate limits and fallbacks are the member's own. `FormerWays` closes the
+// ordinary receiver, so the notification log, rate limits and fallbacks are the member's own. `RetiredPaths` closes the
 // incident of a former member.
 
 import type { Alert } from '../../../model/alert.ts'
-import { type Address, idOf, isFromOutbox } from '../../../model/delivery-path.ts'
+import { type Destination, idOf, isFromOutbox } from '../../../model/delivery-path.ts'
 import { addressedTo, type Notification, namedReceiver } from '../../../model/notification.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { RotaStore } from '../../rotas/rota-store.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
-import type { Destination, Fallbacks } from '../fallbacks/fallbacks.ts'
-import { isOwedResolution } from '../pending-resolutions.ts'
+import type { DestinationStatus, Fallbacks } from '../fallbacks/fallbacks.ts'
+import { isResolutionPending } from '../pending-resolutions.ts'
 import type { GroupHandle, Recipient } from '../retries/delivery-loops.ts'
 
 export interface RotaDeliveryOptions extends Pick<DeliverySources, 'bus' | 'notificationLog'> {
@@ -30,15 +30,15 @@ export class RotaDelivery {
   /** Returns the notification as it goes to whoever is on call at its time. */
   toOnCall(notification: Notification): Notification {
     const { rotas, notificationLog } = this.#options
-    const { way, receiver: name, now } = notification
+    const { path, receiver: name, now } = notification
     const { receiver } = rotas.dutyAt(name, now) ?? {}
     if (receiver === undefined) return notification
     // The key of a notice names its receiver already.
-    if (isFromOutbox(way)) return { ...notification, receiver }
+    if (isFromOutbox(path)) return { ...notification, receiver }
     // An incident that is open under the key without the member goes on under that key, so an upgrade pages no one
     // again.
-    const member = notificationLog.isOpen({ way: { ...way, rota: { name } }, receiver }) ? undefined : receiver
-    return addressedTo(notification, { way: { ...way, rota: { name, member } }, receiver })
+    const member = notificationLog.isOpen({ path: { ...path, rota: { name } }, receiver }) ? undefined : receiver
+    return addressedTo(notification, { path: { ...path, rota: { name, member } }, receiver })
   }
 
   notify(notification: Notification, group: GroupHandle): Promise<boolean> {
@@ -51,28 +51,28 @@ export class RotaDelivery {
     return fallbacks.notify(current, handle)
   }
 
-  /** Returns the addresses of whoever is on call and of that receiver's fallbacks. See `Fallbacks.addressesOf`. */
-  addressesOf(notification: Notification, group?: GroupHandle): readonly Destination[] {
+  /** Returns the addresses of whoever is on call and of that receiver's fallbacks. See `Fallbacks.destinationsOf`. */
+  destinationsOf(notification: Notification, group?: GroupHandle): readonly DestinationStatus[] {
     const current = this.toOnCall(notification)
     const handle = current === notification ? group : group && this.#handles.get(group)?.get(idOf(current))
-    return this.#options.fallbacks.addressesOf(current, handle)
+    return this.#options.fallbacks.destinationsOf(current, handle)
   }
 
   /** Returns where a notification may go now: to whoever is on call, and to the present fallbacks of that receiver. */
-  inUse(notification: Notification): readonly Address[] {
+  inUse(notification: Notification): readonly Destination[] {
     return this.#options.fallbacks.chainOf(this.toOnCall(notification))
   }
 
-  /** Returns the integrations of `addressesOf`, without those of former fallbacks. */
+  /** Returns the integrations of `destinationsOf`, without those of former fallbacks. */
   recipientsOf(notification: Notification, group?: GroupHandle): readonly Recipient[] {
-    return this.addressesOf(notification, group).flatMap(({ targets, isFormer }) => (isFormer ? [] : targets))
+    return this.destinationsOf(notification, group).flatMap(({ targets, isRetired }) => (isRetired ? [] : targets))
   }
 
   /** Returns the alerts of a notification whose resolution is owed to any of its recipients. */
   openAlerts(notification: Notification): ReadonlySet<Alert> {
     const recipients = this.recipientsOf(notification)
     const { alerts, now } = notification
-    return new Set(alerts.filter((alert) => recipients.some((each) => isOwedResolution(each, alert, now))))
+    return new Set(alerts.filter((alert) => recipients.some((each) => isResolutionPending(each, alert, now))))
   }
 
   /**
@@ -80,9 +80,9 @@ export class RotaDelivery {
    * fallback.
    */
   dutyStartOf(notification: Notification): Instant | undefined {
-    const { way, receiver, now } = notification
-    const duty = way.fallbacks.length === 0 ? this.#options.rotas.dutyAt(namedReceiver(notification), now) : undefined
-    return way.rota === undefined || receiver === duty?.receiver ? duty?.startsAt : undefined
+    const { path, receiver, now } = notification
+    const duty = path.fallbacks.length === 0 ? this.#options.rotas.dutyAt(namedReceiver(notification), now) : undefined
+    return path.rota === undefined || receiver === duty?.receiver ? duty?.startsAt : undefined
   }
 
   drop(group: GroupHandle): void {

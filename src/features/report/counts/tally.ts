@@ -3,7 +3,7 @@
 import type { Config } from '../../../alerting/config/config.ts'
 import { matchRoutes } from '../../../alerting/routing/route.ts'
 import { originOf } from '../../../model/config-origin.ts'
-import { wayOfKey } from '../../../model/delivery-path.ts'
+import { pathOfKey } from '../../../model/delivery-path.ts'
 import { isHeartbeatName } from '../../../model/heartbeat-name.ts'
 import type { LabelSet } from '../../../model/labels/label-set.ts'
 import { formatMatchers, matchAll } from '../../../model/matchers/matcher.ts'
@@ -94,7 +94,7 @@ export class Tally implements ActivityListener {
       const count = this.acceptedBy(receiver, integration).count + 1
       this.#accepted.set(receiver, counts.set(integration, { count, lastAt: at }))
     }
-    const { kind, step } = wayOfKey(groupKey)
+    const { kind, step } = pathOfKey(groupKey)
     // A notice, such as the reminder of a shift, is no alert that could be noise.
     if (at < from - (to - from) || kind === 'notice' || !this.isSelected(notification)) return
     const { heartbeats = [], alerts = [] } = Object.groupBy(

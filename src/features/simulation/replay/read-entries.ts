@@ -1,7 +1,7 @@
 // Reads what a replay needs of the history: all entries since its start, and the alerts, silences and acknowledgements
 // that existed then.
 
-import { wayOfKey } from '../../../model/delivery-path.ts'
+import { pathOfKey } from '../../../model/delivery-path.ts'
 import { LabelSet } from '../../../model/labels/label-set.ts'
 import { parseMatcher } from '../../../model/matchers/matcher-parser.ts'
 import { digestName } from '../../../model/notice.ts'
@@ -70,7 +70,7 @@ export async function readEntries(
   for await (const entry of history.entries({ kinds: [...inputKinds, ...otherKinds], from, to })) {
     onEntry()
     // A replay does not repeat what has caused a notice.
-    if (wayOfKey(entry.groupKey).kind === 'notice') continue
+    if (pathOfKey(entry.groupKey).kind === 'notice') continue
     const compacted = compact(entry, labelSets)
     entries.push(compacted)
     oldest = Math.min(oldest, compacted.at)

@@ -4,7 +4,7 @@ import type { Config, DecodedConfig } from '../../../alerting/config/config.ts'
 import type { Generation } from '../../../alerting/coordinator/generation.ts'
 import { mutedBy } from '../../../alerting/pipeline/time-intervals.ts'
 import { walkRoutes } from '../../../alerting/routing/route.ts'
-import { wayOfKey } from '../../../model/delivery-path.ts'
+import { pathOfKey } from '../../../model/delivery-path.ts'
 import { formatMatchers } from '../../../model/matchers/matcher.ts'
 import type { Notification } from '../../../model/notification.ts'
 import type { SimulatedServer } from '../simulated-server.ts'
@@ -73,7 +73,7 @@ export class Coverage {
   observe({ bus, coordinator }: SimulatedServer): void {
     bus.on('group flushed', ({ notification }) => this.#flushed(coordinator.current, notification))
     bus.on('notification attempted', ({ integration, groupKey }) => {
-      for (const name of [integration.receiver, wayOfKey(groupKey).rota?.name ?? ''])
+      for (const name of [integration.receiver, pathOfKey(groupKey).rota?.name ?? ''])
         this.#count(coordinator.config, 'receiver', name)
     })
   }

@@ -31,7 +31,7 @@ export class TestNotification {
   constructor(attempt: SimulatedAttempt, start: Instant) {
     const { alerts, notification } = attempt.delivery
     this.attempt = attempt
-    this.escalatedFrom = notification.way.step?.from
+    this.escalatedFrom = notification.path.step?.from
     this.#exactlyAt = attempt.at - start
     this.at = Math.round(this.#exactlyAt / second) * second
     this.status = alerts.every((alert) => isResolvedAt(alert, notification.now)) ? 'resolved' : 'firing'

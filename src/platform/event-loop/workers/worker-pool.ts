@@ -6,7 +6,7 @@
 import { type Transferable, Worker } from 'node:worker_threads'
 import { type Duration, minute } from '../../../model/time/instant.ts'
 import type { Clock, Timer } from '../clock.ts'
-import { FairQueue, type Party } from '../fair-queue.ts'
+import { FairQueue, type QueueKey } from '../fair-queue.ts'
 import { type CallBack, cloneableError, type FromWorker, type Jobs, type ToWorker } from './worker-protocol.ts'
 
 /** A thread that has not finished its job after this time is taken to hang, unless the job has a limit of its own. */
@@ -64,7 +64,7 @@ export interface JobOptions {
    */
   readonly isLarge?: boolean
   /** Whose job it is. The parties take turns at the threads. */
-  readonly party?: Party
+  readonly queueKey?: QueueKey
   /**
    * Buffers and ports of the input that are moved to the thread instead of copied. The caller must not use them
    * afterwards.
@@ -145,7 +145,7 @@ export class WorkerPool<J extends Jobs> implements AsyncDisposable {
       }
       signal?.addEventListener('abort', onAbort, { once: true })
       this.#waiting.add(task)
-      this.#queues[options.isLarge ? 'large' : 'ordinary'].add(task, options.party)
+      this.#queues[options.isLarge ? 'large' : 'ordinary'].add(task, options.queueKey)
       this.#assign()
       if (this.#waiting.size > maxWaiting && this.#waiting.delete(task))
         task.reject(new WorkerBusyError(`${maxWaiting} jobs are waiting already`))

@@ -17,7 +17,11 @@ type Answers = Readonly<Record<string, readonly string[] | 'silent'>>
 async function resolverWith(
   answers: Answers,
   { hosts = '', options = '', ttl = 60 } = {},
-): Promise<{ resolver: HostResolver; server: DnsServer; addressesOf: (host: string) => Promise<readonly string[]> }> {
+): Promise<{
+  resolver: HostResolver
+  server: DnsServer
+  destinationsOf: (host: string) => Promise<readonly string[]>
+}> {
   const server = await startDnsServer((query) => answers[query] ?? answers[query.split(' ')[1] ?? ''] ?? 'unknown', {
     ttl,
   })
@@ -29,9 +33,9 @@ async function resolverWith(
   writeFileSync(resolvConf, `options timeout:1 attempts:1\n${options}`)
   const clock = new SystemClock()
   const resolver = new HostResolver({ clock, hostsFile, resolvConf, servers: [`127.0.0.1:${server.port}`] })
-  const addressesOf = async (host: string): Promise<readonly string[]> =>
+  const destinationsOf = async (host: string): Promise<readonly string[]> =>
     (await resolver.resolve(host)).map(({ address }) => address).toSorted()
-  return { resolver, server, addressesOf }
+  return { resolver, server, destinationsOf }
 }
 
 describe('HostResolver', () => {
@@ -46,7 +50,7 @@ describe('HostResolver', () => {
     ['a short name with a search domain', 'web.monitoring', ['192.0.2.4']],
     ['an absolute name', 'v4.example.org.', ['192.0.2.3']],
   ])('resolves %s', async (_, host, expected) => {
-    const { addressesOf } = await resolverWith(
+    const { destinationsOf } = await resolverWith(
       {
         'A both.example.org': ['192.0.2.2'],
         'AAAA both.example.org': ['2001:db8::2'],
@@ -56,19 +60,19 @@ describe('HostResolver', () => {
       },
       { hosts: '192.0.2.7 db # the database', options: 'options ndots:5\nsearch svc.cluster.local cluster.local' },
     )
-    expect(await addressesOf(host)).toEqual(expected)
+    expect(await destinationsOf(host)).toEqual(expected)
   })
 
   test.each<[string, Answers]>([
     ['names without an answer delay no other name', {}],
     ['a family without an answer does not delay the other one', { 'AAAA live.example.org': 'silent' }],
   ])('%s', async (_, more) => {
-    const { resolver, addressesOf } = await resolverWith(
+    const { resolver, destinationsOf } = await resolverWith(
       { 'dead.example.org': 'silent', 'A live.example.org': ['192.0.2.1'], ...more },
       { options: 'options timeout:30' },
     )
     const dead = Array.from({ length: 50 }, () => resolver.resolve('dead.example.org').catch(({ code }) => code))
-    expect(await Promise.race([...dead, addressesOf('live.example.org')])).toEqual(['192.0.2.1'])
+    expect(await Promise.race([...dead, destinationsOf('live.example.org')])).toEqual(['192.0.2.1'])
   })
 
   test('says so if the DNS server does not answer', async () => {
@@ -77,8 +81,8 @@ describe('HostResolver', () => {
   })
 
   test('simultaneous lookups of one name share a query', async () => {
-    const { server, addressesOf } = await resolverWith({ 'A live.example.org': ['192.0.2.1'] })
-    await Promise.all(Array.from({ length: 20 }, () => addressesOf('live.example.org')))
+    const { server, destinationsOf } = await resolverWith({ 'A live.example.org': ['192.0.2.1'] })
+    await Promise.all(Array.from({ length: 20 }, () => destinationsOf('live.example.org')))
     expect(server.queries.toSorted()).toEqual(['A live.example.org', 'AAAA live.example.org'])
   })
 
@@ -86,9 +90,9 @@ describe('HostResolver', () => {
     ['is cached for its time to live', 60, 1],
     ['is not cached when its time to live is 0', 0, 2],
   ])('an answer %s', async (_, ttl, queries) => {
-    const { server, addressesOf } = await resolverWith({ 'A live.example.org': ['192.0.2.1'] }, { ttl })
-    await addressesOf('live.example.org')
-    await addressesOf('live.example.org')
+    const { server, destinationsOf } = await resolverWith({ 'A live.example.org': ['192.0.2.1'] }, { ttl })
+    await destinationsOf('live.example.org')
+    await destinationsOf('live.example.org')
     expect(server.queries.filter((query) => query.startsWith('A '))).toHaveLength(queries)
   })
 

@@ -10,7 +10,7 @@ import { Age, ShortTime } from '../../components/time/times.tsx'
 import { matchersOf } from '../../filter/chip.ts'
 import { alertCountText, alertStateNames } from '../../i18n/terms.ts'
 import { useServices } from '../../services.tsx'
-import { useIsDeaf } from '../status/use-problems.ts'
+import { useIsNotReceiving } from '../status/use-problems.ts'
 import { alertStates } from './alerts-view.ts'
 import classes from './empty-state.module.css'
 import { filterByState, filterEntries, uniqueAlerts } from './view-model/entries.ts'
@@ -33,7 +33,7 @@ export function EmptyState({ data, control, model }: EmptyStateProps) {
 }
 
 function NoAlerts({ lastResolved }: { readonly lastResolved: string | undefined }) {
-  if (useIsDeaf()) {
+  if (useIsNotReceiving()) {
     return (
       <section className={classes.empty}>
         <h2>{t`Alerts do not get in`}</h2>

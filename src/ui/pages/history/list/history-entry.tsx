@@ -6,7 +6,7 @@ import { Link } from '@tanstack/react-router'
 import { memo, useState } from 'react'
 import { historyText } from '../../../../features/history/history-text.ts'
 import type { WireHistoryEntry } from '../../../../features/history/schema.ts'
-import { wayOfKey } from '../../../../model/delivery-path.ts'
+import { pathOfKey } from '../../../../model/delivery-path.ts'
 import { compareAlerts } from '../../../alerts/alert-comparison.ts'
 import { severityOf } from '../../../alerts/severity.ts'
 import { useGroups } from '../../../api/queries.ts'
@@ -207,7 +207,7 @@ function Subject({ entry, isOpen, onToggle, onPickLabel }: HistoryEntryProps) {
 
 /** Returns the labels of a group, which its key has after the path of its route. */
 function groupText(groupKey: string): string {
-  const [, labels = ''] = /^.*\}:\{(.*)\}$/s.exec(wayOfKey(groupKey).group) ?? []
+  const [, labels = ''] = /^.*\}:\{(.*)\}$/s.exec(pathOfKey(groupKey).group) ?? []
   return labels || t`All alerts`
 }
 

@@ -2,6 +2,7 @@
 
 import type { Coordinator } from '../alerting/coordinator/coordinator.ts'
 import { type Group, snapshotOf } from '../alerting/dispatch/group.ts'
+import { flushesOf, isUnsentIn, nextNotification } from '../alerting/explain/group-forecast.ts'
 import { LastNotification } from '../alerting/notification-log/last-notification.ts'
 import { entryKey, type LogEntry } from '../alerting/notification-log/log-entry.ts'
 import type { NotificationLog } from '../alerting/notification-log/notification-log.ts'
@@ -44,7 +45,8 @@ export function apiSources({ clock, coordinator, notificationLog, lastResults, m
 
 /** Returns all current groups as the API reads them. */
 async function groupViews(coordinator: Coordinator, now: Instant, budget: TimeBudget): Promise<readonly GroupView[]> {
-  const generation = coordinator.current
+  const context = coordinator.flushContext
+  const { generation } = context
   const withLinks = new Set(coordinator.config.receivers.flatMap((each) => (each.acknowledgeLinks ? each.name : [])))
   const views: GroupView[] = []
   for (const group of [...generation.dispatcher.groups()]) {
@@ -62,9 +64,9 @@ async function groupViews(coordinator: Coordinator, now: Instant, budget: TimeBu
       mutedBy: generation.mutedBy(group.route, now),
       groupKey: group.key,
       routeId: group.route.id,
-      nextFlush: generation.flushesOf(group).first,
-      nextNotification: () => generation.nextNotification(group, now),
-      unsent: (alerts) => generation.unsent(group, alerts, now),
+      nextFlush: flushesOf(group, context).first,
+      nextNotification: () => nextNotification(group, now, context),
+      unsent: (alerts) => alerts.filter(isUnsentIn(group, now, context)),
       furtherReceivers: () => furtherReceivers(group, coordinator, now),
       version: group.version,
       alerts: () => group.alerts,
@@ -102,6 +104,6 @@ function clusterView(cluster: Cluster, hasLogins: boolean): ClusterView | undefi
 }
 
 function onCallFor({ route, key, labels }: Group, { deliveries }: Coordinator, now: Instant): GroupView['onCall'] {
-  const { receiver, groupKey } = deliveries.delivery.toOnCall(snapshotOf({ route, key, labels, alerts: [] }, now))
+  const { receiver, groupKey } = deliveries.rotaDelivery.toOnCall(snapshotOf({ route, key, labels, alerts: [] }, now))
   return { receiver, groupKey }
 }

@@ -154,128 +154,165 @@ export function bindIntegration<C extends EntryConfig, G, M>(
   entry: IntegrationConfig<C>,
   context: IntegrationContext,
 ): Integration {
-  const { network, mail: transport, clock, readFile = readOptionFile } = context
-  const { config } = entry
+  const { name, index, sendResolved, config } = entry
   const { timeout } = config
   const http = definition.httpConfigOf?.(config) ?? config.httpConfig
-  if (entry.isChecked !== true) network.check?.(http)
+  if (entry.isChecked !== true) context.network.check?.(http)
   const owner = {}
-  const accessToken = async (grant: OAuth2Grant, refused: string | undefined, signal: AbortSignal): Promise<string> => {
-    if (network.accessToken === undefined) throw new IntegrationError('no source of tokens is available')
-    return network.accessToken(grant, { owner, signal, refused }).catch((error) => {
-      throw new IntegrationError(errorMessage(error), { retry: true, reason: abortReason(signal) })
-    })
-  }
-  const mailServer = definition.mailServer?.({
-    config,
-    readFile,
-    accessToken: (grant, refused) =>
-      withDeadline(clock, minute, 'timed out', (signal) => accessToken(grant, refused, signal)),
-  })
-  if (mailServer !== undefined) transport.addServer?.(mailServer)
+  registerMailServer({ definition, entry, context, owner })
   const serviceOptions = definition.service?.(config)
   const service = serviceOptions && serviceWith([definition.name, http, ...serviceOptions], definition.maxAtOnce)
-  const secretSources = [config, context.secrets]
-  const payloads = new PayloadRedactor(secretSources)
-  const send = definition.createSend()
-  const { createRenderers, composer } = context
-  async function sendIn(
-    style: MessageStyle | undefined,
-    delivery: Delivery,
-    { signal, onComposing }: { readonly signal: AbortSignal; readonly onComposing: OnComposing | undefined },
-    onStatus?: (status: number) => void,
-  ): Promise<AttemptResult> {
-    const secrets = new AttemptSecrets(secretSources)
-    const trace = context.traceAttempt?.(delivery, entry.name)
-    let sent: Pick<HttpRequest, 'body' | 'secrets'> = {}
-    let fitting: Set<string> | undefined
-    const result = await settled(async () => {
-      const now = clock.now()
-      const createInput = (budget: Budget): RequestInput<C> => ({
-        delivery: style ? { ...delivery, style } : delivery,
-        config,
-        externalURL: context.externalURL,
-        now,
-        reportFitting: (fingerprints) => {
-          fitting = new Set([...(fitting ?? []), ...fingerprints])
-        },
-        ...secrets.guard(createRenderers({ now, budget })),
-        readFile: async (...file) => secrets.add(await readFile(...file)),
-      })
-      const attempt: Attempt<C> = {
-        // A small budget is enough, because `send` renders only short options, such as a key.
-        ...createInput(Budget.forMainThread()),
-        clock,
-        signal,
-        request(request, requestSignal) {
-          if (request.body !== undefined) sent = request
-          const traced =
-            trace === undefined ? request : { ...request, headers: { ...request.headers, ...trace.headers } }
-          const response = network.request(traced, { owner, http, signal: requestSignal })
-          if (onStatus)
-            response.then(
-              (answer) => 'status' in answer && onStatus(answer.status),
-              () => undefined,
-            )
-          return response
-        },
-        accessToken: async (grant, refused) => secrets.add(await accessToken(grant, refused, signal)),
-        async submitMail(mail, server) {
-          // The history keeps only the beginning, which is in the first part.
-          const [beginning = ''] = mail.data
-          sent = { body: beginning }
-          return transport.send(mail, server, signal)
-        },
-      }
-      const message =
-        composer === undefined
-          ? definition.compose(createInput(budgetFor(delivery.alerts)))
-          : composer.compose(definition, entry, createInput, signal)
-      if (message instanceof Promise) onComposing?.(message)
-      return send(attempt, await message)
-    })
-    const { body, secrets: others = [] } = sent
-    const payload = body && { payload: () => payloads.redact(body, [...secrets.read, ...others]) }
-    const redacted = secrets.redact(result)
-    trace?.end(redacted)
-    const leftOut = fitting
-      ? delivery.alerts.filter(({ labels }) => !fitting?.has(labels.fingerprint))
-      : delivery.alerts.slice(config.maxAlerts || delivery.alerts.length)
-    // A file with a URL may contain a template too.
-    const isOwnPause = 'after' in result && (service?.isTemplated || [...secrets.read].some(isTemplate))
-    return { ...redacted, ...payload, ...(leftOut.length > 0 && { leftOut }), ...(isOwnPause && { isOwnPause }) }
-  }
+  const payloads = new PayloadRedactor([config, context.secrets])
+  const bound = { definition, entry, context, owner, http, service, payloads, send: definition.createSend() }
   return {
-    name: entry.name,
-    index: entry.index,
-    sendResolved: entry.sendResolved,
+    ...{ name, index, sendResolved },
     ...(timeout !== undefined && timeout > 0 ? { timeout } : {}),
     ...(service && { service }),
-    async send(delivery, signal, onComposing) {
-      const control = { signal, onComposing }
-      const { style = delivery.style } = entry
-      if (!style?.isReadable) return sendIn(style, delivery, control)
-      let status = 0
-      const result = await sendIn(style, delivery, control, (answered) => {
-        status = answered
-      })
-      if (result.sent || !mayBeRefusedForItsText(result, status)) return result
-      const short = await sendIn({ ...style, isShort: true }, delivery, control)
-      if (!short.sent) return short.retry ? short : result
-      const problem = {
-        reason: result.reason,
-        error: `a short message has replaced one that was refused: ${result.error}`,
-      }
-      return { ...short, problems: [problem, ...(short.problems ?? [])] }
-    },
-    close: async () => network.release?.(owner),
+    send: (delivery, signal, onComposing) => sendOrShorten(bound, { delivery, signal, onComposing }),
+    close: async () => context.network.release?.(owner),
   }
 }
 
-/**
- * Services have too many words for a size or a markup that they do not take, so this asks whether the error is about
- * the address.
- */
+/** What all attempts of an integration share. */
+interface Bound<C extends EntryConfig, G, M> {
+  readonly definition: IntegrationDefinition<C, G, M>
+  readonly entry: IntegrationConfig<C>
+  readonly context: IntegrationContext
+  /** Identifies the integration's connections and tokens in the network. */
+  readonly owner: object
+  readonly http: C['httpConfig']
+  readonly service: Service | undefined
+  readonly payloads: PayloadRedactor
+  readonly send: ReturnType<IntegrationDefinition<C, G, M>['createSend']>
+}
+
+/** The arguments of one attempt. */
+interface Call {
+  readonly delivery: Delivery
+  readonly signal: AbortSignal
+  readonly onComposing: OnComposing | undefined
+  readonly style?: MessageStyle | undefined
+  readonly onStatus?: (status: number) => void
+}
+
+/** What is collected during an attempt. */
+interface Observed {
+  readonly secrets: AttemptSecrets
+  readonly trace: AttemptTrace | undefined
+  sent: Pick<HttpRequest, 'body' | 'secrets'>
+  /** The fingerprints of the alerts that the message has room for. Undefined if it has no size limit. */
+  fitting?: ReadonlySet<string>
+}
+
+function registerMailServer<C extends EntryConfig, G, M>(
+  bound: Pick<Bound<C, G, M>, 'definition' | 'entry' | 'context' | 'owner'>,
+): void {
+  const { clock, mail, readFile = readOptionFile } = bound.context
+  const server = bound.definition.mailServer?.({
+    config: bound.entry.config,
+    readFile,
+    accessToken: (grant, refused) =>
+      withDeadline(clock, minute, 'timed out', (signal) => accessToken(grant, { refused, signal }, bound)),
+  })
+  if (server !== undefined) mail.addServer?.(server)
+}
+
+async function accessToken(
+  grant: OAuth2Grant,
+  { refused, signal }: { readonly refused: string | undefined; readonly signal: AbortSignal },
+  { context: { network }, owner }: { readonly context: IntegrationContext; readonly owner: object },
+): Promise<string> {
+  if (network.accessToken === undefined) throw new IntegrationError('no source of tokens is available')
+  return network.accessToken(grant, { owner, signal, refused }).catch((error) => {
+    throw new IntegrationError(errorMessage(error), { retry: true, reason: abortReason(signal) })
+  })
+}
+
+/** If a service refuses a message in the readable style, for example for its markup, sends a short one instead. */
+async function sendOrShorten<C extends EntryConfig, G, M>(bound: Bound<C, G, M>, call: Call): Promise<AttemptResult> {
+  const { style = call.delivery.style } = bound.entry
+  if (!style?.isReadable) return sendOnce(bound, { ...call, style })
+  let status = 0
+  const result = await sendOnce(bound, { ...call, style, onStatus: (answered) => (status = answered) })
+  if (result.sent || !mayBeRefusedForItsText(result, status)) return result
+  const short = await sendOnce(bound, { ...call, style: { ...style, isShort: true } })
+  if (!short.sent) return short.retry ? short : result
+  const problem = { reason: result.reason, error: `a short message has replaced one that was refused: ${result.error}` }
+  return { ...short, problems: [problem, ...(short.problems ?? [])] }
+}
+
+async function sendOnce<C extends EntryConfig, G, M>(bound: Bound<C, G, M>, call: Call): Promise<AttemptResult> {
+  const { entry, context, service, payloads } = bound
+  const { alerts } = call.delivery
+  const secrets = new AttemptSecrets([entry.config, context.secrets])
+  const observed: Observed = { secrets, trace: context.traceAttempt?.(call.delivery, entry.name), sent: {} }
+  const result = await settled(() => composeAndSend(bound, call, observed))
+  const { trace, fitting, sent } = observed
+  const { body, secrets: others = [] } = sent
+  const payload = body && { payload: () => payloads.redact(body, [...secrets.read, ...others]) }
+  const redacted = secrets.redact(result)
+  trace?.end(redacted)
+  const leftOut = fitting
+    ? alerts.filter(({ labels }) => !fitting.has(labels.fingerprint))
+    : alerts.slice(entry.config.maxAlerts || alerts.length)
+  // A file with a URL may contain a template too.
+  const isOwnPause = 'after' in result && (service?.isTemplated || [...secrets.read].some(isTemplate))
+  return { ...redacted, ...payload, ...(leftOut.length > 0 && { leftOut }), ...(isOwnPause && { isOwnPause }) }
+}
+
+async function composeAndSend<C extends EntryConfig, G, M>(bound: Bound<C, G, M>, call: Call, observed: Observed) {
+  const { definition, entry, context } = bound
+  const { clock, composer, createRenderers, readFile = readOptionFile } = context
+  const { delivery, style, signal } = call
+  const now = clock.now()
+  const createInput = (budget: Budget): RequestInput<C> => ({
+    delivery: style ? { ...delivery, style } : delivery,
+    config: entry.config,
+    externalURL: context.externalURL,
+    now,
+    reportFitting: (fingerprints) => {
+      observed.fitting = new Set([...(observed.fitting ?? []), ...fingerprints])
+    },
+    ...observed.secrets.guard(createRenderers({ now, budget })),
+    readFile: async (...file) => observed.secrets.add(await readFile(...file)),
+  })
+  // A small budget is enough, because `send` renders only short options, such as a key.
+  const attempt = { ...createInput(Budget.forMainThread()), clock, signal, ...transportsOf(bound, call, observed) }
+  const message =
+    composer === undefined
+      ? definition.compose(createInput(budgetFor(delivery.alerts)))
+      : composer.compose(definition, entry, createInput, signal)
+  if (message instanceof Promise) call.onComposing?.(message)
+  return bound.send(attempt, await message)
+}
+
+/** Returns the functions through which an attempt reaches its service. They note what is sent. */
+function transportsOf<C extends EntryConfig, G, M>(
+  bound: Bound<C, G, M>,
+  { signal, onStatus }: Call,
+  observed: Observed,
+): Pick<Attempt<C>, 'request' | 'accessToken' | 'submitMail'> {
+  const { context, owner, http } = bound
+  const { trace, secrets } = observed
+  return {
+    request(request, requestSignal) {
+      if (request.body !== undefined) observed.sent = request
+      const traced = trace === undefined ? request : { ...request, headers: { ...request.headers, ...trace.headers } }
+      const response = context.network.request(traced, { owner, http, signal: requestSignal })
+      if (onStatus) response.then((answer) => 'status' in answer && onStatus(answer.status)).catch(() => undefined)
+      return response
+    },
+    accessToken: async (grant, refused) => secrets.add(await accessToken(grant, { refused, signal }, bound)),
+    async submitMail(mail, server) {
+      // The history keeps only the beginning, which is in the first part.
+      const [beginning = ''] = mail.data
+      observed.sent = { body: beginning }
+      return context.mail.send(mail, server, signal)
+    },
+  }
+}
+
+/** Each service words a refused text differently. So any client error counts, unless it is about the URL or login. */
 function mayBeRefusedForItsText({ reason, error }: FailedAttempt, status: number): boolean {
   return (
     reason === 'clientError' &&

@@ -43,8 +43,8 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   'a digest ignores silences': {
     seed: 19,
     file: 'alerting/delivery/digests/held-alert.ts',
-    right: '...(reviewed[next++] as RecheckedAlert)',
-    wrong: "...reviewed[next++], verdict: 'passes'",
+    right: '...(rechecked[next++] as RecheckedAlert)',
+    wrong: "...rechecked[next++], verdict: 'passes'",
   },
   'what a digest has left out counts as notified': {
     seed: 89,
@@ -109,7 +109,7 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   'a former member of a rota gets no resolution': {
     seed: 4,
     file: 'alerting/flush/retired-paths.ts',
-    right: 'if (owed.length === 0) return true',
+    right: 'if (pending.length === 0) return true',
     wrong: 'return true',
   },
   'the members of a rota have one key': {
@@ -133,7 +133,7 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
   'a fallback sends the state of the last flush': {
     seed: 43,
     file: 'alerting/delivery/fallbacks/fallbacks.ts',
-    right: 'recheckNotification(undelivered.notification, present, clock.now())',
+    right: 'recheckNotification(undelivered.notification, currentState, clock.now())',
     wrong: 'undelivered.notification',
   },
   'alerts that end during an outage are forgotten': {
@@ -183,12 +183,12 @@ export const plantedFaults: Readonly<Record<string, PlantedFault>> = {
     file: 'alerting/explain/forecast.ts',
     right: 'hasResolved &&= isPostponed',
     wrong: `if (target.last && at > this.#snapshot.now)
-      void this.#sources.deliveries.notificationLog.record({ groupKey: notification.groupKey, firing: [], resolved: [], integration, at: this.#snapshot.now })
+      void this.#context.deliveries.notificationLog.record({ groupKey: notification.groupKey, firing: [], resolved: [], integration, at: this.#snapshot.now })
       hasResolved &&= isPostponed`,
     also: {
       file: 'alerting/delivery/delivery-chain.ts',
-      right: 'this.present = present',
-      wrong: 'Object.assign(this, { present, notificationLog })',
+      right: 'this.currentState = currentState',
+      wrong: 'Object.assign(this, { currentState, notificationLog })',
     },
   },
 }

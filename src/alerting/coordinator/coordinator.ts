@@ -11,41 +11,34 @@ import { every, pause } from '../../platform/event-loop/clock.ts'
 import { shareNextRun } from '../../platform/event-loop/share-next-run.ts'
 import type { Timer } from '../../platform/event-loop/timer-queue.ts'
 import { summarizeWarnings } from '../../platform/schema/config-error.ts'
-import { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
+import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import type { Config } from '../config/config.ts'
 import type { LoadScope } from '../config/load-config.ts'
 import { newlyRefused, statusOf } from '../config/parts/part-snapshots.ts'
-import { DeliveryChain, type DeliveryChainOptions } from '../delivery/delivery-chain.ts'
+import type { DeliveryChain } from '../delivery/delivery-chain.ts'
 import type { Recipient } from '../delivery/retries/delivery-loops.ts'
 import { markAtStart } from '../delivery/withheld-resolutions.ts'
-import { type Group, snapshotOf } from '../dispatch/group.ts'
-import { Escalator, type EscalatorOptions } from '../escalation/escalator.ts'
-import { stepsOf } from '../escalation/steps.ts'
-import { Handovers } from '../flush/handovers.ts'
+import type { DispatcherOptions } from '../dispatch/dispatcher.ts'
+import { type Group, groupKeyFor, snapshotOf } from '../dispatch/group.ts'
+import type { GroupTimers } from '../dispatch/group-timers.ts'
+import type { Escalator } from '../escalation/escalator.ts'
+import type { FlushContext, SharedServices } from '../flush/flush-context.ts'
+import { flushGroup } from '../flush/flush-phases.ts'
 import { isStillNeeded } from '../flush/needed-entries.ts'
-import { alertsInGroupOf } from '../flush/recheck-alerts.ts'
 import { RestoredRoutes } from '../flush/restored-routes.ts'
-import { RetiredPaths } from '../flush/retired-paths.ts'
-import { RotaStore } from '../rotas/rota-store.ts'
-import { matchRoutes } from '../routing/route.ts'
-import { EndedSilences } from '../silences/ended-silences.ts'
-import { UnconfirmedAlerts, type UnconfirmedAlertsOptions } from '../unconfirmed/unconfirmed-alerts.ts'
-import { Generation, type GenerationOptions } from './generation.ts'
+import { Generation } from '../generation/generation.ts'
+import type { RotaStore } from '../rotas/rota-store.ts'
+import type { UnconfirmedAlerts } from '../unconfirmed/unconfirmed-alerts.ts'
+import { buildReceivers, type ReceiverOptions } from './build-receivers.ts'
+import { createServices, type ServiceOptions } from './create-services.ts'
 
 /** Interval between removals of resolved alerts from the inhibitor. */
 const inhibitorGcInterval: Duration = 15 * minute
 
-export interface CoordinatorOptions
-  extends GenerationOptions,
-    Omit<DeliveryChainOptions, 'currentState' | 'startAt' | 'isAcknowledged' | 'rotas'>,
-    Pick<EscalatorOptions, 'scheduler' | 'isAlone' | 'peerTimeout'>,
-    Pick<UnconfirmedAlertsOptions, 'storage' | 'startedAt'> {
-  /** See `CurrentState.isOutdated`. */
-  readonly isNoticeOutdated?: (alert: Alert) => boolean
+export interface CoordinatorOptions extends ServiceOptions, ReceiverOptions {
+  readonly groupTimers: GroupTimers
   /** Begins the span in which this number of alerts is routed. Returns undefined if nothing is traced. */
   readonly traceDispatch?: (alerts: number) => { end(): void } | undefined
-  /** No group is flushed before this time. */
-  readonly startAt: Instant
   /** The path of the configuration file, for messages. */
   readonly configFile: string
   /** Loads the configuration file. Throws an Error with all problems of the file. */
@@ -58,117 +51,45 @@ export class Coordinator {
   readonly escalator: Escalator
   readonly rotas: RotaStore
   readonly unconfirmed: UnconfirmedAlerts
-  readonly #retiredPaths: RetiredPaths
+  readonly #services: SharedServices
   readonly #restoredRoutes: RestoredRoutes
-  readonly #handovers: Handovers
   readonly #options: CoordinatorOptions
   readonly #unsubscribe: () => void
   readonly #gcTimer: Timer
-  readonly #endedSilences: EndedSilences
   #startAt: Instant
-  #current: Generation | undefined
+  /** Undefined before the first load. */
+  #context: FlushContext | undefined
   /** The widest scope that the callers who share the next load have asked for. */
   #nextScope: LoadScope = 'all'
   readonly #shareNextLoad = shareNextRun(() => this.#load())
 
   constructor(options: CoordinatorOptions) {
+    const { alerts, clock, notificationLog, records, retention } = options
     this.#options = options
-    const { alerts, bus, clock, externalURL, isAlone, notificationLog, peerTimeout, random } = options
-    const { records, retention, scheduler, silences, slowMatches, startedAt, storage, traceStage, turns } = options
-    this.#endedSilences = new EndedSilences({ bus, clock, silences, slowMatches })
     this.#startAt = options.startAt
-    const startAt = (): Instant => this.#startAt
-    const rotas = new RotaStore({ bus, clock, isAlone, records })
-    this.rotas = rotas
-    this.deliveries = new DeliveryChain({
-      alerts,
-      bus,
-      clock,
-      externalURL,
-      notificationLog,
-      random,
-      records,
-      retention,
-      traceStage,
-      turns,
-      rotas,
-      startAt,
-      isAcknowledged: (notification) => this.acknowledgements.covers(notification),
-      currentState: {
-        prepare: (alerts) => this.#prepareRecheck(alerts.map(({ labels }) => labels)),
-        recheck: (alerts, scopeOf) => this.current.recheck(alerts, scopeOf),
-        withDeliveryHints: (notification) => this.current.withDeliveryHints(notification),
-        groupOf: (notification) => alertsInGroupOf(notification, this.current.dispatcher),
-        awaitsResend: ({ labels }) => {
-          const [alert, now] = [alerts.get(labels.fingerprint), clock.now()]
-          return alert !== undefined && this.unconfirmed.waitsUntil(alert, now) > now
-        },
-        isOutdated: (alert) => options.isNoticeOutdated?.(alert) === true,
-      },
-    })
+    // This comes first, so that the services find a received alert in its groups.
     this.#unsubscribe = alerts.subscribe((alerts, now) => this.#alertsChanged(alerts, now))
-    this.acknowledgements = new AcknowledgementStore({
-      alerts,
-      bus,
-      clock,
-      records,
-      settling: () => turns.settling?.(),
-      groupsOf: ({ labels }) => this.#current?.dispatcher.groupsOf(labels) ?? [],
-      routesOf: (labels) => {
-        const all = this.#current ? matchRoutes(this.config.route, labels) : []
-        return { all, escalating: all.filter((route) => stepsOf(route, this.current).length > 0) }
-      },
-      isMuted: ({ route }) => this.current.mutedBy(route, clock.now()).length > 0,
-    })
-    const { deliveries, acknowledgements } = this
-    this.escalator = new Escalator({
-      alerts,
-      bus,
-      clock,
-      isAlone,
-      peerTimeout,
-      records,
-      scheduler,
-      silences,
-      delivery: deliveries.delivery,
-      currentState: deliveries.currentState,
-      acknowledgements,
-      rotas,
-      startAt,
+    this.#services = createServices(options, {
+      services: () => this.#services,
+      context: () => this.flushContext,
       current: () => this.current,
+      loaded: () => this.#current,
+      startAt: () => this.#startAt,
+      onAlertsChanged: (alerts, now) => this.#alertsChanged(alerts, now),
     })
-    this.#retiredPaths = new RetiredPaths({ bus, notificationLog, deliveries, current: () => this.current })
+    this.deliveries = this.#services.deliveries
+    this.acknowledgements = this.#services.acknowledgements
+    this.escalator = this.#services.escalator
+    this.rotas = this.#services.rotas
+    this.unconfirmed = this.#services.unconfirmed
     this.#restoredRoutes = new RestoredRoutes({ notificationLog, records, retention })
-    this.#handovers = new Handovers({
-      bus,
-      clock,
-      rotas,
-      config: () => this.config,
-      groups: () => this.current.dispatcher.groups(),
-      onChange: () => deliveries.resolveFallbacks(),
-    })
-    notificationLog.retainWhile(
-      (entry) =>
-        !!this.#current && isStillNeeded(entry, { current: this.#current, acknowledgements, retention }, clock.now()),
-    )
+    notificationLog.retainWhile((entry) => !!this.#context && isStillNeeded(entry, this.#context, clock.now()))
     alerts.setReferenceSource(() => this.#alertsInGroups())
-    this.unconfirmed = new UnconfirmedAlerts({
-      alerts,
-      bus,
-      clock,
-      notificationLog,
-      scheduler,
-      startAt: options.startAt,
-      startedAt,
-      storage,
-      current: () => this.#current,
-      onChange: (alerts, now) => this.#alertsChanged(alerts, now),
-    })
-    // A start delay does not pass while the process is frozen.
+    // The time in which the process is frozen does not count towards the start delay.
     clock.onSuspension((length) => {
       if (this.#startAt > clock.now() - length) this.#startAt += length
     })
-    this.#gcTimer = every(clock, inhibitorGcInterval, () => this.#current?.inhibitor.dropResolved(options.clock.now()))
+    this.#gcTimer = every(clock, inhibitorGcInterval, () => this.#current?.inhibitor.dropResolved(clock.now()))
   }
 
   /**
@@ -192,10 +113,15 @@ export class Coordinator {
     return Promise.all(this.current.receivers.keys().map((receiver) => pause(this.#options.clock, 0, receiver)))
   }
 
+  /** What a flush would read now. Throws an Error before the first load. */
+  get flushContext(): FlushContext {
+    if (this.#context === undefined) throw new Error('no configuration is loaded yet')
+    return this.#context
+  }
+
   /** The generation in force. Throws an Error before the first load. */
   get current(): Generation {
-    if (this.#current === undefined) throw new Error('no configuration is loaded yet')
-    return this.#current
+    return this.flushContext.generation
   }
 
   /** The configuration in force. Throws an Error before the first load. */
@@ -217,9 +143,11 @@ export class Coordinator {
     const known = new Map<Group, readonly Recipient[]>()
     return (group) => {
       const recipients = known.get(group) ?? [
-        ...this.deliveries.delivery.recipientsOf(snapshotOf(group, now)),
+        ...this.deliveries.rotaDelivery.recipientsOf(snapshotOf(group, now)),
         ...(this.escalator.of(group)?.recipients() ?? []),
-        ...this.#retiredPaths.recipientsOf(snapshotOf(group, now)).map((each) => ({ ...each, isRetired: true })),
+        ...this.#services.retiredPaths
+          .recipientsOf(snapshotOf(group, now))
+          .map((each) => ({ ...each, isRetired: true })),
       ]
       known.set(group, recipients)
       return recipients
@@ -239,7 +167,7 @@ export class Coordinator {
     for (const group of this.#current.dispatcher.groups())
       group.clockStepped(by, (fingerprint) => alerts.find(fingerprint))
     this.escalator.clockStepped(by)
-    this.#handovers.check()
+    this.#services.handovers.check()
   }
 
   /**
@@ -255,8 +183,8 @@ export class Coordinator {
   stop(): void {
     this.#unsubscribe()
     this.#gcTimer.cancel()
-    this.#endedSilences[Symbol.dispose]()
-    this.#handovers.stop()
+    this.#services.endedSilences[Symbol.dispose]()
+    this.#services.handovers.stop()
     this.deliveries.stop()
     this.#current?.dispatcher.stop()
   }
@@ -265,6 +193,10 @@ export class Coordinator {
   async close(): Promise<void> {
     this.stop()
     await this.deliveries.loops.close()
+  }
+
+  get #current(): Generation | undefined {
+    return this.#context?.generation
   }
 
   /**
@@ -278,14 +210,6 @@ export class Coordinator {
       for (const { labels } of group.alerts) found.add(labels.fingerprint)
     }
     return found
-  }
-
-  /** Waits for what a flush waits for: the state of the other instances, and slow regular expressions. */
-  #prepareRecheck(labelSets: readonly LabelSet[]): Promise<unknown> | undefined {
-    const settling = this.#options.turns.settling?.()
-    if (settling !== undefined) return settling.then(() => this.#prepareRecheck(labelSets))
-    const slow = [this.current.computeSlowMatches(labelSets), this.#options.silences.computeSlowMatches(labelSets)]
-    return slow.some((each) => each !== undefined) ? Promise.all(slow) : undefined
   }
 
   #alertsChanged(alerts: readonly Alert[], now: Instant): void {
@@ -330,39 +254,56 @@ export class Coordinator {
   async #prepare(scope: LoadScope): Promise<Generation> {
     const { bus, clock, configFile, loadConfig } = this.#options
     try {
-      const { deliveries, acknowledgements, escalator } = this
-      const { alerts, buildIntegration, externalURL, groupTimers, retention, runComposeJob, silences } = this.#options
-      const { slowMatches, traceAttempt, traceFlush, traceStage, turns } = this.#options
-      return new Generation(await loadConfig(scope), {
-        alerts,
-        buildIntegration,
-        bus,
-        clock,
-        externalURL,
-        groupTimers,
-        retention,
-        runComposeJob,
-        silences,
-        slowMatches,
-        traceAttempt,
-        traceFlush,
-        traceStage,
-        turns,
-        deliveries,
-        acknowledgements,
-        escalator,
-        rotas: this.rotas,
-        retiredPaths: this.#retiredPaths,
-        restoredRoutes: this.#restoredRoutes,
-        handovers: this.#handovers,
-        endedSilences: this.#endedSilences,
-        startAt: () => this.#startAt,
-        unconfirmed: this.unconfirmed,
-      })
+      return this.#build(await loadConfig(scope))
     } catch (error) {
       const message = errorMessage(error)
       bus.emit({ type: 'config refused', file: configFile, error: message, at: clock.now() })
       throw error
+    }
+  }
+
+  /** Throws an Error if an integration cannot be built. */
+  #build(config: Config): Generation {
+    const { buildIntegration, bus, clock, externalURL, runComposeJob, silences, slowMatches } = this.#options
+    const { traceAttempt, traceStage } = this.#options
+    const { acknowledgements, deliveries, escalator, unconfirmed } = this
+    const receiversWithIncidents = [
+      ...escalator.receiversOfSteps(),
+      ...deliveries.receiversWithIncidents({ hasRotas: config.rotas.size > 0 }),
+    ]
+    const sources = { acknowledgements, buildIntegration, clock, externalURL, runComposeJob, traceAttempt }
+    return new Generation(config, {
+      ...buildReceivers(config, { ...sources, receiversWithIncidents }),
+      externalURL,
+      slowMatches,
+      inhibitedUntil: (target) => unconfirmed.inhibitedUntil(target),
+      pipeline: { bus, silences, traceStage },
+      dispatcher: this.#dispatcherOptions(),
+    })
+  }
+
+  /** Connects the groups to the phases of a flush, and to the delivery. */
+  #dispatcherOptions(): Omit<DispatcherOptions, 'route'> {
+    const { bus, clock, groupTimers: timers, retention, turns } = this.#options
+    const { deliveries, escalator, retiredPaths, startAt } = this.#services
+    return {
+      ...{ bus, clock, retention, startAt, timers },
+      notify: (notification, group) => flushGroup(notification, group, this.flushContext),
+      onGroupStop: (group) => {
+        deliveries.rotaDelivery.release(group)
+        retiredPaths.release(group)
+        escalator.stopped(group)
+      },
+      settling: () => turns.settling?.(),
+      restoredAt: (route) => this.#restoredRoutes.timeOf(route),
+      hasNotified: (key, { route, labels, alert }) => {
+        const snapshot = snapshotOf({ route, key, labels, alerts: [alert] }, clock.now())
+        return deliveries.rotaDelivery.openAlerts(snapshot).size > 0 || retiredPaths.hasPendingResolution(snapshot)
+      },
+      isPendingOnRetiredPath: ({ route, labels, alert }) => {
+        const group = { route, key: groupKeyFor(route, labels), labels, alerts: [alert] }
+        return retiredPaths.hasPendingResolution(snapshotOf(group, clock.now()))
+      },
     }
   }
 
@@ -375,8 +316,8 @@ export class Coordinator {
     const now = clock.now()
     const replaced = this.#current
     for (const alert of alerts.all()) next.inhibitor.alertChanged(alert, now)
-    this.#endedSilences.setDefault(next.config.silenceDefaults?.renotify ?? false)
-    this.#current = next
+    this.#services.endedSilences.setDefault(next.config.silenceDefaults?.renotify ?? false)
+    this.#context = { ...this.#services, generation: next }
     if (replaced !== undefined) this.#restoredRoutes.reloaded(replaced.config.route, next.config.route, now)
     this.rotas.configure(next.config.rotas)
     this.deliveries.configure(next.config.receivers, next.receivers)
@@ -384,13 +325,13 @@ export class Coordinator {
       next.dispatcher.adoptGroups(replaced?.dispatcher, alerts.includingPendingResolves(), now),
     )
     if (replaced === undefined) {
-      this.#markEndedOutages(now)
+      this.#markMissedResolutions(now)
       this.unconfirmed.started([...next.dispatcher.groups()])
     }
-    this.#handovers.check()
+    this.#services.handovers.check()
   }
 
-  #markEndedOutages(now: Instant): void {
+  #markMissedResolutions(now: Instant): void {
     const { alerts, notificationLog } = this.#options
     const inGroups = this.#alertsInGroups()
     const labelsOf = (fingerprint: Fingerprint): LabelSet | undefined => {

@@ -10,6 +10,7 @@ import { membersOf } from '../../model/rota.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { RotaStore } from '../rotas/rota-store.ts'
 import type { CurrentState } from './current-state.ts'
+import type { GroupHandle } from './delivery-layer.ts'
 import type { DeliverySources } from './delivery-sources.ts'
 import { DeliveryStatuses } from './delivery-status.ts'
 import { OpenDigests } from './digests/open-digests.ts'
@@ -19,7 +20,7 @@ import { Fallbacks } from './fallbacks/fallbacks.ts'
 import { Outbox } from './outbox/outbox.ts'
 import { type QueuedNotice, QueuedNotices } from './outbox/queued-notices.ts'
 import { prepareWithGroup, recheckNotification, withoutSuppressed } from './recheck-notification.ts'
-import { DeliveryLoops, type DeliveryOptions, type GroupHandle } from './retries/delivery-loops.ts'
+import { DeliveryLoops, type DeliveryOptions } from './retries/delivery-loops.ts'
 import type { Redelivery } from './retries/redelivery.ts'
 import { RotaDelivery } from './rotas/rota-delivery.ts'
 import { markWithheld } from './withheld-resolutions.ts'
@@ -31,7 +32,7 @@ export type DeliveryChainOptions = DeliverySources &
 
 export class DeliveryChain {
   /** Where the pipeline hands its notifications over. */
-  readonly delivery: RotaDelivery
+  readonly rotaDelivery: RotaDelivery
   readonly fallbacks: Fallbacks
   readonly loops: DeliveryLoops
   readonly rateLimits: RateLimits
@@ -93,14 +94,14 @@ export class DeliveryChain {
       turns,
     }
     this.fallbacks = new Fallbacks({ ...sources, queue, statuses })
-    this.delivery = new RotaDelivery({ bus, notificationLog, rotas, fallbacks: this.fallbacks })
+    this.rotaDelivery = new RotaDelivery({ bus, notificationLog, rotas, fallbacks: this.fallbacks })
     this.#openDigests = new OpenDigests(sources)
     this.rateLimits = new RateLimits({ bus, clock, notificationLog, queue, statuses, records, dueAtOf })
     this.#outbox = new Outbox({
       ...sources,
       queue,
       statuses,
-      delivery: this.delivery,
+      delivery: this.rotaDelivery,
       fallbacks: this.fallbacks,
       windowEnd: (...when) => this.rateLimits.windowEnd(...when),
     })

@@ -4,9 +4,10 @@
 import { type Alert, isResolvedAt } from '../../model/alert.ts'
 import { firingIn, type Notification, noRepeats } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
+import type { GroupHandle } from './delivery-layer.ts'
 import { type DeliveryStatuses, isOpen } from './delivery-status.ts'
 import { withFallbackMarks } from './fallbacks/fallback-notification.ts'
-import type { DeliveryLoops, GroupHandle, Recipient } from './retries/delivery-loops.ts'
+import type { DeliveryLoops, Recipient } from './retries/delivery-loops.ts'
 
 interface Sources {
   readonly loops: Pick<DeliveryLoops, 'targetsOf' | 'notifyOne'>

@@ -1,6 +1,5 @@
 // What escalations need of the rest of the server.
 
-import type { Integration } from '../../integrations/integration.ts'
 import type { EventBus } from '../../model/events/event-bus.ts'
 import type { Notification } from '../../model/notification.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
@@ -8,28 +7,9 @@ import type { Clock } from '../../platform/event-loop/clock.ts'
 import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import type { CurrentState } from '../delivery/current-state.ts'
 import type { RotaDelivery } from '../delivery/rotas/rota-delivery.ts'
-import type { Dispatcher } from '../dispatch/dispatcher.ts'
 import type { Group } from '../dispatch/group.ts'
-import type { Inhibitor } from '../inhibition/inhibitor.ts'
-import type { Pipeline } from '../pipeline/pipeline.ts'
-import type { TimeIntervals } from '../pipeline/time-intervals.ts'
+import type { Generation } from '../generation/generation.ts'
 import type { RotaStore } from '../rotas/rota-store.ts'
-import type { Route } from '../routing/route.ts'
-
-/** The parts of `Generation` (the configuration in force, and the objects built from it) that escalations use. */
-export interface CurrentGeneration {
-  readonly config: {
-    readonly route: Route
-    readonly inhibitRules: readonly unknown[]
-    readonly timeIntervals: TimeIntervals
-    readonly rotas: ReadonlyMap<string, unknown>
-  }
-  readonly receivers: ReadonlyMap<string, readonly Integration[]>
-  readonly inhibitor: Inhibitor
-  readonly dispatcher: Dispatcher
-  readonly pipeline: Pick<Pipeline, 'unsuppressed' | 'silenced'>
-  notify(notification: Notification, group: Pick<Group, 'isCurrent'>): Promise<boolean>
-}
 
 export interface EscalationSources {
   readonly clock: Clock
@@ -42,5 +22,7 @@ export interface EscalationSources {
   readonly startAt: () => Instant
   /** --cluster.peer-timeout. Undefined without a cluster. */
   readonly peerTimeout?: Duration | undefined
-  readonly current: () => CurrentGeneration
+  readonly current: () => Generation
+  /** Runs the phases of a flush for a step's notification. Resolves with true if nothing is left to deliver. */
+  readonly flushStep: (notification: Notification, step: Pick<Group, 'isCurrent'>) => Promise<boolean>
 }

@@ -94,7 +94,7 @@ export class StepDelivery {
       this.#sources.delivery.drop(this)
       return true
     }
-    const isDelivered = await this.#sources.current().notify(notification, this)
+    const isDelivered = await this.#sources.flushStep(notification, this)
     if (isDelivered && this.isCurrent(notification)) this.#undelivered = new Set()
     return isDelivered
   }

@@ -4,8 +4,8 @@
 import type { StepOnPath } from '../../model/delivery-path.ts'
 import type { EscalationStep } from '../../model/escalation.ts'
 import type { Fingerprint } from '../../model/labels/fingerprint.ts'
+import type { Generation } from '../generation/generation.ts'
 import type { Route } from '../routing/route.ts'
-import type { CurrentGeneration } from './escalation-sources.ts'
 
 export interface Step extends EscalationStep {
   /**
@@ -35,10 +35,7 @@ export interface StepRequest {
  */
 export function stepsOf(
   { escalate, receiver: from }: Route,
-  {
-    receivers,
-    config,
-  }: Pick<CurrentGeneration, 'receivers'> & { readonly config: Pick<CurrentGeneration['config'], 'rotas'> },
+  { receivers, config }: Pick<Generation, 'receivers'> & { readonly config: Pick<Generation['config'], 'rotas'> },
 ): readonly Step[] {
   if (escalate.length === 0 || !(receivers.get(from)?.length || config.rotas.has(from))) return []
   return escalate.map(({ after, receiver }, index) => {

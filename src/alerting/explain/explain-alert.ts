@@ -7,21 +7,20 @@ import { LabelSet } from '../../model/labels/label-set.ts'
 import type { Notification, NotificationReason } from '../../model/notification.ts'
 import { hour, type Instant } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
-import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
 import type { AlertRules } from '../config/alert-rules.ts'
-import type { DeliveryChain } from '../delivery/delivery-chain.ts'
+import type { GroupHandle } from '../delivery/delivery-layer.ts'
 import type { DeliveryStatus } from '../delivery/delivery-status.ts'
-import type { GroupHandle, Target } from '../delivery/retries/delivery-loops.ts'
-import type { Dispatcher } from '../dispatch/dispatcher.ts'
-import { type Group, groupKeyFor, snapshotOf } from '../dispatch/group.ts'
-import type { Escalator } from '../escalation/escalator.ts'
+import type { Target } from '../delivery/retries/delivery-loops.ts'
+import { groupKeyFor, snapshotOf } from '../dispatch/group.ts'
+import type { FlushContext } from '../flush/flush-context.ts'
+import { previewStages } from '../flush/remove-suppressed.ts'
 import type { Inhibitor } from '../inhibition/inhibitor.ts'
 import type { Suppression } from '../pipeline/pipeline.ts'
 import { endOfMuting } from '../pipeline/time-intervals.ts'
-import type { RotaStore } from '../rotas/rota-store.ts'
 import { groupLabelsFor, matchRoutes, type Route } from '../routing/route.ts'
 import { type RouteTrace, traceRoutes } from '../routing/trace-routes.ts'
-import { type Flushes, type Forecast, Forecaster, type ForecastSources, firstFlushFrom } from './forecast.ts'
+import { type Flushes, type Forecast, Forecaster, firstFlushFrom } from './forecast.ts'
+import { flushesOf } from './group-forecast.ts'
 
 /** Why receivers are or are not notified of an alert. */
 export interface AlertExplanation {
@@ -85,15 +84,7 @@ export interface ExplainedTarget extends Target {
   readonly around: { readonly last: Forecast | undefined; readonly next: Forecast | undefined } | undefined
 }
 
-export interface ExplanationSources extends ForecastSources {
-  readonly rules: AlertRules
-  readonly inhibitor: Pick<Inhibitor, 'findInhibition'>
-  readonly dispatcher: Pick<Dispatcher, 'findGroup'>
-  readonly deliveries: DeliveryChain
-  readonly escalator: Pick<Escalator, 'of'>
-  readonly acknowledgements: AcknowledgementStore
-  readonly rotas: Pick<RotaStore, 'dutyAt'>
-  readonly flushesOf: (group: Group) => Flushes
+interface ExplanationSources extends FlushContext {
   readonly now: Instant
   /** The time to explain: now, or a later one. */
   readonly at: Instant
@@ -102,12 +93,17 @@ export interface ExplanationSources extends ForecastSources {
 /** How many messages are followed up to the explained time. */
 const maxMessages = 100
 
-/** Explains what happens to an alert, if all alerts that fire now keep firing and nothing else changes. */
-export function explainAlert(alert: Alert, sources: ExplanationSources): AlertExplanation {
-  const { route: root } = sources.rules
+/**
+ * Explains what happens to an alert, which need not exist, if all alerts that fire now keep firing.
+ * @param at now, or a later time
+ */
+export function explainAlert(labels: LabelSet, at: Instant, context: FlushContext): AlertExplanation {
+  const { route: root } = context.generation.config
+  const now = Math.min(at, context.clock.now())
+  const alert = context.alerts.get(labels.fingerprint) ?? hypotheticalAlert(labels, now)
   return {
     routes: traceRoutes(root, alert.labels),
-    groups: matchRoutes(root, alert.labels).map((route) => explainGroup(alert, route, sources)),
+    groups: matchRoutes(root, alert.labels).map((route) => explainGroup(alert, route, { ...context, now, at })),
   }
 }
 
@@ -125,7 +121,8 @@ export function hypotheticalAlert(labels: LabelSet, now: Instant): Alert {
 }
 
 function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): ExplainedGroup {
-  const { dispatcher, pipeline, escalator, now, at } = sources
+  const { generation, escalator, now, at } = sources
+  const { config: rules, dispatcher, inhibitor, pipeline } = generation
   const { fingerprint } = alert.labels
   const group = dispatcher.findGroup(route, alert.labels)
   const labels = group?.labels ?? groupLabelsFor(route, alert.labels)
@@ -140,7 +137,7 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
     { route, key, labels, alerts: grouped === undefined ? [...alerts, subject] : alerts },
     now,
   )
-  const flushes = group && sources.flushesOf(group)
+  const flushes = group && flushesOf(group, sources)
   const explain = (what: Subject) => explainDestinations(what, alert.labels, sources)
   const escalating = group && escalator.of(group)
   const steps = (grouped && escalating?.stepsFor(grouped)) ?? []
@@ -154,7 +151,7 @@ function explainGroup(alert: Alert, route: Route, sources: ExplanationSources): 
     wasFlushed: grouped !== undefined && group?.isUnprocessed(fingerprint) === false,
     suppressions: pipeline
       .suppressionsOf(snapshotOf({ route, key, labels, alerts: [subject] }, now), at)
-      .map((suppression) => locateSuppression(suppression, { ...sources, labels: alert.labels, route })),
+      .map((suppression) => locateSuppression(suppression, { labels: alert.labels, route, rules, inhibitor, now, at })),
     destinations: explain({
       snapshot,
       handle: group,
@@ -188,13 +185,13 @@ function explainDestinations(
   about: LabelSet,
   sources: ExplanationSources,
 ): readonly ExplainedDestination[] {
-  const { deliveries, pipeline, acknowledgements, rotas, at } = sources
-  const { notification: passed } = pipeline.preview(snapshot, at)
+  const { deliveries, acknowledgements, rotas, at } = sources
+  const { notification: passed } = previewStages(snapshot, { at }, sources)
   // Of a rota, the member counts that is on call at the explained time, or when it is first notified.
   const addressedAt = Math.max(at, startsAt ?? at)
   const duty = rotas.dutyAt(snapshot.receiver, addressedAt)
   const forecaster = flushes && new Forecaster(snapshot, { ...flushes, duty }, sources)
-  return deliveries.delivery
+  return deliveries.rotaDelivery
     .destinationsOf(duty ? { ...snapshot, now: addressedAt } : snapshot, handle)
     .map(({ notification: { receiver, groupKey }, dueAt, targets }, index) => ({
       receiver,
@@ -244,7 +241,9 @@ export function locateSuppression(
   }
 }
 
-interface LocationSources extends Pick<ExplanationSources, 'rules' | 'inhibitor' | 'now' | 'at'> {
+interface LocationSources extends Pick<ExplanationSources, 'now' | 'at'> {
+  readonly rules: AlertRules
+  readonly inhibitor: Pick<Inhibitor, 'findInhibition'>
   readonly labels: LabelSet
   readonly route: Route
 }

@@ -8,18 +8,18 @@ import { type Notification, type NotificationReason, withLatestRenotify } from '
 import type { Period } from '../../model/rota.ts'
 import type { Duration, Instant } from '../../model/time/instant.ts'
 import type { TimeSpan } from '../../model/time/zoned-time.ts'
-import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
-import type { DeliveryChain } from '../delivery/delivery-chain.ts'
 import { awaitsFirstAttempt } from '../delivery/delivery-status.ts'
 import type { Recipient } from '../delivery/retries/delivery-loops.ts'
 import { ForecastWaits, type Outlook } from '../escalation/forecast-waits.ts'
 import type { GroupWaits } from '../escalation/group-waits.ts'
 import { answerOf } from '../escalation/progress.ts'
+import type { FlushContext } from '../flush/flush-context.ts'
+import { previewStages, type StageResult } from '../flush/remove-suppressed.ts'
 import { LastNotification } from '../notification-log/last-notification.ts'
-import type { Pipeline, StageResult, Suppression } from '../pipeline/pipeline.ts'
+import type { Suppression } from '../pipeline/pipeline.ts'
 import { isShift } from '../pipeline/shifts.ts'
-import { activityOf, endOfMuting, type TimeIntervals } from '../pipeline/time-intervals.ts'
-import type { SilenceStore } from '../silences/silence-store.ts'
+import type { StageObservers } from '../pipeline/stage.ts'
+import { activityOf, endOfMuting } from '../pipeline/time-intervals.ts'
 
 /** A message that an integration is going to get. */
 export interface Forecast {
@@ -44,14 +44,6 @@ export interface Flushes {
   readonly escalation?:
     | { readonly waits: GroupWaits; readonly nextStepAt: Instant | undefined; readonly from: Instant }
     | undefined
-}
-
-export interface ForecastSources {
-  readonly pipeline: Pick<Pipeline, 'preview' | 'suppressionsOf' | 'silenced'>
-  readonly deliveries: Pick<DeliveryChain, 'loops' | 'rateLimits'>
-  readonly silences: Pick<SilenceStore, 'get'>
-  readonly acknowledgements: Pick<AcknowledgementStore, 'find' | 'endOf'>
-  readonly timeIntervals: TimeIntervals
 }
 
 interface ForecastFlush extends StageResult {
@@ -83,15 +75,15 @@ export function firstFlushFrom(time: Instant, { first, phase, interval, handover
 export class Forecaster {
   readonly #snapshot: Notification
   readonly #flushes: Flushes
-  readonly #sources: ForecastSources
+  readonly #context: FlushContext
   /** The integrations of a receiver mostly ask about the same flushes. */
   readonly #results = new Map<string, ForecastFlush>()
 
   /** @param snapshot the group as it is now */
-  constructor(snapshot: Notification, flushes: Flushes, sources: ForecastSources) {
+  constructor(snapshot: Notification, flushes: Flushes, context: FlushContext) {
     this.#snapshot = snapshot
     this.#flushes = flushes
-    this.#sources = sources
+    this.#context = context
   }
 
   /**
@@ -120,12 +112,12 @@ export class Forecaster {
    */
   *flushes(target: Recipient, about?: LabelSet): Generator<Forecast> {
     const { integration, sendResolved } = target
-    const { loops, rateLimits } = this.#sources.deliveries
+    const { loops, rateLimits } = this.#context.deliveries
     const dropped = this.#held(target).filter(({ isListed }) => !isListed)
     let dropAt = dropped[0]?.dueAt ?? never
     const isStep = this.#snapshot.path.step !== undefined
     // A step gets an acknowledged alert only along with others, so their waits count.
-    const isAcknowledged = about && this.#sources.acknowledgements.find(about.fingerprint)
+    const isAcknowledged = about && this.#context.acknowledgements.find(about.fingerprint)
     const waits = this.#forecastWaits(isStep && !isAcknowledged ? about : undefined)
     const dutyStartsAt = this.#flushes.duty?.startsAt ?? 0
     // An earlier flush has reported the resolved alerts to another member.
@@ -172,7 +164,7 @@ export class Forecaster {
    * @param only leaves out the other alerts
    */
   #forecastWaits(only: LabelSet | undefined): ForecastWaits | undefined {
-    const { acknowledgements, pipeline } = this.#sources
+    const { acknowledgements, generation } = this.#context
     const { escalation, interval: maxGap } = this.#flushes
     if (escalation === undefined) return undefined
     const snapshot = this.#snapshot
@@ -181,7 +173,8 @@ export class Forecaster {
     )
     const outlookAt = (now: Instant): Outlook => {
       const { passing, changesAt } = this.#flushAt(now, { hasResolved: false })
-      const silenced = pipeline.silenced({ ...snapshot, now, alerts: firing.filter((alert) => !passing.has(alert)) })
+      const suppressed = firing.filter((alert) => !passing.has(alert))
+      const silenced = generation.pipeline.silenced({ ...snapshot, now, alerts: suppressed })
       return {
         passing,
         changesAt,
@@ -205,7 +198,7 @@ export class Forecaster {
           : undefined
       const stepAt = step && (step.at > now ? step.at : this.#flushes.escalation?.nextStepAt)
       const dueAt =
-        stepAt !== undefined && !this.#sources.acknowledgements.find(alert.labels.fingerprint)
+        stepAt !== undefined && !this.#context.acknowledgements.find(alert.labels.fingerprint)
           ? Math.min(stepAt, status.dueAt)
           : status.dueAt
       const { passing } = this.#flushAt(dueAt, { hasResolved: true })
@@ -218,16 +211,18 @@ export class Forecaster {
   #flushAt(at: Instant, { hasResolved }: { readonly hasResolved: boolean }): ForecastFlush {
     const known = this.#results.get(`${at} ${hasResolved}`)
     if (known !== undefined) return known
-    const { pipeline, acknowledgements, timeIntervals } = this.#sources
+    const { acknowledgements, generation } = this.#context
+    const { timeIntervals } = generation.config
     const snapshot = this.#snapshot
     const alerts = hasResolved ? snapshot.alerts : snapshot.alerts.filter((alert) => !isResolvedAt(alert, snapshot.now))
     const isPagedAgain = this.#flushes.escalation !== undefined || isShift(snapshot, timeIntervals)
     let changesAt = (isPagedAgain && activityOf(snapshot, timeIntervals, at).until) || never
-    const result = pipeline.preview({ ...snapshot, alerts }, at, (reason, stopped) => {
+    const onStopped: StageObservers['onStopped'] = (reason, stopped) => {
       // Time intervals stop all alerts alike.
       for (const { by } of reason === 'silenced' ? stopped : stopped.slice(0, 1))
         changesAt = Math.min(changesAt, this.#endOf({ reason, by }, at))
-    })
+    }
+    const result = previewStages({ ...snapshot, alerts }, { at, onStopped }, this.#context)
     for (const { labels } of result.notification.alerts)
       changesAt = Math.min(changesAt, acknowledgements.endOf(labels.fingerprint, at) ?? never)
     const flush = { ...result, passing: new Set(result.notification.alerts), changesAt }
@@ -238,15 +233,15 @@ export class Forecaster {
   /** Returns 0 if the alert is not suppressed at this time. */
   #endOfSuppressions(about: LabelSet, at: Instant): Instant {
     const alerts = this.#snapshot.alerts.filter(({ labels }) => labels.equals(about))
-    return Math.max(
-      0,
-      ...this.#sources.pipeline.suppressionsOf({ ...this.#snapshot, alerts }, at).map((each) => this.#endOf(each, at)),
-    )
+    const suppressions = this.#context.generation.pipeline.suppressionsOf({ ...this.#snapshot, alerts }, at)
+    return Math.max(0, ...suppressions.map((each) => this.#endOf(each, at)))
   }
 
+  /** Returns when a suppression ends by itself. One that ends only when alerts change, as an inhibition, never does. */
   #endOf({ reason, by }: Suppression, at: Instant): Instant {
-    const { silences, timeIntervals } = this.#sources
+    const { silences, generation } = this.#context
     if (reason === 'silenced') return Math.max(...by.map((id) => silences.get(id)?.endsAt.at ?? never))
-    return (reason === 'inhibited' ? undefined : endOfMuting(this.#snapshot, timeIntervals, at)) ?? never
+    const isTimed = reason === 'muted' || reason === 'inactive'
+    return (isTimed ? endOfMuting(this.#snapshot, generation.config.timeIntervals, at) : undefined) ?? never
   }
 }

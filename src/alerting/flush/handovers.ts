@@ -5,8 +5,8 @@ import type { EventBus } from '../../model/events/event-bus.ts'
 import { day, type Instant } from '../../model/time/instant.ts'
 import type { TimeSpan } from '../../model/time/zoned-time.ts'
 import type { Clock, Timer } from '../../platform/event-loop/clock.ts'
-import type { AlertRules } from '../config/alert-rules.ts'
 import type { Group } from '../dispatch/group.ts'
+import type { Generation } from '../generation/generation.ts'
 import { isShift, startsOfShifts } from '../pipeline/shifts.ts'
 import { boundaries, intervalsOf } from '../pipeline/time-intervals.ts'
 import type { RotaStore } from '../rotas/rota-store.ts'
@@ -16,8 +16,7 @@ interface HandoversOptions {
   readonly clock: Clock
   readonly bus: EventBus
   readonly rotas: RotaStore
-  readonly config: () => AlertRules
-  readonly groups: () => Iterable<Group>
+  readonly current: () => Pick<Generation, 'config' | 'dispatcher'>
   /** Called when someone else is on call in a rota, before any group is flushed. */
   readonly onChange: () => void
 }
@@ -35,8 +34,8 @@ export class Handovers {
 
   /** Call this after each load of the configuration, and after a step of the clock. */
   check(): void {
-    const { clock, rotas, config, bus, onChange } = this.#options
-    const { route: root, timeIntervals } = config()
+    const { clock, rotas, current, bus, onChange } = this.#options
+    const { route: root, timeIntervals } = current().config
     const now = clock.now()
     const last = this.#last
     const onCall = new Map(rotas.all.keys().map((name) => [name, rotas.resolve(name, now)]))
@@ -56,7 +55,7 @@ export class Handovers {
         : begun.has(route) || changed.some(([name]) => receiversOf(route).includes(name))
     const isNeeded = last === undefined ? onCall.size + shifts.length > 0 : changed.length + begun.size > 0
     // A group that still waits for its first flush keeps its group_wait.
-    for (const group of isNeeded ? this.#options.groups() : [])
+    for (const group of isNeeded ? current().dispatcher.groups() : [])
       if (group.timer.flushes > 0 && hasHandover(group)) group.flushSoon()
 
     const [, boundary = now + day] = boundaries(intervalsOf(shifts, timeIntervals), { first: now, last: now + day })
@@ -80,7 +79,7 @@ export class Handovers {
   }
 
   #startOfShift(route: Route, span: TimeSpan): Instant | undefined {
-    const { timeIntervals } = this.#options.config()
+    const { timeIntervals } = this.#options.current().config
     // After a long step of the clock, a shift that began earlier has been followed by a regular flush.
     const first = Math.max(span.first, span.last - route.groupInterval - day)
     return isShift(route, timeIntervals) ? startsOfShifts(route, timeIntervals, { ...span, first })[0] : undefined

@@ -3,31 +3,20 @@
 
 import { isResolvedAt } from '../../model/alert.ts'
 import { pathOfKey } from '../../model/delivery-path.ts'
-import type { Duration, Instant } from '../../model/time/instant.ts'
-import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
-import type { Generation } from '../coordinator/generation.ts'
+import type { Instant } from '../../model/time/instant.ts'
 import { outlastsRepeats } from '../notification-log/entry-expiry.ts'
 import type { LogEntry } from '../notification-log/log-entry.ts'
-
-interface Sources {
-  readonly current: Pick<Generation, 'config' | 'dispatcher' | 'receivers'>
-  readonly acknowledgements: Pick<AcknowledgementStore, 'find'>
-  /** How long an entry lasts at most. */
-  readonly retention: Duration
-}
+import type { FlushContext } from './flush-context.ts'
 
 /**
  * Whether an entry must last because its group still fires. An acknowledged alert is not repeated, and neither is one
  * with `repeat_interval: 1y` before its entry expires. Both would seem new without their entries.
  */
-export function isStillNeeded(
-  entry: LogEntry,
-  { current, acknowledgements, retention }: Sources,
-  now: Instant,
-): boolean {
+export function isStillNeeded(entry: LogEntry, context: FlushContext, now: Instant): boolean {
+  const { generation, acknowledgements, retention } = context
   const path = pathOfKey(entry.groupKey)
-  const hasLinks = current.receivers.get(entry.receiver)?.some((integration) => integration.hasLinks) === true
-  return current.dispatcher.groupsWithKey(path.group).some(({ route, alerts }) => {
+  const hasLinks = generation.receivers.get(entry.receiver)?.some((integration) => integration.hasLinks) === true
+  return generation.dispatcher.groupsWithKey(path.group).some(({ route, alerts }) => {
     // An alert counts until the flush that reports its resolution. One that resolved earlier is left over from a
     // downtime.
     const firing = Iterator.from(alerts).filter((alert) => !isResolvedAt(alert, now - route.groupInterval))
@@ -37,7 +26,7 @@ export function isStillNeeded(
       notifyResolvedWhenMuted: route.notifyResolvedWhenMuted,
     })
     // A rota closes the incident of the receiver that it has replaced.
-    const isReplaced = current.config.rotas.has(route.receiver)
+    const isReplaced = generation.config.rotas.has(route.receiver)
     const repeatsLate = route.repeatInterval + route.groupInterval >= retention
     return firing.some(
       ({ labels }) => isForAll || isReplaced || repeatsLate || acknowledgements.find(labels.fingerprint),

@@ -7,32 +7,24 @@ import { withMarks } from '../../model/marks.ts'
 import { type Notification, namedReceiver } from '../../model/notification.ts'
 import { type Instant, second, zeroTimestamp } from '../../model/time/instant.ts'
 import { timestampOf } from '../../model/time/timestamp.ts'
-import type { AlertStore } from '../alerts/alert-store.ts'
 import type { RecheckedAlert, RecheckScope } from '../delivery/current-state.ts'
 import type { Dispatcher } from '../dispatch/dispatcher.ts'
 import { snapshotOf } from '../dispatch/group.ts'
-import type { Escalator } from '../escalation/escalator.ts'
-import type { Pipeline } from '../pipeline/pipeline.ts'
-import type { RotaStore } from '../rotas/rota-store.ts'
 import { matchRoutes, type Route } from '../routing/route.ts'
+import type { FlushContext } from './flush-context.ts'
 
-interface RecheckSources {
-  readonly root: Route
-  readonly alerts: Pick<AlertStore, 'find'>
-  readonly pipeline: Pick<Pipeline, 'unsuppressed'>
-  readonly escalator: Pick<Escalator, 'isDue'>
-  readonly dispatcher: Pick<Dispatcher, 'findGroup'>
-  readonly rotas: Pick<RotaStore, 'leadsTo'>
-  readonly now: Instant
-}
+type Sources = FlushContext & { readonly now: Instant }
 
 /** See `CurrentState.recheck`. An alert passes if any of its routes lets it pass. */
 export function recheckAlerts(
   copies: readonly Alert[],
   scopeOf: (alert: Alert) => RecheckScope,
-  sources: RecheckSources,
+  context: FlushContext,
 ): readonly RecheckedAlert[] {
-  const { root, pipeline, escalator, now } = sources
+  const { generation, escalator, clock } = context
+  const { pipeline, config } = generation
+  const now = clock.now()
+  const sources = { ...context, now }
   const rechecks = copies.map(
     (copy): { alert: Alert; scope: RecheckScope; verdict: RecheckedAlert['verdict']; lacksRoute?: boolean } => ({
       alert: currentVersion(copy, sources),
@@ -41,7 +33,7 @@ export function recheckAlerts(
     }),
   )
   // A resolution is still owed after its route is gone.
-  const removedRoute: Route = { ...root, muteTimeIntervals: [], activeTimeIntervals: [] }
+  const removedRoute: Route = { ...config.route, muteTimeIntervals: [], activeTimeIntervals: [] }
   const routed = rechecks.flatMap((recheck) => {
     const own = routesOf(recheck.alert, recheck.scope, sources)
     const routes = own.length === 0 && isResolvedAt(recheck.alert, now) ? [removedRoute] : own
@@ -81,15 +73,15 @@ export function alertsInGroupOf(notification: Notification, dispatcher: Pick<Dis
 function routesOf(
   { labels }: Alert,
   { receiver, from = receiver, groupKey }: RecheckScope,
-  { root, dispatcher, rotas, now }: RecheckSources,
+  { generation: { config, dispatcher }, rotas, now }: Sources,
 ): readonly Route[] {
-  const routes = matchRoutes(root, labels).filter((route) => rotas.leadsTo(route.receiver, from, now))
+  const routes = matchRoutes(config.route, labels).filter((route) => rotas.leadsTo(route.receiver, from, now))
   if (groupKey === undefined || routes.length < 2) return routes
   const own = routes.filter((route) => dispatcher.findGroup(route, labels)?.key === groupKey)
   return own.length > 0 ? own : routes
 }
 
-function currentVersion(copy: Alert, { alerts, now }: RecheckSources): Alert {
+function currentVersion(copy: Alert, { alerts, now }: Sources): Alert {
   const stored = alerts.find(copy.labels.fingerprint)
   // The caller has read the clock a moment ago, and must find the alert resolved, too.
   if (stored === undefined) return isResolvedAt(copy, now) ? copy : { ...copy, endsAt: timestampOf(now - second) }

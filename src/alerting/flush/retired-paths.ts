@@ -11,22 +11,22 @@ import { withMarks } from '../../model/marks.ts'
 import { addressedTo, firingIn, type Notification, namedReceiver } from '../../model/notification.ts'
 import type { Instant } from '../../model/time/instant.ts'
 import type { DeliveryChain } from '../delivery/delivery-chain.ts'
+import type { GroupHandle } from '../delivery/delivery-layer.ts'
 import { withFallbackMarks } from '../delivery/fallbacks/fallback-notification.ts'
 import { isResolutionPending } from '../delivery/pending-resolutions.ts'
-import type { GroupHandle, Recipient } from '../delivery/retries/delivery-loops.ts'
+import type { Recipient } from '../delivery/retries/delivery-loops.ts'
 import { snapshotOf } from '../dispatch/group.ts'
-import type { CurrentGeneration } from '../escalation/escalation-sources.ts'
 import { stepsOf } from '../escalation/steps.ts'
+import type { Generation } from '../generation/generation.ts'
 import type { NotificationLog } from '../notification-log/notification-log.ts'
-import type { Pipeline } from '../pipeline/pipeline.ts'
 import { mutedByTimes } from '../pipeline/time-intervals.ts'
 import { matchRoutes, type Route } from '../routing/route.ts'
 
 interface RetiredPathsOptions {
   readonly bus: EventBus
   readonly notificationLog: Pick<NotificationLog, 'indirectDestinationsOf' | 'find'>
-  readonly deliveries: Pick<DeliveryChain, 'delivery' | 'loops' | 'statuses'>
-  readonly current: () => CurrentGeneration & { readonly pipeline: Pick<Pipeline, 'unsuppressed'> }
+  readonly deliveries: Pick<DeliveryChain, 'rotaDelivery' | 'loops' | 'statuses'>
+  readonly current: () => Generation
 }
 
 /** A group's notification as it would go to one receiver, on a way that may or may not be in use. */
@@ -35,13 +35,7 @@ interface Incident {
   readonly recipients: readonly Recipient[]
 }
 
-/** What is left of a flush after `close`. */
-export interface Closing {
-  /** The notification for the group's own receiver. */
-  readonly rest: Notification
-  /** Resolves with true if no former way needs the resolved alerts any more. */
-  readonly isDone: Promise<boolean>
-}
+type Next = (rest: Notification) => Promise<boolean>
 
 export class RetiredPaths {
   readonly #options: RetiredPathsOptions
@@ -52,21 +46,22 @@ export class RetiredPaths {
     this.#options = options
   }
 
-  /** Call this at each flush of a group, before the stages. Returns undefined if nothing is to be done. */
-  close(flushed: Notification, group: GroupHandle): Closing | undefined {
-    const { loops } = this.#options.deliveries
-    // A resolution that still waits may be outdated. This flush hands it over again if it is still true.
-    for (const handle of this.#handles.get(group)?.values() ?? []) loops.drop(handle)
-    if (!flushed.alerts.some((alert) => isResolvedAt(alert, flushed.now))) return undefined
-    const all = this.#incidentsOf(flushed)
-    if (all.length === 0) return undefined
+  /**
+   * Call this at each flush of a group. Resolves with true if no path needs the resolved alerts any more.
+   * @param next notifies the group's own receiver
+   */
+  sendResolutions(flushed: Notification, group: GroupHandle, next: Next): Promise<boolean> {
+    const { deliveries, current } = this.#options
+    // A resolution that waits for a retry is outdated if its alert fires again. Otherwise, this flush sends it anew.
+    for (const handle of this.#handles.get(group)?.values() ?? []) deliveries.loops.drop(handle)
+    const all = flushed.alerts.some((alert) => isResolvedAt(alert, flushed.now)) ? this.#incidentsOf(flushed) : []
+    if (all.length === 0) return next(flushed)
     const retired = all.filter(this.#isRetiredIn(flushed))
     const results = retired.flatMap((incident) => this.#resolve(incident, { all, group }))
-    const hasNewcomers = retired.length > 0 || this.#options.current().config.rotas.has(flushed.receiver)
-    return {
-      rest: hasNewcomers ? this.#withoutOthersResolutions(flushed, { all, group }) : flushed,
-      isDone: Promise.all(results).then((each) => each.every(Boolean)),
-    }
+    const hasNewcomers = retired.length > 0 || current().config.rotas.has(flushed.receiver)
+    const rest = hasNewcomers ? this.#withoutOthersResolutions(flushed, { all, group }) : flushed
+    const isDone = Promise.all(results).then((each) => each.every(Boolean))
+    return Promise.all([next(rest), isDone]).then((each) => each.every(Boolean))
   }
 
   /**
@@ -176,7 +171,7 @@ export class RetiredPaths {
     const steps = stepsOf(route, current()).map((step) =>
       addressedTo(own, { path: { ...path, step }, receiver: step.receiver }),
     )
-    return [own, ...steps].flatMap((notification) => deliveries.delivery.inUse(notification))
+    return [own, ...steps].flatMap((notification) => deliveries.rotaDelivery.inUse(notification))
   }
 
   /** The group may forget its resolved alerts if all results are true. */
@@ -231,7 +226,7 @@ export class RetiredPaths {
     flushed: Notification,
     { all, group }: { readonly all: readonly Incident[]; readonly group: GroupHandle },
   ): Notification {
-    const own = this.#options.deliveries.delivery.recipientsOf(flushed, group)
+    const own = this.#options.deliveries.rotaDelivery.recipientsOf(flushed, group)
     // An attempt under way may have any of them as firing.
     if (own.some(({ activity }) => activity?.attempt !== undefined)) return flushed
     const others = all.flatMap(({ recipients }) => recipients)

@@ -123,6 +123,14 @@ export class LastNotification {
     return this.#entry[status].length > 0
   }
 
+  /**
+   * Whether the service still has an incident for the group. `DiskFull` is sent at 10:00, and a rate limit holds its
+   * resolution. The entry then lists nothing as firing, but a digest has another key and cannot close that incident.
+   */
+  get hasOpenIncident(): boolean {
+    return this.has('firing') || this.hold?.hasIncident === true
+  }
+
   /** Returns the state in which the entry lists an alert. Undefined if the alert is not listed. */
   statusOf(labels: LabelSet): AlertStatus | undefined {
     const identity = this.#identify(labels)

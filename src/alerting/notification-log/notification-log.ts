@@ -333,8 +333,6 @@ export class NotificationLog implements AsyncDisposable {
   }
 }
 
-/** A digest may have reported the last resolution, but it cannot close the group's own incident. */
 function mayBeOpen(entry: LogEntry): boolean {
-  const last = new LastNotification(entry)
-  return last.has('firing') || last.hold?.hasIncident === true
+  return new LastNotification(entry).hasOpenIncident
 }

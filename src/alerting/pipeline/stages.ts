@@ -10,8 +10,8 @@ export interface StageSources {
   readonly inhibitor: Inhibitor
   readonly timeIntervals: TimeIntervals
   readonly silences: Pick<SilenceStore, 'silencedBy'>
-  /** Returns the labels of a receiver, which decide whether a silence applies to it. */
-  readonly receiverLabels: (receiver: string) => LabelSet | undefined
+  /** The labels of each receiver, which decide whether a silence applies to it. */
+  readonly receiverLabels: ReadonlyMap<string, LabelSet>
 }
 
 export function createStages({ inhibitor, timeIntervals, silences, receiverLabels }: StageSources): readonly Stage[] {
@@ -22,7 +22,7 @@ export function createStages({ inhibitor, timeIntervals, silences, receiverLabel
     ),
     notificationStage('muted', ({ muteTimeIntervals, now }) => mutedBy(muteTimeIntervals, timeIntervals, now)),
     alertStage('silenced', ({ labels }, { now, receiver }) =>
-      silences.silencedBy(labels, now, receiverLabels(receiver)),
+      silences.silencedBy(labels, now, receiverLabels.get(receiver)),
     ),
   ]
 }

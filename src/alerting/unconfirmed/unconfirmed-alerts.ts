@@ -11,10 +11,8 @@ import type { Notification } from '../../model/notification.ts'
 import { type Duration, type Instant, minute } from '../../model/time/instant.ts'
 import type { FairScheduler } from '../../platform/event-loop/fair-scheduler.ts'
 import type { AlertStore } from '../alerts/alert-store.ts'
-import type { Config } from '../config/config.ts'
-import type { Dispatcher } from '../dispatch/dispatcher.ts'
 import type { Group } from '../dispatch/group.ts'
-import type { Inhibitor } from '../inhibition/inhibitor.ts'
+import type { Generation } from '../generation/generation.ts'
 import { RejectedPosts } from './rejected-posts.ts'
 import { type GracePeriodOptions, StartupGracePeriod } from './startup-grace-period.ts'
 
@@ -38,7 +36,7 @@ export interface UnconfirmedAlertsOptions extends Omit<GracePeriodOptions, 'conf
   readonly alerts: AlertStore
   /** The end of `--dispatch.start-delay`. It replaces the wait of a start. */
   readonly startAt: Instant
-  readonly current: () => Readonly<{ config: Config; dispatcher: Dispatcher; inhibitor: Inhibitor }> | undefined
+  readonly current: () => Pick<Generation, 'config' | 'dispatcher' | 'inhibitor'> | undefined
   /** Passes alerts with new ends to the inhibitor and the groups. */
   readonly onChange: (alerts: readonly Alert[], now: Instant) => void
 }
@@ -127,23 +125,23 @@ export class UnconfirmedAlerts {
   }
 
   /** Returns until when an alert with these labels is inhibited by a source that has long been unconfirmed. */
-  waitsForCauseUntil({ fingerprint }: Alert['labels']): Instant {
+  inhibitedUntil({ fingerprint }: Alert['labels']): Instant {
     const target = this.#options.alerts.get(fingerprint)
     if (target?.extension && isUnconfirmed(target, this.#options.clock.now())) return never
     return (this.#confirmedAt.get(fingerprint) ?? 0) + maxResendWait
   }
 
   /** Call this at each flush. Brings the next one forward to the end of a wait for a resend or an unconfirmed cause. */
-  flushed(group: Group, { alerts: flushed, now }: Notification): void {
+  scheduleEarlyFlush(group: Group, { alerts: flushed, now }: Notification): void {
     const { alerts, current } = this.#options
     let first = never
     for (const alert of flushed) {
       const [source] = (now < this.#extendedUntil && current()?.inhibitor.inhibitedBy(alert.labels, now)) || []
       const cause = source === undefined ? undefined : alerts.get(source)
-      const inhibitedUntil = cause ? Math.max(inhibitsAllUntil(cause), this.waitsForCauseUntil(alert.labels)) : never
-      if (cause && isUnconfirmed(cause, now)) first = Math.min(first, cause.endsAt.at, inhibitedUntil)
-      const until = this.waitsUntil(alert, now)
-      if (until > now) first = Math.min(first, until)
+      const until = cause ? Math.max(inhibitsAllUntil(cause), this.inhibitedUntil(alert.labels)) : never
+      if (cause && isUnconfirmed(cause, now)) first = Math.min(first, cause.endsAt.at, until)
+      const waitsUntil = this.waitsUntil(alert, now)
+      if (waitsUntil > now) first = Math.min(first, waitsUntil)
     }
     group.bringFlushForward(first)
     const isDormant = first < never && flushed.every((alert) => isUnconfirmed(alert, now) || isResolvedAt(alert, now))

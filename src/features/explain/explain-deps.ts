@@ -17,7 +17,7 @@ export interface ExplainDeps extends ApiDeps, Pick<PastDeps, 'routePast'> {
   readonly sections: readonly ExplanationSection[]
   /** See `CurrentState.awaitsResend`. */
   awaitsResend(alert: Alert): boolean
-  /** See `Generation.explain`. The alert need not exist. */
+  /** See `explainAlert`. */
   explain(labels: LabelSet, at: Instant): AlertExplanation
 }
 

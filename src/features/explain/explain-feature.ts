@@ -1,5 +1,6 @@
 // Explanations: why receivers are or are not notified of an alert, now, at a later time, or in the past.
 
+import { explainAlert } from '../../alerting/explain/explain-alert.ts'
 import type { Contribution, Services } from '../feature.ts'
 import { historyFeature } from '../history/history-feature.ts'
 import { explainRoute } from './explain-route.ts'
@@ -17,7 +18,7 @@ export function explainFeature({ api, coordinator, installed, options }: Needs):
     ...api,
     history,
     sections: installed.all.flatMap(({ explanation }) => explanation ?? []),
-    explain: (labels, at) => coordinator.current.explain(labels, at),
+    explain: (labels, at) => explainAlert(labels, at, coordinator.flushContext),
     awaitsResend: coordinator.deliveries.currentState.awaitsResend,
     routePast: async (labels, at) => pastConfigs?.route(labels, at),
   })

@@ -19,7 +19,7 @@ export interface RoutedGroup {
 export type RecordedOutcome = Outcome & RecordedProgress
 
 /** How an alert has reached a receiver to which no route leads it. Empty for a route's own receiver. */
-type Detour = Pick<Outcome, 'rota' | 'fallbackFor' | 'escalatedFrom'>
+type IndirectPath = Pick<Outcome, 'rota' | 'fallbackFor' | 'escalatedFrom'>
 
 interface Circumstances {
   readonly episode: Episode
@@ -38,7 +38,7 @@ export function recordedOutcomes(
 ): readonly RecordedOutcome[] {
   const { episode } = circumstances
   const entries = inOrder(episode)
-  const detourOf = (entry: StoredEntry): Detour => {
+  const pathOf = (entry: StoredEntry): IndirectPath => {
     const { receiver, groupKey } = entry
     // A digest has a key of its own. Without a route to its receiver, the alert has taken the way on which it was held.
     const isHeldFromIndirectPath = isDigestKey(groupKey) && !groups?.some((group) => group.receiver === receiver)
@@ -49,8 +49,8 @@ export function recordedOutcomes(
     const [rota, failed] = [path.rota?.name, fallbackFor(path)]
     return defined(failed === undefined ? { rota, escalatedFrom: path.step?.from } : { rota, fallbackFor: failed })
   }
-  const byDetour = Map.groupBy(entries, (entry) => JSON.stringify(detourOf(entry)))
-  const own = byDetour.get('{}') ?? []
+  const byPath = Map.groupBy(entries, (entry) => JSON.stringify(pathOf(entry)))
+  const own = byPath.get('{}') ?? []
   const routed = (groups ?? []).flatMap((group): readonly RecordedOutcome[] => {
     const { receiver, routeId } = group
     if (!group.hasIntegrations) return [{ receiver, routeId, state: 'no integrations' }]
@@ -60,7 +60,7 @@ export function recordedOutcomes(
       each.receiver !== receiver || each.groupKey === group.groupKey ? [] : each.groupKey,
     )
     const ofGroup = own.filter((entry) => entry.receiver === receiver && !otherKeys?.includes(entry.groupKey ?? ''))
-    const ofMembers = (byDetour.get(JSON.stringify({ rota: receiver })) ?? []).filter(
+    const ofMembers = (byPath.get(JSON.stringify({ rota: receiver })) ?? []).filter(
       (entry) => !otherKeys?.includes(pathOfKey(entry.groupKey).group),
     )
     if (ofMembers.length === 0) return rowsOf(receiver, ofGroup, circumstances).map((row) => ({ ...row, routeId }))
@@ -78,9 +78,11 @@ export function recordedOutcomes(
     [...Map.groupBy(some, ({ receiver = '' }) => receiver)].flatMap(([receiver, ofReceiver]) =>
       rowsOf(receiver, ofReceiver, circumstances),
     )
-  const routedWays = new Set(['{}', ...(groups ?? []).map(({ receiver }) => JSON.stringify({ rota: receiver }))])
-  const detours = [...byDetour].flatMap(([detour, some]) =>
-    routedWays.has(detour) ? [] : rowsOfAll(some).map((row) => ({ ...row, ...(JSON.parse(detour) as Detour) })),
+  const routedPaths = new Set(['{}', ...(groups ?? []).map(({ receiver }) => JSON.stringify({ rota: receiver }))])
+  const indirect = [...byPath].flatMap(([pathKey, some]) =>
+    routedPaths.has(pathKey)
+      ? []
+      : rowsOfAll(some).map((row) => ({ ...row, ...(JSON.parse(pathKey) as IndirectPath) })),
   )
   const others = rowsOfAll(
     own.filter((entry) => !groups?.some((each) => each.receiver === entry.receiver && each.hasIntegrations)),
@@ -92,7 +94,7 @@ export function recordedOutcomes(
     )
   return [
     ...routed,
-    ...detours.filter(
+    ...indirect.filter(
       (row) => hasReceived(row) || row.cause === 'left out' || ['failing', 'sending', 'held'].includes(row.state),
     ),
     ...(groups === undefined

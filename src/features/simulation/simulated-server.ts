@@ -6,6 +6,7 @@ import type { Config } from '../../alerting/config/config.ts'
 import { Coordinator } from '../../alerting/coordinator/coordinator.ts'
 import { soleTurns } from '../../alerting/delivery/turns.ts'
 import { GroupTimers } from '../../alerting/dispatch/group-timers.ts'
+import { explainAlert } from '../../alerting/explain/explain-alert.ts'
 import { NotificationLog } from '../../alerting/notification-log/notification-log.ts'
 import { silenceRow } from '../../alerting/silences/silence-row.ts'
 import { SilenceStore } from '../../alerting/silences/silence-store.ts'
@@ -189,7 +190,7 @@ export class SimulatedServer {
     }
     const hasEnded = isResolvedAt(alert, now)
     // The alert may have left a group. What would be sent if it fired again is of no interest here.
-    const groups = this.coordinator.current.explain(labels, now).groups.map((group) =>
+    const groups = explainAlert(labels, now, this.coordinator.flushContext).groups.map((group) =>
       hasEnded && !group.hasEnded
         ? {
             ...group,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { deliveredAlert } from '../../../../test/support/delivery.ts'
+import { deliveredAlert, notificationWith } from '../../../../test/support/delivery.ts'
 import { hour, minute } from '../../../model/time/instant.ts'
 import { identitiesOf, LastNotification } from '../../notification-log/last-notification.ts'
 import { notificationReason } from './notification-reason.ts'
@@ -46,13 +46,7 @@ test.each(cases)('%s', (_name, input, expected) => {
     ...identitiesOf('{}:{}', alertsNamed(logged.firing), alertsNamed(logged.resolved)),
   }
   const alerts = { firing: alertsNamed(firing), resolved: alertsNamed(resolved) }
-  expect(
-    notificationReason({
-      ...alerts,
-      last: entry && new LastNotification(entry),
-      repeatInterval: hour,
-      sendResolved,
-      now,
-    }),
-  ).toBe(expected)
+  const state = { last: entry && new LastNotification(entry), sendResolved }
+  const notification = notificationWith({ alerts: alerts.firing, repeatInterval: hour, now })
+  expect(notificationReason(notification, alerts, state)).toBe(expected)
 })

@@ -1,43 +1,67 @@
-// Decides whether an integration has to be notified, and why. Compares the current alerts of a group with the last
-// notification. The function is pure.
+// Decides whether an integration needs another message about a group, by comparing the group's alerts with the last
+// notification. The functions are pure. Escalations do not see this decision: if it holds back a first notification,
+// the steps are still paged. So a rule that keeps alerts from everyone belongs in pipeline/stages.ts.
 
-import type { Alert } from '../../../model/alert.ts'
-import type { NotificationReason, Renotification } from '../../../model/notification.ts'
-import type { Duration, Instant } from '../../../model/time/instant.ts'
+import { type Alert, isResolvedAt } from '../../../model/alert.ts'
+import type { Notification, NotificationReason } from '../../../model/notification.ts'
 import type { LastNotification } from '../../notification-log/last-notification.ts'
 
-export interface DedupInput {
+/** The state of one integration. */
+export interface IntegrationState {
   readonly last: LastNotification | undefined
-  readonly firing: readonly Alert[]
-  readonly resolved: readonly Alert[]
-  readonly repeatInterval: Duration
   readonly sendResolved: boolean
-  readonly renotify?: Renotification | undefined
-  readonly now: Instant
+  /** Whether all firing alerts are acknowledged. If so, changes are sent, but repeats are not. */
+  readonly isAcknowledged?: boolean
 }
+
+type Acknowledged = Pick<IntegrationState, 'isAcknowledged'>
+
+/** The alerts to compare. `resolved` lacks those whose resolution has been sent. */
+export type ComparedAlerts = Readonly<Record<'firing' | 'resolved', readonly Alert[]>>
 
 /**
  * Returns the reason to notify, or undefined if there is none. Follows Alertmanager's notify/dedup_stage.go
- * (needsUpdate), except that an alert is new again after its resolution was withheld.
+ * (needsUpdate). Tocsin adds `renotify`, acknowledgements, and alerts that have resolved while they were suppressed.
  */
-export function notificationReason(input: DedupInput): NotificationReason | undefined {
-  const { last, firing, resolved, repeatInterval, sendResolved, renotify, now } = input
+export function notificationReason(
+  notification: Notification,
+  { firing, resolved }: ComparedAlerts,
+  state: IntegrationState,
+): NotificationReason | undefined {
+  const { last, sendResolved } = state
+  const { repeatInterval, renotify, isUnconfirmed, now } = notification
   if (last === undefined) return firing.length > 0 ? 'first notification' : undefined
-  // The group's own incident can be open although the entry lists no firing alert: a digest may report the last
-  // resolution, but cannot close the incident.
-  const isOpen = last.has('firing') || last.hold?.hasIncident
-  const hasReturned =
-    last.anyResolvedWhileSuppressed && firing.some(({ labels }) => last.resolvedWhileSuppressed(labels))
-  // A first notification begins a new message or thread. An edit of the last outage's message would wake no one.
-  if (hasReturned) return last.allResolvedWhileSuppressed ? 'first notification' : 'new alerts added'
-  if (!last.listsAll(firing, 'firing')) return isOpen ? 'new alerts added' : 'first notification'
-  // This reason applies even with `send_resolved: false`, because the notification log must record that no alert is
-  // firing any more.
-  if (firing.length === 0) return isOpen ? 'all alerts resolved' : undefined
-  // A notification that was held at `now` counts as a millisecond older, so that a `renotify` with the same time still
-  // takes effect.
+  // `DiskFull` resolves under a silence at 10:10, and fires again at 11:00. If nothing else has fired in between, this
+  // is a first notification: Slack would otherwise only edit the old message, which wakes no one.
+  if (last.anyResolvedWhileSuppressed && firing.some(({ labels }) => last.resolvedWhileSuppressed(labels)))
+    return last.allResolvedWhileSuppressed ? 'first notification' : 'new alerts added'
+  if (!last.listsAll(firing, 'firing')) return last.hasOpenIncident ? 'new alerts added' : 'first notification'
+  // This applies even with `send_resolved: false`, because the log must record that nothing fires any more.
+  if (firing.length === 0) return last.hasOpenIncident ? 'all alerts resolved' : undefined
+  const mayRemind = needsAttention(notification, state)
+  // A rate limit holds `DiskFull` at 10:00:00.000, and a step that is due in the same millisecond sets `renotify` to
+  // send it after all. So that `renotify` is the later one, the held notification counts as a millisecond older.
   const notifiedAt = Math.min(last.repeatsFrom, last.hold && last.at === now ? now - 1 : last.at)
-  if (renotify !== undefined && notifiedAt < renotify.at) return renotify.reason
-  if (sendResolved && !last.listsAll(resolved, 'resolved')) return 'some alerts resolved'
-  return notifiedAt < now - repeatInterval ? 'repeat interval elapsed' : undefined
+  if (mayRemind && renotify !== undefined && notifiedAt < renotify.at) return renotify.reason
+  if (sendResolved && !last.listsAll(resolved, 'resolved') && !awaitsLastResolution(notification, state))
+    return 'some alerts resolved'
+  return mayRemind && !isUnconfirmed && notifiedAt < now - repeatInterval ? 'repeat interval elapsed' : undefined
+}
+
+/**
+ * Whether a step gets resolutions only once nothing fires. The step was paged for db-1 and db-2 at 02:00, and both are
+ * acknowledged. db-1 resolves at 03:00. A message about that would list db-2 as firing, and so page the step again.
+ */
+export function awaitsLastResolution(notification: Notification, state: Acknowledged): boolean {
+  return notification.path.step !== undefined && !needsAttention(notification, state)
+}
+
+/** Returns the firing alerts of a notification, except those in `notDue`. */
+export function dueAlerts({ notDue: fingerprints, alerts, now }: Notification): readonly Alert[] {
+  const notDue = new Set(fingerprints)
+  return alerts.filter((alert) => !isResolvedAt(alert, now) && !notDue.has(alert.labels.fingerprint))
+}
+
+function needsAttention(notification: Notification, state: Acknowledged): boolean {
+  return !state.isAcknowledged && dueAlerts(notification).length > 0
 }

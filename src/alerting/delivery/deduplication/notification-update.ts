@@ -5,7 +5,7 @@ import { type Alert, isResolvedAt } from '../../../model/alert.ts'
 import type { DeliveryData, Notification, NotificationReason } from '../../../model/notification.ts'
 import { type Duration, type Instant, second } from '../../../model/time/instant.ts'
 import { type Identities, identitiesOf, type LastNotification } from '../../notification-log/last-notification.ts'
-import { notificationReason } from './notification-reason.ts'
+import { type ComparedAlerts, dueAlerts, type IntegrationState, notificationReason } from './notification-reason.ts'
 
 /**
  * How much later than another instance this one may learn that an alert has resolved, from Prometheus or from that
@@ -38,82 +38,75 @@ export interface NotificationUpdate extends Identities {
   readonly lastNotified: Instant | undefined
 }
 
-interface UpdateContext {
-  readonly last: LastNotification | undefined
-  readonly sendResolved: boolean
-  /** Whether all firing alerts are acknowledged. If so, changes are sent, but repeats are not. */
-  readonly isAcknowledged?: boolean
-  /**
-   * For the resend of a dead letter: the fingerprints of the alerts that the message must name, even if they have
-   * resolved.
-   */
+interface UpdateContext extends IntegrationState {
+  /** When a person sends a dead letter again: the fingerprints of the alerts that it must name, even if resolved. */
   readonly unsent?: readonly string[] | undefined
 }
 
 /** Returns what an integration has to be notified of, or undefined if it has already been notified of everything. */
 export function findUpdate(notification: Notification, context: UpdateContext): NotificationUpdate | undefined {
-  const { last, sendResolved, isAcknowledged, unsent } = context
-  const { groupKey, now, path, renotify } = notification
+  const sorted = sortAlerts(notification, context)
+  if (sorted.firing.length + sorted.resolved.length === 0) return undefined
+  const reason = notificationReason(notification, sorted, context) ?? reasonForUnsent(notification, sorted, context)
+  return reason && buildUpdate({ ...sorted, reason }, notification, context)
+}
+
+interface SortedAlerts extends ComparedAlerts {
+  /** `firing` and `resolved` in the order of the notification. */
+  readonly both: readonly Alert[]
+  /** The resolved alerts that the new log entry lists: `resolved`, and those that the last entry lists too. */
+  readonly logged: readonly Alert[]
+}
+
+function sortAlerts(notification: Notification, { last, unsent }: UpdateContext): SortedAlerts {
+  const { path, now } = notification
   const alerts = alertsFor(last, notification)
   const firing = alerts.filter((alert) => !isResolvedAt(alert, now))
-  const allResolved = firing.length === alerts.length ? [] : alerts.filter((alert) => isResolvedAt(alert, now))
-  const isOwedAlert = ({ labels }: Alert): boolean => unsent?.includes(labels.fingerprint) === true
-  // In the resolution of a digest, every resolved alert is news, whatever the entry lists: `OpenDigests` includes only
-  // resolutions that are owed.
-  const isNews = (alert: Alert): boolean =>
-    isOwedAlert(alert) || path.kind === 'digest resolution' || !last?.postdates(alert)
-  const resolved = allResolved.filter(isNews)
-  if (firing.length + resolved.length === 0) return undefined
-
-  const paging = dueAlerts(notification)
-  const isQuiet = isAcknowledged || paging.length === 0
-  const news = notificationReason({
-    last,
-    firing,
-    resolved,
-    renotify: isQuiet ? undefined : renotify,
-    repeatInterval: isQuiet || notification.isUnconfirmed ? Number.POSITIVE_INFINITY : notification.repeatInterval,
-    sendResolved: sendResolved && !awaitsLastResolution(notification, context),
-    now,
-  })
-  const sent = sendResolved ? resolved : []
-  const isOwed =
-    last === undefined
-      ? (path.kind === 'digest' || unsent !== undefined) && firing.length + sent.length > 0
-      : unsent !== undefined && [...paging, ...sent].some(isOwedAlert)
-  const reason = news ?? (isOwed ? reasonForOwed(firing, resolved) : undefined)
-  if (reason === undefined) return undefined
-  const isFirst = reason === 'first notification'
-  // A resolution that is no news stays in the log only if the last entry lists the alert. Otherwise, the log could
-  // claim a resolution that was never sent.
-  const logged = allResolved.filter((alert) => isNews(alert) || last?.statusOf(alert.labels))
-  return {
-    reason,
-    ...((reason === 'new alerts added' || notification.repeated) && { added: addedAlerts(firing, notification, last) }),
-    alerts: sent.length === 0 ? firing : alerts.filter((alert) => !isResolvedAt(alert, now) || isNews(alert)),
-    // Another alert's outage is new too, and must not only edit the message about one that is over.
-    previous: isFirst || (last?.allResolvedWhileSuppressed && firing.length > 0) ? undefined : last?.ownData,
-    hasIncident: (!isFirst || last?.allResolvedWhileSuppressed === true) && last?.hold?.hasIncident !== false,
-    lastNotified: last?.at,
-    ...identitiesOf(groupKey, firing, logged),
-  }
+  if (firing.length === alerts.length) return { firing, resolved: [], both: firing, logged: [] }
+  // `OpenDigests` includes only resolutions that it has not sent, so the log entry need not be asked.
+  const isUnsent = (alert: Alert): boolean =>
+    unsent?.includes(alert.labels.fingerprint) || path.kind === 'digest resolution' || !last?.postdates(alert)
+  const both = alerts.filter((alert) => !isResolvedAt(alert, now) || isUnsent(alert))
+  const logged = alerts.filter((alert) => isResolvedAt(alert, now) && (isUnsent(alert) || last?.statusOf(alert.labels)))
+  return { firing, resolved: both.filter((alert) => isResolvedAt(alert, now)), both, logged }
 }
 
 /**
- * Whether resolutions wait until no alert fires any more. A message about some of them would list the others as firing,
- * and so page someone who has nothing to do: a step at which no alert is due, for example because all are acknowledged.
+ * A digest and a dead letter have alerts that never arrived, which are sent even if the log sees no reason. `DiskFull`
+ * is refused at 10:00, and resolves at 10:30. Its dead letter, sent again at 11:00, reports it as resolved.
  */
-export function awaitsLastResolution(
+function reasonForUnsent(
   notification: Notification,
-  { isAcknowledged }: Pick<UpdateContext, 'isAcknowledged'>,
-): boolean {
-  return notification.path.step !== undefined && (isAcknowledged || dueAlerts(notification).length === 0)
+  { firing, resolved }: ComparedAlerts,
+  { last, sendResolved, unsent }: UpdateContext,
+): NotificationReason | undefined {
+  const resolutions = sendResolved ? resolved : []
+  const isNamed = ({ labels }: Alert): boolean => unsent?.includes(labels.fingerprint) === true
+  const isNeeded =
+    last === undefined
+      ? (notification.path.kind === 'digest' || unsent !== undefined) && firing.length + resolutions.length > 0
+      : unsent !== undefined && [...dueAlerts(notification), ...resolutions].some(isNamed)
+  if (!isNeeded) return undefined
+  return firing.length === 0 ? 'all alerts resolved' : resolved.length > 0 ? 'some alerts resolved' : 'new alerts added'
 }
 
-/** Returns the firing alerts of a notification. Leaves out those that are not due. */
-function dueAlerts({ notDue: fingerprints, alerts, now }: Notification): readonly Alert[] {
-  const notDue = new Set(fingerprints)
-  return alerts.filter((alert) => !isResolvedAt(alert, now) && !notDue.has(alert.labels.fingerprint))
+function buildUpdate(
+  { reason, firing, both, logged }: SortedAlerts & Pick<NotificationUpdate, 'reason'>,
+  notification: Notification,
+  { last, sendResolved }: UpdateContext,
+): NotificationUpdate {
+  const isFirst = reason === 'first notification'
+  const hadEnded = last?.allResolvedWhileSuppressed === true
+  return {
+    reason,
+    ...((reason === 'new alerts added' || notification.repeated) && { added: addedAlerts(firing, notification, last) }),
+    alerts: sendResolved ? both : firing,
+    // db-1 resolves under a silence, and db-2 fires an hour later. That needs a new message, not an edit of db-1's.
+    previous: isFirst || (hadEnded && firing.length > 0) ? undefined : last?.ownData,
+    hasIncident: (!isFirst || hadEnded) && last?.hold?.hasIncident !== false,
+    lastNotified: last?.at,
+    ...identitiesOf(notification.groupKey, firing, logged),
+  }
 }
 
 /**
@@ -124,11 +117,11 @@ export function alertsFor(last: LastNotification | undefined, notification: Noti
   const { alerts, now } = notification
   if (!notification.notDue?.length) return alerts
   const notDue = new Set(notification.notDue)
-  const isOwed = (alert: Alert) =>
+  const isKnown = (alert: Alert) =>
     (last?.statusOf(alert.labels) === 'firing' &&
       (isResolvedAt(alert, now) || !last.resolvedWhileSuppressed(alert.labels))) ||
     last?.needsResolution(alert, now)
-  return alerts.filter((alert) => !notDue.has(alert.labels.fingerprint) || isOwed(alert))
+  return alerts.filter((alert) => !notDue.has(alert.labels.fingerprint) || isKnown(alert))
 }
 
 /**
@@ -170,8 +163,4 @@ function addedAlerts(
   )
   const added = unlisted.length > 0 ? unlisted : firing.filter(({ startsAt }) => last && startsAt.at > last.at)
   return new Set(added.map(({ labels }) => labels.fingerprint))
-}
-
-function reasonForOwed(firing: readonly Alert[], resolved: readonly Alert[]): NotificationReason {
-  return firing.length === 0 ? 'all alerts resolved' : resolved.length > 0 ? 'some alerts resolved' : 'new alerts added'
 }

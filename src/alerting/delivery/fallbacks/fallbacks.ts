@@ -11,12 +11,13 @@ import { type Duration, hour, type Instant, second } from '../../../model/time/i
 import type { Timer } from '../../../platform/event-loop/clock.ts'
 import type { RecordCollection } from '../../../platform/records/record-collection.ts'
 import { decoderOf } from '../../../platform/records/stored-fields.ts'
+import type { DeliveryLayer, GroupHandle } from '../delivery-layer.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
 import type { DeliveryStatuses } from '../delivery-status.ts'
 import type { QueuedNotices } from '../outbox/queued-notices.ts'
 import { sendResolutions } from '../pending-resolutions.ts'
 import { prepareWithGroup, recheckNotification } from '../recheck-notification.ts'
-import type { DeliveryLoops, GroupHandle, Recipient } from '../retries/delivery-loops.ts'
+import type { DeliveryLoops, Recipient } from '../retries/delivery-loops.ts'
 import { isNeedlessDigest, withoutKnownAlerts } from './fallback-digest.ts'
 import { withFallbackMarks } from './fallback-notification.ts'
 import { type EpisodeStart, episodeStarts, episodeStartsAfterFallback } from './new-episodes.ts'
@@ -82,11 +83,7 @@ interface Outage {
   readonly groups: Set<GroupHandle>
 }
 
-/**
- * Wraps `DeliveryLoops`, and adds fallbacks to its methods `notify`, `drop` and `release`. That class documents these
- * methods.
- */
-export class Fallbacks {
+export class Fallbacks implements DeliveryLayer {
   readonly #options: FallbacksOptions
   readonly #undelivered = new Map<GroupHandle, Undelivered>()
   /** The values of `Undelivered.since` by `outageKey`, so that restarts do not postpone a fallback. */

@@ -11,6 +11,7 @@ import { type Timer, withTimeout } from '../../../platform/event-loop/clock.ts'
 import type { LastNotification } from '../../notification-log/last-notification.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
 import { findUpdate, type NotificationUpdate } from '../deduplication/notification-update.ts'
+import type { DeliveryLayer, GroupHandle } from '../delivery-layer.ts'
 import type { DeliveryStatusOf } from '../delivery-status.ts'
 import { listedIn } from '../digests/held-alert.ts'
 import { soleTurns } from '../turns.ts'
@@ -42,14 +43,11 @@ export type Recipient = Target & { readonly deliveryStatusOf: DeliveryStatusOf }
 
 export type DeliveryOptions = DeliveryLoopOptions & OutgoingSources & Pick<LoopDependencies, 'turns'>
 
-/** Identifies the group that a delivery belongs to. Only the identity of the object matters. */
-export type GroupHandle = object
-
 /**
  * Runs a delivery loop for each pair of a group and an integration that has something to deliver. The loops do not wait
  * for each other.
  */
-export class DeliveryLoops {
+export class DeliveryLoops implements DeliveryLayer {
   readonly #options: DeliveryOptions
   /**
    * The loops of each group. The arrays are changed in place, so that the garbage collector frees finished loops early
@@ -118,11 +116,6 @@ export class DeliveryLoops {
     }
   }
 
-  /**
-   * Delivers a notification through every integration of its receiver. Resolves with true if every integration was
-   * notified or needed no notification. Resolves with false if an integration could not be notified. The group's next
-   * flush then tries again.
-   */
   async notify(notification: Notification, group: GroupHandle): Promise<boolean> {
     const senders = this.#sendersFor(notification)
     const [only, ...others] = senders
@@ -245,15 +238,10 @@ export class DeliveryLoops {
     return pending
   }
 
-  /**
-   * Drops the notifications of a group that wait for an attempt. The pipeline calls this when all alerts of the group
-   * are suppressed.
-   */
   drop(group: GroupHandle): void {
     for (const loop of this.#loops.get(group) ?? []) loop.drop()
   }
 
-  /** Ends the delivery loops of a group that no longer exists. Attempts under way are finished, but not retried. */
   release(group: GroupHandle): void {
     for (const loop of this.#loops.get(group) ?? []) {
       loop.cancel()

@@ -11,9 +11,9 @@ import { outlastsRepeats } from '../../notification-log/entry-expiry.ts'
 import { LastNotification, withResolutions } from '../../notification-log/last-notification.ts'
 import { entryKey } from '../../notification-log/log-entry.ts'
 import type { TraceStage } from '../../pipeline/stage.ts'
+import { awaitsLastResolution } from '../deduplication/notification-reason.ts'
 import {
   alertsFor,
-  awaitsLastResolution,
   findUpdate,
   isOutdatedBy,
   justResolved,

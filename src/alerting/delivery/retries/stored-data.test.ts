@@ -9,9 +9,7 @@ import type { Integration } from '../../../integrations/integration.ts'
 import { EventBus } from '../../../model/events/event-bus.ts'
 import type { Delivery, DeliveryData } from '../../../model/notification.ts'
 import { hour } from '../../../model/time/instant.ts'
-import { Inhibitor } from '../../inhibition/inhibitor.ts'
 import { NotificationLog } from '../../notification-log/notification-log.ts'
-import { Pipeline } from '../../pipeline/pipeline.ts'
 import { DeliveryLoops } from './delivery-loops.ts'
 
 const firing = deliveredAlert({ alertname: 'A', n: '1' })
@@ -20,7 +18,7 @@ const resolved = deliveredAlert({ alertname: 'A', n: '1' }, { endsAt: resolvedAt
 const anotherResolved = deliveredAlert({ alertname: 'A', n: '2' }, { endsAt: resolvedAt })
 
 /**
- * Creates a pipeline with one integration. Its attempts have the given results, in order. All further attempts succeed.
+ * Creates the loops of one integration. Its attempts have the given results, in order. All further attempts succeed.
  */
 function setUp(results: SendResult[], { sendResolved = true } = {}) {
   const clock = new ManualClock(Date.UTC(2026, 0, 5, 13))
@@ -46,22 +44,8 @@ function setUp(results: SendResult[], { sendResolved = true } = {}) {
     turns: clusterOfOne().turns,
   })
   deliveries.replaceIntegrations(new Map([['team', [integration]]]))
-  const pipeline = new Pipeline({
-    bus,
-    inhibitor: new Inhibitor([]),
-    silences: { silencedBy: () => [] },
-    receiverLabels: () => undefined,
-    timeIntervals: new Map(),
-    withDeliveryHints: (notification) => notification,
-    withhold: () => true,
-    delivery: {
-      notify: (...flush) => deliveries.notify(...flush),
-      drop: (group) => deliveries.drop(group),
-      openAlerts: () => new Set(),
-    },
-  })
   const group = {}
-  const run = (...alerts: Delivery['alerts']) => pipeline.run(deliveryOf(alerts).notification, group)
+  const run = (...alerts: Delivery['alerts']) => deliveries.notify(deliveryOf(alerts).notification, group)
   const stored = () => notificationLog.find('{}:{alertname="A"}', { receiver: 'team', name: 'slack', index: 0 })?.data
   return { run, stored, previous: () => delivered.map((delivery) => delivery.previous) }
 }

@@ -7,18 +7,19 @@ import { type Destination, idOf, isFromOutbox } from '../../../model/delivery-pa
 import { addressedTo, type Notification, namedReceiver } from '../../../model/notification.ts'
 import type { Instant } from '../../../model/time/instant.ts'
 import type { RotaStore } from '../../rotas/rota-store.ts'
+import type { DeliveryLayer, GroupHandle } from '../delivery-layer.ts'
 import type { DeliverySources } from '../delivery-sources.ts'
 import type { DestinationStatus, Fallbacks } from '../fallbacks/fallbacks.ts'
 import { isResolutionPending } from '../pending-resolutions.ts'
-import type { GroupHandle, Recipient } from '../retries/delivery-loops.ts'
+import type { Recipient } from '../retries/delivery-loops.ts'
 
 export interface RotaDeliveryOptions extends Pick<DeliverySources, 'bus' | 'notificationLog'> {
   readonly rotas: Pick<RotaStore, 'dutyAt'>
   readonly fallbacks: Fallbacks
 }
 
-/** Wraps `Fallbacks`, and adds rotas to its methods. A notification for any other receiver passes unchanged. */
-export class RotaDelivery {
+/** A notification for a receiver that is no rota passes unchanged to `Fallbacks`. */
+export class RotaDelivery implements DeliveryLayer {
   readonly #options: RotaDeliveryOptions
   /** For each group of a rota, the handles under which it is delivered to the members, by `idOf`. */
   readonly #handles = new Map<GroupHandle, Map<string, { readonly groupKey: string }>>()

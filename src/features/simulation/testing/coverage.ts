@@ -1,7 +1,7 @@
 // Counts how often tests reach the routes, inhibition rules, time intervals and receivers of their configurations.
 
 import type { Config, DecodedConfig } from '../../../alerting/config/config.ts'
-import type { Generation } from '../../../alerting/coordinator/generation.ts'
+import type { Generation } from '../../../alerting/generation/generation.ts'
 import { mutedBy } from '../../../alerting/pipeline/time-intervals.ts'
 import { walkRoutes } from '../../../alerting/routing/route.ts'
 import { pathOfKey } from '../../../model/delivery-path.ts'

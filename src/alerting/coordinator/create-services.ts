@@ -1,0 +1,129 @@
+// Builds and connects the parts of the server that outlive a reload. They subscribe to events when they are built, so
+// the order in `createServices` is also the order in which they see an event.
+
+import type { Alert } from '../../model/alert.ts'
+import type { LabelSet } from '../../model/labels/label-set.ts'
+import type { Instant } from '../../model/time/instant.ts'
+import type { SlowMatches } from '../../platform/event-loop/slow-matches.ts'
+import { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
+import type { CurrentState } from '../delivery/current-state.ts'
+import { DeliveryChain, type DeliveryChainOptions } from '../delivery/delivery-chain.ts'
+import { Escalator, type EscalatorOptions } from '../escalation/escalator.ts'
+import { stepsOf } from '../escalation/steps.ts'
+import { withDeliveryHints } from '../flush/delivery-hints.ts'
+import type { FlushContext, SharedServices } from '../flush/flush-context.ts'
+import { flushStep } from '../flush/flush-phases.ts'
+import { Handovers } from '../flush/handovers.ts'
+import { alertsInGroupOf, recheckAlerts } from '../flush/recheck-alerts.ts'
+import { RetiredPaths } from '../flush/retired-paths.ts'
+import type { Generation } from '../generation/generation.ts'
+import { RotaStore } from '../rotas/rota-store.ts'
+import { matchRoutes } from '../routing/route.ts'
+import { EndedSilences } from '../silences/ended-silences.ts'
+import { UnconfirmedAlerts, type UnconfirmedAlertsOptions } from '../unconfirmed/unconfirmed-alerts.ts'
+
+export interface ServiceOptions
+  extends Omit<DeliveryChainOptions, 'currentState' | 'startAt' | 'isAcknowledged' | 'rotas'>,
+    Pick<EscalatorOptions, 'scheduler' | 'isAlone' | 'peerTimeout'>,
+    Pick<UnconfirmedAlertsOptions, 'storage' | 'startedAt' | 'startAt'>,
+    Pick<SharedServices, 'silences' | 'traceFlush'> {
+  /** Matches regular expressions in a worker thread if they take too long for the main thread. */
+  readonly slowMatches: SlowMatches
+  /** See `CurrentState.isOutdated`. */
+  readonly isNoticeOutdated?: (alert: Alert) => boolean
+}
+
+/** How the services reach the coordinator, and through it each other. They must not call these while they are built. */
+interface Owner {
+  readonly services: () => SharedServices
+  /** `context` and `current` throw before the first load, when `loaded` returns undefined. */
+  readonly context: () => FlushContext
+  readonly current: () => Generation
+  readonly loaded: () => Generation | undefined
+  readonly startAt: () => Instant
+  readonly onAlertsChanged: UnconfirmedAlertsOptions['onChange']
+}
+
+/** Nothing is sent until the coordinator has loaded a configuration. */
+export function createServices(options: ServiceOptions, owner: Owner): SharedServices {
+  const { alerts, bus, clock, isAlone, notificationLog, records, retention, silences, slowMatches } = options
+  const { current, startAt } = owner
+  const endedSilences = new EndedSilences({ bus, clock, silences, slowMatches })
+  const rotas = new RotaStore({ bus, clock, isAlone, records })
+  const deliveries = createDeliveries(options, owner, rotas)
+  const acknowledgements = createAcknowledgements(options, owner)
+  const escalator = createEscalator(options, owner, { acknowledgements, deliveries, rotas })
+  const retiredPaths = new RetiredPaths({ bus, notificationLog, deliveries, current })
+  const handovers = new Handovers({ bus, clock, rotas, current, onChange: () => deliveries.resolveFallbacks() })
+  const unconfirmed = createUnconfirmed(options, owner)
+  return {
+    ...{ alerts, bus, clock, retention, silences, startAt, traceFlush: options.traceFlush },
+    ...{ acknowledgements, deliveries, endedSilences, escalator, handovers, retiredPaths, rotas, unconfirmed },
+  }
+}
+
+function createDeliveries(options: ServiceOptions, owner: Owner, rotas: RotaStore): DeliveryChain {
+  const { alerts, bus, clock, externalURL, notificationLog, random, records, retention, traceStage, turns } = options
+  return new DeliveryChain({
+    ...{ alerts, bus, clock, externalURL, notificationLog, random, records, retention, rotas, traceStage, turns },
+    startAt: owner.startAt,
+    isAcknowledged: (notification) => owner.services().acknowledgements.covers(notification),
+    currentState: createCurrentState(options, owner),
+  })
+}
+
+function createCurrentState(options: ServiceOptions, { services, context, current }: Owner): CurrentState {
+  const { alerts, clock, silences, turns, isNoticeOutdated } = options
+  // Waits for what a flush waits for: the state of the other instances, and slow regular expressions.
+  const prepare = (labelSets: readonly LabelSet[]): Promise<unknown> | undefined => {
+    const settling = turns.settling?.()
+    if (settling !== undefined) return settling.then(() => prepare(labelSets))
+    const slow = [current().computeSlowMatches(labelSets), silences.computeSlowMatches(labelSets)]
+    return slow.some((each) => each !== undefined) ? Promise.all(slow) : undefined
+  }
+  return {
+    prepare: (copies) => prepare(copies.map(({ labels }) => labels)),
+    recheck: (copies, scopeOf) => recheckAlerts(copies, scopeOf, context()),
+    withDeliveryHints: (notification) => withDeliveryHints(notification, context()),
+    groupOf: (notification) => alertsInGroupOf(notification, current().dispatcher),
+    awaitsResend: ({ labels }) => {
+      const [alert, now] = [alerts.get(labels.fingerprint), clock.now()]
+      return alert !== undefined && services().unconfirmed.waitsUntil(alert, now) > now
+    },
+    isOutdated: (alert) => isNoticeOutdated?.(alert) === true,
+  }
+}
+
+function createAcknowledgements(options: ServiceOptions, { loaded, current }: Owner): AcknowledgementStore {
+  const { alerts, bus, clock, records, turns } = options
+  return new AcknowledgementStore({
+    ...{ alerts, bus, clock, records },
+    settling: () => turns.settling?.(),
+    groupsOf: ({ labels }) => loaded()?.dispatcher.groupsOf(labels) ?? [],
+    routesOf: (labels) => {
+      const all = loaded() ? matchRoutes(current().config.route, labels) : []
+      return { all, escalating: all.filter((route) => stepsOf(route, current()).length > 0) }
+    },
+    isMuted: ({ route }) => current().mutedBy(route, clock.now()).length > 0,
+  })
+}
+
+function createEscalator(
+  { alerts, bus, clock, isAlone, peerTimeout, records, scheduler, silences }: ServiceOptions,
+  { context, current, startAt }: Owner,
+  { acknowledgements, deliveries, rotas }: Pick<SharedServices, 'acknowledgements' | 'deliveries' | 'rotas'>,
+): Escalator {
+  return new Escalator({
+    ...{ acknowledgements, alerts, bus, clock, current, isAlone, peerTimeout, records, rotas, scheduler, silences },
+    startAt,
+    delivery: deliveries.rotaDelivery,
+    currentState: deliveries.currentState,
+    flushStep: (notification, step) => flushStep(notification, step, context()),
+  })
+}
+
+function createUnconfirmed(options: ServiceOptions, { loaded, onAlertsChanged }: Owner): UnconfirmedAlerts {
+  const { alerts, bus, clock, notificationLog, scheduler, startAt, startedAt, storage } = options
+  const sources = { alerts, bus, clock, notificationLog, scheduler, startAt, startedAt, storage }
+  return new UnconfirmedAlerts({ ...sources, current: loaded, onChange: onAlertsChanged })
+}

@@ -1,0 +1,60 @@
+// What the phases of a flush can read. Forecasts and explanations get the same, so they can call the same rules.
+
+import type { EventBus } from '../../model/events/event-bus.ts'
+import type { Notification } from '../../model/notification.ts'
+import type { Duration, Instant } from '../../model/time/instant.ts'
+import type { Clock } from '../../platform/event-loop/clock.ts'
+import type { AcknowledgementStore } from '../acknowledgements/acknowledgement-store.ts'
+import type { AlertStore } from '../alerts/alert-store.ts'
+import type { DeliveryChain } from '../delivery/delivery-chain.ts'
+import type { Group } from '../dispatch/group.ts'
+import type { Escalator } from '../escalation/escalator.ts'
+import type { Generation } from '../generation/generation.ts'
+import type { RotaStore } from '../rotas/rota-store.ts'
+import type { EndedSilences } from '../silences/ended-silences.ts'
+import type { SilenceStore } from '../silences/silence-store.ts'
+import type { UnconfirmedAlerts } from '../unconfirmed/unconfirmed-alerts.ts'
+import type { Handovers } from './handovers.ts'
+import type { RetiredPaths } from './retired-paths.ts'
+
+/** The parts of the server that outlive a reload. */
+export interface SharedServices {
+  readonly clock: Clock
+  readonly bus: EventBus
+  readonly alerts: AlertStore
+  readonly silences: SilenceStore
+  readonly endedSilences: EndedSilences
+  readonly unconfirmed: UnconfirmedAlerts
+  readonly acknowledgements: AcknowledgementStore
+  readonly escalator: Escalator
+  readonly rotas: RotaStore
+  readonly handovers: Handovers
+  readonly retiredPaths: RetiredPaths
+  readonly deliveries: DeliveryChain
+  /** `--data.retention`. */
+  readonly retention: Duration
+  /** Returns the end of `--dispatch.start-delay`. No group is flushed before that. */
+  readonly startAt: () => Instant
+  /** Calls `notify`, and traces the flush until the promise resolves. */
+  readonly traceFlush?: ((notification: Notification, notify: () => Promise<boolean>) => Promise<boolean>) | undefined
+}
+
+/** A flush keeps the generation with which it began, even if a reload happens while it waits for a worker thread. */
+export interface FlushContext extends SharedServices {
+  readonly generation: Generation
+}
+
+/** What is flushed: a group, or one escalation step of a group. */
+export type Flushable = Pick<Group, 'isCurrent'>
+
+/** A flush that is under way. */
+export type Flush<G = Flushable> = FlushContext & { readonly group: G }
+
+/** True if nothing is left to deliver. With false, the group keeps its resolved alerts for its next flush. */
+export type Delivered = Promise<boolean>
+
+/** Runs the remaining phases, with the same or a changed notification. */
+export type Next = (notification: Notification) => Delivered
+
+/** One phase of a flush, like a middleware. */
+export type FlushPhase<G = Flushable> = (notification: Notification, flush: Flush<G>, next: Next) => Delivered
